@@ -95,7 +95,7 @@ public final class PlantedBugs implements Callable<Integer> {
             var file = Path.of(suite).toAbsolutePath();
             var source = builtIn == null || Files.isRegularFile(file)
                     ? Source.read(file)
-                    : Source.decoded(suite + ".yaml", builtIn.readAllBytes());
+                    : Source.fromBytes(suite + ".yaml", builtIn.readAllBytes());
             return ScenarioReader.read(source, file.getParent(), settings, new Problems());
         }
     }

@@ -19,6 +19,12 @@ import org.jspecify.annotations.Nullable;
  */
 public record AnnouncedState(
         int number, Endpoint endpoint, int version, List<UnreachablePeer> unreachable, long expires) {
+    /** The size of the fields whose length does not vary. */
+    private static final long FIXED_BYTES = 32;
+
+    /** The size of the length that precedes a list or a token. */
+    private static final long LENGTH_BYTES = Integer.BYTES;
+
     /** A node's report that a specific generation of a peer is unreachable. */
     public record UnreachablePeer(int number, NodeId peer, int generation) {}
 
@@ -35,8 +41,8 @@ public record AnnouncedState(
     }
 
     /**
-     * Returns whether this state supersedes the known one, comparing generation and then version. True if no state is
-     * known.
+     * Returns whether this state supersedes {@code previous}, comparing first the generation and then the version.
+     * Returns true if there is no previous state.
      */
     public boolean isNewerThan(@Nullable AnnouncedState previous) {
         if (previous == null) {
@@ -47,7 +53,10 @@ public record AnnouncedState(
                 : version > previous.version;
     }
 
-    /** Returns whether this state differs from the known one in generation, status or unreachable peers. */
+    /**
+     * Returns whether this state differs from {@code previous} in generation, status or unreachable peers. Returns true
+     * if there is no previous state.
+     */
     public boolean changesMembers(@Nullable AnnouncedState previous) {
         return previous == null
                 || previous.generation() != generation()
@@ -60,20 +69,20 @@ public record AnnouncedState(
      * although it is marked down.
      */
     public boolean isActiveMember() {
-        return endpoint.status().isTakingPart() || endpoint.status() == Status.HIBERNATE;
+        return endpoint.status().canBeMarkedUp() || endpoint.status() == Status.HIBERNATE;
     }
 
-    /** Returns a hash of the node index, generation and version. */
+    /** Returns a hash of the node index, generation and version, mixed as in SplitMix64. */
     long fingerprint() {
-        long z = ((long) generation() << 32 | (version & 0xFFFF_FFFFL)) + number * 0x9E3779B97F4A7C15L;
-        z = (z ^ (z >>> 30)) * 0xBF58476D1CE4E5B9L;
-        z = (z ^ (z >>> 27)) * 0x94D049BB133111EBL;
-        return z ^ (z >>> 31);
+        long hash = ((long) generation() << 32 | (version & 0xFFFF_FFFFL)) + number * 0x9E3779B97F4A7C15L;
+        hash = (hash ^ (hash >>> 30)) * 0xBF58476D1CE4E5B9L;
+        hash = (hash ^ (hash >>> 27)) * 0x94D049BB133111EBL;
+        return hash ^ (hash >>> 31);
     }
 
     /** Returns the serialized size in bytes. */
     public long bytes() {
-        long bytes = 24 + 8 + textBytes(node().value()) + textBytes(endpoint.schema());
+        long bytes = FIXED_BYTES + textBytes(node().value()) + textBytes(endpoint.schema());
         bytes += textBytes(endpoint.location().datacenter())
                 + textBytes(endpoint.location().rack());
         bytes += tokenBytes(endpoint.tokens()) + tokenBytes(endpoint.movingTo());
@@ -81,23 +90,23 @@ public record AnnouncedState(
             bytes += textBytes(replaced.value());
         }
         for (var report : unreachable) {
-            bytes += 4 + textBytes(report.peer().value());
+            bytes += Integer.BYTES + textBytes(report.peer().value());
         }
         return bytes;
     }
 
     private static long tokenBytes(List<Token> tokens) {
         if (tokens.isEmpty() || tokens.get(0) instanceof Token.LongToken) {
-            return 4 + (4L + Long.BYTES) * tokens.size();
+            return LENGTH_BYTES + (LENGTH_BYTES + Long.BYTES) * tokens.size();
         }
-        long bytes = 4;
+        long bytes = LENGTH_BYTES;
         for (var token : tokens) {
-            bytes += 4 + token.toString().length();
+            bytes += LENGTH_BYTES + token.toString().length();
         }
         return bytes;
     }
 
     private static long textBytes(String text) {
-        return 2L + text.length();
+        return (long) Short.BYTES + text.length();
     }
 }

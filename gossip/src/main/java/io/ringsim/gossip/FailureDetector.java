@@ -8,7 +8,7 @@ import org.apiguardian.api.API;
  * The plug-in interface for failure detectors, selected by {@code model.failure_detector}. One instance is one node's
  * opinion of one peer, and is replaced when either restarts. It is called on the simulation's thread.
  *
- * <p>Times are nanoseconds of virtual time from an arbitrary origin. For a plug-in they never decrease.
+ * <p>Times are nanoseconds of virtual time from an arbitrary origin. The times passed to a plug-in never decrease.
  */
 @API(status = API.Status.EXPERIMENTAL)
 public interface FailureDetector extends Plugin {
@@ -29,8 +29,9 @@ public interface FailureDetector extends Plugin {
     boolean isAvailable(long nowNanos);
 
     /**
-     * {@return the longest silence that a plug-in with these options ever tolerates; one minute by default} The checks
-     * fail a run in which a dead peer stays up for longer than this time and the delays of the protocol. The range is 0 to 365 days.
+     * {@return the longest time without a heartbeat for which this detector can consider a peer available} The default
+     * is one minute, and the range is 0 to 365 days. The invariant checks fail a run in which a dead peer stays marked
+     * up for longer than this time plus the delays of the membership protocol.
      */
     default Duration maxSilence() {
         return Duration.ofMinutes(1);

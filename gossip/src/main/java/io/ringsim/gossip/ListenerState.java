@@ -25,35 +25,44 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ListenerState {
     private final ActorRef<? super Event> listener;
-    private final IntFunction<NodeId> nodes;
+    private final IntFunction<NodeId> nodeByNumber;
+    /** The nodes whose endpoints the listener has. Like the other bit sets, it holds node indexes. */
     private final BitSet knownNodes = new BitSet();
-    private final BitSet pending = new BitSet();
-    private BitSet up = new BitSet();
-    private boolean discoveryComplete;
 
-    /** The nodes of the first table, until the report of reachability that follows it. */
-    private NodeSet firstNodes = NodeSet.EMPTY;
+    private final BitSet changedNodes = new BitSet();
+    private BitSet upPeers = new BitSet();
+    private boolean isDiscoveryComplete;
 
-    private Optional<Endpoint> firstEndpoint = Optional.empty();
+    /**
+     * The nodes of the initial table that was sent to the listener, from which the next reachability report derives its
+     * set of live peers. The set is empty before that table is sent, and again after that report.
+     */
+    private NodeSet initialNodes = NodeSet.EMPTY;
 
-    public ListenerState(ActorRef<? super Event> listener, IntFunction<NodeId> nodes) {
+    /** The only endpoint to send initially, if set by {@link #omitSavedPeers}. */
+    private Optional<Endpoint> soleInitialEndpoint = Optional.empty();
+
+    public ListenerState(ActorRef<? super Event> listener, IntFunction<NodeId> nodeByNumber) {
         this.listener = listener;
-        this.nodes = nodes;
+        this.nodeByNumber = nodeByNumber;
     }
 
-    /** Limits the initial endpoints to the node's own, because the listener has applied the others from its saved state. */
+    /**
+     * Limits the initial endpoints to the node's own, because the listener has already applied the endpoints of its
+     * peers from its saved state. Must be called before the initial endpoints are sent.
+     */
     public void omitSavedPeers(Endpoint self) {
-        firstEndpoint = Optional.of(self);
+        soleInitialEndpoint = Optional.of(self);
     }
 
     /** Marks a node as changed, for the next notification. */
     public void markChanged(int number) {
-        pending.set(number);
+        changedNodes.set(number);
     }
 
     /** Sends the whole table if the listener knows no node yet, and otherwise only the pending changes. */
-    public void publishAll(MembershipTable table) {
-        firstNodes = knownNodes.isEmpty() ? table.nodes() : NodeSet.EMPTY;
+    public void publishTableOrChanges(MembershipTable table) {
+        initialNodes = knownNodes.isEmpty() ? table.nodes() : NodeSet.EMPTY;
         if (knownNodes.isEmpty()) {
             publishAll(table.numbers(), table.endpoints());
         } else {
@@ -64,10 +73,11 @@ public final class ListenerState {
     /** Sends the initial endpoints as one list, which nodes with the same view can share. */
     public void publishAll(BitSet numbers, List<Endpoint> endpoints) {
         knownNodes.or(numbers);
-        pending.clear();
-        publishEndpoints(firstEndpoint.map(List::of).orElse(endpoints));
+        changedNodes.clear();
+        publishEndpoints(soleInitialEndpoint.map(List::of).orElse(endpoints));
     }
 
+    /** Sends the endpoints of the nodes that were marked as changed, and clears the marks. */
     public void publishChanges(MembershipTable table) {
         publishChanges(number -> {
             var state = table.state(number);
@@ -75,18 +85,23 @@ public final class ListenerState {
         });
     }
 
-    public void publishChanges(IntFunction<@Nullable Endpoint> table) {
-        var endpoints = pending.stream()
-                .mapToObj(table)
+    /**
+     * Sends the endpoints of the nodes that were marked as changed, and clears the marks.
+     *
+     * @param endpointByNumber returns the endpoint for a node index, or null to send nothing for that node
+     */
+    public void publishChanges(IntFunction<@Nullable Endpoint> endpointByNumber) {
+        var endpoints = changedNodes.stream()
+                .mapToObj(endpointByNumber)
                 .flatMap(endpoint -> endpoint == null ? Stream.of() : Stream.of(endpoint))
                 .toList();
-        knownNodes.or(pending);
-        pending.clear();
+        knownNodes.or(changedNodes);
+        changedNodes.clear();
         publishEndpoints(endpoints);
     }
 
     public boolean hasChanges() {
-        return !pending.isEmpty();
+        return !changedNodes.isEmpty();
     }
 
     /** Sends a change of the local node's own endpoint immediately. */
@@ -95,53 +110,61 @@ public final class ListenerState {
         listener.tell(new EndpointsChanged(List.of(endpoint)));
     }
 
-    public void publishGeneration(int raised) {
-        listener.tell(new Membership.GenerationRaised(raised));
+    public void publishGeneration(int generation) {
+        listener.tell(new Membership.GenerationRaised(generation));
     }
 
+    /** Drops a node's pending change, and reports the node as removed if the listener knows it. */
     public void publishRemoved(int number) {
-        pending.clear(number);
+        changedNodes.clear(number);
         if (knownNodes.get(number)) {
             knownNodes.clear(number);
-            listener.tell(new EndpointRemoved(nodes.apply(number)));
+            listener.tell(new EndpointRemoved(nodeByNumber.apply(number)));
         }
     }
 
     /** Notifies the listener, at most once, that initial discovery of the cluster is complete. */
     public void publishDiscoveryComplete() {
-        if (!discoveryComplete) {
-            discoveryComplete = true;
+        if (!isDiscoveryComplete) {
+            isDiscoveryComplete = true;
             listener.tell(DiscoveryCompleted.INSTANCE);
         }
     }
 
-    /** Sends the peers that went up or down since the last call. */
+    /**
+     * Sends the peers that went up or down since the last call. A peer is up if it is in {@code members}, is not in
+     * {@code down}, and its endpoint has been sent to the listener.
+     */
     public void publishReachability(BitSet members, BitSet down) {
-        var now = (BitSet) members.clone();
-        now.and(knownNodes);
-        now.andNot(down);
-        var wentDown = (BitSet) up.clone();
-        wentDown.andNot(now);
-        var cameUp = (BitSet) now.clone();
-        cameUp.andNot(up);
-        up = now;
+        var upNow = (BitSet) members.clone();
+        upNow.and(knownNodes);
+        upNow.andNot(down);
+        var wentDown = (BitSet) upPeers.clone();
+        wentDown.andNot(upNow);
+        var cameUp = (BitSet) upNow.clone();
+        cameUp.andNot(upPeers);
+        upPeers = upNow;
         if (!wentDown.isEmpty()) {
-            listener.tell(new PeersDown(wentDown.stream().mapToObj(nodes).toList()));
+            listener.tell(new PeersDown(wentDown.stream().mapToObj(nodeByNumber).toList()));
         }
         if (!cameUp.isEmpty()) {
-            listener.tell(new PeersUp(named(cameUp)));
+            listener.tell(new PeersUp(toNodeIds(cameUp)));
         }
-        firstNodes = NodeSet.EMPTY;
+        initialNodes = NodeSet.EMPTY;
     }
 
-    /** Returns the peers with the given indexes. The first report has almost all nodes, so it shares the table's set. */
-    private Collection<NodeId> named(BitSet peers) {
-        if (firstNodes.isEmpty()) {
-            return peers.stream().mapToObj(nodes).toList();
+    /**
+     * Returns the IDs of the peers with the given indexes. The first reachability report lists almost all nodes. To
+     * avoid a full copy for each listener, that report is built by subtracting the few other nodes from the node set of
+     * the initial table, which listeners share.
+     */
+    private Collection<NodeId> toNodeIds(BitSet peers) {
+        if (initialNodes.isEmpty()) {
+            return peers.stream().mapToObj(nodeByNumber).toList();
         }
-        var others = (BitSet) knownNodes.clone();
-        others.andNot(peers);
-        return firstNodes.without(others.stream().mapToObj(nodes).toList());
+        var excludedNodes = (BitSet) knownNodes.clone();
+        excludedNodes.andNot(peers);
+        return initialNodes.minus(excludedNodes.stream().mapToObj(nodeByNumber).toList());
     }
 
     private void publishEndpoints(List<Endpoint> endpoints) {

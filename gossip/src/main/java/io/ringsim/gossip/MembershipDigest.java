@@ -21,6 +21,6 @@ public final class MembershipDigest {
     }
 
     public long bytes() {
-        return 4 + fingerprints.length * BYTES_PER_BUCKET;
+        return Integer.BYTES + fingerprints.length * BYTES_PER_BUCKET;
     }
 }

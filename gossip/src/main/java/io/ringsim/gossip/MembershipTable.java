@@ -18,18 +18,21 @@ import org.jspecify.annotations.Nullable;
 public final class MembershipTable {
     static final int BUCKET_SIZE = 32;
     public static final MembershipTable EMPTY =
-            new MembershipTable(new AnnouncedState[0][], new long[0], 0, new BitSet());
+            new MembershipTable(new AnnouncedState[0][], new long[0], /* size= */ 0, new BitSet());
     private static final @Nullable AnnouncedState[] EMPTY_BUCKET = new AnnouncedState[BUCKET_SIZE];
 
     private final @Nullable AnnouncedState[][] buckets;
+    /** The sum of the fingerprints of the states in each bucket, so that an update need not hash the others again. */
     private final long[] fingerprints;
+
     private final int size;
-    private @Nullable NodeSet nodes;
 
     /** The indexes of the nodes that report an unreachable peer. Usually empty. */
     private final BitSet reporters;
 
     private final long fingerprint;
+    // Caches, which the methods of the same names fill on first use.
+    private @Nullable NodeSet nodes;
     private @Nullable List<Endpoint> endpoints;
     private @Nullable BitSet numbers;
 
@@ -61,7 +64,7 @@ public final class MembershipTable {
     }
 
     /** Returns a copy in which these states replace the previous states of their nodes. */
-    public MembershipTable with(List<AnnouncedState> states) {
+    public MembershipTable withStates(List<AnnouncedState> states) {
         if (states.isEmpty()) {
             return this;
         }
@@ -70,7 +73,7 @@ public final class MembershipTable {
         return change.result();
     }
 
-    public MembershipTable without(int number) {
+    public MembershipTable withoutNode(int number) {
         if (state(number) == null) {
             return this;
         }
@@ -104,9 +107,9 @@ public final class MembershipTable {
         return nodes;
     }
 
-    public List<AnnouncedState> statesIn(List<Integer> chosen) {
+    public List<AnnouncedState> statesIn(List<Integer> bucketIndexes) {
         var states = new ArrayList<AnnouncedState>();
-        for (int bucket : chosen) {
+        for (int bucket : bucketIndexes) {
             if (bucket < buckets.length) {
                 for (var state : buckets[bucket]) {
                     if (state != null) {
@@ -118,10 +121,10 @@ public final class MembershipTable {
         return states;
     }
 
-    /** Returns the states in the chosen buckets that are newer than the peer's. */
-    public List<AnnouncedState> newerThan(List<AnnouncedState> remote, List<Integer> chosen) {
-        var remoteTable = EMPTY.with(remote);
-        return statesIn(chosen).stream()
+    /** Returns the states in the given buckets that {@code remoteStates} lacks, or has only in an older version. */
+    public List<AnnouncedState> statesNewerThan(List<AnnouncedState> remoteStates, List<Integer> bucketIndexes) {
+        var remoteTable = EMPTY.withStates(remoteStates);
+        return statesIn(bucketIndexes).stream()
                 .filter(state -> state.isNewerThan(remoteTable.state(state.number())))
                 .toList();
     }
@@ -146,15 +149,15 @@ public final class MembershipTable {
     }
 
     /** Returns the buckets whose fingerprints differ from the digest's. */
-    public List<Integer> differences(MembershipDigest digest) {
-        var different = new ArrayList<Integer>();
+    public List<Integer> differingBuckets(MembershipDigest digest) {
+        var differingBuckets = new ArrayList<Integer>();
         for (int bucket = 0; bucket < Math.max(digest.buckets(), fingerprints.length); bucket++) {
             long local = bucket < fingerprints.length ? fingerprints[bucket] : 0;
             if (local != digest.fingerprint(bucket)) {
-                different.add(bucket);
+                differingBuckets.add(bucket);
             }
         }
-        return different;
+        return differingBuckets;
     }
 
     public boolean hasReporters() {
@@ -177,34 +180,37 @@ public final class MembershipTable {
 
     /** A copy-on-write update that copies each changed bucket once. */
     private final class Change {
-        private @Nullable AnnouncedState[][] changed = buckets.clone();
-        private long[] prints = fingerprints.clone();
-        private int count = size;
-        private final BitSet reporting = (BitSet) reporters.clone();
+        private @Nullable AnnouncedState[][] newBuckets = buckets.clone();
+        private long[] newFingerprints = fingerprints.clone();
+        private int newSize = size;
+        private final BitSet newReporters = (BitSet) reporters.clone();
 
+        /** Replaces the state of a node, or removes the node if {@code state} is null. */
         void put(int number, @Nullable AnnouncedState state) {
-            int index = number / BUCKET_SIZE;
-            grow(index + 1);
-            if (changed[index] == (index < buckets.length ? buckets[index] : EMPTY_BUCKET)) {
-                changed[index] = changed[index].clone();
+            int bucket = number / BUCKET_SIZE;
+            grow(bucket + 1);
+            var sharedBucket = bucket < buckets.length ? buckets[bucket] : EMPTY_BUCKET;
+            if (newBuckets[bucket] == sharedBucket) {
+                newBuckets[bucket] = newBuckets[bucket].clone();
             }
-            var old = changed[index][number % BUCKET_SIZE];
-            changed[index][number % BUCKET_SIZE] = state;
-            count += (state == null ? 0 : 1) - (old == null ? 0 : 1);
-            prints[index] += (state == null ? 0 : state.fingerprint()) - (old == null ? 0 : old.fingerprint());
-            reporting.set(number, state != null && !state.unreachable().isEmpty());
+            var oldState = newBuckets[bucket][number % BUCKET_SIZE];
+            newBuckets[bucket][number % BUCKET_SIZE] = state;
+            newSize += (state == null ? 0 : 1) - (oldState == null ? 0 : 1);
+            newFingerprints[bucket] +=
+                    (state == null ? 0 : state.fingerprint()) - (oldState == null ? 0 : oldState.fingerprint());
+            newReporters.set(number, state != null && !state.unreachable().isEmpty());
         }
 
         MembershipTable result() {
-            return new MembershipTable(changed, prints, count, reporting);
+            return new MembershipTable(newBuckets, newFingerprints, newSize, newReporters);
         }
 
         private void grow(int length) {
-            if (changed.length < length) {
-                int before = changed.length;
-                changed = Arrays.copyOf(changed, length);
-                prints = Arrays.copyOf(prints, length);
-                Arrays.fill(changed, before, length, EMPTY_BUCKET);
+            if (newBuckets.length < length) {
+                int oldLength = newBuckets.length;
+                newBuckets = Arrays.copyOf(newBuckets, length);
+                newFingerprints = Arrays.copyOf(newFingerprints, length);
+                Arrays.fill(newBuckets, oldLength, length, EMPTY_BUCKET);
             }
         }
     }

@@ -6,20 +6,31 @@ import io.ringsim.ring.NodeId;
 import java.util.Collection;
 import java.util.List;
 
-/** A membership layer for a simulation: {@code SimulatedClusterLayer} or {@code Gossip}. */
+/**
+ * A membership layer for a simulation, which can also start from a converged ring and be inspected from outside. The
+ * implementations are {@code Gossip}, for Cassandra's gossip protocol, and {@code SimulatedClusterLayer}, a model of
+ * Akka Cluster.
+ */
 public interface SimulatedMembershipLayer extends MembershipLayer {
     /**
-     * Preloads an already converged ring. Nodes that start with the generation given here know each other from the
-     * start, and announcing the same state again is not a change.
+     * Preloads a ring on which all nodes already agree. A node that later starts with the generation of its endpoint
+     * in {@code endpoints} knows all the other preloaded nodes at once, without discovery. If the node then announces
+     * the state that was preloaded for it, the announcement has no effect.
      */
     void preload(Collection<Endpoint> endpoints);
 
-    /** Returns the states that a node's gossiper knows, in name order. Empty if it runs no Cassandra gossip. */
+    /**
+     * Returns the endpoint states that a node's gossiper knows, sorted by node name. The list is empty if the node has
+     * no gossiper, because the node is stopped or because this layer does not run Cassandra's gossip protocol.
+     */
     default List<GossipState> statesKnownBy(NodeId node) {
         return List.of();
     }
 
-    /** Returns a record with the content of a message for a trace: the message itself, unless this layer encodes it. */
+    /**
+     * Returns a readable form of a message, to be written to a trace. A layer whose messages have a compact internal
+     * representation expands them into a record. Any other message is returned unchanged.
+     */
     default Object decode(WireMessage message) {
         return message;
     }

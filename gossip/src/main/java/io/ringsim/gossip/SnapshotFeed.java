@@ -15,6 +15,7 @@ import java.util.function.BiFunction;
  * last one that it has seen, so a slow subscriber needs no buffer.
  */
 public final class SnapshotFeed<S> {
+    /** A snapshot, and a future that completes with true at the next snapshot or with false when the feed closes. */
     private record Version<S>(S snapshot, CompletableFuture<Boolean> hasSuccessor) {}
 
     private final BiFunction<S, S, List<RingEvent>> eventsSince;
@@ -24,7 +25,9 @@ public final class SnapshotFeed<S> {
     /**
      * Creates a feed.
      *
-     * @param eventsSince returns the events that lead to its first argument from its second
+     * @param empty the initial snapshot, from which every subscriber starts
+     * @param eventsSince takes a newer and an older snapshot, in that order, and returns the events that turn the older
+     *     snapshot into the newer one
      */
     public SnapshotFeed(S empty, BiFunction<S, S, List<RingEvent>> eventsSince) {
         this.eventsSince = eventsSince;
@@ -46,6 +49,7 @@ public final class SnapshotFeed<S> {
         latest.hasSuccessor().complete(false);
     }
 
+    /** Returns the events from the initial snapshot onwards. The stream completes when the feed is closed. */
     public Source<RingEvent, NotUsed> events() {
         return Source.unfoldAsync(first, this::eventsAfter).mapConcat(events -> events);
     }

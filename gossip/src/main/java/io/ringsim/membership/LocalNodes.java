@@ -24,8 +24,9 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * The actor behind {@link RingMembership}. It runs one request at a time: it reads the node from the other hosts,
- * decides, and writes. Between requests it compares the nodes that joined here with the ring.
+ * The actor behind {@link RingMembership}. It runs one request at a time: it reads the node's claim from the other
+ * hosts, decides whether the request is allowed, and writes the change. Between requests, it checks whether another
+ * host has removed or taken over a node that joined here.
  */
 final class LocalNodes extends AbstractBehavior<LocalNodes.Command> {
     private static final Duration WARN_AFTER = Duration.ofSeconds(10);
@@ -53,11 +54,15 @@ final class LocalNodes extends AbstractBehavior<LocalNodes.Command> {
     private final Replies replies;
     private final CompletableFuture<Done> stopped;
     private final NodeClaims claims;
-    private final SortedMap<NodeId, TokenRing.Member> joined = new TreeMap<>();
-    private final Queue<Request> waiting = new ArrayDeque<>();
+    private final SortedMap<NodeId, TokenRing.Member> joinedNodes = new TreeMap<>();
+    private final Queue<Request> waitingRequests = new ArrayDeque<>();
 
-    /** One step for each call of {@link #claims} that has not completed. Only calls without a next step overlap. */
-    private final Queue<Runnable> nextSteps = new ArrayDeque<>();
+    /**
+     * The action to run on completion of each outstanding call of {@link #claims}. Every call must add exactly one, since
+     * {@link NodeClaims.Completed} does not identify its call. Calls overlap only if their actions do
+     * nothing, so the order of their completions does not matter.
+     */
+    private final Queue<Runnable> continuations = new ArrayDeque<>();
 
     private boolean isReady;
     private boolean isStopping;
@@ -97,7 +102,7 @@ final class LocalNodes extends AbstractBehavior<LocalNodes.Command> {
     }
 
     private Behavior<Command> onRequest(Request request) {
-        waiting.add(request);
+        waitingRequests.add(request);
         return proceed();
     }
 
@@ -106,7 +111,7 @@ final class LocalNodes extends AbstractBehavior<LocalNodes.Command> {
             feed.publish(feed.latest().next(view.nodes()));
             isReady = true;
         } else if (event instanceof NodeClaims.Completed) {
-            nextSteps.remove().run();
+            continuations.remove().run();
         }
         return proceed();
     }
@@ -129,18 +134,22 @@ final class LocalNodes extends AbstractBehavior<LocalNodes.Command> {
         return this;
     }
 
+    /**
+     * Reconciles the joined nodes and starts waiting requests, as long as no call of {@link #claims} is outstanding.
+     * Stops the actor once a shutdown has completed.
+     */
     private Behavior<Command> proceed() {
         if (isIdle()) {
-            List.copyOf(joined.values()).forEach(this::reconcile);
+            List.copyOf(joinedNodes.values()).forEach(this::reconcile);
         }
-        while (isIdle() && !waiting.isEmpty()) {
-            start(waiting.remove());
+        while (isIdle() && !waitingRequests.isEmpty()) {
+            start(waitingRequests.remove());
         }
-        return isStopping && nextSteps.isEmpty() ? Behaviors.stopped() : this;
+        return isStopping && continuations.isEmpty() ? Behaviors.stopped() : this;
     }
 
     private boolean isIdle() {
-        return isReady && !isStopping && nextSteps.isEmpty();
+        return isReady && !isStopping && continuations.isEmpty();
     }
 
     private void start(Request request) {
@@ -148,18 +157,18 @@ final class LocalNodes extends AbstractBehavior<LocalNodes.Command> {
             replies.succeed(ready.reply());
         } else if (request instanceof Join join) {
             claims.refresh(join.member().node());
-            nextSteps.add(() -> join(join));
+            continuations.add(() -> join(join));
         } else if (request instanceof Leave leave) {
             claims.refresh(leave.node());
-            nextSteps.add(() -> leave(leave));
+            continuations.add(() -> leave(leave));
         } else if (request instanceof Remove remove) {
             claims.refresh(remove.node());
-            nextSteps.add(() -> remove(remove));
+            continuations.add(() -> remove(remove));
         } else if (request instanceof Shutdown) {
             isStopping = true;
-            for (var node : joined.keySet()) {
+            for (var node : joinedNodes.keySet()) {
                 claims.stop(node);
-                nextSteps.add(() -> {});
+                continuations.add(() -> {});
             }
         }
     }
@@ -169,7 +178,7 @@ final class LocalNodes extends AbstractBehavior<LocalNodes.Command> {
             completeJoin(join);
         } else {
             claims.claim(join.member());
-            nextSteps.add(() -> completeJoin(join));
+            continuations.add(() -> completeJoin(join));
         }
     }
 
@@ -191,7 +200,7 @@ final class LocalNodes extends AbstractBehavior<LocalNodes.Command> {
                             + claim.member().tokens().size() + " tokens in "
                             + claim.member().location() + "; call leave first");
         } else {
-            joined.put(node, join.member());
+            joinedNodes.put(node, join.member());
             replies.succeed(join.reply());
         }
     }
@@ -204,13 +213,13 @@ final class LocalNodes extends AbstractBehavior<LocalNodes.Command> {
                     leave.reply(),
                     node + " cannot leave from this actor system: it joined on "
                             + claim.get().host() + "; call leave there, or remove once it is down");
-        } else if (joined.remove(node) == null) {
+        } else if (joinedNodes.remove(node) == null) {
             replies.fail(
                     leave.reply(),
-                    node + " cannot leave: it is not in the ring; the local nodes are " + joined.keySet());
+                    node + " cannot leave: it is not in the ring; the local nodes are " + joinedNodes.keySet());
         } else {
             claims.evict(node);
-            nextSteps.add(() -> replies.succeed(leave.reply()));
+            continuations.add(() -> replies.succeed(leave.reply()));
         }
     }
 
@@ -225,27 +234,27 @@ final class LocalNodes extends AbstractBehavior<LocalNodes.Command> {
                     "cannot remove " + node + ": it is up on " + claim.get().host() + "; call leave there");
         } else {
             claims.evict(node);
-            nextSteps.add(() -> replies.succeed(remove.reply()));
+            continuations.add(() -> replies.succeed(remove.reply()));
         }
     }
 
     /** Handles the changes that other hosts made to a local node while this host was unreachable. */
     private void reconcile(TokenRing.Member member) {
-        var running = feed.latest().claim(member.node()).filter(Claim::isRunning);
-        if (running.isEmpty()) {
+        var runningClaim = feed.latest().claim(member.node()).filter(Claim::isRunning);
+        if (runningClaim.isEmpty()) {
             getContext()
                     .getLog()
                     .info("{} was removed or stopped by another host, but runs here: it joins again", member.node());
             claims.claim(member);
-            nextSteps.add(() -> {});
-        } else if (!running.get().isLocal()) {
-            joined.remove(member.node());
+            continuations.add(() -> {});
+        } else if (!runningClaim.get().isLocal()) {
+            joinedNodes.remove(member.node());
             getContext()
                     .getLog()
                     .warn(
                             "{} no longer runs here, because {} joined with the same name",
                             member.node(),
-                            running.get().host());
+                            runningClaim.get().host());
         }
     }
 

@@ -13,7 +13,7 @@ import java.util.concurrent.Executor;
  */
 @SuppressWarnings("CollectionUndefinedEquality") // CompletableFuture compares by identity
 final class Replies {
-    /** Bounds the requests of a caller that loops while its member has not joined a cluster. */
+    /** The limit on outstanding replies. Requests wait until the actor system joins a cluster, so they can pile up. */
     private static final int MAX_PENDING = 10_000;
 
     private static final String STOPPED = "RingMembership has stopped with its actor system";

@@ -64,7 +64,7 @@ public final class RingMembership implements Extension {
     private final ActorRef<LocalNodes.Command> nodes;
 
     private RingMembership(ActorSystem<?> system) {
-        defaultLocation = location(system.settings().config().getConfig(PATH));
+        defaultLocation = readLocation(system.settings().config().getConfig(PATH));
         replies = new Replies(system.executionContext());
         var stopped = new CompletableFuture<Done>();
         SerializationCheck.exemptRingSim(system);
@@ -92,7 +92,7 @@ public final class RingMembership implements Extension {
      * @return a stage without a timeout; a warning is logged after 10 seconds
      */
     public CompletionStage<Done> ready() {
-        return request(LocalNodes.AwaitReady::new);
+        return sendRequest(LocalNodes.AwaitReady::new);
     }
 
     /**
@@ -126,7 +126,7 @@ public final class RingMembership implements Extension {
         var hashes = IntStream.range(0, numTokens).mapToObj(index -> RingSnapshot.token(name + " " + index));
         var member =
                 new TokenRing.Member(new NodeId(name), location, hashes.sorted().toList());
-        return request(reply -> new LocalNodes.Join(member, reply));
+        return sendRequest(reply -> new LocalNodes.Join(member, reply));
     }
 
     /**
@@ -138,7 +138,7 @@ public final class RingMembership implements Extension {
      */
     public CompletionStage<Done> leave(String name) {
         var node = new NodeId(name);
-        return request(reply -> new LocalNodes.Leave(node, reply));
+        return sendRequest(reply -> new LocalNodes.Leave(node, reply));
     }
 
     /**
@@ -149,7 +149,7 @@ public final class RingMembership implements Extension {
      */
     public CompletionStage<Done> remove(String name) {
         var node = new NodeId(name);
-        return request(reply -> new LocalNodes.Remove(node, reply));
+        return sendRequest(reply -> new LocalNodes.Remove(node, reply));
     }
 
     /** {@return this member's current view of the ring; empty until it is {@linkplain #ready() ready}} */
@@ -171,15 +171,15 @@ public final class RingMembership implements Extension {
         return feed.events();
     }
 
-    private CompletionStage<Done> request(Function<CompletableFuture<Done>, LocalNodes.Request> request) {
+    private CompletionStage<Done> sendRequest(Function<CompletableFuture<Done>, LocalNodes.Request> createRequest) {
         var reply = replies.open();
         if (!reply.isDone()) {
-            nodes.tell(request.apply(reply));
+            nodes.tell(createRequest.apply(reply));
         }
         return reply;
     }
 
-    private static Location location(Config config) {
+    private static Location readLocation(Config config) {
         var validKeys = List.of("datacenter", "rack");
         for (var key : new TreeSet<>(config.root().keySet())) {
             if (!validKeys.contains(key)) {

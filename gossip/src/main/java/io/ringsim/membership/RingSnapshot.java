@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /** The nodes of a ring, with their tokens, hosts and availability, as one host saw them. Immutable and thread-safe. */
 public final class RingSnapshot {
@@ -117,12 +118,17 @@ public final class RingSnapshot {
 
     /** Builds the ring. If two hashes collide, all hosts give the token to the node whose name sorts first. */
     private static TokenRing ringOf(List<TokenRing.Member> members) {
-        var taken = new HashSet<Token>();
+        var assignedTokens = new HashSet<Token>();
         var owners = new ArrayList<TokenRing.Member>();
         for (var member : members) {
-            var tokens = member.tokens().stream().filter(taken::add).toList();
+            var tokens = new ArrayList<Token>();
+            for (var token : member.tokens()) {
+                if (assignedTokens.add(token)) {
+                    tokens.add(token);
+                }
+            }
             if (!tokens.isEmpty()) {
-                owners.add(new TokenRing.Member(member.node(), member.location(), tokens));
+                owners.add(new TokenRing.Member(member.node(), member.location(), List.copyOf(tokens)));
             }
         }
         return TokenRing.of(Partitioner.MURMUR3, owners);
@@ -131,22 +137,25 @@ public final class RingSnapshot {
     /** Returns the events that lead from an earlier snapshot to this one. */
     List<RingEvent> eventsSince(RingSnapshot earlier) {
         var events = new ArrayList<RingEvent>();
-        earlier.claims.forEach((node, before) -> {
-            if (claim(node).filter(now -> now.member().equals(before.member())).isEmpty()) {
-                events.add(new RingEvent.NodeLeft(node));
+        for (var previous : earlier.claims.entrySet()) {
+            var current = claims.get(previous.getKey());
+            if (current == null || !current.member().equals(previous.getValue().member())) {
+                events.add(new RingEvent.NodeLeft(previous.getKey()));
             }
-        });
-        claims.forEach((node, now) -> {
-            var before = earlier.claims.get(node);
-            RingEvent availability = now.isUp() ? new RingEvent.NodeUp(node) : new RingEvent.NodeDown(node);
-            if (before == null || !before.member().equals(now.member())) {
-                events.addAll(List.of(new RingEvent.NodeJoined(node), availability));
-            } else if (before.isUp() != now.isUp()) {
-                events.add(availability);
-            } else if (now.isUp() && !before.host().equals(now.host())) {
-                events.addAll(List.of(new RingEvent.NodeDown(node), availability));
-            }
-        });
+        }
+        claims.forEach((node, current) -> events.addAll(eventsOfNode(node, earlier.claims.get(node), current)));
         return events;
+    }
+
+    private static List<RingEvent> eventsOfNode(NodeId node, @Nullable Claim previous, Claim current) {
+        RingEvent availability = current.isUp() ? new RingEvent.NodeUp(node) : new RingEvent.NodeDown(node);
+        if (previous == null || !previous.member().equals(current.member())) {
+            return List.of(new RingEvent.NodeJoined(node), availability);
+        }
+        if (previous.isUp() != current.isUp()) {
+            return List.of(availability);
+        }
+        boolean hasChangedHost = current.isUp() && !previous.host().equals(current.host());
+        return hasChangedHost ? List.of(new RingEvent.NodeDown(node), availability) : List.of();
     }
 }

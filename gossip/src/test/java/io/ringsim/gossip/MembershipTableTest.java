@@ -33,14 +33,14 @@ class MembershipTableTest {
             if (random.withProbability(0.2)) {
                 int number = random.nextInt(200);
                 model.remove(number);
-                knowledge = knowledge.without(number);
+                knowledge = knowledge.withoutNode(number);
             } else {
                 var states = new ArrayList<AnnouncedState>();
                 for (int i = random.nextInt(5); i >= 0; i--) {
                     states.add(state(random.nextInt(200), step, random.nextInt(8) == 0));
                 }
                 states.forEach(state -> model.put(state.number(), state));
-                knowledge = knowledge.with(states);
+                knowledge = knowledge.withStates(states);
             }
 
             assertThat(before.states()).isEqualTo(statesBefore);
@@ -61,19 +61,19 @@ class MembershipTableTest {
         for (int i = 0; i < 100; i++) {
             states.add(state(i, 1, false));
         }
-        var all = MembershipTable.EMPTY.with(states);
+        var all = MembershipTable.EMPTY.withStates(states);
         random.shuffle(states);
         var one = MembershipTable.EMPTY;
         for (var state : states) {
-            one = one.with(List.of(state));
+            one = one.withStates(List.of(state));
         }
 
         assertThat(one.fingerprint()).isEqualTo(all.fingerprint());
-        assertThat(one.differences(all.digest())).isEmpty();
-        assertThat(one.without(7).fingerprint()).isNotEqualTo(all.fingerprint());
-        assertThat(one.without(40).differences(all.digest())).containsExactly(1);
-        assertThat(MembershipTable.EMPTY.differences(all.digest())).containsExactly(0, 1, 2, 3);
-        assertThat(one.with(List.of(state(99, 2, false))).differences(all.digest()))
+        assertThat(one.differingBuckets(all.digest())).isEmpty();
+        assertThat(one.withoutNode(7).fingerprint()).isNotEqualTo(all.fingerprint());
+        assertThat(one.withoutNode(40).differingBuckets(all.digest())).containsExactly(1);
+        assertThat(MembershipTable.EMPTY.differingBuckets(all.digest())).containsExactly(0, 1, 2, 3);
+        assertThat(one.withStates(List.of(state(99, 2, false))).differingBuckets(all.digest()))
                 .containsExactly(3);
     }
 

@@ -16,15 +16,20 @@ import org.jspecify.annotations.Nullable;
 public final class Coverage {
     public static final Coverage NONE = new Coverage(List.of());
 
-    private static final Comparator<Token> RIGHT_ENDS =
+    /** Sorts the minimum token last, because as a right bound it means the end of the ring. */
+    private static final Comparator<Token> RIGHT_BOUND_ORDER =
             Comparator.comparing(Token::isMinimum).thenComparing(Comparator.naturalOrder());
 
     private final List<TokenRange> ranges;
     private @Nullable CumulativeWidths widths;
 
-    /** The SSTables of a table share their coverage, and are intersected with the same ranges one after the other. */
-    private @Nullable Intersection latest;
+    /**
+     * The cached result of the last {@link #intersect}. The SSTables of a table share one coverage, and are intersected
+     * with the same ranges one after the other.
+     */
+    private @Nullable Intersection lastIntersection;
 
+    /** The cached hash code, or 0 if it has not been computed yet. */
     private int hash;
 
     private record Intersection(List<TokenRange> operand, Coverage result) {}
@@ -43,11 +48,11 @@ public final class Coverage {
         if (isEmpty() || equals(other)) {
             return this;
         }
-        var intersection = latest;
+        var intersection = lastIntersection;
         if (intersection == null || !intersection.operand.equals(other.ranges)) {
             var common = commonRanges(other);
             intersection = new Intersection(other.ranges, common.equals(ranges) ? this : new Coverage(common));
-            latest = intersection;
+            lastIntersection = intersection;
         }
         return intersection.result;
     }
@@ -57,15 +62,15 @@ public final class Coverage {
         int i = firstCandidateIndex(other);
         int j = other.firstCandidateIndex(this);
         while (i < ranges.size() && j < other.ranges.size()) {
-            var leftRange = ranges.get(i);
-            var rightRange = other.ranges.get(j);
-            boolean leftEndsFirst = RIGHT_ENDS.compare(leftRange.right(), rightRange.right()) <= 0;
-            var left = leftRange.left().compareTo(rightRange.left()) >= 0 ? leftRange.left() : rightRange.left();
-            var right = leftEndsFirst ? leftRange.right() : rightRange.right();
+            var range = ranges.get(i);
+            var otherRange = other.ranges.get(j);
+            boolean rangeEndsFirst = RIGHT_BOUND_ORDER.compare(range.right(), otherRange.right()) <= 0;
+            var left = range.left().compareTo(otherRange.left()) >= 0 ? range.left() : otherRange.left();
+            var right = rangeEndsFirst ? range.right() : otherRange.right();
             if (right.isMinimum() || left.compareTo(right) < 0) {
                 common.add(new TokenRange(left, right));
             }
-            if (leftEndsFirst) {
+            if (rangeEndsFirst) {
                 i++;
             } else {
                 j++;
@@ -76,9 +81,9 @@ public final class Coverage {
 
     /** Returns the token ranges that are in this coverage or in the other. */
     public Coverage union(Coverage other) {
-        var both = new ArrayList<>(ranges);
-        both.addAll(other.ranges);
-        return of(both);
+        var allRanges = new ArrayList<>(ranges);
+        allRanges.addAll(other.ranges);
+        return of(allRanges);
     }
 
     /** Returns the token ranges of this coverage that are not in the other. */
@@ -86,37 +91,39 @@ public final class Coverage {
         if (equals(other)) {
             return NONE;
         }
+        // The gaps between the ranges of the other coverage are its complement, with which this one is intersected.
         var gaps = new ArrayList<TokenRange>();
         for (int i = 0; i < other.ranges.size(); i++) {
             var from = other.ranges.get(i).right();
             var to = other.ranges.get((i + 1) % other.ranges.size()).left();
             gaps.add(new TokenRange(from, to));
         }
-        gaps.removeIf(TokenRange::isWholeRing); // The last range and the first one meet at the minimum token.
+        // If the last range and the first one meet at the minimum token, their empty gap looks like the whole ring.
+        gaps.removeIf(TokenRange::isWholeRing);
         return other.isEmpty() ? this : intersect(of(gaps));
     }
 
     /** Splits this coverage into at most the given number of consecutive parts of about equal width. */
     public List<Coverage> split(int count) {
-        var width = width().divide(BigInteger.valueOf(count)).add(BigInteger.ONE);
+        var partWidth = width().divide(BigInteger.valueOf(count)).add(BigInteger.ONE);
         var parts = new ArrayList<Coverage>();
         var part = new ArrayList<TokenRange>();
-        var missing = width;
+        var unfilledWidth = partWidth;
         for (var range : ranges) {
             var rest = range;
-            while (TokenPosition.width(rest).compareTo(missing) > 0) {
-                if (missing.signum() > 0) {
+            while (TokenPosition.width(rest).compareTo(unfilledWidth) > 0) {
+                if (unfilledWidth.signum() > 0) {
                     var cut =
-                            TokenPosition.tokenAt(TokenPosition.of(rest.left()).add(missing), rest.left());
+                            TokenPosition.tokenAt(TokenPosition.of(rest.left()).add(unfilledWidth), rest.left());
                     part.add(new TokenRange(rest.left(), cut));
                     rest = new TokenRange(cut, rest.right());
                 }
                 parts.add(new Coverage(List.copyOf(part)));
                 part.clear();
-                missing = width;
+                unfilledWidth = partWidth;
             }
             part.add(rest);
-            missing = missing.subtract(TokenPosition.width(rest));
+            unfilledWidth = unfilledWidth.subtract(TokenPosition.width(rest));
         }
         parts.add(new Coverage(List.copyOf(part)));
         return parts;
@@ -126,11 +133,11 @@ public final class Coverage {
     private int firstCandidateIndex(Coverage other) {
         return other.isEmpty()
                 ? ranges.size()
-                : Math.max(0, rangesLeftOf(other.ranges.get(0).left()) - 1);
+                : Math.max(0, countRangesStartingUpTo(other.ranges.get(0).left()) - 1);
     }
 
     /** Returns the number of ranges whose left bound is at or before the token. */
-    private int rangesLeftOf(Token token) {
+    private int countRangesStartingUpTo(Token token) {
         int low = 0;
         int high = ranges.size();
         while (low < high) {
@@ -145,12 +152,15 @@ public final class Coverage {
     }
 
     public boolean contains(Token token) {
-        int last = rangesLeftOf(token)
-                - 1; // Left bounds are exclusive: if the last range starts at the token, the previous range may contain
-        // it.
-        return last >= 0
-                && (ranges.get(last).contains(token)
-                        || (last > 0 && ranges.get(last - 1).contains(token)));
+        int last = countRangesStartingUpTo(token) - 1;
+        if (last < 0) {
+            return false;
+        }
+        if (ranges.get(last).contains(token)) {
+            return true;
+        }
+        // Left bounds are exclusive: if the last range starts at the token, the previous range may contain it.
+        return last > 0 && ranges.get(last - 1).contains(token);
     }
 
     public List<TokenRange> ranges() {
@@ -168,10 +178,10 @@ public final class Coverage {
 
     /** Returns the number of covered tokens that precede {@code part}, which must lie within this coverage. */
     public BigInteger widthBefore(TokenRange part) {
-        int index = rangesLeftOf(part.left()) - 1;
-        var within = TokenPosition.of(part.left())
+        int index = countRangesStartingUpTo(part.left()) - 1;
+        var offsetInRange = TokenPosition.of(part.left())
                 .subtract(TokenPosition.of(ranges.get(index).left()));
-        return widths().before(index).add(within);
+        return widths().widthBefore(index).add(offsetInRange);
     }
 
     private CumulativeWidths widths() {

@@ -8,12 +8,13 @@ import java.util.List;
 /** The prefix sums of the range widths of a {@link Coverage}. */
 sealed interface CumulativeWidths {
     /** Returns the total width of all ranges before the given index. */
-    BigInteger before(int range);
+    BigInteger widthBefore(int range);
 
     BigInteger total();
 
     static CumulativeWidths of(List<TokenRange> ranges) {
-        return !ranges.isEmpty() && ranges.get(0).left() instanceof LongToken ? new OfLongs(ranges) : new OfAny(ranges);
+        boolean hasLongTokens = !ranges.isEmpty() && ranges.get(0).left() instanceof LongToken;
+        return hasLongTokens ? new OfLongs(ranges) : new OfAny(ranges);
     }
 
     /** Prefix sums as unsigned 64-bit values, to save memory: a large ring has millions of ranges. */
@@ -31,14 +32,16 @@ sealed interface CumulativeWidths {
         }
 
         @Override
-        public BigInteger before(int range) {
-            var half = BigInteger.valueOf(sums[range] >>> 1).shiftLeft(1);
-            return (sums[range] & 1) == 0 ? half : half.add(BigInteger.ONE);
+        public BigInteger widthBefore(int range) {
+            // BigInteger.valueOf takes a signed value, so the lowest bit is added separately.
+            var evenPart = BigInteger.valueOf(sums[range] >>> 1).shiftLeft(1);
+            return (sums[range] & 1) == 0 ? evenPart : evenPart.add(BigInteger.ONE);
         }
 
         @Override
         public BigInteger total() {
-            var sum = before(sums.length - 1);
+            var sum = widthBefore(sums.length - 1);
+            // There is at least one range, so a sum of 0 is 2^64 that has overflowed.
             return sum.signum() == 0 ? WHOLE_RING : sum;
         }
     }
@@ -56,7 +59,7 @@ sealed interface CumulativeWidths {
         }
 
         @Override
-        public BigInteger before(int range) {
+        public BigInteger widthBefore(int range) {
             return sums[range];
         }
 

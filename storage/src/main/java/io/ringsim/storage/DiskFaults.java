@@ -9,20 +9,20 @@ import java.util.TreeSet;
 /** The faults currently injected into a disk. Fault injection changes them between two steps of a simulation. */
 public final class DiskFaults {
     private final SortedMap<TableId, SortedSet<String>> corruptSSTables = new TreeMap<>();
-    private int corruptReads;
-    private int corruptWrites;
+    private int corruptReadsLeft;
+    private int corruptWritesLeft;
 
-    private boolean readOnly;
-    private boolean full;
+    private boolean isReadOnly;
+    private boolean isFull;
 
     /** Corrupts the first chunk in each of the next {@code times} reads that start at the beginning of a file. */
     public void corruptNextReads(int times) {
-        corruptReads = times;
+        corruptReadsLeft = times;
     }
 
     /** Corrupts the next {@code times} incoming files, at their first write. */
     public void corruptNextWrites(int times) {
-        corruptWrites = times;
+        corruptWritesLeft = times;
     }
 
     /** Corrupts the SSTable permanently. */
@@ -31,39 +31,41 @@ public final class DiskFaults {
     }
 
     /** Makes every write fail, as on a file system that was remounted read-only. {@code false} clears the fault. */
-    public void readOnly(boolean broken) {
-        readOnly = broken;
+    public void setReadOnly(boolean isReadOnly) {
+        this.isReadOnly = isReadOnly;
     }
 
     public boolean isReadOnly() {
-        return readOnly;
+        return isReadOnly;
     }
 
     /** Makes every write fail because the disk is full. {@code false} clears the fault. */
-    public void full(boolean full) {
-        this.full = full;
+    public void setFull(boolean isFull) {
+        this.isFull = isFull;
     }
 
     public boolean isFull() {
-        return full;
+        return isFull;
     }
 
-    public boolean corruptsRead(TableId table, String sstable, long offset) {
+    /** Returns whether this read is corrupted. A read at offset 0 uses up one of {@link #corruptNextReads}. */
+    public boolean takeReadCorruption(TableId table, String sstable, long offset) {
         if (offset > 0) {
             return false;
         }
         if (corruptSSTables.containsKey(table) && corruptSSTables.get(table).contains(sstable)) {
             return true;
         }
-        corruptReads = Math.max(corruptReads, 0) - 1;
-        return corruptReads >= 0;
+        corruptReadsLeft = Math.max(corruptReadsLeft, 0) - 1;
+        return corruptReadsLeft >= 0;
     }
 
-    public boolean corruptsWrite(long offset) {
+    /** Returns whether this write is corrupted. A write at offset 0 uses up one of {@link #corruptNextWrites}. */
+    public boolean takeWriteCorruption(long offset) {
         if (offset > 0) {
             return false;
         }
-        corruptWrites = Math.max(corruptWrites, 0) - 1;
-        return corruptWrites >= 0;
+        corruptWritesLeft = Math.max(corruptWritesLeft, 0) - 1;
+        return corruptWritesLeft >= 0;
     }
 }

@@ -17,44 +17,48 @@ import org.slf4j.Logger;
 final class DiskOutcomes {
     private DiskOutcomes() {}
 
-    static String messageOf(IOException failed) {
-        return requireNonNullElse(failed.getMessage(), "disk I/O error");
+    static String messageOf(IOException failure) {
+        return requireNonNullElse(failure.getMessage(), "disk I/O error");
     }
 
-    static LocalStore.Refused refused(IOException failed) {
-        if (failed instanceof ReadTooLargeException large) {
-            return new LocalStore.Refused(large.rejection());
+    static LocalStore.Refused toRefusal(IOException failure) {
+        if (failure instanceof ReadTooLargeException tooLarge) {
+            return new LocalStore.Refused(tooLarge.rejection());
         }
         return new LocalStore.Refused(
-                failed instanceof TableDroppedException dropped
+                failure instanceof TableDroppedException dropped
                         ? new Rejection.ObsoleteTable(dropped.table())
-                        : new Rejection.Other(messageOf(failed)));
+                        : new Rejection.Other(messageOf(failure)));
     }
 
     /**
      * Closes a component of a stopping store. A failure is only logged, because all memtable data is also in the commit
      * log.
      */
-    static void close(Closeable part, Logger log) {
+    static void close(Closeable component, Logger log) {
         try {
-            part.close();
-        } catch (IOException failed) {
-            log.info("the store did not shut down cleanly: {}", messageOf(failed));
+            component.close();
+        } catch (IOException failure) {
+            log.info("the store did not shut down cleanly: {}", messageOf(failure));
         }
     }
 
     /** Returns a callback that sends the result to the actor that submitted the task. */
     static <T> Io.Outcome<T> pipeToSelf(
             ActorRef<LocalStore.Command> self,
-            Function<T, LocalStore.Command> result,
-            Function<IOException, LocalStore.Command> failure) {
-        return Io.Outcome.of(value -> self.tell(result.apply(value)), reason -> self.tell(failure.apply(reason)));
+            Function<T, LocalStore.Command> toMessage,
+            Function<IOException, LocalStore.Command> toFailureMessage) {
+        return Io.Outcome.of(
+                value -> self.tell(toMessage.apply(value)), reason -> self.tell(toFailureMessage.apply(reason)));
     }
 
     /** Returns a callback that sends the result to the reply address of a request. */
     static <T, A> Io.Outcome<T> replyingTo(
-            ActorRef<? super A> replyTo, Function<T, ? extends A> result, Function<String, ? extends A> failure) {
+            ActorRef<? super A> replyTo,
+            Function<T, ? extends A> toMessage,
+            Function<String, ? extends A> toFailureMessage) {
         return Io.Outcome.of(
-                value -> replyTo.tell(result.apply(value)), reason -> replyTo.tell(failure.apply(messageOf(reason))));
+                value -> replyTo.tell(toMessage.apply(value)),
+                reason -> replyTo.tell(toFailureMessage.apply(messageOf(reason))));
     }
 }

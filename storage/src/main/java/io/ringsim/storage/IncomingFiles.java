@@ -23,31 +23,45 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The files that a store is receiving by streaming. Each is a temporary file until it is sealed, and then an SSTable
- * that is not yet live. All SSTables that one session received for a table become live atomically. Thread-safe; a call
- * for an aborted session throws.
+ * that is not yet live. A stream, identified by a {@link ReceiveId}, consists of the files that one session receives for
+ * one table. All its SSTables become live atomically.
+ *
+ * <p>A table can become {@linkplain #isObsolete obsolete} while its files arrive. The stream then continues without an
+ * error, and its files are discarded.
+ *
+ * <p>A stream is <em>open</em> from {@link #begin} until it is committed or aborted. Writing to or rewinding a stream that
+ * is not open throws an {@link IOException}. So does sealing or committing, unless the table is obsolete. Thread-safe.
  */
 final class IncomingFiles implements Closeable {
-    private record Name(ReceiveId id, int sequence) implements Comparable<Name> {
-        private static final Comparator<Name> ORDER =
-                Comparator.comparing(Name::id).thenComparingInt(Name::sequence);
+    private record FileId(ReceiveId id, int sequence) implements Comparable<FileId> {
+        private static final Comparator<FileId> ORDER =
+                Comparator.comparing(FileId::id).thenComparingInt(FileId::sequence);
 
         @Override
-        public int compareTo(Name other) {
+        public int compareTo(FileId other) {
             return ORDER.compare(this, other);
         }
     }
 
-    private final StorageEngine engine;
-    private final Supplier<NodeRecord> record;
-    private final SortedMap<ReceiveId, List<SSTableReader>> sealed = new TreeMap<>();
-    private final SortedMap<Name, ContentReceiver> files = new TreeMap<>();
+    /** A step of a stream that has no result. */
+    private interface Step {
+        void run() throws IOException;
+    }
 
-    IncomingFiles(StorageEngine engine, Supplier<NodeRecord> record) {
-        this.record = record;
+    private final StorageEngine engine;
+    private final Supplier<NodeRecord> nodeRecord;
+
+    /** The open streams, each with the SSTables that it has sealed so far. */
+    private final SortedMap<ReceiveId, List<SSTableReader>> openStreams = new TreeMap<>();
+
+    /** The receivers of the files that are not sealed yet. */
+    private final SortedMap<FileId, ContentReceiver> receivers = new TreeMap<>();
+
+    IncomingFiles(StorageEngine engine, Supplier<NodeRecord> nodeRecord) {
+        this.nodeRecord = nodeRecord;
         this.engine = engine;
     }
 
@@ -55,7 +69,7 @@ final class IncomingFiles implements Closeable {
     private record TableContent(IncomingFiles files, ReceiveId id) implements IncomingContent {
         @Override
         public ContentReceiver file(int sequence, long offset) throws IOException {
-            return files.receive(id, sequence, offset);
+            return files.getOrCreateReceiver(id, sequence, offset);
         }
 
         @Override
@@ -65,9 +79,9 @@ final class IncomingFiles implements Closeable {
 
         @Override
         public void discard(int sequence) throws IOException {
-            var discarded = files.discard(id, sequence);
-            if (discarded.isPresent()) {
-                discarded.get().close();
+            var receiver = files.detachReceiver(id, sequence);
+            if (receiver.isPresent()) {
+                receiver.get().close();
             }
         }
     }
@@ -76,127 +90,169 @@ final class IncomingFiles implements Closeable {
         return new TableContent(this, id);
     }
 
+    /** Opens a stream, unless it is already open. */
     synchronized void begin(ReceiveId id) {
-        sealed.putIfAbsent(id, new ArrayList<>());
+        openStreams.putIfAbsent(id, new ArrayList<>());
     }
 
-    private void checkReceiving(ReceiveId id) throws IOException {
-        if (!sealed.containsKey(id)) {
+    private boolean isOpen(ReceiveId id) {
+        return openStreams.containsKey(id);
+    }
+
+    private void checkOpen(ReceiveId id) throws IOException {
+        if (!isOpen(id)) {
             throw new IOException("no incoming stream is open for " + id.table() + " from " + id.peer());
         }
     }
 
     void write(ReceiveId id, int sequence, long offset, Bytes content) throws IOException {
-        receive(id, sequence, offset).append(ByteBuffer.wrap(content.toArray()));
+        getOrCreateReceiver(id, sequence, offset).append(ByteBuffer.wrap(content.toArray()));
     }
 
     /** Returns the receiver of a file, creating it if needed, and checks that the file continues at {@code offset}. */
-    ContentReceiver receive(ReceiveId id, int sequence, long offset) throws IOException {
+    private ContentReceiver getOrCreateReceiver(ReceiveId id, int sequence, long offset) throws IOException {
+        // The table can become unavailable in the middle of a file, so it is checked for every chunk.
+        runOrSkipIfObsolete(id, () -> ensureTableAvailable(id));
+
         ContentReceiver file;
-        unlessObsolete(id, () -> Optional.of(table(id)), Optional.empty());
         synchronized (this) {
-            checkReceiving(id);
-            var name = new Name(id, sequence);
-            var existing = files.get(name);
+            checkOpen(id);
+            var fileId = new FileId(id, sequence);
+            var existing = receivers.get(fileId);
             file = existing == null
-                    ? unlessObsolete(id, () -> table(id).beginReceiving(), ContentReceiver.discarding())
+                    ? runOrSkipIfObsolete(id, () -> createReceiver(id), ContentReceiver.discarding())
                     : existing;
-            files.put(name, file);
+            receivers.put(fileId, file);
         }
-        if (file.received() != offset) {
+        if (file.receivedBytes() != offset) {
             throw new IOException("file " + sequence + " of " + id.table() + " received data at offset " + offset
-                    + ", but expected offset " + file.received());
+                    + ", but expected offset " + file.receivedBytes());
         }
         return file;
     }
 
-    /** Returns the store that receives a table's files, and checks that it is available. */
-    private TableStore table(ReceiveId id) throws IOException {
+    private ContentReceiver createReceiver(ReceiveId id) throws IOException {
+        maybeCreatePaxosTable(id);
+        return findAvailableTable(id).beginReceiving();
+    }
+
+    private void ensureTableAvailable(ReceiveId id) throws IOException {
+        maybeCreatePaxosTable(id);
+        findTable(id).availability().check();
+    }
+
+    /** Creates the Paxos table if the stream is for that table, and this node does not have it yet. */
+    private void maybeCreatePaxosTable(ReceiveId id) throws IOException {
         if (id.table().equals(LocalStore.PAXOS.id())
                 && engine.tables().find(id.table()).isEmpty()) {
             engine.tables().create(List.of(LocalStore.PAXOS));
         }
-        var store = engine.tables()
+    }
+
+    /** Returns the table that receives the files of a stream. Throws if the table is missing or unavailable. */
+    private TableStore findAvailableTable(ReceiveId id) throws IOException {
+        var table = findTable(id);
+        table.availability().check();
+        return table;
+    }
+
+    private TableStore findTable(ReceiveId id) throws IOException {
+        return engine.tables()
                 .find(id.table())
                 .orElseThrow(() -> new IOException("table " + id.table()
                         + " does not exist on this node, but exists on " + id.peer() + "; wait for schema agreement"));
-        store.availability().check();
-        return store;
     }
 
-    /** Runs a step of a stream. Returns the fallback if the step fails and the node no longer needs the table's files. */
-    private <T> T unlessObsolete(ReceiveId id, Io.Task<T> step, T fallback) throws IOException {
+    /** Runs a step of a stream, and ignores its failure if the node no longer needs the table's files. */
+    private void runOrSkipIfObsolete(ReceiveId id, Step step) throws IOException {
         try {
-            return step.run();
-        } catch (IOException failed) {
-            if (isObsolete(id.table())) {
-                Probe.STREAMED_TABLE_DROPPED.reach();
-                return fallback;
-            }
-            throw failed;
+            step.run();
+        } catch (IOException cause) {
+            rethrowUnlessObsolete(id, cause);
         }
     }
 
-    private boolean isObsolete(TableId table) {
-        boolean isTruncated = engine.tables()
-                .latest(table)
-                .map(store -> store.table().id())
-                .filter(latest -> latest.isSameTable(table) && latest.compareTo(table) > 0)
-                .isPresent();
-        return isTruncated
-                || (engine.streamsSurviveSchemaChanges()
-                        && record.get()
-                                .metadata()
-                                .schema()
-                                .filter(schema -> schema.isObsolete(table))
-                                .isPresent());
+    /** Returns the result of a step, or the fallback if the step fails and the node no longer needs the table's files. */
+    private <T> T runOrSkipIfObsolete(ReceiveId id, Io.Task<T> step, T fallback) throws IOException {
+        try {
+            return step.run();
+        } catch (IOException cause) {
+            rethrowUnlessObsolete(id, cause);
+            return fallback;
+        }
     }
 
-    /** Returns whether an open stream is for an incarnation that only a later schema has. */
+    private void rethrowUnlessObsolete(ReceiveId id, IOException cause) throws IOException {
+        if (!isObsolete(id.table())) {
+            throw cause;
+        }
+        Probe.STREAMED_TABLE_DROPPED.reach();
+    }
+
+    /**
+     * Returns whether the node no longer needs files of this incarnation of a table. That is the case after a truncation
+     * and, if streams are configured to survive schema changes, whenever the schema says so, as after a drop.
+     */
+    private boolean isObsolete(TableId table) {
+        return isTruncated(table) || (engine.streamsSurviveSchemaChanges() && isObsoleteInSchema(table));
+    }
+
+    private boolean isTruncated(TableId table) {
+        TableId latest =
+                engine.tables().latest(table).map(store -> store.table().id()).orElse(table);
+        return latest.isSameTable(table) && latest.compareTo(table) > 0;
+    }
+
+    private boolean isObsoleteInSchema(TableId table) {
+        var schema = nodeRecord.get().metadata().schema();
+        return schema.isPresent() && schema.get().isObsolete(table);
+    }
+
+    /**
+     * Returns whether an open stream must wait for a schema change, because the sender has created or truncated the table
+     * and this node has not yet. Always false unless streams are configured to survive schema changes.
+     */
     synchronized boolean awaitsSchema(ReceiveId id) {
-        return engine.streamsSurviveSchemaChanges()
-                && !id.table().isInitial()
-                && sealed.containsKey(id)
-                && engine.tables().find(id.table()).isEmpty()
-                && !isObsolete(id.table());
+        boolean mayWait = engine.streamsSurviveSchemaChanges() && !id.table().isInitial();
+        return mayWait && isOpen(id) && isNotCreatedYet(id.table());
+    }
+
+    private boolean isNotCreatedYet(TableId table) {
+        return engine.tables().find(table).isEmpty() && !isObsolete(table);
     }
 
     /** Discards the unverified tail of a file, and returns the offset at which the transfer must resume. */
     long rewind(ReceiveId id, int sequence) throws IOException {
         ContentReceiver file;
         synchronized (this) {
-            checkReceiving(id);
-            file = files.get(new Name(id, sequence));
+            checkOpen(id);
+            file = receivers.get(new FileId(id, sequence));
         }
         return file == null ? 0 : file.rewind();
     }
 
     /** Stops receiving a file. The caller must close the returned receiver, which deletes the partial file. */
-    Optional<ContentReceiver> discard(ReceiveId id, int sequence) {
-        return Optional.ofNullable(take(id, sequence));
-    }
-
-    private synchronized @Nullable ContentReceiver take(ReceiveId id, int sequence) {
-        return files.remove(new Name(id, sequence));
+    synchronized Optional<ContentReceiver> detachReceiver(ReceiveId id, int sequence) {
+        return Optional.ofNullable(receivers.remove(new FileId(id, sequence)));
     }
 
     /** Completes and fsyncs a received SSTable. Fails if the file is incomplete or has keys outside the coverage. */
     void seal(ReceiveId id, int sequence, Coverage coverage) throws IOException {
-        unlessObsolete(id, () -> finish(id, sequence, coverage), false);
+        runOrSkipIfObsolete(id, () -> finish(id, sequence, coverage));
     }
 
-    private boolean finish(ReceiveId id, int sequence, Coverage coverage) throws IOException {
-        var file = take(id, sequence);
-        if (file == null) {
-            throw new IOException("file " + sequence + " of " + id.table() + " was never received");
-        }
+    /** Turns a file into a sealed SSTable, or deletes it and throws. */
+    private void finish(ReceiveId id, int sequence, Coverage coverage) throws IOException {
+        var file = detachReceiver(id, sequence)
+                .orElseThrow(() -> new IOException("file " + sequence + " of " + id.table() + " was never received"));
         try (file) {
             var sstable = file.finish();
             boolean isSynced = Assertion.RECEIVED_FILES_ARE_DURABLE.check(!sstable.isUnsynced(), "in %s", sstable);
-            if (isSynced && isWithin(sstable, coverage) && addSealed(id, sstable)) {
-                return true;
+            boolean isValid = isSynced && isWithin(sstable, coverage);
+            if (isValid && addSealed(id, sstable)) {
+                return;
             }
-            discard(sstable);
+            deleteSSTable(sstable);
             throw new IOException("file " + sequence + " of " + id.table()
                     + " has keys outside its declared token ranges, or its stream session has ended");
         }
@@ -208,61 +264,66 @@ final class IncomingFiles implements Closeable {
                 == sstable.stats().partitions();
     }
 
+    /** Adds an SSTable to its stream. Returns false if the stream is no longer open. */
     private synchronized boolean addSealed(ReceiveId id, SSTableReader sstable) {
-        var received = sealed.get(id);
+        var received = openStreams.get(id);
         return received != null && received.add(sstable);
     }
 
-    private static void discard(SSTableReader sstable) {
+    private static void deleteSSTable(SSTableReader sstable) {
         sstable.markObsolete();
         sstable.release();
     }
 
-    /** Adds all sealed SSTables to their table atomically, and returns their number. Those of an obsolete table are left to {@link #abort}. */
+    /**
+     * Adds all sealed SSTables of a stream to their table atomically, and returns their number. If the table is obsolete,
+     * returns 0 and leaves the SSTables for {@link #abort} to delete.
+     */
     int commit(ReceiveId id) throws IOException {
-        return unlessObsolete(id, () -> ingest(id), 0);
+        return runOrSkipIfObsolete(id, () -> ingest(id), /* fallback= */ 0);
     }
 
     private int ingest(ReceiveId id) throws IOException {
-        var table = table(id);
+        maybeCreatePaxosTable(id);
+        var table = findAvailableTable(id);
         List<SSTableReader> received;
         synchronized (this) {
-            checkReceiving(id);
-            var unsealed = files.subMap(new Name(id, 0), new Name(id, Integer.MAX_VALUE));
+            checkOpen(id);
+            var unsealed = receivers.subMap(new FileId(id, 0), new FileId(id, Integer.MAX_VALUE));
             Assertion.COMMIT_FOLLOWS_LAST_FILE.require(unsealed.isEmpty(), "a file of %s is not sealed", id.table());
-            received = List.copyOf(sealed.getOrDefault(id, List.of()));
-            sealed.remove(id);
+            received = List.copyOf(openStreams.getOrDefault(id, List.of()));
+            openStreams.remove(id);
         }
 
         table.ingest(received);
-        table.observer().received(id.plan(), id.peer());
+        table.observer().onStreamReceived(id.plan(), id.peer());
         table.compactIfDue();
         return received.size();
     }
 
     /** Deletes all files of a stream session that are not committed. */
     void abort(String plan, NodeId peer, int session) throws IOException {
-        var dropped = new ArrayList<ContentReceiver>();
+        var partialFiles = new ArrayList<ContentReceiver>();
         var discarded = new ArrayList<SSTableReader>();
         synchronized (this) {
-            for (var id : List.copyOf(sealed.keySet())) {
-                if (id.isOf(plan, peer, session)) {
-                    discarded.addAll(sealed.getOrDefault(id, List.of()));
-                    sealed.remove(id);
+            for (var id : List.copyOf(openStreams.keySet())) {
+                if (id.belongsTo(plan, peer, session)) {
+                    discarded.addAll(openStreams.getOrDefault(id, List.of()));
+                    openStreams.remove(id);
                 }
             }
-            for (var name : List.copyOf(files.keySet())) {
-                if (!sealed.containsKey(name.id())) {
-                    var file = files.remove(name);
+            for (var fileId : List.copyOf(receivers.keySet())) {
+                if (!isOpen(fileId.id())) {
+                    var file = receivers.remove(fileId);
                     if (file != null) {
-                        dropped.add(file);
+                        partialFiles.add(file);
                     }
                 }
             }
         }
         Probe.FILES_ABANDONED.reachIf(!discarded.isEmpty());
-        discarded.forEach(IncomingFiles::discard);
-        for (var file : dropped) {
+        discarded.forEach(IncomingFiles::deleteSSTable);
+        for (var file : partialFiles) {
             file.close();
         }
     }
@@ -270,21 +331,21 @@ final class IncomingFiles implements Closeable {
     /** Deletes all uncommitted files. Files that cannot be deleted now are deleted at the next startup. */
     @Override
     public void close() throws IOException {
-        var dropped = new ArrayList<ContentReceiver>();
+        var partialFiles = new ArrayList<ContentReceiver>();
         var discarded = new ArrayList<SSTableReader>();
         synchronized (this) {
-            dropped.addAll(files.values());
-            files.clear();
-            sealed.values().forEach(discarded::addAll);
-            sealed.clear();
+            partialFiles.addAll(receivers.values());
+            receivers.clear();
+            openStreams.values().forEach(discarded::addAll);
+            openStreams.clear();
         }
-        discarded.forEach(IncomingFiles::discard);
+        discarded.forEach(IncomingFiles::deleteSSTable);
         IOException failure = null;
-        for (var file : dropped) {
+        for (var file : partialFiles) {
             try {
                 file.close();
-            } catch (IOException failed) {
-                failure = failed;
+            } catch (IOException cause) {
+                failure = cause;
             }
         }
         if (failure != null) {
@@ -293,6 +354,7 @@ final class IncomingFiles implements Closeable {
     }
 
     synchronized int count() {
-        return files.size() + sealed.values().stream().mapToInt(List::size).sum();
+        return receivers.size()
+                + openStreams.values().stream().mapToInt(List::size).sum();
     }
 }

@@ -14,14 +14,15 @@ public final class MissingData {
     private MissingData() {}
 
     /**
-     * Returns the paths that have lost data, each with a predicate such as {@code is missing}. Changes nothing, and needs
-     * no lock: the node may be running.
+     * Returns the paths that have lost data, each with a description such as {@code is missing}. Changes nothing and does
+     * not lock the disk, so the node may be running.
      */
-    public static SortedMap<String, String> of(Disk disk, Partitioner partitioner) throws IOException {
+    public static SortedMap<String, String> find(Disk disk, Partitioner partitioner) throws IOException {
         var problems = new TreeMap<String, String>();
         for (var entry : Inventory.read(disk).entrySet()) {
             var path = entry.getKey();
-            if (isTable(path) ? disk.list(path).isEmpty() : !disk.exists(path)) {
+            boolean isMissing = isTable(path) ? disk.list(path).isEmpty() : !disk.exists(path);
+            if (isMissing) {
                 problems.put(path, "is missing");
             } else if (isTable(path) && TableStore.isOlder(disk, path, entry.getValue())) {
                 problems.put(path, "is an older copy");
@@ -31,11 +32,13 @@ public final class MissingData {
             return problems;
         }
 
-        // Read last, because a running node may have freed a segment or dropped a table meanwhile.
+        // A running node may have freed a segment or dropped a table during the comparison. Read the inventory again,
+        // and the schema, so that such paths are not reported.
         problems.keySet().retainAll(Inventory.read(disk).keySet());
         var schema = new NodeRecordFile(disk, partitioner).read().metadata().schema();
-        schema.ifPresent(current ->
-                problems.keySet().removeIf(path -> isTable(path) && current.isObsolete(TableDirectories.parse(path))));
+        if (schema.isPresent()) {
+            problems.keySet().removeIf(path -> isTable(path) && schema.get().isObsolete(TableDirectories.parse(path)));
+        }
         return problems;
     }
 

@@ -26,7 +26,9 @@ public final class NodeRecordFile {
     public static final String NAME = "node-record";
 
     private static final int MAGIC = 0x524E5235; // "RNR5" in ASCII
+    /** The size of the magic number and the checksum. */
     private static final int HEAD_BYTES = 2 * Integer.BYTES;
+
     private static final int MAX_BYTES = 256 << 20;
     private static final String REMEDY =
             "restore the node's directory from a backup, or move it aside and replace the node from its replicas";
@@ -38,7 +40,7 @@ public final class NodeRecordFile {
         private static final long serialVersionUID = 1;
 
         private NewerFormat(int format) {
-            super(RingFormat.refusal(format, RingFormat.supported()));
+            super(RingFormat.refusalMessage(format, RingFormat.supported()));
         }
     }
 
@@ -89,6 +91,7 @@ public final class NodeRecordFile {
     public void write(NodeRecord record) throws IOException {
         var body = CODEC.write(record);
         var bytes = ByteBuffer.allocate(HEAD_BYTES + Integer.BYTES + body.length);
+        // The 0 reserves the place of the checksum, which is computed from the bytes that follow it.
         bytes.putInt(MAGIC).putInt(0).putInt(record.metadata().format()).put(body);
         bytes.putInt(Integer.BYTES, crc(bytes.duplicate().position(HEAD_BYTES)));
         Reserve.use(disk, () -> WholeFiles.replace(disk, NAME, bytes.array()));

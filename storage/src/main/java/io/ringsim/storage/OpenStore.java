@@ -6,6 +6,7 @@ import akka.actor.typed.PostStop;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
 import io.ringsim.data.Mutation;
+import io.ringsim.data.Partition;
 import io.ringsim.data.Rejection;
 import io.ringsim.data.TableId;
 import io.ringsim.network.MemoryBudget;
@@ -43,7 +44,7 @@ final class OpenStore {
     }
 
     /** The node's record was written to disk. */
-    private enum Written implements LocalStore.Extension {
+    private enum RecordWritten implements LocalStore.Extension {
         INSTANCE
     }
 
@@ -51,25 +52,27 @@ final class OpenStore {
     private final ExecutorIo io;
     private final DiskTime diskTime;
     private final Executor executor;
-    private final Executor pointReads;
-    private final NodeRecordFile records;
+    private final Executor pointReadExecutor;
+    private final NodeRecordFile recordFile;
     private final StorageEngine engine;
     private final SnapshotHandlers snapshots;
     private final StoreStreamingHandlers streams;
-    private final Stage reads;
-    private final Stage writes;
+    private final Stage readStage;
+    private final Stage writeStage;
 
-    /** The writes that wait for the commit log or for memtable space. */
-    private final MemoryBudget pendingWrites;
+    /** The heap memory of the writes that wait for the commit log or for memtable space. */
+    private final MemoryBudget pendingWriteMemory;
 
     private final SuspendedRanges suspended;
     private final WithheldTables withheld;
 
+    /** The newest node record. It is replaced before its write starts, so it may not be durable yet. */
     private volatile NodeRecord record;
-    private boolean retryScheduled;
+
+    private boolean isRetryScheduled;
 
     /** The record whose write failed. Only tasks of the flush queue use this field. */
-    private volatile @Nullable NodeRecord unsaved;
+    private volatile @Nullable NodeRecord unsavedRecord;
 
     OpenStore(
             ActorContext<LocalStore.Command> context,
@@ -77,7 +80,7 @@ final class OpenStore {
             StorageEngine engine,
             ExecutorIo io,
             Executor executor,
-            NodeRecordFile records,
+            NodeRecordFile recordFile,
             NodeRecord record) {
         this.context = context;
         this.suspended = new SuspendedRanges(context.getSelf());
@@ -85,17 +88,21 @@ final class OpenStore {
         this.io = io;
         this.diskTime = setup.diskTime();
         this.executor = executor;
-        this.pointReads = context.getSystem().dispatchers().lookup(BlockingIo.POINT_READS);
-        this.records = records;
+        this.pointReadExecutor = context.getSystem().dispatchers().lookup(BlockingIo.POINT_READS);
+        this.recordFile = recordFile;
         this.engine = engine;
         this.record = record;
         this.snapshots = new SnapshotHandlers(setup, engine, io, Clock.of(context.getSystem()));
         this.streams = new StoreStreamingHandlers(context, engine, snapshots, io, () -> this.record, withheld);
-        this.pendingWrites = new MemoryBudget(2 * MemoryBudget.share(context.getSystem()));
-        this.reads = new Stage(engine.limits().concurrentReads());
-        this.writes = new Stage(engine.limits().concurrentWrites());
+        this.pendingWriteMemory = new MemoryBudget(2 * MemoryBudget.share(context.getSystem()));
+        this.readStage = new Stage(engine.limits().concurrentReads());
+        this.writeStage = new Stage(engine.limits().concurrentWrites());
     }
 
+    /**
+     * Returns the behavior of the open store. The first matching handler applies, so the order matters: every command
+     * passes {@link SuspendedRanges#intercept} first, and reads of withheld tables are rejected before other reads run.
+     */
     Behavior<LocalStore.Command> behavior() {
         var handlers = Behaviors.receive(LocalStore.Command.class)
                 .onMessage(LocalStore.Command.class, suspended::intercept, handled -> Behaviors.same())
@@ -103,25 +110,22 @@ final class OpenStore {
                 .onMessage(
                         LocalStore.Read.class,
                         read -> withheld.areReadBy(read.query()),
-                        read -> withhold(read.replyTo()))
+                        read -> rejectWithheldRead(read.replyTo()))
                 .onMessage(
                         LocalStore.ReadRange.class,
                         read -> withheld.contains(read.query().table()),
-                        read -> withhold(read.replyTo()))
+                        read -> rejectWithheldRead(read.replyTo()))
                 .onMessage(LocalStore.Read.class, this::onRead)
                 .onMessage(LocalStore.ReadRange.class, this::onReadRange)
-                .onMessage(LocalStore.DefineTables.class, this::onDefine)
+                .onMessage(LocalStore.DefineTables.class, this::onDefineTables)
                 .onMessage(LocalStore.GetLoad.class, this::onGetLoad)
-                .onMessage(LocalStore.LoadRecord.class, this::onRecall)
-                .onMessage(LocalStore.SaveRecord.class, this::onRemember)
-                .onMessage(Maintenance.SaveRecordAndReply.class, this::onNote)
+                .onMessage(LocalStore.LoadRecord.class, this::onLoadRecord)
+                .onMessage(LocalStore.SaveRecord.class, this::onSaveRecord)
+                .onMessage(Maintenance.SaveRecordAndReply.class, this::onSaveRecordAndReply)
                 .onMessage(RecordWriteFailed.class, this::onRecordWriteFailed)
-                .onMessageEquals(RetryRecordWrite.INSTANCE, () -> {
-                    retryScheduled = false;
-                    return onRemember(new LocalStore.SaveRecord(record));
-                })
-                .onMessageEquals(Written.INSTANCE, Behaviors::same)
-                .onMessage(Maintenance.GetOpenResources.class, this::onGetOpen)
+                .onMessageEquals(RetryRecordWrite.INSTANCE, this::onRetryRecordWrite)
+                .onMessageEquals(RecordWritten.INSTANCE, Behaviors::same)
+                .onMessage(Maintenance.GetOpenResources.class, this::onGetOpenResources)
                 .onSignal(PostStop.class, stop -> onStop());
         return new StoreMaintenanceHandlers(engine, io, suspended, () -> record, withheld)
                 .addTo(streams.addTo(snapshots.addTo(handlers)))
@@ -130,47 +134,54 @@ final class OpenStore {
 
     private Behavior<LocalStore.Command> onApply(LocalStore.Apply apply) {
         // Hints, batchlog entries and Paxos state have limits of their own.
-        if (pendingWrites.isFull()
-                && !apply.keyspace().equals(LocalStore.HINTS.id().keyspace())) {
+        boolean isSystemWrite = apply.keyspace().equals(LocalStore.HINTS.id().keyspace());
+        if (pendingWriteMemory.isFull() && !isSystemWrite) {
             apply.replyTo().tell(new LocalStore.Refused(new Rejection.Overloaded("Too many writes wait for the disk")));
             return Behaviors.same();
         }
-        long bytes = MemoryBudget.REQUEST_BYTES
-                + apply.mutation().dataSize()
-                + apply.mutation().updates().stream()
-                        .mapToLong(update -> Memtable.cellOverhead(update.partition()))
-                        .sum();
-        pendingWrites.add(bytes);
-        writes.submit(leaveStage -> executor.execute(() -> {
-            Runnable ended = () -> {
-                pendingWrites.release(bytes);
-                leaveStage.run();
-            };
-            try {
-                engine.apply(
-                        apply.mutation(),
-                        new WriteReply(apply.replyTo(), apply.tracing().on(Tracing.Stage.MUTATION), suspended, ended));
-            } catch (RuntimeException bug) {
-                ended.run();
-                throw bug;
-            }
-        }));
+        long bytes = heapBytesOf(apply.mutation());
+        pendingWriteMemory.add(bytes);
+        writeStage.submit(leaveStage -> executor.execute(() -> applyWrite(apply, bytes, leaveStage)));
         return Behaviors.same();
     }
 
-    private <T> void read(Executor reader, Io.Task<T> task, Io.Outcome<T> reply) {
-        reads.submit(ended -> io.read(
-                reader,
-                task,
-                Io.Outcome.<T>of(
-                        result -> {
-                            reply.succeeded(result);
-                            ended.run();
-                        },
-                        reason -> {
-                            reply.failed(reason);
-                            ended.run();
-                        })));
+    private static long heapBytesOf(Mutation mutation) {
+        long bytes = MemoryBudget.REQUEST_BYTES + mutation.dataSize();
+        for (var update : mutation.updates()) {
+            bytes += Memtable.cellOverhead(update.partition());
+        }
+        return bytes;
+    }
+
+    /** Passes a write to the engine, and releases its memory and its place in the stage when it has finished. */
+    private void applyWrite(LocalStore.Apply apply, long bytes, Runnable leaveStage) {
+        Runnable onFinished = () -> {
+            pendingWriteMemory.release(bytes);
+            leaveStage.run();
+        };
+        try {
+            var tracing = apply.tracing().forStage(Tracing.Stage.MUTATION);
+            engine.apply(apply.mutation(), new WriteReply(apply.replyTo(), tracing, suspended, onFinished));
+        } catch (RuntimeException bug) {
+            onFinished.run();
+            throw bug;
+        }
+    }
+
+    private <T> void submitRead(Executor reader, Io.Task<T> task, Io.Outcome<T> reply) {
+        readStage.submit(leaveStage -> io.read(reader, task, replyThenRun(reply, leaveStage)));
+    }
+
+    private static <T> Io.Outcome<T> replyThenRun(Io.Outcome<T> reply, Runnable action) {
+        return Io.Outcome.of(
+                result -> {
+                    reply.succeeded(result);
+                    action.run();
+                },
+                reason -> {
+                    reply.failed(reason);
+                    action.run();
+                });
     }
 
     /** Rejects a read of a non-local table if this node is not a replica yet. Returns true if the read was rejected. */
@@ -180,7 +191,7 @@ final class OpenStore {
         return rejection.isPresent();
     }
 
-    private Behavior<LocalStore.Command> withhold(ActorRef<? super LocalStore.Refused> replyTo) {
+    private Behavior<LocalStore.Command> rejectWithheldRead(ActorRef<? super LocalStore.Refused> replyTo) {
         replyTo.tell(new LocalStore.Refused(withheld.reason()));
         return Behaviors.same();
     }
@@ -189,116 +200,128 @@ final class OpenStore {
         if (rejectIfNotReplica(read.query().table(), read.replyTo())) {
             return Behaviors.same();
         }
-        read(
-                pointReads,
-                () -> {
-                    diskTime.beginRead();
-                    var partition = engine.read(read.query(), read.tracing().on(Tracing.Stage.READ));
-                    diskTime.endRead(partition.dataSize());
-                    return partition;
-                },
-                Io.Outcome.of(rows -> read.replyTo().tell(new LocalStore.Rows(rows)), refusing(read.replyTo())));
+        submitRead(
+                pointReadExecutor,
+                () -> readPartition(read),
+                Io.Outcome.of(rows -> read.replyTo().tell(new LocalStore.Rows(rows)), replyingRefused(read.replyTo())));
         return Behaviors.same();
+    }
+
+    private Partition readPartition(LocalStore.Read read) throws IOException {
+        diskTime.beginRead();
+        var partition = engine.read(read.query(), read.tracing().forStage(Tracing.Stage.READ));
+        diskTime.endRead(partition.dataSize());
+        return partition;
     }
 
     private Behavior<LocalStore.Command> onReadRange(LocalStore.ReadRange read) {
         if (rejectIfNotReplica(read.query().table(), read.replyTo())) {
             return Behaviors.same();
         }
-        read(executor, () -> readPage(read), Io.Outcome.of(read.replyTo()::tell, refusing(read.replyTo())));
+        submitRead(
+                executor, () -> readPage(read), Io.Outcome.of(read.replyTo()::tell, replyingRefused(read.replyTo())));
         return Behaviors.same();
     }
 
     private LocalStore.Page readPage(LocalStore.ReadRange read) throws IOException {
         var table = read.query().table();
-        return LocalStore.isSystemTable(table) && engine.tables().find(table).isEmpty()
+        boolean isUnusedSystemTable =
+                LocalStore.isSystemTable(table) && engine.tables().find(table).isEmpty();
+        return isUnusedSystemTable
                 ? LocalStore.Page.EMPTY
-                : new LocalStore.Page(engine.read(read.query(), read.tracing().on(Tracing.Stage.READ)));
+                : new LocalStore.Page(engine.read(read.query(), read.tracing().forStage(Tracing.Stage.READ)));
     }
 
-    private Behavior<LocalStore.Command> onDefine(LocalStore.DefineTables define) {
-        snapshots.takeAutomatic(
-                define.snapshots(),
-                () -> engine.tables()
-                        .define(
-                                this::requireSavedRecord,
-                                define.dropped(),
-                                define.tables(),
-                                applied(define.replyTo())));
+    private Behavior<LocalStore.Command> onDefineTables(LocalStore.DefineTables define) {
+        Runnable changeTables = () -> engine.tables()
+                .define(
+                        this::retryFailedRecordWrite,
+                        define.dropped(),
+                        define.tables(),
+                        replyingApplied(define.replyTo()));
+        snapshots.takeAutomatic(define.snapshots(), changeTables);
         return Behaviors.same();
     }
 
     /**
-     * Retries a failed write of the record. Tables must not change before the schema is durable: a restart would then
-     * skip the commit log entries of the new tables.
+     * Writes the node record again if its last write failed, and throws if this attempt fails too. Runs before a schema
+     * change, because tables must not change before the schema is durable: a restart would then skip the commit log
+     * entries of the new tables. Returns true only because a task needs a result.
      */
-    private boolean requireSavedRecord() throws IOException {
-        var pending = unsaved;
-        return pending == null || save(pending);
+    private boolean retryFailedRecordWrite() throws IOException {
+        var pending = unsavedRecord;
+        return pending == null || writeRecord(pending);
     }
 
-    private boolean save(NodeRecord next) throws IOException {
-        unsaved = next;
+    /** Writes the record to disk and returns true. After a failure, the record remains in {@link #unsavedRecord}. */
+    private boolean writeRecord(NodeRecord newRecord) throws IOException {
+        unsavedRecord = newRecord;
         try {
-            records.write(next);
-        } catch (IOException failed) {
-            engine.countFailure(failed);
-            throw failed;
+            recordFile.write(newRecord);
+        } catch (IOException failure) {
+            engine.recordDiskFailure(failure);
+            throw failure;
         }
-        Probe.VOTE_SYNCED.reachIf(next.metadata().vote().promised().isPresent());
-        unsaved = null;
+        Probe.VOTE_SYNCED.reachIf(newRecord.metadata().vote().promised().isPresent());
+        unsavedRecord = null;
         return true;
     }
 
-    private static Io.Outcome<Long> applied(ActorRef<? super LocalStore.ApplyOutcome> replyTo) {
-        return Io.Outcome.of(bytes -> replyTo.tell(new LocalStore.Applied()), refusing(replyTo));
+    private static Io.Outcome<Long> replyingApplied(ActorRef<? super LocalStore.ApplyOutcome> replyTo) {
+        return Io.Outcome.of(bytes -> replyTo.tell(new LocalStore.Applied()), replyingRefused(replyTo));
     }
 
-    private static Consumer<IOException> refusing(ActorRef<? super LocalStore.Refused> replyTo) {
-        return failed -> replyTo.tell(DiskOutcomes.refused(failed));
+    private static Consumer<IOException> replyingRefused(ActorRef<? super LocalStore.Refused> replyTo) {
+        return failure -> replyTo.tell(DiskOutcomes.toRefusal(failure));
     }
 
-    private Behavior<LocalStore.Command> onGetLoad(LocalStore.GetLoad get) {
-        get.replyTo().tell(new LocalStore.Load(engine.bytes()));
+    private Behavior<LocalStore.Command> onGetLoad(LocalStore.GetLoad request) {
+        request.replyTo().tell(new LocalStore.Load(engine.totalBytes()));
         return Behaviors.same();
     }
 
-    private Behavior<LocalStore.Command> onRecall(LocalStore.LoadRecord recall) {
-        recall.replyTo().tell(record);
+    private Behavior<LocalStore.Command> onLoadRecord(LocalStore.LoadRecord load) {
+        load.replyTo().tell(record);
         return Behaviors.same();
     }
 
-    private Behavior<LocalStore.Command> onRemember(LocalStore.SaveRecord remember) {
-        write(
-                remember.record(),
-                DiskOutcomes.pipeToSelf(context.getSelf(), written -> Written.INSTANCE, RecordWriteFailed::new));
+    private Behavior<LocalStore.Command> onSaveRecord(LocalStore.SaveRecord command) {
+        replaceRecord(
+                command.record(),
+                DiskOutcomes.pipeToSelf(context.getSelf(), written -> RecordWritten.INSTANCE, RecordWriteFailed::new));
         return Behaviors.same();
     }
 
-    private Behavior<LocalStore.Command> onNote(Maintenance.SaveRecordAndReply note) {
-        write(
-                note.record(),
-                DiskOutcomes.replyingTo(note.replyTo(), written -> new Maintenance.Done(0), Maintenance.Failed::new));
+    private Behavior<LocalStore.Command> onSaveRecordAndReply(Maintenance.SaveRecordAndReply command) {
+        replaceRecord(
+                command.record(),
+                DiskOutcomes.replyingTo(
+                        command.replyTo(), written -> new Maintenance.Done(/* bytes= */ 0), Maintenance.Failed::new));
         return Behaviors.same();
     }
 
-    private void write(NodeRecord next, Io.Outcome<Boolean> outcome) {
-        record = next;
-        io.run(Io.TaskQueue.FLUSH, () -> save(next), outcome);
+    private void replaceRecord(NodeRecord newRecord, Io.Outcome<Boolean> outcome) {
+        record = newRecord;
+        io.run(Io.TaskQueue.FLUSH, () -> writeRecord(newRecord), outcome);
     }
 
-    private Behavior<LocalStore.Command> onRecordWriteFailed(RecordWriteFailed failed) {
+    private Behavior<LocalStore.Command> onRecordWriteFailed(RecordWriteFailed failure) {
         context.getLog()
-                .error("failed to persist the node record, will retry: {}", DiskOutcomes.messageOf(failed.reason()));
-        if (!retryScheduled) {
-            retryScheduled = true;
+                .error("failed to persist the node record, will retry: {}", DiskOutcomes.messageOf(failure.reason()));
+        if (!isRetryScheduled) {
+            isRetryScheduled = true;
             context.scheduleOnce(RETRY_DELAY, context.getSelf(), RetryRecordWrite.INSTANCE);
         }
         return Behaviors.same();
     }
 
-    private Behavior<LocalStore.Command> onGetOpen(Maintenance.GetOpenResources get) {
-        get.replyTo().tell(streams.openFiles());
+    private Behavior<LocalStore.Command> onRetryRecordWrite() {
+        isRetryScheduled = false;
+        return onSaveRecord(new LocalStore.SaveRecord(record));
+    }
+
+    private Behavior<LocalStore.Command> onGetOpenResources(Maintenance.GetOpenResources request) {
+        request.replyTo().tell(streams.openFiles());
         return Behaviors.same();
     }
 
@@ -307,8 +330,8 @@ final class OpenStore {
      * before it releases the data directory.
      */
     private Behavior<LocalStore.Command> onStop() {
-        reads.clear();
-        writes.clear();
+        readStage.clear();
+        writeStage.clear();
         io.shutdown();
         streams.close();
         DiskOutcomes.close(engine, context.getLog());
@@ -320,7 +343,7 @@ final class OpenStore {
             ActorRef<? super LocalStore.ApplyOutcome> replyTo,
             Tracing tracing,
             SuspendedRanges suspended,
-            Runnable ended)
+            Runnable onFinished)
             implements PendingWrite {
         @Override
         public void check(Mutation mutation) throws IOException {
@@ -328,15 +351,15 @@ final class OpenStore {
         }
 
         @Override
-        public void acknowledged() {
+        public void onAcknowledged() {
             replyTo.tell(new LocalStore.Applied());
-            ended.run();
+            onFinished.run();
         }
 
         @Override
-        public void refused(IOException reason) {
-            replyTo.tell(DiskOutcomes.refused(reason));
-            ended.run();
+        public void onRefused(IOException reason) {
+            replyTo.tell(DiskOutcomes.toRefusal(reason));
+            onFinished.run();
         }
     }
 }

@@ -23,32 +23,43 @@ final class OutgoingFiles {
         /**
          * Creates the outgoing file for a selected part of an SSTable.
          *
-         * <p>The engine's settings decide whether a fully selected SSTable is streamed component by component.
+         * <p>Reads do not check the state of a live table, so this method suits the SSTables of a snapshot.
+         * The engine's settings decide whether a fully selected SSTable is streamed component by component.
          */
         static Outgoing of(TableId table, Selection.Part part, StorageEngine engine) throws IOException {
             var sstable = part.sstable();
-            boolean sendEntire = engine.streamsEntire() && part.whole();
+            boolean sendEntire = engine.streamsEntireSSTables() && part.whole();
             var source = sendEntire ? sstable.entireSource() : sstable.source(part.sections());
             var ranges = part.sections().stream().map(SSTableSection::range).toList();
             var file = new StreamableFile(
                     table,
                     sstable.id().toString(),
                     Coverage.of(ranges),
-                    source.length(),
-                    source.length(),
+                    /* bytes= */ source.length(),
+                    /* stored= */ source.length(),
                     sendEntire ? sstable.components().size() : 1);
             return new Outgoing(file, part, source);
         }
 
+        boolean isFrom(TableId table, String sstable) {
+            return file.table().equals(table) && file.sstable().equals(sstable);
+        }
+
         /** Creates the outgoing file for a live SSTable, whose corruption quarantines its table. */
         static Outgoing of(TableStore table, Selection.Part part, StorageEngine engine) throws IOException {
-            var plain = of(table.table().id(), part, engine);
+            var unguarded = of(table.table().id(), part, engine);
             return new Outgoing(
-                    plain.file(), part, new GuardedSource(table, plain.source(), engine.streamsSurviveSchemaChanges()));
+                    unguarded.file(),
+                    part,
+                    new GuardedSource(table, unguarded.source(), engine.streamsSurviveSchemaChanges()));
         }
     }
 
-    /** A content source that fails once its table is quarantined. It survives a truncation, and optionally a drop. */
+    /**
+     * The content of a live SSTable. Transfers fail once the table is quarantined, and continue after a truncation.
+     *
+     * @param survivesDrop whether transfers also continue after the table has been dropped
+     */
     private record GuardedSource(TableStore table, ContentSource content, boolean survivesDrop)
             implements ContentSource {
         @Override
@@ -63,7 +74,7 @@ final class OutgoingFiles {
             } else {
                 table.availability().check();
             }
-            table.availability().guarded(() -> {
+            table.availability().runGuarded(() -> {
                 content.transfer(offset, count, to);
                 return true;
             });
@@ -73,41 +84,39 @@ final class OutgoingFiles {
     private final SortedMap<String, List<Outgoing>> selections = new TreeMap<>();
 
     /** Registers the files of a selection, and takes ownership of their SSTable references. */
-    synchronized List<StreamableFile> add(String selection, List<Outgoing> files) {
-        selections.computeIfAbsent(selection, any -> new ArrayList<>()).addAll(files);
+    synchronized List<StreamableFile> add(String selectionName, List<Outgoing> files) {
+        selections.computeIfAbsent(selectionName, any -> new ArrayList<>()).addAll(files);
         return files.stream().map(Outgoing::file).toList();
     }
 
     /** Returns the content of a selected file, or throws if the file has been released. */
-    synchronized ContentSource source(String selection, TableId table, String sstable) throws IOException {
-        for (var outgoing : selections.getOrDefault(selection, List.of())) {
-            if (outgoing.file().table().equals(table)
-                    && outgoing.file().sstable().equals(sstable)) {
+    synchronized ContentSource source(String selectionName, TableId table, String sstable) throws IOException {
+        for (var outgoing : selections.getOrDefault(selectionName, List.of())) {
+            if (outgoing.isFrom(table, sstable)) {
                 return outgoing.source();
             }
         }
         throw new IOException(sstable + " of " + table + " is no longer selected for streaming");
     }
 
-    synchronized void release(String selection, TableId table, String sstable) {
-        var held = selections.getOrDefault(selection, List.of());
-        for (var outgoing : held) {
-            if (outgoing.file().table().equals(table)
-                    && outgoing.file().sstable().equals(sstable)) {
-                held.remove(outgoing);
+    synchronized void release(String selectionName, TableId table, String sstable) {
+        var files = selections.getOrDefault(selectionName, List.of());
+        for (var outgoing : files) {
+            if (outgoing.isFrom(table, sstable)) {
+                files.remove(outgoing);
                 outgoing.part().sstable().release();
                 break;
             }
         }
-        if (held.isEmpty()) {
-            selections.remove(selection);
+        if (files.isEmpty()) {
+            selections.remove(selectionName);
         }
     }
 
-    synchronized void releaseAll(String selection) {
-        var held = selections.remove(selection);
-        if (held != null) {
-            held.forEach(outgoing -> outgoing.part().sstable().release());
+    synchronized void releaseAll(String selectionName) {
+        var files = selections.remove(selectionName);
+        if (files != null) {
+            files.forEach(outgoing -> outgoing.part().sstable().release());
         }
     }
 

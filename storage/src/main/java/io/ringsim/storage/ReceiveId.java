@@ -6,7 +6,7 @@ import io.ringsim.ring.NodeId;
 /** The identifier of the files that one stream session receives for one table. These files become live atomically. */
 public record ReceiveId(String plan, NodeId peer, int session, TableId table) implements Comparable<ReceiveId> {
     /** Returns whether these files belong to the given stream session. */
-    public boolean isOf(String otherPlan, NodeId otherPeer, int otherSession) {
+    public boolean belongsTo(String otherPlan, NodeId otherPeer, int otherSession) {
         return plan.equals(otherPlan) && peer.equals(otherPeer) && session == otherSession;
     }
 

@@ -9,18 +9,20 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Data of a size-only table, as a set of tokens and write times. Immutable.
+ * The data of a size-only table, which stores no rows. The data is modeled as a set of pairs of a token and a
+ * {@linkplain WriteTimes write time}. Immutable.
  *
- * <p>SSTables, streams and hints all consist of such data, and have its size. A compaction is a union, a cleanup or a
- * stream is an intersection, and the writes that a replica has missed are a difference.
+ * <p>SSTables, streams and hints each hold such a set, from which their size in bytes is computed. A compaction is a
+ * union, a cleanup or a stream is an intersection, and the writes that a replica has missed are a difference.
  */
 public final class SizedData {
     public static final SizedData NONE = new SizedData(List.of());
 
     /**
-     * The writes to some ranges at some times.
+     * The writes to every token of the ranges at every one of the times.
      *
-     * @param density the bytes on disk for each token and time. Replicas with different stated loads differ in it.
+     * @param density the bytes on disk per token and per unit of write time. Two replicas of the same writes have
+     *     different densities if different loads were stated for them.
      */
     public record Piece(Coverage ranges, WriteTimes times, double density) {
         public double bytes() {
@@ -31,23 +33,26 @@ public final class SizedData {
             return ranges.isEmpty() || times.isEmpty();
         }
 
-        private Piece with(Coverage otherRanges) {
+        private Piece withRanges(Coverage otherRanges) {
             return new Piece(otherRanges, times, density);
         }
 
-        private Piece with(WriteTimes otherTimes) {
+        private Piece withTimes(WriteTimes otherTimes) {
             return new Piece(ranges, otherTimes, density);
         }
 
         private boolean overlaps(Piece other) {
-            return times.oldest() <= other.times.newest()
-                    && other.times.oldest() <= times.newest()
-                    && !ranges.intersect(other.ranges).isEmpty()
+            // A quick test, which saves most of the intersections.
+            boolean areTimesApart = times.oldest() > other.times.newest() || other.times.oldest() > times.newest();
+            if (areTimesApart) {
+                return false;
+            }
+            return !ranges.intersect(other.ranges).isEmpty()
                     && !times.intersect(other.times).isEmpty();
         }
     }
 
-    /** A piece in the header of a streamed file. */
+    /** The serializable form of a {@link Piece}, which is sent in the header of a streamed file. */
     public record EncodedPiece(List<TokenRange> ranges, List<Long> times, long densityBits) {}
 
     private final List<Piece> pieces;
@@ -68,21 +73,24 @@ public final class SizedData {
         return bytes == 0 || piece.isEmpty() ? NONE : new SizedData(List.of(piece));
     }
 
-    /** Close tokens of an order-preserving partitioner can all have the same {@link TokenPosition}. */
+    /**
+     * Returns the width of the ranges, but at least 1. The width can be 0, because close tokens of an order-preserving
+     * partitioner can all have the same {@link TokenPosition}.
+     */
     private static double widthOf(Coverage ranges) {
         return Math.max(1, ranges.width().doubleValue());
     }
 
-    /** Returns the union. Of two copies of a write, it has the larger. */
+    /** Returns the union. Where pieces overlap, the piece with the higher density is kept. */
     public static SizedData union(List<SizedData> parts) {
         var byDensity = new ArrayList<Piece>();
         parts.forEach(part -> byDensity.addAll(part.pieces));
         byDensity.sort(Comparator.comparingDouble(Piece::density).reversed());
         var disjoint = new ArrayList<Piece>();
-        for (var piece : merged(byDensity)) {
+        for (var piece : mergePieces(byDensity)) {
             disjoint.addAll(subtract(List.of(piece), disjoint));
         }
-        return new SizedData(merged(disjoint));
+        return new SizedData(mergePieces(disjoint));
     }
 
     public SizedData plus(SizedData other) {
@@ -91,17 +99,22 @@ public final class SizedData {
 
     public SizedData minus(SizedData other) {
         var rest = subtract(pieces, other.pieces);
-        return rest.equals(pieces) ? this : new SizedData(merged(rest));
+        return rest.equals(pieces) ? this : new SizedData(mergePieces(rest));
     }
 
+    /**
+     * Returns the parts of the pieces that no removed piece covers. A piece that overlaps a removed piece leaves two
+     * parts: its other ranges at all of its times, and the common ranges at its other times.
+     */
     private static List<Piece> subtract(List<Piece> pieces, List<Piece> removed) {
         var rest = new ArrayList<>(pieces);
         for (var hole : removed) {
             for (int i = rest.size() - 1; i >= 0; i--) {
                 if (rest.get(i).overlaps(hole)) {
                     var piece = rest.remove(i);
-                    rest.add(piece.with(piece.ranges.minus(hole.ranges)));
-                    rest.add(piece.with(piece.ranges.intersect(hole.ranges)).with(piece.times.minus(hole.times)));
+                    rest.add(piece.withRanges(piece.ranges.minus(hole.ranges)));
+                    rest.add(piece.withRanges(piece.ranges.intersect(hole.ranges))
+                            .withTimes(piece.times.minus(hole.times)));
                     rest.removeIf(Piece::isEmpty);
                 }
             }
@@ -110,18 +123,25 @@ public final class SizedData {
     }
 
     /** Joins the pieces that differ only in their times, and then those that differ only in their ranges. */
-    private static List<Piece> merged(List<Piece> pieces) {
+    private static List<Piece> mergePieces(List<Piece> pieces) {
         if (pieces.size() < 2) {
             return pieces;
         }
+        // The keys are pieces in which a constant replaces the component that may differ.
         var timesByRanges = new LinkedHashMap<Piece, WriteTimes>();
-        pieces.forEach(piece -> timesByRanges.merge(piece.with(WriteTimes.PAST), piece.times, WriteTimes::union));
-        var rangesByTimes = new LinkedHashMap<Piece, List<Piece>>();
-        timesByRanges.forEach((piece, times) -> rangesByTimes
-                .computeIfAbsent(new Piece(Coverage.NONE, times, piece.density), any -> new ArrayList<>())
-                .add(piece));
+        for (var piece : pieces) {
+            timesByRanges.merge(piece.withTimes(WriteTimes.PAST), piece.times, WriteTimes::union);
+        }
+
+        var piecesByTimes = new LinkedHashMap<Piece, List<Piece>>();
+        for (var entry : timesByRanges.entrySet()) {
+            var piece = entry.getKey();
+            var key = new Piece(Coverage.NONE, entry.getValue(), piece.density);
+            piecesByTimes.computeIfAbsent(key, any -> new ArrayList<>()).add(piece);
+        }
+
         var merged = new ArrayList<Piece>();
-        rangesByTimes.forEach((key, group) -> merged.add(key.with(coverageOf(group))));
+        piecesByTimes.forEach((key, group) -> merged.add(key.withRanges(coverageOf(group))));
         return merged;
     }
 
@@ -134,26 +154,29 @@ public final class SizedData {
         return Coverage.of(ranges);
     }
 
+    /** Returns the data whose tokens lie in the ranges. */
     public SizedData within(Coverage ranges) {
-        return narrowed(piece -> piece.with(piece.ranges.intersect(ranges)));
+        return narrowPieces(piece -> piece.withRanges(piece.ranges.intersect(ranges)));
     }
 
+    /** Returns the data whose tokens do not lie in the ranges. */
     public SizedData outside(Coverage ranges) {
-        return narrowed(piece -> piece.with(piece.ranges.minus(ranges)));
+        return narrowPieces(piece -> piece.withRanges(piece.ranges.minus(ranges)));
     }
 
+    /** Returns the data that was written at the given times. */
     public SizedData during(WriteTimes times) {
-        return narrowed(piece -> piece.with(piece.times.intersect(times)));
+        return narrowPieces(piece -> piece.withTimes(piece.times.intersect(times)));
     }
 
     /** Returns a share of the data, from 0 to 1: the oldest writes of each piece. */
     public SizedData first(double share) {
-        return narrowed(piece -> piece.with(piece.times.first(share)));
+        return narrowPieces(piece -> piece.withTimes(piece.times.first(share)));
     }
 
-    private SizedData narrowed(UnaryOperator<Piece> part) {
+    private SizedData narrowPieces(UnaryOperator<Piece> narrow) {
         var parts = new ArrayList<>(pieces);
-        parts.replaceAll(part);
+        parts.replaceAll(narrow);
         parts.removeIf(Piece::isEmpty);
         return parts.equals(pieces) ? this : new SizedData(parts);
     }

@@ -40,8 +40,9 @@ public record SnapshotFiles(Disk disk) {
     public static final String ROOT = "snapshots";
 
     private static final String MANIFEST = "snapshot-manifest";
-    private static final String NEWER = "use the release of RingSim that took the snapshot, or a later one";
-    private static final String MERGE =
+    private static final String NEWER_FORMAT_REMEDY =
+            "use the release of RingSim that took the snapshot, or a later one";
+    private static final String MISSING_FILE_REMEDY =
             "copy the whole snapshot, and merge its parts from all data directories of its node into one directory";
     private static final int MAX_BYTES = 256 << 20;
     private static final WireCodec CODEC = new WireCodec(MAX_BYTES);
@@ -49,8 +50,8 @@ public record SnapshotFiles(Disk disk) {
     /** Limits a search that follows a loop of symbolic links. */
     private static final int MAX_DEPTH = 8;
 
-    /** Returns the snapshots below a directory of the host, or these if there is none. */
-    SnapshotFiles at(Optional<Path> root) throws IOException {
+    /** Returns the snapshots below a directory of the host, or this instance if no directory is given. */
+    SnapshotFiles rootedAt(Optional<Path> root) throws IOException {
         if (root.isPresent() && !Files.isDirectory(root.get())) {
             throw new IOException(
                     root.get().toAbsolutePath() + " is not a directory on this host; copy the snapshots there");
@@ -66,8 +67,8 @@ public record SnapshotFiles(Disk disk) {
         return directory.isEmpty() ? name : directory + "/" + name;
     }
 
-    private static String directoryOf(String snapshot, TableId table) {
-        return child(snapshot, table.keyspace() + "/" + table.table());
+    private static String directoryOf(String snapshotDirectory, TableId table) {
+        return child(snapshotDirectory, table.keyspace() + "/" + table.table());
     }
 
     boolean exists(String name) throws IOException {
@@ -95,7 +96,7 @@ public record SnapshotFiles(Disk disk) {
                         .toList());
     }
 
-    /** Completes a snapshot whose SSTables are linked. */
+    /** Writes the schema file and then the manifest. The SSTables must already be {@linkplain #link linked}. */
     void complete(Snapshots.Manifest manifest, String cql) throws IOException {
         var directory = directoryOf(manifest.spec().name());
         WholeFiles.write(disk, child(directory, "schema.cql"), cql.getBytes(StandardCharsets.UTF_8));
@@ -106,7 +107,7 @@ public record SnapshotFiles(Disk disk) {
         WholeFiles.replace(disk, child(directory, MANIFEST), content.array());
     }
 
-    private Snapshots.Manifest read(String directory) throws IOException {
+    private Snapshots.Manifest readManifest(String directory) throws IOException {
         var path = child(directory, MANIFEST);
         var remedy = "use another copy of the snapshot, or delete it";
         var content = WholeFiles.read(disk, path, Integer.BYTES, MAX_BYTES, remedy);
@@ -119,7 +120,11 @@ public record SnapshotFiles(Disk disk) {
         } catch (UnreadableException unreadable) {
             // The checksum is valid, so the snapshot must not be deleted as corrupt.
             throw new CorruptFileException(
-                    path, Integer.BYTES, "unknown content: " + unreadable.getMessage(), NEWER, unreadable);
+                    path,
+                    Integer.BYTES,
+                    "unknown content: " + unreadable.getMessage(),
+                    NEWER_FORMAT_REMEDY,
+                    unreadable);
         }
     }
 
@@ -127,36 +132,43 @@ public record SnapshotFiles(Disk disk) {
     public Snapshots.Found find(Optional<Path> root) throws IOException {
         var snapshots = new ArrayList<Snapshots.Stored>();
         var problems = new ArrayList<String>();
-        at(root).find(root, root.isPresent() ? "" : ROOT, 0, snapshots, problems);
+        var startDirectory = root.isPresent() ? "" : ROOT;
+        rootedAt(root).collectSnapshots(root, startDirectory, /* depth= */ 0, snapshots, problems);
         return new Snapshots.Found(snapshots, problems);
     }
 
-    private void find(
+    /** Searches a directory recursively. Adds each complete snapshot, and a message for each damaged one, to the lists. */
+    private void collectSnapshots(
             Optional<Path> root, String directory, int depth, List<Snapshots.Stored> snapshots, List<String> problems)
             throws IOException {
         var names = disk.list(directory);
         if (names.contains(MANIFEST)) {
             try {
-                snapshots.add(new Snapshots.Stored(root, directory, read(directory)));
+                snapshots.add(new Snapshots.Stored(root, directory, readManifest(directory)));
             } catch (CorruptFileException corrupt) {
                 problems.add(prefixOf(root) + corrupt.getMessage());
             }
-        } else if (root.isPresent()
-                && names.stream().anyMatch(name -> SSTableId.ofFile(name).isPresent())) {
-            // Without a root, these belong to a snapshot that is being taken or deleted.
-            problems.add(prefixOf(root) + directory + " has SSTables, but their " + MANIFEST + " is missing; " + MERGE);
+        } else if (root.isPresent() && containsSSTables(names)) {
+            // This is no problem among the node's own snapshots, where it means that one is being taken or deleted.
+            problems.add(prefixOf(root) + directory + " has SSTables, but their " + MANIFEST + " is missing; "
+                    + MISSING_FILE_REMEDY);
         } else if (depth < MAX_DEPTH) {
             for (var name : TableDirectories.subdirectories(disk, directory)) {
                 if (mayHoldSnapshots(directory, name)) {
-                    find(root, child(directory, name), depth + 1, snapshots, problems);
+                    collectSnapshots(root, child(directory, name), depth + 1, snapshots, problems);
                 }
             }
         }
     }
 
+    private static boolean containsSSTables(List<String> fileNames) {
+        return fileNames.stream().anyMatch(name -> SSTableId.ofFile(name).isPresent());
+    }
+
+    /** Returns false for the subdirectories that a search skips: the live tables of a node, and {@code lost+found}. */
     private boolean mayHoldSnapshots(String directory, String name) throws IOException {
-        boolean isLive = name.equals(TableDirectories.ROOT) && disk.exists(child(directory, RealDisk.LOCK));
-        return !isLive && !name.equals("lost+found");
+        boolean holdsLiveTables = name.equals(TableDirectories.ROOT) && disk.exists(child(directory, RealDisk.LOCK));
+        return !holdsLiveTables && !name.equals("lost+found");
     }
 
     /** Returns the text that turns a path below the root into a path of the host. */
@@ -166,7 +178,7 @@ public record SnapshotFiles(Disk disk) {
 
     /** Reads a whole SSTable of a snapshot and returns true. Throws if one of its files is missing or corrupt. */
     boolean verify(Snapshots.Stored snapshot, TableId table, long generation) throws IOException {
-        var source = at(snapshot.root()).disk;
+        var source = rootedAt(snapshot.root()).disk;
         var directory = directoryOf(snapshot.directory(), table);
         var problems = SSTableVerifier.verify(source, directory, new SSTableId(generation));
         if (problems.isEmpty()) {
@@ -176,24 +188,33 @@ public record SnapshotFiles(Disk disk) {
         var prefix = prefixOf(snapshot.root());
         var remedy = "replace the file with an intact copy, or move " + prefix + snapshot.directory()
                 + " away to load only the snapshots of the other nodes";
-        throw new IOException(prefix + corrupt.finding() + "; " + (source.exists(corrupt.path()) ? remedy : MERGE));
+        throw new IOException(
+                prefix + corrupt.finding() + "; " + (source.exists(corrupt.path()) ? remedy : MISSING_FILE_REMEDY));
     }
 
-    /** Opens an SSTable of a snapshot. The caller releases the reader. */
+    /**
+     * Opens an SSTable of a snapshot, and marks the ranges in which the manifest lists it as an old copy (see
+     * {@code Maintenance.SetAside}). The caller must release the reader.
+     */
     public SSTableReader open(Snapshots.Stored snapshot, TableMetadata table, long generation, Partitioner partitioner)
             throws IOException {
         var directory = directoryOf(snapshot.directory(), table.id());
-        var sstable =
-                SSTableReader.open(at(snapshot.root()).disk, directory, new SSTableId(generation), table, partitioner);
-        snapshot.manifest().tables().stream()
-                .filter(files -> files.table().named().equals(table.id().named()))
-                .flatMap(files -> files.oldCopies().stream())
-                .filter(copy -> copy.generation() == generation)
-                .forEach(copy -> sstable.setOldCopy(copy.ranges()));
+        var sstable = SSTableReader.open(
+                rootedAt(snapshot.root()).disk, directory, new SSTableId(generation), table, partitioner);
+        for (var files : snapshot.manifest().tables()) {
+            if (!files.table().withoutIncarnation().equals(table.id().withoutIncarnation())) {
+                continue;
+            }
+            for (var copy : files.oldCopies()) {
+                if (copy.generation() == generation) {
+                    sstable.setOldCopy(copy.ranges());
+                }
+            }
+        }
         return sstable;
     }
 
-    /** Deletes a snapshot, or what a failed one has left. Returns false if there is no such directory. */
+    /** Deletes a snapshot, even an incomplete one. Returns false if there is no such directory. */
     boolean delete(String name) throws IOException {
         var directory = directoryOf(name);
         if (!disk.exists(directory)) {
@@ -213,6 +234,9 @@ public record SnapshotFiles(Disk disk) {
     /** Returns whether a snapshot has expired, or was left incomplete by a crash. */
     boolean isObsolete(String name, Instant now) throws IOException {
         return !exists(name)
-                || read(directoryOf(name)).expires().filter(now::isAfter).isPresent();
+                || readManifest(directoryOf(name))
+                        .expiryTime()
+                        .filter(now::isAfter)
+                        .isPresent();
     }
 }

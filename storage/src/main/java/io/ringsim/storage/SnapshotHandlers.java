@@ -46,6 +46,7 @@ final class SnapshotHandlers {
     private final Clock clock;
     private final SnapshotFiles files;
 
+    /** Creates the handlers, and schedules the periodic deletion of expired and incomplete snapshots. */
     SnapshotHandlers(Storage.Setup setup, StorageEngine engine, Io io, Clock clock) {
         this.setup = setup;
         this.engine = engine;
@@ -67,7 +68,7 @@ final class SnapshotHandlers {
             take.replyTo().tell(Snapshots.NO_TABLE);
             return Behaviors.same();
         }
-        take(
+        flushAndTake(
                 take.spec(),
                 take.ttl(),
                 DiskOutcomes.replyingTo(take.replyTo(), Maintenance.Done::new, Maintenance.Failed::new));
@@ -75,15 +76,16 @@ final class SnapshotHandlers {
     }
 
     private Behavior<LocalStore.Command> onClear(Snapshots.Clear clear) {
-        io.run(
-                Io.TaskQueue.FLUSH,
-                () -> files.delete(clear.name())
-                        ? new Maintenance.Done(0)
-                        : new Maintenance.Failed(
-                                "there is no snapshot " + clear.name() + "; the node has " + files.names()),
-                DiskOutcomes.<Maintenance.Result, Maintenance.Result>replyingTo(
-                        clear.replyTo(), result -> result, Maintenance.Failed::new));
+        Io.Outcome<Maintenance.Result> reply =
+                DiskOutcomes.replyingTo(clear.replyTo(), result -> result, Maintenance.Failed::new);
+        io.run(Io.TaskQueue.FLUSH, () -> deleteSnapshot(clear.name()), reply);
         return Behaviors.same();
+    }
+
+    private Maintenance.Result deleteSnapshot(String name) throws IOException {
+        return files.delete(name)
+                ? new Maintenance.Done(/* bytes= */ 0)
+                : new Maintenance.Failed("there is no snapshot " + name + "; the node has " + files.names());
     }
 
     private Behavior<LocalStore.Command> onFind(Snapshots.Find find) {
@@ -98,27 +100,34 @@ final class SnapshotHandlers {
         var tasks = new ArrayList<Io.Task<Boolean>>();
         for (var snapshot : verify.snapshots()) {
             for (var table : snapshot.manifest().tables()) {
-                table.generations()
-                        .forEach(generation -> tasks.add(() -> files.verify(snapshot, table.table(), generation)));
+                for (long generation : table.generations()) {
+                    tasks.add(() -> files.verify(snapshot, table.table(), generation));
+                }
             }
         }
-        verify(tasks.iterator(), verify.replyTo());
+        verifyNext(tasks.iterator(), verify.replyTo());
         return Behaviors.same();
     }
 
     /** Runs one task at a time, so that a large backup occupies only one thread of the read queue. */
-    private void verify(Iterator<Io.Task<Boolean>> tasks, ActorRef<? super Maintenance.Result> replyTo) {
-        if (tasks.hasNext()) {
-            io.run(Io.TaskQueue.READ, tasks.next(), Io.Outcome.of(done -> verify(tasks, replyTo), reason -> {
-                LOG.warn("cannot load a snapshot: {}", reason.getMessage());
-                replyTo.tell(new Maintenance.Failed(DiskOutcomes.messageOf(reason)));
-            }));
-        } else {
-            replyTo.tell(new Maintenance.Done(0));
+    private void verifyNext(Iterator<Io.Task<Boolean>> tasks, ActorRef<? super Maintenance.Result> replyTo) {
+        if (!tasks.hasNext()) {
+            replyTo.tell(new Maintenance.Done(/* bytes= */ 0));
+            return;
         }
+        Consumer<IOException> fail = reason -> {
+            LOG.warn("cannot load a snapshot: {}", reason.getMessage());
+            replyTo.tell(new Maintenance.Failed(DiskOutcomes.messageOf(reason)));
+        };
+        io.run(Io.TaskQueue.READ, tasks.next(), Io.Outcome.of(any -> verifyNext(tasks, replyTo), fail));
     }
 
-    /** Takes the snapshots before a drop, one at a time, and then runs the drop. A snapshot that fails is only logged. */
+    /**
+     * Takes the automatic snapshots of a schema change one at a time, and then runs {@code drop}. A snapshot that fails
+     * is only logged, and does not prevent the drop. A configured TTL of zero disables automatic snapshots.
+     *
+     * @param specs one snapshot for each table whose data is about to be deleted
+     */
     void takeAutomatic(List<Snapshots.Spec> specs, Runnable drop) {
         if (specs.isEmpty() || setup.settings().autoSnapshot().ttl().isZero()) {
             drop.run();
@@ -136,20 +145,24 @@ final class SnapshotHandlers {
         };
         Consumer<Boolean> proceed = isNeeded -> {
             if (isNeeded) {
-                take(spec, setup.settings().autoSnapshot().ttl(), Io.Outcome.of(bytes -> next.run(), skip));
+                flushAndTake(spec, setup.settings().autoSnapshot().ttl(), Io.Outcome.of(bytes -> next.run(), skip));
             } else {
                 next.run();
             }
         };
-        io.run(Io.TaskQueue.FLUSH, () -> isNeeded(spec), Io.Outcome.of(proceed, skip));
+        io.run(Io.TaskQueue.FLUSH, () -> needsAutoSnapshot(spec), Io.Outcome.of(proceed, skip));
     }
 
-    /** Returns whether the table has data without a snapshot, and throws if the drop should free its space. */
-    private boolean isNeeded(Snapshots.Spec spec) throws IOException {
+    /**
+     * Returns whether the table has data and the snapshot does not exist yet.
+     *
+     * @throws IOException if the disk is nearly full, because a snapshot would keep the drop from freeing any space
+     */
+    private boolean needsAutoSnapshot(Snapshots.Spec spec) throws IOException {
         var table = engine.tables().find(tablesOf(spec).get(0));
-        if (table.isEmpty()
-                || table.get().diskBytes() + table.get().memtableBytes() == 0
-                || files.exists(spec.name())) {
+        boolean hasData =
+                table.isPresent() && table.get().diskBytes() + table.get().memtableBytes() != 0;
+        if (!hasData || files.exists(spec.name())) {
             return false;
         }
         long free = setup.disk().freeBytesForSSTable();
@@ -163,22 +176,25 @@ final class SnapshotHandlers {
         return spec.schema().metadata().stream().map(TableMetadata::id).toList();
     }
 
-    private void take(Snapshots.Spec spec, Duration ttl, Io.Outcome<Long> then) {
-        Consumer<Long> link = flushed -> io.run(Io.TaskQueue.FLUSH, () -> write(spec, ttl), then);
+    /** Flushes the tables of a snapshot, and then writes the snapshot. Completes with its size in bytes. */
+    private void flushAndTake(Snapshots.Spec spec, Duration ttl, Io.Outcome<Long> then) {
+        Consumer<Long> link = flushed -> io.run(Io.TaskQueue.FLUSH, () -> writeSnapshot(spec, ttl), then);
         engine.tables().flushForSnapshot(tablesOf(spec), Io.Outcome.of(link, then::failed));
     }
 
-    private long write(Snapshots.Spec spec, Duration ttl) throws IOException {
+    private long writeSnapshot(Snapshots.Spec spec, Duration ttl) throws IOException {
         if (files.exists(spec.name())) {
             throw new IOException(
                     "the snapshot " + spec.name() + " already exists; use another name, or clear it first");
         }
-        files.delete(spec.name());
+        files.delete(spec.name()); // the remains of a failed attempt
         var tables = new ArrayList<Snapshots.TableFiles>();
         for (var id : tablesOf(spec)) {
             var table = engine.tables().find(id);
             if (table.isPresent()) {
-                table.get().availability().unlessDropped(() -> tables.add(link(spec.name(), table.get())), false);
+                table.get()
+                        .availability()
+                        .runUnlessDropped(() -> tables.add(link(spec.name(), table.get())), /* fallback= */ false);
             }
         }
         var manifest = new Snapshots.Manifest(spec, clock.instant().toEpochMilli(), ttl, tables);
@@ -196,7 +212,10 @@ final class SnapshotHandlers {
         }
     }
 
-    /** Opens the parts of a snapshot that lie in the ranges, as files of the live tables with the same names. */
+    /**
+     * Opens the parts of a snapshot's SSTables that lie in the requested ranges. Each file is labeled with the current
+     * incarnation of the live table that has the same name. The caller must release the SSTables of the returned files.
+     */
     List<OutgoingFiles.Outgoing> select(Snapshots.Stored snapshot, List<KeyspaceRanges> requests) throws IOException {
         var opened = new ArrayList<SSTableReader>();
         var selected = new ArrayList<OutgoingFiles.Outgoing>();
@@ -219,6 +238,7 @@ final class SnapshotHandlers {
                     }
                 }
             }
+            // The caller now owns the selected SSTables. All others are released.
             selected.forEach(file -> opened.remove(file.part().sstable()));
             return selected;
         } finally {
@@ -231,7 +251,7 @@ final class SnapshotHandlers {
                 EXPIRY_INTERVAL,
                 Io.TaskQueue.FLUSH,
                 this::deleteObsolete,
-                Io.Outcome.of(done -> scheduleExpiry(), reason -> scheduleExpiry())));
+                Io.Outcome.of(any -> scheduleExpiry(), reason -> scheduleExpiry())));
     }
 
     private boolean deleteObsolete() throws IOException {
@@ -240,8 +260,8 @@ final class SnapshotHandlers {
                 if (files.isObsolete(name, clock.instant()) && files.delete(name)) {
                     LOG.info("deleted the expired or incomplete snapshot {}", name);
                 }
-            } catch (IOException failed) {
-                LOG.warn("cannot check or delete the snapshot {}: {}", name, failed.getMessage());
+            } catch (IOException failure) {
+                LOG.warn("cannot check or delete the snapshot {}: {}", name, failure.getMessage());
             }
         }
         return true;

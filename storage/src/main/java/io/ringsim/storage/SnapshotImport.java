@@ -7,26 +7,37 @@ import java.io.IOException;
 import java.util.List;
 
 /**
- * Copies ranges of a snapshot into the live tables of the same store, because a node has no stream session with itself.
- * The bytes pass through the outgoing and incoming files like those of a session, in tasks short enough for a quick stop.
+ * Copies ranges of a snapshot into the live tables of the same store. Streaming cannot do this, because a node has no
+ * stream session with itself. The bytes still pass through {@link OutgoingFiles} and {@link IncomingFiles}. Each chunk is
+ * a separate task, so that a stopping store does not wait long.
  */
-record SnapshotImport(Snapshots.Import load, Io io, OutgoingFiles outgoing, IncomingFiles incoming) {
+record SnapshotImport(Snapshots.Import request, Io io, OutgoingFiles outgoing, IncomingFiles incoming) {
     private static final int CHUNK_BYTES = 1 << 20;
+
+    /** An import is a single session. */
+    private static final int SESSION = 0;
+
+    /** Each file is committed before the next one starts, so all files have the same sequence number. */
+    private static final int SEQUENCE = 0;
 
     void start(SnapshotHandlers snapshots) {
         Io.Task<List<StreamableFile>> select =
-                () -> outgoing.add(load.plan(), snapshots.select(load.snapshot(), load.ranges()));
-        io.run(Io.TaskQueue.READ, select, Io.Outcome.of(files -> copy(files, 0, 0), this::fail));
+                () -> outgoing.add(request.plan(), snapshots.select(request.snapshot(), request.ranges()));
+        io.run(
+                Io.TaskQueue.READ,
+                select,
+                Io.Outcome.of(files -> copy(files, /* index= */ 0, /* offset= */ 0), this::fail));
     }
 
+    /** Copies the files from the given index and offset on, with one task for each chunk and each commit. */
     private void copy(List<StreamableFile> files, int index, long offset) {
         if (index == files.size()) {
-            end(new Maintenance.Done(
+            releaseAndReply(new Maintenance.Done(
                     files.stream().mapToLong(StreamableFile::bytes).sum()));
             return;
         }
         var file = files.get(index);
-        var id = new ReceiveId(load.plan(), load.self(), 0, file.table());
+        var id = new ReceiveId(request.plan(), request.self(), SESSION, file.table());
         if (offset < file.bytes()) {
             io.run(
                     Io.TaskQueue.READ,
@@ -36,33 +47,31 @@ record SnapshotImport(Snapshots.Import load, Io io, OutgoingFiles outgoing, Inco
             io.run(
                     Io.TaskQueue.FLUSH,
                     () -> incoming.commit(id),
-                    Io.Outcome.of(count -> copy(files, index + 1, 0), this::fail));
+                    Io.Outcome.of(count -> copy(files, index + 1, /* offset= */ 0), this::fail));
         }
     }
 
-    /** Returns the offset of the next chunk. */
+    /** Copies one chunk, and seals the file after its last chunk. Returns the offset of the next chunk. */
     private long copyChunk(StreamableFile file, ReceiveId id, long offset) throws IOException {
         int length = (int) Math.min(CHUNK_BYTES, file.bytes() - offset);
         incoming.begin(id);
-        incoming.write(
-                id,
-                0,
-                offset,
-                outgoing.source(load.plan(), file.table(), file.sstable()).read(offset, length));
+        var chunk =
+                outgoing.source(request.plan(), file.table(), file.sstable()).read(offset, length);
+        incoming.write(id, SEQUENCE, offset, chunk);
         if (offset + length == file.bytes()) {
-            incoming.seal(id, 0, file.sections());
+            incoming.seal(id, SEQUENCE, file.sections());
         }
         return offset + length;
     }
 
     private void fail(IOException reason) {
-        end(new Maintenance.Failed(DiskOutcomes.messageOf(reason)));
+        releaseAndReply(new Maintenance.Failed(DiskOutcomes.messageOf(reason)));
     }
 
-    private void end(Maintenance.Result result) {
+    private void releaseAndReply(Maintenance.Result result) {
         Io.Task<Boolean> release = () -> {
-            outgoing.releaseAll(load.plan());
-            incoming.abort(load.plan(), load.self(), 0);
+            outgoing.releaseAll(request.plan());
+            incoming.abort(request.plan(), request.self(), SESSION);
             return true;
         };
         // The next startup deletes the files that cannot be deleted now.
@@ -70,7 +79,7 @@ record SnapshotImport(Snapshots.Import load, Io io, OutgoingFiles outgoing, Inco
                 Io.TaskQueue.READ,
                 release,
                 Io.Outcome.of(
-                        done -> load.replyTo().tell(result),
-                        reason -> load.replyTo().tell(result)));
+                        any -> request.replyTo().tell(result),
+                        reason -> request.replyTo().tell(result)));
     }
 }

@@ -12,7 +12,7 @@ import java.util.function.Consumer;
 final class Stage {
     private final int limit;
     private final Queue<Consumer<Runnable>> pending = new ArrayDeque<>();
-    private int active;
+    private int activeCount;
 
     /** Creates a stage. A limit of 0 means no limit. */
     Stage(int limit) {
@@ -30,30 +30,32 @@ final class Stage {
             return;
         }
         synchronized (this) {
-            if (active == limit) {
+            if (activeCount == limit) {
                 pending.add(request);
                 return;
             }
-            active++;
+            activeCount++;
         }
         start(request);
     }
 
+    /** Starts a request that holds a slot. The slot is released only once, even if the request reports its end twice. */
     private void start(Consumer<Runnable> request) {
-        var ended = new AtomicBoolean();
+        var hasEnded = new AtomicBoolean();
         request.accept(() -> {
-            if (!ended.getAndSet(true)) {
+            if (!hasEnded.getAndSet(true)) {
                 startNext();
             }
         });
     }
 
+    /** Passes the slot of an ended request to the oldest queued request, or frees the slot if none is queued. */
     private void startNext() {
         Consumer<Runnable> next;
         synchronized (this) {
             next = pending.poll();
             if (next == null) {
-                active--;
+                activeCount--;
                 return;
             }
         }

@@ -55,6 +55,8 @@ public final class Storage {
      * @param diskTime the simulated duration of disk operations; always 0 for a real disk
      * @param cql returns the statements that create a schema, which are stored with each snapshot
      * @param opened called with the engine once it is open
+     * @param schema the tables of a node that has not stored a schema yet
+     * @param writing the options for writing SSTables
      */
     public record Setup(
             Disk disk,
@@ -90,22 +92,22 @@ public final class Storage {
 
     /** Passes the engine from the thread that opened it to the actor, which may have stopped in the meantime. */
     private static final class EngineHandoff {
-        private @Nullable StorageEngine waiting;
-        private boolean stopped;
+        private @Nullable StorageEngine offeredEngine;
+        private boolean isActorStopped;
 
         /**
          * Offers the engine to the actor. Returns false if the actor has stopped; the caller must then close the
          * engine.
          */
         synchronized boolean offer(StorageEngine opened) {
-            waiting = stopped ? null : opened;
-            return !stopped;
+            offeredEngine = isActorStopped ? null : opened;
+            return !isActorStopped;
         }
 
         /** Records that the actor has stopped, and returns the engine if one was offered. */
-        synchronized Optional<StorageEngine> end() {
-            stopped = true;
-            return Optional.ofNullable(waiting);
+        synchronized Optional<StorageEngine> markActorStopped() {
+            isActorStopped = true;
+            return Optional.ofNullable(offeredEngine);
         }
     }
 
@@ -114,7 +116,7 @@ public final class Storage {
     private final EngineHandoff handoff = new EngineHandoff();
     private final Executor executor;
     private final ExecutorIo io;
-    private final NodeRecordFile records;
+    private final NodeRecordFile recordFile;
     private final StoreStartup startup;
 
     private Storage(ActorContext<LocalStore.Command> context, Setup setup, StartupLog log) {
@@ -124,12 +126,12 @@ public final class Storage {
         var blocking = system.dispatchers().lookup(BlockingIo.DISPATCHER);
         var self = context.getSelf();
         this.executor = task -> blocking.execute(Probes.ownedBy(self, task));
-        this.io = io();
+        this.io = createIo();
         this.startup = new StoreStartup(log, Clock.of(system), setup.diskTime());
-        this.records = new NodeRecordFile(setup.disk(), setup.partitioner());
+        this.recordFile = new NodeRecordFile(setup.disk(), setup.partitioner());
     }
 
-    private ExecutorIo io() {
+    private ExecutorIo createIo() {
         var system = context.getSystem();
         var self = context.getSelf();
         return new ExecutorIo(
@@ -156,31 +158,34 @@ public final class Storage {
     /** Opens the engine, and stashes all commands until it is open. */
     private Behavior<LocalStore.Command> opening(StashBuffer<LocalStore.Command> stash) {
         // Use a separate ExecutorIo, because the engine's may be shut down while this task runs.
-        io().run(
+        createIo()
+                .run(
                         Io.TaskQueue.LOG,
                         this::open,
                         DiskOutcomes.pipeToSelf(context.getSelf(), opened -> opened, OpenFailed::new));
         return Behaviors.receive(LocalStore.Command.class)
-                .onMessage(Opened.class, opened -> {
-                    startup.opened(opened.engine().replayed());
-                    setup.opened().accept(opened.engine());
-
-                    var store = new OpenStore(context, setup, opened.engine(), io, executor, records, opened.record());
-                    return stash.unstashAll(store.behavior());
+                .onMessage(Opened.class, opened -> onOpened(opened, stash))
+                .onMessage(OpenFailed.class, failure -> {
+                    throw new StoreNotOpenedException(failure.reason());
                 })
-                .onMessage(OpenFailed.class, failed -> {
-                    throw new StoreNotOpenedException(failed.reason());
-                })
-                .onAnyMessage(early -> {
-                    stash.stash(early);
+                .onAnyMessage(command -> {
+                    stash.stash(command);
                     return Behaviors.same();
                 })
                 .onSignal(PostStop.class, stop -> onStop())
                 .build();
     }
 
+    private Behavior<LocalStore.Command> onOpened(Opened opened, StashBuffer<LocalStore.Command> stash) {
+        startup.onStoreOpened(opened.engine().replayReport());
+        setup.opened().accept(opened.engine());
+
+        var store = new OpenStore(context, setup, opened.engine(), io, executor, recordFile, opened.record());
+        return stash.unstashAll(store.behavior());
+    }
+
     private Behavior<LocalStore.Command> onStop() {
-        handoff.end().ifPresent(engine -> DiskOutcomes.close(engine, context.getLog()));
+        handoff.markActorStopped().ifPresent(engine -> DiskOutcomes.close(engine, context.getLog()));
         return Behaviors.same();
     }
 
@@ -202,8 +207,12 @@ public final class Storage {
         return tables;
     }
 
+    /**
+     * Reads the node record, opens the engine, which replays the commit log, and deletes the directories of obsolete
+     * tables. Runs as a disk task, outside the actor.
+     */
     private Opened open() throws IOException {
-        var record = records.read();
+        var record = recordFile.read();
         var engine = StorageEngine.open(
                 setup.disk(),
                 io,
@@ -212,7 +221,7 @@ public final class Storage {
                 tables(setup.disk(), record, setup.schema()),
                 setup.settings(),
                 setup.writing(),
-                startup::tablesOpened);
+                startup::onTablesOpened);
         var schema = record.metadata().schema();
         if (schema.isPresent()) {
             TableDirectories.deleteObsolete(setup.disk(), schema.get()::isObsolete);
@@ -221,7 +230,7 @@ public final class Storage {
             engine.close();
             throw new IOException("the store was stopped while it was opening");
         }
-        startup.taskEnded();
+        startup.onTaskEnded();
         return new Opened(engine, record);
     }
 }

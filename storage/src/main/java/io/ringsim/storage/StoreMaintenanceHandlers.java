@@ -33,24 +33,24 @@ import java.util.function.Supplier;
  */
 final class StoreMaintenanceHandlers {
     /** The minimum number of sampled keys for which the median is a useful split point. */
-    private static final int SAMPLE_MIN = 3;
+    private static final int MIN_SAMPLE_SIZE = 3;
 
     private final ExecutorIo io;
     private final StorageEngine engine;
     private final SuspendedRanges suspended;
-    private final Supplier<NodeRecord> record;
+    private final Supplier<NodeRecord> nodeRecord;
     private final WithheldTables withheld;
     /** The number of requests to stop cleanup so far. Disk I/O threads read this counter. */
-    private final AtomicLong stops = new AtomicLong();
+    private final AtomicLong cleanupStopCount = new AtomicLong();
 
     StoreMaintenanceHandlers(
             StorageEngine engine,
             ExecutorIo io,
             SuspendedRanges suspended,
-            Supplier<NodeRecord> record,
+            Supplier<NodeRecord> nodeRecord,
             WithheldTables withheld) {
         this.withheld = withheld;
-        this.record = record;
+        this.nodeRecord = nodeRecord;
         this.suspended = suspended;
         this.engine = engine;
         this.io = io;
@@ -62,24 +62,12 @@ final class StoreMaintenanceHandlers {
                 .onMessage(Maintenance.Reclaim.class, this::onReclaim)
                 .onMessage(Maintenance.Cleanup.class, this::onCleanup)
                 .onMessage(Maintenance.SetAside.class, this::onSetAside)
-                .onMessage(Maintenance.RestoreOldCopies.class, restore -> {
-                    engine.tables().restore(restore.ranges(), replyingWithResult(restore.replyTo()));
-                    return Behaviors.same();
-                })
-                .onMessage(Maintenance.CompactOldCopies.class, compact -> {
-                    engine.tables().of(compact.keyspace()).forEach(TableStore::compactOldCopies);
-                    return Behaviors.same();
-                })
-                .onMessageEquals(Maintenance.StopCleanup.INSTANCE, () -> {
-                    stops.incrementAndGet();
-                    return Behaviors.same();
-                })
-                .onMessage(Maintenance.SetCompactionThroughput.class, throttle -> {
-                    engine.setCompactionThroughput(throttle.bytesPerSecond());
-                    return Behaviors.same();
-                })
+                .onMessage(Maintenance.RestoreOldCopies.class, this::onRestoreOldCopies)
+                .onMessage(Maintenance.CompactOldCopies.class, this::onCompactOldCopies)
+                .onMessageEquals(Maintenance.StopCleanup.INSTANCE, this::onStopCleanup)
+                .onMessage(Maintenance.SetCompactionThroughput.class, this::onSetCompactionThroughput)
                 .onMessage(Maintenance.Validate.class, this::onValidate)
-                .onMessage(Maintenance.GetSplitToken.class, this::onHalve);
+                .onMessage(Maintenance.GetSplitToken.class, this::onGetSplitToken);
     }
 
     private Behavior<LocalStore.Command> onFlush(Maintenance.Flush flush) {
@@ -95,88 +83,124 @@ final class StoreMaintenanceHandlers {
         return Behaviors.same();
     }
 
-    /** If the flush fails, it is retried, and a later compaction frees the space. */
+    /**
+     * Flushes and compacts a table. A failure is ignored, because the table retries a failed flush and a later compaction
+     * then frees the space.
+     */
     private Behavior<LocalStore.Command> onReclaim(Maintenance.Reclaim reclaim) {
         engine.tables()
                 .find(reclaim.table())
                 .ifPresent(table -> table.flush(
                         FlushReason.USER_FORCED,
-                        Io.Outcome.of(flushed -> table.compactAll(Io.Outcome.IGNORED), failed -> {})));
+                        Io.Outcome.of(flushed -> table.compactAll(Io.Outcome.IGNORED), any -> {})));
         return Behaviors.same();
     }
 
+    /**
+     * Flushes the keyspaces, and then removes the data outside their owned ranges. Only a
+     * {@link Maintenance.StopCleanup} that arrives after this command stops it.
+     */
     private Behavior<LocalStore.Command> onCleanup(Maintenance.Cleanup cleanup) {
-        long stopsBefore = stops.get();
+        long stopsBefore = cleanupStopCount.get();
         var owned = new TreeMap<String, List<TokenRange>>();
         cleanup.owned().forEach(keyspaceRanges -> owned.put(keyspaceRanges.keyspace(), keyspaceRanges.ranges()));
-        var done = replyingWithResult(cleanup.replyTo());
+        var reply = replyingWithResult(cleanup.replyTo());
         Consumer<Long> clean = flushed -> engine.tables()
-                .cleanup(owned, record.get().metadata()::unfilledRanges, () -> stops.get() > stopsBefore, done);
+                .cleanup(
+                        owned,
+                        nodeRecord.get().metadata()::unfilledRanges,
+                        () -> cleanupStopCount.get() > stopsBefore,
+                        reply);
         var keyspaces = List.copyOf(owned.keySet());
-        engine.tables().flush(keyspaces, FlushReason.OWNED_RANGES_CHANGE, Io.Outcome.of(clean, done::failed));
+        engine.tables().flush(keyspaces, FlushReason.OWNED_RANGES_CHANGE, Io.Outcome.of(clean, reply::failed));
         return Behaviors.same();
     }
 
+    private Behavior<LocalStore.Command> onStopCleanup() {
+        cleanupStopCount.incrementAndGet();
+        return Behaviors.same();
+    }
+
+    /** Sets the data aside. {@link SuspendedRanges} has already suspended the ranges, and also sends the reply. */
     private Behavior<LocalStore.Command> onSetAside(Maintenance.SetAside command) {
-        engine.tables()
-                .setAside(
-                        command.ranges(),
-                        Io.Outcome.of(
-                                bytes -> suspended.end(command, new Maintenance.Done(bytes)),
-                                reason -> suspended.end(
-                                        command, new Maintenance.Failed(DiskOutcomes.messageOf(reason)))));
+        Io.Outcome<Long> reply = Io.Outcome.of(
+                bytes -> suspended.completeSetAside(command, new Maintenance.Done(bytes)),
+                reason -> suspended.completeSetAside(command, new Maintenance.Failed(DiskOutcomes.messageOf(reason))));
+        engine.tables().setAside(command.ranges(), reply);
+        return Behaviors.same();
+    }
+
+    private Behavior<LocalStore.Command> onRestoreOldCopies(Maintenance.RestoreOldCopies restore) {
+        engine.tables().restore(restore.ranges(), replyingWithResult(restore.replyTo()));
+        return Behaviors.same();
+    }
+
+    private Behavior<LocalStore.Command> onCompactOldCopies(Maintenance.CompactOldCopies compact) {
+        engine.tables().inKeyspace(compact.keyspace()).forEach(TableStore::compactOldCopies);
+        return Behaviors.same();
+    }
+
+    private Behavior<LocalStore.Command> onSetCompactionThroughput(Maintenance.SetCompactionThroughput throttle) {
+        engine.setCompactionThroughput(throttle.bytesPerSecond());
         return Behaviors.same();
     }
 
     private Behavior<LocalStore.Command> onValidate(Maintenance.Validate validate) {
-        var rejection = record.get().readRejectionReason();
+        var rejection = nodeRecord.get().readRejectionReason();
         if (rejection.isPresent()) {
             validate.replyTo().tell(new Maintenance.Failed(rejection.get()));
             return Behaviors.same();
         }
         var keyspace = validate.ranges().keyspace();
-        Io.Outcome<SortedMap<TableId, List<MerkleTree>>> done =
+        Io.Outcome<SortedMap<TableId, List<MerkleTree>>> reply =
                 DiskOutcomes.replyingTo(validate.replyTo(), Maintenance.Validated::new, Maintenance.Failed::new);
-        Consumer<Long> hash = flushed -> io.run(Io.TaskQueue.READ, () -> hash(validate.ranges()), done);
-        engine.tables().flush(List.of(keyspace), FlushReason.VALIDATION, Io.Outcome.of(hash, done::failed));
+        Consumer<Long> buildTrees = flushed -> io.run(Io.TaskQueue.READ, () -> buildTrees(validate.ranges()), reply);
+        engine.tables().flush(List.of(keyspace), FlushReason.VALIDATION, Io.Outcome.of(buildTrees, reply::failed));
         return Behaviors.same();
     }
 
-    private Behavior<LocalStore.Command> onHalve(Maintenance.GetSplitToken halve) {
-        var range = halve.range();
+    /** Replies with the median of the sampled tokens in the range, or with its midpoint if there are too few samples. */
+    private Behavior<LocalStore.Command> onGetSplitToken(Maintenance.GetSplitToken request) {
+        var range = request.range();
         var sample = new ArrayList<Token>();
         for (var part : range.unwrap()) {
             var tokens = new TreeSet<Token>();
-            engine.tables().all().stream()
-                    .filter(table -> !LocalStore.SYSTEM_TABLES.contains(table.table()))
-                    .forEach(table -> tokens.addAll(table.sample(part)));
+            for (var table : engine.tables().all()) {
+                if (!LocalStore.SYSTEM_TABLES.contains(table.table())) {
+                    tokens.addAll(table.sampleTokens(part));
+                }
+            }
             sample.addAll(tokens);
         }
-        var middle = sample.size() < SAMPLE_MIN
+        var middle = sample.size() < MIN_SAMPLE_SIZE
                 ? engine.partitioner().midpoint(range.left(), range.right())
                 : sample.get(sample.size() / 2);
-        halve.replyTo().tell(new Maintenance.SplitToken(middle));
+        request.replyTo().tell(new Maintenance.SplitToken(middle));
         return Behaviors.same();
     }
 
-    private SortedMap<TableId, List<MerkleTree>> hash(KeyspaceRanges requested) throws IOException {
+    /** Builds one Merkle tree per table and range. A withheld table gets an empty list, and a dropped table no entry. */
+    private SortedMap<TableId, List<MerkleTree>> buildTrees(KeyspaceRanges requested) throws IOException {
         var trees = new TreeMap<TableId, List<MerkleTree>>();
-        for (var table : engine.tables().of(requested.keyspace())) {
+        for (var table : engine.tables().inKeyspace(requested.keyspace())) {
             if (withheld.contains(table.table().id())) {
                 trees.put(table.table().id(), List.of());
                 continue;
             }
-            Io.Task<Boolean> hash = () -> {
-                var ofTable = new ArrayList<MerkleTree>();
-                for (var range : requested.ranges()) {
-                    ofTable.add(table.merkleTree(range));
-                }
-                trees.put(table.table().id(), ofTable);
-                return true;
-            };
-            table.availability().unlessDropped(hash, false);
+            table.availability()
+                    .runUnlessDropped(() -> addTrees(table, requested.ranges(), trees), /* fallback= */ false);
         }
         return trees;
+    }
+
+    private static boolean addTrees(
+            TableStore table, List<TokenRange> ranges, SortedMap<TableId, List<MerkleTree>> trees) throws IOException {
+        var tableTrees = new ArrayList<MerkleTree>();
+        for (var range : ranges) {
+            tableTrees.add(table.merkleTree(range));
+        }
+        trees.put(table.table().id(), tableTrees);
+        return true;
     }
 
     private static Io.Outcome<Long> replyingWithResult(ActorRef<? super Maintenance.Result> replyTo) {

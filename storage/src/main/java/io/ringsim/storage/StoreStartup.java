@@ -12,18 +12,22 @@ import io.ringsim.storage.table.TableStore;
 /**
  * Reports the two start-up steps of a store: opening the tables, and replaying the commit log.
  *
- * <p>One task performs both steps. A simulated disk charges its time only after the task, so that time is divided
- * between the steps in proportion to their disk work. The task's completion publishes the fields to the actor.
+ * <p>One disk task performs both steps. It calls {@link #onTablesOpened} between them and {@link #onTaskEnded} at its
+ * end. The actor calls {@link #onStoreOpened} when it receives the task's result, which also makes the fields visible to
+ * the actor's thread.
+ *
+ * <p>On a simulated disk, virtual time passes only after the whole task has run. That time is therefore divided between
+ * the two steps in proportion to their disk work.
  */
 final class StoreStartup {
     private final StartupLog log;
     private final Clock clock;
     private final DiskTime diskTime;
-    private String tables = "";
-    private String skipped = " of unknown tables skipped";
-    private long tablesOpenedAt;
-    private long tablesWork;
-    private long totalWork;
+    private String tablesSummary = "";
+    private String unknownTablesSuffix = " of unknown tables skipped";
+    private long tablesOpenedAtNanos;
+    private long tablesWorkNanos;
+    private long totalWorkNanos;
 
     StoreStartup(StartupLog log, Clock clock, DiskTime diskTime) {
         this.log = log;
@@ -31,45 +35,51 @@ final class StoreStartup {
         this.diskTime = diskTime;
     }
 
-    /** Called by the task, before the replay. */
-    void tablesOpened(Tables opened) {
-        long sstables =
-                opened.all().stream().mapToLong(TableStore::sstableCount).sum();
-        long quarantined = opened.all().stream()
-                .filter(table -> table.quarantined().isPresent())
+    /** Records the end of the first step, and reports it at once if it took no simulated time. Called by the task. */
+    void onTablesOpened(Tables tables) {
+        long sstableCount =
+                tables.all().stream().mapToLong(TableStore::sstableCount).sum();
+        long quarantined = tables.all().stream()
+                .filter(table -> table.quarantineCause().isPresent())
                 .count();
-        tables = Amounts.count(opened.all().size(), "table") + ", " + Amounts.count(sstables, "SSTable") + ", "
-                + Amounts.bytes(opened.diskBytes()) + (quarantined == 0 ? "" : "; " + quarantined + " quarantined");
-        skipped = quarantined == 0 ? skipped : " of quarantined or unknown tables kept for a later start";
-        tablesOpenedAt = clock.nanos();
-        tablesWork = diskTime.pendingNanos();
-        if (tablesWork == 0) {
-            log.ended(Step.TABLES, tables);
+        tablesSummary = Amounts.count(tables.all().size(), "table") + ", " + Amounts.count(sstableCount, "SSTable")
+                + ", " + Amounts.bytes(tables.diskBytes())
+                + (quarantined == 0 ? "" : "; " + quarantined + " quarantined");
+        if (quarantined > 0) {
+            unknownTablesSuffix = " of quarantined or unknown tables kept for a later start";
+        }
+        tablesOpenedAtNanos = clock.nanos();
+        tablesWorkNanos = diskTime.pendingNanos();
+        if (tablesWorkNanos == 0) {
+            log.reportEnd(Step.TABLES, tablesSummary);
         }
     }
 
-    /** Called by the task, at its end. */
-    void taskEnded() {
-        totalWork = diskTime.pendingNanos();
+    /** Records the disk work of both steps. Called by the task, at its end. */
+    void onTaskEnded() {
+        totalWorkNanos = diskTime.pendingNanos();
     }
 
-    /** Called by the actor, when the store is open. */
-    void opened(ReplayReport replay) {
-        if (tablesWork > 0) {
-            double share = (double) tablesWork / Math.max(tablesWork, totalWork);
-            log.ended(Step.TABLES, tablesOpenedAt + (long) (share * (clock.nanos() - tablesOpenedAt)), tables);
+    /** Reports the steps that are not reported yet. Called by the actor, when the store is open. */
+    void onStoreOpened(ReplayReport replay) {
+        if (tablesWorkNanos > 0) {
+            double share = (double) tablesWorkNanos / Math.max(tablesWorkNanos, totalWorkNanos);
+            log.reportEnd(
+                    Step.TABLES,
+                    tablesOpenedAtNanos + (long) (share * (clock.nanos() - tablesOpenedAtNanos)),
+                    tablesSummary);
         }
-        log.ended(
+        log.reportEnd(
                 Step.COMMIT_LOG_REPLAY,
                 Amounts.count(replay.segments(), "segment") + ", " + Amounts.count(replay.replayed(), "mutation")
                         + " replayed"
-                        + ifAny(replay.alreadyFlushed(), "update", " already flushed")
-                        + ifAny(replay.unknownTableUpdates(), "update", skipped)
-                        + ifAny(replay.torn().size(), "unsynced tail", " skipped")
-                        + ifAny(replay.corrupt().size(), "corrupt region", " skipped"));
+                        + formatIfAny(replay.alreadyFlushed(), "update", " already flushed")
+                        + formatIfAny(replay.unknownTableUpdates(), "update", unknownTablesSuffix)
+                        + formatIfAny(replay.torn().size(), "unsynced tail", " skipped")
+                        + formatIfAny(replay.corrupt().size(), "corrupt region", " skipped"));
     }
 
-    private static String ifAny(long count, String noun, String rest) {
-        return count == 0 ? "" : ", " + Amounts.count(count, noun) + rest;
+    private static String formatIfAny(long count, String noun, String suffix) {
+        return count == 0 ? "" : ", " + Amounts.count(count, noun) + suffix;
     }
 }

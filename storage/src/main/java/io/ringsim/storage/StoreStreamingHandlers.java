@@ -6,32 +6,23 @@ import akka.actor.typed.javadsl.BehaviorBuilder;
 import akka.actor.typed.javadsl.Behaviors;
 import io.ringsim.data.TableId;
 import io.ringsim.probe.Assertion;
-import io.ringsim.probe.AssertionFailedException;
-import io.ringsim.ring.KeyspaceRanges;
-import io.ringsim.ring.TokenRange;
 import io.ringsim.spi.LocalStore;
 import io.ringsim.spi.Maintenance;
 import io.ringsim.spi.NodeRecord;
 import io.ringsim.spi.Snapshots;
-import io.ringsim.storage.commitlog.CommitLogPosition;
 import io.ringsim.storage.disk.CorruptFileException;
 import io.ringsim.storage.engine.ExecutorIo;
 import io.ringsim.storage.engine.StorageEngine;
-import io.ringsim.storage.table.FlushReason;
 import io.ringsim.storage.table.Io;
-import io.ringsim.storage.table.Selection;
 import io.ringsim.storage.table.TableStore;
 import java.io.Closeable;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
@@ -39,13 +30,13 @@ import java.util.function.Supplier;
  * incoming files.
  */
 final class StoreStreamingHandlers implements Closeable {
-    /** How long a receiver waits for the schema of an incoming table: five minutes. */
-    private static final int SCHEMA_CHECKS = 1_500;
+    /** The number of times that a receiver checks for the schema of an incoming table. The checks take five minutes. */
+    private static final int MAX_SCHEMA_CHECKS = 1_500;
 
     private static final Duration SCHEMA_CHECK_INTERVAL = Duration.ofMillis(200);
 
     /** A command for a table that the sender has already created or truncated, and this node has not yet. */
-    private record AwaitingSchema(StreamStore.Incoming command, int checks) implements LocalStore.Extension {}
+    private record AwaitingSchema(StreamStore.Incoming command, int checkCount) implements LocalStore.Extension {}
 
     private record SelectionReady(StreamStore.Select select, List<OutgoingFiles.Outgoing> files)
             implements LocalStore.Extension {}
@@ -53,7 +44,7 @@ final class StoreStreamingHandlers implements Closeable {
     private record SelectionFailed(StreamStore.Select select, IOException reason) implements LocalStore.Extension {}
 
     /** Signals that a background deletion has finished. */
-    private enum Dropped implements LocalStore.Extension {
+    private enum DeletionFinished implements LocalStore.Extension {
         INSTANCE
     }
 
@@ -68,11 +59,14 @@ final class StoreStreamingHandlers implements Closeable {
     /** The names of the selections that were requested and are not complete yet. */
     private final TreeSet<String> pendingSelections = new TreeSet<>();
 
-    /** The incoming streams whose files are not live yet, each with the purge count at its start. Commits end on other threads. */
-    private final Map<ReceiveId, Long> uncommitted = new ConcurrentSkipListMap<>();
+    /**
+     * The incoming streams that are not committed yet, each with the {@link TableStore#purgeCount} of its table when the
+     * stream began. The map is concurrent, because commits complete on disk I/O threads.
+     */
+    private final Map<ReceiveId, Long> purgeCountsAtBegin = new ConcurrentSkipListMap<>();
 
     /** The open sessions that have requested ranges. Compaction threads read this list. */
-    private final List<StreamStore.Expect> expected = new CopyOnWriteArrayList<>();
+    private final List<StreamStore.Expect> expectedSessions = new CopyOnWriteArrayList<>();
 
     StoreStreamingHandlers(
             ActorContext<LocalStore.Command> context,
@@ -92,13 +86,16 @@ final class StoreStreamingHandlers implements Closeable {
     }
 
     /**
-     * Returns whether a file with older data of the table may still be added. A pending replica gets deletions long before
-     * its stream opens, and between the attempts of a failed change. ScyllaDB's issue 21090 describes the same.
+     * Returns whether streaming may still add a file with old data to the table. Compaction must then keep tombstones, or
+     * the file would resurrect deleted rows. This holds during the whole of a pending topology change, because a pending
+     * replica receives deletions long before its stream opens, and between the attempts of a failed change. See also
+     * ScyllaDB issue 21090.
      */
     private boolean awaitsStreams(TableId table) {
-        return record.get().metadata().hasPendingChange()
-                || !expected.isEmpty()
-                || uncommitted.keySet().stream().anyMatch(id -> id.table().equals(table));
+        boolean expectsStreams = record.get().metadata().hasPendingChange() || !expectedSessions.isEmpty();
+        return expectsStreams
+                || purgeCountsAtBegin.keySet().stream()
+                        .anyMatch(id -> id.table().equals(table));
     }
 
     BehaviorBuilder<LocalStore.Command> addTo(BehaviorBuilder<LocalStore.Command> store) {
@@ -109,21 +106,20 @@ final class StoreStreamingHandlers implements Closeable {
                 .onMessage(StreamStore.Open.class, this::onOpen)
                 .onMessage(StreamStore.Release.class, this::onRelease)
                 .onMessage(StreamStore.ReleaseAll.class, this::onReleaseAll)
-                .onMessage(StreamStore.Expect.class, session -> {
-                    expected.add(session);
-                    return Behaviors.same();
-                })
+                .onMessage(StreamStore.Expect.class, this::onExpect)
                 .onMessage(StreamStore.Begin.class, this::onBegin)
-                .onMessage(StreamStore.Receive.class, receive -> onceDefined(receive, 0))
-                .onMessage(StreamStore.Rewind.class, rewind -> onceDefined(rewind, 0))
-                .onMessage(StreamStore.Write.class, write -> onceDefined(write, 0))
-                .onMessage(AwaitingSchema.class, held -> onceDefined(held.command(), held.checks()))
+                .onMessage(StreamStore.Receive.class, receive -> handleWhenTableExists(receive, /* checkCount= */ 0))
+                .onMessage(StreamStore.Rewind.class, rewind -> handleWhenTableExists(rewind, /* checkCount= */ 0))
+                .onMessage(StreamStore.Write.class, write -> handleWhenTableExists(write, /* checkCount= */ 0))
+                .onMessage(
+                        AwaitingSchema.class,
+                        awaiting -> handleWhenTableExists(awaiting.command(), awaiting.checkCount()))
                 .onMessage(StreamStore.Discard.class, this::onDiscard)
                 .onMessage(StreamStore.Seal.class, this::onSeal)
                 .onMessage(StreamStore.Commit.class, this::onCommit)
                 .onMessage(StreamStore.Abort.class, this::onAbort)
                 .onMessage(Snapshots.Import.class, this::onImport)
-                .onMessageEquals(Dropped.INSTANCE, Behaviors::same);
+                .onMessageEquals(DeletionFinished.INSTANCE, Behaviors::same);
     }
 
     /** Returns the number of outgoing and incoming files that streams still hold. */
@@ -138,97 +134,33 @@ final class StoreStreamingHandlers implements Closeable {
             return Behaviors.same();
         }
         pendingSelections.add(select.selection());
-        Io.Outcome<List<OutgoingFiles.Outgoing>> done = DiskOutcomes.pipeToSelf(
+        Io.Outcome<List<OutgoingFiles.Outgoing>> reply = DiskOutcomes.pipeToSelf(
                 context.getSelf(),
                 files -> new SelectionReady(select, files),
                 reason -> new SelectionFailed(select, reason));
         if (select.snapshot().isPresent()) {
-            io.run(Io.TaskQueue.READ, () -> snapshots.select(select.snapshot().get(), select.requests()), done);
-            return Behaviors.same();
+            io.run(Io.TaskQueue.READ, () -> snapshots.select(select.snapshot().get(), select.requests()), reply);
+        } else {
+            new LiveSelection(select, engine, io, withheld).start(reply);
         }
-        var tables = List.copyOf(engine.tables().all());
-        var applied = engine.log().appended();
-        Consumer<Long> choose = flushed -> io.run(Io.TaskQueue.READ, () -> choose(select, tables, applied), done);
-        Consumer<Long> flushPaxos = flushed -> paxosTable(select)
-                .ifPresentOrElse(
-                        table -> table.flush(FlushReason.STREAMING, Io.Outcome.of(choose, done::failed)),
-                        () -> choose.accept(flushed));
-        engine.tables().flush(keyspaces(select), FlushReason.STREAMING, Io.Outcome.of(flushPaxos, done::failed));
         return Behaviors.same();
     }
 
-    /** Returns the table of Paxos state, if it exists and is streamed with the ranges. */
-    private Optional<TableStore> paxosTable(StreamStore.Select select) {
-        return engine.tables()
-                .find(LocalStore.PAXOS.id())
-                .filter(any -> engine.protectsPaxosState() && select.hasPaxosState());
-    }
-
-    private static List<String> keyspaces(StreamStore.Select select) {
-        return select.requests().stream().map(KeyspaceRanges::keyspace).toList();
-    }
-
-    /**
-     * Selects the files, once the tables are flushed.
-     *
-     * @param tables all tables when the selection was requested
-     * @param applied the end of the commit log at that time
-     */
-    private List<OutgoingFiles.Outgoing> choose(
-            StreamStore.Select select, List<TableStore> tables, CommitLogPosition applied) throws IOException {
-        var files = new ArrayList<OutgoingFiles.Outgoing>();
-        var openFiles = new ArrayList<Selection.Part>();
-        var wanted = new ArrayList<Map.Entry<TableStore, List<TokenRange>>>();
-        for (var request : select.requests()) {
-            engine.tables().of(request.keyspace()).forEach(table -> wanted.add(Map.entry(table, request.ranges())));
-        }
-        var requestedRanges = select.requests().stream()
-                .flatMap(request -> request.ranges().stream())
-                .toList();
-        paxosTable(select)
-                .ifPresent(table ->
-                        wanted.add(Map.entry(table, Coverage.of(requestedRanges).ranges())));
-        // A repair reports the tables that it omits. The receiver of any other stream relies on getting all rows.
-        boolean isPartial = wanted.removeIf(
-                tableRanges -> withheld.areIn(tableRanges.getKey().table().id()));
-        if (isPartial && select.repairPeer().isEmpty()) {
-            throw new IOException(withheld.reason());
-        }
-        try {
-            for (var tableRanges : wanted) {
-                var table = tableRanges.getKey();
-                boolean isFlushed = !tables.contains(table) || !applied.isAfter(table.unflushedFrom());
-                Assertion.SELECTION_HAS_EARLIER_WRITES.require(isFlushed, "writes before %s are unflushed", applied);
-                List<Selection.Part> parts = table.availability()
-                        .unlessDropped(
-                                () -> table.select(tableRanges.getValue()).parts(), List.of());
-                openFiles.addAll(parts);
-                for (var part : parts) {
-                    files.add(table.availability().guarded(() -> OutgoingFiles.Outgoing.of(table, part, engine)));
-                }
-            }
-            return files;
-        } catch (IOException | AssertionFailedException failed) {
-            openFiles.forEach(part -> part.sstable().release());
-            throw failed;
-        }
-    }
-
     /** Replies with the selected SSTables, unless the selection was released in the meantime. */
-    private Behavior<LocalStore.Command> onSelectionReady(SelectionReady chosen) {
-        var selection = chosen.select().selection();
-        var files = outgoing.add(selection, chosen.files());
+    private Behavior<LocalStore.Command> onSelectionReady(SelectionReady ready) {
+        var selection = ready.select().selection();
+        var files = outgoing.add(selection, ready.files());
         if (pendingSelections.remove(selection)) {
-            chosen.select().replyTo().tell(new StreamStore.Selected(files));
+            ready.select().replyTo().tell(new StreamStore.Selected(files));
         } else {
             outgoing.releaseAll(selection);
         }
         return Behaviors.same();
     }
 
-    private Behavior<LocalStore.Command> onSelectionFailed(SelectionFailed failed) {
-        if (pendingSelections.remove(failed.select().selection())) {
-            failed.select().replyTo().tell(StreamStore.IoFailed.reading(failed.reason()));
+    private Behavior<LocalStore.Command> onSelectionFailed(SelectionFailed failure) {
+        if (pendingSelections.remove(failure.select().selection())) {
+            failure.select().replyTo().tell(StreamStore.IoFailed.ofRead(failure.reason()));
         }
         return Behaviors.same();
     }
@@ -251,10 +183,10 @@ final class StoreStreamingHandlers implements Closeable {
                     Io.TaskQueue.READ,
                     () -> source.read(read.offset(), Math.toIntExact(read.length())),
                     Io.Outcome.of(
-                            bytes -> read.replyTo().tell(new StreamStore.ChunkRead(false, bytes)),
-                            failed -> read.replyTo().tell(StreamStore.IoFailed.reading(failed))));
-        } catch (IOException e) {
-            read.replyTo().tell(StreamStore.IoFailed.reading(e));
+                            bytes -> read.replyTo().tell(new StreamStore.ChunkRead(/* corrupt= */ false, bytes)),
+                            failure -> read.replyTo().tell(StreamStore.IoFailed.ofRead(failure))));
+        } catch (IOException failure) {
+            read.replyTo().tell(StreamStore.IoFailed.ofRead(failure));
         }
         return Behaviors.same();
     }
@@ -265,12 +197,18 @@ final class StoreStreamingHandlers implements Closeable {
         return Behaviors.same();
     }
 
-    /** Holds back a command until its table exists. The session waits for the reply, so no later content overtakes it. */
-    private Behavior<LocalStore.Command> onceDefined(StreamStore.Incoming command, int checks) {
-        if (checks < SCHEMA_CHECKS && incoming.awaitsSchema(command.id())) {
-            context.scheduleOnce(SCHEMA_CHECK_INTERVAL, context.getSelf(), new AwaitingSchema(command, checks + 1));
+    /**
+     * Handles a command once its table exists, or once {@link #MAX_SCHEMA_CHECKS} is reached. The session waits for the
+     * reply, so no later content overtakes a delayed command.
+     *
+     * @param checkCount the number of earlier checks that did not find the table
+     */
+    private Behavior<LocalStore.Command> handleWhenTableExists(StreamStore.Incoming command, int checkCount) {
+        if (checkCount < MAX_SCHEMA_CHECKS && incoming.awaitsSchema(command.id())) {
+            context.scheduleOnce(SCHEMA_CHECK_INTERVAL, context.getSelf(), new AwaitingSchema(command, checkCount + 1));
             return Behaviors.same();
-        } else if (command instanceof StreamStore.Write write) {
+        }
+        if (command instanceof StreamStore.Write write) {
             return onWriteChunk(write);
         }
         return command instanceof StreamStore.Rewind rewind
@@ -294,9 +232,14 @@ final class StoreStreamingHandlers implements Closeable {
         return Behaviors.same();
     }
 
+    private Behavior<LocalStore.Command> onExpect(StreamStore.Expect session) {
+        expectedSessions.add(session);
+        return Behaviors.same();
+    }
+
     private Behavior<LocalStore.Command> onBegin(StreamStore.Begin begin) {
         incoming.begin(begin.id());
-        uncommitted.put(begin.id(), purgeCount(begin.id()));
+        purgeCountsAtBegin.put(begin.id(), purgeCount(begin.id()));
         return Behaviors.same();
     }
 
@@ -318,10 +261,9 @@ final class StoreStreamingHandlers implements Closeable {
     }
 
     private Behavior<LocalStore.Command> onDiscard(StreamStore.Discard discard) {
-        var discarded = incoming.discard(
-                discard.id(),
-                discard.sequence()); // Remove the file synchronously, because the peer may resend it immediately.
-        return drop(() -> {
+        // Remove the file synchronously, because the peer may resend it immediately.
+        var discarded = incoming.detachReceiver(discard.id(), discard.sequence());
+        return deleteInBackground(() -> {
             if (discarded.isPresent()) {
                 discarded.get().close();
             }
@@ -352,17 +294,22 @@ final class StoreStreamingHandlers implements Closeable {
                 Io.TaskQueue.FLUSH,
                 () -> commit(commit.id()),
                 Io.Outcome.of(
-                        sstables -> {
-                            uncommitted.remove(commit.id());
-                            commit.replyTo().tell(new StreamStore.Committed(commit.id(), sstables));
-                        },
-                        failed -> commit.replyTo().tell(StreamStore.IoFailed.storing(failed))));
+                        sstables -> confirmCommit(commit, sstables),
+                        failure -> commit.replyTo().tell(StreamStore.IoFailed.ofCommit(failure))));
         return Behaviors.same();
     }
 
+    private void confirmCommit(StreamStore.Commit commit, int sstables) {
+        purgeCountsAtBegin.remove(commit.id());
+        commit.replyTo().tell(new StreamStore.Committed(commit.id(), sstables));
+    }
+
+    /** Asserts that the table has kept its tombstones during the stream, and makes the received SSTables live. */
     private int commit(ReceiveId id) throws IOException {
-        long purges = purgeCount(id) - uncommitted.getOrDefault(id, Long.MAX_VALUE);
-        boolean isSafe = purges <= 1 || !engine.keepsTombstonesForStreams(); // One purge may have been in progress.
+        // For a stream that is not registered, the default makes the difference negative, so the assertion passes.
+        long purgesSinceBegin = purgeCount(id) - purgeCountsAtBegin.getOrDefault(id, Long.MAX_VALUE);
+        // One purge is allowed, because it may already have been in progress when the stream began.
+        boolean isSafe = purgesSinceBegin <= 1 || !engine.keepsTombstonesForStreams();
         Assertion.PURGE_AWAITS_INCOMING_FILES.require(isSafe, "%s purged while %s sent it", id.table(), id.peer());
         return incoming.commit(id);
     }
@@ -372,29 +319,30 @@ final class StoreStreamingHandlers implements Closeable {
     }
 
     private Behavior<LocalStore.Command> onAbort(StreamStore.Abort abort) {
-        expected.remove(new StreamStore.Expect(abort.plan(), abort.peer(), abort.session()));
+        expectedSessions.remove(new StreamStore.Expect(abort.plan(), abort.peer(), abort.session()));
         boolean hasUncommitted =
-                uncommitted.keySet().removeIf(id -> id.isOf(abort.plan(), abort.peer(), abort.session()));
+                purgeCountsAtBegin.keySet().removeIf(id -> id.belongsTo(abort.plan(), abort.peer(), abort.session()));
         if (abort.isCompleted()) {
             Assertion.SESSION_AWAITS_COMMITS.check(!hasUncommitted, "files from %s are not live", abort.peer());
         }
-        return drop(() -> {
+        return deleteInBackground(() -> {
             incoming.abort(abort.plan(), abort.peer(), abort.session());
             return true;
         });
     }
 
-    private Behavior<LocalStore.Command> onImport(Snapshots.Import load) {
-        new SnapshotImport(load, io, outgoing, incoming).start(snapshots);
+    private Behavior<LocalStore.Command> onImport(Snapshots.Import request) {
+        new SnapshotImport(request, io, outgoing, incoming).start(snapshots);
         return Behaviors.same();
     }
 
     /** Runs a deletion in the background and ignores failures: leftover files are deleted at the next startup. */
-    private Behavior<LocalStore.Command> drop(Io.Task<Boolean> task) {
+    private Behavior<LocalStore.Command> deleteInBackground(Io.Task<Boolean> task) {
         io.run(
                 Io.TaskQueue.READ,
                 task,
-                DiskOutcomes.pipeToSelf(context.getSelf(), done -> Dropped.INSTANCE, reason -> Dropped.INSTANCE));
+                DiskOutcomes.pipeToSelf(
+                        context.getSelf(), any -> DeletionFinished.INSTANCE, reason -> DeletionFinished.INSTANCE));
         return Behaviors.same();
     }
 

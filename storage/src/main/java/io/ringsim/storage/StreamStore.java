@@ -22,6 +22,7 @@ import java.util.Optional;
  * {@link Commit}, which makes all files live atomically, or with {@link Abort}, which deletes them.
  */
 public interface StreamStore {
+    /** A streaming command for a store. */
     sealed interface Command extends LocalStore.Extension
             permits Select, Release, ReleaseAll, Read, Open, Expect, Incoming, Abort {}
 
@@ -53,7 +54,10 @@ public interface StreamStore {
             this(selection, requests, Optional.empty(), Optional.empty(), replyTo);
         }
 
-        /** Returns whether to select the Paxos state too. A repair adds no replica, so the state stays with its quorums. */
+        /**
+         * Returns whether the Paxos state of the ranges is selected too. A repair does not need it, because a repair does
+         * not change the replicas that form the Paxos quorums.
+         */
         public boolean hasPaxosState() {
             return repairPeer.isEmpty();
         }
@@ -66,6 +70,7 @@ public interface StreamStore {
         }
     }
 
+    /** The reply to {@link Select}. */
     sealed interface SelectOutcome permits Selected, IoFailed {}
 
     /** The selected files, grouped by table. */
@@ -84,7 +89,8 @@ public interface StreamStore {
     /**
      * Reads a chunk of an outgoing file, in its wire format.
      *
-     * @param isPaced whether the time to read it has already passed, which only a store of sizes supports
+     * @param isPaced whether the simulation has already accounted for the time to read the chunk, so that the store
+     *     replies without a delay. Only a store that models sizes supports this.
      */
     record Read(
             String selection,
@@ -96,6 +102,7 @@ public interface StreamStore {
             ActorRef<? super ReadOutcome> replyTo)
             implements Command {}
 
+    /** The reply to {@link Read}. */
     sealed interface ReadOutcome permits ChunkRead, IoFailed {}
 
     /**
@@ -121,17 +128,17 @@ public interface StreamStore {
         }
 
         /** Returns the failure to read a file of this node. */
-        public static IoFailed reading(IOException failed) {
-            var cause = failed instanceof CorruptFileException || failed.getCause() instanceof CorruptFileException
-                    ? FailureCause.CORRUPT_FILE
-                    : FailureCause.OTHER;
-            return new IoFailed(cause, DiskOutcomes.messageOf(failed));
+        public static IoFailed ofRead(IOException failure) {
+            boolean isCorrupt =
+                    failure instanceof CorruptFileException || failure.getCause() instanceof CorruptFileException;
+            var cause = isCorrupt ? FailureCause.CORRUPT_FILE : FailureCause.OTHER;
+            return new IoFailed(cause, DiskOutcomes.messageOf(failure));
         }
 
         /** Returns the failure to store a received file. */
-        static IoFailed storing(IOException failed) {
-            var cause = failed instanceof CorruptFileException ? FailureCause.CORRUPT_TRANSFER : FailureCause.OTHER;
-            return new IoFailed(cause, DiskOutcomes.messageOf(failed));
+        static IoFailed ofCommit(IOException failure) {
+            var cause = failure instanceof CorruptFileException ? FailureCause.CORRUPT_TRANSFER : FailureCause.OTHER;
+            return new IoFailed(cause, DiskOutcomes.messageOf(failure));
         }
     }
 
@@ -141,6 +148,7 @@ public interface StreamStore {
      */
     record Open(String selection, ActorRef<? super OpenOutcome> replyTo) implements Command {}
 
+    /** The reply to {@link Open}. */
     sealed interface OpenOutcome permits Opened, IoFailed {}
 
     /** The reply to {@link Open}. The content is readable until the selection is released. */
@@ -152,9 +160,11 @@ public interface StreamStore {
     /**
      * Appends a chunk to an incoming file.
      *
+     * @param sequence the number that identifies the file within its stream
      * @param content the bytes; empty if the store models only sizes
      * @param isEntire whether the file is an entire SSTable, which is stored as it arrives; sections are rewritten
-     * @param isPaced whether the time to write it has already passed, which only a store of sizes supports
+     * @param isPaced whether the simulation has already accounted for the time to write the chunk, so that the store
+     *     replies without a delay. Only a store that models sizes supports this.
      */
     record Write(
             ReceiveId id,
@@ -167,6 +177,7 @@ public interface StreamStore {
             ActorRef<? super WriteOutcome> replyTo)
             implements Incoming {}
 
+    /** The reply to {@link Write}. */
     sealed interface WriteOutcome permits ChunkWritten, Corrupt, IoFailed {}
 
     /** The reply when a chunk has been written, but not yet fsynced. */
@@ -181,6 +192,7 @@ public interface StreamStore {
     /** Requests direct access to the incoming files of a table, for a caller that appends the bytes itself. */
     record Receive(ReceiveId id, ActorRef<? super ReceiveOutcome> replyTo) implements Incoming {}
 
+    /** The reply to {@link Receive}. */
     sealed interface ReceiveOutcome permits Receiving, IoFailed {}
 
     /** The reply to {@link Receive}. The content accepts data until the session is aborted. */
@@ -189,6 +201,7 @@ public interface StreamStore {
     /** Discards the unverified tail of an incoming file, so that the tail can be received again. */
     record Rewind(ReceiveId id, int sequence, ActorRef<? super RewindOutcome> replyTo) implements Incoming {}
 
+    /** The reply to {@link Rewind}. */
     sealed interface RewindOutcome permits Rewound, IoFailed {}
 
     /**
@@ -209,13 +222,16 @@ public interface StreamStore {
     record Seal(ReceiveId id, int sequence, Coverage coverage, SizedData data, ActorRef<? super SealOutcome> replyTo)
             implements Incoming {}
 
+    /** The reply to {@link Seal}. */
     sealed interface SealOutcome permits Sealed, Corrupt, IoFailed {}
 
+    /** The reply when a received file is complete and fsynced. */
     record Sealed(int sequence) implements SealOutcome {}
 
     /** Makes all sealed files visible to reads, atomically. */
     record Commit(ReceiveId id, ActorRef<? super CommitOutcome> replyTo) implements Incoming {}
 
+    /** The reply to {@link Commit}. */
     sealed interface CommitOutcome permits Committed, IoFailed {}
 
     /** The reply when the received SSTables are live. */

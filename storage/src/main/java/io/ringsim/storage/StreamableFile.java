@@ -10,8 +10,7 @@ import io.ringsim.data.TableId;
  * @param bytes the number of bytes sent
  * @param stored the number of bytes on the receiver's disk; the receiver builds the other components itself, and drops
  *     the parts of boundary chunks that it did not request
- * @param components the number of files that this counts as: 1, or the number of components if the entire SSTable is
- *     sent
+ * @param components the number of component files if the entire SSTable is sent, and 1 if only sections are sent
  * @param data the content of a file of a size-only table; empty for other tables
  */
 public record StreamableFile(

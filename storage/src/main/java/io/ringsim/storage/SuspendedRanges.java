@@ -4,6 +4,7 @@ import akka.actor.typed.ActorRef;
 import io.ringsim.data.Key;
 import io.ringsim.data.Mutation;
 import io.ringsim.network.MemoryBudget;
+import io.ringsim.ring.KeyspaceRanges;
 import io.ringsim.ring.TokenRange;
 import io.ringsim.spi.LocalStore;
 import io.ringsim.spi.Maintenance;
@@ -18,16 +19,21 @@ import java.util.TreeSet;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /**
- * The ranges that a store does not serve because of a {@link Maintenance.SetAside}. Only the store's actor calls
- * {@link #intercept}; the other methods are thread-safe.
+ * The ranges that a store temporarily does not serve, because a {@link Maintenance.SetAside} is hiding their data.
  *
- * <p>A store without data in the ranges writes nothing, so the command also succeeds on a full disk. It fails if
- * a table is quarantined, because restoring the table's files would restore the old copy.
+ * <p>The ranges are suspended when the command arrives. Their reads and writes then wait in a bounded queue, and their
+ * validations and streams are rejected. If the command succeeds, the next {@link Maintenance.ResumeRanges} ends the
+ * suspension. If it fails, all requests for the ranges are rejected until a later command for them has succeeded.
+ *
+ * <p>A store without data in the ranges writes nothing, so the command also succeeds on a full disk. The command fails
+ * if a table is quarantined, because restoring the table's files would bring back the data that should be hidden.
+ *
+ * <p>Only the store's actor may call {@link #intercept}. The other methods are thread-safe.
  */
 public final class SuspendedRanges {
     private static final String REASON = "the node is setting aside its old copy of the range";
 
-    private static final long HELD_BYTES_MAX = 4 << 20;
+    private static final long MAX_WAITING_BYTES = 4 << 20;
 
     private enum State {
         RUNNING,
@@ -37,96 +43,138 @@ public final class SuspendedRanges {
 
     /** The ranges of one command in one keyspace. */
     private record Entry(Maintenance.SetAside command, String keyspace, Coverage ranges, State state) {
-        Entry with(Coverage rest, State next) {
-            return new Entry(command, keyspace, rest, next);
+        Entry withState(State newState) {
+            return new Entry(command, keyspace, ranges, newState);
         }
 
-        boolean overlaps(String other, Coverage requested) {
-            return keyspace.equals(other) && !ranges.intersect(requested).isEmpty();
+        /** Returns this entry without the ranges of a successful command, if this entry's own command has failed. */
+        Entry subtractIfFailed(Entry succeeded) {
+            boolean isAffected = state == State.FAILED && keyspace.equals(succeeded.keyspace);
+            return isAffected ? new Entry(command, keyspace, ranges.minus(succeeded.ranges), state) : this;
+        }
+
+        boolean overlaps(String otherKeyspace, Coverage requested) {
+            return keyspace.equals(otherKeyspace)
+                    && !ranges.intersect(requested).isEmpty();
         }
     }
 
     private final List<Entry> entries = new CopyOnWriteArrayList<>();
 
     /** The ranges of the incoming files that are sealed but not committed. */
-    private final SortedMap<ReceiveId, List<TokenRange>> sealed = new TreeMap<>();
+    private final SortedMap<ReceiveId, List<TokenRange>> sealedRanges = new TreeMap<>();
 
     /** The incoming streams that had sealed files in a range when it was set aside. They must never be committed. */
-    private final SortedSet<ReceiveId> stale = new TreeSet<>();
+    private final SortedSet<ReceiveId> staleStreams = new TreeSet<>();
 
     /** The requests that wait until their range is served again. */
-    private final List<LocalStore.Command> held = new ArrayList<>();
+    private final List<LocalStore.Command> waitingRequests = new ArrayList<>();
 
     private final ActorRef<LocalStore.Command> store;
-    private long heldBytes;
+    private long waitingBytes;
 
-    /** Creates the state of a store, to which it sends the requests again that have waited. */
+    /**
+     * Creates an instance without suspended ranges.
+     *
+     * @param store the store's actor, to which deferred requests are sent again
+     */
     public SuspendedRanges(ActorRef<LocalStore.Command> store) {
         this.store = store;
     }
 
     /**
-     * Inspects a command before the store handles it. Returns true if the command needs no further handling, because it
-     * waits, was rejected or is a {@link Maintenance.ResumeRanges}. Writes that cannot wait are left to {@link #check}.
+     * Processes a command before the store does: suspends or resumes ranges, tracks incoming streams, and defers or
+     * rejects requests for suspended ranges. A write that cannot be deferred passes, and fails later in {@link #check}.
+     *
+     * @return true if the store must not handle the command, because it was deferred, was rejected or is a
+     *     {@link Maintenance.ResumeRanges}
      */
     public boolean intercept(LocalStore.Command command) {
         if (command instanceof Maintenance.SetAside setAside) {
-            begin(setAside);
-        } else if (command instanceof Maintenance.ResumeRanges) {
-            serve();
+            suspend(setAside);
+            return false;
+        }
+        if (command instanceof Maintenance.ResumeRanges) {
+            resumeRanges();
             return true;
-        } else if (command instanceof LocalStore.Apply apply) {
-            var write = apply.mutation();
-            return !entries.isEmpty() && contains(write.keyspace(), write.key()) && hold(apply, write.dataSize());
-        } else if (command instanceof StreamStore.Commit commit) {
-            sealed.remove(commit.id());
-            return stale.contains(commit.id())
-                    && reject(commit.replyTo(), new StreamStore.IoFailed(FailureCause.RANGE_SUSPENDED, REASON));
-        } else if (command instanceof StreamStore.Abort abort) {
-            sealed.keySet().removeIf(id -> id.isOf(abort.plan(), abort.peer(), abort.session()));
-            stale.removeIf(id -> id.isOf(abort.plan(), abort.peer(), abort.session()));
-        } else if (command instanceof StreamStore.Seal seal) {
-            var ranges = seal.coverage().ranges();
-            if (overlaps(seal.id().table().keyspace(), ranges)) {
-                return reject(seal.replyTo(), new StreamStore.IoFailed(FailureCause.RANGE_SUSPENDED, REASON));
-            }
-            sealed.computeIfAbsent(seal.id(), any -> new ArrayList<>()).addAll(ranges);
+        }
+        if (command instanceof LocalStore.Apply apply) {
+            return isSuspended(apply.mutation())
+                    && tryDefer(apply, apply.mutation().dataSize());
+        }
+        if (command instanceof StreamStore.Incoming incoming) {
+            return interceptIncoming(incoming);
+        }
+        if (command instanceof StreamStore.Abort abort) {
+            sealedRanges.keySet().removeIf(id -> id.belongsTo(abort.plan(), abort.peer(), abort.session()));
+            staleStreams.removeIf(id -> id.belongsTo(abort.plan(), abort.peer(), abort.session()));
+            return false;
         }
         return !entries.isEmpty() && interceptRead(command);
     }
 
-    /** Ranges are set aside well within a request timeout, and the request may need this replica for its level. */
-    private synchronized boolean hold(LocalStore.Command request, long bytes) {
+    /** Tracks the sealed files of incoming streams. Returns true if the command was rejected. */
+    private boolean interceptIncoming(StreamStore.Incoming command) {
+        if (command instanceof StreamStore.Commit commit) {
+            sealedRanges.remove(commit.id());
+            return staleStreams.contains(commit.id()) && reject(commit.replyTo(), streamFailure());
+        }
+        if (command instanceof StreamStore.Seal seal) {
+            var ranges = seal.coverage().ranges();
+            if (overlaps(seal.id().table().keyspace(), ranges)) {
+                return reject(seal.replyTo(), streamFailure());
+            }
+            sealedRanges.computeIfAbsent(seal.id(), any -> new ArrayList<>()).addAll(ranges);
+        }
+        return false;
+    }
+
+    /**
+     * Queues a request until its range is served again. Returns false if the queue is full or a command has failed. Waiting is
+     * better than failing: ranges are set aside well within a request timeout, and the consistency level may need this replica.
+     */
+    private synchronized boolean tryDefer(LocalStore.Command request, long bytes) {
         boolean hasFailed = entries.stream().anyMatch(entry -> entry.state() == State.FAILED);
-        if (hasFailed || heldBytes >= HELD_BYTES_MAX) {
+        if (hasFailed || waitingBytes >= MAX_WAITING_BYTES) {
             return false;
         }
-        heldBytes += MemoryBudget.REQUEST_BYTES + bytes;
-        return held.add(request);
+        waitingBytes += MemoryBudget.REQUEST_BYTES + bytes;
+        waitingRequests.add(request);
+        return true;
     }
 
-    private void releaseHeld() {
-        held.forEach(store::tell);
-        held.clear();
-        heldBytes = 0;
+    private void resendWaitingRequests() {
+        waitingRequests.forEach(store::tell);
+        waitingRequests.clear();
+        waitingBytes = 0;
     }
 
+    /** Returns true if the command reads a suspended range, and was therefore deferred or rejected. */
     private boolean interceptRead(LocalStore.Command command) {
         if (command instanceof LocalStore.Read read) {
-            return contains(read.keyspace(), read.query().key())
-                    && (hold(read, 0) || reject(read.replyTo(), new LocalStore.Refused(REASON)));
-        } else if (command instanceof LocalStore.ReadRange read) {
-            return overlaps(read.keyspace(), List.of(read.query().range()))
-                    && (hold(read, 0) || reject(read.replyTo(), new LocalStore.Refused(REASON)));
-        } else if (command instanceof Maintenance.Validate validate) {
-            return overlaps(validate.ranges().keyspace(), validate.ranges().ranges())
-                    && reject(validate.replyTo(), new Maintenance.Failed(REASON));
+            return contains(read.keyspace(), read.query().key()) && deferOrReject(read, read.replyTo());
         }
-        return command instanceof StreamStore.Select select
-                && select.requests().stream().anyMatch(request -> overlaps(request.keyspace(), request.ranges()))
-                && reject(select.replyTo(), new StreamStore.IoFailed(FailureCause.RANGE_SUSPENDED, REASON));
+        if (command instanceof LocalStore.ReadRange read) {
+            return overlaps(read.keyspace(), List.of(read.query().range())) && deferOrReject(read, read.replyTo());
+        }
+        if (command instanceof Maintenance.Validate validate) {
+            return overlaps(validate.ranges()) && reject(validate.replyTo(), new Maintenance.Failed(REASON));
+        }
+        if (command instanceof StreamStore.Select select) {
+            return select.requests().stream().anyMatch(this::overlaps) && reject(select.replyTo(), streamFailure());
+        }
+        return false;
     }
 
+    private boolean deferOrReject(LocalStore.Command read, ActorRef<? super LocalStore.Refused> replyTo) {
+        return tryDefer(read, /* bytes= */ 0) || reject(replyTo, new LocalStore.Refused(REASON));
+    }
+
+    private static StreamStore.IoFailed streamFailure() {
+        return new StreamStore.IoFailed(FailureCause.RANGE_SUSPENDED, REASON);
+    }
+
+    /** Sends the rejection, and returns true for "intercepted". */
     private static <T> boolean reject(ActorRef<? super T> replyTo, T rejection) {
         replyTo.tell(rejection);
         return true;
@@ -134,9 +182,13 @@ public final class SuspendedRanges {
 
     /** Throws if the mutation's key lies in a suspended range. */
     void check(Mutation mutation) throws IOException {
-        if (!entries.isEmpty() && contains(mutation.keyspace(), mutation.key())) {
+        if (isSuspended(mutation)) {
             throw new IOException(REASON);
         }
+    }
+
+    private boolean isSuspended(Mutation mutation) {
+        return !entries.isEmpty() && contains(mutation.keyspace(), mutation.key());
     }
 
     private boolean contains(String keyspace, Key key) {
@@ -145,45 +197,50 @@ public final class SuspendedRanges {
                         entry.keyspace().equals(keyspace) && entry.ranges().contains(key.token()));
     }
 
+    private boolean overlaps(KeyspaceRanges ranges) {
+        return overlaps(ranges.keyspace(), ranges.ranges());
+    }
+
     private boolean overlaps(String keyspace, List<TokenRange> ranges) {
         return entries.stream().anyMatch(entry -> entry.overlaps(keyspace, Coverage.of(ranges)));
     }
 
-    private synchronized void begin(Maintenance.SetAside command) {
+    /** Suspends the ranges of a command, and marks the streams with sealed files in a suspended range as stale. */
+    private synchronized void suspend(Maintenance.SetAside command) {
         for (var keyspaceRanges : command.ranges()) {
             entries.add(
                     new Entry(command, keyspaceRanges.keyspace(), Coverage.of(keyspaceRanges.ranges()), State.RUNNING));
         }
-        sealed.forEach((id, ranges) -> {
+        sealedRanges.forEach((id, ranges) -> {
             if (overlaps(id.table().keyspace(), ranges)) {
-                stale.add(id);
+                staleStreams.add(id);
             }
         });
     }
 
-    /** Records the result of a command, and sends the reply. */
-    @SuppressWarnings("ReferenceEquality") // A repeated request equals the first, but ends separately.
-    public synchronized void end(Maintenance.SetAside command, Maintenance.Result result) {
+    /** Records the result of a command and sends the reply. After a failure, resends the deferred requests to the store. */
+    @SuppressWarnings("ReferenceEquality") // Two equal commands complete separately.
+    public synchronized void completeSetAside(Maintenance.SetAside command, Maintenance.Result result) {
         var state = result instanceof Maintenance.Done ? State.SUCCEEDED : State.FAILED;
-        entries.replaceAll(entry -> entry.command() == command ? entry.with(entry.ranges(), state) : entry);
+        entries.replaceAll(entry -> entry.command() == command ? entry.withState(state) : entry);
         command.replyTo().tell(result);
         if (state == State.FAILED) {
-            releaseHeld();
+            resendWaitingRequests();
         }
     }
 
-    /** Removes the commands that succeeded. Their ranges no longer count for a command that failed. */
-    private synchronized void serve() {
-        for (var served : entries) {
-            if (served.state() == State.SUCCEEDED) {
-                entries.replaceAll(entry ->
-                        entry.state() == State.FAILED && entry.keyspace().equals(served.keyspace())
-                                ? entry.with(entry.ranges().minus(served.ranges()), State.FAILED)
-                                : entry);
+    /**
+     * Ends the suspension of the ranges whose command has succeeded, even where another command for them has failed, and
+     * resends the deferred requests to the store.
+     */
+    private synchronized void resumeRanges() {
+        for (var succeeded : entries) {
+            if (succeeded.state() == State.SUCCEEDED) {
+                entries.replaceAll(entry -> entry.subtractIfFailed(succeeded));
             }
         }
         entries.removeIf(
                 entry -> entry.state() == State.SUCCEEDED || entry.ranges().isEmpty());
-        releaseHeld();
+        resendWaitingRequests();
     }
 }

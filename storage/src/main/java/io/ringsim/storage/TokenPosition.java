@@ -9,6 +9,7 @@ import io.ringsim.ring.TokenRange;
 import java.math.BigInteger;
 import java.nio.ByteBuffer;
 import java.util.HexFormat;
+import java.util.function.IntUnaryOperator;
 
 /**
  * An order-preserving mapping from tokens to integers, so that the difference of two positions is the width of a range.
@@ -17,6 +18,10 @@ import java.util.HexFormat;
 public final class TokenPosition {
     private static final BigInteger LONG_TOKEN_OFFSET = BigInteger.ONE.shiftLeft(63);
     private static final int KEY_BITS = 128;
+    private static final int HEX_DIGIT_BITS = 4;
+
+    /** RandomPartitioner's tokens range from the minimum, -1, to 2^127. */
+    private static final int RANDOM_TOKEN_BITS = 127;
 
     private TokenPosition() {}
 
@@ -27,9 +32,7 @@ public final class TokenPosition {
         if (token instanceof BigIntegerToken hashed) {
             return hashed.value().add(BigInteger.ONE);
         }
-        return token instanceof BytesToken key
-                ? ofDigits(key.hex(), 4, 16)
-                : ofDigits(((StringToken) token).value(), 16, 0);
+        return token instanceof BytesToken key ? ofHex(key.hex()) : ofText(((StringToken) token).value());
     }
 
     /** Returns the number of tokens in a non-wrapping range. */
@@ -46,18 +49,24 @@ public final class TokenPosition {
             return LONG_TOKEN_OFFSET.shiftLeft(1);
         }
         return token instanceof BigIntegerToken
-                ? BigInteger.ONE.shiftLeft(127).add(BigInteger.ONE)
+                ? BigInteger.ONE.shiftLeft(RANDOM_TOKEN_BITS).add(BigInteger.ONE)
                 : BigInteger.ONE.shiftLeft(KEY_BITS);
     }
 
-    private static BigInteger ofDigits(String digits, int bitsEach, int radix) {
+    private static BigInteger ofHex(String hex) {
+        return ofDigits(hex, HEX_DIGIT_BITS, character -> Character.digit(character, 16));
+    }
+
+    private static BigInteger ofText(String text) {
+        return ofDigits(text, Character.SIZE, IntUnaryOperator.identity());
+    }
+
+    /** Concatenates the values of the leading digits to {@link #KEY_BITS} bits, padded with zeros. */
+    private static BigInteger ofDigits(String digits, int bitsPerDigit, IntUnaryOperator valueOfDigit) {
         var position = BigInteger.ZERO;
-        for (int i = 0; i < KEY_BITS / bitsEach; i++) {
-            int digit = 0;
-            if (i < digits.length()) {
-                digit = radix == 0 ? digits.charAt(i) : Character.digit(digits.charAt(i), radix);
-            }
-            position = position.shiftLeft(bitsEach).or(BigInteger.valueOf(digit));
+        for (int i = 0; i < KEY_BITS / bitsPerDigit; i++) {
+            int value = i < digits.length() ? valueOfDigit.applyAsInt(digits.charAt(i)) : 0;
+            position = position.shiftLeft(bitsPerDigit).or(BigInteger.valueOf(value));
         }
         return position;
     }
@@ -70,6 +79,7 @@ public final class TokenPosition {
         if (example instanceof BigIntegerToken) {
             return new BigIntegerToken(position.subtract(BigInteger.ONE));
         }
+        // The extra bit preserves the leading zeros.
         var hex = position.setBit(KEY_BITS).toString(16).substring(1);
         return example instanceof BytesToken
                 ? new BytesToken(hex)

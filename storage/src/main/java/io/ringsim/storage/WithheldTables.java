@@ -11,7 +11,7 @@ import java.util.function.Supplier;
  * The tables whose rows must not leave a store, because the node may have missed deletions whose tombstones are purged.
  * The store applies their writes, rejects their reads and streams, and omits them from repairs.
  *
- * @param tables returns the current tables; called from any thread
+ * @param tables returns the tables that are currently withheld; called from any thread
  */
 public record WithheldTables(Supplier<List<TableId>> tables) {
     boolean contains(TableId table) {
@@ -19,7 +19,7 @@ public record WithheldTables(Supplier<List<TableId>> tables) {
     }
 
     /** Returns whether the files of a table can have withheld rows. Paxos state contains the writes of all tables. */
-    boolean areIn(TableId table) {
+    boolean mayHaveRowsIn(TableId table) {
         return table.equals(LocalStore.PAXOS.id()) ? !tables.get().isEmpty() : contains(table);
     }
 

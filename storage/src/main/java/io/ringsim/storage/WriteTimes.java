@@ -6,13 +6,14 @@ import java.util.List;
 /**
  * A set of write times of a size-only table. Immutable.
  *
- * <p>The time of a write is the number of bytes that clients had added to the table before it, so data is spread evenly
- * over any interval. The initial data has the negative times of {@link #PAST}.
+ * <p>A write time is not a clock time. It is the number of bytes that clients had added to the table before the write, so
+ * the amount of data in an interval is proportional to its length. The data with which a table starts has the negative
+ * times of {@link #PAST}.
  *
  * @param bounds the inclusive start and the exclusive end of each interval, strictly ascending
  */
 public record WriteTimes(List<Long> bounds) {
-    /** The times of the initial data. They are many enough to divide a table to the byte. */
+    /** The times of the initial data. The interval is long enough to split any table with a precision of one byte. */
     public static final WriteTimes PAST = between(-(1L << 56), 0);
 
     private interface SetOperation {
@@ -46,6 +47,7 @@ public record WriteTimes(List<Long> bounds) {
         return bounds.get(bounds.size() - 1) - 1;
     }
 
+    /** Returns the total length of all intervals. */
     public long length() {
         long length = 0;
         for (int i = 0; i < bounds.size(); i += 2) {
@@ -59,10 +61,10 @@ public record WriteTimes(List<Long> bounds) {
         long remaining = share >= 1 ? length() : Math.round(length() * share);
         var first = new ArrayList<Long>();
         for (int i = 0; i < bounds.size() && remaining > 0; i += 2) {
-            long taken = Math.min(remaining, bounds.get(i + 1) - bounds.get(i));
+            long intervalLength = Math.min(remaining, bounds.get(i + 1) - bounds.get(i));
             first.add(bounds.get(i));
-            first.add(bounds.get(i) + taken);
-            remaining -= taken;
+            first.add(bounds.get(i) + intervalLength);
+            remaining -= intervalLength;
         }
         return new WriteTimes(first);
     }
@@ -79,7 +81,10 @@ public record WriteTimes(List<Long> bounds) {
         return combine(other, (isInLeft, isInRight) -> isInLeft && !isInRight);
     }
 
-    /** Walks through the bounds of both sets. After an odd number of its bounds, a time is inside a set. */
+    /**
+     * Applies a set operation by visiting the bounds of both sets in ascending order. Starts and ends alternate, so a
+     * time is inside a set if an odd number of that set's bounds have been passed.
+     */
     private WriteTimes combine(WriteTimes other, SetOperation operation) {
         var result = new ArrayList<Long>();
         int left = 0;

@@ -86,7 +86,7 @@ class FullDiskTest {
                 any -> "",
                 engine -> {})));
         write(StoreWorld.TABLE, 0, 10);
-        data.faults().readOnly(true);
+        data.faults().setReadOnly(true);
         write(StoreWorld.TABLE, 1, 2 << 20);
         world.simulation()
                 .events()

@@ -75,7 +75,7 @@ class StorageTest {
         assertThat(world.count(store, 0, ROWS)).isEqualTo(ROWS);
         assertThat(world.has(store, ROWS)).isFalse();
         assertThat(world.ask(store, LocalStore.GetLoad::new))
-                .isEqualTo(new LocalStore.Load(world.engine().bytes()));
+                .isEqualTo(new LocalStore.Load(world.engine().totalBytes()));
     }
 
     @Test
@@ -239,7 +239,7 @@ class StorageTest {
     private static Schema truncatedSchema() {
         var keyspace = new Keyspace("shop", ReplicationStrategy.of("LocalStrategy", new TreeMap<>()));
         return Schema.configured("", List.of(keyspace), List.of(TableMetadata.standard(TABLE)))
-                .truncated(TABLE);
+                .truncate(TABLE);
     }
 
     @Test
@@ -258,7 +258,7 @@ class StorageTest {
         assertThat(world.ask(again, replyTo -> new LocalStore.Apply(write(1), replyTo)))
                 .isEqualTo(new LocalStore.Refused(
                         new Rejection.ObsoleteTable(write(1).updates().get(0).table())));
-        assertThat(world.engine().bytes()).isZero();
+        assertThat(world.engine().totalBytes()).isZero();
         assertThat(after.list("data/shop")).containsExactly("orders@0.1/");
     }
 
@@ -373,6 +373,6 @@ class StorageTest {
 
     private static NodeRecord recordWith(Schema schema) {
         var founder = new Founding.Founder(new NodeId("n1"), new Location("dc1", "r1"), "n1");
-        return NodeRecord.NEW.with(SavedMetadata.founding(new Founding("ring", List.of(founder)), schema, List.of()));
+        return NodeRecord.NEW.with(SavedMetadata.ofFounder(new Founding("ring", List.of(founder)), schema, List.of()));
     }
 }

@@ -33,12 +33,12 @@ final class ChunkReceiver {
     private final BoundedSourceQueue<Element> chunks;
 
     // Used only by the session's actor.
-    private @Nullable File current;
+    private @Nullable File currentFile;
     private long expectedOffset;
 
     // Used only by the stream.
     private final FileReception reception;
-    private long consumed;
+    private long uncreditedBytes;
 
     /** Starts the stream, and grants the first window. */
     ChunkReceiver(SessionStreams streams, Pacer pacer) {
@@ -46,61 +46,67 @@ final class ChunkReceiver {
         this.reception = new FileReception(streams.wire.peer(), streams.limits, streams::tell);
         var flow = new Pacer.Flow(streams.id, streams.wire.peer(), streams.wire.self());
         this.chunks = streams.run(SessionStreams.<Element>queue()
-                .map(this::grantCredit)
+                .map(this::maybeGrantCredit)
                 .collectType(ReceivedChunk.class)
                 .via(new AskStage<>(this::write, this::onStoreReply))
                 .via(new AskStage<>(this::rewindIfCorrupt, this::onStoreReply))
-                .to(streams.end(() -> pacer.onReceiverStopped(flow))));
+                .to(streams.endSink(() -> pacer.onReceiverStopped(flow))));
         pacer.onReceiverStarted(flow, bytes -> chunks.offer(new Demand(bytes)));
         streams.wire.send(
                 new Credit(streams.id, streams.limits.settings().chunks().windowBytes()));
     }
 
     void onFile(File file) {
-        if (current != null) {
-            violated("file " + file.sequence() + " of " + file.table() + " started before the previous file ended");
+        if (currentFile != null) {
+            reportViolation(
+                    "file " + file.sequence() + " of " + file.table() + " started before the previous file ended");
             return;
         }
-        current = file;
+        currentFile = file;
         expectedOffset = file.offset();
     }
 
     void onChunk(Chunk chunk) {
-        var file = current;
-        if (file == null
-                || !chunk.table().equals(file.table())
-                || chunk.sequence() != file.sequence()
-                || chunk.offset() != expectedOffset
-                || chunk.length() > file.header().bytes() - expectedOffset) {
-            violated("chunk at offset " + chunk.offset() + " of file " + chunk.sequence() + " of " + chunk.table()
-                    + " is out of sequence");
+        var file = currentFile;
+        if (file == null || !isNextChunkOf(file, chunk)) {
+            reportViolation("chunk at offset " + chunk.offset() + " of file " + chunk.sequence() + " of "
+                    + chunk.table() + " is out of sequence");
             return;
         }
         var arrival = new ReceivedChunk(file, chunk);
         expectedOffset = arrival.end();
-        current = arrival.isLast() ? null : file;
+        currentFile = arrival.isLast() ? null : file;
         chunks.offer(arrival);
     }
 
-    private void violated(String description) {
+    private boolean isNextChunkOf(File file, Chunk chunk) {
+        boolean isSameFile = chunk.table().equals(file.table()) && chunk.sequence() == file.sequence();
+        boolean fitsInFile = chunk.length() <= file.header().bytes() - expectedOffset;
+        return isSameFile && chunk.offset() == expectedOffset && fitsInFile;
+    }
+
+    private void reportViolation(String description) {
         streams.tell(new ContentFailed(streams.wire.peer() + " violated the stream protocol: " + description));
     }
 
-    /** Runs when the stream pulls an element, which it does only after the disk has taken the previous chunk. */
-    private Element grantCredit(Element element) {
+    /**
+     * Grants credit for a step of the pacer, or for ordinary chunks once they add up to half the window. Runs when the
+     * stream pulls an element, which happens only after the disk has taken the previous chunk.
+     */
+    private Element maybeGrantCredit(Element element) {
         if (element instanceof Demand step) {
-            streams.wire.send(new Credit(streams.id, step.bytes(), true));
+            streams.wire.send(new Credit(streams.id, step.bytes(), /* isPaced= */ true));
         } else if (element instanceof ReceivedChunk arrival && !arrival.chunk().isPaced()) {
-            consumed += arrival.chunk().length();
-            if (consumed >= streams.limits.settings().chunks().windowBytes() / CREDITS_PER_WINDOW) {
-                streams.wire.send(new Credit(streams.id, consumed));
-                consumed = 0;
+            uncreditedBytes += arrival.chunk().length();
+            if (uncreditedBytes >= streams.limits.settings().chunks().windowBytes() / CREDITS_PER_WINDOW) {
+                streams.wire.send(new Credit(streams.id, uncreditedBytes));
+                uncreditedBytes = 0;
             }
         }
         return element;
     }
 
-    /** Returns false for the rest of a corrupt file, which is not written. */
+    /** Asks the store to write a chunk. Returns false, and writes nothing, once the file is known to be corrupt. */
     private boolean write(ReceivedChunk arrival, ActorRef<Object> replyTo) {
         var file = arrival.file();
         var chunk = arrival.chunk();
@@ -125,7 +131,9 @@ final class ChunkReceiver {
     /** Reports the progress, and drops the corrupt part of a file that has ended. Returns whether the store will reply. */
     private boolean rewindIfCorrupt(ReceivedChunk arrival, ActorRef<Object> replyTo) {
         var file = arrival.file();
-        if (!reception.consumed(file, arrival.end(), arrival.chunk().isPaced())) {
+        boolean hasCorruptFileEnded =
+                reception.recordConsumed(file, arrival.end(), arrival.chunk().isPaced());
+        if (!hasCorruptFileEnded) {
             return false;
         }
         if (streams.limits.settings().resumeRetries()) {
@@ -133,7 +141,7 @@ final class ChunkReceiver {
             return true;
         }
         streams.store.tell(new Discard(streams.receiveId(file), file.sequence()));
-        reception.discarded(file, 0);
+        reception.reportDiscarded(file, /* validBytes= */ 0);
         return false;
     }
 
@@ -141,9 +149,9 @@ final class ChunkReceiver {
         if (outcome instanceof Corrupt corrupt) {
             reception.markCorrupt(corrupt.reason());
         } else if (outcome instanceof Rewound rewound) {
-            reception.discarded(arrival.file(), rewound.offset());
-        } else if (outcome instanceof IoFailed failed) {
-            throw new SessionStreams.Failure(ContentFailed.cannot("write", failed));
+            reception.reportDiscarded(arrival.file(), rewound.offset());
+        } else if (outcome instanceof IoFailed failure) {
+            throw new SessionStreams.Failure(ContentFailed.cannot("write", failure));
         }
         return arrival;
     }

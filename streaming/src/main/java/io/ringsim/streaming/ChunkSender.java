@@ -4,26 +4,36 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import akka.actor.typed.ActorRef;
 import akka.stream.BoundedSourceQueue;
+import io.ringsim.resource.Capacity;
 import io.ringsim.storage.StreamStore.ChunkRead;
 import io.ringsim.storage.StreamStore.IoFailed;
 import io.ringsim.storage.StreamStore.Read;
+import io.ringsim.storage.StreamableFile;
 import io.ringsim.streaming.Piece.Outgoing;
 import io.ringsim.streaming.StreamMessage.Chunk;
 import io.ringsim.streaming.StreamMessage.Credit;
 import io.ringsim.streaming.StreamSession.ContentFailed;
+import java.util.List;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** The stream that reads files from disk, and sends them as chunk messages as far as the receiver's credit allows. */
+/**
+ * The stream that reads files from disk, and sends them as chunk messages as far as the receiver's credit allows.
+ *
+ * <p>A {@link Piece} of a file is either an ordinary chunk, or a <em>step</em> of the {@link Pacer}: one chunk that
+ * stands for a long part of the transfer. A step waits for the throttles and for credit before it is read, and an
+ * ordinary chunk waits after it is read.
+ */
 final class ChunkSender {
     private final SessionStreams streams;
     private final Pacer pacer;
     private final ProgressMeter progress;
     private final Pacer.Flow flow;
 
-    /** The credit for ordinary chunks, and that for the steps of the pacer. */
+    /** The credit for ordinary chunks. */
     private final SendWindow window;
 
+    /** The credit for the steps of the pacer. */
     private final SendWindow stepWindow;
 
     private final AtomicLong streamBytes = new AtomicLong();
@@ -40,13 +50,12 @@ final class ChunkSender {
         this.window = new SendWindow(streams.limits.clock(), this::onWaited);
         this.stepWindow = new SendWindow(streams.limits.clock(), this::onWaited);
         this.files = streams.run(SessionStreams.<Piece>queue()
-                .via(new AskStage<>(
-                        (piece, replyTo) -> pacer.awaitPermit(flow, () -> replyTo.tell(piece)), (piece, same) -> piece))
+                .via(new AskStage<>(this::maybeAwaitPermit, (piece, any) -> piece))
                 .via(new AskStage<>(this::pace, (piece, step) -> (Piece) step, Piece::next))
                 .via(new AskStage<>(this::read, ChunkSender::onRead))
                 .mapAsync(1, this::awaitTurn)
                 .map(this::send)
-                .to(streams.end(this::onEnd)));
+                .to(streams.endSink(this::onEnd)));
     }
 
     private void onEnd() {
@@ -62,18 +71,25 @@ final class ChunkSender {
     }
 
     void onCredit(Credit credit) {
-        (credit.isPaced() ? stepWindow : window).grant(credit.bytes());
+        SendWindow creditedWindow = credit.isPaced() ? stepWindow : window;
+        creditedWindow.grant(credit.bytes());
         hasHadCredit = true;
     }
 
-    /** The wait for the first credit is a part of the handshake. */
+    /** Reports a wait for credit to the pacer. The wait for the first credit belongs to the handshake and is omitted. */
     private void onWaited(long nanos) {
         if (hasHadCredit && nanos > 0) {
             pacer.onCreditWait(flow, nanos);
         }
     }
 
-    /** Returns an ordinary chunk when the throttles and the credit allow sending it. A step has had its turn. */
+    /** Returns false if the sender may start the file at once. */
+    private boolean maybeAwaitPermit(Piece piece, ActorRef<Object> replyTo) {
+        return pacer.maybeWaitForPermit(flow, () -> replyTo.tell(piece));
+    }
+
+    /** Returns a stage that completes with the piece once the throttles and the credit allow sending it. A step completes
+     * at once, because it has already waited in {@link #pace}. */
     private CompletionStage<Piece> awaitTurn(Piece piece) {
         return piece.isPaced()
                 ? completedFuture(piece)
@@ -90,45 +106,50 @@ final class ChunkSender {
                 piece.isFirst(),
                 piece.file().chunkBytes(),
                 streamBytes.get(),
-                now -> streams.limits.throttles().of(file, streams.wire.toOtherDatacenter()).stream()
-                        .map(throttle -> throttle.use(now))
-                        .toList());
-        return pacer.pace(rest, length -> stepWindow.take(piece.paced(length)).thenAccept(replyTo::tell));
+                now -> throttleUses(file, now));
+        return pacer.pace(
+                rest, length -> stepWindow.take(piece.withPacedLength(length)).thenAccept(replyTo::tell));
+    }
+
+    private List<Capacity.Use> throttleUses(StreamableFile file, long now) {
+        return streams.limits.throttles().forFile(file, streams.wire.toOtherDatacenter()).stream()
+                .map(throttle -> throttle.use(now))
+                .toList();
     }
 
     private boolean read(Piece piece, ActorRef<Object> replyTo) {
         var table = piece.file().table();
         var sstable = piece.file().file().sstable();
-        streams.store.tell(
-                new Read(streams.selection, table, sstable, piece.offset(), piece.length(), piece.isPaced(), replyTo));
+        streams.store.tell(new Read(
+                streams.selectionId, table, sstable, piece.offset(), piece.length(), piece.isPaced(), replyTo));
         return true;
     }
 
     private static Piece onRead(Piece piece, Object outcome) {
         if (outcome instanceof ChunkRead read) {
-            return piece.read(read.content(), read.corrupt());
+            return piece.withContent(read.content(), read.corrupt());
         }
         throw new SessionStreams.Failure(ContentFailed.cannot("read", (IoFailed) outcome));
     }
 
     private Piece send(Piece piece) {
-        var out = piece.file();
+        var outgoing = piece.file();
         if (piece.isFirst()) {
-            streams.wire.send(out.announcement(streams.id));
+            streams.wire.send(outgoing.announcement(streams.id));
         }
         streams.wire.send(new Chunk(
                 streams.id,
-                out.table(),
-                out.sequence(),
+                outgoing.table(),
+                outgoing.sequence(),
                 piece.offset(),
                 piece.length(),
                 piece.isPaced(),
                 piece.corrupt(),
                 piece.content()));
-        if (progress.shouldReport(piece.end(), out.file().bytes(), piece.isPaced())) {
+        if (progress.tryClaimReport(piece.end(), outgoing.file().bytes(), piece.isPaced())) {
             streams.tell(piece.progress());
         }
-        if (piece.end() == out.file().bytes()) {
+        if (piece.end() == outgoing.file().bytes()) {
             pacer.onFileSent(flow);
         }
         return piece;

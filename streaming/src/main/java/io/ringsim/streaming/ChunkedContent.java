@@ -27,9 +27,9 @@ final class ChunkedContent implements SessionContent {
         this.pacer = pacer;
     }
 
-    static SessionContent.Factory over(StreamLimits limits, Pacer pacer, ActorRef<LocalStore.Command> store) {
-        return (context, id, wire, selection) ->
-                new ChunkedContent(new SessionStreams(context, id, wire, selection, limits, store), pacer);
+    static SessionContent.Factory factory(StreamLimits limits, Pacer pacer, ActorRef<LocalStore.Command> store) {
+        return (context, id, wire, selectionId) ->
+                new ChunkedContent(new SessionStreams(context, id, wire, selectionId, limits, store), pacer);
     }
 
     @Override

@@ -21,8 +21,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Transfers file content over data channels: one for everything a session sends, and one for everything it receives.
- * The stream elements do not own their bytes: they are file regions to send, or reusable buffers filled when the disk signals
- * demand.
+ * The stream elements do not own their bytes. An outgoing element only names a region of a file, and an incoming element
+ * refers to a reusable buffer, which is refilled when the disk signals demand.
  *
  * <p>Each stream blocks a thread of the send or receive dispatcher while it waits for its channel or disk. Closing the
  * channel unblocks the thread.
@@ -44,24 +44,25 @@ final class DataChannelContent implements SessionContent {
         this.channels = channels;
     }
 
-    static SessionContent.Factory over(DataChannels channels, StreamLimits limits, ActorRef<LocalStore.Command> store) {
-        return (context, id, wire, selection) -> new DataChannelContent(
-                context, new SessionStreams(context, id, wire, selection, limits, store), channels);
+    static SessionContent.Factory factory(
+            DataChannels channels, StreamLimits limits, ActorRef<LocalStore.Command> store) {
+        return (context, id, wire, selectionId) -> new DataChannelContent(
+                context, new SessionStreams(context, id, wire, selectionId, limits, store), channels);
     }
 
     /** Closes a resource, and only logs a failure. */
     static void close(Closeable resource) {
         try {
             resource.close();
-        } catch (IOException failed) {
-            LOG.debug("cannot close a streaming resource", failed);
+        } catch (IOException failure) {
+            LOG.debug("cannot close a streaming resource", failure);
         }
     }
 
     /** Returns the exception's message, or its class name if it has no message. */
-    static String describe(IOException failed) {
-        var message = failed.getMessage();
-        return message == null ? failed.getClass().getSimpleName() : message;
+    static String describe(IOException failure) {
+        var message = failure.getMessage();
+        return message == null ? failure.getClass().getSimpleName() : message;
     }
 
     @Override
@@ -76,17 +77,23 @@ final class DataChannelContent implements SessionContent {
                 streams.tell(new ContentFailed("cannot open a connection: " + describe(e)));
             }
         }
-        // If the node stops, the session's PostStop waits for its children, and so for a stream that is blocked on a
-        // silent peer.
+        unblockStreamsOnStop();
+        if (!received.isEmpty()) {
+            new DataChannelReceiver(streams, pieceBytes()).start(channels, this::tellAfterPeerReason);
+        }
+    }
+
+    /**
+     * Spawns a child that unblocks the streams when it is stopped. The session's own PostStop comes too late: it waits for
+     * all children, and so for a stream that is blocked on a silent peer.
+     */
+    private void unblockStreamsOnStop() {
         context.spawnAnonymous(Behaviors.receive(Void.class)
                 .onSignal(PostStop.class, stop -> {
                     streams.unblock();
                     return Behaviors.same();
                 })
                 .build());
-        if (!received.isEmpty()) {
-            new DataChannelReceiver(streams, pieceBytes()).start(channels, this::tellAfterPeerReason);
-        }
     }
 
     /**
@@ -94,8 +101,8 @@ final class DataChannelContent implements SessionContent {
      * limit. With larger pieces, a throttled stream would alternate between bursts and pauses that look like a stall.
      */
     private int pieceBytes() {
-        return (int)
-                Math.min(MAX_PIECE_BYTES, streams.limits.throttles().limits().lowest(streams.wire.toOtherDatacenter()));
+        return (int) Math.min(
+                MAX_PIECE_BYTES, streams.limits.throttles().limits().lowestLimit(streams.wire.toOtherDatacenter()));
     }
 
     @Override

@@ -35,7 +35,7 @@ final class DataChannelReader {
     private final SessionStreams streams;
     private final InboundChannel channel;
     private final Consumer<ContentFailed> onFailure;
-    private @Nullable File current;
+    private @Nullable File currentFile;
     private long position;
 
     DataChannelReader(SessionStreams streams, InboundChannel channel, Consumer<ContentFailed> onFailure) {
@@ -51,10 +51,10 @@ final class DataChannelReader {
     Optional<Element> next(int maxBytes) {
         var peer = streams.wire.peer();
         try {
-            return current == null ? begin() : Optional.of(part(current, maxBytes));
-        } catch (IOException broken) {
-            onFailure.accept(new ContentFailed(
-                    "cannot receive content from " + peer + where() + ": " + DataChannelContent.describe(broken)));
+            return currentFile == null ? readHeader() : Optional.of(readPart(currentFile, maxBytes));
+        } catch (IOException e) {
+            onFailure.accept(new ContentFailed("cannot receive content from " + peer + describePosition() + ": "
+                    + DataChannelContent.describe(e)));
         } catch (MalformedException e) {
             onFailure.accept(new ContentFailed(
                     FailureCause.CORRUPT_TRANSFER, peer + " sent a malformed file header: " + e.getMessage()));
@@ -62,54 +62,55 @@ final class DataChannelReader {
         return Optional.empty();
     }
 
-    private String where() {
-        return current == null
+    private String describePosition() {
+        return currentFile == null
                 ? ""
-                : ", file " + current.sequence() + " of " + current.table() + " at offset " + position;
+                : ", file " + currentFile.sequence() + " of " + currentFile.table() + " at offset " + position;
     }
 
-    private Optional<Element> begin() throws IOException, MalformedException {
+    private Optional<Element> readHeader() throws IOException, MalformedException {
         var length = new byte[Integer.BYTES];
-        int first = read(length, 0, length.length);
-        if (first == 0) {
+        int prefixBytes = read(length, 0, length.length);
+        if (prefixBytes == 0) {
             return Optional.empty();
         }
-        if (first < length.length) {
+        if (prefixBytes < length.length) {
             throw new EOFException("the connection closed in the middle of a file header");
         }
-        int rest = FileFrame.checkLength(ByteBuffer.wrap(length).getInt()) + Integer.BYTES;
-        var frame = Arrays.copyOf(length, length.length + rest);
-        if (read(frame, length.length, rest) < rest) {
+        int remainingBytes = FileFrame.checkLength(ByteBuffer.wrap(length).getInt()) + Integer.BYTES;
+        var frame = Arrays.copyOf(length, length.length + remainingBytes);
+        if (read(frame, length.length, remainingBytes) < remainingBytes) {
             throw new EOFException("the connection closed in the middle of a file header");
         }
         var file = FileFrame.read(streams.id, frame);
         streams.wire.report(Direction.RECEIVED, file);
-        current = file;
+        currentFile = file;
         position = file.offset();
         return Optional.of(new Begin(file));
     }
 
-    private int read(byte[] into, int offset, int count) throws IOException {
-        int done = 0;
-        while (done < count) {
-            var piece = channel.read(count - done);
+    /** Reads the given number of bytes, or fewer if the channel ends. Returns the number that was read. */
+    private int read(byte[] buffer, int offset, int count) throws IOException {
+        int bytesRead = 0;
+        while (bytesRead < count) {
+            var piece = channel.read(count - bytesRead);
             if (!piece.hasRemaining()) {
-                return done;
+                return bytesRead;
             }
             int length = piece.remaining();
-            piece.get(into, offset + done, length);
-            done += length;
+            piece.get(buffer, offset + bytesRead, length);
+            bytesRead += length;
         }
-        return done;
+        return bytesRead;
     }
 
-    private Part part(File file, int maxBytes) throws IOException {
+    private Part readPart(File file, int maxBytes) throws IOException {
         var bytes = channel.read((int) Math.min(maxBytes, file.header().bytes() - position));
         if (!bytes.hasRemaining()) {
             throw new EOFException("the connection closed");
         }
         position += bytes.remaining();
-        current = position == file.header().bytes() ? null : file;
+        currentFile = position == file.header().bytes() ? null : file;
         return new Part(file, bytes, position);
     }
 }

@@ -42,10 +42,11 @@ final class DataChannelReceiver {
     private final FileReception reception;
 
     /** The write handle for each table, cached after the store's first reply. */
-    private final SortedMap<TableId, IncomingContent> tables = new TreeMap<>();
+    private final SortedMap<TableId, IncomingContent> handlesByTable = new TreeMap<>();
 
-    private @Nullable ContentReceiver content;
-    private int readBytes;
+    private @Nullable ContentReceiver currentFile;
+    /** The most bytes to read next from the channel. Updated after each write, to the size that the file prefers. */
+    private int nextReadBytes;
 
     DataChannelReceiver(SessionStreams streams, int maxReadBytes) {
         this.streams = streams;
@@ -57,14 +58,13 @@ final class DataChannelReceiver {
     void start(DataChannels channels, Consumer<ContentFailed> onReadFailure) {
         var connected = new CompletableFuture<InboundChannel>();
         var ended = new CompletableFuture<Done>();
-        streams.run(Source.completionStageSource(connected.thenApply(channel -> elements(channel, onReadFailure)))
+        streams.run(Source.completionStageSource(connected.thenApply(channel -> readElements(channel, onReadFailure)))
                 .via(new AskStage<>(this::requestTable, this::onTable))
                 .map(this::write)
-                .to(streams.end(() -> ended.complete(Done.done())))
+                .to(streams.endSink(() -> ended.complete(Done.done())))
                 .withAttributes(ActorAttributes.dispatcher(DISPATCHER)));
 
-        // The channel outlives a failed stream, so that the sender learns the reason before it sees a broken
-        // connection.
+        // The channel outlives a failed stream, so that the sender learns the reason before its connection breaks.
         // Aborting unblocks the stream. Closing releases the buffer, and must therefore wait for the stream's end.
         streams.closing()
                 .thenCombine(connected, (closing, channel) -> abort(channel))
@@ -72,8 +72,8 @@ final class DataChannelReceiver {
 
         var registration = channels.expect(connected::complete);
         streams.closing().thenRun(registration::close);
-        var at = registration.address();
-        streams.wire.send(new Listening(streams.id, at.host(), at.port(), registration.key()));
+        var address = registration.address();
+        streams.wire.send(new Listening(streams.id, address.host(), address.port(), registration.key()));
     }
 
     private static InboundChannel abort(InboundChannel channel) {
@@ -81,15 +81,15 @@ final class DataChannelReceiver {
         return channel;
     }
 
-    private Source<Element, NotUsed> elements(InboundChannel channel, Consumer<ContentFailed> onFailure) {
+    private Source<Element, NotUsed> readElements(InboundChannel channel, Consumer<ContentFailed> onFailure) {
         return Source.unfold(
                 new DataChannelReader(streams, channel, onFailure),
-                reader -> reader.next(readBytes).map(element -> Pair.create(reader, element)));
+                reader -> reader.next(nextReadBytes).map(element -> Pair.create(reader, element)));
     }
 
-    /** Asks the store for a write handle at the first file of each table. */
+    /** Asks the store for the write handle of the element's table. Returns false if the handle is already cached. */
     private boolean requestTable(Element element, ActorRef<Object> replyTo) {
-        if (tables.containsKey(element.file().table())) {
+        if (handlesByTable.containsKey(element.file().table())) {
             return false;
         }
         streams.store.tell(new Receive(streams.receiveId(element.file()), replyTo));
@@ -97,40 +97,40 @@ final class DataChannelReceiver {
     }
 
     private Element onTable(Element element, Object outcome) {
-        if (outcome instanceof IoFailed failed) {
-            throw new SessionStreams.Failure(cannotWrite(failed.reason()));
+        if (outcome instanceof IoFailed failure) {
+            throw new SessionStreams.Failure(cannotWrite(failure.reason()));
         }
-        tables.put(element.file().table(), ((Receiving) outcome).content());
+        handlesByTable.put(element.file().table(), ((Receiving) outcome).content());
         return element;
     }
 
     private Element write(Element element) {
         var file = element.file();
-        var table = requireNonNull(tables.get(file.table()));
+        var table = requireNonNull(handlesByTable.get(file.table()));
         try {
             if (element instanceof Part part) {
                 append(part, table);
             } else {
-                content = table.file(file.sequence(), file.offset());
-                readBytes = Math.min(maxReadBytes, content.preferredReadSize());
+                currentFile = table.file(file.sequence(), file.offset());
+                nextReadBytes = Math.min(maxReadBytes, currentFile.preferredReadSize());
             }
             return element;
-        } catch (IOException failed) {
-            throw new SessionStreams.Failure(cannotWrite(String.valueOf(failed.getMessage())), failed);
+        } catch (IOException failure) {
+            throw new SessionStreams.Failure(cannotWrite(String.valueOf(failure.getMessage())), failure);
         }
     }
 
     private void append(Part part, IncomingContent table) throws IOException {
         try {
             if (reception.isIntact()) {
-                requireNonNull(content).append(part.bytes());
-                readBytes = Math.min(maxReadBytes, content.preferredReadSize());
+                requireNonNull(currentFile).append(part.bytes());
+                nextReadBytes = Math.min(maxReadBytes, currentFile.preferredReadSize());
             }
         } catch (CorruptFileException corrupt) {
             reception.markCorrupt(String.valueOf(corrupt.getMessage()));
         }
-        if (reception.consumed(part.file(), part.end(), false)) {
-            reception.discarded(part.file(), discardCorrupt(part.file(), table));
+        if (reception.recordConsumed(part.file(), part.end(), /* isPaced= */ false)) {
+            reception.reportDiscarded(part.file(), discardCorrupt(part.file(), table));
         }
     }
 

@@ -37,24 +37,27 @@ final class DataChannelSender {
     private final CompletableFuture<Listening> address = new CompletableFuture<>();
     private final BoundedSourceQueue<Outgoing> files;
 
-    // Used only by the stream, which sets them before it writes a piece.
+    // Used only by the stream. Its preparation sets the channel and the content before any file is emitted, and the
+    // first piece of each file sets the current file.
     private @Nullable OutboundChannel channel;
     private @Nullable OutgoingContent content;
-    private @Nullable ContentSource file;
+    private @Nullable ContentSource currentFile;
 
     /** Starts the stream. Its files wait until the store has opened the content and the channel is connected. */
     DataChannelSender(SessionStreams streams, DataChannels.Connector connector) {
         this.streams = streams;
         this.progress = new ProgressMeter(streams.limits);
         streams.closing().thenRun(() -> DataChannelContent.close(connector));
-        var opened = Source.single(streams.selection).via(new AskStage<>(this::open, this::onOpened));
-        var connected = Source.completionStage(address).map(at -> connect(connector, at));
+        var opened = Source.single(streams.selectionId).via(new AskStage<>(this::open, this::onOpened));
+        var connected = Source.completionStage(address).map(listening -> connect(connector, listening));
+        // This source emits nothing. It only holds back the files until both preparations have completed.
+        var preparation = opened.zip(connected).mapConcat(ready -> List.<Outgoing>of());
         this.files = streams.run(SessionStreams.<Outgoing>queue()
-                .prepend(opened.zip(connected).mapConcat(ready -> List.<Outgoing>of()))
-                .flatMapConcat(DataChannelSender::pieces)
+                .prepend(preparation)
+                .flatMapConcat(DataChannelSender::splitIntoPieces)
                 .mapAsync(1, streams::throttle)
                 .map(this::write)
-                .to(streams.end(() -> {}))
+                .to(streams.endSink(() -> {}))
                 .withAttributes(ActorAttributes.dispatcher(DISPATCHER)));
     }
 
@@ -62,57 +65,58 @@ final class DataChannelSender {
         files.offer(outgoing);
     }
 
-    void onListening(Listening at) {
-        if (!address.complete(at)) {
+    void onListening(Listening listening) {
+        if (!address.complete(listening)) {
             streams.tell(new StreamSession.ProtocolViolated("sent its data channel address twice"));
         }
     }
 
-    private static Source<Piece, NotUsed> pieces(Outgoing outgoing) {
+    private static Source<Piece, NotUsed> splitIntoPieces(Outgoing outgoing) {
         return Source.unfold(
                 Optional.of(Piece.first(outgoing)), next -> next.map(piece -> Pair.create(piece.next(), piece)));
     }
 
-    private boolean open(String selection, ActorRef<Object> replyTo) {
-        streams.store.tell(new Open(selection, replyTo));
+    private boolean open(String selectionId, ActorRef<Object> replyTo) {
+        streams.store.tell(new Open(selectionId, replyTo));
         return true;
     }
 
-    private String onOpened(String selection, Object outcome) {
-        if (outcome instanceof IoFailed failed) {
-            throw new SessionStreams.Failure(ContentFailed.cannot("read", failed));
+    private String onOpened(String selectionId, Object outcome) {
+        if (outcome instanceof IoFailed failure) {
+            throw new SessionStreams.Failure(ContentFailed.cannot("read", failure));
         }
         content = ((Opened) outcome).content();
-        return selection;
+        return selectionId;
     }
 
-    private Listening connect(DataChannels.Connector connector, Listening at) {
+    private Listening connect(DataChannels.Connector connector, Listening listening) {
         try {
-            channel = connector.connect(new DataChannels.Address(at.host(), at.port()), at.key());
-            return at;
-        } catch (IOException failed) {
-            throw new SessionStreams.Failure(new ContentFailed(DataChannelContent.describe(failed)));
+            channel = connector.connect(new DataChannels.Address(listening.host(), listening.port()), listening.key());
+            return listening;
+        } catch (IOException failure) {
+            throw new SessionStreams.Failure(new ContentFailed(DataChannelContent.describe(failure)));
         }
     }
 
     private Piece write(Piece piece) {
-        var out = piece.file();
-        var to = requireNonNull(channel);
+        var outgoing = piece.file();
+        var connectedChannel = requireNonNull(channel);
         try {
             if (piece.isFirst()) {
-                file = requireNonNull(content).file(out.table(), out.file().sstable());
-                var announcement = out.announcement(streams.id);
+                currentFile = requireNonNull(content)
+                        .file(outgoing.table(), outgoing.file().sstable());
+                var announcement = outgoing.announcement(streams.id);
                 streams.wire.report(Direction.SENT, announcement);
-                to.write(FileFrame.write(announcement));
+                connectedChannel.write(FileFrame.write(announcement));
             }
-            requireNonNull(file).transfer(piece.offset(), piece.length(), to);
-        } catch (IOException failed) {
-            var reason = "cannot send " + out.file().sstable() + " of " + out.table() + " at offset " + piece.offset()
-                    + ": " + DataChannelContent.describe(failed);
+            requireNonNull(currentFile).transfer(piece.offset(), piece.length(), connectedChannel);
+        } catch (IOException failure) {
+            var reason = "cannot send " + outgoing.file().sstable() + " of " + outgoing.table() + " at offset "
+                    + piece.offset() + ": " + DataChannelContent.describe(failure);
             throw new SessionStreams.Failure(
-                    new ContentFailed(IoFailed.reading(failed).cause(), reason));
+                    new ContentFailed(IoFailed.ofRead(failure).cause(), reason));
         }
-        if (progress.shouldReport(piece.end(), out.file().bytes(), false)) {
+        if (progress.tryClaimReport(piece.end(), outgoing.file().bytes(), /* isPaced= */ false)) {
             streams.tell(piece.progress());
         }
         return piece;

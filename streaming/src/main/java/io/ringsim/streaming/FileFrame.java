@@ -36,7 +36,9 @@ final class FileFrame {
     static final int MAX_BODY = 4 << 20;
 
     static final int MAX_COMPONENTS = 64;
-    private static final int MAX_NUMBER = 17;
+    private static final int MAX_INTEGER_TOKEN_BYTES = 17;
+    private static final int MAX_VARINT_LONG_BYTES = 10;
+    private static final int MAX_VARINT_INT_BYTES = 5;
     private static final byte FILE = 1;
 
     private FileFrame() {}
@@ -45,23 +47,23 @@ final class FileFrame {
         var header = file.header();
         var body = new GrowableBuffer();
         body.ensureCapacity(1).put(FILE);
-        text(body, file.table().keyspace());
-        text(body, file.table().table());
-        number(body, file.table().incarnation().created());
-        number(body, file.table().incarnation().truncations());
-        number(body, file.table().incarnation().tag());
-        number(body, file.sequence());
-        number(body, file.offset());
-        number(body, header.bytes());
-        number(body, header.stored());
-        number(body, header.components());
-        text(body, header.sstable());
-        number(body, header.sections().size());
+        writeText(body, file.table().keyspace());
+        writeText(body, file.table().table());
+        writeNumber(body, file.table().incarnation().created());
+        writeNumber(body, file.table().incarnation().truncations());
+        writeNumber(body, file.table().incarnation().tag());
+        writeNumber(body, file.sequence());
+        writeNumber(body, file.offset());
+        writeNumber(body, header.bytes());
+        writeNumber(body, header.stored());
+        writeNumber(body, header.components());
+        writeText(body, header.sstable());
+        writeNumber(body, header.sections().size());
         for (var range : header.sections()) {
-            token(body, range.left());
-            token(body, range.right());
+            writeToken(body, range.left());
+            writeToken(body, range.right());
         }
-        return body.frame();
+        return body.toFrame();
     }
 
     /** A growable buffer that reserves its first bytes for the frame length. */
@@ -75,7 +77,8 @@ final class FileFrame {
             return bytes;
         }
 
-        ByteBuffer frame() {
+        /** Fills in the length, appends the checksum, and returns the frame ready for reading. */
+        ByteBuffer toFrame() {
             var frame = ensureCapacity(Integer.BYTES);
             int end = frame.position();
             if (end - Integer.BYTES > MAX_BODY) {
@@ -87,30 +90,30 @@ final class FileFrame {
         }
     }
 
-    private static void number(GrowableBuffer body, long value) {
-        Varint.put(body.ensureCapacity(10), value);
+    private static void writeNumber(GrowableBuffer body, long value) {
+        Varint.put(body.ensureCapacity(MAX_VARINT_LONG_BYTES), value);
     }
 
-    private static void text(GrowableBuffer body, String text) {
-        bytes(body, Bytes.utf8(text));
+    private static void writeText(GrowableBuffer body, String text) {
+        writeBytes(body, Bytes.utf8(text));
     }
 
-    private static void bytes(GrowableBuffer body, Bytes bytes) {
-        Varint.put(body.ensureCapacity(5 + bytes.size()), bytes);
+    private static void writeBytes(GrowableBuffer body, Bytes bytes) {
+        Varint.put(body.ensureCapacity(MAX_VARINT_INT_BYTES + bytes.size()), bytes);
     }
 
-    private static void token(GrowableBuffer body, Token token) {
+    private static void writeToken(GrowableBuffer body, Token token) {
         if (token instanceof LongToken hashed) {
             body.ensureCapacity(1 + Long.BYTES).put((byte) 'L').putLong(hashed.value());
         } else if (token instanceof BigIntegerToken hashed) {
             body.ensureCapacity(1).put((byte) 'I');
-            bytes(body, Bytes.wrap(hashed.value().toByteArray()));
+            writeBytes(body, Bytes.wrap(hashed.value().toByteArray()));
         } else if (token instanceof StringToken text) {
             body.ensureCapacity(1).put((byte) 'S');
-            text(body, text.value());
+            writeText(body, text.value());
         } else {
             body.ensureCapacity(1).put((byte) 'H');
-            text(body, ((BytesToken) token).hex());
+            writeText(body, ((BytesToken) token).hex());
         }
     }
 
@@ -120,7 +123,10 @@ final class FileFrame {
         return (int) crc.getValue();
     }
 
-    /** Returns the first four bytes of a frame. A corrupt length would make the receiver wait for bytes that never come. */
+    /**
+     * Returns the first four bytes of a frame: a parity byte and the length. Without the parity, a corrupt length would
+     * make the receiver wait for bytes that never come.
+     */
     static int withParity(int length) {
         return (length ^ (length >> 8) ^ (length >> 16)) << 24 | length;
     }
@@ -128,7 +134,8 @@ final class FileFrame {
     /** Validates the first four bytes of a frame before any buffer is allocated for it, and returns its length. */
     static int checkLength(int prefix) throws MalformedException {
         int length = prefix & 0xFF_FFFF;
-        if (length < 1 || length > MAX_BODY || prefix != withParity(length)) {
+        boolean isInRange = length >= 1 && length <= MAX_BODY;
+        if (!isInRange || prefix != withParity(length)) {
             throw new MalformedException("invalid file header length: " + length + " bytes");
         }
         return length;
@@ -154,8 +161,8 @@ final class FileFrame {
             throw new MalformedException("unknown file header type " + kind + ", expected " + FILE);
         }
         var table = new TableId(
-                text(body),
-                text(body),
+                readText(body),
+                readText(body),
                 new TableId.Incarnation(
                         Varint.getInt(body, Integer.MAX_VALUE),
                         Varint.getInt(body, Integer.MAX_VALUE),
@@ -165,15 +172,18 @@ final class FileFrame {
         long bytes = Varint.get(body);
         long stored = Varint.get(body);
         int components = Varint.getInt(body, MAX_COMPONENTS);
-        var sstable = text(body);
-        int count = Varint.getInt(body, body.remaining());
-        if (offset < 0 || bytes <= offset || stored < 1 || components < 1) {
+        var sstable = readText(body);
+        int rangeCount = Varint.getInt(body, body.remaining());
+        boolean isOffsetInFile = offset >= 0 && offset < bytes;
+        boolean isEmpty = stored < 1 || components < 1;
+        if (!isOffsetInFile || isEmpty) {
             throw new MalformedException("invalid file header: size " + bytes + " bytes, offset " + offset
                     + ", stored size " + stored + ", " + components + " components");
         }
+
         var ranges = new ArrayList<TokenRange>();
-        for (int i = 0; i < count; i++) {
-            ranges.add(new TokenRange(token(body), token(body)));
+        for (int i = 0; i < rangeCount; i++) {
+            ranges.add(new TokenRange(readToken(body), readToken(body)));
         }
         if (body.hasRemaining()) {
             throw new MalformedException("file header has " + body.remaining() + " trailing bytes");
@@ -181,23 +191,23 @@ final class FileFrame {
         return new File(session, table, sequence, offset, new FileHeader(sstable, ranges, bytes, stored, components));
     }
 
-    private static String text(ByteBuffer body) throws MalformedException {
+    private static String readText(ByteBuffer body) throws MalformedException {
         return Varint.getBytes(body).toUtf8();
     }
 
-    private static Token token(ByteBuffer body) throws MalformedException {
+    private static Token readToken(ByteBuffer body) throws MalformedException {
         int kind = Varint.getByte(body);
         return switch (kind) {
             case 'L' -> new LongToken(Varint.getLong(body));
-            case 'I' -> number(Varint.getBytes(body));
-            case 'S' -> new StringToken(text(body));
-            case 'H' -> new BytesToken(text(body));
+            case 'I' -> toIntegerToken(Varint.getBytes(body));
+            case 'S' -> new StringToken(readText(body));
+            case 'H' -> new BytesToken(readText(body));
             default -> throw new MalformedException("unknown token type " + kind);
         };
     }
 
-    private static Token number(Bytes bytes) throws MalformedException {
-        if (bytes.isEmpty() || bytes.size() > MAX_NUMBER) {
+    private static Token toIntegerToken(Bytes bytes) throws MalformedException {
+        if (bytes.isEmpty() || bytes.size() > MAX_INTEGER_TOKEN_BYTES) {
             throw new MalformedException("invalid token length: " + bytes.size() + " bytes");
         }
         return new BigIntegerToken(new BigInteger(bytes.toArray()));

@@ -20,7 +20,7 @@ final class FileReception {
     private final NodeId peer;
     private final ProgressMeter progress;
     private final Consumer<StreamSession.Local> session;
-    private Optional<String> damage = Optional.empty();
+    private Optional<String> corruptionReason = Optional.empty();
 
     FileReception(NodeId peer, StreamLimits limits, Consumer<StreamSession.Local> session) {
         this.peer = peer;
@@ -29,7 +29,7 @@ final class FileReception {
     }
 
     /** Returns the report of a corrupt file, with advice in case the SSTable is corrupt on the sender. */
-    static FileCorrupt corruption(
+    static FileCorrupt newCorruptionReport(
             NodeId sender, TableId table, int sequence, FileHeader header, String reason, long validBytes) {
         var description = reason + "; if this persists, restore SSTable " + header.sstable() + " on " + sender
                 + " from a snapshot, or " + CorruptFileException.REBUILD_TABLE;
@@ -38,22 +38,22 @@ final class FileReception {
 
     /** Returns true if no corruption of the current file has been detected, so that its content is still written. */
     boolean isIntact() {
-        return damage.isEmpty();
+        return corruptionReason.isEmpty();
     }
 
     /** Marks the current file as corrupt. Only the first reason is kept. */
     void markCorrupt(String reason) {
-        damage = damage.or(() -> Optional.of(reason));
+        corruptionReason = corruptionReason.or(() -> Optional.of(reason));
     }
 
     /**
      * Records that the file has been consumed up to an offset.
      *
-     * @return true if a corrupt file has ended; the caller must discard the corrupt part and call {@link #discarded}
+     * @return true if a corrupt file has ended; the caller must discard the corrupt part and call {@link #reportDiscarded}
      */
-    boolean consumed(File file, long end, boolean isPaced) {
+    boolean recordConsumed(File file, long end, boolean isPaced) {
         long bytes = file.header().bytes();
-        if (progress.shouldReport(end, bytes, isPaced)) {
+        if (progress.tryClaimReport(end, bytes, isPaced)) {
             session.accept(new FileReceiving(file.table(), file.sequence(), end, bytes));
         }
         if (end == bytes && isIntact()) {
@@ -63,9 +63,9 @@ final class FileReception {
     }
 
     /** Reports the corrupt file, of which the given number of leading bytes were kept. */
-    void discarded(File file, long validBytes) {
-        session.accept(
-                corruption(peer, file.table(), file.sequence(), file.header(), damage.orElseThrow(), validBytes));
-        damage = Optional.empty();
+    void reportDiscarded(File file, long validBytes) {
+        session.accept(newCorruptionReport(
+                peer, file.table(), file.sequence(), file.header(), corruptionReason.orElseThrow(), validBytes));
+        corruptionReason = Optional.empty();
     }
 }

@@ -39,15 +39,15 @@ sealed interface Handshake permits InitiateHandshake, PrepareHandshake, SynAckHa
             List<KeyspaceRanges> requests,
             String state,
             Function<List<StreamableFile>, Behavior<StreamSession.Command>> next) {
-        var unowned = setup().unowned(requests);
+        var unowned = setup().unownedRanges(requests);
         if (!unowned.isEmpty()) {
             return lifecycle().rejectUnowned("a stream request", unowned, SessionCounters.ZERO);
         }
         session().select(requests);
         return lifecycle()
                 .negotiating()
-                .onMessage(StreamSession.FilesSelected.class, chosen -> next.apply(chosen.files()))
-                .onAnyMessage(message -> lifecycle().unexpected(message, state, SessionCounters.ZERO))
+                .onMessage(StreamSession.FilesSelected.class, selected -> next.apply(selected.files()))
+                .onAnyMessage(message -> lifecycle().onUnexpected(message, state, SessionCounters.ZERO))
                 .build();
     }
 }

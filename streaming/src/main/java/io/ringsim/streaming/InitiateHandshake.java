@@ -25,7 +25,7 @@ record InitiateHandshake(StreamSession.Setup setup, SessionLifecycle lifecycle, 
         return lifecycle
                 .negotiating()
                 .onMessage(StreamInitiate.class, lifecycle.fromPeer(initiate -> accept(files, initiate)))
-                .onAnyMessage(message -> lifecycle.unexpected(message, "waiting for files", SessionCounters.ZERO))
+                .onAnyMessage(message -> lifecycle.onUnexpected(message, "waiting for files", SessionCounters.ZERO))
                 .build();
     }
 
@@ -42,7 +42,7 @@ record InitiateHandshake(StreamSession.Setup setup, SessionLifecycle lifecycle, 
         return lifecycle
                 .negotiating()
                 .onMessage(StreamInitiateDone.class, lifecycle.fromPeer(ready -> session.stream(files, incoming)))
-                .onAnyMessage(message -> lifecycle.unexpected(message, "announcing files", SessionCounters.ZERO))
+                .onAnyMessage(message -> lifecycle.onUnexpected(message, "announcing files", SessionCounters.ZERO))
                 .build();
     }
 
@@ -53,7 +53,7 @@ record InitiateHandshake(StreamSession.Setup setup, SessionLifecycle lifecycle, 
                 .negotiating()
                 .onMessage(StreamRequest.class, lifecycle.fromPeer(this::onRequest))
                 .onMessage(StreamInitiate.class, lifecycle.fromPeer(initiate -> accept(List.of(), initiate)))
-                .onAnyMessage(message -> lifecycle.unexpected(message, "initialized", SessionCounters.ZERO))
+                .onAnyMessage(message -> lifecycle.onUnexpected(message, "initialized", SessionCounters.ZERO))
                 .build();
     }
 

@@ -7,14 +7,17 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 
-/** Transfers size-only tables as chunks, and all other tables over data channels. */
+/**
+ * A transport that sends size-only tables as chunks, and all other tables over data channels. The content of a
+ * size-only table is modelled by its size, so it has no bytes that a data channel could carry.
+ */
 final class MixedContent implements SessionContent {
     private final SessionContent channels;
     private final SessionContent chunks;
     private final Predicate<TableId> isSizeOnly;
 
-    /** The tables that are still on the data channels, once for each direction. */
-    private final List<TableId> onChannels = new ArrayList<>();
+    /** The tables whose transfer over a data channel is unfinished. A table that is both sent and received occurs twice. */
+    private final List<TableId> tablesOnChannels = new ArrayList<>();
 
     private MixedContent(SessionContent channels, SessionContent chunks, Predicate<TableId> isSizeOnly) {
         this.channels = channels;
@@ -23,36 +26,38 @@ final class MixedContent implements SessionContent {
     }
 
     static Factory of(Factory channels, Factory chunks, Predicate<TableId> isSizeOnly) {
-        return (context, id, wire, selection) -> new MixedContent(
-                channels.open(context, id, wire, selection), chunks.open(context, id, wire, selection), isSizeOnly);
+        return (context, id, wire, selectionId) -> new MixedContent(
+                channels.open(context, id, wire, selectionId), chunks.open(context, id, wire, selectionId), isSizeOnly);
     }
 
     @Override
     public void begin(List<TableId> sent, List<TableId> received) {
-        channels.begin(only(sent, isSizeOnly.negate()), only(received, isSizeOnly.negate()));
-        chunks.begin(only(sent, isSizeOnly), only(received, isSizeOnly));
-        onChannels.addAll(sent);
-        onChannels.addAll(received);
-        onChannels.removeIf(isSizeOnly);
+        channels.begin(filter(sent, isSizeOnly.negate()), filter(received, isSizeOnly.negate()));
+        chunks.begin(filter(sent, isSizeOnly), filter(received, isSizeOnly));
+        tablesOnChannels.addAll(sent);
+        tablesOnChannels.addAll(received);
+        tablesOnChannels.removeIf(isSizeOnly);
     }
 
-    private static List<TableId> only(List<TableId> tables, Predicate<TableId> filter) {
-        return tables.stream().filter(filter).toList();
+    private static List<TableId> filter(List<TableId> tables, Predicate<TableId> predicate) {
+        return tables.stream().filter(predicate).toList();
     }
 
     @Override
     public void send(TableId table, int sequence, long offset, StreamableFile file) {
-        (isSizeOnly.test(table) ? chunks : channels).send(table, sequence, offset, file);
+        SessionContent transport = isSizeOnly.test(table) ? chunks : channels;
+        transport.send(table, sequence, offset, file);
     }
 
     @Override
     public void onMessage(StreamMessage message) {
-        (message instanceof Listening ? channels : chunks).onMessage(message);
+        SessionContent transport = message instanceof Listening ? channels : chunks;
+        transport.onMessage(message);
     }
 
     @Override
     public void onTableDone(TableId table) {
-        onChannels.remove(table);
+        tablesOnChannels.remove(table);
     }
 
     @Override
@@ -68,6 +73,6 @@ final class MixedContent implements SessionContent {
 
     @Override
     public boolean usesDataChannel() {
-        return !onChannels.isEmpty();
+        return !tablesOnChannels.isEmpty();
     }
 }

@@ -14,7 +14,7 @@ import java.util.TreeMap;
 record OpenTasks(
         SortedMap<TableId, ActorRef<TransferTask.Command>> sending,
         SortedMap<TableId, ActorRef<ReceiveTask.Command>> receiving,
-        SessionCounters tally) {
+        SessionCounters counters) {
     static final OpenTasks NONE =
             new OpenTasks(Collections.emptySortedMap(), Collections.emptySortedMap(), SessionCounters.ZERO);
 
@@ -25,18 +25,22 @@ record OpenTasks(
 
     static SortedMap<TableId, List<StreamableFile>> byTable(List<StreamableFile> files) {
         var tables = new TreeMap<TableId, List<StreamableFile>>();
-        files.forEach(file ->
-                tables.computeIfAbsent(file.table(), any -> new ArrayList<>()).add(file));
+        for (var file : files) {
+            tables.computeIfAbsent(file.table(), any -> new ArrayList<>()).add(file);
+        }
         return tables;
     }
 
     static List<Summary> summaries(List<StreamableFile> files) {
         var summaries = new ArrayList<Summary>();
-        byTable(files)
-                .forEach((table, tableFiles) -> summaries.add(new Summary(
-                        table,
-                        tableFiles.stream().mapToInt(StreamableFile::components).sum(),
-                        tableFiles.stream().mapToLong(StreamableFile::bytes).sum())));
+        for (var table : byTable(files).entrySet()) {
+            int components = table.getValue().stream()
+                    .mapToInt(StreamableFile::components)
+                    .sum();
+            long bytes =
+                    table.getValue().stream().mapToLong(StreamableFile::bytes).sum();
+            summaries.add(new Summary(table.getKey(), components, bytes));
+        }
         return summaries;
     }
 
@@ -68,33 +72,33 @@ record OpenTasks(
         }
     }
 
-    OpenTasks sending(TableId table, ActorRef<TransferTask.Command> task) {
+    OpenTasks withSender(TableId table, ActorRef<TransferTask.Command> task) {
         var newSending = new TreeMap<>(sending);
         newSending.put(table, task);
-        return new OpenTasks(newSending, receiving, tally);
+        return new OpenTasks(newSending, receiving, counters);
     }
 
-    OpenTasks receiving(TableId table, ActorRef<ReceiveTask.Command> task) {
+    OpenTasks withReceiver(TableId table, ActorRef<ReceiveTask.Command> task) {
         var newReceiving = new TreeMap<>(receiving);
         newReceiving.put(table, task);
-        return new OpenTasks(sending, newReceiving, tally);
+        return new OpenTasks(sending, newReceiving, counters);
     }
 
     /** Removes the table's transfer task, after all its files are durable on the peer. */
-    OpenTasks sent(TableId table) {
-        var fewer = new TreeMap<>(sending);
-        fewer.remove(table);
-        return new OpenTasks(fewer, receiving, tally);
+    OpenTasks withoutSender(TableId table) {
+        var remaining = new TreeMap<>(sending);
+        remaining.remove(table);
+        return new OpenTasks(remaining, receiving, counters);
     }
 
     /** Removes the table's receive task, after all its files are visible locally. */
-    OpenTasks received(TableId table) {
-        var fewer = new TreeMap<>(receiving);
-        fewer.remove(table);
-        return new OpenTasks(sending, fewer, tally);
+    OpenTasks withoutReceiver(TableId table) {
+        var remaining = new TreeMap<>(receiving);
+        remaining.remove(table);
+        return new OpenTasks(sending, remaining, counters);
     }
 
-    OpenTasks with(SessionCounters now) {
-        return new OpenTasks(sending, receiving, now);
+    OpenTasks withCounters(SessionCounters newCounters) {
+        return new OpenTasks(sending, receiving, newCounters);
     }
 }

@@ -13,16 +13,16 @@ import java.util.function.LongFunction;
  * models the time that the resources of both ends take for a step, and reports to each end separately:
  *
  * <ol>
- *   <li>The sender gets the step when its throttles, its disk, its CPU and the network have had the time for it.
- *   <li>The receiver grants credit for the step when its disk and its CPU have had the time for it.
+ *   <li>The sender is notified once its throttles, its disk, its CPU and the network would have processed the step.
+ *   <li>The receiver is notified once its disk and its CPU would have processed the step, and then grants credit.
  *   <li>The sender sends the chunk when it has that credit. The chunk is {@linkplain StreamMessage.Chunk#isPaced marked},
- *       so that no resource takes time for it again.
+ *       so that no resource charges time for the same bytes again.
  * </ol>
  *
- * <p>A step can end at any byte until its chunk is sent. All calls come from the threads of the sessions.
+ * <p>Until its chunk is sent, a step can be shortened to any length. All calls come from the threads of the sessions.
  */
 public interface Pacer {
-    /** Paces nothing: every chunk waits for its resources itself. */
+    /** The pacer that starts no steps, so that every chunk passes through the throttles, disks and network. */
     Pacer NONE = (rest, onReady) -> false;
 
     /** The content of a session in one direction. */
@@ -52,25 +52,27 @@ public interface Pacer {
     }
 
     /**
-     * Starts the next step of a flow, or returns false if the next chunk has to wait for its resources itself.
+     * Starts the next step of a flow, or returns false if the next chunk must be sent as an ordinary chunk.
      *
-     * @param onReady later receives the length of the step, unless the sender stops before. The credit can be less.
+     * @param onReady called later with the length of the step in bytes, unless the sender stops first. The receiver may
+     *     grant less credit than this length, which shortens the step.
      */
     boolean pace(Rest rest, LongConsumer onReady);
 
-    /** Notes a file that a flow will send. */
+    /** Registers a file that a flow will send. */
     default void onFileQueued(Flow flow, StreamableFile file) {}
 
     /**
-     * Returns whether a flow must wait before its next file, because the sender works on too many others.
+     * Requests a permit for the next file of a flow. Returns true if the flow must wait for the permit, because the
+     * sending node is already sending too many other files.
      *
-     * @param onPermit runs when the wait ends, unless the sender stops before
+     * @param onPermit runs when the wait ends, unless the sender stops first
      */
-    default boolean awaitPermit(Flow flow, Runnable onPermit) {
+    default boolean maybeWaitForPermit(Flow flow, Runnable onPermit) {
         return false;
     }
 
-    /** Returns whether a flow {@linkplain #awaitPermit waits for a permit}. */
+    /** Returns whether a flow {@linkplain #maybeWaitForPermit waits for a permit}. */
     default boolean isWaiting(Flow flow) {
         return false;
     }
@@ -85,7 +87,8 @@ public interface Pacer {
     /**
      * Registers the receiver of a flow.
      *
-     * @param onDemand receives the length of each step for which the receiver's disk and CPU have had the time
+     * @param onDemand called with the length in bytes of each step, once the receiver's disk and CPU would have
+     *     processed the step
      */
     default void onReceiverStarted(Flow flow, LongConsumer onDemand) {}
 

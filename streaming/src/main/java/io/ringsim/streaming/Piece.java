@@ -38,8 +38,8 @@ record Piece(Outgoing file, long offset, long length, boolean isPaced, Bytes con
     }
 
     private static Piece at(Outgoing file, long offset) {
-        return new Piece(
-                file, offset, Math.min(file.chunkBytes(), file.file().bytes() - offset), false, Bytes.EMPTY, false);
+        long length = Math.min(file.chunkBytes(), file.file().bytes() - offset);
+        return new Piece(file, offset, length, /* isPaced= */ false, Bytes.EMPTY, /* corrupt= */ false);
     }
 
     /** Returns the ordinary chunk that follows this piece, or empty at the end of the file. */
@@ -47,8 +47,8 @@ record Piece(Outgoing file, long offset, long length, boolean isPaced, Bytes con
         return end() == file.file().bytes() ? Optional.empty() : Optional.of(at(file, end()));
     }
 
-    Piece paced(long pacedLength) {
-        return new Piece(file, offset, pacedLength, true, content, corrupt);
+    Piece withPacedLength(long pacedLength) {
+        return new Piece(file, offset, pacedLength, /* isPaced= */ true, content, corrupt);
     }
 
     /** Returns the report that the file has been sent up to the end of this piece. */
@@ -57,8 +57,8 @@ record Piece(Outgoing file, long offset, long length, boolean isPaced, Bytes con
                 file.table(), file.file().sstable(), end(), file.file().bytes());
     }
 
-    Piece read(Bytes bytes, boolean damaged) {
-        return new Piece(file, offset, length, isPaced, bytes, damaged);
+    Piece withContent(Bytes bytes, boolean isCorrupt) {
+        return new Piece(file, offset, length, isPaced, bytes, isCorrupt);
     }
 
     boolean isFirst() {

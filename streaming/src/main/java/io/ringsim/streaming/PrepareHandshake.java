@@ -16,8 +16,8 @@ import java.util.List;
 record PrepareHandshake(StreamSession.Setup setup, SessionLifecycle lifecycle, Session session) implements Handshake {
     @Override
     public Behavior<Command> initiate(List<KeyspaceRanges> requests, List<StreamableFile> files) {
-        setup.wire().send(new StreamInit(setup.id(), setup.operation(), true));
-        setup.wire().send(new StreamInit(setup.id(), setup.operation(), false));
+        setup.wire().send(new StreamInit(setup.id(), setup.operation(), /* forOutgoing= */ true));
+        setup.wire().send(new StreamInit(setup.id(), setup.operation(), /* forOutgoing= */ false));
         lifecycle.enter(SessionStep.Type.PREPARING);
         setup.wire().send(new Prepare(setup.id(), requests, OpenTasks.summaries(files)));
         return requests.isEmpty() ? session.stream(files, List.of()) : awaitingPrepare(files);
@@ -28,25 +28,25 @@ record PrepareHandshake(StreamSession.Setup setup, SessionLifecycle lifecycle, S
         return lifecycle
                 .negotiating()
                 .onMessage(Prepare.class, lifecycle.fromPeer(incoming -> session.stream(files, incoming.summaries())))
-                .onAnyMessage(message -> lifecycle.unexpected(message, "preparing", SessionCounters.ZERO))
+                .onAnyMessage(message -> lifecycle.onUnexpected(message, "preparing", SessionCounters.ZERO))
                 .build();
     }
 
     @Override
     public Behavior<Command> follow() {
-        return initialized(false);
+        return initialized(/* hasBothConnections= */ false);
     }
 
     /** Waits for the second StreamInit and for the initiator's Prepare. */
-    private Behavior<Command> initialized(boolean connected) {
+    private Behavior<Command> initialized(boolean hasBothConnections) {
         return lifecycle
                 .negotiating()
                 .onMessage(
                         StreamInit.class,
-                        init -> !connected && !init.forOutgoing(),
-                        lifecycle.fromPeer(init -> initialized(true)))
-                .onMessage(Prepare.class, prepare -> connected, lifecycle.fromPeer(this::onPrepare))
-                .onAnyMessage(message -> lifecycle.unexpected(message, "initialized", SessionCounters.ZERO))
+                        init -> !hasBothConnections && !init.forOutgoing(),
+                        lifecycle.fromPeer(init -> initialized(/* hasBothConnections= */ true)))
+                .onMessage(Prepare.class, prepare -> hasBothConnections, lifecycle.fromPeer(this::onPrepare))
+                .onAnyMessage(message -> lifecycle.onUnexpected(message, "initialized", SessionCounters.ZERO))
                 .build();
     }
 

@@ -46,9 +46,9 @@ final class ReceiveTask {
     private final ReceiveId id;
     private final ActorRef<LocalStore.Command> store;
     private final ActorRef<? super StreamSession.Command> session;
-    private final ActorRef<SealOutcome> sealed;
-    private final ActorRef<CommitOutcome> committed;
-    private final SortedMap<Integer, FileHeader> arrived = new TreeMap<>();
+    private final ActorRef<SealOutcome> sealAdapter;
+    private final ActorRef<CommitOutcome> commitAdapter;
+    private final SortedMap<Integer, FileHeader> headersBySequence = new TreeMap<>();
 
     private ReceiveTask(
             ActorContext<Command> context,
@@ -58,15 +58,17 @@ final class ReceiveTask {
         this.id = id;
         this.store = store;
         this.session = session;
-        this.sealed = context.messageAdapter(SealOutcome.class, ReceiveTask::commandOf);
-        this.committed = context.messageAdapter(
-                CommitOutcome.class,
-                outcome -> outcome instanceof Committed done
-                        ? new Visible(done.sstables())
-                        : new NotStored((IoFailed) outcome));
+        this.sealAdapter = context.messageAdapter(SealOutcome.class, ReceiveTask::fromSealOutcome);
+        this.commitAdapter = context.messageAdapter(CommitOutcome.class, ReceiveTask::fromCommitOutcome);
     }
 
-    private static Command commandOf(SealOutcome outcome) {
+    private static Command fromCommitOutcome(CommitOutcome outcome) {
+        return outcome instanceof Committed committed
+                ? new Visible(committed.sstables())
+                : new NotStored((IoFailed) outcome);
+    }
+
+    private static Command fromSealOutcome(SealOutcome outcome) {
         if (outcome instanceof Corrupt file) {
             return new Rejected(file.sequence(), file.reason());
         }
@@ -76,21 +78,21 @@ final class ReceiveTask {
     /**
      * Creates the task. The caller must already have sent Begin to the store.
      *
-     * @param files the number of files that the peer announced
+     * @param fileCount the number of files that the peer announced
      */
     static Behavior<Command> create(
             ReceiveId id,
-            int files,
+            int fileCount,
             ActorRef<LocalStore.Command> store,
             ActorRef<? super StreamSession.Command> session) {
-        return Behaviors.setup(context -> new ReceiveTask(context, id, store, session).receiving(files));
+        return Behaviors.setup(context -> new ReceiveTask(context, id, store, session).receiving(fileCount));
     }
 
     /** Waits until the remaining number of files is durable, then commits all files. */
-    private Behavior<Command> receiving(int remaining) {
+    private Behavior<Command> receiving(int remainingFiles) {
         return Behaviors.receive(Command.class)
                 .onMessage(Arrived.class, this::onArrived)
-                .onMessage(Durable.class, file -> onDurable(file.sequence(), remaining))
+                .onMessage(Durable.class, file -> onDurable(file.sequence(), remainingFiles))
                 .onMessage(Rejected.class, this::onRejected)
                 .onMessage(NotStored.class, this::onNotStored)
                 .onAnyMessage(early -> Behaviors.unhandled())
@@ -98,56 +100,59 @@ final class ReceiveTask {
     }
 
     private Behavior<Command> onArrived(Arrived file) {
-        if (arrived.putIfAbsent(file.sequence(), file.header()) != null) {
-            return violated(file);
+        if (headersBySequence.putIfAbsent(file.sequence(), file.header()) != null) {
+            return rejectUnexpectedFile(file);
         }
         var header = file.header();
         Probe.FILE_RECEIVED.reach();
-        store.tell(
-                new Seal(id, file.sequence(), Coverage.of(header.sections()), SizedData.decode(header.data()), sealed));
+        store.tell(new Seal(
+                id, file.sequence(), Coverage.of(header.sections()), SizedData.decode(header.data()), sealAdapter));
         return Behaviors.same();
     }
 
-    private Behavior<Command> onDurable(int sequence, int remaining) {
-        var header = arrived.get(sequence);
+    private Behavior<Command> onDurable(int sequence, int remainingFiles) {
+        var header = headersBySequence.get(sequence);
         if (header == null) {
             throw new IllegalStateException("file " + sequence + " of " + id + " is durable but never arrived");
         }
         session.tell(new StreamSession.FileReceived(id.table(), sequence, header));
-        if (remaining > header.components()) {
-            return receiving(remaining - header.components());
+        if (remainingFiles > header.components()) {
+            return receiving(remainingFiles - header.components());
         }
-        store.tell(new Commit(id, committed));
+        store.tell(new Commit(id, commitAdapter));
         return committing();
     }
 
     private Behavior<Command> onRejected(Rejected file) {
-        var header = requireNonNull(arrived.remove(file.sequence()));
-        session.tell(FileReception.corruption(id.peer(), id.table(), file.sequence(), header, file.reason(), 0));
+        var header = requireNonNull(headersBySequence.remove(file.sequence()));
+        session.tell(FileReception.newCorruptionReport(
+                id.peer(), id.table(), file.sequence(), header, file.reason(), /* validBytes= */ 0));
         return Behaviors.same();
     }
 
     /** Waits until the files are visible, then stops. */
     private Behavior<Command> committing() {
         return Behaviors.receive(Command.class)
-                .onMessage(Visible.class, visible -> {
-                    Probe.FILES_ADDED.reach();
-                    session.tell(new StreamSession.TableReceived(id.table()));
-                    return Behaviors.stopped();
-                })
-                .onMessage(Arrived.class, this::violated)
+                .onMessage(Visible.class, visible -> onVisible())
+                .onMessage(Arrived.class, this::rejectUnexpectedFile)
                 .onMessage(NotStored.class, this::onNotStored)
                 .onAnyMessage(durable -> Behaviors.unhandled())
                 .build();
     }
 
-    private Behavior<Command> onNotStored(NotStored failed) {
+    private Behavior<Command> onVisible() {
+        Probe.FILES_ADDED.reach();
+        session.tell(new StreamSession.TableReceived(id.table()));
+        return Behaviors.stopped();
+    }
+
+    private Behavior<Command> onNotStored(NotStored notStored) {
         Probe.FILE_NOT_STORED.reach();
-        session.tell(StreamSession.ContentFailed.cannot("store " + id.table(), failed.failure()));
+        session.tell(StreamSession.ContentFailed.cannot("store " + id.table(), notStored.failure()));
         return Behaviors.same();
     }
 
-    private Behavior<Command> violated(Arrived file) {
+    private Behavior<Command> rejectUnexpectedFile(Arrived file) {
         session.tell(new StreamSession.ProtocolViolated(
                 "sent duplicate or unannounced file " + file.sequence() + " of " + id.table()));
         return Behaviors.same();

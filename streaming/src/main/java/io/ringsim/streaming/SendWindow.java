@@ -10,11 +10,11 @@ import org.jspecify.annotations.Nullable;
 
 /** The credit that the receiver has granted and the sender has not used. One piece at a time may wait. Thread-safe. */
 final class SendWindow {
-    private record Waiting(Piece piece, long since, CompletableFuture<Piece> allowed) {}
+    private record Waiting(Piece piece, long sinceNanos, CompletableFuture<Piece> allowed) {}
 
     private final Clock clock;
     private final LongConsumer onWaited;
-    private long granted;
+    private long creditBytes;
     private @Nullable Waiting waiting;
 
     /**
@@ -27,7 +27,7 @@ final class SendWindow {
         this.onWaited = onWaited;
     }
 
-    /** Returns the piece when there is credit for it, and uses that credit. */
+    /** Returns a stage that completes with the piece once there is credit for it, and consumes that credit. */
     synchronized CompletionStage<Piece> take(Piece piece) {
         if (tryTake(piece)) {
             return completedFuture(piece);
@@ -37,18 +37,18 @@ final class SendWindow {
     }
 
     synchronized void grant(long bytes) {
-        granted += bytes;
+        creditBytes += bytes;
         var next = waiting;
         if (next == null) {
             return;
         }
-        // A step can end early, and its credit is then all that it gets.
+        // The pacer may end a step early. No more credit follows for that step, so it is shortened to the credit.
         var piece = next.piece().isPaced()
-                ? next.piece().paced(Math.min(next.piece().length(), granted))
+                ? next.piece().withPacedLength(Math.min(next.piece().length(), creditBytes))
                 : next.piece();
         if (tryTake(piece)) {
             waiting = null;
-            onWaited.accept(clock.nanos() - next.since());
+            onWaited.accept(clock.nanos() - next.sinceNanos());
             next.allowed().complete(piece);
         }
     }
@@ -56,17 +56,16 @@ final class SendWindow {
     /** Reports the wait of a piece that will get no credit. */
     synchronized void close() {
         if (waiting != null) {
-            onWaited.accept(clock.nanos() - waiting.since());
+            onWaited.accept(clock.nanos() - waiting.sinceNanos());
             waiting = null;
         }
     }
 
     private boolean tryTake(Piece piece) {
-        long credit = piece.length();
-        if (credit > granted) {
+        if (piece.length() > creditBytes) {
             return false;
         }
-        granted -= credit;
+        creditBytes -= piece.length();
         return true;
     }
 }

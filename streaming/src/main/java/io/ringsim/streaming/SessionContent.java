@@ -27,10 +27,10 @@ interface SessionContent {
     /** Handles a content message from the peer: a file header, a chunk, credit or a data channel address. */
     void onMessage(StreamMessage message);
 
-    /** Notes that all files of a table have been sent, or that all have been received. */
+    /** Records that all files of a table have been sent, or that all have been received. */
     default void onTableDone(TableId table) {}
 
-    /** Returns whether either end waits for a permit to send, which is no stall. */
+    /** Returns whether either end is waiting for the {@link Pacer}'s permit to send. Such a wait does not time out. */
     default boolean awaitsPermit() {
         return false;
     }
@@ -49,9 +49,9 @@ interface SessionContent {
         /**
          * Creates the transport for a new session.
          *
-         * @param selection the id under which the store holds references to the outgoing SSTables
+         * @param selectionId the id under which the store holds references to the outgoing SSTables
          */
         SessionContent open(
-                ActorContext<StreamSession.Command> session, SessionId id, SessionWire wire, String selection);
+                ActorContext<StreamSession.Command> session, SessionId id, SessionWire wire, String selectionId);
     }
 }

@@ -12,48 +12,50 @@ import java.util.List;
  * The counters of one end of a session: files and bytes that are durable on either end, and retries in both directions.
  */
 record SessionCounters(
-        int filesSent, int filesReceived, long bytesSent, long bytesReceived, int askedAgain, int retriesServed) {
+        int filesSent, int filesReceived, long bytesSent, long bytesReceived, int retriesRequested, int retriesServed) {
     static final SessionCounters ZERO = new SessionCounters(0, 0, 0, 0, 0, 0);
 
-    SessionCounters sent(StreamableFile file) {
+    SessionCounters plusSent(StreamableFile file) {
         return new SessionCounters(
                 filesSent + file.components(),
                 filesReceived,
                 bytesSent + file.bytes(),
                 bytesReceived,
-                askedAgain,
+                retriesRequested,
                 retriesServed);
     }
 
-    SessionCounters received(FileHeader file) {
+    SessionCounters plusReceived(FileHeader file) {
         return new SessionCounters(
                 filesSent,
                 filesReceived + file.components(),
                 bytesSent,
                 bytesReceived + file.bytes(),
-                askedAgain,
+                retriesRequested,
                 retriesServed);
     }
 
     /** Counts a retry that this end requested for a corrupt file. The retry limit applies to this count. */
-    SessionCounters retryRequested() {
-        return new SessionCounters(filesSent, filesReceived, bytesSent, bytesReceived, askedAgain + 1, retriesServed);
+    SessionCounters plusRetryRequested() {
+        return new SessionCounters(
+                filesSent, filesReceived, bytesSent, bytesReceived, retriesRequested + 1, retriesServed);
     }
 
     /** Counts a retry that the peer requested. */
-    SessionCounters resent() {
-        return new SessionCounters(filesSent, filesReceived, bytesSent, bytesReceived, askedAgain, retriesServed + 1);
+    SessionCounters plusRetryServed() {
+        return new SessionCounters(
+                filesSent, filesReceived, bytesSent, bytesReceived, retriesRequested, retriesServed + 1);
     }
 
-    SessionResult completed(NodeId peer, List<Transfer> done) {
-        return result(peer, FailureCause.NONE, "", done);
+    SessionResult toCompletedResult(NodeId peer, List<Transfer> completedTransfers) {
+        return toResult(peer, FailureCause.NONE, "", completedTransfers);
     }
 
-    SessionResult failed(NodeId peer, FailureCause cause, String reason) {
-        return result(peer, cause, reason, List.of());
+    SessionResult toFailedResult(NodeId peer, FailureCause cause, String reason) {
+        return toResult(peer, cause, reason, List.of());
     }
 
-    private SessionResult result(NodeId peer, FailureCause cause, String failure, List<Transfer> done) {
+    private SessionResult toResult(NodeId peer, FailureCause cause, String failure, List<Transfer> completedTransfers) {
         return new SessionResult(
                 peer,
                 cause == FailureCause.NONE,
@@ -63,7 +65,7 @@ record SessionCounters(
                 filesReceived,
                 bytesSent,
                 bytesReceived,
-                askedAgain + retriesServed,
-                done);
+                retriesRequested + retriesServed,
+                completedTransfers);
     }
 }

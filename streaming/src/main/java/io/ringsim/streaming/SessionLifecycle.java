@@ -41,7 +41,7 @@ final class SessionLifecycle {
     private final List<Transfer> transfers;
     private final SessionContent content;
     private final SessionTimeouts timeouts;
-    private final String selection;
+    private final String selectionId;
     private SessionStep.Type state = SessionStep.Type.INITIALIZED;
     private int filesToSend;
     private int filesToReceive;
@@ -51,45 +51,53 @@ final class SessionLifecycle {
      * Creates the lifecycle of a new session.
      *
      * @param transfers the transfers to report as done when the session completes
-     * @param selection the id under which the store holds references to the outgoing SSTables
+     * @param selectionId the id under which the store holds references to the outgoing SSTables
      */
-    SessionLifecycle(Setup setup, List<Transfer> transfers, SessionContent content, String selection) {
+    SessionLifecycle(Setup setup, List<Transfer> transfers, SessionContent content, String selectionId) {
         this.setup = setup;
         this.transfers = transfers;
         this.content = content;
-        this.selection = selection;
+        this.selectionId = selectionId;
         this.timeouts = new SessionTimeouts(setup.clock(), setup.settings());
     }
 
-    /** Reports that the session is in the given state, unless it was in that state before. */
+    /** Moves the session to the given state and reports the change. Does nothing if the session is in that state. */
     void enter(SessionStep.Type next) {
         if (next != state) {
             state = next;
-            report(next, "");
+            report(next, /* text= */ "");
         }
     }
 
-    /** Reports a step by a direct call, because a message to an actor would change the order of a simulation. */
+    /**
+     * Reports a step to the observer. The observer is called directly, because an extra message to an actor would change
+     * the order of events in a simulation.
+     */
     void report(SessionStep.Type type, String text) {
-        setup.steps().accept(new SessionStep(setup.id(), setup.wire().self(), setup.peer(), type, text));
+        setup.stepObserver().accept(new SessionStep(setup.id(), setup.wire().self(), setup.peer(), type, text));
     }
 
     /** Adds the handlers that apply in every state. */
-    BehaviorBuilder<Command> withCommonHandlers(BehaviorBuilder<Command> builder, SessionCounters tally) {
+    BehaviorBuilder<Command> withCommonHandlers(BehaviorBuilder<Command> builder, SessionCounters counters) {
         return builder.onMessage(KeepAlive.class, fromPeer(keepAlive -> Behaviors.same()))
-                .onMessageEquals(Tick.INSTANCE, () -> onTick(tally))
+                .onMessageEquals(Tick.INSTANCE, () -> onTick(counters))
+                .onMessage(SessionFailed.class, failure -> onPeerFailed(failure, counters))
+                .onMessage(ConnectionLost.class, lost -> onConnectionLost(lost, counters))
+                .onMessage(ContentFailed.class, failure -> fail(failure.cause(), failure.reason(), counters))
                 .onMessage(
-                        SessionFailed.class,
-                        peer -> failed(peer.cause(), setup.peer() + " reported: " + peer.reason(), tally, false))
+                        ProtocolViolated.class,
+                        violation -> fail(setup.peer() + " " + violation.description(), counters))
                 .onMessage(
-                        ConnectionLost.class,
-                        lost -> failed("connection with " + setup.peer() + " lost: " + lost.reason(), tally, false))
-                .onMessage(ContentFailed.class, content -> failed(content.cause(), content.reason(), tally, true))
-                .onMessage(ProtocolViolated.class, peer -> failed(setup.peer() + " " + peer.description(), tally, true))
-                .onMessage(
-                        Cancel.class,
-                        cancel -> failed(FailureCause.CANCELLED, "cancelled: " + cancel.reason(), tally, true))
-                .onSignal(PostStop.class, stop -> failed(setup.wire().self() + " is shutting down", tally, true));
+                        Cancel.class, cancel -> fail(FailureCause.CANCELLED, "cancelled: " + cancel.reason(), counters))
+                .onSignal(PostStop.class, stop -> fail(setup.wire().self() + " is shutting down", counters));
+    }
+
+    private Behavior<Command> onPeerFailed(SessionFailed failure, SessionCounters counters) {
+        return failLocally(failure.cause(), setup.peer() + " reported: " + failure.reason(), counters);
+    }
+
+    private Behavior<Command> onConnectionLost(ConnectionLost lost, SessionCounters counters) {
+        return failLocally(FailureCause.OTHER, "connection with " + setup.peer() + " lost: " + lost.reason(), counters);
     }
 
     /** Starts a state in which the peer does not know the session yet. */
@@ -101,18 +109,26 @@ final class SessionLifecycle {
      * Adds the common handlers for an end that only commits its files, and whose peer may already have completed.
      * SessionFailed is ignored, because it may be the reply to a keep-alive that crossed the peer's last message.
      */
-    BehaviorBuilder<Command> committing(BehaviorBuilder<Command> builder, SessionCounters tally) {
-        return withoutPeer(builder.onMessage(SessionFailed.class, late -> Behaviors.same()), "committing files", tally);
+    BehaviorBuilder<Command> committing(BehaviorBuilder<Command> builder, SessionCounters counters) {
+        return withoutPeer(
+                builder.onMessage(SessionFailed.class, late -> Behaviors.same()), "committing files", counters);
     }
 
-    /** No keep-alives are sent, because the peer would reject them, and the socket timeout does not apply. */
+    /**
+     * Adds the common handlers for a state in which the peer may not have the session. Such a state sends no
+     * keep-alives, which the peer would answer with SessionFailed, and it ignores the socket timeout.
+     */
     private BehaviorBuilder<Command> withoutPeer(
-            BehaviorBuilder<Command> builder, String activity, SessionCounters tally) {
-        var ticking = builder.onMessageEquals(Tick.INSTANCE, () -> {
-            var stalled = timeouts.stallReason();
-            return stalled.isEmpty() ? Behaviors.same() : failed(activity + ": " + stalled, tally, false);
-        });
-        return withCommonHandlers(ticking, tally);
+            BehaviorBuilder<Command> builder, String activity, SessionCounters counters) {
+        return withCommonHandlers(
+                builder.onMessageEquals(Tick.INSTANCE, () -> failIfStalled(activity, counters)), counters);
+    }
+
+    private Behavior<Command> failIfStalled(String activity, SessionCounters counters) {
+        var stallReason = timeouts.stallReason();
+        return stallReason.isEmpty()
+                ? Behaviors.same()
+                : failLocally(FailureCause.OTHER, activity + ": " + stallReason, counters);
     }
 
     /** Starts a state of the handshake, in which nothing has been transferred yet. */
@@ -120,14 +136,14 @@ final class SessionLifecycle {
         return withCommonHandlers(Behaviors.receive(Command.class), SessionCounters.ZERO);
     }
 
-    private Behavior<Command> onTick(SessionCounters tally) {
+    private Behavior<Command> onTick(SessionCounters counters) {
         if (content.awaitsPermit()) {
             timeouts.recordWaitForPermit();
         }
-        var timedOut = timeouts.timeoutReason(content.usesDataChannel());
-        if (!timedOut.isEmpty()) {
+        var timeoutReason = timeouts.timeoutReason(content.usesDataChannel());
+        if (!timeoutReason.isEmpty()) {
             Probe.SESSION_TIMED_OUT.reach();
-            return failed(setup.peer() + ": " + timedOut, tally, true);
+            return fail(setup.peer() + ": " + timeoutReason, counters);
         }
         setup.wire().send(new KeepAlive(setup.id()));
         return Behaviors.same();
@@ -137,13 +153,13 @@ final class SessionLifecycle {
      * Handles a message that is invalid in the current state. A peer's message is a protocol violation and fails the
      * session. A local message is merely stale and is ignored.
      */
-    Behavior<Command> unexpected(Command message, String activity, SessionCounters tally) {
-        return message instanceof StreamMessage peerMessage
-                ? failed(
-                        setup.peer() + " violated the stream protocol: " + peerMessage.kind() + " while " + activity,
-                        tally,
-                        true)
-                : Behaviors.same();
+    Behavior<Command> onUnexpected(Command message, String activity, SessionCounters counters) {
+        if (message instanceof StreamMessage peerMessage) {
+            return fail(
+                    setup.peer() + " violated the stream protocol: " + peerMessage.kind() + " while " + activity,
+                    counters);
+        }
+        return Behaviors.same();
     }
 
     /** Wraps the handler of a peer's message so that the message also resets the socket timeout. */
@@ -160,48 +176,58 @@ final class SessionLifecycle {
         timeouts.recordProgress();
     }
 
-    Behavior<Command> completed(SessionCounters tally) {
-        boolean isDone = tally.filesSent() == filesToSend && tally.filesReceived() >= filesToReceive;
-        if (!Assertion.SESSION_AWAITS_ALL_FILES.check(isDone, "a session with %s ends at %s", setup.peer(), tally)) {
-            return failed("internal error: not all files were transferred", tally, true);
+    /** Ends the session successfully, after checking that all files were transferred and confirmed. */
+    Behavior<Command> complete(SessionCounters counters) {
+        boolean isDone = counters.filesSent() == filesToSend && counters.filesReceived() >= filesToReceive;
+        if (!Assertion.SESSION_AWAITS_ALL_FILES.check(isDone, "a session with %s ends at %s", setup.peer(), counters)) {
+            return fail("internal error: not all files were transferred", counters);
         }
         boolean isInitiator = setup.id().initiator().equals(setup.wire().self());
         boolean isConfirmed = hasPeerCompleted
                 || filesToSend == 0
                 || !setup.settings().protocol().awaitsComplete(isInitiator);
         if (!Assertion.SENDER_AWAITS_COMPLETE.check(isConfirmed, "%s has not completed", setup.peer())) {
-            return failed("internal error: the peer has not completed", tally, true);
+            return fail("internal error: the peer has not completed", counters);
         }
-        return ended(tally.completed(setup.peer(), transfers));
+        return end(counters.toCompletedResult(setup.peer(), transfers));
     }
 
-    private Behavior<Command> failed(String reason, SessionCounters tally, boolean tellPeer) {
-        return failed(FailureCause.OTHER, reason, tally, tellPeer);
+    private Behavior<Command> fail(String reason, SessionCounters counters) {
+        return fail(FailureCause.OTHER, reason, counters);
     }
 
-    Behavior<Command> failed(FailureCause cause, String reason, SessionCounters tally, boolean tellPeer) {
+    /** Fails the session, and notifies the peer. */
+    Behavior<Command> fail(FailureCause cause, String reason, SessionCounters counters) {
+        reachFailureProbe();
+        setup.wire().send(new SessionFailed(setup.id(), cause, reason));
+        return end(counters.toFailedResult(setup.peer(), cause, reason));
+    }
+
+    /** Fails the session without notifying the peer, which is unreachable or does not have the session. */
+    private Behavior<Command> failLocally(FailureCause cause, String reason, SessionCounters counters) {
+        reachFailureProbe();
+        return end(counters.toFailedResult(setup.peer(), cause, reason));
+    }
+
+    private void reachFailureProbe() {
         Probe.SESSION_FAILED_PREPARING.reachIf(
                 state != SessionStep.Type.STREAMING && state != SessionStep.Type.WAIT_COMPLETE);
         Probe.SESSION_FAILED_STREAMING.reachIf(state == SessionStep.Type.STREAMING);
         Probe.SESSION_FAILED_COMPLETING.reachIf(state == SessionStep.Type.WAIT_COMPLETE);
-        if (tellPeer) {
-            setup.wire().send(new SessionFailed(setup.id(), cause, reason));
-        }
-        return ended(tally.failed(setup.peer(), cause, reason));
     }
 
     /** Fails the session because the peer requested or sent ranges that this node does not own. */
-    Behavior<Command> rejectUnowned(String subject, List<KeyspaceRanges> unowned, SessionCounters tally) {
+    Behavior<Command> rejectUnowned(String subject, List<KeyspaceRanges> unowned, SessionCounters counters) {
         var reason = setup.wire().self() + " received " + subject + " from " + setup.peer()
                 + " for ranges outside its owned ranges: " + unowned;
-        return failed(FailureCause.NOT_A_REPLICA, reason, tally, true);
+        return fail(FailureCause.NOT_A_REPLICA, reason, counters);
     }
 
-    private Behavior<Command> ended(SessionResult result) {
+    private Behavior<Command> end(SessionResult result) {
         var id = setup.id();
         report(result.completed() ? SessionStep.Type.COMPLETE : SessionStep.Type.FAILED, result.failure());
         content.close();
-        setup.store().tell(new StreamStore.ReleaseAll(selection));
+        setup.store().tell(new StreamStore.ReleaseAll(selectionId));
         setup.store().tell(new StreamStore.Abort(id.plan(), setup.peer(), id.index(), result.completed()));
         setup.owner().tell(new Ended(id, result));
         return terminated();
@@ -214,8 +240,11 @@ final class SessionLifecycle {
                 .build();
     }
 
-    /** Reports that the handshake is complete, with the file and byte totals of both directions. */
-    void prepared(List<StreamableFile> files, List<Summary> incoming) {
+    /**
+     * Reports that the handshake is complete, with the file and byte totals of both directions. Also records the file
+     * totals, against which {@link #complete} checks the counters.
+     */
+    void recordAndReportPrepared(List<StreamableFile> files, List<Summary> incoming) {
         filesToSend = files.stream().mapToInt(StreamableFile::components).sum();
         filesToReceive = incoming.stream().mapToInt(Summary::files).sum();
         publish(new Prepared(
@@ -227,17 +256,17 @@ final class SessionLifecycle {
                 incoming.stream().mapToLong(Summary::bytes).sum()));
     }
 
-    void sending(TableId table, String sstable, long bytes, long total) {
-        progress(Direction.SENT, table, "/" + sstable, bytes, total);
+    void reportSending(TableId table, String sstable, long bytes, long total) {
+        reportProgress(Direction.SENT, table, "/" + sstable, bytes, total);
     }
 
-    void receiving(TableId table, int sequence, long bytes, long total) {
-        progress(Direction.RECEIVED, table, "-" + sequence, bytes, total);
+    void reportReceiving(TableId table, int sequence, long bytes, long total) {
+        reportProgress(Direction.RECEIVED, table, "-" + sequence, bytes, total);
     }
 
-    private void progress(Direction direction, TableId table, String file, long bytes, long total) {
+    private void reportProgress(Direction direction, TableId table, String fileSuffix, long bytes, long total) {
         recordProgress();
-        var name = table.keyspace() + "/" + table.table() + file;
+        var name = table.keyspace() + "/" + table.table() + fileSuffix;
         publish(new Progress(setup.id().plan(), setup.peer(), direction, name, bytes, total));
     }
 

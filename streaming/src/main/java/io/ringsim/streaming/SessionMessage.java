@@ -79,12 +79,12 @@ public record SessionMessage(
                 return ofFile(
                         Type.FILE, file.table(), file.sequence(), file.header().bytes());
             } else if (message instanceof StreamMessage.Retry retry) {
-                return ofFile(Type.RETRY, retry.table(), retry.sequence(), 0);
+                return ofFile(Type.RETRY, retry.table(), retry.sequence(), /* bytes= */ 0);
             } else if (message instanceof StreamMessage.StreamFinished finished && finished.again()) {
-                return ofFile(Type.RETRY, finished.table(), finished.sequence(), 0);
+                return ofFile(Type.RETRY, finished.table(), finished.sequence(), /* bytes= */ 0);
             }
             return message instanceof StreamMessage.Complete
-                    ? Optional.of(new Body(Type.COMPLETE, List.of(), OptionalInt.empty(), 0))
+                    ? Optional.of(new Body(Type.COMPLETE, List.of(), OptionalInt.empty(), /* bytes= */ 0))
                     : Optional.empty();
         }
 

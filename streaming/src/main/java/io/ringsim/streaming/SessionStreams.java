@@ -43,7 +43,7 @@ final class SessionStreams {
         }
 
         Failure(ContentFailed report, @Nullable Throwable cause) {
-            super(report.reason(), cause, false, false);
+            super(report.reason(), cause, /* enableSuppression= */ false, /* writableStackTrace= */ false);
             this.report = report;
         }
     }
@@ -52,7 +52,7 @@ final class SessionStreams {
     final SessionWire wire;
 
     /** The id under which the store holds references to the outgoing SSTables. */
-    final String selection;
+    final String selectionId;
 
     final StreamLimits limits;
     final ActorRef<LocalStore.Command> store;
@@ -65,13 +65,13 @@ final class SessionStreams {
             ActorContext<StreamSession.Command> context,
             SessionId id,
             SessionWire wire,
-            String selection,
+            String selectionId,
             StreamLimits limits,
             ActorRef<LocalStore.Command> store) {
         this.context = context;
         this.id = id;
         this.wire = wire;
-        this.selection = selection;
+        this.selectionId = selectionId;
         this.limits = limits;
         this.store = store;
     }
@@ -86,21 +86,21 @@ final class SessionStreams {
      * all sessions of a node share these limits, and an operator can change them at any time.
      */
     CompletionStage<Piece> throttle(Piece piece) {
-        long wait = 0;
-        for (var throttle : limits.throttles().of(piece.file().file(), wire.toOtherDatacenter())) {
-            wait = Math.max(
-                    wait, throttle.reserve(piece.length(), limits.clock().nanos()));
+        long waitNanos = 0;
+        for (var throttle : limits.throttles().forFile(piece.file().file(), wire.toOtherDatacenter())) {
+            waitNanos = Math.max(
+                    waitNanos, throttle.reserve(piece.length(), limits.clock().nanos()));
         }
-        if (wait == 0) {
+        if (waitNanos == 0) {
             return completedFuture(piece);
         }
         var allowed = new CompletableFuture<Piece>();
-        requireNonNull(materializer).scheduleOnce(FiniteDuration.fromNanos(wait), () -> allowed.complete(piece));
+        requireNonNull(materializer).scheduleOnce(FiniteDuration.fromNanos(waitNanos), () -> allowed.complete(piece));
         return allowed;
     }
 
     /** Returns a sink that reports a failure of its stream to the session, and runs a task when the stream has ended. */
-    <T> Sink<T, NotUsed> end(Runnable onEnd) {
+    <T> Sink<T, NotUsed> endSink(Runnable onEnd) {
         return Sink.onComplete(result -> {
             onEnd.run();
             if (result.isFailure() && !isClosing()) {
@@ -126,7 +126,10 @@ final class SessionStreams {
         return stream.run(materializer);
     }
 
-    /** Notifies the session, unless it is closing: the streams then fail on their closed channels. */
+    /**
+     * Sends a message to the session, unless the session is closing. Closing the channels makes the streams fail, and
+     * those expected failures must not be reported.
+     */
     void tell(StreamSession.Local message) {
         if (!isClosing()) {
             context.getSelf().tell(message);

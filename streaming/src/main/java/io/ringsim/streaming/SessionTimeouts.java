@@ -8,8 +8,8 @@ import java.time.Duration;
 final class SessionTimeouts {
     private final Clock clock;
     private final StreamingSettings settings;
-    private long lastMessageAt;
-    private long lastProgressAt;
+    private long lastMessageNanos;
+    private long lastProgressNanos;
 
     SessionTimeouts(Clock clock, StreamingSettings settings) {
         this.clock = clock;
@@ -18,17 +18,20 @@ final class SessionTimeouts {
     }
 
     void recordMessage() {
-        lastMessageAt = clock.nanos();
+        lastMessageNanos = clock.nanos();
     }
 
-    /** Restarts the transfer task timeout. Cassandra's begins only when a file has been sent. */
+    /**
+     * Restarts the transfer task timeout while the sender waits for a permit to send. In Cassandra such a wait cannot
+     * time out, because the timeout starts only after a file has been sent.
+     */
     void recordWaitForPermit() {
-        lastProgressAt = clock.nanos();
+        lastProgressNanos = clock.nanos();
     }
 
     void recordProgress() {
-        lastMessageAt = clock.nanos();
-        lastProgressAt = lastMessageAt;
+        lastMessageNanos = clock.nanos();
+        lastProgressNanos = lastMessageNanos;
     }
 
     /**
@@ -39,11 +42,11 @@ final class SessionTimeouts {
      */
     String timeoutReason(boolean usesDataChannel) {
         var timeouts = settings.timeouts();
-        if (isPast(lastMessageAt, timeouts.streamingSocketTimeout())) {
+        if (hasElapsed(lastMessageNanos, timeouts.streamingSocketTimeout())) {
             return "no message received for " + Amounts.duration(timeouts.streamingSocketTimeout())
                     + " (streaming_socket_timeout_in_ms)";
         }
-        if (usesDataChannel && isPast(lastProgressAt, timeouts.streamingSocketTimeout())) {
+        if (usesDataChannel && hasElapsed(lastProgressNanos, timeouts.streamingSocketTimeout())) {
             return "no content transferred for " + Amounts.duration(timeouts.streamingSocketTimeout())
                     + " (streaming_socket_timeout_in_ms)";
         }
@@ -53,13 +56,13 @@ final class SessionTimeouts {
     /** Returns the reason if the session has made no progress within the transfer task timeout, or an empty string. */
     String stallReason() {
         var timeouts = settings.timeouts();
-        return isPast(lastProgressAt, timeouts.streamTransferTaskTimeout())
+        return hasElapsed(lastProgressNanos, timeouts.streamTransferTaskTimeout())
                 ? "no progress for " + Amounts.duration(timeouts.streamTransferTaskTimeout())
                         + " (stream_transfer_task_timeout)"
                 : "";
     }
 
-    private boolean isPast(long since, Duration limit) {
-        return clock.nanos() - since >= limit.toNanos();
+    private boolean hasElapsed(long sinceNanos, Duration limit) {
+        return clock.nanos() - sinceNanos >= limit.toNanos();
     }
 }

@@ -59,6 +59,14 @@ public sealed interface StreamMessage extends WireMessage, StreamSession.Command
     /** Lists the ranges that the sender requests and the files that it will send. */
     record Prepare(SessionId session, List<KeyspaceRanges> requests, List<Summary> summaries)
             implements StreamMessage, Announcement {
+        private static final int LIST_LENGTHS_BYTES = 2 * Integer.BYTES;
+
+        /** The size of a request without its keyspace name and its ranges. */
+        private static final int REQUEST_BYTES = 18;
+
+        /** The size of a summary: table id, number of files and total size. */
+        private static final long SUMMARY_BYTES = 28;
+
         public Prepare {
             requests = List.copyOf(requests);
             summaries = List.copyOf(summaries);
@@ -66,13 +74,13 @@ public sealed interface StreamMessage extends WireMessage, StreamSession.Command
 
         @Override
         public long wireBytes() {
-            long bytes = HEADER_BYTES + 8;
+            long bytes = HEADER_BYTES + LIST_LENGTHS_BYTES;
             for (var request : requests) {
                 bytes += request.keyspace().length()
-                        + 18
+                        + REQUEST_BYTES
                         + (long) RANGE_BYTES * request.ranges().size();
             }
-            return bytes + 28L * summaries.size();
+            return bytes + SUMMARY_BYTES * summaries.size();
         }
     }
 
@@ -158,6 +166,7 @@ public sealed interface StreamMessage extends WireMessage, StreamSession.Command
      * Profile 0.6: reports that a file is durable, so the sender may delete its temporary copy (DELETE), or that the
      * file must be resent (STREAM).
      *
+     * @param again whether the file must be resent
      * @param offset the offset from which to resend
      */
     record StreamFinished(SessionId session, TableId table, int sequence, boolean again, long offset)
@@ -183,12 +192,15 @@ public sealed interface StreamMessage extends WireMessage, StreamSession.Command
      */
     record File(SessionId session, TableId table, int sequence, long offset, FileHeader header)
             implements StreamMessage {
+        /** The size of the metadata without the SSTable's name and the sections. */
+        private static final long METADATA_BYTES = 28;
+
         @Override
         public long wireBytes() {
             return HEADER_BYTES
                     + FILE_ID_BYTES
                     + header.sstable().length()
-                    + 28L
+                    + METADATA_BYTES
                     + (long) RANGE_BYTES * header.sections().size();
         }
     }
@@ -267,7 +279,7 @@ public sealed interface StreamMessage extends WireMessage, StreamSession.Command
 
         /** Returns a copy that fails its checksum. */
         public Chunk corrupted() {
-            return new Chunk(session, table, sequence, offset, length, isPaced, true, content);
+            return new Chunk(session, table, sequence, offset, length, isPaced, /* corrupt= */ true, content);
         }
     }
 
@@ -298,10 +310,10 @@ public sealed interface StreamMessage extends WireMessage, StreamSession.Command
      */
     record Credit(SessionId session, long bytes, boolean isPaced) implements StreamMessage {
         public Credit(SessionId session, long bytes) {
-            this(session, bytes, false);
+            this(session, bytes, /* isPaced= */ false);
         }
 
-        /** The credit of a step stands for the many that were sent during the step. */
+        /** Returns true for the credit of a step, which stands for many Credit messages sent while the step ran. */
         @Override
         public boolean hasArrived() {
             return isPaced;
@@ -309,7 +321,7 @@ public sealed interface StreamMessage extends WireMessage, StreamSession.Command
 
         @Override
         public long wireBytes() {
-            return HEADER_BYTES + 8;
+            return HEADER_BYTES + Long.BYTES;
         }
     }
 
@@ -322,7 +334,7 @@ public sealed interface StreamMessage extends WireMessage, StreamSession.Command
     record Listening(SessionId session, String host, int port, Bytes key) implements StreamMessage {
         @Override
         public long wireBytes() {
-            return HEADER_BYTES + host.length() + 4L + key.size();
+            return HEADER_BYTES + host.length() + (long) Integer.BYTES + key.size();
         }
     }
 

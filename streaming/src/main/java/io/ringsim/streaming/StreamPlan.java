@@ -47,46 +47,50 @@ record StreamPlan(List<Session> sessions) {
                     .add(transfer);
         }
         var sessions = new ArrayList<Session>();
-        byPeer.forEach((peer, peerTransfers) -> {
+        for (var entry : byPeer.entrySet()) {
+            List<Transfer> peerTransfers = entry.getValue();
             for (int index = 0; index < Math.min(sessionsPerPeer, peerTransfers.size()); index++) {
-                sessions.add(session(self, peer, index, roundRobin(peerTransfers, index, sessionsPerPeer)));
+                sessions.add(
+                        newSession(self, entry.getKey(), index, roundRobin(peerTransfers, index, sessionsPerPeer)));
             }
-        });
+        }
         return new StreamPlan(sessions);
     }
 
     private static NodeId peerOf(NodeId self, Transfer transfer) {
-        boolean fetched = transfer.to().equals(self);
-        if (fetched == transfer.from().equals(self)) {
+        boolean isIncoming = transfer.to().equals(self);
+        if (isIncoming == transfer.from().equals(self)) {
             throw new IllegalArgumentException(transfer + " is not between " + self + " and another node");
         }
-        return fetched ? transfer.from() : transfer.to();
+        return isIncoming ? transfer.from() : transfer.to();
     }
 
     private static List<Transfer> roundRobin(List<Transfer> transfers, int index, int sessions) {
-        var roundRobin = new ArrayList<Transfer>();
+        var share = new ArrayList<Transfer>();
         for (int i = index; i < transfers.size(); i += sessions) {
-            roundRobin.add(transfers.get(i));
+            share.add(transfers.get(i));
         }
-        return roundRobin;
+        return share;
     }
 
-    private static Session session(NodeId self, NodeId peer, int index, List<Transfer> transfers) {
+    private static Session newSession(NodeId self, NodeId peer, int index, List<Transfer> transfers) {
         return new Session(
                 peer,
                 index,
-                ranges(transfers, transfer -> transfer.to().equals(self)),
-                ranges(transfers, transfer -> transfer.from().equals(self)),
+                groupRangesByKeyspace(transfers, transfer -> transfer.to().equals(self)),
+                groupRangesByKeyspace(transfers, transfer -> transfer.from().equals(self)),
                 transfers);
     }
 
-    private static List<KeyspaceRanges> ranges(List<Transfer> transfers, Predicate<Transfer> filter) {
+    private static List<KeyspaceRanges> groupRangesByKeyspace(List<Transfer> transfers, Predicate<Transfer> filter) {
         SortedMap<String, List<TokenRange>> byKeyspace = new TreeMap<>();
-        transfers.stream()
-                .filter(filter)
-                .forEach(transfer -> byKeyspace
+        for (var transfer : transfers) {
+            if (filter.test(transfer)) {
+                byKeyspace
                         .computeIfAbsent(transfer.keyspace(), any -> new ArrayList<>())
-                        .add(transfer.range()));
+                        .add(transfer.range());
+            }
+        }
         return byKeyspace.entrySet().stream()
                 .map(entry -> new KeyspaceRanges(entry.getKey(), entry.getValue()))
                 .toList();

@@ -24,31 +24,31 @@ public enum StreamProtocol {
     V4_1;
 
     /** Returns true if this end sends Complete when its tasks are done. */
-    boolean sendsComplete(boolean initiator) {
-        return this == V2_1 || (this == V4_1 && !initiator);
+    boolean sendsComplete(boolean isInitiator) {
+        return this == V2_1 || (this == V4_1 && !isInitiator);
     }
 
     /** Returns true if this end waits for the peer's Complete. */
-    boolean awaitsComplete(boolean initiator) {
-        return this == V2_1 || (this == V4_1 && initiator);
+    boolean awaitsComplete(boolean isInitiator) {
+        return this == V2_1 || (this == V4_1 && isInitiator);
     }
 
     /** Returns true if a corrupt file is requested again. */
-    boolean retries() {
+    boolean supportsRetries() {
         return this != V4_1;
     }
 
     /** Returns the message that acknowledges a file as durable. */
-    StreamMessage received(SessionId session, TableId table, int sequence) {
+    StreamMessage newAcknowledgement(SessionId session, TableId table, int sequence) {
         return this == V0_6
-                ? new StreamFinished(session, table, sequence, false, 0)
+                ? new StreamFinished(session, table, sequence, /* again= */ false, /* offset= */ 0)
                 : new Received(session, table, sequence);
     }
 
     /** Returns the message that asks for a file to be resent from the given offset. */
-    StreamMessage retry(SessionId session, TableId table, int sequence, long offset) {
+    StreamMessage newRetryRequest(SessionId session, TableId table, int sequence, long offset) {
         return this == V0_6
-                ? new StreamFinished(session, table, sequence, true, offset)
+                ? new StreamFinished(session, table, sequence, /* again= */ true, offset)
                 : new Retry(session, table, sequence, offset);
     }
 

@@ -95,8 +95,8 @@ final class StreamSession implements Handshake.Session {
         }
 
         /** Returns the signal for a failure of the store during an action, such as {@code read}. */
-        static ContentFailed cannot(String action, StreamStore.IoFailed failed) {
-            return new ContentFailed(failed.cause(), "cannot " + action + ": " + failed.reason());
+        static ContentFailed cannot(String action, StreamStore.IoFailed failure) {
+            return new ContentFailed(failure.cause(), "cannot " + action + ": " + failure.reason());
         }
     }
 
@@ -128,8 +128,8 @@ final class StreamSession implements Handshake.Session {
     /**
      * The dependencies and settings of a session.
      *
-     * @param owned tests whether this node owns the ranges or has them pending, and may therefore send or receive them
-     * @param steps receives the state changes and task results of this end
+     * @param isOwned tests whether this node owns the ranges or has them pending, and may therefore send or receive them
+     * @param stepObserver receives the state changes and task results of this end
      */
     record Setup(
             SessionId id,
@@ -138,17 +138,17 @@ final class StreamSession implements Handshake.Session {
             StreamingSettings settings,
             Clock clock,
             ActorRef<LocalStore.Command> store,
-            SessionContent.Factory content,
-            Predicate<KeyspaceRanges> owned,
+            SessionContent.Factory contentFactory,
+            Predicate<KeyspaceRanges> isOwned,
             ActorRef<? super Report> owner,
-            Consumer<SessionStep> steps) {
+            Consumer<SessionStep> stepObserver) {
         NodeId peer() {
             return wire.peer();
         }
 
         /** Returns the given ranges that this node neither owns nor has pending. */
-        List<KeyspaceRanges> unowned(List<KeyspaceRanges> ranges) {
-            return ranges.stream().filter(owned.negate()).toList();
+        List<KeyspaceRanges> unownedRanges(List<KeyspaceRanges> ranges) {
+            return ranges.stream().filter(isOwned.negate()).toList();
         }
     }
 
@@ -158,29 +158,30 @@ final class StreamSession implements Handshake.Session {
     private final SessionContent content;
     private final SessionLifecycle lifecycle;
     private final Handshake handshake;
-    private final boolean initiator;
+    private final boolean isInitiator;
     /** The id under which the store holds references to the outgoing SSTables. */
-    private final String selection;
+    private final String selectionId;
 
     /** The number of files that the peer has announced. */
-    private int incomingFiles;
+    private int incomingFileCount;
 
     private StreamSession(
             ActorContext<Command> context,
             Setup setup,
-            boolean initiator,
+            boolean isInitiator,
             List<KeyspaceRanges> requests,
             List<Transfer> transfers) {
         this.context = context;
-        this.initiator = initiator;
+        this.isInitiator = isInitiator;
         this.setup = setup;
         this.requests = requests;
-        this.selection = setup.id() + " with " + setup.peer();
-        this.content = setup.content().open(context, setup.id(), setup.wire(), selection);
-        this.lifecycle = new SessionLifecycle(setup, transfers, content, selection);
-        lifecycle.report(SessionStep.Type.INITIALIZED, initiator ? "initiator" : "follower");
+        this.selectionId = setup.id() + " with " + setup.peer();
+        this.content = setup.contentFactory().open(context, setup.id(), setup.wire(), selectionId);
+        this.lifecycle = new SessionLifecycle(setup, transfers, content, selectionId);
+        lifecycle.report(SessionStep.Type.INITIALIZED, isInitiator ? "initiator" : "follower");
         if (!requests.isEmpty()) {
-            // The peer selects its files before its Prepare arrives here.
+            // Notify the store now, and not when the peer's Prepare arrives, because by then the peer has already
+            // selected its files.
             setup.store()
                     .tell(new StreamStore.Expect(
                             setup.id().plan(), setup.peer(), setup.id().index()));
@@ -195,30 +196,32 @@ final class StreamSession implements Handshake.Session {
     /** Creates the initiator of a session. The snapshot and the tables are those of {@link RangeStreamer.Stream}. */
     static Behavior<Command> initiate(
             Setup setup, StreamPlan.Session plan, Optional<Snapshots.Stored> snapshot, List<TableId> tables) {
-        return ticking(setup, context -> {
-            var session = new StreamSession(context, setup, true, plan.requests(), plan.transfers());
+        return withKeepAliveTimer(setup, context -> {
+            var session = new StreamSession(context, setup, /* isInitiator= */ true, plan.requests(), plan.transfers());
             return plan.offers().isEmpty()
                     ? session.connect(List.of())
-                    : session.choose(plan.offers(), snapshot, tables);
+                    : session.selectOffers(plan.offers(), snapshot, tables);
         });
     }
 
     /** Creates the follower of a session, in response to the initiator's opening message. */
     static Behavior<Command> follow(Setup setup) {
-        return ticking(
-                setup, context -> new StreamSession(context, setup, false, List.of(), List.of()).handshake.follow());
+        return withKeepAliveTimer(
+                setup,
+                context -> new StreamSession(context, setup, /* isInitiator= */ false, List.of(), List.of())
+                        .handshake.follow());
     }
 
-    private static Behavior<Command> ticking(
-            Setup setup, java.util.function.Function<ActorContext<Command>, Behavior<Command>> first) {
+    private static Behavior<Command> withKeepAliveTimer(
+            Setup setup, java.util.function.Function<ActorContext<Command>, Behavior<Command>> initialState) {
         return Behaviors.setup(context -> Behaviors.withTimers(timers -> {
             timers.startTimerWithFixedDelay(
                     Tick.INSTANCE, setup.settings().timeouts().streamingKeepAlivePeriod());
-            return first.apply(context);
+            return initialState.apply(context);
         }));
     }
 
-    private Behavior<Command> choose(
+    private Behavior<Command> selectOffers(
             List<KeyspaceRanges> offers, Optional<Snapshots.Stored> snapshot, List<TableId> tables) {
         select(offers, snapshot);
         return selecting(tables);
@@ -228,75 +231,76 @@ final class StreamSession implements Handshake.Session {
     private Behavior<Command> selecting(List<TableId> tables) {
         return lifecycle
                 .unconnected()
-                .onMessage(FilesSelected.class, chosen -> connect(keepOnly(tables, chosen.files())))
-                .onAnyMessage(message -> lifecycle.unexpected(message, "selecting files", SessionCounters.ZERO))
+                .onMessage(FilesSelected.class, selected -> connect(releaseUnrequested(tables, selected.files())))
+                .onAnyMessage(message -> lifecycle.onUnexpected(message, "selecting files", SessionCounters.ZERO))
                 .build();
     }
 
-    /** Returns the files of the tables, and releases the others. An empty list stands for all tables. */
-    private List<StreamableFile> keepOnly(List<TableId> tables, List<StreamableFile> files) {
-        var kept = new ArrayList<StreamableFile>();
+    /** Releases the files that belong to none of the tables, and returns the rest. An empty list stands for all tables. */
+    private List<StreamableFile> releaseUnrequested(List<TableId> tables, List<StreamableFile> files) {
+        var selectedFiles = new ArrayList<StreamableFile>();
         for (var file : files) {
-            if (tables.isEmpty() || tables.contains(file.table().named())) {
-                kept.add(file);
+            if (tables.isEmpty() || tables.contains(file.table().withoutIncarnation())) {
+                selectedFiles.add(file);
             } else {
-                setup.store().tell(new StreamStore.Release(selection, file.table(), file.sstable()));
+                setup.store().tell(new StreamStore.Release(selectionId, file.table(), file.sstable()));
             }
         }
-        return kept;
+        return selectedFiles;
     }
 
     private Behavior<Command> connect(List<StreamableFile> files) {
         lifecycle.recordProgress();
         return files.isEmpty() && requests.isEmpty()
-                ? lifecycle.completed(SessionCounters.ZERO)
+                ? lifecycle.complete(SessionCounters.ZERO)
                 : handshake.initiate(requests, files);
     }
 
     @Override
     public Behavior<Command> stream(List<StreamableFile> files, List<Summary> incoming) {
         lifecycle.enter(SessionStep.Type.STREAMING);
-        incomingFiles = incoming.stream().mapToInt(Summary::files).sum();
-        var work = spawnTasks(files, incoming);
-        lifecycle.prepared(files, incoming);
-        return advance(work, false);
+        incomingFileCount = incoming.stream().mapToInt(Summary::files).sum();
+        var tasks = spawnTasks(files, incoming);
+        lifecycle.recordAndReportPrepared(files, incoming);
+        return advance(tasks, /* hasPeerCompleted= */ false);
     }
 
     /** Spawns one task per table and direction. The store is prepared before the peer gets any credit. */
     private OpenTasks spawnTasks(List<StreamableFile> files, List<Summary> incoming) {
         boolean oneByOne = protocol().sendsOneByOne();
-        var work = OpenTasks.NONE;
+        var tasks = OpenTasks.NONE;
         for (var summary : incoming) {
             if (summary.files() > 0) {
-                work = work.receiving(
-                        summary.table(), spawnReceiver(summary, work.receiving().size()));
+                tasks = tasks.withReceiver(
+                        summary.table(),
+                        spawnReceiver(summary, tasks.receiving().size()));
             }
         }
         var outgoing = OpenTasks.byTable(files);
         content.begin(
-                List.copyOf(outgoing.keySet()), List.copyOf(work.receiving().keySet()));
+                List.copyOf(outgoing.keySet()), List.copyOf(tasks.receiving().keySet()));
         for (var table : outgoing.entrySet()) {
-            var sender =
-                    spawnSender(table.getKey(), table.getValue(), work.sending().size());
-            if (work.sending().isEmpty() || !oneByOne) {
+            var sender = spawnSender(
+                    table.getKey(), table.getValue(), tasks.sending().size());
+            if (tasks.sending().isEmpty() || !oneByOne) {
                 sender.tell(TransferTask.Begin.INSTANCE);
             }
-            work = work.sending(table.getKey(), sender);
+            tasks = tasks.withSender(table.getKey(), sender);
         }
-        return work;
+        return tasks;
     }
 
-    private ActorRef<ReceiveTask.Command> spawnReceiver(Summary summary, int number) {
+    private ActorRef<ReceiveTask.Command> spawnReceiver(Summary summary, int taskIndex) {
         var id = new ReceiveId(setup.id().plan(), setup.peer(), setup.id().index(), summary.table());
         setup.store().tell(new StreamStore.Begin(id, summary.bytes()));
         var task = ReceiveTask.create(id, summary.files(), setup.store(), context.getSelf());
-        return spawn(ReceiveTask.Command.class, task, "receive-" + number);
+        return spawn(ReceiveTask.Command.class, task, "receive-" + taskIndex);
     }
 
-    private ActorRef<TransferTask.Command> spawnSender(TableId table, List<StreamableFile> files, int number) {
+    private ActorRef<TransferTask.Command> spawnSender(TableId table, List<StreamableFile> files, int taskIndex) {
         var task = TransferTask.create(
-                table, files, protocol().sendsOneByOne(), content, setup.store(), selection, context.getSelf());
-        return spawn(TransferTask.Command.class, task, "transfer-" + number);
+                table, files, protocol().sendsOneByOne(), content, setup.store(), selectionId, context.getSelf());
+        return spawn(TransferTask.Command.class, task, "transfer-" + taskIndex);
     }
 
     /** Spawns a task whose exception fails the session. */
@@ -306,16 +310,16 @@ final class StreamSession implements Handshake.Session {
     }
 
     /** Keeps streaming if tasks remain; otherwise starts the completion exchange. */
-    private Behavior<Command> advance(OpenTasks work, boolean peerComplete) {
-        if (!work.isDone()) {
-            return busy(work, peerComplete);
+    private Behavior<Command> advance(OpenTasks tasks, boolean hasPeerCompleted) {
+        if (!tasks.isDone()) {
+            return awaitingTasks(tasks, hasPeerCompleted);
         }
-        if (protocol().sendsComplete(initiator)) {
+        if (protocol().sendsComplete(isInitiator)) {
             setup.wire().send(new Complete(setup.id()));
         }
-        return peerComplete || !protocol().awaitsComplete(initiator)
-                ? lifecycle.completed(work.tally())
-                : waitComplete(work, false);
+        return hasPeerCompleted || !protocol().awaitsComplete(isInitiator)
+                ? lifecycle.complete(tasks.counters())
+                : waitComplete(tasks, /* hasPeerCompleted= */ false);
     }
 
     private StreamProtocol protocol() {
@@ -323,83 +327,90 @@ final class StreamSession implements Handshake.Session {
     }
 
     /** The streaming state: waits for the local tasks and for the peer's Complete. */
-    private Behavior<Command> streaming(OpenTasks work) {
-        return transferHandlers(work, false)
+    private Behavior<Command> streaming(OpenTasks tasks) {
+        return transferHandlers(tasks, /* hasPeerCompleted= */ false)
                 .onMessage(
                         Complete.class,
-                        complete -> protocol().awaitsComplete(initiator),
-                        lifecycle.fromPeer(complete -> advance(work, true)))
-                .onAnyMessage(message -> lifecycle.unexpected(message, "streaming", work.tally()))
+                        complete -> protocol().awaitsComplete(isInitiator),
+                        lifecycle.fromPeer(complete -> advance(tasks, /* hasPeerCompleted= */ true)))
+                .onAnyMessage(message -> lifecycle.onUnexpected(message, "streaming", tasks.counters()))
                 .build();
     }
 
     /**
      * The wait-complete state: waits for the peer's Complete or, if that has arrived, for the remaining local tasks.
      */
-    private Behavior<Command> waitComplete(OpenTasks work, boolean peerComplete) {
+    private Behavior<Command> waitComplete(OpenTasks tasks, boolean hasPeerCompleted) {
         lifecycle.enter(SessionStep.Type.WAIT_COMPLETE);
-        return transferHandlers(work, peerComplete)
+        return transferHandlers(tasks, hasPeerCompleted)
                 .onMessage(
                         Complete.class,
-                        complete -> !peerComplete,
-                        lifecycle.fromPeer(complete -> lifecycle.completed(work.tally())))
-                .onAnyMessage(message -> lifecycle.unexpected(message, "completing", work.tally()))
+                        complete -> !hasPeerCompleted,
+                        lifecycle.fromPeer(complete -> lifecycle.complete(tasks.counters())))
+                .onAnyMessage(message -> lifecycle.onUnexpected(message, "completing", tasks.counters()))
                 .build();
     }
 
     /** Returns the handlers for file transfer, shared by the streaming and wait-complete states. */
-    private BehaviorBuilder<Command> transferHandlers(OpenTasks work, boolean peerComplete) {
+    private BehaviorBuilder<Command> transferHandlers(OpenTasks tasks, boolean hasPeerCompleted) {
         var builder = Behaviors.receive(Command.class)
-                .onMessage(Chunk.class, chunk -> work.isReceiving(chunk.table()), this::onChunkOrCredit)
+                .onMessage(Chunk.class, chunk -> tasks.isReceiving(chunk.table()), this::onChunkOrCredit)
                 .onMessage(Credit.class, this::onChunkOrCredit)
                 .onMessage(Listening.class, lifecycle.fromPeer(this::onContent))
                 .onMessage(
                         File.class,
-                        file -> work.isReceiving(file.table()),
-                        lifecycle.fromPeer(file -> onFile(file, work)))
+                        fileStart -> tasks.isReceiving(fileStart.table()),
+                        lifecycle.fromPeer(fileStart -> onFile(fileStart, tasks)))
                 .onMessage(
                         Received.class,
-                        file -> work.isSending(file.table()),
-                        lifecycle.fromPeer(file -> onReceived(file, work)))
+                        received -> tasks.isSending(received.table()),
+                        lifecycle.fromPeer(received -> onReceived(received, tasks)))
                 .onMessage(
                         Retry.class,
-                        file -> protocol().retries() && work.isSending(file.table()),
-                        lifecycle.fromPeer(file -> onRetry(file, work, peerComplete)))
+                        retry -> protocol().supportsRetries() && tasks.isSending(retry.table()),
+                        lifecycle.fromPeer(retry -> onRetry(retry, tasks, hasPeerCompleted)))
                 .onMessage(
                         StreamFinished.class,
-                        file -> protocol() == StreamProtocol.V0_6 && work.isSending(file.table()),
-                        lifecycle.fromPeer(file -> onFinished(file, work, peerComplete)))
+                        finished -> protocol() == StreamProtocol.V0_6 && tasks.isSending(finished.table()),
+                        lifecycle.fromPeer(finished -> onFinished(finished, tasks, hasPeerCompleted)))
                 .onMessage(FileSending.class, this::onFileSending)
                 .onMessage(FileReceiving.class, this::onFileReceiving)
-                .onMessage(FileArrived.class, file -> onFileArrived(file, work))
-                .onMessage(FileCorrupt.class, file -> onFileCorrupt(file, work, peerComplete))
-                .onMessage(FileSent.class, file -> onFileSent(file.file(), work, peerComplete))
-                .onMessage(FileReceived.class, file -> onFileReceived(file, work, peerComplete))
-                .onMessage(TableSent.class, task -> onTableSent(task.table(), work, peerComplete))
-                .onMessage(TableReceived.class, task -> onTableReceived(task.table(), work, peerComplete));
-        return mayPeerHaveCompleted(work, peerComplete)
-                ? lifecycle.committing(builder, work.tally())
-                : lifecycle.withCommonHandlers(builder, work.tally());
+                .onMessage(FileArrived.class, arrived -> onFileArrived(arrived, tasks))
+                .onMessage(FileCorrupt.class, corrupt -> onFileCorrupt(corrupt, tasks, hasPeerCompleted))
+                .onMessage(FileSent.class, sent -> onFileSent(sent.file(), tasks, hasPeerCompleted))
+                .onMessage(FileReceived.class, received -> onFileReceived(received, tasks, hasPeerCompleted))
+                .onMessage(TableSent.class, sent -> onTableSent(sent.table(), tasks, hasPeerCompleted))
+                .onMessage(TableReceived.class, received -> onTableReceived(received.table(), tasks, hasPeerCompleted));
+        return mayPeerHaveCompleted(tasks, hasPeerCompleted)
+                ? lifecycle.committing(builder, tasks.counters())
+                : lifecycle.withCommonHandlers(builder, tasks.counters());
     }
 
-    /** A peer that waits for no Complete ends with its own Complete, or in profile 0.6 once all files are acknowledged. */
-    private boolean mayPeerHaveCompleted(OpenTasks work, boolean peerComplete) {
-        boolean isAllAcknowledged = work.sending().isEmpty() && work.tally().filesReceived() == incomingFiles;
+    /**
+     * Returns whether the peer's end of the session may have ended while this end still commits files. In profile 0.6,
+     * the peer ends once all files in both directions are acknowledged. In profile 4.1, the follower ends as soon as it
+     * has sent Complete. In profile 2.1, the peer always waits for this end's Complete.
+     */
+    private boolean mayPeerHaveCompleted(OpenTasks tasks, boolean hasPeerCompleted) {
+        boolean isAllAcknowledged =
+                tasks.sending().isEmpty() && tasks.counters().filesReceived() == incomingFileCount;
         return protocol() == StreamProtocol.V0_6
                 ? isAllAcknowledged
-                : peerComplete && !protocol().sendsComplete(initiator);
+                : hasPeerCompleted && !protocol().sendsComplete(isInitiator);
     }
 
-    private Behavior<Command> onTableSent(TableId table, OpenTasks work, boolean peerComplete) {
+    private Behavior<Command> onTableSent(TableId table, OpenTasks tasks, boolean hasPeerCompleted) {
         lifecycle.report(SessionStep.Type.TRANSFER_TASK_COMPLETE, table + ": all files are acknowledged");
         content.onTableDone(table);
-        return advance(next(work.sent(table)), peerComplete);
+        OpenTasks remaining = tasks.withoutSender(table);
+        maybeStartNextSender(remaining);
+        return advance(remaining, hasPeerCompleted);
     }
 
-    private Behavior<Command> onTableReceived(TableId table, OpenTasks work, boolean peerComplete) {
+    private Behavior<Command> onTableReceived(TableId table, OpenTasks tasks, boolean hasPeerCompleted) {
         lifecycle.report(SessionStep.Type.RECEIVE_TASK_COMPLETE, table + ": the new SSTables are live");
         content.onTableDone(table);
-        return advance(work.received(table), peerComplete);
+        return advance(tasks.withoutReceiver(table), hasPeerCompleted);
     }
 
     private Behavior<Command> onChunkOrCredit(StreamMessage message) {
@@ -412,92 +423,97 @@ final class StreamSession implements Handshake.Session {
         return Behaviors.same();
     }
 
-    private Behavior<Command> onFile(File file, OpenTasks work) {
-        var unowned = unowned(file.table(), file.header());
+    private Behavior<Command> onFile(File fileStart, OpenTasks tasks) {
+        var unowned = unownedRanges(fileStart.table(), fileStart.header());
         return unowned.isEmpty()
-                ? onContent(file)
-                : lifecycle.rejectUnowned("a file of " + file.table(), unowned, work.tally());
+                ? onContent(fileStart)
+                : lifecycle.rejectUnowned("a file of " + fileStart.table(), unowned, tasks.counters());
     }
 
-    private List<KeyspaceRanges> unowned(TableId table, FileHeader file) {
-        return setup.unowned(List.of(new KeyspaceRanges(table.keyspace(), file.sections())));
+    private List<KeyspaceRanges> unownedRanges(TableId table, FileHeader header) {
+        return setup.unownedRanges(List.of(new KeyspaceRanges(table.keyspace(), header.sections())));
     }
 
     /** Starts the next table's transfer task, if the protocol sends one file at a time. */
-    private OpenTasks next(OpenTasks work) {
-        if (protocol().sendsOneByOne()) {
-            work.sending().values().stream().findFirst().ifPresent(task -> task.tell(TransferTask.Begin.INSTANCE));
+    private void maybeStartNextSender(OpenTasks tasks) {
+        if (protocol().sendsOneByOne() && !tasks.sending().isEmpty()) {
+            tasks.tellSender(tasks.sending().firstKey(), TransferTask.Begin.INSTANCE);
         }
-        return work;
     }
 
-    private Behavior<Command> onFinished(StreamFinished file, OpenTasks work, boolean peerComplete) {
-        return file.again()
-                ? onRetry(new Retry(file.session(), file.table(), file.sequence(), file.offset()), work, peerComplete)
-                : onReceived(new Received(file.session(), file.table(), file.sequence()), work);
+    private Behavior<Command> onFinished(StreamFinished finished, OpenTasks tasks, boolean hasPeerCompleted) {
+        return finished.again()
+                ? onRetry(
+                        new Retry(finished.session(), finished.table(), finished.sequence(), finished.offset()),
+                        tasks,
+                        hasPeerCompleted)
+                : onReceived(new Received(finished.session(), finished.table(), finished.sequence()), tasks);
     }
 
-    private Behavior<Command> onReceived(Received file, OpenTasks work) {
-        work.tellSender(file.table(), new TransferTask.Acknowledge(file.sequence()));
+    private Behavior<Command> onReceived(Received received, OpenTasks tasks) {
+        tasks.tellSender(received.table(), new TransferTask.Acknowledge(received.sequence()));
         return Behaviors.same();
     }
 
-    private Behavior<Command> onRetry(Retry file, OpenTasks work, boolean peerComplete) {
-        work.tellSender(file.table(), new TransferTask.SendAgain(file.sequence(), file.offset()));
-        return busy(work.with(work.tally().resent()), peerComplete);
+    private Behavior<Command> onRetry(Retry retry, OpenTasks tasks, boolean hasPeerCompleted) {
+        tasks.tellSender(retry.table(), new TransferTask.SendAgain(retry.sequence(), retry.offset()));
+        return awaitingTasks(tasks.withCounters(tasks.counters().plusRetryServed()), hasPeerCompleted);
     }
 
-    private Behavior<Command> onFileSending(FileSending file) {
-        lifecycle.sending(file.table(), file.sstable(), file.bytes(), file.total());
+    private Behavior<Command> onFileSending(FileSending progress) {
+        lifecycle.reportSending(progress.table(), progress.sstable(), progress.bytes(), progress.total());
         return Behaviors.same();
     }
 
-    private Behavior<Command> onFileReceiving(FileReceiving file) {
-        lifecycle.receiving(file.table(), file.sequence(), file.bytes(), file.total());
+    private Behavior<Command> onFileReceiving(FileReceiving progress) {
+        lifecycle.reportReceiving(progress.table(), progress.sequence(), progress.bytes(), progress.total());
         return Behaviors.same();
     }
 
-    private Behavior<Command> onFileArrived(FileArrived file, OpenTasks work) {
-        var unowned = unowned(file.table(), file.header());
+    private Behavior<Command> onFileArrived(FileArrived arrived, OpenTasks tasks) {
+        var unowned = unownedRanges(arrived.table(), arrived.header());
         if (!unowned.isEmpty()) {
-            return lifecycle.rejectUnowned("a file of " + file.table(), unowned, work.tally());
+            return lifecycle.rejectUnowned("a file of " + arrived.table(), unowned, tasks.counters());
         }
-        work.tellReceiver(file.table(), new ReceiveTask.Arrived(file.sequence(), file.header()));
+        tasks.tellReceiver(arrived.table(), new ReceiveTask.Arrived(arrived.sequence(), arrived.header()));
         return Behaviors.same();
     }
 
-    private Behavior<Command> onFileCorrupt(FileCorrupt file, OpenTasks work, boolean peerComplete) {
-        lifecycle.report(SessionStep.Type.FILE_CORRUPT, file.table() + " file " + file.sequence());
-        if (!protocol().retries()) {
-            var reason = "file " + file.sequence() + " of " + file.table() + " is corrupt: " + file.description();
-            return lifecycle.failed(FailureCause.CORRUPT_TRANSFER, reason, work.tally(), true);
+    private Behavior<Command> onFileCorrupt(FileCorrupt corrupt, OpenTasks tasks, boolean hasPeerCompleted) {
+        lifecycle.report(SessionStep.Type.FILE_CORRUPT, corrupt.table() + " file " + corrupt.sequence());
+        if (!protocol().supportsRetries()) {
+            var reason =
+                    "file " + corrupt.sequence() + " of " + corrupt.table() + " is corrupt: " + corrupt.description();
+            return lifecycle.fail(FailureCause.CORRUPT_TRANSFER, reason, tasks.counters());
         }
-        int retries = work.tally().askedAgain() + 1;
-        int max = setup.settings().maxStreamingRetries();
-        if (retries > max) {
-            var reason = "too many retries: file " + file.sequence() + " of " + file.table() + " is corrupt ("
-                    + file.description() + "); max_streaming_retries is " + max;
-            return lifecycle.failed(FailureCause.CORRUPT_TRANSFER, reason, work.tally(), true);
+        int retries = tasks.counters().retriesRequested() + 1;
+        int maxRetries = setup.settings().maxStreamingRetries();
+        if (retries > maxRetries) {
+            var reason = "too many retries: file " + corrupt.sequence() + " of " + corrupt.table() + " is corrupt ("
+                    + corrupt.description() + "); max_streaming_retries is " + maxRetries;
+            return lifecycle.fail(FailureCause.CORRUPT_TRANSFER, reason, tasks.counters());
         }
-        setup.wire().send(protocol().retry(setup.id(), file.table(), file.sequence(), file.validBytes()));
-        return busy(work.with(work.tally().retryRequested()), peerComplete);
+        setup.wire()
+                .send(protocol()
+                        .newRetryRequest(setup.id(), corrupt.table(), corrupt.sequence(), corrupt.validBytes()));
+        return awaitingTasks(tasks.withCounters(tasks.counters().plusRetryRequested()), hasPeerCompleted);
     }
 
-    private Behavior<Command> onFileSent(StreamableFile file, OpenTasks work, boolean peerComplete) {
-        lifecycle.sending(file.table(), file.sstable(), file.bytes(), file.bytes());
-        return busy(work.with(work.tally().sent(file)), peerComplete);
+    private Behavior<Command> onFileSent(StreamableFile file, OpenTasks tasks, boolean hasPeerCompleted) {
+        lifecycle.reportSending(file.table(), file.sstable(), file.bytes(), file.bytes());
+        return awaitingTasks(tasks.withCounters(tasks.counters().plusSent(file)), hasPeerCompleted);
     }
 
-    private Behavior<Command> onFileReceived(FileReceived file, OpenTasks work, boolean peerComplete) {
-        setup.wire().send(protocol().received(setup.id(), file.table(), file.sequence()));
-        var header = file.header();
-        lifecycle.receiving(file.table(), file.sequence(), header.bytes(), header.bytes());
-        return busy(work.with(work.tally().received(header)), peerComplete);
+    private Behavior<Command> onFileReceived(FileReceived received, OpenTasks tasks, boolean hasPeerCompleted) {
+        setup.wire().send(protocol().newAcknowledgement(setup.id(), received.table(), received.sequence()));
+        var header = received.header();
+        lifecycle.reportReceiving(received.table(), received.sequence(), header.bytes(), header.bytes());
+        return awaitingTasks(tasks.withCounters(tasks.counters().plusReceived(header)), hasPeerCompleted);
     }
 
     /** Returns the state for a session that still has unfinished tasks. */
-    private Behavior<Command> busy(OpenTasks work, boolean peerComplete) {
-        return peerComplete ? waitComplete(work, true) : streaming(work);
+    private Behavior<Command> awaitingTasks(OpenTasks tasks, boolean hasPeerCompleted) {
+        return hasPeerCompleted ? waitComplete(tasks, hasPeerCompleted) : streaming(tasks);
     }
 
     @Override
@@ -506,13 +522,15 @@ final class StreamSession implements Handshake.Session {
     }
 
     private void select(List<KeyspaceRanges> ranges, Optional<Snapshots.Stored> snapshot) {
-        var chosen = context.messageAdapter(
-                StreamStore.SelectOutcome.class,
-                outcome -> outcome instanceof StreamStore.Selected selected
-                        ? new FilesSelected(selected.files())
-                        : ContentFailed.cannot("select files", (StreamStore.IoFailed) outcome));
-        var repairPeer =
-                Optional.of(setup.peer()).filter(any -> setup.operation().equals(RangeStreamer.REPAIR));
-        setup.store().tell(new StreamStore.Select(selection, ranges, snapshot, repairPeer, chosen));
+        var replyTo = context.messageAdapter(StreamStore.SelectOutcome.class, StreamSession::fromSelectOutcome);
+        boolean isRepair = setup.operation().equals(RangeStreamer.REPAIR);
+        Optional<NodeId> repairPeer = isRepair ? Optional.of(setup.peer()) : Optional.empty();
+        setup.store().tell(new StreamStore.Select(selectionId, ranges, snapshot, repairPeer, replyTo));
+    }
+
+    private static Command fromSelectOutcome(StreamStore.SelectOutcome outcome) {
+        return outcome instanceof StreamStore.Selected selected
+                ? new FilesSelected(selected.files())
+                : ContentFailed.cannot("select files", (StreamStore.IoFailed) outcome);
     }
 }

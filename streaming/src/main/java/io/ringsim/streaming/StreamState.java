@@ -47,35 +47,54 @@ public final class StreamState {
     }
 
     /** The expected totals and per-file progress in one direction, summed over all sessions with a peer. */
-    private record Side(int files, long bytes, Map<String, Progress> moved) {
+    private record Side(int files, long bytes, Map<String, Progress> progressByFile) {
         static final Side NOTHING = new Side(0, 0, Collections.emptyMap());
 
-        Side more(int moreFiles, long moreBytes) {
-            return new Side(files + moreFiles, bytes + moreBytes, moved);
+        Side plusTotals(int moreFiles, long moreBytes) {
+            return new Side(files + moreFiles, bytes + moreBytes, progressByFile);
         }
 
-        Side with(Progress progress) {
-            var changed = new LinkedHashMap<>(moved);
+        Side withProgress(Progress progress) {
+            var changed = new LinkedHashMap<>(progressByFile);
             changed.put(progress.file(), progress);
             return new Side(files, bytes, Collections.unmodifiableMap(changed));
         }
 
-        long movedBytes() {
-            return moved.values().stream().mapToLong(Progress::bytes).sum();
+        long transferredBytes() {
+            return progressByFile.values().stream().mapToLong(Progress::bytes).sum();
         }
 
-        long movedFiles() {
-            return moved.values().stream()
+        long transferredFiles() {
+            return progressByFile.values().stream()
                     .filter(file -> file.bytes() == file.total())
                     .count();
         }
     }
 
-    private record Peer(Side received, Side sent, int prepared, int completed) {
+    /** The progress with one peer, and the numbers of its sessions that were prepared and that have completed. */
+    private record Peer(Side received, Side sent, int preparedSessions, int completedSessions) {
         static final Peer NEW = new Peer(Side.NOTHING, Side.NOTHING, 0, 0);
 
+        Peer withPreparedSession(Prepared session) {
+            return new Peer(
+                    received.plusTotals(session.filesToReceive(), session.bytesToReceive()),
+                    sent.plusTotals(session.filesToSend(), session.bytesToSend()),
+                    preparedSessions + 1,
+                    completedSessions);
+        }
+
+        Peer withProgress(Progress progress) {
+            return progress.direction() == Direction.RECEIVED
+                    ? new Peer(received.withProgress(progress), sent, preparedSessions, completedSessions)
+                    : new Peer(received, sent.withProgress(progress), preparedSessions, completedSessions);
+        }
+
+        Peer withCompletedSession() {
+            return new Peer(received, sent, preparedSessions, completedSessions + 1);
+        }
+
         boolean isDone() {
-            return completed > 0 && completed >= prepared;
+            return completedSessions > 0 && completedSessions >= preparedSessions;
         }
     }
 
@@ -91,31 +110,14 @@ public final class StreamState {
     }
 
     /** Returns a copy updated with an event of the plan. */
-    public StreamState with(Event event) {
+    public StreamState withEvent(Event event) {
         if (event instanceof Prepared prepared) {
-            var peer = peer(prepared.peer());
-            return with(
-                    prepared.peer(),
-                    new Peer(
-                            peer.received().more(prepared.filesToReceive(), prepared.bytesToReceive()),
-                            peer.sent().more(prepared.filesToSend(), prepared.bytesToSend()),
-                            peer.prepared() + 1,
-                            peer.completed()));
+            return withPeer(prepared.peer(), peer(prepared.peer()).withPreparedSession(prepared));
         } else if (event instanceof Progress progress) {
-            var peer = peer(progress.peer());
-            boolean received = progress.direction() == Direction.RECEIVED;
-            return with(
-                    progress.peer(),
-                    new Peer(
-                            received ? peer.received().with(progress) : peer.received(),
-                            received ? peer.sent() : peer.sent().with(progress),
-                            peer.prepared(),
-                            peer.completed()));
+            return withPeer(progress.peer(), peer(progress.peer()).withProgress(progress));
         } else if (event instanceof SessionEnded ended && ended.result().completed()) {
-            var peer = peer(ended.result().peer());
-            return with(
-                    ended.result().peer(),
-                    new Peer(peer.received(), peer.sent(), peer.prepared(), peer.completed() + 1));
+            NodeId node = ended.result().peer();
+            return withPeer(node, peer(node).withCompletedSession());
         }
         return this;
     }
@@ -127,7 +129,7 @@ public final class StreamState {
 
     /** Returns the bytes that were sent and received so far. */
     public long transferredBytes() {
-        return sides().mapToLong(Side::movedBytes).sum();
+        return sides().mapToLong(Side::transferredBytes).sum();
     }
 
     private Stream<Side> sides() {
@@ -138,17 +140,17 @@ public final class StreamState {
         return peers.getOrDefault(node, Peer.NEW);
     }
 
-    private StreamState with(NodeId node, Peer changed) {
+    private StreamState withPeer(NodeId node, Peer peer) {
         var newPeers = new TreeMap<>(peers);
-        newPeers.put(node, changed);
+        newPeers.put(node, peer);
         return new StreamState(plan, operation, Collections.unmodifiableSortedMap(newPeers));
     }
 
-    private static double percent(long moved, long total, boolean done) {
-        if (done) {
+    private static double percent(long transferred, long total, boolean isDone) {
+        if (isDone) {
             return 100;
         }
-        return total == 0 ? 0 : Math.min(MAX_INCOMPLETE_PERCENT, 100.0 * moved / total);
+        return total == 0 ? 0 : Math.min(MAX_INCOMPLETE_PERCENT, 100.0 * transferred / total);
     }
 
     /** Returns the transfers that have files, ordered by peer, with the received files before the sent ones. */
@@ -164,51 +166,54 @@ public final class StreamState {
                 .filter(transfer -> transfer.totalFiles() > 0);
     }
 
-    private Transfer transfer(NodeId node, Direction direction, Side side, boolean done) {
+    private Transfer transfer(NodeId node, Direction direction, Side side, boolean isDone) {
         return new Transfer(
                 plan,
                 node,
                 direction,
                 side.files(),
                 side.bytes(),
-                done ? side.files() : Math.min(side.movedFiles(), side.files()),
-                side.movedBytes(),
-                List.copyOf(side.moved().values()));
+                isDone ? side.files() : Math.min(side.transferredFiles(), side.files()),
+                side.transferredBytes(),
+                List.copyOf(side.progressByFile().values()));
     }
 
     /** Formats the progress like {@code nodetool netstats}. */
     public List<String> netstats() {
         var lines = new ArrayList<String>();
         lines.add(operation + " " + plan);
-        peers.forEach((node, peer) -> {
+        for (var node : peers.keySet()) {
             lines.add("    /" + node);
-            transfersWith(node).forEach(transfer -> addLines(lines, transfer, peer.isDone()));
-        });
+            for (var transfer : transfersWith(node).toList()) {
+                addLines(lines, transfer, peer(node).isDone());
+            }
+        }
         return lines;
     }
 
-    private static void addLines(List<String> lines, Transfer transfer, boolean done) {
-        boolean received = transfer.direction() == Direction.RECEIVED;
+    private static void addLines(List<String> lines, Transfer transfer, boolean isDone) {
+        boolean isIncoming = transfer.direction() == Direction.RECEIVED;
         lines.add(String.format(
                 Locale.ROOT,
                 "        %s %d files, %d bytes total. Already %s %d files (%.2f%%), %d bytes total (%.2f%%)",
-                received ? "Receiving" : "Sending",
+                isIncoming ? "Receiving" : "Sending",
                 transfer.totalFiles(),
                 transfer.totalBytes(),
-                received ? "received" : "sent",
+                isIncoming ? "received" : "sent",
                 transfer.transferredFiles(),
-                percent(transfer.transferredFiles(), transfer.totalFiles(), done),
+                percent(transfer.transferredFiles(), transfer.totalFiles(), isDone),
                 transfer.transferredBytes(),
-                percent(transfer.transferredBytes(), transfer.totalBytes(), done)));
-        transfer.files()
-                .forEach(file -> lines.add(String.format(
-                        Locale.ROOT,
-                        "            %s %d/%d bytes (%d%%) %s idx:0/%s",
-                        file.file(),
-                        file.bytes(),
-                        file.total(),
-                        100 * file.bytes() / file.total(),
-                        received ? "received from" : "sent to",
-                        transfer.peer())));
+                percent(transfer.transferredBytes(), transfer.totalBytes(), isDone)));
+        for (var file : transfer.files()) {
+            lines.add(String.format(
+                    Locale.ROOT,
+                    "            %s %d/%d bytes (%d%%) %s idx:0/%s",
+                    file.file(),
+                    file.bytes(),
+                    file.total(),
+                    100 * file.bytes() / file.total(),
+                    isIncoming ? "received from" : "sent to",
+                    transfer.peer()));
+        }
     }
 }

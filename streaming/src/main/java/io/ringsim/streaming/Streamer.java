@@ -44,7 +44,7 @@ public final class Streamer extends AbstractBehavior<RangeStreamer.Command> {
      *     ranges is rejected ({@code reject_out_of_token_range_requests})
      * @param subscriber receives the events of all sessions, including those that peers initiated
      * @param channels the data channels for file content; if empty, content goes over the messaging network
-     * @param pacer paces the chunks of size-only tables, which use the messaging network even beside data channels
+     * @param pacer paces the chunks of size-only tables, which use the messaging network even if there are data channels
      * @param messages receives the messages of all sessions, on the thread that sends or receives them; must not block
      */
     public record Setup(
@@ -80,9 +80,18 @@ public final class Streamer extends AbstractBehavior<RangeStreamer.Command> {
         }
 
         /** Returns a copy that sends content over data channels. */
-        public Setup with(DataChannels through) {
+        public Setup with(DataChannels dataChannels) {
             return new Setup(
-                    self, settings, network, store, isRemote, owned, subscriber, Optional.of(through), pacer, messages);
+                    self,
+                    settings,
+                    network,
+                    store,
+                    isRemote,
+                    owned,
+                    subscriber,
+                    Optional.of(dataChannels),
+                    pacer,
+                    messages);
         }
 
         /** Returns a copy that accepts only the ranges that match the predicate. */
@@ -91,8 +100,8 @@ public final class Streamer extends AbstractBehavior<RangeStreamer.Command> {
         }
 
         /** Returns a copy with the given pacer. */
-        public Setup with(Pacer other) {
-            return new Setup(self, settings, network, store, isRemote, owned, subscriber, channels, other, messages);
+        public Setup with(Pacer newPacer) {
+            return new Setup(self, settings, network, store, isRemote, owned, subscriber, channels, newPacer, messages);
         }
 
         /** Returns a copy that reports the messages of its sessions. */
@@ -114,38 +123,39 @@ public final class Streamer extends AbstractBehavior<RangeStreamer.Command> {
     record ConnectionLost(NodeId peer, String reason) implements RangeStreamer.Extension {}
 
     /** Identifies a session on this node. */
-    private record Key(SessionId id, NodeId peer) {}
+    private record SessionKey(SessionId id, NodeId peer) {}
 
     /** A running plan of this node, with the results of its finished sessions. */
-    private record Running(int sessions, ActorRef<? super RangeStreamer.Event> replyTo, List<SessionResult> results) {
-        Running with(SessionResult result) {
+    private record RunningPlan(
+            int sessionCount, ActorRef<? super RangeStreamer.Event> replyTo, List<SessionResult> results) {
+        RunningPlan withResult(SessionResult result) {
             var newResults = new ArrayList<>(results);
             newResults.add(result);
-            return new Running(sessions, replyTo, newResults);
+            return new RunningPlan(sessionCount, replyTo, newResults);
         }
 
         boolean isFinished() {
-            return results.size() == sessions;
+            return results.size() == sessionCount;
         }
     }
 
     private final Setup setup;
-    private final Consumer<SessionStep> steps;
+    private final Consumer<SessionStep> stepObserver;
     private final Clock clock;
     private final Throttles throttles;
-    private final SessionContent.Factory content;
-    private final Map<Key, ActorRef<StreamSession.Command>> sessions = new LinkedHashMap<>();
-    private final Map<String, Running> plans = new LinkedHashMap<>();
-    private int spawned;
+    private final SessionContent.Factory contentFactory;
+    private final Map<SessionKey, ActorRef<StreamSession.Command>> sessions = new LinkedHashMap<>();
+    private final Map<String, RunningPlan> plans = new LinkedHashMap<>();
+    private int spawnCount;
 
-    private Streamer(ActorContext<RangeStreamer.Command> context, Setup setup, Consumer<SessionStep> steps) {
+    private Streamer(ActorContext<RangeStreamer.Command> context, Setup setup, Consumer<SessionStep> stepObserver) {
         super(context);
-        this.steps = steps;
+        this.stepObserver = stepObserver;
         this.setup = setup;
         this.clock = Clock.of(context.getSystem());
         var limits = StreamLimits.of(setup.settings(), clock);
         this.throttles = limits.throttles();
-        this.content = transport(setup, limits);
+        this.contentFactory = newTransport(setup, limits);
         setup.network()
                 .attach(
                         setup.self(),
@@ -153,12 +163,12 @@ public final class Streamer extends AbstractBehavior<RangeStreamer.Command> {
                         Inbox.of(context.getSelf(), FromPeer::new, ConnectionLost::new));
     }
 
-    private static SessionContent.Factory transport(Setup setup, StreamLimits limits) {
-        var chunks = ChunkedContent.over(limits, setup.pacer(), setup.store());
+    private static SessionContent.Factory newTransport(Setup setup, StreamLimits limits) {
+        var chunks = ChunkedContent.factory(limits, setup.pacer(), setup.store());
         if (setup.channels().isEmpty()) {
             return chunks;
         }
-        var channels = DataChannelContent.over(setup.channels().get(), limits, setup.store());
+        var channels = DataChannelContent.factory(setup.channels().get(), limits, setup.store());
         return setup.pacer().equals(Pacer.NONE)
                 ? channels
                 : MixedContent.of(channels, chunks, setup.pacer()::isSizeOnly);
@@ -172,10 +182,10 @@ public final class Streamer extends AbstractBehavior<RangeStreamer.Command> {
     /**
      * Creates a streamer whose sessions report their state changes.
      *
-     * @param steps called on the thread of each session; must not block
+     * @param stepObserver called on the thread of each session; must not block
      */
-    public static Behavior<RangeStreamer.Command> create(Setup setup, Consumer<SessionStep> steps) {
-        return Behaviors.setup(context -> new Streamer(context, setup, steps));
+    public static Behavior<RangeStreamer.Command> create(Setup setup, Consumer<SessionStep> stepObserver) {
+        return Behaviors.setup(context -> new Streamer(context, setup, stepObserver));
     }
 
     @Override
@@ -188,34 +198,35 @@ public final class Streamer extends AbstractBehavior<RangeStreamer.Command> {
                 .onMessage(StreamSession.Ended.class, this::onEnded)
                 .onMessage(ConnectionLost.class, this::onConnectionLost)
                 .onMessage(GetSessions.class, this::onGetSessions)
-                .onMessage(SetThroughput.class, change -> {
-                    throttles.setLimits(change.limits());
-                    return this;
-                })
+                .onMessage(SetThroughput.class, this::onSetThroughput)
                 .build();
     }
 
-    private Behavior<RangeStreamer.Command> onFromPeer(FromPeer from) {
-        SessionMessage.of(setup.self(), from.peer(), RangeStreamer.Direction.RECEIVED, from.message())
+    private Behavior<RangeStreamer.Command> onFromPeer(FromPeer envelope) {
+        SessionMessage.of(setup.self(), envelope.peer(), RangeStreamer.Direction.RECEIVED, envelope.message())
                 .ifPresent(setup.messages());
-        return route(from);
+        return route(envelope);
     }
 
-    private Behavior<RangeStreamer.Command> route(FromPeer from) {
-        var message = from.message();
-        var key = new Key(message.session(), from.peer());
+    /**
+     * Delivers a message to its session, or spawns the follower if the message opens a session. The first StreamInit only
+     * spawns the follower. An opening message of profile 0.6 is also delivered, because it is part of the handshake.
+     */
+    private Behavior<RangeStreamer.Command> route(FromPeer envelope) {
+        var message = envelope.message();
+        var key = new SessionKey(message.session(), envelope.peer());
         var session = sessions.get(key);
         if (session != null) {
             session.tell(message);
         } else if (message instanceof StreamInit init && init.forOutgoing()) {
             spawn(key, StreamSession.follow(setupOf(key, init.operation())));
-        } else if (message instanceof Opening first && opensSession(first, from.peer())) {
-            spawn(key, StreamSession.follow(setupOf(key, first.operation())));
-            route(from);
+        } else if (message instanceof Opening opening && opensSession(opening, envelope.peer())) {
+            spawn(key, StreamSession.follow(setupOf(key, opening.operation())));
+            route(envelope);
         } else if (!(message instanceof SessionFailed)) {
             Probe.SESSION_UNKNOWN.reach();
             var answer = new SessionFailed(message.session(), setup.self() + " has no such session");
-            wireTo(from.peer()).send(answer);
+            wireTo(envelope.peer()).send(answer);
         }
         return this;
     }
@@ -234,12 +245,12 @@ public final class Streamer extends AbstractBehavior<RangeStreamer.Command> {
                 setup.self(),
                 stream.transfers(),
                 hasOneConnection ? 1 : setup.settings().streamingConnectionsPerHost());
-        var running = new Running(plan.sessions().size(), stream.replyTo(), List.of());
+        var running = new RunningPlan(plan.sessions().size(), stream.replyTo(), List.of());
         if (plans.putIfAbsent(stream.plan(), running) != null) {
             throw new IllegalArgumentException(setup.self() + " is already streaming plan " + stream.plan());
         }
         for (var session : plan.sessions()) {
-            var key = new Key(new SessionId(stream.plan(), setup.self(), session.index()), session.peer());
+            var key = new SessionKey(new SessionId(stream.plan(), setup.self(), session.index()), session.peer());
             spawn(
                     key,
                     StreamSession.initiate(
@@ -250,40 +261,47 @@ public final class Streamer extends AbstractBehavior<RangeStreamer.Command> {
     }
 
     private Behavior<RangeStreamer.Command> onCancel(RangeStreamer.Cancel cancel) {
-        sessions.forEach((key, session) -> {
-            if (key.id().initiator().equals(setup.self()) && key.id().plan().equals(cancel.plan())) {
-                session.tell(new StreamSession.Cancel(cancel.reason()));
+        for (var session : sessions.entrySet()) {
+            SessionId id = session.getKey().id();
+            if (isInitiatedLocally(id) && id.plan().equals(cancel.plan())) {
+                session.getValue().tell(new StreamSession.Cancel(cancel.reason()));
             }
-        });
+        }
         return this;
     }
 
     private Behavior<RangeStreamer.Command> onConnectionLost(ConnectionLost lost) {
-        sessions.forEach((key, session) -> {
-            if (key.peer().equals(lost.peer())) {
-                session.tell(new StreamSession.ConnectionLost(lost.reason()));
+        for (var session : sessions.entrySet()) {
+            if (session.getKey().peer().equals(lost.peer())) {
+                session.getValue().tell(new StreamSession.ConnectionLost(lost.reason()));
             }
-        });
+        }
         return this;
     }
 
     private Behavior<RangeStreamer.Command> onEnded(StreamSession.Ended ended) {
-        var session = sessions.remove(new Key(ended.session(), ended.result().peer()));
+        var session =
+                sessions.remove(new SessionKey(ended.session(), ended.result().peer()));
         Assertion.SESSION_ENDS_ONCE.check(session != null, "session %s ended twice", ended.session());
         if (session == null) {
             return this;
         }
         getContext().stop(session);
         report(ended.session(), new RangeStreamer.SessionEnded(ended.session().plan(), ended.result()));
-        if (isOwn(ended.session())) {
-            plans.computeIfPresent(ended.session().plan(), (any, running) -> running.with(ended.result()));
+        if (isInitiatedLocally(ended.session())) {
+            plans.computeIfPresent(ended.session().plan(), (any, running) -> running.withResult(ended.result()));
             finishIfEnded(ended.session().plan());
         }
         return this;
     }
 
-    private Behavior<RangeStreamer.Command> onSessionEvent(StreamSession.EventOccurred happened) {
-        report(happened.session(), happened.event());
+    private Behavior<RangeStreamer.Command> onSessionEvent(StreamSession.EventOccurred occurred) {
+        report(occurred.session(), occurred.event());
+        return this;
+    }
+
+    private Behavior<RangeStreamer.Command> onSetThroughput(SetThroughput change) {
+        throttles.setLimits(change.limits());
         return this;
     }
 
@@ -305,20 +323,20 @@ public final class Streamer extends AbstractBehavior<RangeStreamer.Command> {
     private void report(SessionId session, RangeStreamer.Event event) {
         setup.subscriber().tell(event);
         var running = plans.get(session.plan());
-        if (running != null && isOwn(session)) {
+        if (running != null && isInitiatedLocally(session)) {
             running.replyTo().tell(event);
         }
     }
 
-    private boolean isOwn(SessionId session) {
+    private boolean isInitiatedLocally(SessionId session) {
         return session.initiator().equals(setup.self());
     }
 
-    private void spawn(Key key, Behavior<StreamSession.Command> behavior) {
-        sessions.put(key, getContext().spawn(behavior, "session-" + spawned++));
+    private void spawn(SessionKey key, Behavior<StreamSession.Command> behavior) {
+        sessions.put(key, getContext().spawn(behavior, "session-" + spawnCount++));
     }
 
-    private StreamSession.Setup setupOf(Key key, String operation) {
+    private StreamSession.Setup setupOf(SessionKey key, String operation) {
         return new StreamSession.Setup(
                 key.id(),
                 wireTo(key.peer()),
@@ -326,10 +344,10 @@ public final class Streamer extends AbstractBehavior<RangeStreamer.Command> {
                 setup.settings(),
                 clock,
                 setup.store(),
-                content,
+                contentFactory,
                 setup.owned(),
                 getContext().getSelf(),
-                steps);
+                stepObserver);
     }
 
     private SessionWire wireTo(NodeId peer) {

@@ -79,10 +79,10 @@ public record StreamingSettings(
         }
 
         Timeouts withSocketTimeout(Duration timeout) {
-            var longest = timeout.isZero() ? NO_TIMEOUT : timeout;
-            var half = longest.dividedBy(2);
+            var socketTimeout = timeout.isZero() ? NO_TIMEOUT : timeout;
+            var half = socketTimeout.dividedBy(2);
             var keepAlive = half.compareTo(streamingKeepAlivePeriod) < 0 ? half : streamingKeepAlivePeriod;
-            return new Timeouts(longest, keepAlive, streamTransferTaskTimeout);
+            return new Timeouts(socketTimeout, keepAlive, streamTransferTaskTimeout);
         }
     }
 
@@ -96,7 +96,8 @@ public record StreamingSettings(
      */
     public record Chunks(int bytesMin, int bytesMax, long windowBytes) {
         static final Chunks DEFAULT = new Chunks(64 << 10, 1 << 20, 8 << 20);
-        private static final int PER_FILE = 64;
+        private static final int MAX_CHUNKS_PER_FILE = 64;
+        private static final long MIN_CHUNKS_PER_WINDOW = 4;
 
         /**
          * Validates the sizes.
@@ -105,7 +106,8 @@ public record StreamingSettings(
          *     chunks of {@code bytesMax}
          */
         public Chunks {
-            if (bytesMin < 1 || bytesMax < bytesMin || windowBytes < 4L * bytesMax) {
+            boolean areSizesValid = 1 <= bytesMin && bytesMin <= bytesMax;
+            if (!areSizesValid || windowBytes < MIN_CHUNKS_PER_WINDOW * bytesMax) {
                 throw new IllegalArgumentException("invalid chunk sizes: min " + bytesMin + ", max " + bytesMax
                         + " bytes; they must satisfy 1 <= min <= max, and the window must hold four chunks but is "
                         + windowBytes);
@@ -118,7 +120,7 @@ public record StreamingSettings(
          */
         int bytesFor(long fileBytes) {
             int chunk = bytesMin;
-            while (chunk < bytesMax && (long) chunk * PER_FILE < fileBytes) {
+            while (chunk < bytesMax && (long) chunk * MAX_CHUNKS_PER_FILE < fileBytes) {
                 chunk <<= 1;
             }
             return Math.min(chunk, bytesMax);
@@ -130,9 +132,9 @@ public record StreamingSettings(
      * with 3 retries. The throttle (24 MiB/s) and the socket timeout (10 minutes) are those of Cassandra 4.1.
      */
     public static StreamingSettings defaults() {
-        var retrying = profile21();
-        var modern = profile41();
-        return retrying.withThroughput(MEBIBYTES_24, MEBIBYTES_24).withTimeouts(modern.timeouts());
+        return profile21()
+                .withThroughput(MEBIBYTES_24, MEBIBYTES_24)
+                .withTimeouts(profile41().timeouts());
     }
 
     /**
@@ -142,10 +144,10 @@ public record StreamingSettings(
     public static StreamingSettings profile21() {
         return new StreamingSettings(
                 StreamProtocol.V2_1,
-                3,
-                false,
+                /* maxStreamingRetries= */ 3,
+                /* resumeRetries= */ false,
                 Throughput.of(MEGABITS_200, MEGABITS_200),
-                1,
+                /* streamingConnectionsPerHost= */ 1,
                 new Timeouts(Duration.ofHours(1), Duration.ofMinutes(5), Duration.ofHours(12)),
                 Chunks.DEFAULT);
     }
@@ -155,14 +157,14 @@ public record StreamingSettings(
      * file indefinitely; RingSim fails the session after 3 retries.
      */
     public static StreamingSettings profile06() {
-        var later = profile21();
+        var cassandra21 = profile21();
         return new StreamingSettings(
                 StreamProtocol.V0_6,
-                later.maxStreamingRetries(),
-                false,
+                cassandra21.maxStreamingRetries(),
+                /* resumeRetries= */ false,
                 Throughput.of(0, 0),
-                1,
-                later.timeouts(),
+                /* streamingConnectionsPerHost= */ 1,
+                cassandra21.timeouts(),
                 Chunks.DEFAULT);
     }
 
@@ -173,10 +175,10 @@ public record StreamingSettings(
     public static StreamingSettings profile41() {
         return new StreamingSettings(
                 StreamProtocol.V4_1,
-                0,
-                false,
+                /* maxStreamingRetries= */ 0,
+                /* resumeRetries= */ false,
                 new Throughput(MEBIBYTES_24, MEBIBYTES_24, Optional.of(Throughput.of(MEBIBYTES_24, MEBIBYTES_24))),
-                1,
+                /* streamingConnectionsPerHost= */ 1,
                 new Timeouts(Duration.ofMinutes(10), Duration.ofMinutes(5), Duration.ofHours(12)),
                 Chunks.DEFAULT);
     }

@@ -19,7 +19,7 @@ import java.util.List;
 record SynAckHandshake(StreamSession.Setup setup, SessionLifecycle lifecycle, Session session) implements Handshake {
     @Override
     public Behavior<Command> initiate(List<KeyspaceRanges> requests, List<StreamableFile> files) {
-        setup.wire().send(new StreamInit(setup.id(), setup.operation(), true));
+        setup.wire().send(new StreamInit(setup.id(), setup.operation(), /* forOutgoing= */ true));
         lifecycle.enter(SessionStep.Type.PREPARING);
         setup.wire().send(new PrepareSyn(setup.id(), requests, OpenTasks.summaries(files)));
         return awaitingSynAck(files);
@@ -29,14 +29,16 @@ record SynAckHandshake(StreamSession.Setup setup, SessionLifecycle lifecycle, Se
     private Behavior<Command> awaitingSynAck(List<StreamableFile> files) {
         return lifecycle
                 .negotiating()
-                .onMessage(PrepareSynAck.class, lifecycle.fromPeer(incoming -> {
-                    if (!incoming.summaries().isEmpty()) {
-                        setup.wire().send(new PrepareAck(setup.id()));
-                    }
-                    return session.stream(files, incoming.summaries());
-                }))
-                .onAnyMessage(message -> lifecycle.unexpected(message, "preparing", SessionCounters.ZERO))
+                .onMessage(PrepareSynAck.class, lifecycle.fromPeer(synAck -> onSynAck(synAck, files)))
+                .onAnyMessage(message -> lifecycle.onUnexpected(message, "preparing", SessionCounters.ZERO))
                 .build();
+    }
+
+    private Behavior<Command> onSynAck(PrepareSynAck synAck, List<StreamableFile> files) {
+        if (!synAck.summaries().isEmpty()) {
+            setup.wire().send(new PrepareAck(setup.id()));
+        }
+        return session.stream(files, synAck.summaries());
     }
 
     /** Waits for the initiator's PrepareSyn. */
@@ -45,7 +47,7 @@ record SynAckHandshake(StreamSession.Setup setup, SessionLifecycle lifecycle, Se
         return lifecycle
                 .negotiating()
                 .onMessage(PrepareSyn.class, lifecycle.fromPeer(this::onSyn))
-                .onAnyMessage(message -> lifecycle.unexpected(message, "initialized", SessionCounters.ZERO))
+                .onAnyMessage(message -> lifecycle.onUnexpected(message, "initialized", SessionCounters.ZERO))
                 .build();
     }
 
@@ -59,15 +61,15 @@ record SynAckHandshake(StreamSession.Setup setup, SessionLifecycle lifecycle, Se
 
     private Behavior<Command> sendSynAck(List<StreamableFile> files, List<Summary> incoming) {
         setup.wire().send(new PrepareSynAck(setup.id(), OpenTasks.summaries(files)));
-        return files.isEmpty() ? session.stream(files, incoming) : prepared(files, incoming);
+        return files.isEmpty() ? session.stream(files, incoming) : awaitingAck(files, incoming);
     }
 
     /** Waits for PrepareAck, which allows the follower to send its files. */
-    private Behavior<Command> prepared(List<StreamableFile> files, List<Summary> incoming) {
+    private Behavior<Command> awaitingAck(List<StreamableFile> files, List<Summary> incoming) {
         return lifecycle
                 .negotiating()
                 .onMessage(PrepareAck.class, lifecycle.fromPeer(ack -> session.stream(files, incoming)))
-                .onAnyMessage(message -> lifecycle.unexpected(message, "preparing", SessionCounters.ZERO))
+                .onAnyMessage(message -> lifecycle.onUnexpected(message, "preparing", SessionCounters.ZERO))
                 .build();
     }
 }

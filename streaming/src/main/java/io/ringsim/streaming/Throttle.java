@@ -11,20 +11,24 @@ import java.util.concurrent.atomic.AtomicLong;
 final class Throttle {
     private static final double NANOS_PER_SECOND = 1e9;
 
-    private final AtomicLong freeAt = new AtomicLong();
+    /** The time in nanoseconds at which all reservations so far have been served. */
+    private final AtomicLong freeAtNanos = new AtomicLong();
 
-    /** Only a {@link Pacer} changes this, and a simulation has one thread. */
+    /**
+     * The capacity that reservations share with paced transfers. It needs no lock, because only a {@link Pacer} adds
+     * transfers to it, and a pacer runs only in a simulation, which has one thread.
+     */
     private final Capacity capacity = new Capacity(now -> 1);
 
     private volatile long bytesPerSecond;
 
     /** The end of the last reservation that did not share the rate with paced transfers. */
-    private volatile long exclusiveUntil;
+    private volatile long exclusiveUntilNanos;
 
     /** Sets the rate of later reservations in bytes per second, or 0 for no limit, which is the initial rate. */
     void setRate(long rate) {
         bytesPerSecond = rate;
-        capacity.changed(0);
+        capacity.requestReallocation(0);
     }
 
     /** Reserves the bytes, and returns how many nanoseconds after {@code now} they may be sent. */
@@ -33,19 +37,19 @@ final class Throttle {
         if (rate == 0) {
             return 0;
         }
-        long cost = capacity.serve(now, (long) (bytes * NANOS_PER_SECOND / rate));
-        long begin = freeAt.getAndUpdate(free -> Math.max(free, now) + cost);
+        long costNanos = capacity.serve(now, (long) (bytes * NANOS_PER_SECOND / rate));
+        long startNanos = freeAtNanos.getAndUpdate(free -> Math.max(free, now) + costNanos);
         if (capacity.transfers() == 0) {
-            exclusiveUntil = Math.max(begin, now) + cost;
+            exclusiveUntilNanos = Math.max(startNanos, now) + costNanos;
         }
-        return Math.max(0, begin - now);
+        return Math.max(0, startNanos - now);
     }
 
     /** Returns the cost of a paced transfer at the current rate. The transfer waits for the earlier reservations. */
     Capacity.Use use(long now) {
         long rate = bytesPerSecond;
-        if (rate > 0 && now < exclusiveUntil) {
-            return Capacity.Use.stalled(capacity, exclusiveUntil);
+        if (rate > 0 && now < exclusiveUntilNanos) {
+            return Capacity.Use.stalled(capacity, exclusiveUntilNanos);
         }
         return new Capacity.Use(capacity, rate == 0 ? 0 : NANOS_PER_SECOND / rate);
     }

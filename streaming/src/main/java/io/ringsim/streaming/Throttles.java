@@ -30,7 +30,7 @@ final class Throttles {
     }
 
     /** Returns the throttles that apply to a file, depending on its type and destination. */
-    List<Throttle> of(StreamableFile file, boolean toOtherDatacenter) {
+    List<Throttle> forFile(StreamableFile file, boolean toOtherDatacenter) {
         if (file.isEntire() && limits.entire().isPresent()) {
             return toOtherDatacenter ? List.of(entireOutbound, entireInterDc) : List.of(entireOutbound);
         }

@@ -42,9 +42,10 @@ public record Throughput(long outbound, long interDc, Optional<Throughput> entir
     }
 
     /** Returns the lowest limit that can apply to a peer, or {@link Long#MAX_VALUE} if there is none. */
-    long lowest(boolean toOtherDatacenter) {
-        long ofEntire = entire.map(limits -> limits.lowest(toOtherDatacenter)).orElse(0L);
-        return LongStream.of(outbound, toOtherDatacenter ? interDc : 0, ofEntire)
+    long lowestLimit(boolean toOtherDatacenter) {
+        long lowestForEntire =
+                entire.map(limits -> limits.lowestLimit(toOtherDatacenter)).orElse(0L);
+        return LongStream.of(outbound, toOtherDatacenter ? interDc : 0, lowestForEntire)
                 .filter(limit -> limit > 0)
                 .min()
                 .orElse(Long.MAX_VALUE);

@@ -35,7 +35,7 @@ final class TransferTask {
     private final boolean oneByOne;
     private final SessionContent content;
     private final ActorRef<LocalStore.Command> store;
-    private final String selection;
+    private final String selectionId;
     private final ActorRef<? super StreamSession.Command> session;
 
     private TransferTask(
@@ -43,13 +43,13 @@ final class TransferTask {
             boolean oneByOne,
             SessionContent content,
             ActorRef<LocalStore.Command> store,
-            String selection,
+            String selectionId,
             ActorRef<? super StreamSession.Command> session) {
         this.table = table;
         this.oneByOne = oneByOne;
         this.content = content;
         this.store = store;
-        this.selection = selection;
+        this.selectionId = selectionId;
         this.session = session;
     }
 
@@ -58,7 +58,7 @@ final class TransferTask {
      *
      * @param files the files, in sequence number order
      * @param oneByOne whether to send each file only after the previous file is acknowledged
-     * @param selection the id under which the store holds references to the SSTables
+     * @param selectionId the id under which the store holds references to the SSTables
      */
     static Behavior<Command> create(
             TableId table,
@@ -66,29 +66,36 @@ final class TransferTask {
             boolean oneByOne,
             SessionContent content,
             ActorRef<LocalStore.Command> store,
-            String selection,
+            String selectionId,
             ActorRef<? super StreamSession.Command> session) {
-        var numbered = new TreeMap<Integer, StreamableFile>();
+        var filesBySequence = new TreeMap<Integer, StreamableFile>();
         for (var file : files) {
-            numbered.put(numbered.size(), file);
+            filesBySequence.put(filesBySequence.size(), file);
         }
-        return new TransferTask(table, oneByOne, content, store, selection, session)
-                .waiting(Collections.unmodifiableSortedMap(numbered));
+        return new TransferTask(table, oneByOne, content, store, selectionId, session)
+                .waiting(Collections.unmodifiableSortedMap(filesBySequence));
     }
 
     /** Waits for Begin, then starts sending. */
     private Behavior<Command> waiting(SortedMap<Integer, StreamableFile> files) {
         return Behaviors.receive(Command.class)
-                .onMessageEquals(Begin.INSTANCE, () -> {
-                    files.entrySet().stream().limit(oneByOne ? 1 : files.size()).forEach(this::send);
-                    return sending(new TreeMap<>(files));
-                })
-                .onAnyMessage(early -> violated("responded to a file of " + table + " before it was sent"))
+                .onMessageEquals(Begin.INSTANCE, () -> onBegin(files))
+                .onAnyMessage(early -> reportViolation("responded to a file of " + table + " before it was sent"))
                 .build();
     }
 
+    private Behavior<Command> onBegin(SortedMap<Integer, StreamableFile> files) {
+        for (var file : files.entrySet()) {
+            send(file);
+            if (oneByOne) {
+                break;
+            }
+        }
+        return sending(new TreeMap<>(files));
+    }
+
     private void send(Map.Entry<Integer, StreamableFile> file) {
-        content.send(table, file.getKey(), 0, file.getValue());
+        content.send(table, file.getKey(), /* offset= */ 0, file.getValue());
     }
 
     /** Waits until every file is acknowledged, then stops. */
@@ -103,9 +110,9 @@ final class TransferTask {
     private Behavior<Command> onAcknowledge(int sequence, NavigableMap<Integer, StreamableFile> unacknowledged) {
         var file = unacknowledged.get(sequence);
         if (file == null) {
-            return violated("acknowledged file " + sequence + " of " + table + ", which is not in flight");
+            return reportViolation("acknowledged file " + sequence + " of " + table + ", which is not in flight");
         }
-        store.tell(new Release(selection, table, file.sstable()));
+        store.tell(new Release(selectionId, table, file.sstable()));
         session.tell(new StreamSession.FileSent(file));
         unacknowledged.remove(sequence);
         if (unacknowledged.isEmpty()) {
@@ -120,8 +127,8 @@ final class TransferTask {
 
     private Behavior<Command> onSendAgain(SendAgain retry, SortedMap<Integer, StreamableFile> unacknowledged) {
         var file = unacknowledged.get(retry.sequence());
-        if (file == null || retry.offset() < 0 || retry.offset() >= file.bytes()) {
-            return violated("requested a retry of file " + retry.sequence() + " of " + table + " from offset "
+        if (file == null || !containsOffset(file, retry.offset())) {
+            return reportViolation("requested a retry of file " + retry.sequence() + " of " + table + " from offset "
                     + retry.offset() + ", which is not in flight");
         }
         Probe.FILE_RETRIED.reach();
@@ -130,7 +137,11 @@ final class TransferTask {
         return Behaviors.same();
     }
 
-    private Behavior<Command> violated(String description) {
+    private static boolean containsOffset(StreamableFile file, long offset) {
+        return offset >= 0 && offset < file.bytes();
+    }
+
+    private Behavior<Command> reportViolation(String description) {
         session.tell(new StreamSession.ProtocolViolated(description));
         return Behaviors.same();
     }

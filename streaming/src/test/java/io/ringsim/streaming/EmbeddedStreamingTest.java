@@ -71,7 +71,8 @@ class EmbeddedStreamingTest {
         var streamer = streamer(joiner, stores.get(0));
         var transfers = new ArrayList<Transfer>();
         for (int i = 1; i <= peers; i++) {
-            var held = SizedStore.EMPTY.with(table(ORDERS, 100_000_000, 10)).with(table(ITEMS, 1_000_000, 10));
+            var held =
+                    SizedStore.EMPTY.withTable(table(ORDERS, 100_000_000, 10)).withTable(table(ITEMS, 1_000_000, 10));
             var sourceDisk = StreamRing.diskWith(held);
             sourceDisk.faults().corruptNextReads(i % 4);
             stores.add(store(sourceDisk));

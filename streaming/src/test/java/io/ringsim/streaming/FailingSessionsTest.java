@@ -130,7 +130,7 @@ class FailingSessionsTest {
             assertThat(finished(events).succeeded()).isFalse();
             assertThat(finished(events).sessions().get(0).done()).isEmpty();
             ring.assertNothingOpen(); // first, because the store discards the files while the plan reports its end
-            assertThat(ring.disk(joiner).used()).isEqualTo(77);
+            assertThat(ring.disk(joiner).usedBytes()).isEqualTo(77);
         }
     }
 
@@ -162,7 +162,7 @@ class FailingSessionsTest {
             var joiner = ring.start(2);
             var events = ring.stream(joiner, "p", move(source, joiner, 0, 1000));
             ring.simulation.runFor(Duration.ofSeconds(15));
-            assertThat(ring.disk(joiner).temporaries()).isPositive();
+            assertThat(ring.disk(joiner).incomingFileCount()).isPositive();
 
             ring.crash(sourceCrashes ? source : joiner);
 
@@ -174,7 +174,7 @@ class FailingSessionsTest {
             if (!sourceCrashes) {
                 ring.restart(joiner);
                 ring.settle();
-                assertThat(ring.disk(joiner).used()).isZero();
+                assertThat(ring.disk(joiner).usedBytes()).isZero();
             }
             assertThat(StreamRing.isFinished(events)).isEqualTo(sourceCrashes);
         }
@@ -245,7 +245,7 @@ class FailingSessionsTest {
 
             ring.network
                     .partition(LinkSet.between(List.of(source), List.of(joiner)))
-                    .during(Duration.ofSeconds(20));
+                    .healAfter(Duration.ofSeconds(20));
 
             assertThat(ring.runUntilFinished(events, AN_HOUR)).isTrue();
             assertThat(finished(events).succeeded()).isTrue();
@@ -307,7 +307,7 @@ class FailingSessionsTest {
             assertThat(ring.count(Retry.class)).isZero();
             ring.assertNothingOpen();
             assertThat(ring.resultsAt(source).get(0).failure()).contains("n2 reported: cannot write");
-            assertThat(ring.disk(joiner).used()).isEqualTo(50_000_000);
+            assertThat(ring.disk(joiner).usedBytes()).isEqualTo(50_000_000);
         }
     }
 
@@ -328,7 +328,7 @@ class FailingSessionsTest {
                     .extracting(SessionResult::failure)
                     .containsExactly("cancelled: the operator said so", "cancelled: the operator said so");
             assertThat(ring.resultsAt(one).get(0).failure()).contains("n3 reported: cancelled");
-            assertThat(ring.disk(joiner).used()).isZero();
+            assertThat(ring.disk(joiner).usedBytes()).isZero();
             ring.assertNothingOpen();
         }
     }

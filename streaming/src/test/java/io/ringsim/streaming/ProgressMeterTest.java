@@ -16,7 +16,7 @@ class ProgressMeterTest {
 
             for (long mebibytes = 1; mebibytes <= 3_000; mebibytes++) {
                 simulation.runFor(Duration.ofSeconds(1));
-                if (meter.shouldReport(mebibytes << 20, 100L << 30, false)) {
+                if (meter.tryClaimReport(mebibytes << 20, 100L << 30, false)) {
                     timeouts.recordProgress();
                 }
 

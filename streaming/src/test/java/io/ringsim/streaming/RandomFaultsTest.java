@@ -59,7 +59,7 @@ class RandomFaultsTest {
             for (var node : ring.up.keySet()) {
                 // On a slow disk, the copy of a compaction can still be growing.
                 ring.simulation.runUntil(() -> !ring.disk(node).isRewriting(), Duration.ofDays(1));
-                assertThat(ring.disk(node).used())
+                assertThat(ring.disk(node).usedBytes())
                         .as("%s", run.story())
                         .isEqualTo(ring.disk(node).store().bytes());
             }
@@ -85,7 +85,7 @@ class RandomFaultsTest {
                     return "slow disk of " + node;
                 }
                 default -> {
-                    faults.readOnly(chance.withProbability(0.5));
+                    faults.setReadOnly(chance.withProbability(0.5));
                     return "read-only " + node;
                 }
             }

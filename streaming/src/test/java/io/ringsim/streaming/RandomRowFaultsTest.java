@@ -109,7 +109,7 @@ class RandomRowFaultsTest {
 
     private static void checkNothingIsLeft(RowDisks disks, NodeId node, RandomStreams run) {
         for (var table : List.of(ORDERS, ITEMS)) {
-            if (disks.engine(node).table(table).quarantined().isEmpty()) {
+            if (disks.engine(node).table(table).quarantineCause().isEmpty()) {
                 assertThat(disks.leftovers(node, table))
                         .as("files of %s at %s: %s", table, node, run.story())
                         .isEmpty();

@@ -99,7 +99,7 @@ final class RowDisks implements RandomStreams.Disks {
 
     private void load(NodeId node, TableStore table, int first) throws IOException {
         var keys = keys(node);
-        try (var writer = table.receive(1 + keysPerTable / SSTABLES)) {
+        try (var writer = table.newIngestWriter(1 + keysPerTable / SSTABLES)) {
             for (int i = first; i < keys.size(); i += SSTABLES) {
                 writer.append(row(table.table().id(), keys.get(i)).read(table.table()));
             }
@@ -137,7 +137,7 @@ final class RowDisks implements RandomStreams.Disks {
         refused.add(node);
         return switch (random.nextInt(6)) {
             case 0 -> {
-                faults.readOnly(random.withProbability(0.5));
+                faults.setReadOnly(random.withProbability(0.5));
                 yield "read-only " + node;
             }
             case 1 -> {
@@ -154,7 +154,7 @@ final class RowDisks implements RandomStreams.Disks {
                 yield "disk of " + node + " slow by " + factor;
             }
             case 4 -> {
-                faults.failingForces(random.withProbability(0.5));
+                faults.setFailingForces(random.withProbability(0.5));
                 yield "failing forces " + node;
             }
             default -> "rot of " + rot(node, random);
@@ -205,9 +205,9 @@ final class RowDisks implements RandomStreams.Disks {
     @Override
     public void repair(NodeId node) {
         var faults = disk(node).faults();
-        faults.readOnly(false);
+        faults.setReadOnly(false);
         faults.clearNoSpace();
-        faults.failingForces(false);
+        faults.setFailingForces(false);
         faults.slowDown(1);
     }
 

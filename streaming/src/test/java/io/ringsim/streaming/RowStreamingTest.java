@@ -255,7 +255,7 @@ class RowStreamingTest {
         try (var ring = ring(settings(StreamProtocol.V4_1).withThroughput(50_000, 0))) {
             var events = ring.stream(node(2), "p", new Transfer("shop", ALL, node(1), node(2)));
             ring.simulation.runUntil(() -> ring.count(Chunk.class) > 20, AN_HOUR);
-            var truncated = ITEMS.with(new TableId.Incarnation(0, 1));
+            var truncated = ITEMS.withIncarnation(new TableId.Incarnation(0, 1));
 
             ring.define(node(1), ITEMS, List.of(TableMetadata.standard(truncated)));
             ring.define(node(2), ITEMS, List.of(TableMetadata.standard(truncated)));
@@ -270,7 +270,7 @@ class RowStreamingTest {
 
     @Test
     void aReceiverWaitsForTheSchemaOfATableThatTheSenderHasCreated() {
-        var created = ITEMS.with(new TableId.Incarnation(1, 0));
+        var created = ITEMS.withIncarnation(new TableId.Incarnation(1, 0));
         disks = new RowDisks(List.of(ORDERS, created), EngineSettings.simulated(), 100, 1_000);
         disks.schema.put(node(2), List.of(ORDERS));
         try (var ring = ring(settings(StreamProtocol.V2_1))) {

@@ -181,7 +181,7 @@ final class StreamRing implements AutoCloseable {
                 contents.add(
                         SizedData.of(sstable.data().coverage(), WriteTimes.between(time, time + 1), sstable.bytes()));
             }
-            store = store.with(SizedTable.of(table.id(), contents));
+            store = store.withTable(SizedTable.of(table.id(), contents));
         }
         disks.put(node(number), diskWith(store));
         return restart(node(number));
@@ -339,12 +339,12 @@ final class StreamRing implements AutoCloseable {
         var heard = new ArrayList<StreamMessage>();
         network.attach(node, SessionWire.CHANNEL, new Inbox<>() {
             @Override
-            public void received(NodeId from, StreamMessage message) {
+            public void onMessage(NodeId from, StreamMessage message) {
                 heard.add(message);
             }
 
             @Override
-            public void connectionLost(NodeId peer, String reason) {}
+            public void onConnectionLost(NodeId peer, String reason) {}
         });
         return heard;
     }

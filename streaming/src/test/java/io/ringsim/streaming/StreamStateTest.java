@@ -24,7 +24,7 @@ class StreamStateTest {
             long total = ((Prepared) events.get(0)).bytesToReceive();
             var state = StreamState.of("p", "Bootstrap");
             for (var event : events) {
-                state = state.with(event);
+                state = state.withEvent(event);
                 var summary = state.netstats().get(2);
                 assertThat(summary).contains("Receiving 4 files, " + total + " bytes total.");
                 boolean ended = event instanceof SessionEnded || event instanceof Finished;

@@ -40,7 +40,7 @@ class StreamingReplayTest {
             ring.simulation.runFor(Duration.ofSeconds(3));
             ring.network
                     .partition(LinkSet.between(List.of(other), List.of(joiner)))
-                    .during(Duration.ofSeconds(10));
+                    .healAfter(Duration.ofSeconds(10));
 
             ring.runUntilFinished(events, StreamRing.AN_HOUR);
 

@@ -15,7 +15,7 @@ public final class Agent {
 
     /** Installs the agent for the classes that are loaded from now on. */
     public static void premain(String arguments, Instrumentation instrumentation) {
-        install(arguments, instrumentation, false);
+        install(arguments, instrumentation, /* instrumentsLoadedClasses= */ false);
     }
 
     /** Installs the agent in a running JVM, and also instruments the project's classes that are already loaded. */
@@ -24,19 +24,19 @@ public final class Agent {
         install(arguments, instrumentation, instrumentation.isRetransformClassesSupported());
     }
 
-    private static void install(String arguments, Instrumentation instrumentation, boolean isLate) {
+    private static void install(String arguments, Instrumentation instrumentation, boolean instrumentsLoadedClasses) {
         if (System.getProperty(PRESENT) == null) {
             var scope = RewrittenClasses.parse(arguments);
             var observing = new ObservingTransformer(scope);
             var callSites = new CallSiteTransformer(scope);
-            // Listed first, so that no class is instrumented twice.
-            var loaded = isLate ? instrumentation.getAllLoadedClasses() : new Class<?>[0];
-            // This transformer runs first, because it classifies calls by their original targets.
+            // List the loaded classes before the transformers are added, so that no class is instrumented twice.
+            var loadedClasses = instrumentsLoadedClasses ? instrumentation.getAllLoadedClasses() : new Class<?>[0];
+            // The observing transformer must run first, because it classifies calls by their original targets.
             instrumentation.addTransformer(observing);
             instrumentation.addTransformer(callSites);
             instrumentation.addTransformer(new HookCheck());
-            if (isLate) {
-                new EarlyClasses(observing, callSites).instrument(loaded, scope, instrumentation);
+            if (instrumentsLoadedClasses) {
+                new EarlyClasses(observing, callSites).instrument(loadedClasses, scope, instrumentation);
             }
             System.setProperty(PRESENT, "Akka");
         }

@@ -13,12 +13,14 @@ import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
 
 /**
- * Instruments classes as they are loaded. Classes that are excluded, or have no calls to redirect, are left unchanged.
+ * Applies a {@link ClassRewriter} to classes as they are loaded. A class is left unchanged if it is excluded, or if a
+ * quick scan finds neither a static initializer nor anything to redirect.
  */
 final class CallSiteTransformer implements ClassFileTransformer {
-    private static final int UTF8 = 1;
-    private static final int METHOD = 10;
-    private static final int INTERFACE_METHOD = 11;
+    // The tags of constant pool entries, from section 4.4 of the JVM specification.
+    private static final int UTF8_TAG = 1;
+    private static final int METHOD_TAG = 10;
+    private static final int INTERFACE_METHOD_TAG = 11;
 
     private final RewrittenClasses scope;
     private final Map<ClassLoader, ClassHierarchy> hierarchies = Collections.synchronizedMap(new WeakHashMap<>());
@@ -34,7 +36,11 @@ final class CallSiteTransformer implements ClassFileTransformer {
             @Nullable Class<?> redefined,
             ProtectionDomain domain,
             byte[] bytes) {
-        if (loader == null || className == null || redefined != null || !scope.includes(loader, className)) {
+        boolean isRedefinition = redefined != null;
+        if (loader == null || className == null || isRedefinition) {
+            return null;
+        }
+        if (!scope.includes(loader, className)) {
             return null;
         }
         try {
@@ -57,29 +63,35 @@ final class CallSiteTransformer implements ClassFileTransformer {
         return rewriter.hasChanged() ? writer.toByteArray() : null;
     }
 
-    /** Scans the constant pool for calls to redirect, so that most classes need not be parsed in full. */
-    private static boolean mayNeedRewriting(ClassReader reader, int length, ClassHierarchy hierarchy) {
-        if (Rules.hasGlobalCounter(reader.getClassName()) || Rules.needsFixedHash(reader.getClassName())) {
+    /** Returns false if there is certainly nothing to redirect, so that most classes need not be parsed in full. */
+    private static boolean mayNeedRewriting(ClassReader reader, int classFileBytes, ClassHierarchy hierarchy) {
+        var className = reader.getClassName();
+        if (Rules.hasGlobalCounter(className) || Rules.needsFixedHash(className)) {
             return true;
         }
-        var parent = reader.getSuperName();
-        if (parent != null
-                && (parent.equals(TypeNames.COMPLETABLE_FUTURE)
-                        || parent.equals(TypeNames.THREAD)
-                        || !Rules.parent(parent).equals(parent))) {
+        var superName = reader.getSuperName();
+        if (superName != null && requiresChangesInSubclasses(superName)) {
             return true;
         }
-        if (Rules.guardsMonitorsOf(reader.getClassName()) && mayEnterMonitors(reader, length)) {
+        if (Rules.guardsMonitorsOf(className) && mayEnterMonitors(reader, classFileBytes)) {
             return true;
         }
-        if (CheckedTell.appliesTo(reader.getClassName())) {
-            return true;
-        }
+        return CheckedTell.appliesTo(className) || refersToRedirectedMethod(reader, hierarchy);
+    }
+
+    private static boolean requiresChangesInSubclasses(String superName) {
+        boolean needsOverride = superName.equals(TypeNames.COMPLETABLE_FUTURE) || superName.equals(TypeNames.THREAD);
+        return needsOverride || Rules.isReplacedAsSuperclass(superName);
+    }
+
+    /** Scans the method references in the constant pool. */
+    private static boolean refersToRedirectedMethod(ClassReader reader, ClassHierarchy hierarchy) {
         var buffer = new char[reader.getMaxStringLength()];
         for (int i = 1; i < reader.getItemCount(); i++) {
-            int item = reader.getItem(i); // The offset is 0 for the second slot of a long or double constant.
-            int tag = item == 0 ? 0 : reader.readByte(item - 1);
-            if ((tag == METHOD || tag == INTERFACE_METHOD) && isRedirected(reader, item, buffer, hierarchy)) {
+            int itemOffset = reader.getItem(i); // The offset is 0 for the second slot of a long or double constant.
+            int tag = itemOffset == 0 ? 0 : reader.readByte(itemOffset - 1);
+            boolean isMethod = tag == METHOD_TAG || tag == INTERFACE_METHOD_TAG;
+            if (isMethod && isRedirected(reader, itemOffset, buffer, hierarchy)) {
                 return true;
             }
         }
@@ -90,13 +102,13 @@ final class CallSiteTransformer implements ClassFileTransformer {
      * Returns whether the class has a synchronized method, or any byte that could be a {@code monitorenter}
      * instruction.
      */
-    private static boolean mayEnterMonitors(ClassReader reader, int length) {
-        for (int i = reader.header; i < length; i++) {
+    private static boolean mayEnterMonitors(ClassReader reader, int classFileBytes) {
+        for (int i = reader.header; i < classFileBytes; i++) {
             if (reader.readByte(i) == Opcodes.MONITORENTER) {
                 return true;
             }
         }
-        var synchronizes = new boolean[1];
+        var hasSynchronizedMethod = new boolean[1];
         reader.accept(
                 new ClassVisitor(Opcodes.ASM9) {
                     @Override
@@ -106,44 +118,54 @@ final class CallSiteTransformer implements ClassFileTransformer {
                             String descriptor,
                             @Nullable String signature,
                             String @Nullable [] exceptions) {
-                        synchronizes[0] |= GuardedMethod.appliesTo(access);
+                        hasSynchronizedMethod[0] |= GuardedMethod.appliesTo(access);
                         return null;
                     }
                 },
                 ClassReader.SKIP_CODE | ClassReader.SKIP_DEBUG);
-        return synchronizes[0];
+        return hasSynchronizedMethod[0];
     }
 
-    private static boolean isRedirected(ClassReader reader, int method, char[] buffer, ClassHierarchy hierarchy) {
-        var owner = reader.readClass(method, buffer);
-        int nameAndType = reader.getItem(reader.readUnsignedShort(method + 2));
+    /**
+     * Returns whether any rule applies to a method reference in the constant pool. The entry at the offset consists of
+     * two indexes of 2 bytes each: that of the class, and that of the method's name and descriptor.
+     */
+    private static boolean isRedirected(ClassReader reader, int methodOffset, char[] buffer, ClassHierarchy hierarchy) {
+        var owner = reader.readClass(methodOffset, buffer);
+        int nameAndType = reader.getItem(reader.readUnsignedShort(methodOffset + 2));
         var name = reader.readUTF8(nameAndType, buffer);
         var descriptor = reader.readUTF8(nameAndType + 2, buffer);
         if (FileWrite.of(owner, name) != null) {
             return true;
         }
         if (!Rules.mayRedirect(owner)) {
-            return Rules.mayBeInherited(owner, name, descriptor) && hierarchy.find(owner, name, descriptor) != null;
+            return Rules.mayBeInherited(owner, name, descriptor) && hierarchy.findHook(owner, name, descriptor) != null;
         }
-        return (name.equals("<init>") && (Rules.replacement(owner) != null || Rules.seed(owner) != null))
+        boolean hasRedirectedConstructor = Rules.replacement(owner) != null || Rules.seedHook(owner) != null;
+        return (name.equals("<init>") && hasRedirectedConstructor)
                 || Rules.isForbidden(owner, name)
                 || Rules.mapHook(reader.getClassName(), owner, name, descriptor) != null
-                || Rules.unsupported(owner, name) != null
+                || Rules.unsupportedMessage(owner, name) != null
                 || Rules.isReflectiveCall(owner, name)
-                || hierarchy.find(owner, name, descriptor) != null
+                || hierarchy.findHook(owner, name, descriptor) != null
                 || Rules.needsExecutor(owner, name, descriptor);
     }
 
+    /** Looks for {@code <clinit>} in the constant pool. A false positive only makes the agent parse the class. */
     private static boolean hasStaticInitializer(ClassReader reader) {
         for (int i = 1; i < reader.getItemCount(); i++) {
-            int item = reader.getItem(i);
-            if (item != 0
-                    && reader.readByte(item - 1) == UTF8
-                    && reader.readUnsignedShort(item) == StaticInitializer.NAME.length()
-                    && reader.readByte(item + 2) == '<') {
+            int itemOffset = reader.getItem(i);
+            if (itemOffset != 0 && resemblesInitializerName(reader, itemOffset)) {
                 return true;
             }
         }
         return false;
+    }
+
+    /** Compares only the length and the first character, which avoids decoding the string. */
+    private static boolean resemblesInitializerName(ClassReader reader, int itemOffset) {
+        return reader.readByte(itemOffset - 1) == UTF8_TAG
+                && reader.readUnsignedShort(itemOffset) == StaticInitializer.NAME.length()
+                && reader.readByte(itemOffset + 2) == '<';
     }
 }

@@ -16,13 +16,16 @@ import org.objectweb.asm.ClassVisitor;
 import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
 
-/** Resolves the supertypes of one class loader's classes by reading class files, without loading them. Thread-safe. */
+/**
+ * Finds the hooks for calls on the classes of one class loader, including calls to methods that a class inherits from a
+ * redirected JDK type. It learns the supertypes by reading class files, without loading the classes. Thread-safe.
+ */
 final class ClassHierarchy {
     private final WeakReference<ClassLoader> loader;
-    private final Map<String, Declared> declarations = new ConcurrentHashMap<>();
+    private final Map<String, Declaration> declarations = new ConcurrentHashMap<>();
 
-    /** The direct supertypes of a type, and the methods that it implements. */
-    private record Declared(List<String> parents, Set<String> methods) {}
+    /** The direct supertypes of a type, and the name and descriptor of each of its non-abstract methods. */
+    private record Declaration(List<String> parents, Set<String> methods) {}
 
     ClassHierarchy(ClassLoader loader) {
         this.loader = new WeakReference<>(loader);
@@ -32,18 +35,20 @@ final class ClassHierarchy {
      * Returns the hook for a call, including calls to methods inherited from a JDK type, or null if the call is not
      * redirected.
      */
-    Rules.@Nullable Target find(String type, String method, String descriptor) {
-        var target = Rules.find(type, method, descriptor);
+    Rules.@Nullable Target findHook(String type, String method, String descriptor) {
+        var target = Rules.findHook(type, method, descriptor);
         if (target != null || !Rules.mayBeInherited(type, method, descriptor)) {
             return target;
         }
-        var declared = declared(type);
-        // An override must run. The hooks for interrupt and cancel call it; the others might not.
-        if (declared.methods.contains(method + descriptor) && !method.equals("interrupt") && !method.equals("cancel")) {
+        var declaration = declarationOf(type);
+        // If the type overrides the method, a redirection could bypass that override. Only the hooks for interrupt and
+        // cancel are known to call the override, so all other overridden methods are left alone.
+        boolean hookCallsOverride = method.equals("interrupt") || method.equals("cancel");
+        if (declaration.methods.contains(method + descriptor) && !hookCallsOverride) {
             return null;
         }
-        for (var parent : declared.parents) {
-            var inherited = find(parent, method, descriptor);
+        for (var parent : declaration.parents) {
+            var inherited = findHook(parent, method, descriptor);
             if (inherited != null) {
                 return inherited;
             }
@@ -51,24 +56,25 @@ final class ClassHierarchy {
         return null;
     }
 
-    private Declared declared(String type) {
-        var declared = declarations.get(type);
-        if (declared == null) { // not computeIfAbsent: reading may load classes, and so return here
-            declared = read(type);
-            declarations.put(type, declared);
+    private Declaration declarationOf(String type) {
+        var declaration = declarations.get(type);
+        // computeIfAbsent cannot be used: reading a class file may load other classes, which reenters this method.
+        if (declaration == null) {
+            declaration = readDeclaration(type);
+            declarations.put(type, declaration);
         }
-        return declared;
+        return declaration;
     }
 
-    private Declared read(String type) {
-        var declared = new Declared(new ArrayList<>(), new HashSet<>());
+    private Declaration readDeclaration(String type) {
+        var declaration = new Declaration(new ArrayList<>(), new HashSet<>());
         try (var bytes = Objects.requireNonNull(loader.get()).getResourceAsStream(type + ".class")) {
             if (bytes == null) {
-                return declared;
+                return declaration;
             }
             var reader = new ClassReader(bytes);
-            declared.parents.add(reader.getSuperName());
-            declared.parents.addAll(List.of(reader.getInterfaces()));
+            declaration.parents.add(reader.getSuperName());
+            declaration.parents.addAll(List.of(reader.getInterfaces()));
             reader.accept(
                     new ClassVisitor(Opcodes.ASM9) {
                         @Override
@@ -79,13 +85,13 @@ final class ClassHierarchy {
                                 @Nullable String signature,
                                 String @Nullable [] exceptions) {
                             if ((access & Opcodes.ACC_ABSTRACT) == 0) {
-                                declared.methods.add(name + descriptor);
+                                declaration.methods.add(name + descriptor);
                             }
                             return null;
                         }
                     },
                     ClassReader.SKIP_CODE | ClassReader.SKIP_DEBUG);
-            return declared;
+            return declaration;
         } catch (IOException unreadable) {
             throw new UncheckedIOException(unreadable);
         }

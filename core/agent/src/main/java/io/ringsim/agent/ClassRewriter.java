@@ -11,18 +11,23 @@ final class ClassRewriter extends ClassVisitor {
     private static final String DEFAULT_EXECUTOR = "defaultExecutor";
     private static final String DEFAULT_EXECUTOR_TYPE = "()Ljava/util/concurrent/Executor;";
 
-    private String name = "";
+    private String className = "";
     private String superName = "";
     private boolean isRealWorld;
     private boolean overridesDefaultExecutor;
     private boolean overridesStart;
     private boolean overridesHashCode;
-    private boolean changed;
+    private boolean hasChanged;
     private int version;
     private final boolean hasRedirections;
     private final ClassHierarchy hierarchy;
 
-    /** Without redirections only the static initializer is parsed, and the other methods are copied. */
+    /**
+     * Creates the rewriter of one class.
+     *
+     * @param hasRedirections whether the class may contain calls to redirect. If false, only the static initializer is
+     *     instrumented, and the other methods are copied without being parsed.
+     */
     ClassRewriter(ClassVisitor next, ClassHierarchy hierarchy, boolean hasRedirections) {
         super(Opcodes.ASM9, next);
         this.hierarchy = hierarchy;
@@ -33,20 +38,20 @@ final class ClassRewriter extends ClassVisitor {
      * Returns the hook for a call, including calls to methods inherited from a JDK class, or null if the call is not
      * redirected.
      */
-    Rules.@Nullable Target find(String type, String method, String descriptor) {
-        return hierarchy.find(type, method, descriptor);
+    Rules.@Nullable Target findHook(String type, String method, String descriptor) {
+        return hierarchy.findHook(type, method, descriptor);
     }
 
     boolean hasChanged() {
-        return changed && !isRealWorld;
+        return hasChanged && !isRealWorld;
     }
 
     void markChanged() {
-        changed = true;
+        hasChanged = true;
     }
 
-    String name() {
-        return name;
+    String className() {
+        return className;
     }
 
     @Override
@@ -57,12 +62,12 @@ final class ClassRewriter extends ClassVisitor {
             @Nullable String signature,
             @Nullable String superName,
             String @Nullable [] interfaces) {
-        this.name = name;
+        this.className = name;
         this.version = version;
         this.superName = superName == null ? "" : superName;
-        var parent = Rules.parent(this.superName);
-        changed |= !parent.equals(this.superName);
-        super.visit(version, access, name, signature, superName == null ? null : parent, interfaces);
+        hasChanged |= Rules.isReplacedAsSuperclass(this.superName);
+        var newSuperName = superName == null ? null : Rules.superclassFor(superName);
+        super.visit(version, access, name, signature, newSuperName, interfaces);
     }
 
     @Override
@@ -77,17 +82,18 @@ final class ClassRewriter extends ClassVisitor {
         overridesDefaultExecutor |= name.equals(DEFAULT_EXECUTOR) && descriptor.equals(DEFAULT_EXECUTOR_TYPE);
         overridesStart |= name.equals("start") && descriptor.equals("()V");
         overridesHashCode |= name.equals("hashCode") && descriptor.equals("()I");
-        boolean isGuarded = GuardedMethod.appliesTo(access) && Rules.guardsMonitorsOf(this.name) && !isRealWorld;
-        changed |= isGuarded;
+        // Each visitor below wraps the previous one.
+        boolean isGuarded = GuardedMethod.appliesTo(access) && Rules.guardsMonitorsOf(className) && !isRealWorld;
+        hasChanged |= isGuarded;
         var next = isGuarded
-                ? GuardedMethod.of(cv, this.name, access, name, descriptor, signature, exceptions)
+                ? GuardedMethod.of(cv, className, access, name, descriptor, signature, exceptions)
                 : super.visitMethod(access, name, descriptor, signature, exceptions);
         if (name.equals(StaticInitializer.NAME)) {
-            changed = true;
-            next = new StaticInitializer(next, this.name, version);
+            hasChanged = true;
+            next = new StaticInitializer(next, className, version);
         }
-        if (CheckedTell.appliesTo(this.name, name)) {
-            changed = true;
+        if (CheckedTell.appliesTo(className, name)) {
+            hasChanged = true;
             next = new CheckedTell(next);
         }
         return hasRedirections ? new MethodRewriter(next, this, superName, name.equals("<init>")) : next;
@@ -101,35 +107,47 @@ final class ClassRewriter extends ClassVisitor {
      */
     @Override
     public void visitEnd() {
-        if (Rules.needsFixedHash(name) && !overridesHashCode) {
-            var method = super.visitMethod(Opcodes.ACC_PUBLIC, "hashCode", "()I", null, null);
-            method.visitCode();
-            method.visitInsn(Opcodes.ICONST_1);
-            method.visitInsn(Opcodes.IRETURN);
-            method.visitMaxs(1, 1);
-            method.visitEnd();
-            changed = true;
+        if (Rules.needsFixedHash(className) && !overridesHashCode) {
+            addConstantHashCode();
         }
         if (superName.equals(TypeNames.COMPLETABLE_FUTURE) && !overridesDefaultExecutor) {
-            var method = super.visitMethod(Opcodes.ACC_PUBLIC, DEFAULT_EXECUTOR, DEFAULT_EXECUTOR_TYPE, null, null);
-            method.visitCode();
-            method.visitMethodInsn(
-                    Opcodes.INVOKESTATIC, TypeNames.FUTURE_HOOKS, "executor", DEFAULT_EXECUTOR_TYPE, false);
-            method.visitInsn(Opcodes.ARETURN);
-            method.visitMaxs(1, 1);
-            method.visitEnd();
-            changed = true;
+            addDefaultExecutor();
         }
         if (superName.equals(TypeNames.THREAD) && !overridesStart) {
-            var method = super.visitMethod(Opcodes.ACC_PUBLIC, "start", "()V", null, null);
-            method.visitCode();
-            method.visitVarInsn(Opcodes.ALOAD, 0);
-            MethodRewriter.emitThreadStart(name, method);
-            method.visitInsn(Opcodes.RETURN);
-            method.visitMaxs(2, 1);
-            method.visitEnd();
-            changed = true;
+            addThreadStart();
         }
         super.visitEnd();
+    }
+
+    private void addConstantHashCode() {
+        var method = beginPublicMethod("hashCode", "()I");
+        method.visitInsn(Opcodes.ICONST_1);
+        method.visitInsn(Opcodes.IRETURN);
+        method.visitMaxs(1, 1);
+        method.visitEnd();
+    }
+
+    private void addDefaultExecutor() {
+        var method = beginPublicMethod(DEFAULT_EXECUTOR, DEFAULT_EXECUTOR_TYPE);
+        method.visitMethodInsn(Opcodes.INVOKESTATIC, TypeNames.FUTURE_HOOKS, "executor", DEFAULT_EXECUTOR_TYPE, false);
+        method.visitInsn(Opcodes.ARETURN);
+        method.visitMaxs(1, 1);
+        method.visitEnd();
+    }
+
+    private void addThreadStart() {
+        var method = beginPublicMethod("start", "()V");
+        method.visitVarInsn(Opcodes.ALOAD, 0);
+        MethodRewriter.emitThreadStart(className, method);
+        method.visitInsn(Opcodes.RETURN);
+        method.visitMaxs(2, 1);
+        method.visitEnd();
+    }
+
+    private MethodVisitor beginPublicMethod(String methodName, String descriptor) {
+        markChanged();
+        var method = super.visitMethod(Opcodes.ACC_PUBLIC, methodName, descriptor, null, null);
+        method.visitCode();
+        return method;
     }
 }

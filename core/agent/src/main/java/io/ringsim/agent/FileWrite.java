@@ -38,8 +38,9 @@ enum FileWrite {
 
     /** Emits the call of the hook. The arguments of the JDK's method, one slot each, stay on the operand stack. */
     void emitHook(MethodVisitor method, String descriptor) {
-        int arguments = Type.getArgumentCount(descriptor);
-        int[] copyFirstTwo = switch (arguments) {
+        int argumentCount = Type.getArgumentCount(descriptor);
+        // Copies the first two arguments to the top of the stack. A single argument is copied twice.
+        int[] copyFirstTwo = switch (argumentCount) {
             case 1 -> new int[] {Opcodes.DUP, Opcodes.DUP};
             case 2 -> new int[] {Opcodes.DUP2};
             case 3 -> new int[] {Opcodes.DUP_X2, Opcodes.POP, Opcodes.DUP2_X1};

@@ -12,16 +12,16 @@ import org.objectweb.asm.Type;
  * simulation, and calls a private synchronized method that contains the original body.
  */
 final class GuardedMethod extends MethodVisitor {
-    private static final String BODY = "$synchronized";
+    private static final String BODY_SUFFIX = "$synchronized";
     private static final int RETAINED_FLAGS = Opcodes.ACC_STATIC | Opcodes.ACC_SYNCHRONIZED | Opcodes.ACC_VARARGS;
 
     private final MethodVisitor wrapper;
-    private final Runnable callBody;
+    private final Runnable emitWrapperCode;
 
-    private GuardedMethod(MethodVisitor wrapper, Runnable callBody, MethodVisitor body) {
+    private GuardedMethod(MethodVisitor wrapper, Runnable emitWrapperCode, MethodVisitor body) {
         super(Opcodes.ASM9, body);
         this.wrapper = wrapper;
-        this.callBody = callBody;
+        this.emitWrapperCode = emitWrapperCode;
     }
 
     static boolean appliesTo(int access) {
@@ -37,19 +37,22 @@ final class GuardedMethod extends MethodVisitor {
             @Nullable String signature,
             String @Nullable [] exceptions) {
         var wrapper = type.visitMethod(access & ~Opcodes.ACC_SYNCHRONIZED, name, descriptor, signature, exceptions);
-        int hidden = (access & RETAINED_FLAGS) | Opcodes.ACC_PRIVATE | Opcodes.ACC_SYNTHETIC;
-        var body = type.visitMethod(hidden, name + BODY, descriptor, signature, exceptions);
+        int bodyAccess = (access & RETAINED_FLAGS) | Opcodes.ACC_PRIVATE | Opcodes.ACC_SYNTHETIC;
+        var body = type.visitMethod(bodyAccess, name + BODY_SUFFIX, descriptor, signature, exceptions);
         boolean isStatic = (access & Opcodes.ACC_STATIC) != 0;
-        return new GuardedMethod(wrapper, () -> call(wrapper, owner, isStatic, name + BODY, descriptor), body);
+        return new GuardedMethod(
+                wrapper, () -> emitWrapper(wrapper, owner, isStatic, name + BODY_SUFFIX, descriptor), body);
     }
 
     @Override
     public void visitCode() {
-        callBody.run();
+        emitWrapperCode.run();
         super.visitCode();
     }
 
-    private static void call(MethodVisitor wrapper, String owner, boolean isStatic, String body, String descriptor) {
+    /** Emits code that reports the monitor, then passes all arguments to the method named {@code body}. */
+    private static void emitWrapper(
+            MethodVisitor wrapper, String owner, boolean isStatic, String body, String descriptor) {
         wrapper.visitCode();
         if (isStatic) {
             wrapper.visitLdcInsn(Type.getObjectType(owner));
@@ -57,16 +60,18 @@ final class GuardedMethod extends MethodVisitor {
             wrapper.visitVarInsn(Opcodes.ALOAD, 0);
         }
         MethodRewriter.emitMonitorHook(wrapper);
-        int local = 0;
+
+        // The receiver, if any, and the arguments occupy the first local variable slots.
+        int slot = 0;
         if (!isStatic) {
-            wrapper.visitVarInsn(Opcodes.ALOAD, local++);
+            wrapper.visitVarInsn(Opcodes.ALOAD, slot++);
         }
         for (var argument : Type.getArgumentTypes(descriptor)) {
-            wrapper.visitVarInsn(argument.getOpcode(Opcodes.ILOAD), local);
-            local += argument.getSize();
+            wrapper.visitVarInsn(argument.getOpcode(Opcodes.ILOAD), slot);
+            slot += argument.getSize();
         }
-        int call = isStatic ? Opcodes.INVOKESTATIC : Opcodes.INVOKESPECIAL;
-        wrapper.visitMethodInsn(call, owner, body, descriptor, false);
+        int invokeOpcode = isStatic ? Opcodes.INVOKESTATIC : Opcodes.INVOKESPECIAL;
+        wrapper.visitMethodInsn(invokeOpcode, owner, body, descriptor, false);
         wrapper.visitInsn(Type.getReturnType(descriptor).getOpcode(Opcodes.IRETURN));
         wrapper.visitMaxs(0, 0);
         wrapper.visitEnd();

@@ -14,12 +14,17 @@ import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 
 /**
- * Checks that the classes and methods of Akka that the agent instruments exist in the application's version. The check
- * runs when the first simulation is created, which reads the result from the system property {@value #MISMATCHES}.
+ * Checks that the classes and methods of Akka that the agent instruments exist in the application's version. This
+ * transformer changes no class. It runs the check when the runtime's class {@code AkkaVersion} is loaded for the first
+ * simulation, and passes the result to the runtime in the system property {@value #MISMATCHES}.
  */
 final class HookCheck implements ClassFileTransformer {
     private static final String MISMATCHES = "ringsim.agent.mismatches";
+    /** The {@link Target#member} that stands for an increment of the class's JVM-wide name counter. */
     private static final String COUNTER = "its counter";
+
+    /** The {@link Target#member} of a hook that only needs the class to exist. */
+    private static final String CLASS_ONLY = "";
 
     /** A public class of each optional module, whose package contains the module's hooks. */
     private static final List<String> MODULES = List.of(
@@ -29,8 +34,12 @@ final class HookCheck implements ClassFileTransformer {
             "akka/testkit/TestKit",
             "akka/actor/testkit/typed/TestKitSettings");
 
-    /** A class, and the member of it that a hook needs; empty if the class is enough. */
-    private record Target(String type, String member) {}
+    /** A class that a hook needs, with the description of a method, {@link #COUNTER} or {@link #CLASS_ONLY}. */
+    private record Target(String type, String member) {
+        String describe() {
+            return (member.equals(CLASS_ONLY) ? "" : member + " in ") + type.replace('/', '.');
+        }
+    }
 
     @Override
     public byte @Nullable [] transform(
@@ -42,45 +51,58 @@ final class HookCheck implements ClassFileTransformer {
         if (loader != null && (TypeNames.RUNTIME + "library/AkkaVersion").equals(className)) {
             try {
                 System.setProperty(MISMATCHES, String.join(", ", mismatches(loader)));
-            } catch (IOException | RuntimeException unreadable) { // the JVM would ignore it
+            } catch (IOException | RuntimeException unreadable) { // The JVM ignores the exceptions of a transformer.
                 System.setProperty(MISMATCHES, "readable classes (" + unreadable + ")");
             }
         }
         return null;
     }
 
+    /** Returns a description of each class or member that a hook needs and that the class loader lacks. */
     static List<String> mismatches(ClassLoader loader) throws IOException {
         if (loader.getResource("akka/actor/typed/Behavior.class") == null) {
             return List.of("the dependency akka-actor-typed, which tests of classic actors need too");
         }
-        var targets = new ArrayList<>(List.of(new Target(Rules.SHUTDOWN_TASK, "")));
-        RecordedMethods.RULES.forEach(
-                rule -> targets.add(new Target(rule.owner(), method(rule.method(), rule.arity()))));
-        CheckedTell.OWNERS.forEach(type -> targets.add(new Target(type, method("$bang", 2))));
-        Rules.WITH_GLOBAL_COUNTER.forEach(type -> targets.add(new Target(type, COUNTER)));
-        Rules.WITH_FIXED_HASH.forEach(type -> targets.add(new Target(type, "")));
-        for (var module : MODULES) {
-            if (loader.getResource(module + ".class") == null) {
-                targets.removeIf(target -> target.type.startsWith(module.substring(0, module.lastIndexOf('/'))));
+        var membersByType = new LinkedHashMap<String, List<String>>();
+        var mismatches = new ArrayList<String>();
+        for (var target : requiredTargets(loader)) {
+            var members = membersByType.get(target.type);
+            if (members == null) {
+                members = readMembers(loader, target.type);
+                membersByType.put(target.type, members);
+            }
+            if (!members.contains(target.member)) {
+                mismatches.add(target.describe());
             }
         }
-        var members = new LinkedHashMap<String, List<String>>();
-        for (var type : targets.stream().map(Target::type).distinct().toList()) {
-            members.put(type, members(loader, type));
-        }
-        return targets.stream()
-                .filter(target -> !members.getOrDefault(target.type, List.of()).contains(target.member))
-                .map(target -> (target.member.isEmpty() ? "" : target.member + " in ") + target.type.replace('/', '.'))
-                .toList();
+        return List.copyOf(mismatches);
     }
 
-    private static String method(String name, int arity) {
+    /** Returns the targets of all hooks, except those in optional modules that the application does not use. */
+    private static List<Target> requiredTargets(ClassLoader loader) {
+        var targets = new ArrayList<>(List.of(new Target(Rules.SHUTDOWN_TASK, CLASS_ONLY)));
+        RecordedMethods.RULES.forEach(
+                rule -> targets.add(new Target(rule.owner(), describeMethod(rule.method(), rule.arity()))));
+        CheckedTell.OWNERS.forEach(type -> targets.add(new Target(type, describeMethod("$bang", /* arity= */ 2))));
+        Rules.WITH_GLOBAL_COUNTER.forEach(type -> targets.add(new Target(type, COUNTER)));
+        Rules.WITH_FIXED_HASH.forEach(type -> targets.add(new Target(type, CLASS_ONLY)));
+        for (var module : MODULES) {
+            if (loader.getResource(module + ".class") == null) {
+                var modulePackage = module.substring(0, module.lastIndexOf('/'));
+                targets.removeIf(target -> target.type.startsWith(modulePackage));
+            }
+        }
+        return targets;
+    }
+
+    private static String describeMethod(String name, int arity) {
         return "the method " + name + "/" + arity;
     }
 
-    private static List<String> members(ClassLoader loader, String type) throws IOException {
+    /** Returns the members of a class in the form of {@link Target#member}, or nothing if the class is missing. */
+    private static List<String> readMembers(ClassLoader loader, String type) throws IOException {
         var members = new ArrayList<String>();
-        var calls = new MethodVisitor(Opcodes.ASM9) {
+        var counterFinder = new MethodVisitor(Opcodes.ASM9) {
             @Override
             public void visitMethodInsn(int opcode, String owner, String name, String descriptor, boolean isInterface) {
                 if (Rules.counterHook(type, owner, name, descriptor) != null) {
@@ -88,7 +110,7 @@ final class HookCheck implements ClassFileTransformer {
                 }
             }
         };
-        var methods = new ClassVisitor(Opcodes.ASM9) {
+        var memberCollector = new ClassVisitor(Opcodes.ASM9) {
             @Override
             public @Nullable MethodVisitor visitMethod(
                     int access,
@@ -96,14 +118,14 @@ final class HookCheck implements ClassFileTransformer {
                     String descriptor,
                     @Nullable String signature,
                     String @Nullable [] exceptions) {
-                members.add(method(name, Type.getArgumentCount(descriptor)));
-                return Rules.hasGlobalCounter(type) ? calls : null;
+                members.add(describeMethod(name, Type.getArgumentCount(descriptor)));
+                return Rules.hasGlobalCounter(type) ? counterFinder : null;
             }
         };
         try (var bytes = loader.getResourceAsStream(type + ".class")) {
             if (bytes != null) {
-                members.add("");
-                new ClassReader(bytes).accept(methods, ClassReader.SKIP_DEBUG | ClassReader.SKIP_FRAMES);
+                members.add(CLASS_ONLY);
+                new ClassReader(bytes).accept(memberCollector, ClassReader.SKIP_DEBUG | ClassReader.SKIP_FRAMES);
             }
         }
         return members;

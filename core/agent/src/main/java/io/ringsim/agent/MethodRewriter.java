@@ -7,20 +7,23 @@ import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 
-/** Redirects the calls in one method to the hooks of the simulation runtime. */
+/**
+ * Redirects the calls, constructors and method references in one method to the hooks of the simulation runtime, and
+ * reports the monitors that the method enters. A method annotated with {@code @RealWorld} keeps its original calls.
+ */
 final class MethodRewriter extends MethodVisitor {
     static final String REAL_WORLD = "Lio/ringsim/runtime/RealWorld;";
-    private static final String LAMBDAS = "java/lang/invoke/LambdaMetafactory";
-    private static final String EXECUTOR = "()Ljava/util/concurrent/Executor;";
+    private static final String LAMBDA_METAFACTORY = "java/lang/invoke/LambdaMetafactory";
+    private static final String EXECUTOR_HOOK_DESCRIPTOR = "()Ljava/util/concurrent/Executor;";
 
-    private final ClassRewriter owner;
+    private final ClassRewriter classRewriter;
     private final String superName;
     private final boolean isConstructor;
     private boolean isRealWorld;
 
-    MethodRewriter(MethodVisitor next, ClassRewriter owner, String superName, boolean isConstructor) {
+    MethodRewriter(MethodVisitor next, ClassRewriter classRewriter, String superName, boolean isConstructor) {
         super(Opcodes.ASM9, next);
-        this.owner = owner;
+        this.classRewriter = classRewriter;
         this.superName = superName;
         this.isConstructor = isConstructor;
     }
@@ -35,55 +38,67 @@ final class MethodRewriter extends MethodVisitor {
     public void visitMethodInsn(int opcode, String type, String name, String descriptor, boolean isInterface) {
         var fileWrite = isRealWorld ? null : FileWrite.of(type, name);
         if (fileWrite != null) {
-            owner.markChanged();
+            classRewriter.markChanged();
             fileWrite.emitHook(mv, descriptor);
         }
-        if (!isRealWorld && opcode == Opcodes.INVOKESPECIAL && type.equals(TypeNames.THREAD) && name.equals("start")) {
-            owner.markChanged();
-            emitThreadStart(owner.name(), mv);
-            return;
+        if (opcode == Opcodes.INVOKESPECIAL) {
+            emitSpecialCall(type, name, descriptor, isInterface);
+        } else if (isRealWorld) {
+            super.visitMethodInsn(opcode, type, name, descriptor, isInterface);
+        } else {
+            emitChecks(type, name);
+            emitRedirectedCall(opcode, type, name, descriptor, isInterface);
         }
-        if (opcode == Opcodes.INVOKESPECIAL
-                && type.equals(superName)
-                && !Rules.parent(type).equals(type)) {
-            super.visitMethodInsn(opcode, Rules.parent(type), name, descriptor, isInterface);
-            return;
-        }
-        if (!isRealWorld && opcode != Opcodes.INVOKESPECIAL && Rules.isForbidden(type, name)) {
-            emitRejection(type + "." + name);
-        }
-        if (isRealWorld || opcode == Opcodes.INVOKESPECIAL) {
-            if (isRealWorld || !name.equals("<init>") || !construct(type, descriptor)) {
-                super.visitMethodInsn(opcode, type, name, descriptor, isInterface);
-            }
-            return;
-        }
-        emitRedirectedCall(opcode, type, name, descriptor, isInterface);
     }
 
-    /** Emits the hook that replaces a call, or the call itself if no rule applies to it. */
-    private void emitRedirectedCall(int opcode, String type, String name, String descriptor, boolean isInterface) {
-        var unsupported = Rules.unsupported(type, name);
-        if (unsupported != null) {
-            owner.markChanged();
-            super.visitLdcInsn(unsupported);
+    /** Emits an {@code invokespecial}: a call to a constructor, a method of the superclass, or a private method. */
+    private void emitSpecialCall(String type, String name, String descriptor, boolean isInterface) {
+        boolean startsThread = type.equals(TypeNames.THREAD) && name.equals("start");
+        if (startsThread && !isRealWorld) {
+            classRewriter.markChanged();
+            emitThreadStart(classRewriter.className(), mv);
+        } else if (type.equals(superName) && Rules.isReplacedAsSuperclass(type)) {
+            super.visitMethodInsn(Opcodes.INVOKESPECIAL, Rules.superclassFor(type), name, descriptor, isInterface);
+        } else if (name.equals("<init>") && !isRealWorld) {
+            emitConstructorCall(type, descriptor, isInterface);
+        } else {
+            super.visitMethodInsn(Opcodes.INVOKESPECIAL, type, name, descriptor, isInterface);
+        }
+    }
+
+    /** Emits the hooks that precede a forbidden, unsupported or reflective call. */
+    private void emitChecks(String type, String name) {
+        if (Rules.isForbidden(type, name)) {
+            emitRejection(type + "." + name);
+        }
+        var unsupportedMessage = Rules.unsupportedMessage(type, name);
+        if (unsupportedMessage != null) {
+            classRewriter.markChanged();
+            super.visitLdcInsn(unsupportedMessage);
             super.visitMethodInsn(
                     Opcodes.INVOKESTATIC, TypeNames.THREAD_HOOKS, "unsupported", "(Ljava/lang/String;)V", false);
         }
         if (Rules.isReflectiveCall(type, name)) {
             emitMethodReplacement();
         }
-        var counted = Rules.counterHook(owner.name(), type, name, descriptor);
-        var target = counted == null ? owner.find(type, name, descriptor) : counted;
+    }
+
+    /** Emits the hook that replaces a call, or the call itself if no rule applies to it. */
+    private void emitRedirectedCall(int opcode, String type, String name, String descriptor, boolean isInterface) {
+        var target = Rules.counterHook(classRewriter.className(), type, name, descriptor);
         if (target == null) {
-            target = Rules.mapHook(owner.name(), type, name, descriptor);
+            target = classRewriter.findHook(type, name, descriptor);
+        }
+        if (target == null) {
+            target = Rules.mapHook(classRewriter.className(), type, name, descriptor);
         }
         if (target != null) {
-            owner.markChanged();
+            classRewriter.markChanged();
             super.visitMethodInsn(Opcodes.INVOKESTATIC, target.owner(), target.name(), target.descriptor(), false);
         } else if (Rules.needsExecutor(type, name, descriptor)) {
-            owner.markChanged();
-            super.visitMethodInsn(Opcodes.INVOKESTATIC, TypeNames.FUTURE_HOOKS, "executor", EXECUTOR, false);
+            classRewriter.markChanged();
+            super.visitMethodInsn(
+                    Opcodes.INVOKESTATIC, TypeNames.FUTURE_HOOKS, "executor", EXECUTOR_HOOK_DESCRIPTOR, false);
             super.visitMethodInsn(opcode, type, name, Rules.withExecutor(descriptor), isInterface);
         } else {
             super.visitMethodInsn(opcode, type, name, descriptor, isInterface);
@@ -106,8 +121,10 @@ final class MethodRewriter extends MethodVisitor {
 
     @Override
     public void visitInsn(int opcode) {
-        if (!isRealWorld && opcode == Opcodes.MONITORENTER && Rules.guardsMonitorsOf(owner.name())) {
-            owner.markChanged();
+        boolean entersGuardedMonitor =
+                opcode == Opcodes.MONITORENTER && Rules.guardsMonitorsOf(classRewriter.className());
+        if (entersGuardedMonitor && !isRealWorld) {
+            classRewriter.markChanged();
             super.visitInsn(Opcodes.DUP);
             emitMonitorHook(mv);
         }
@@ -127,7 +144,9 @@ final class MethodRewriter extends MethodVisitor {
      * stays in place, because it checks the permissions of its caller.
      */
     private void emitMethodReplacement() {
-        owner.markChanged();
+        classRewriter.markChanged();
+        // Move the Method to the top of the stack, pass it through the hook, and move the result back below the
+        // arguments.
         super.visitInsn(Opcodes.DUP2_X1);
         super.visitInsn(Opcodes.POP2);
         super.visitMethodInsn(
@@ -142,19 +161,20 @@ final class MethodRewriter extends MethodVisitor {
 
     /** Emits a check that rejects the following call if a simulated actor or task makes it. */
     private void emitRejection(String call) {
-        owner.markChanged();
+        classRewriter.markChanged();
         super.visitLdcInsn(call.replace('/', '.'));
         super.visitMethodInsn(Opcodes.INVOKESTATIC, TypeNames.SOCKET_HOOKS, "refuse", "(Ljava/lang/String;)V", false);
     }
 
     @Override
     public void visitTypeInsn(int opcode, String type) {
-        if (!isRealWorld && opcode == Opcodes.NEW && Rules.isForbidden(type, "<init>")) {
+        boolean createsForbiddenObject = opcode == Opcodes.NEW && Rules.isForbidden(type, "<init>");
+        if (createsForbiddenObject && !isRealWorld) {
             emitRejection("new " + type);
         }
         var replacement = opcode == Opcodes.NEW ? replacement(type) : null;
         if (replacement != null) {
-            owner.markChanged();
+            classRewriter.markChanged();
         }
         super.visitTypeInsn(opcode, replacement == null ? type : replacement);
     }
@@ -164,28 +184,26 @@ final class MethodRewriter extends MethodVisitor {
      * a subclass of {@code type}, where {@code <init>} may be the call to {@code super}.
      */
     private @Nullable String replacement(String type) {
-        return isRealWorld
-                        || (isConstructor
-                                && superName.equals(type)
-                                && Rules.parent(type).equals(type))
-                ? null
-                : Rules.replacement(type);
+        boolean mayBeSuperCall = isConstructor && superName.equals(type);
+        boolean keepsSuperclass = mayBeSuperCall && !Rules.isReplacedAsSuperclass(type);
+        return isRealWorld || keepsSuperclass ? null : Rules.replacement(type);
     }
 
-    private boolean construct(String type, String descriptor) {
+    /** Calls the constructor of the replacement class, or passes a simulated seed or time, if a rule asks for it. */
+    private void emitConstructorCall(String type, String descriptor, boolean isInterface) {
         var replacement = replacement(type);
         if (replacement != null) {
             super.visitMethodInsn(Opcodes.INVOKESPECIAL, replacement, "<init>", descriptor, false);
-            return true;
+            return;
         }
-        var seed = descriptor.equals("()V") ? Rules.seed(type) : null;
-        if (seed == null) {
-            return false;
+        var seedHook = descriptor.equals("()V") ? Rules.seedHook(type) : null;
+        if (seedHook == null) {
+            super.visitMethodInsn(Opcodes.INVOKESPECIAL, type, "<init>", descriptor, isInterface);
+            return;
         }
-        owner.markChanged();
-        super.visitMethodInsn(Opcodes.INVOKESTATIC, seed.owner(), seed.name(), seed.descriptor(), false);
+        classRewriter.markChanged();
+        super.visitMethodInsn(Opcodes.INVOKESTATIC, seedHook.owner(), seedHook.name(), seedHook.descriptor(), false);
         super.visitMethodInsn(Opcodes.INVOKESPECIAL, type, "<init>", "(J)V", false);
-        return true;
     }
 
     /**
@@ -194,49 +212,49 @@ final class MethodRewriter extends MethodVisitor {
      */
     @Override
     public void visitInvokeDynamicInsn(String name, String descriptor, Handle bootstrap, Object... arguments) {
-        var redirected = arguments.clone();
-        var captured = descriptor;
-        for (int i = 0; i < redirected.length; i++) {
-            if (!isRealWorld && redirected[i] instanceof Handle handle) {
-                var hook = redirect(handle);
-                redirected[i] = hook;
-                if (hook.getTag() != handle.getTag() && bootstrap.getOwner().equals(LAMBDAS)) {
-                    captured = withReceiver(descriptor, Type.getArgumentTypes(hook.getDesc())[0]);
+        var newArguments = arguments.clone();
+        var callSiteDescriptor = descriptor;
+        for (int i = 0; i < newArguments.length; i++) {
+            if (!isRealWorld && newArguments[i] instanceof Handle handle) {
+                var hook = redirectHandle(handle);
+                newArguments[i] = hook;
+                boolean becameStatic = hook.getTag() != handle.getTag();
+                if (becameStatic && bootstrap.getOwner().equals(LAMBDA_METAFACTORY)) {
+                    callSiteDescriptor = withReceiverType(descriptor, Type.getArgumentTypes(hook.getDesc())[0]);
                 }
             }
         }
-        super.visitInvokeDynamicInsn(name, captured, bootstrap, redirected);
+        super.visitInvokeDynamicInsn(name, callSiteDescriptor, bootstrap, newArguments);
     }
 
     /**
      * Changes the type of a bound receiver, as in {@code future::get}, to the exact parameter type of the static hook.
      * The lambda metafactory requires an exact match.
      */
-    private static String withReceiver(String descriptor, Type receiver) {
-        var bound = Type.getArgumentTypes(descriptor);
-        if (bound.length == 0) {
+    private static String withReceiverType(String descriptor, Type receiver) {
+        var capturedTypes = Type.getArgumentTypes(descriptor);
+        if (capturedTypes.length == 0) {
             return descriptor;
         }
-        bound[0] = receiver;
-        return Type.getMethodDescriptor(Type.getReturnType(descriptor), bound);
+        capturedTypes[0] = receiver;
+        return Type.getMethodDescriptor(Type.getReturnType(descriptor), capturedTypes);
     }
 
-    private Handle redirect(Handle handle) {
+    /** Returns the handle of the hook or replacement class and marks the class as changed, or else the given handle. */
+    private Handle redirectHandle(Handle handle) {
         if (handle.getTag() == Opcodes.H_NEWINVOKESPECIAL) {
             var replacement = Rules.replacement(handle.getOwner());
-            return replacement == null
-                    ? handle
-                    : changed(new Handle(handle.getTag(), replacement, handle.getName(), handle.getDesc(), false));
+            if (replacement == null) {
+                return handle;
+            }
+            classRewriter.markChanged();
+            return new Handle(handle.getTag(), replacement, handle.getName(), handle.getDesc(), false);
         }
-        var target = owner.find(handle.getOwner(), handle.getName(), handle.getDesc());
-        return target == null
-                ? handle
-                : changed(
-                        new Handle(Opcodes.H_INVOKESTATIC, target.owner(), target.name(), target.descriptor(), false));
-    }
-
-    private Handle changed(Handle handle) {
-        owner.markChanged();
-        return handle;
+        var target = classRewriter.findHook(handle.getOwner(), handle.getName(), handle.getDesc());
+        if (target == null) {
+            return handle;
+        }
+        classRewriter.markChanged();
+        return new Handle(Opcodes.H_INVOKESTATIC, target.owner(), target.name(), target.descriptor(), false);
     }
 }

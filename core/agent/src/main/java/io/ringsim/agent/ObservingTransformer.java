@@ -27,13 +27,13 @@ final class ObservingTransformer implements ClassFileTransformer {
             .toList();
 
     ObservingTransformer(RewrittenClasses scope) {
-        var check = System.getProperty(CHECK, "true");
-        if (!check.equals("true") && !check.equals("false")) {
+        var checkSetting = System.getProperty(CHECK, "true");
+        if (!checkSetting.equals("true") && !checkSetting.equals("false")) {
             throw new IllegalArgumentException(
-                    "ringsim agent: " + CHECK + " must be true or false, not \"" + check + "\"");
+                    "ringsim agent: " + CHECK + " must be true or false, not \"" + checkSetting + "\"");
         }
         this.scope = scope;
-        this.checksCallbacks = check.equals("true");
+        this.checksCallbacks = checkSetting.equals("true");
     }
 
     @Override
@@ -43,11 +43,16 @@ final class ObservingTransformer implements ClassFileTransformer {
             @Nullable Class<?> redefined,
             @Nullable ProtectionDomain domain,
             byte[] bytes) {
-        if (loader == null || className == null || redefined != null || !scope.includes(loader, className)) {
+        boolean isRedefinition = redefined != null;
+        if (loader == null || className == null || isRedefinition) {
+            return null;
+        }
+        if (!scope.includes(loader, className)) {
             return null;
         }
         boolean isRecorded = RecordedMethods.appliesTo(className);
-        if (!isRecorded && !(checksCallbacks && isApplication(className, domain))) {
+        boolean hasCheckedCallbacks = checksCallbacks && isApplication(className, domain);
+        if (!isRecorded && !hasCheckedCallbacks) {
             return null;
         }
         try {

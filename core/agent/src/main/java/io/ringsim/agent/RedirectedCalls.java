@@ -6,63 +6,82 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** The table of redirected calls and their hooks. */
+/**
+ * The table of redirected calls and their hooks. In all methods, {@code hooks} is the internal name of the class that
+ * declares the hook, and {@code owner} is the type that the call instruction names.
+ */
 final class RedirectedCalls {
     private final Map<String, Rules.Target> targets = new LinkedHashMap<>();
-    private final Set<String> owners = new HashSet<>();
-    private final Set<String> inheritable = new HashSet<>();
+    private final Set<String> inspectedOwners = new HashSet<>();
+    private final Set<String> inheritableMethods = new HashSet<>();
 
-    void statics(String hooks, String owner, String name, String descriptor) {
-        put(hooks, owner, name, descriptor, name, descriptor);
+    /** Redirects a static method to the hook with the same name and descriptor. */
+    void addStatic(String hooks, String owner, String name, String descriptor) {
+        addStaticAs(hooks, owner, name, descriptor, name);
     }
 
-    void named(String hooks, String owner, String name, String descriptor, String hook) {
-        put(hooks, owner, name, descriptor, hook, descriptor);
+    /** Redirects a static method to the hook named {@code hook}. */
+    void addStaticAs(String hooks, String owner, String name, String descriptor, String hook) {
+        add(owner, name, descriptor, new Rules.Target(hooks, hook, descriptor));
     }
 
-    void virtual(String hooks, String owner, String name, String descriptor) {
-        put(hooks, owner, name, descriptor, name, receiver(owner, descriptor));
+    /** Redirects an instance method to the hook with the same name, which takes the receiver first. */
+    void addVirtual(String hooks, String owner, String name, String descriptor) {
+        add(owner, name, descriptor, new Rules.Target(hooks, name, withReceiver(owner, descriptor)));
     }
 
-    /** Redirects an inherited method. The hook takes the receiver as the declaring type. */
-    void inherited(String hooks, String owner, String declaring, String method) {
-        int bracket = method.indexOf('(');
-        String descriptor = method.substring(bracket);
-        put(
-                hooks,
-                owner,
-                method.substring(0, bracket),
-                descriptor,
-                method.substring(0, bracket),
-                receiver(declaring, descriptor));
-    }
-
-    static String receiver(String owner, String descriptor) {
-        return "(L" + owner + ";" + descriptor.substring(1);
-    }
-
-    void put(String hooks, String owner, String name, String descriptor, String hook, String hookDescriptor) {
-        targets.put(owner + "." + name + descriptor, new Rules.Target(hooks, hook, hookDescriptor));
-        owners.add(owner);
-        if (owner.equals(TypeNames.THREAD)
-                ? !name.equals("start")
-                : isExtended(owner)) { // subclasses get their own start
-            inheritable.add(name + descriptor);
+    /** Like {@link #addVirtual}, for several methods. Each is a name followed by a descriptor. */
+    void addVirtuals(String hooks, String owner, String... methods) {
+        for (String method : methods) {
+            addInherited(hooks, owner, owner, method);
         }
     }
 
-    private static boolean isExtended(String owner) {
-        return owner.equals("java/util/TimerTask")
-                || (owner.startsWith(TypeNames.CONCURRENT) && !owner.endsWith("Random"));
+    /**
+     * Redirects an instance method to the hook with the same name, which takes the receiver as {@code receiverType}.
+     *
+     * @param method a name followed by a descriptor, such as {@code join(J)V}
+     */
+    void addInherited(String hooks, String owner, String receiverType, String method) {
+        addInheritedAs(hooks, owner, receiverType, method, method.substring(0, method.indexOf('(')));
     }
 
-    /** Marks a type whose call sites have to be inspected. */
-    void inspect(String owner) {
-        owners.add(owner);
+    /** Like {@link #addInherited}, for the hook named {@code hook}. */
+    void addInheritedAs(String hooks, String owner, String receiverType, String method, String hook) {
+        int nameLength = method.indexOf('(');
+        String descriptor = method.substring(nameLength);
+        var target = new Rules.Target(hooks, hook, withReceiver(receiverType, descriptor));
+        add(owner, method.substring(0, nameLength), descriptor, target);
+    }
+
+    /** Returns the descriptor with an additional first parameter of type {@code receiverType}. */
+    static String withReceiver(String receiverType, String descriptor) {
+        return "(L" + receiverType + ";" + descriptor.substring(1);
+    }
+
+    private void add(String owner, String name, String descriptor, Rules.Target target) {
+        targets.put(owner + "." + name + descriptor, target);
+        inspectedOwners.add(owner);
+        if (isRedirectedInSubtypes(owner, name)) {
+            inheritableMethods.add(name + descriptor);
+        }
+    }
+
+    private static boolean isRedirectedInSubtypes(String owner, String name) {
+        if (owner.equals(TypeNames.THREAD)) {
+            return !name.equals("start"); // ClassRewriter gives each subclass an override of start
+        }
+        boolean isConcurrencyType = owner.startsWith(TypeNames.CONCURRENT) && !owner.endsWith("Random");
+        return isConcurrencyType || owner.equals("java/util/TimerTask");
+    }
+
+    /** Marks a type whose call sites have to be inspected, even if none of its methods is redirected. */
+    void markForInspection(String owner) {
+        inspectedOwners.add(owner);
     }
 
     boolean isInspected(String owner) {
-        return owners.contains(owner);
+        return inspectedOwners.contains(owner);
     }
 
     Rules.@Nullable Target find(String owner, String name, String descriptor) {
@@ -71,10 +90,10 @@ final class RedirectedCalls {
 
     /** Returns whether the method is also redirected when it is called on a subtype of its JDK type. */
     boolean isInheritable(String name, String descriptor) {
-        return inheritable.contains(name + descriptor);
+        return inheritableMethods.contains(name + descriptor);
     }
 
-    Map<String, String> all() {
+    Map<String, String> hooksByCall() {
         var hooksByCall = new LinkedHashMap<String, String>();
         targets.forEach((call, hook) ->
                 hooksByCall.put(call, hook.owner().replace('/', '.') + "." + hook.name() + hook.descriptor()));

@@ -1,6 +1,5 @@
 package io.ringsim.agent;
 
-import java.net.URL;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -43,45 +42,44 @@ final class RewrittenClasses {
             "org/apache/log4j/",
             "org/slf4j/");
 
-    /** The classes in which excluded test tools wait for the code under test. */
-    private static final List<String> WAITING = List.of(
+    /** The classes in which test tools wait for the code under test. They are instrumented despite their packages. */
+    private static final List<String> WAITING_TOOL_CLASSES = List.of(
             "org/assertj/core/internal/Futures",
             "org/mockito/internal/stubbing/answers/AnswersWithDelay",
             "org/mockito/internal/util/Timer",
             "org/mockito/internal/verification/VerificationOverTimeImpl");
 
-    private final List<String> excluded;
-    private final Map<ClassLoader, Boolean> seesHooks = Collections.synchronizedMap(new WeakHashMap<>());
+    private final List<String> excludedPrefixes;
+    private final Map<ClassLoader, Boolean> seesHooksByLoader = Collections.synchronizedMap(new WeakHashMap<>());
 
-    private RewrittenClasses(List<String> excluded) {
-        this.excluded = excluded;
+    private RewrittenClasses(List<String> excludedPrefixes) {
+        this.excludedPrefixes = excludedPrefixes;
     }
 
     static RewrittenClasses parse(@Nullable String arguments) {
-        var excluded = new ArrayList<>(ALWAYS_EXCLUDED);
+        var excludedPrefixes = new ArrayList<>(ALWAYS_EXCLUDED);
         if (arguments != null && !arguments.isBlank()) {
             if (!arguments.startsWith(EXCLUDE)) {
                 throw new IllegalArgumentException("ringsim agent: \"" + arguments
                         + "\" is not a valid argument; expected exclude=package,package");
             }
             for (String name : arguments.substring(EXCLUDE.length()).split(",", -1)) {
-                excluded.add(name.strip().replace('.', '/'));
+                excludedPrefixes.add(name.strip().replace('.', '/'));
             }
         }
-        return new RewrittenClasses(List.copyOf(excluded));
+        return new RewrittenClasses(List.copyOf(excludedPrefixes));
     }
 
     boolean includes(@Nullable ClassLoader loader, String className) {
-        for (String prefix : excluded) {
-            if (className.startsWith(prefix) && !WAITING.contains(className)) {
+        for (String prefix : excludedPrefixes) {
+            if (className.startsWith(prefix) && !WAITING_TOOL_CLASSES.contains(className)) {
                 return false;
             }
         }
-        return loader != null && seesHooks.computeIfAbsent(loader, RewrittenClasses::findsHooks);
+        return loader != null && seesHooksByLoader.computeIfAbsent(loader, RewrittenClasses::canLoadHooks);
     }
 
-    private static boolean findsHooks(ClassLoader loader) {
-        URL hooksResource = loader.getResource(HOOKS_RESOURCE);
-        return hooksResource != null;
+    private static boolean canLoadHooks(ClassLoader loader) {
+        return loader.getResource(HOOKS_RESOURCE) != null;
     }
 }

@@ -16,10 +16,10 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The rules that map JDK, Scala and Akka calls to hooks. A hook is a static method of the simulation runtime that takes
- * the receiver, if any, as its first argument. {@link #find} is called for every call site of every instrumented class.
+ * the receiver, if any, as its first argument. {@link #findHook} is called for every call site of every instrumented class.
  */
 public final class Rules {
-    private static final String METHOD = "java/lang/reflect/Method";
+    private static final String REFLECTED_METHOD = "java/lang/reflect/Method";
 
     /** Akka classes that generate actor names from a JVM-wide counter. */
     static final List<String> WITH_GLOBAL_COUNTER = List.of(
@@ -32,6 +32,7 @@ public final class Rules {
             "akka/event/ActorClassificationUnsubscriber$",
             "akka/remote/artery/FlushBeforeDeathWatchNotification$");
 
+    /** The base type of the tasks of {@code CoordinatedShutdown}. See {@link #needsFixedHash}. */
     static final String SHUTDOWN_TASK = "akka/actor/CoordinatedShutdown$tasks$TaskDefinition";
 
     /** See {@link #needsFixedHash}. */
@@ -79,37 +80,42 @@ public final class Rules {
     static {
         TimeRules.addTo(CALLS);
         ThreadRules.addTo(CALLS);
-        sockets(CALLS);
-        temporaryFiles(CALLS);
-        FORBIDDEN.forEach(call -> CALLS.inspect(call.substring(0, call.indexOf('.'))));
-        CALLS.inspect(COMPLETION_STAGE);
-        CALLS.inspect(METHOD);
+        addSocketRules(CALLS);
+        addTemporaryFileRules(CALLS);
+        // These types have calls that need a check or an additional argument, even if no hook replaces them.
+        FORBIDDEN.forEach(call -> CALLS.markForInspection(call.substring(0, call.indexOf('.'))));
+        CALLS.markForInspection(COMPLETION_STAGE);
+        CALLS.markForInspection(REFLECTED_METHOD);
     }
 
-    private static void sockets(RedirectedCalls calls) {
+    private static void addSocketRules(RedirectedCalls calls) {
         String channels = "java/nio/channels/";
         for (String type : new String[] {"SocketChannel", "ServerSocketChannel"}) {
             String hook = Character.toLowerCase(type.charAt(0)) + type.substring(1);
-            calls.named(SOCKET_HOOKS, channels + type, "open", "()L" + channels + type + ";", hook);
+            calls.addStaticAs(SOCKET_HOOKS, channels + type, "open", "()L" + channels + type + ";", hook);
         }
-        calls.inherited(SOCKET_HOOKS, "java/net/URL", "java/net/URL", "openStream()Ljava/io/InputStream;");
-        calls.inherited(SOCKET_HOOKS, "java/net/URL", "java/net/URL", "openConnection()Ljava/net/URLConnection;");
+        calls.addVirtual(SOCKET_HOOKS, "java/net/URL", "openStream", "()Ljava/io/InputStream;");
+        calls.addVirtual(SOCKET_HOOKS, "java/net/URL", "openConnection", "()Ljava/net/URLConnection;");
         String address = "java/net/InetAddress";
-        calls.statics(SOCKET_HOOKS, address, "getByName", "(Ljava/lang/String;)L" + address + ";");
-        calls.statics(SOCKET_HOOKS, address, "getAllByName", "(Ljava/lang/String;)[L" + address + ";");
-        calls.statics(SOCKET_HOOKS, address, "getLocalHost", "()L" + address + ";");
+        calls.addStatic(SOCKET_HOOKS, address, "getByName", "(Ljava/lang/String;)L" + address + ";");
+        calls.addStatic(SOCKET_HOOKS, address, "getAllByName", "(Ljava/lang/String;)[L" + address + ";");
+        calls.addStatic(SOCKET_HOOKS, address, "getLocalHost", "()L" + address + ";");
     }
 
-    private static void temporaryFiles(RedirectedCalls calls) {
+    private static void addTemporaryFileRules(RedirectedCalls calls) {
         String files = "java/nio/file/Files";
-        String first = "(Ljava/nio/file/Path;Ljava/lang/String;";
-        String last = "[Ljava/nio/file/attribute/FileAttribute;)Ljava/nio/file/Path;";
-        calls.statics(TypeNames.FILE_HOOKS, files, "createTempFile", first + "Ljava/lang/String;" + last);
-        calls.statics(TypeNames.FILE_HOOKS, files, "createTempDirectory", first + last);
+        String directoryAndPrefix = "(Ljava/nio/file/Path;Ljava/lang/String;";
+        String attributesAndResult = "[Ljava/nio/file/attribute/FileAttribute;)Ljava/nio/file/Path;";
+        calls.addStatic(
+                TypeNames.FILE_HOOKS,
+                files,
+                "createTempFile",
+                directoryAndPrefix + "Ljava/lang/String;" + attributesAndResult);
+        calls.addStatic(TypeNames.FILE_HOOKS, files, "createTempDirectory", directoryAndPrefix + attributesAndResult);
     }
 
     /** Returns the hook for a call, or null if the call is not redirected. */
-    static @Nullable Target find(String owner, String name, String descriptor) {
+    static @Nullable Target findHook(String owner, String name, String descriptor) {
         if (name.equals("parallelStream") && owner.startsWith("java/util/")) {
             return new Target(THREAD_HOOKS, name, "(Ljava/util/Collection;)Ljava/util/stream/Stream;");
         }
@@ -126,19 +132,21 @@ public final class Rules {
 
     /** Returns whether the type may inherit a redirected method with this signature from the JDK. */
     static boolean mayBeInherited(String type, String name, String descriptor) {
-        return !type.startsWith("java/")
-                && !type.startsWith("[")
-                && !type.startsWith("scala/")
-                && (CALLS.isInheritable(name, descriptor)
-                        || (name.equals("parallelStream") && descriptor.equals("()Ljava/util/stream/Stream;")));
+        boolean isJdkOrScalaType = type.startsWith("java/") || type.startsWith("scala/");
+        boolean isArray = type.startsWith("[");
+        if (isJdkOrScalaType || isArray) {
+            return false;
+        }
+        boolean isParallelStream = name.equals("parallelStream") && descriptor.equals("()Ljava/util/stream/Stream;");
+        return isParallelStream || CALLS.isInheritable(name, descriptor);
     }
 
     static boolean isReflectiveCall(String owner, String name) {
-        return owner.equals(METHOD) && name.equals("invoke");
+        return owner.equals(REFLECTED_METHOD) && name.equals("invoke");
     }
 
     /** Returns the error message for a call that would stall or leave a simulation, or null for any other call. */
-    static @Nullable String unsupported(String owner, String name) {
+    static @Nullable String unsupportedMessage(String owner, String name) {
         if (!owner.startsWith(TypeNames.CONCURRENT)) {
             return null;
         }
@@ -160,11 +168,11 @@ public final class Rules {
 
     /** Returns the hook for an increment of one of Akka's JVM-wide name counters, or null for any other call. */
     static @Nullable Target counterHook(String className, String owner, String name, String descriptor) {
-        return WITH_GLOBAL_COUNTER.contains(className)
-                        && owner.startsWith("java/util/concurrent/atomic/Atomic")
-                        && (name.equals("getAndIncrement") || name.equals("incrementAndGet"))
-                ? new Target(COUNTER_HOOKS, name, RedirectedCalls.receiver(owner, descriptor))
-                : null;
+        if (!hasGlobalCounter(className) || !owner.startsWith("java/util/concurrent/atomic/Atomic")) {
+            return null;
+        }
+        boolean isIncrement = name.equals("getAndIncrement") || name.equals("incrementAndGet");
+        return isIncrement ? new Target(COUNTER_HOOKS, name, RedirectedCalls.withReceiver(owner, descriptor)) : null;
     }
 
     /** Returns the hook for what may be an update of a {@code ConcurrentHashMap}, or null for any other call. */
@@ -175,9 +183,13 @@ public final class Rules {
             case "java/util/Map" -> MAP_UPDATES.contains(name) && name.startsWith("compute"); // rarely concurrent
             default -> false;
         };
+        if (!isUpdate) {
+            return null;
+        }
         // RingSim's own mapping functions never block, and are on the hot path of ring simulations.
-        return isUpdate && guardsMonitorsOf(className) && !className.startsWith("io/ringsim/")
-                ? new Target(TypeNames.MAP_HOOKS, name, RedirectedCalls.receiver("java/util/Map", descriptor))
+        boolean mayBlockInUpdate = guardsMonitorsOf(className) && !className.startsWith("io/ringsim/");
+        return mayBlockInUpdate
+                ? new Target(TypeNames.MAP_HOOKS, name, RedirectedCalls.withReceiver("java/util/Map", descriptor))
                 : null;
     }
 
@@ -189,7 +201,7 @@ public final class Rules {
     static boolean mayRedirect(String className) {
         return CALLS.isInspected(className)
                 || replacement(className) != null
-                || seed(className) != null
+                || seedHook(className) != null
                 || className.startsWith("java/util/"); // for Collection.parallelStream
     }
 
@@ -215,17 +227,21 @@ public final class Rules {
      * Returns the superclass that application subclasses of {@code type} get in its place, or {@code type} if it is not
      * replaced.
      */
-    static String parent(String type) {
-        var replacement =
-                type.equals("java/util/Random") || type.equals("java/security/SecureRandom") ? null : replacement(type);
+    static String superclassFor(String type) {
+        boolean isRandomGenerator = type.equals("java/util/Random") || type.equals("java/security/SecureRandom");
+        var replacement = isRandomGenerator ? null : replacement(type);
         return replacement == null ? type : replacement;
+    }
+
+    static boolean isReplacedAsSuperclass(String type) {
+        return !superclassFor(type).equals(type);
     }
 
     /**
      * Returns the hook that supplies the time or seed for a no-argument constructor that would read it from the system,
      * or null for other types.
      */
-    static @Nullable Target seed(String type) {
+    static @Nullable Target seedHook(String type) {
         return switch (type) {
             case "java/util/Date" -> new Target(TIME_HOOKS, "currentTimeMillis", "()J");
             case "java/util/Random", "java/util/SplittableRandom" -> new Target(RANDOM_HOOKS, "seed", "()J");
@@ -243,28 +259,31 @@ public final class Rules {
      * executor.
      */
     static boolean needsExecutor(String owner, String name, String descriptor) {
-        return name.endsWith("Async")
-                && (owner.equals(COMPLETABLE_FUTURE) || owner.equals(COMPLETION_STAGE))
-                && !descriptor.contains(EXECUTOR);
+        boolean isFuture = owner.equals(COMPLETABLE_FUTURE) || owner.equals(COMPLETION_STAGE);
+        boolean isAsyncMethod = isFuture && name.endsWith("Async");
+        return isAsyncMethod && !descriptor.contains(EXECUTOR);
     }
 
+    /** Returns the descriptor with an additional last parameter of type {@code Executor}. */
     static String withExecutor(String descriptor) {
         return descriptor.replace(")", EXECUTOR + ")");
     }
 
     /** Returns every redirected call, mapped to the static method that replaces it. */
     public static Map<String, String> all() {
-        return CALLS.all();
+        return CALLS.hooksByCall();
     }
 
     /**
-     * Returns whether Akka iterates over a hash set of this class's instances when it shuts down: the streams of a shared
-     * kill switch, the substreams of an actor or a stage, the associations that Artery flushes, and the tasks of a
-     * shutdown phase. In a Scala set of more than four elements, their identity hash codes would decide the order. With
-     * equal hash codes, the order of insertion does.
+     * Returns whether the class needs a constant hash code, because its identity hash code would make runs differ between
+     * JVMs. There are two such cases.
      *
-     * <p>The hash code of a Protobuf message includes that of its descriptor. Akka Cluster writes its members in the order
-     * of such hash codes and compresses them, so the size of a gossip message would differ between JVMs.
+     * <p>During a shutdown, Akka iterates over hash sets of the streams of a shared kill switch, the substreams of an
+     * actor or a stage, the associations that Artery flushes, and the tasks of a shutdown phase. In a Scala set of more
+     * than four elements, the hash codes decide the order. If all hash codes are equal, the insertion order decides.
+     *
+     * <p>The hash code of a Protobuf message includes the hash code of its descriptor. Akka Cluster writes its members in
+     * the order of such hash codes and compresses them, so the size of a gossip message would differ between JVMs.
      */
     static boolean needsFixedHash(String className) {
         return WITH_FIXED_HASH.contains(className) || className.startsWith(SHUTDOWN_TASK + "$$anon$");

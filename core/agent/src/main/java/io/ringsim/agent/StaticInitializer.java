@@ -15,20 +15,21 @@ final class StaticInitializer extends MethodVisitor {
     StaticInitializer(MethodVisitor next, String type, int version) {
         super(Opcodes.ASM9, next);
         this.type = type;
-        this.hasFrames = (version & 0xFFFF) >= Opcodes.V1_6;
+        int majorVersion = version & 0xFFFF; // the upper half is the minor version
+        this.hasFrames = majorVersion >= Opcodes.V1_6;
     }
 
     @Override
     public void visitCode() {
         super.visitCode();
-        emit("enter");
+        emitHook("enter");
         super.visitLabel(start);
     }
 
     @Override
     public void visitInsn(int opcode) {
         if (opcode == Opcodes.RETURN) {
-            emit("exit");
+            emitHook("exit");
         }
         super.visitInsn(opcode);
     }
@@ -42,12 +43,12 @@ final class StaticInitializer extends MethodVisitor {
         if (hasFrames) {
             super.visitFrame(Opcodes.F_FULL, 0, new Object[0], 1, new Object[] {"java/lang/Throwable"});
         }
-        emit("exit");
+        emitHook("exit");
         super.visitInsn(Opcodes.ATHROW);
         super.visitMaxs(stack, locals);
     }
 
-    private void emit(String hook) {
+    private void emitHook(String hook) {
         super.visitLdcInsn(type);
         super.visitMethodInsn(Opcodes.INVOKESTATIC, TypeNames.INITIALIZER_HOOKS, hook, "(Ljava/lang/String;)V", false);
     }

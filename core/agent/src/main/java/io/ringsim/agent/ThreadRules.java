@@ -19,26 +19,33 @@ final class ThreadRules {
     private ThreadRules() {}
 
     static void addTo(RedirectedCalls calls) {
-        waiting(calls);
-        queues(calls);
-        synchronizers(calls);
-        forkJoin(calls);
-        locks(calls);
-        monitors(calls);
-        futures(calls);
-        executors(calls);
-        threads(calls);
+        addWaits(calls);
+        addFutureWaits(calls);
+        addQueues(calls);
+        addSynchronizers(calls);
+        addForkJoin(calls);
+        addLocks(calls);
+        addSemaphores(calls);
+        addParking(calls);
+        addMonitors(calls);
+        addFutures(calls);
+        addExecutors(calls);
+        addThreads(calls);
     }
 
-    private static void waiting(RedirectedCalls calls) {
-        calls.statics(TIME_HOOKS, "java/lang/Thread", "sleep", "(J)V");
-        calls.statics(TIME_HOOKS, "java/lang/Thread", "sleep", "(JI)V");
-        calls.statics(TIME_HOOKS, "java/lang/Thread", "sleep", "(Ljava/time/Duration;)V");
-        calls.named(TIME_HOOKS, "java/lang/Thread", "yield", "()V", "giveWay");
-        calls.statics(TIME_HOOKS, "java/lang/Thread", "onSpinWait", "()V");
-        calls.virtual(WAIT_HOOKS, "java/util/concurrent/TimeUnit", "sleep", "(J)V");
-        calls.virtual(WAIT_HOOKS, "java/util/concurrent/CountDownLatch", "await", "()V");
-        calls.virtual(WAIT_HOOKS, "java/util/concurrent/CountDownLatch", "await", "(J" + UNIT + ")Z");
+    private static void addWaits(RedirectedCalls calls) {
+        calls.addStatic(TIME_HOOKS, "java/lang/Thread", "sleep", "(J)V");
+        calls.addStatic(TIME_HOOKS, "java/lang/Thread", "sleep", "(JI)V");
+        calls.addStatic(TIME_HOOKS, "java/lang/Thread", "sleep", "(Ljava/time/Duration;)V");
+        calls.addStaticAs(TIME_HOOKS, "java/lang/Thread", "yield", "()V", "giveWay");
+        calls.addStatic(TIME_HOOKS, "java/lang/Thread", "onSpinWait", "()V");
+        calls.addVirtual(WAIT_HOOKS, "java/util/concurrent/TimeUnit", "sleep", "(J)V");
+        calls.addVirtual(WAIT_HOOKS, "java/util/concurrent/CountDownLatch", "await", "()V");
+        calls.addVirtual(WAIT_HOOKS, "java/util/concurrent/CountDownLatch", "await", "(J" + UNIT + ")Z");
+    }
+
+    private static void addFutureWaits(RedirectedCalls calls) {
+        String future = CONCURRENT + "Future";
         for (String type : new String[] {
             "Future",
             "CompletableFuture",
@@ -51,33 +58,24 @@ final class ThreadRules {
             "RecursiveAction",
             "CountedCompleter"
         }) {
-            String owner = CONCURRENT + type;
-            calls.put(
-                    WAIT_HOOKS,
-                    owner,
-                    "get",
-                    "()Ljava/lang/Object;",
-                    "get",
-                    RedirectedCalls.receiver(CONCURRENT + "Future", "()Ljava/lang/Object;"));
-            String timed = "(J" + UNIT + ")Ljava/lang/Object;";
-            calls.put(WAIT_HOOKS, owner, "get", timed, "get", RedirectedCalls.receiver(CONCURRENT + "Future", timed));
+            calls.addInherited(WAIT_HOOKS, CONCURRENT + type, future, "get()Ljava/lang/Object;");
+            calls.addInherited(WAIT_HOOKS, CONCURRENT + type, future, "get(J" + UNIT + ")Ljava/lang/Object;");
         }
-        calls.virtual(WAIT_HOOKS, COMPLETABLE_FUTURE, "join", "()Ljava/lang/Object;");
-        String awaited = "(Lscala/concurrent/Awaitable;Lscala/concurrent/duration/Duration;)";
+        calls.addVirtual(WAIT_HOOKS, COMPLETABLE_FUTURE, "join", "()Ljava/lang/Object;");
+        String awaitParameters = "(Lscala/concurrent/Awaitable;Lscala/concurrent/duration/Duration;)";
         for (String method : new String[] {"result", "ready"}) {
             String descriptor =
-                    awaited + (method.equals("result") ? "Ljava/lang/Object;" : "Lscala/concurrent/Awaitable;");
-            calls.statics(WAIT_HOOKS, "scala/concurrent/Await", method, descriptor);
-            String receiver = RedirectedCalls.receiver("java/lang/Object", descriptor);
-            calls.put(WAIT_HOOKS, "scala/concurrent/Await$", method, descriptor, method, receiver);
+                    awaitParameters + (method.equals("result") ? "Ljava/lang/Object;" : "Lscala/concurrent/Awaitable;");
+            calls.addStatic(WAIT_HOOKS, "scala/concurrent/Await", method, descriptor);
+            calls.addInherited(WAIT_HOOKS, "scala/concurrent/Await$", "java/lang/Object", method + descriptor);
         }
     }
 
-    private static void queues(RedirectedCalls calls) {
+    private static void addQueues(RedirectedCalls calls) {
         String delayed = "L" + CONCURRENT + "Delayed;";
-        methods(calls, WAIT_HOOKS, CONCURRENT + "DelayQueue", "take()" + delayed, "poll(J" + UNIT + ")" + delayed);
+        calls.addVirtuals(WAIT_HOOKS, CONCURRENT + "DelayQueue", "take()" + delayed, "poll(J" + UNIT + ")" + delayed);
         String reference = "Ljava/lang/ref/Reference;";
-        methods(calls, WAIT_HOOKS, "java/lang/ref/ReferenceQueue", "remove()" + reference, "remove(J)" + reference);
+        calls.addVirtuals(WAIT_HOOKS, "java/lang/ref/ReferenceQueue", "remove()" + reference, "remove(J)" + reference);
         for (String type : new String[] {
             "BlockingQueue",
             "BlockingDeque",
@@ -88,53 +86,38 @@ final class ThreadRules {
             "TransferQueue",
             "LinkedTransferQueue"
         }) {
-            String timed = "(J" + UNIT + ")Ljava/lang/Object;";
-            String queue = CONCURRENT + "BlockingQueue";
-            calls.put(WAIT_HOOKS, CONCURRENT + type, "poll", timed, "poll", RedirectedCalls.receiver(queue, timed));
-            calls.put(
-                    WAIT_HOOKS,
-                    CONCURRENT + type,
-                    "take",
-                    "()Ljava/lang/Object;",
-                    "take",
-                    RedirectedCalls.receiver(queue, "()Ljava/lang/Object;"));
-            calls.inherited(WAIT_HOOKS, CONCURRENT + type, queue, "put(Ljava/lang/Object;)V");
-            calls.inherited(WAIT_HOOKS, CONCURRENT + type, queue, "offer(Ljava/lang/Object;J" + UNIT + ")Z");
-            if (type.endsWith("Deque")) {
-                String put = "(Ljava/lang/Object;)V";
-                String offer = "(Ljava/lang/Object;J" + UNIT + ")Z";
-                for (String method : new String[] {
-                    "takeLast()Ljava/lang/Object;", "pollLast" + timed, "putFirst" + put, "offerFirst" + offer
-                }) {
-                    calls.inherited(WAIT_HOOKS, CONCURRENT + type, CONCURRENT + "BlockingDeque", method);
-                }
-                calls.put(WAIT_HOOKS, CONCURRENT + type, "putLast", put, "put", RedirectedCalls.receiver(queue, put));
-                calls.put(
-                        WAIT_HOOKS,
-                        CONCURRENT + type,
-                        "offerLast",
-                        offer,
-                        "offer",
-                        RedirectedCalls.receiver(queue, offer));
-                calls.put(
-                        WAIT_HOOKS,
-                        CONCURRENT + type,
-                        "pollFirst",
-                        timed,
-                        "poll",
-                        RedirectedCalls.receiver(queue, timed));
-                calls.put(
-                        WAIT_HOOKS,
-                        CONCURRENT + type,
-                        "takeFirst",
-                        "()Ljava/lang/Object;",
-                        "take",
-                        RedirectedCalls.receiver(queue, "()Ljava/lang/Object;"));
-            }
+            addBlockingQueue(calls, CONCURRENT + type);
         }
     }
 
-    private static void locks(RedirectedCalls calls) {
+    private static void addBlockingQueue(RedirectedCalls calls, String owner) {
+        String queue = CONCURRENT + "BlockingQueue";
+        String pollDescriptor = "(J" + UNIT + ")Ljava/lang/Object;";
+        String takeDescriptor = "()Ljava/lang/Object;";
+        String putDescriptor = "(Ljava/lang/Object;)V";
+        String offerDescriptor = "(Ljava/lang/Object;J" + UNIT + ")Z";
+        calls.addInherited(WAIT_HOOKS, owner, queue, "poll" + pollDescriptor);
+        calls.addInherited(WAIT_HOOKS, owner, queue, "take" + takeDescriptor);
+        calls.addInherited(WAIT_HOOKS, owner, queue, "put" + putDescriptor);
+        calls.addInherited(WAIT_HOOKS, owner, queue, "offer" + offerDescriptor);
+        if (!owner.endsWith("Deque")) {
+            return;
+        }
+
+        String deque = CONCURRENT + "BlockingDeque";
+        calls.addInherited(WAIT_HOOKS, owner, deque, "takeLast" + takeDescriptor);
+        calls.addInherited(WAIT_HOOKS, owner, deque, "pollLast" + pollDescriptor);
+        calls.addInherited(WAIT_HOOKS, owner, deque, "putFirst" + putDescriptor);
+        calls.addInherited(WAIT_HOOKS, owner, deque, "offerFirst" + offerDescriptor);
+
+        // These methods of a deque are equivalent to those of a queue, and share their hooks.
+        calls.addInheritedAs(WAIT_HOOKS, owner, queue, "putLast" + putDescriptor, "put");
+        calls.addInheritedAs(WAIT_HOOKS, owner, queue, "offerLast" + offerDescriptor, "offer");
+        calls.addInheritedAs(WAIT_HOOKS, owner, queue, "pollFirst" + pollDescriptor, "poll");
+        calls.addInheritedAs(WAIT_HOOKS, owner, queue, "takeFirst" + takeDescriptor, "take");
+    }
+
+    private static void addLocks(RedirectedCalls calls) {
         String lock = CONCURRENT + "locks/Lock";
         for (String type : new String[] {
             "Lock", "ReentrantLock", "ReentrantReadWriteLock$ReadLock", "ReentrantReadWriteLock$WriteLock"
@@ -147,18 +130,20 @@ final class ThreadRules {
                 "tryLock(J" + UNIT + ")Z",
                 "newCondition()L" + CONCURRENT + "locks/Condition;"
             }) {
-                calls.inherited(LOCK_HOOKS, CONCURRENT + "locks/" + type, lock, method);
+                calls.addInherited(LOCK_HOOKS, CONCURRENT + "locks/" + type, lock, method);
             }
         }
         String condition = "(L" + CONCURRENT + "locks/Condition;)";
         for (String type : new String[] {"ReentrantLock", "ReentrantReadWriteLock"}) {
-            methods(
-                    calls,
+            calls.addVirtuals(
                     LOCK_HOOKS,
                     CONCURRENT + "locks/" + type,
                     "hasWaiters" + condition + "Z",
                     "getWaitQueueLength" + condition + "I");
         }
+    }
+
+    private static void addSemaphores(RedirectedCalls calls) {
         String semaphore = CONCURRENT + "Semaphore";
         for (String method : new String[] {
             "acquire()V",
@@ -168,53 +153,50 @@ final class ThreadRules {
             "tryAcquire(J" + UNIT + ")Z",
             "tryAcquire(IJ" + UNIT + ")Z"
         }) {
-            calls.inherited(LOCK_HOOKS, semaphore, semaphore, method);
+            calls.addInherited(LOCK_HOOKS, semaphore, semaphore, method);
         }
-        String support = CONCURRENT + "locks/LockSupport";
-        calls.statics(LOCK_HOOKS, support, "park", "()V");
-        calls.statics(LOCK_HOOKS, support, "park", "(Ljava/lang/Object;)V");
-        calls.statics(LOCK_HOOKS, support, "parkNanos", "(J)V");
-        calls.statics(LOCK_HOOKS, support, "parkNanos", "(Ljava/lang/Object;J)V");
-        calls.statics(LOCK_HOOKS, support, "parkUntil", "(J)V");
-        calls.statics(LOCK_HOOKS, support, "parkUntil", "(Ljava/lang/Object;J)V");
-        calls.statics(LOCK_HOOKS, support, "unpark", "(L" + THREAD + ";)V");
     }
 
-    private static void monitors(RedirectedCalls calls) {
-        calls.virtual(MONITOR_HOOKS, CONCURRENT + "TimeUnit", "timedWait", "(Ljava/lang/Object;J)V");
+    private static void addParking(RedirectedCalls calls) {
+        String lockSupport = CONCURRENT + "locks/LockSupport";
+        calls.addStatic(LOCK_HOOKS, lockSupport, "park", "()V");
+        calls.addStatic(LOCK_HOOKS, lockSupport, "park", "(Ljava/lang/Object;)V");
+        calls.addStatic(LOCK_HOOKS, lockSupport, "parkNanos", "(J)V");
+        calls.addStatic(LOCK_HOOKS, lockSupport, "parkNanos", "(Ljava/lang/Object;J)V");
+        calls.addStatic(LOCK_HOOKS, lockSupport, "parkUntil", "(J)V");
+        calls.addStatic(LOCK_HOOKS, lockSupport, "parkUntil", "(Ljava/lang/Object;J)V");
+        calls.addStatic(LOCK_HOOKS, lockSupport, "unpark", "(L" + THREAD + ";)V");
+    }
+
+    private static void addMonitors(RedirectedCalls calls) {
+        calls.addVirtual(MONITOR_HOOKS, CONCURRENT + "TimeUnit", "timedWait", "(Ljava/lang/Object;J)V");
         for (String method : new String[] {"wait()V", "wait(J)V", "wait(JI)V", "notify()V", "notifyAll()V"}) {
-            calls.inherited(MONITOR_HOOKS, "java/lang/Object", "java/lang/Object", method);
+            calls.addInherited(MONITOR_HOOKS, "java/lang/Object", "java/lang/Object", method);
         }
     }
 
-    private static void futures(RedirectedCalls calls) {
+    private static void addFutures(RedirectedCalls calls) {
         String future = "Ljava/util/concurrent/CompletableFuture;";
-        calls.statics(FUTURE_HOOKS, COMPLETABLE_FUTURE, "supplyAsync", "(Ljava/util/function/Supplier;)" + future);
-        calls.statics(FUTURE_HOOKS, COMPLETABLE_FUTURE, "runAsync", "(Ljava/lang/Runnable;)" + future);
-        calls.statics(FUTURE_HOOKS, COMPLETABLE_FUTURE, "delayedExecutor", "(J" + UNIT + ")" + EXECUTOR);
-        calls.statics(FUTURE_HOOKS, COMPLETABLE_FUTURE, "delayedExecutor", "(J" + UNIT + EXECUTOR + ")" + EXECUTOR);
-        calls.virtual(FUTURE_HOOKS, COMPLETABLE_FUTURE, "orTimeout", "(J" + UNIT + ")" + future);
-        calls.virtual(
+        calls.addStatic(FUTURE_HOOKS, COMPLETABLE_FUTURE, "supplyAsync", "(Ljava/util/function/Supplier;)" + future);
+        calls.addStatic(FUTURE_HOOKS, COMPLETABLE_FUTURE, "runAsync", "(Ljava/lang/Runnable;)" + future);
+        calls.addStatic(FUTURE_HOOKS, COMPLETABLE_FUTURE, "delayedExecutor", "(J" + UNIT + ")" + EXECUTOR);
+        calls.addStatic(FUTURE_HOOKS, COMPLETABLE_FUTURE, "delayedExecutor", "(J" + UNIT + EXECUTOR + ")" + EXECUTOR);
+        calls.addVirtual(FUTURE_HOOKS, COMPLETABLE_FUTURE, "orTimeout", "(J" + UNIT + ")" + future);
+        calls.addVirtual(
                 FUTURE_HOOKS, COMPLETABLE_FUTURE, "completeOnTimeout", "(Ljava/lang/Object;J" + UNIT + ")" + future);
-        String global = "()Lscala/concurrent/ExecutionContextExecutor;";
-        calls.named(FUTURE_HOOKS, "scala/concurrent/ExecutionContext", "global", global, "global");
-        calls.put(
-                FUTURE_HOOKS,
-                "scala/concurrent/ExecutionContext$",
-                "global",
-                global,
-                "global",
-                RedirectedCalls.receiver("java/lang/Object", global));
-        calls.put(
+        String globalDescriptor = "()Lscala/concurrent/ExecutionContextExecutor;";
+        calls.addStatic(FUTURE_HOOKS, "scala/concurrent/ExecutionContext", "global", globalDescriptor);
+        calls.addInherited(
+                FUTURE_HOOKS, "scala/concurrent/ExecutionContext$", "java/lang/Object", "global" + globalDescriptor);
+        calls.addInheritedAs(
                 FUTURE_HOOKS,
                 "scala/concurrent/ExecutionContext$Implicits$",
-                "global",
-                "()Lscala/concurrent/ExecutionContext;",
-                "globalContext",
-                RedirectedCalls.receiver("java/lang/Object", "()Lscala/concurrent/ExecutionContext;"));
+                "java/lang/Object",
+                "global()Lscala/concurrent/ExecutionContext;",
+                "globalContext");
     }
 
-    private static void executors(RedirectedCalls calls) {
+    private static void addExecutors(RedirectedCalls calls) {
         String factory = "Ljava/util/concurrent/ThreadFactory;";
         for (String method : new String[] {
             "newFixedThreadPool(I)",
@@ -228,7 +210,7 @@ final class ThreadRules {
             "newThreadPerTaskExecutor(" + factory + ")",
             "newVirtualThreadPerTaskExecutor()"
         }) {
-            executor(method, "ExecutorService", calls);
+            addExecutorFactory(method, "ExecutorService", calls);
         }
         for (String method : new String[] {
             "newSingleThreadScheduledExecutor()",
@@ -236,18 +218,18 @@ final class ThreadRules {
             "newScheduledThreadPool(I)",
             "newScheduledThreadPool(I" + factory + ")"
         }) {
-            executor(method, "ScheduledExecutorService", calls);
+            addExecutorFactory(method, "ScheduledExecutorService", calls);
         }
     }
 
-    private static void executor(String method, String type, RedirectedCalls calls) {
-        int bracket = method.indexOf('(');
-        String descriptor = method.substring(bracket) + "L" + CONCURRENT + type + ";";
-        calls.statics(THREAD_HOOKS, CONCURRENT + "Executors", method.substring(0, bracket), descriptor);
+    private static void addExecutorFactory(String method, String type, RedirectedCalls calls) {
+        int nameLength = method.indexOf('(');
+        String descriptor = method.substring(nameLength) + "L" + CONCURRENT + type + ";";
+        calls.addStatic(THREAD_HOOKS, CONCURRENT + "Executors", method.substring(0, nameLength), descriptor);
     }
 
-    private static void threads(RedirectedCalls calls) {
-        calls.virtual(THREAD_HOOKS, THREAD, "start", "()V");
+    private static void addThreads(RedirectedCalls calls) {
+        calls.addVirtual(THREAD_HOOKS, THREAD, "start", "()V");
         for (String method : new String[] {
             "join()V",
             "join(J)V",
@@ -257,39 +239,37 @@ final class ThreadRules {
             "isAlive()Z",
             "interrupt()V"
         }) {
-            calls.inherited(THREAD_HOOKS, THREAD, THREAD, method);
+            calls.addInherited(THREAD_HOOKS, THREAD, THREAD, method);
         }
-        calls.statics(THREAD_HOOKS, THREAD, "currentThread", "()L" + THREAD + ";");
-        calls.virtual(THREAD_HOOKS, CONCURRENT + "TimeUnit", "timedJoin", "(L" + THREAD + ";J)V");
+        calls.addStatic(THREAD_HOOKS, THREAD, "currentThread", "()L" + THREAD + ";");
+        calls.addVirtual(THREAD_HOOKS, CONCURRENT + "TimeUnit", "timedJoin", "(L" + THREAD + ";J)V");
         String timerTask = "java/util/TimerTask";
-        calls.inherited(THREAD_HOOKS, timerTask, timerTask, "cancel()Z");
-        String started = "(Ljava/lang/Runnable;)L" + THREAD + ";";
+        calls.addInherited(THREAD_HOOKS, timerTask, timerTask, "cancel()Z");
+        String runnableToThread = "(Ljava/lang/Runnable;)L" + THREAD + ";";
         String factory = "()Ljava/util/concurrent/ThreadFactory;";
-        calls.statics(THREAD_HOOKS, THREAD, "startVirtualThread", started);
+        calls.addStatic(THREAD_HOOKS, THREAD, "startVirtualThread", runnableToThread);
         for (String builder : new String[] {"$Builder", "$Builder$OfVirtual", "$Builder$OfPlatform"}) {
-            for (String method : new String[] {"start" + started, "unstarted" + started, "factory" + factory}) {
-                calls.inherited(THREAD_HOOKS, THREAD + builder, "java/lang/Object", method);
+            for (String method :
+                    new String[] {"start" + runnableToThread, "unstarted" + runnableToThread, "factory" + factory}) {
+                calls.addInherited(THREAD_HOOKS, THREAD + builder, "java/lang/Object", method);
             }
         }
     }
 
-    private static void synchronizers(RedirectedCalls calls) {
-        methods(
-                calls,
+    private static void addSynchronizers(RedirectedCalls calls) {
+        calls.addVirtuals(
                 SYNCHRONIZER_HOOKS,
                 CONCURRENT + "Phaser",
                 "arriveAndAwaitAdvance()I",
                 "awaitAdvance(I)I",
                 "awaitAdvanceInterruptibly(I)I",
                 "awaitAdvanceInterruptibly(IJ" + UNIT + ")I");
-        methods(
-                calls,
+        calls.addVirtuals(
                 SYNCHRONIZER_HOOKS,
                 CONCURRENT + "Exchanger",
                 "exchange(Ljava/lang/Object;)Ljava/lang/Object;",
                 "exchange(Ljava/lang/Object;J" + UNIT + ")Ljava/lang/Object;");
-        methods(
-                calls,
+        calls.addVirtuals(
                 SYNCHRONIZER_HOOKS,
                 CONCURRENT + "locks/StampedLock",
                 "readLock()J",
@@ -300,29 +280,23 @@ final class ThreadRules {
                 "tryWriteLock(J" + UNIT + ")J");
     }
 
-    private static void forkJoin(RedirectedCalls calls) {
+    private static void addForkJoin(RedirectedCalls calls) {
         String pool = CONCURRENT + "ForkJoinPool";
-        calls.statics(FORK_JOIN_HOOKS, pool, "commonPool", "()L" + pool + ";");
-        calls.statics(FORK_JOIN_HOOKS, pool, "getCommonPoolParallelism", "()I");
-        calls.statics(FORK_JOIN_HOOKS, pool, "managedBlock", "(L" + pool + "$ManagedBlocker;)V");
+        calls.addStatic(FORK_JOIN_HOOKS, pool, "commonPool", "()L" + pool + ";");
+        calls.addStatic(FORK_JOIN_HOOKS, pool, "getCommonPoolParallelism", "()I");
+        calls.addStatic(FORK_JOIN_HOOKS, pool, "managedBlock", "(L" + pool + "$ManagedBlocker;)V");
         String task = "L" + CONCURRENT + "ForkJoinTask;";
         for (String type : new String[] {"ForkJoinTask", "RecursiveTask", "RecursiveAction", "CountedCompleter"}) {
             for (String method : new String[] {
                 "fork()" + task, "join()Ljava/lang/Object;", "quietlyJoin()V", "invoke()Ljava/lang/Object;"
             }) {
-                calls.inherited(FORK_JOIN_HOOKS, CONCURRENT + type, CONCURRENT + "ForkJoinTask", method);
+                calls.addInherited(FORK_JOIN_HOOKS, CONCURRENT + type, CONCURRENT + "ForkJoinTask", method);
             }
             for (String descriptor : new String[] {
                 "(" + task + task + ")V", "([" + task + ")V", "(Ljava/util/Collection;)Ljava/util/Collection;"
             }) {
-                calls.statics(FORK_JOIN_HOOKS, CONCURRENT + type, "invokeAll", descriptor);
+                calls.addStatic(FORK_JOIN_HOOKS, CONCURRENT + type, "invokeAll", descriptor);
             }
-        }
-    }
-
-    private static void methods(RedirectedCalls calls, String hooks, String owner, String... methods) {
-        for (String method : methods) {
-            calls.inherited(hooks, owner, owner, method);
         }
     }
 }

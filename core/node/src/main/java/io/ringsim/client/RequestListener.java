@@ -11,6 +11,7 @@ import org.apiguardian.api.API;
 @FunctionalInterface
 @API(status = API.Status.INTERNAL)
 public interface RequestListener {
+    /** The type of a client request: a single-partition read, a range read, or any write. */
     enum Kind {
         READ,
         RANGE,
@@ -82,10 +83,13 @@ public interface RequestListener {
     /** Called when hints or batchlog entries are discarded without being delivered. */
     default void onDiscarded(Discard reason, int count) {}
 
-    /** Called when a read asks another replica because those that it chose are late. */
+    /** Called when a read queries an additional replica, because the replicas that it queried first are late. */
     default void onSpeculated() {}
 
-    /** Returns the total time for which simulated clients have left out requests to send only a sample; by default 0. */
+    /**
+     * Returns the total time in nanoseconds during which simulated clients sent no requests, because they simulate only
+     * a sample of the workload. The default is 0.
+     */
     default long skippedNanos() {
         return 0;
     }

@@ -8,6 +8,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import org.apiguardian.api.API;
 
 /**
@@ -20,13 +21,13 @@ public final class RequestTrace implements Tracing {
     public static final String OUTGOING = "MessagingService-Outgoing-";
 
     /** Limits the size of a trace, because one page of a range read can involve many replicas. */
-    private static final int STEPS_MAX = 1_000;
+    private static final int MAX_STEPS = 1_000;
 
     private final String session;
     private final NodeId node;
     private final Clock clock;
     private final long startNanos;
-    private final long started;
+    private final long startMicros;
     private final List<TraceStep> steps = new ArrayList<>();
 
     /** Starts the trace of a request that the node has just received. */
@@ -35,19 +36,19 @@ public final class RequestTrace implements Tracing {
         this.node = node;
         this.clock = clock;
         this.startNanos = clock.nanos();
-        this.started = micros();
+        this.startMicros = nowMicros();
     }
 
     public String session() {
         return session;
     }
 
-    private long micros() {
+    private long nowMicros() {
         return ChronoUnit.MICROS.between(Instant.EPOCH, clock.instant());
     }
 
-    private long elapsed() {
-        return (clock.nanos() - startNanos) / 1_000;
+    private long elapsedMicros() {
+        return TimeUnit.NANOSECONDS.toMicros(clock.nanos() - startNanos);
     }
 
     /** Adds an event of the stage that serves the client's request. */
@@ -57,32 +58,32 @@ public final class RequestTrace implements Tracing {
     }
 
     @Override
-    public Tracing on(Stage stage) {
+    public Tracing forStage(Stage stage) {
         return activity -> step(activity, stage.thread());
     }
 
     /** Adds the event of sending a message to a peer. */
-    public void sending(String verb, NodeId peer) {
+    public void recordSending(String verb, NodeId peer) {
         step("Sending " + verb + " message to " + peer, OUTGOING + peer);
     }
 
     /** Adds the event of receiving a message from a peer. */
-    public void received(String verb, NodeId peer) {
+    public void recordReceived(String verb, NodeId peer) {
         step(verb + " message received from " + peer, "MessagingService-Incoming-" + peer);
     }
 
     private synchronized void step(String activity, String thread) {
-        add(List.of(new TraceStep(node, micros(), elapsed(), activity, thread)));
+        add(List.of(new TraceStep(node, nowMicros(), elapsedMicros(), activity, thread)));
     }
 
     /** Adds the trace events that a replica returned. The last event of a full trace says that it is truncated. */
     public synchronized void add(List<TraceStep> replicaSteps) {
         for (var step : replicaSteps) {
-            if (steps.size() < STEPS_MAX) {
+            if (steps.size() < MAX_STEPS) {
                 steps.add(step);
-            } else if (steps.size() == STEPS_MAX) {
-                var notice = "Trace truncated after " + STEPS_MAX + " events";
-                steps.add(new TraceStep(node, micros(), elapsed(), notice, Stage.NATIVE_TRANSPORT.thread()));
+            } else if (steps.size() == MAX_STEPS) {
+                var notice = "Trace truncated after " + MAX_STEPS + " events";
+                steps.add(new TraceStep(node, nowMicros(), elapsedMicros(), notice, Stage.NATIVE_TRANSPORT.thread()));
             }
         }
     }
@@ -95,7 +96,7 @@ public final class RequestTrace implements Tracing {
     }
 
     /** Returns the completed trace. Called just before the response is sent to the client. */
-    public TracedRequest ended(String client, String request, List<TracedRequest.Parameter> parameters) {
-        return new TracedRequest(session, node, client, request, parameters, started, elapsed(), steps());
+    public TracedRequest finish(String client, String request, List<TracedRequest.Parameter> parameters) {
+        return new TracedRequest(session, node, client, request, parameters, startMicros, elapsedMicros(), steps());
     }
 }

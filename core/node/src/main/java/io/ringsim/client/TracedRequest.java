@@ -49,7 +49,7 @@ public record TracedRequest(
         return text.length() <= MAX_TEXT_LENGTH ? text : text.substring(0, MAX_TEXT_LENGTH) + "...";
     }
 
-    public TracedRequest with(List<TraceStep> newSteps) {
+    public TracedRequest withSteps(List<TraceStep> newSteps) {
         return new TracedRequest(session, coordinator, client, request, parameters, started, duration, newSteps);
     }
 }

@@ -61,16 +61,16 @@ final class BatchCoordinator {
 
     private final ActorContext<Replicas.Event> context;
     private final Setup setup;
-    private final TreeSet<NodeId> replicas = new TreeSet<>();
+    private final TreeSet<NodeId> acknowledgedReplicas = new TreeSet<>();
     private final SortedMap<NodeId, Rejection> rejections = new TreeMap<>();
-    private final TreeSet<NodeId> stored = new TreeSet<>();
-    private final List<NodeId> contacted;
-    private int written;
+    private final TreeSet<NodeId> storedOn = new TreeSet<>();
+    private final List<NodeId> contactedBatchlogNodes;
+    private int completedWrites;
 
     private BatchCoordinator(ActorContext<Replicas.Event> context, Setup setup) {
         this.context = context;
         this.setup = setup;
-        this.contacted = new ArrayList<>(setup.batchlogNodes());
+        this.contactedBatchlogNodes = new ArrayList<>(setup.batchlogNodes());
     }
 
     static Behavior<Replicas.Event> create(Setup setup) {
@@ -82,13 +82,8 @@ final class BatchCoordinator {
     }
 
     private void sendToBatchlogNodes(StorageMessage message) {
-        int open = setup.writes().size() - written;
-        if (message instanceof RemoveBatch
-                && !Assertion.BATCH_IS_REMOVED_LAST.check(open == 0, "%s writes are open", open)) {
-            return;
-        }
         var self = setup.replicas().self();
-        for (var batchlogNode : contacted) {
+        for (var batchlogNode : contactedBatchlogNodes) {
             if (batchlogNode.equals(self)) {
                 setup.coordinator().tell(new Coordinator.FromPeer(self, message));
             } else {
@@ -98,8 +93,9 @@ final class BatchCoordinator {
     }
 
     /**
-     * Waits for the batchlog nodes, then starts the writes. [StorageProxy#syncWriteToBatchlog] A node that rejects the entry,
-     * as with a full disk, counts as down: Cassandra would have stopped it.
+     * Sends the entry to the batchlog nodes, waits for their responses, and then starts the writes. A node that rejects
+     * the entry, for example because its disk is full, counts as down, because Cassandra would have stopped such a
+     * node. [StorageProxy#syncWriteToBatchlog]
      */
     private Behavior<Replicas.Event> storingBatchlog() {
         sendToBatchlogNodes(new StoreBatch(setup.id(), setup.writes()));
@@ -108,7 +104,7 @@ final class BatchCoordinator {
                 .onMessageEquals(
                         TimedOut.INSTANCE,
                         () -> end(new WriteTimedOut(
-                                batchlogLevel(), stored.size(), setup.batchlogResponses(), WriteType.BATCH_LOG)))
+                                batchlogLevel(), storedOn.size(), setup.batchlogResponses(), WriteType.BATCH_LOG)))
                 .build();
     }
 
@@ -116,17 +112,17 @@ final class BatchCoordinator {
         if (answered.answer() instanceof StorageMessage.Refused refused) {
             rejections.put(answered.replica(), refused.reason());
         } else {
-            stored.add(answered.replica());
+            storedOn.add(answered.replica());
         }
-        if (rejections.size() == contacted.size()) {
+        if (rejections.size() == contactedBatchlogNodes.size()) {
             askOtherPeers();
         }
-        int able = contacted.size() - rejections.size();
-        if (able == 0) {
+        int usableNodes = contactedBatchlogNodes.size() - rejections.size();
+        if (usableNodes == 0) {
             return end(new WriteOutcome.WriteFailed(
-                    batchlogLevel(), 0, setup.batchlogResponses(), WriteType.BATCH_LOG, rejections));
+                    batchlogLevel(), /* received= */ 0, setup.batchlogResponses(), WriteType.BATCH_LOG, rejections));
         }
-        if (stored.size() < Math.min(able, setup.batchlogResponses())) {
+        if (storedOn.size() < Math.min(usableNodes, setup.batchlogResponses())) {
             return Behaviors.same();
         }
         Probe.BATCH_LOGGED.reach();
@@ -136,15 +132,15 @@ final class BatchCoordinator {
     /** Sends the entry to further live peers of the same datacenter, if there are any. */
     private void askOtherPeers() {
         var view = setup.ring().view();
-        var datacenter = view.location(contacted.get(0)).datacenter();
+        var datacenter = view.location(contactedBatchlogNodes.get(0)).datacenter();
         var others = view.ring().nodes().stream()
                 .filter(node ->
                         setup.ring().up().contains(node) && !setup.ring().hasHandedOver(node))
-                .filter(node -> !contacted.contains(node)
+                .filter(node -> !contactedBatchlogNodes.contains(node)
                         && view.location(node).datacenter().equals(datacenter))
                 .limit(setup.batchlogNodes().size())
                 .toList();
-        contacted.addAll(others);
+        contactedBatchlogNodes.addAll(others);
         others.forEach(node -> setup.replicas().node().send(node, new StoreBatch(setup.id(), setup.writes())));
     }
 
@@ -155,15 +151,16 @@ final class BatchCoordinator {
     /** Starts all writes of the batch and waits for their outcomes. */
     private Behavior<Replicas.Event> writing() {
         var outcomes = context.messageAdapter(WriteOutcome.class, WriteFinished::new);
-        setup.writes()
-                .forEach(write -> setup.coordinator()
-                        .tell(setup.replicas()
-                                .traced(new Coordinator.Substep(
-                                        new Coordinator.Write(write, setup.level(), setup.ring(), outcomes)))));
+        for (var mutation : setup.writes()) {
+            var write = new Coordinator.Write(mutation, setup.level(), setup.ring(), outcomes);
+            setup.coordinator().tell(setup.replicas().traced(new Coordinator.Substep(write)));
+        }
         return Behaviors.receive(Replicas.Event.class)
                 .onMessage(WriteFinished.class, finished -> onOutcome(finished.outcome()))
-                .onMessage(Answered.class, stored -> Behaviors.same())
-                .onMessageEquals(TimedOut.INSTANCE, () -> end(new WriteTimedOut(setup.level(), 0, 1, setup.type())))
+                .onMessage(Answered.class, lateResponse -> Behaviors.same())
+                .onMessageEquals(
+                        TimedOut.INSTANCE,
+                        () -> end(new WriteTimedOut(setup.level(), /* received= */ 0, /* required= */ 1, setup.type())))
                 .build();
     }
 
@@ -171,16 +168,23 @@ final class BatchCoordinator {
         if (outcome instanceof WriteTimedOut timedOut) {
             return end(new WriteTimedOut(timedOut.level(), timedOut.received(), timedOut.required(), setup.type()));
         }
-        if (!(outcome instanceof Written done)) {
+        if (!(outcome instanceof Written written)) {
             return end(outcome);
         }
-        replicas.addAll(done.replicas());
-        written++;
-        if (written < setup.writes().size()) {
+        acknowledgedReplicas.addAll(written.replicas());
+        completedWrites++;
+        if (completedWrites < setup.writes().size()) {
             return Behaviors.same();
         }
-        sendToBatchlogNodes(new RemoveBatch(setup.id()));
-        return end(new Written(List.copyOf(replicas)));
+        removeBatchlogEntry();
+        return end(new Written(List.copyOf(acknowledgedReplicas)));
+    }
+
+    private void removeBatchlogEntry() {
+        int unfinishedWrites = setup.writes().size() - completedWrites;
+        if (Assertion.BATCH_IS_REMOVED_LAST.check(unfinishedWrites == 0, "%s writes are open", unfinishedWrites)) {
+            sendToBatchlogNodes(new RemoveBatch(setup.id()));
+        }
     }
 
     private Behavior<Replicas.Event> end(WriteOutcome outcome) {

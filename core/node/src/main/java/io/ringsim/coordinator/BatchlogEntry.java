@@ -23,10 +23,10 @@ import java.util.function.Consumer;
  * arrives in time, this node replays the batch, and retries until every replica has it. [batchlog/BatchlogManager]
  */
 final class BatchlogEntry {
-    /** The write timestamps of an entry, whose id is never used again. */
-    private static final long STORED = 1;
+    /** Constant write timestamps suffice, because the id of a removed entry is never used again. */
+    private static final long STORE_TIMESTAMP = 1;
 
-    private static final long REMOVED = 2;
+    private static final long REMOVE_TIMESTAMP = 2;
 
     /**
      * The number of replay timeouts after which the remaining writes are left to hinted handoff. The limit is needed
@@ -44,12 +44,14 @@ final class BatchlogEntry {
         INSTANCE
     }
 
+    /** Signals that the replay delay has elapsed. */
     private enum Due implements Command {
         INSTANCE
     }
 
     private record Replayed(WriteOutcome outcome) implements Command {}
 
+    /** The store's reply to the write of the entry, or to the creation of the table. */
     private record Done(LocalStore.ApplyOutcome outcome) implements Command {}
 
     /**
@@ -80,6 +82,7 @@ final class BatchlogEntry {
     private final ActorContext<Command> context;
     private final TimerScheduler<Command> timers;
     private final Setup setup;
+    private boolean hasTriedToCreateTable;
     private int timeouts;
     private int rejectedRounds;
     private boolean isRoundRejected;
@@ -96,52 +99,51 @@ final class BatchlogEntry {
      * @param reply receives the response to the coordinator, once the entry is persisted or rejected
      */
     static Behavior<Command> create(Setup setup, Consumer<StorageMessage.Response> reply) {
-        return Behaviors.setup(context ->
-                Behaviors.withTimers(timers -> new BatchlogEntry(context, timers, setup).storing(true, reply)));
+        return Behaviors.setup(
+                context -> Behaviors.withTimers(timers -> new BatchlogEntry(context, timers, setup).storing(reply)));
     }
 
     /** Resumes an entry that was loaded from disk after a restart. */
-    static Behavior<Command> loaded(Setup setup) {
+    static Behavior<Command> resume(Setup setup) {
         Probe.BATCH_RESTORED.reach();
         return Behaviors.setup(context -> Behaviors.withTimers(timers -> new BatchlogEntry(context, timers, setup)
                 .awaitingRemoval(setup.batch().writes())));
     }
 
-    /**
-     * Waits for the entry to be persisted. If the store rejects it, the actor reports the reason and stops.
-     *
-     * @param createTable whether to create the batchlog table and retry if the store rejects the write
-     */
-    private Behavior<Command> storing(boolean createTable, Consumer<StorageMessage.Response> reply) {
+    /** Writes the entry to the store, and waits for the outcome. */
+    private Behavior<Command> storing(Consumer<StorageMessage.Response> reply) {
         var table = setup.table();
-        table.put(setup.id().id(), row(setup.id()), STORED, table.encode(setup.batch()), done());
+        table.put(setup.id().id(), row(setup.id()), STORE_TIMESTAMP, table.encode(setup.batch()), storeAdapter());
         return Behaviors.receive(Command.class)
                 .onMessageEquals(Drop.INSTANCE, this::remove)
-                .onMessage(Done.class, done -> {
-                    if (done.outcome() instanceof LocalStore.Applied) {
-                        reply.accept(new StorageMessage.BatchStored(setup.id().id()));
-                        return awaitingRemoval(setup.batch().writes());
-                    }
-                    if (createTable) {
-                        return creatingTable(reply);
-                    }
-                    var reason = ((LocalStore.Refused) done.outcome()).reason();
-                    reply.accept(new StorageMessage.Refused(setup.id().id(), reason));
-                    return Behaviors.stopped();
-                })
+                .onMessage(Done.class, replied -> onStoreReplied(replied.outcome(), reply))
                 .build();
+    }
+
+    /** Reports the outcome to the coordinator. A first rejection is retried, because the table may not exist yet. */
+    private Behavior<Command> onStoreReplied(LocalStore.ApplyOutcome outcome, Consumer<StorageMessage.Response> reply) {
+        if (!(outcome instanceof LocalStore.Refused refused)) {
+            reply.accept(new StorageMessage.BatchStored(setup.id().id()));
+            return awaitingRemoval(setup.batch().writes());
+        }
+        if (!hasTriedToCreateTable) {
+            return creatingTable(reply);
+        }
+        reply.accept(new StorageMessage.Refused(setup.id().id(), refused.reason()));
+        return Behaviors.stopped();
     }
 
     /** Waits for the batchlog table to be created, then retries the write. */
     private Behavior<Command> creatingTable(Consumer<StorageMessage.Response> reply) {
-        setup.table().create(done());
+        hasTriedToCreateTable = true;
+        setup.table().create(storeAdapter());
         return Behaviors.receive(Command.class)
                 .onMessageEquals(Drop.INSTANCE, Behaviors::stopped)
-                .onMessage(Done.class, created -> storing(false, reply))
+                .onMessage(Done.class, created -> storing(reply))
                 .build();
     }
 
-    private ActorRef<LocalStore.ApplyOutcome> done() {
+    private ActorRef<LocalStore.ApplyOutcome> storeAdapter() {
         return context.messageAdapter(LocalStore.ApplyOutcome.class, Done::new);
     }
 
@@ -155,16 +157,9 @@ final class BatchlogEntry {
     }
 
     /** Replays the remaining mutations one at a time. Failed mutations are retried after another timeout. */
-    private Behavior<Command> replay(List<Mutation> remaining, List<Mutation> failed) {
+    private Behavior<Command> replay(List<Mutation> remaining, List<Mutation> failedWrites) {
         if (remaining.isEmpty()) {
-            rejectedRounds += isRoundRejected ? 1 : 0;
-            isRoundRejected = false;
-            if (rejectedRounds == MAX_REJECTED_ROUNDS) {
-                var subject = "a logged batch from " + setup.id().peer();
-                setup.discards().add(RequestListener.Discard.UNDELIVERABLE, 1, subject);
-                return remove();
-            }
-            return failed.isEmpty() ? remove() : awaitingRemoval(failed);
+            return endRound(failedWrites);
         }
         var next = remaining.get(0);
         var replyTo = context.messageAdapter(WriteOutcome.class, Replayed::new);
@@ -173,16 +168,37 @@ final class BatchlogEntry {
         return Behaviors.receive(Command.class)
                 .onMessageEquals(Drop.INSTANCE, this::remove)
                 .onMessage(Replayed.class, replayed -> {
-                    isRoundRejected |= replayed.outcome() instanceof WriteOutcome.WriteFailed;
-                    boolean isLeftToHints =
-                            replayed.outcome() instanceof WriteOutcome.WriteTimedOut && ++timeouts > MAX_TIMEOUTS;
-                    if (!(replayed.outcome() instanceof Written) && !isLeftToHints) {
-                        Probe.BATCH_REPLAY_FAILED.reach();
-                        failed.add(next);
-                    }
-                    return replay(remaining.subList(1, remaining.size()), failed);
+                    recordOutcome(next, replayed.outcome(), failedWrites);
+                    return replay(remaining.subList(1, remaining.size()), failedWrites);
                 })
                 .build();
+    }
+
+    /** Counts a rejection or a timeout, and adds the write to {@code failedWrites} if the next round must repeat it. */
+    private void recordOutcome(Mutation write, WriteOutcome outcome, List<Mutation> failedWrites) {
+        isRoundRejected |= outcome instanceof WriteOutcome.WriteFailed;
+        boolean isLeftToHints = false;
+        if (outcome instanceof WriteOutcome.WriteTimedOut) {
+            timeouts++;
+            isLeftToHints = timeouts > MAX_TIMEOUTS;
+        }
+        if (!(outcome instanceof Written) && !isLeftToHints) {
+            Probe.BATCH_REPLAY_FAILED.reach();
+            failedWrites.add(write);
+        }
+    }
+
+    private Behavior<Command> endRound(List<Mutation> failedWrites) {
+        if (isRoundRejected) {
+            rejectedRounds++;
+            isRoundRejected = false;
+        }
+        if (rejectedRounds == MAX_REJECTED_ROUNDS) {
+            var subject = "a logged batch from " + setup.id().peer();
+            setup.discards().add(RequestListener.Discard.UNDELIVERABLE, 1, subject);
+            return remove();
+        }
+        return failedWrites.isEmpty() ? remove() : awaitingRemoval(failedWrites);
     }
 
     private Behavior<Command> remove() {
@@ -191,7 +207,8 @@ final class BatchlogEntry {
     }
 
     static void delete(PeerTable<Batch> table, Coordinator.BatchlogId id, ActorSystem<?> system) {
-        table.delete(id.id(), row(id), REMOVED, Clock.of(system).instant().getEpochSecond(), system.ignoreRef());
+        table.delete(
+                id.id(), row(id), REMOVE_TIMESTAMP, Clock.of(system).instant().getEpochSecond(), system.ignoreRef());
     }
 
     private static PeerTable.Id row(Coordinator.BatchlogId id) {

@@ -21,9 +21,9 @@ final class ClientReads {
     }
 
     void read(Coordinator.Read read, WaitingClient.OnObsolete onObsolete) {
-        WaitingClient<ReadOutcome> client = requests.client(RequestListener.Kind.READ, read.replyTo(), onObsolete);
+        WaitingClient<ReadOutcome> client = requests.newClient(RequestListener.Kind.READ, read.replyTo(), onObsolete);
         var table = read.query().table();
-        var rejection = requests.plans().readRejection(table, read.level(), read.ring());
+        var rejection = requests.planner().readRejection(table, read.level(), read.ring());
         if (rejection.isPresent()) {
             client.tell(rejection.get());
             return;
@@ -32,30 +32,31 @@ final class ClientReads {
             serial.read(read, client);
             return;
         }
-        var round = PartitionRound.first(read.query(), requests.plans().table(table));
+        var round = PartitionRound.first(read.query(), requests.planner().table(table));
         var token = read.query().key().token();
-        var plan = requests.plans().read(table, token, read.level(), read.ring());
-        begin(round, plan, read.ring(), read.level(), requests.speculation(table), client);
+        var plan = requests.planner().planRead(table, token, read.level(), read.ring());
+        startRead(round, plan, read.ring(), read.level(), requests.speculation(table), client);
         if (requests.shouldReadRepair()) {
-            repair(round, plan, read.ring());
+            maybeStartBackgroundRepair(round, plan, read.ring());
         }
     }
 
     /** Starts a background read repair that includes the replicas that the client's read did not contact. */
-    private void repair(ReadRound round, ReadPlan read, Coordinator.RingSnapshot ring) {
+    private void maybeStartBackgroundRepair(ReadRound round, ReadPlan clientPlan, Coordinator.RingSnapshot ring) {
         boolean isLocal = setup.settings().readRepair().isLocal();
         var localDatacenter = ring.view().location(setup.self()).datacenter();
-        read.ofAll(replica ->
-                        !isLocal || ring.view().location(replica).datacenter().equals(localDatacenter))
-                .ifPresent(plan ->
-                        begin(round, plan, ring, ConsistencyLevel.ANY, Optional.empty(), requests.discardingClient()));
+        var plan = clientPlan.contactingAll(replica ->
+                !isLocal || ring.view().location(replica).datacenter().equals(localDatacenter));
+        if (plan.isPresent()) {
+            startRead(round, plan.get(), ring, ConsistencyLevel.ANY, Optional.empty(), requests.discardingClient());
+        }
     }
 
-    private void begin(
+    private void startRead(
             ReadRound round,
             ReadPlan plan,
             Coordinator.RingSnapshot ring,
-            ConsistencyLevel promised,
+            ConsistencyLevel assertedLevel,
             Optional<ReadCoordinator.Speculation> speculation,
             WaitingClient<ReadOutcome> client) {
         var unavailable = plan.unavailable();
@@ -63,10 +64,11 @@ final class ClientReads {
             client.tell(unavailable.get());
             return;
         }
-        long id = requests.next();
+        long id = requests.nextRequestId();
         var timeout = client.remaining(setup.settings().readRequestTimeout());
+        // A restarted read has less time left, so its speculation delay is shortened to fit the remaining timeout.
         boolean isRestarted = !client.onObsolete().elapsed().isZero();
-        requests.begin(
+        requests.spawn(
                 "read-",
                 id,
                 ReadCoordinator.create(new ReadCoordinator.Setup(
@@ -75,47 +77,48 @@ final class ClientReads {
                         plan,
                         ring,
                         new ExpectedReplicas.Level(
-                                promised, ring.view().location(setup.self()).datacenter()),
+                                assertedLevel,
+                                ring.view().location(setup.self()).datacenter()),
                         replicas,
                         timeout,
-                        isRestarted ? speculation.map(late -> late.within(timeout)) : speculation,
+                        isRestarted ? speculation.map(original -> original.cappedAtHalfOf(timeout)) : speculation,
                         client,
                         requests.coordinator())));
     }
 
     void readRange(Coordinator.ReadRange read, WaitingClient.OnObsolete onObsolete) {
-        WaitingClient<ReadOutcome> client = requests.client(RequestListener.Kind.RANGE, read.replyTo(), onObsolete);
+        WaitingClient<ReadOutcome> client = requests.newClient(RequestListener.Kind.RANGE, read.replyTo(), onObsolete);
         var table = read.query().table();
-        var rejection = requests.plans().readRejection(table, read.level(), read.ring());
+        var rejection = requests.planner().readRejection(table, read.level(), read.ring());
         if (rejection.isPresent()) {
             client.tell(rejection.get());
             return;
         }
         var page = new RangeCoordinator.Setup(
                 read.query(),
-                requests.plans().table(table),
-                requests.plans().subranges(read.query(), read.ring()),
+                requests.planner().table(table),
+                requests.planner().subranges(read.query(), read.ring()),
                 read.level(),
                 read.ring(),
                 client.remaining(setup.settings().rangeRequestTimeout()),
                 client,
                 replicas,
                 requests.coordinator());
-        requests.begin("range-", RangeCoordinator.create(page));
+        requests.spawn("range-", RangeCoordinator.create(page));
     }
 
     void readPart(Coordinator.ReadPart part) {
         var query = part.query();
-        var rejection = requests.plans().readRejection(query.table(), part.level(), part.ring());
+        var rejection = requests.planner().readRejection(query.table(), part.level(), part.ring());
         if (rejection.isPresent()) { // the table was dropped after the page was started
             part.replyTo().tell(rejection.get());
             return;
         }
         var client = requests.<ReadOutcome>internalClient(RequestListener.Kind.RANGE, part.replyTo());
-        var plan = requests.plans().read(query.table(), query.range().right(), part.level(), part.ring());
+        var plan = requests.planner().planRead(query.table(), query.range().right(), part.level(), part.ring());
         // As in Cassandra, a range read does not speculate.
-        begin(
-                RangeRound.first(query, requests.plans().table(query.table())),
+        startRead(
+                RangeRound.first(query, requests.planner().table(query.table())),
                 plan,
                 part.ring(),
                 part.level(),

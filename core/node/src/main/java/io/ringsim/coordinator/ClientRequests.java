@@ -17,7 +17,7 @@ import java.util.TreeMap;
 
 /** Tracks in-flight client requests. Spawns one actor per request and routes replica responses to that actor. */
 final class ClientRequests {
-    /** The distance between request ids. A request can use the ids in between to tell its messages apart. */
+    /** The distance between request ids. A request can give its individual messages the ids in between. */
     static final int IDS_PER_REQUEST = 1 << 8;
 
     private final ActorContext<Coordinator.Command> context;
@@ -27,8 +27,12 @@ final class ClientRequests {
     private final Randomness random;
     private final DiscardLog discards;
     private final ReadLatencies latencies;
-    private ReplicaPlanner plans;
-    private long next;
+    private ReplicaPlanner planner;
+    /**
+     * The next request id. Its upper 32 bits are the node's generation, so that a response to a request from before a
+     * restart matches no current request.
+     */
+    private long nextId;
 
     ClientRequests(ActorContext<Coordinator.Command> context, Coordinator.Setup setup) {
         this.context = context;
@@ -39,9 +43,9 @@ final class ClientRequests {
                 "read-repair-" + setup.self() + "-" + setup.generation().getAsInt());
         this.discards = new DiscardLog(setup.self(), setup.requests(), clock);
         this.latencies = new ReadLatencies(setup, clock);
-        this.plans = new ReplicaPlanner(
+        this.planner = new ReplicaPlanner(
                 setup.self(), setup.schema(), setup.settings().acknowledgements(), latencies.proximity());
-        this.next = (long) setup.generation().getAsInt() << Integer.SIZE;
+        this.nextId = (long) setup.generation().getAsInt() << Integer.SIZE;
     }
 
     ActorRef<Coordinator.Command> coordinator() {
@@ -49,17 +53,17 @@ final class ClientRequests {
     }
 
     /** Returns the replica planner for the node's current schema. */
-    ReplicaPlanner plans() {
-        return plans;
+    ReplicaPlanner planner() {
+        return planner;
     }
 
     DiscardLog discards() {
         return discards;
     }
 
-    void serve(Schema schema) {
-        plans = new ReplicaPlanner(setup.self(), schema, plans.acknowledgements(), plans.snitch());
-        latencies.use(schema);
+    void useSchema(Schema schema) {
+        planner = new ReplicaPlanner(setup.self(), schema, planner.acknowledgements(), planner.snitch());
+        latencies.useSchema(schema);
     }
 
     long nanos() {
@@ -72,14 +76,14 @@ final class ClientRequests {
     }
 
     /** Returns a new request id. Ids are unique on this node, even across restarts. */
-    long next() {
-        long id = next;
-        next += IDS_PER_REQUEST;
+    long nextRequestId() {
+        long id = nextId;
+        nextId += IDS_PER_REQUEST;
         return id;
     }
 
     List<NodeId> batchlogNodes(Coordinator.WriteBatch batch) {
-        return plans.batchlogNodes(batch.level(), batch.ring(), random);
+        return planner.batchlogNodes(batch.level(), batch.ring(), random);
     }
 
     /** Decides at random, according to the read repair chance, whether a read triggers a background read repair. */
@@ -88,32 +92,33 @@ final class ClientRequests {
         return probability > 0 && random.withProbability(probability);
     }
 
-    void begin(String name, long id, Behavior<Replicas.Event> request) {
-        inFlight.put(id, context.spawn(request, name + id));
+    void spawn(String namePrefix, long id, Behavior<Replicas.Event> request) {
+        inFlight.put(id, context.spawn(request, namePrefix + id));
     }
 
     /** Spawns a request actor that does not contact replicas itself. */
-    void begin(String name, Behavior<?> request) {
-        context.spawn(request, name + next());
+    void spawn(String namePrefix, Behavior<?> request) {
+        context.spawn(request, namePrefix + nextRequestId());
     }
 
     void onResponse(NodeId peer, StorageMessage.Response response) {
-        var request = inFlight.get(response.id() & -IDS_PER_REQUEST);
+        long requestId = response.id() & -IDS_PER_REQUEST; // rounds down to the first id of the request
+        var request = inFlight.get(requestId);
         if (request != null) {
             request.tell(new Replicas.Answered(peer, response));
         }
     }
 
-    int inFlight() {
+    int inFlightCount() {
         return inFlight.size();
     }
 
-    void ended(long request) {
+    void onEnded(long request) {
         inFlight.remove(request);
     }
 
-    void ended(Coordinator.ReadEnded read) {
-        ended(read.request());
+    void onEnded(Coordinator.ReadEnded read) {
+        onEnded(read.request());
         latencies.add(read);
     }
 
@@ -124,7 +129,7 @@ final class ClientRequests {
                 .map(delay -> new ReadCoordinator.Speculation(table, delay, setup.requests()));
     }
 
-    <O extends RequestListener.Outcome> WaitingClient<O> client(
+    <O extends RequestListener.Outcome> WaitingClient<O> newClient(
             RequestListener.Kind kind, ActorRef<? super O> replyTo, WaitingClient.OnObsolete onObsolete) {
         return new WaitingClient<>(replyTo, setup.requests(), kind, clock, clock.nanos(), onObsolete);
     }

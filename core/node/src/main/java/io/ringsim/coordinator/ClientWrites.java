@@ -34,7 +34,7 @@ final class ClientWrites {
     }
 
     /** Returns a copy that records its work in a request trace. */
-    ClientWrites traced(Replicas tracedReplicas) {
+    ClientWrites withTracing(Replicas tracedReplicas) {
         var traced = new ClientWrites(setup, requests, tracedReplicas, partitionQueue);
         traced.hints = hints;
         return traced;
@@ -51,7 +51,7 @@ final class ClientWrites {
                 WriteType.of(write.mutation()),
                 write.level(),
                 write.ring(),
-                requests.client(RequestListener.Kind.WRITE, write.replyTo(), onObsolete));
+                requests.newClient(RequestListener.Kind.WRITE, write.replyTo(), onObsolete));
     }
 
     private void write(
@@ -60,17 +60,18 @@ final class ClientWrites {
             ConsistencyLevel level,
             Coordinator.RingSnapshot ring,
             WaitingClient<WriteOutcome> client) {
-        var rejection = requests.plans().rejection(mutation, ring);
+        var rejection = requests.planner().rejection(mutation, ring);
         if (rejection.isPresent()) {
             client.tell(rejection.get());
             return;
         }
         replicas.tracing().step("Determining replicas for mutation");
-        var plan = requests.plans().write(mutation, level, ring);
-        var storeHint = hints(mutation, () -> ring);
+        var plan = requests.planner().planWrite(mutation, level, ring);
+        var storeHint = hintSink(mutation, () -> ring);
         var unavailable = plan.unavailable();
-        if (unavailable.isPresent() && level == ConsistencyLevel.ANY && storeHint.isPresent()) {
-            plan.down().forEach(storeHint.get());
+        boolean isHintEnough = level == ConsistencyLevel.ANY && storeHint.isPresent();
+        if (unavailable.isPresent() && isHintEnough) {
+            plan.downReplicas().forEach(storeHint.get());
             client.tell(new WriteOutcome.Written(List.of())); // at ANY, a hint satisfies the consistency level
             return;
         }
@@ -79,18 +80,20 @@ final class ClientWrites {
             return;
         }
         var localLocation = ring.view().location(setup.self());
-        var plans = requests.plans();
+        var planner = requests.planner();
         var replanner = new Replanner<>(
                 setup,
                 ring,
-                later -> Optional.of(
-                        plans.write(mutation.keyspace(), mutation.key().token(), level, localLocation, later)));
-        boolean keepsLevel = plans.acknowledgements() != AcknowledgementRule.LEVEL_OF_ALL_TARGETS;
-        var promised = keepsLevel ? new Level(level, localLocation.datacenter()) : Level.NONE;
-        write(mutation, plan, replanner, promised, type, client);
+                newerRing -> Optional.of(planner.planWrite(
+                        mutation.keyspace(), mutation.key().token(), level, localLocation, newerRing)));
+        // The rule of Cassandra 0.6 can succeed with fewer natural replicas than the level promises, so it is not
+        // asserted.
+        boolean keepsLevel = planner.acknowledgements() != AcknowledgementRule.LEVEL_OF_ALL_TARGETS;
+        var assertedLevel = keepsLevel ? new Level(level, localLocation.datacenter()) : Level.NONE;
+        executePlan(mutation, plan, replanner, assertedLevel, type, client);
     }
 
-    private void write(
+    private void spawnWrite(
             long id,
             StorageMessage.Mutate request,
             WriteType type,
@@ -100,7 +103,7 @@ final class ClientWrites {
             WaitingClient<WriteOutcome> client,
             Optional<HintSink> storeHint) {
         var timeout = setup.settings().writeRequestTimeout();
-        requests.begin(
+        requests.spawn(
                 "write-",
                 id,
                 WriteCoordinator.create(new WriteCoordinator.Setup(
@@ -124,7 +127,7 @@ final class ClientWrites {
      */
     void replayBatchlog(Coordinator.Replay replay, Coordinator.RingSnapshot ring) {
         var client = requests.<WriteOutcome>internalClient(RequestListener.Kind.WRITE, replay.replyTo());
-        var schema = requests.plans().schema();
+        var schema = requests.planner().schema();
         if (Incarnations.tablesOf(replay.write()).stream().anyMatch(schema::isBehind)) {
             client.tell(new NotCoordinated(setup.self() + " cannot replay the batch: its schema is behind"));
             return;
@@ -136,50 +139,63 @@ final class ClientWrites {
             return;
         }
         var write = live.get();
-        if (requests.nowSeconds() - replay.createdAtSeconds()
-                >= requests.plans().gcGraceSeconds(write)) {
+        long ageSeconds = requests.nowSeconds() - replay.createdAtSeconds();
+        if (ageSeconds >= requests.planner().gcGraceSeconds(write)) {
             client.tell(new WriteOutcome.Written(List.of()));
             return;
         }
-        var plans = requests.plans();
-        var everywhere = plans.toAllReplicas(write, ring);
-        if (ring.isDeparting(setup.self()) && hints(write, () -> ring).isPresent() && everywhere.isPresent()) {
-            hintAll(write, everywhere.get(), ring, () -> client.tell(new WriteOutcome.Written(List.of())));
-            return;
-        }
-        var replanner = new Replanner<>(setup, ring, later -> plans.replay(write, later));
-        plans.replay(write, ring)
-                .ifPresentOrElse(
-                        plan -> write(write, plan, replanner, Level.NONE, WriteType.BATCH, client),
-                        () -> client.tell(
-                                new NotCoordinated(setup.self() + " cannot replay the batch: no replica is up")));
+        replayWrite(write, ring, client);
     }
 
-    private void write(
+    private void replayWrite(Mutation write, Coordinator.RingSnapshot ring, WaitingClient<WriteOutcome> client) {
+        var planner = requests.planner();
+        var allReplicas = planner.planForAllReplicas(write, ring);
+        boolean handsOffAsHints =
+                ring.isDeparting(setup.self()) && hintSink(write, () -> ring).isPresent();
+        if (handsOffAsHints && allReplicas.isPresent()) {
+            hintAll(write, allReplicas.get(), ring, () -> client.tell(new WriteOutcome.Written(List.of())));
+            return;
+        }
+
+        var replanner = new Replanner<>(setup, ring, newerRing -> planner.planReplay(write, newerRing));
+        var plan = planner.planReplay(write, ring);
+        if (plan.isPresent()) {
+            executePlan(write, plan.get(), replanner, Level.NONE, WriteType.BATCH, client);
+        } else {
+            client.tell(new NotCoordinated(setup.self() + " cannot replay the batch: no replica is up"));
+        }
+    }
+
+    /** Stores hints for the replicas that are down, and sends the mutation to the others. */
+    private void executePlan(
             Mutation mutation,
             WritePlan plan,
             Replanner<WritePlan> replanner,
             Level level,
             WriteType type,
             WaitingClient<WriteOutcome> client) {
-        var storeHint = hints(mutation, replanner::planned);
-        storeHint.ifPresent(plan.down()::forEach);
-        long id = requests.next();
-        write(id, new StorageMessage.Mutate(id, mutation), type, plan, replanner, level, client, storeHint);
+        var storeHint = hintSink(mutation, replanner::plannedRing);
+        storeHint.ifPresent(plan.downReplicas()::forEach);
+        long id = requests.nextRequestId();
+        spawnWrite(id, new StorageMessage.Mutate(id, mutation), type, plan, replanner, level, client, storeHint);
     }
 
-    private Optional<HintSink> hints(Mutation mutation, Supplier<Coordinator.RingSnapshot> planned) {
-        return hints.filter(any -> setup.settings().hints().isEnabled())
-                .map(hintsActor -> new HintSink(
-                        replica ->
-                                new Hints.Store(replica, mutation, planned.get().version()).sendTo(hintsActor, setup),
-                        new TreeSet<>()));
+    /** Returns the sink for the hints of a mutation, or empty if hinted handoff is disabled. */
+    private Optional<HintSink> hintSink(Mutation mutation, Supplier<Coordinator.RingSnapshot> plannedRing) {
+        if (hints.isEmpty() || !setup.settings().hints().isEnabled()) {
+            return Optional.empty();
+        }
+        var hintsActor = hints.get();
+        return Optional.of(new HintSink(
+                replica -> new Hints.Store(replica, mutation, plannedRing.get().version()).sendTo(hintsActor, setup),
+                new TreeSet<>()));
     }
 
     void writeBatch(Coordinator.WriteBatch batch, WaitingClient.OnObsolete onObsolete) {
-        WaitingClient<WriteOutcome> client = requests.client(RequestListener.Kind.WRITE, batch.replyTo(), onObsolete);
+        WaitingClient<WriteOutcome> client =
+                requests.newClient(RequestListener.Kind.WRITE, batch.replyTo(), onObsolete);
         for (var write : batch.writes()) {
-            var rejection = requests.plans().writeRejection(write, batch.level(), batch.ring());
+            var rejection = requests.planner().writeRejection(write, batch.level(), batch.ring());
             if (rejection.isPresent()) {
                 client.tell(rejection.get());
                 return;
@@ -192,11 +208,11 @@ final class ClientWrites {
         boolean isLogged = batch.logged() && batch.writes().size() > 1;
         var batchlogNodes = isLogged ? requests.batchlogNodes(batch) : List.<NodeId>of();
         if (isLogged && batchlogNodes.isEmpty()) {
-            client.tell(new Unavailable(ConsistencyLevel.TWO, 2, 0));
+            client.tell(new Unavailable(ConsistencyLevel.TWO, /* required= */ 2, /* alive= */ 0));
             return;
         }
-        long id = requests.next();
-        requests.begin(
+        long id = requests.nextRequestId();
+        requests.spawn(
                 "batch-",
                 id,
                 BatchCoordinator.create(new BatchCoordinator.Setup(
@@ -214,21 +230,21 @@ final class ClientWrites {
 
     void updateCounter(Coordinator.UpdateCounter updateCounter, WaitingClient.OnObsolete onObsolete) {
         WaitingClient<WriteOutcome> client =
-                requests.client(RequestListener.Kind.WRITE, updateCounter.replyTo(), onObsolete);
-        var rejection = requests.plans()
+                requests.newClient(RequestListener.Kind.WRITE, updateCounter.replyTo(), onObsolete);
+        var rejection = requests.planner()
                 .writeRejection(updateCounter.increments(), updateCounter.level(), updateCounter.ring());
         if (rejection.isPresent()) {
             client.tell(rejection.get());
             return;
         }
-        var leader = requests.plans().leader(updateCounter.increments(), updateCounter.ring());
+        var leader = requests.planner().counterLeader(updateCounter.increments(), updateCounter.ring());
         if (leader.equals(setup.self())) {
             leadCounterUpdate(updateCounter, client);
             return;
         }
-        long id = requests.next();
+        long id = requests.nextRequestId();
         var timeout = setup.settings().writeRequestTimeout();
-        requests.begin(
+        requests.spawn(
                 "count-",
                 id,
                 ForwardedCounterUpdate.create(id, updateCounter.level(), timeout, client, requests.coordinator()));
@@ -245,75 +261,73 @@ final class ClientWrites {
             }
 
             @Override
-            public void rejected(Rejection reason) {
+            public void onRejected(Rejection reason) {
                 client.tell(new NotCoordinated(reason));
             }
         };
         partitionQueue.add(
                 new PartitionId(table, updateCounter.increments().key()),
                 WireSizes.of(updateCounter.increments()),
-                result::rejected,
+                result::onRejected,
                 CounterTask.create(new CounterTask.Setup(
                         setup.self(),
                         setup.generation().getAsInt(),
                         updateCounter.ring().version(),
                         updateCounter.increments(),
-                        requests.plans().table(table),
+                        requests.planner().table(table),
                         setup.store(),
                         result,
                         coordinator)));
     }
 
-    void onCounterApplied(Coordinator.CounterApplied onCounterApplied) {
-        var updateCounter = onCounterApplied.count();
-        write(
-                onCounterApplied.write(),
-                WriteType.COUNTER,
-                updateCounter.level(),
-                updateCounter.ring(),
-                onCounterApplied.client());
+    /** Replicates the counter shards that this node, as the leader, has applied locally. */
+    void onCounterApplied(Coordinator.CounterApplied applied) {
+        var update = applied.count();
+        write(applied.write(), WriteType.COUNTER, update.level(), update.ring(), applied.client());
     }
 
     void truncate(Coordinator.Truncate truncate) {
         WaitingClient<WriteOutcome> client =
-                requests.client(RequestListener.Kind.WRITE, truncate.replyTo(), WaitingClient.OnObsolete.FAIL);
-        var table = requests.plans()
+                requests.newClient(RequestListener.Kind.WRITE, truncate.replyTo(), WaitingClient.OnObsolete.FAIL);
+        var table = requests.planner()
                 .schema()
                 .table(truncate.table())
                 .map(current -> current.metadata().id())
                 .orElse(truncate.table());
-        var rejection = requests.plans().rejection(table, truncate.ring());
+        var rejection = requests.planner().rejection(table, truncate.ring());
         if (rejection.isPresent()) {
             client.tell(rejection.get());
             return;
         }
-        var plan = requests.plans().all(truncate.ring());
+        var plan = requests.planner().planForAllMembers(truncate.ring());
         var unavailable = plan.unavailable();
         if (unavailable.isPresent()) {
             client.tell(unavailable.get());
             return;
         }
         var truncation = new TruncateCoordinator(setup.self(), table, plan.natural(), setup.node(), client);
-        requests.begin("truncate-", truncation.propose(requests.plans().schema()));
+        requests.spawn("truncate-", truncation.propose(requests.planner().schema()));
     }
 
-    void deliver(Coordinator.DeliverHint hint) {
+    void deliverHint(Coordinator.DeliverHint hint) {
         var client = requests.<WriteOutcome>internalClient(RequestListener.Kind.WRITE, hint.replyTo());
-        long id = requests.next();
+        long id = requests.nextRequestId();
         var request = new StorageMessage.Mutate(id, hint.mutation());
-        var fixed = new Replanner<WritePlan>(setup, setup.ring().get(), later -> Optional.empty());
-        write(
+        var noReplanning = new Replanner<WritePlan>(setup, setup.ring().get(), newerRing -> Optional.empty());
+        spawnWrite(
                 id,
                 request,
                 WriteType.of(hint.mutation()),
-                WritePlan.to(hint.replica()),
-                fixed,
+                WritePlan.ofSingleNode(hint.replica()),
+                noReplanning,
                 Level.NONE,
                 client,
                 Optional.empty());
     }
 
-    /** Stores a hint for each replica. The hints actor runs the callback when all are on disk. */
+    /**
+     * Stores a hint for each natural and pending replica. The hints actor runs {@code onStored} when all are on disk.
+     */
     private void hintAll(Mutation write, WritePlan plan, Coordinator.RingSnapshot ring, Runnable onStored) {
         Probe.BATCH_HANDED_OFF.reach();
         var unstored = new TreeSet<>(plan.natural());

@@ -22,20 +22,20 @@ import java.util.stream.Stream;
  * {@link ConsistencyLevel#EACH_QUORUM} has more than one group.
  *
  * @param parts the groups of the current replicas
- * @param future the groups of the replicas after each topology change in progress; they overlap the current ones
+ * @param future the groups of the replicas after each topology change in progress; a node can be in both lists
  */
 record ConsistencyRequirement(List<Part> parts, List<Part> future) {
     static final ConsistencyRequirement NONE = new ConsistencyRequirement(List.of());
 
     /** A group of nodes and the number of responses required from it. */
-    record Part(int count, List<NodeId> among) {
+    record Part(int count, List<NodeId> nodes) {
         Part {
-            among = List.copyOf(among);
+            nodes = List.copyOf(nodes);
         }
 
-        private int of(Collection<NodeId> responders) {
+        private int countIn(Collection<NodeId> responders) {
             int responded = 0;
-            for (var node : among) {
+            for (var node : nodes) {
                 responded += responders.contains(node) ? 1 : 0;
             }
             return responded;
@@ -51,13 +51,20 @@ record ConsistencyRequirement(List<Part> parts, List<Part> future) {
         this(parts, List.of());
     }
 
+    /** Returns the requirement of a number of responses from a single group of nodes. */
+    static ConsistencyRequirement countAmong(int count, List<NodeId> nodes) {
+        return new ConsistencyRequirement(List.of(new Part(count, nodes)));
+    }
+
     /**
      * Returns a requirement that must also be met after each of the topology changes.
      *
+     * @param natural the current replicas of the token
      * @param futureRings the ring after each change
+     * @param replicasIn returns the token's replicas in a ring
      * @param requirementOf computes the requirement for a ring and the token's replicas in it
      */
-    ConsistencyRequirement andAfter(
+    ConsistencyRequirement withFutureRings(
             List<NodeId> natural,
             Collection<TokenRing> futureRings,
             Function<TokenRing, List<NodeId>> replicasIn,
@@ -66,12 +73,10 @@ record ConsistencyRequirement(List<Part> parts, List<Part> future) {
         for (var ring : futureRings) {
             var replicas = replicasIn.apply(ring);
             if (!natural.containsAll(replicas)) {
-                // A ring that will have too few nodes for the level does not fail requests before it has.
-                requirementOf
-                        .apply(ring, replicas)
-                        .parts()
-                        .forEach(part -> allParts.add(
-                                new Part(Math.min(part.count(), part.among().size()), part.among())));
+                // Caps each count, so that a future ring with too few nodes for the level does not fail requests yet.
+                for (var part : requirementOf.apply(ring, replicas).parts()) {
+                    allParts.add(new Part(Math.min(part.count(), part.nodes().size()), part.nodes()));
+                }
             }
         }
         return allParts.isEmpty() ? this : new ConsistencyRequirement(parts, List.copyOf(allParts));
@@ -80,23 +85,26 @@ record ConsistencyRequirement(List<Part> parts, List<Part> future) {
     /** Returns the nodes that count only for a future ring. */
     List<NodeId> futureReplicas(List<NodeId> natural) {
         return future.stream()
-                .flatMap(part -> part.among().stream())
+                .flatMap(part -> part.nodes().stream())
                 .filter(node -> !natural.contains(node))
                 .distinct()
                 .toList();
     }
 
-    /** Returns the future groups, each with at most half of its nodes, rounded up: they intersect every quorum. */
+    /**
+     * Returns the requirement that a set of nodes must meet to overlap every quorum of each future ring. Half of a
+     * group's nodes, rounded up, are enough for that.
+     */
     ConsistencyRequirement toIntersectFutureQuorums() {
         return new ConsistencyRequirement(future.stream()
-                .map(part -> new Part(Math.min(part.count(), (part.among().size() + 1) / 2), part.among()))
+                .map(part -> new Part(Math.min(part.count(), (part.nodes().size() + 1) / 2), part.nodes()))
                 .toList());
     }
 
     /** Returns the nodes of all groups, in order. */
     List<NodeId> nodes() {
         return allParts().stream()
-                .flatMap(part -> part.among().stream())
+                .flatMap(part -> part.nodes().stream())
                 .distinct()
                 .toList();
     }
@@ -125,7 +133,7 @@ record ConsistencyRequirement(List<Part> parts, List<Part> future) {
     }
 
     /** Returns the requirement of a level in the current ring and in each of the future rings. */
-    static ConsistencyRequirement inAll(
+    static ConsistencyRequirement ofAllRings(
             ConsistencyLevel level,
             RingView view,
             Collection<TokenRing> futureRings,
@@ -136,7 +144,7 @@ record ConsistencyRequirement(List<Part> parts, List<Part> future) {
         var current = of(level, view, keyspace, datacenter, natural, List.of());
         return futureRings.isEmpty()
                 ? current
-                : current.andAfter(
+                : current.withFutureRings(
                         natural,
                         futureRings,
                         ring -> keyspace.replication().replicas(ring, token),
@@ -155,21 +163,21 @@ record ConsistencyRequirement(List<Part> parts, List<Part> future) {
         var factors = ConsistencyLevel.datacenters(replication);
         if (level == ConsistencyLevel.EACH_QUORUM && !factors.isEmpty()) {
             var parts = new ArrayList<Part>();
-            factors.forEach((name, factor) -> {
-                int count = ConsistencyLevel.quorumOf(replication, ring, name);
+            for (var name : factors.keySet()) {
+                int quorum = ConsistencyLevel.quorumOf(replication, ring, name);
                 parts.add(part(
-                        count,
+                        quorum,
                         natural,
                         pending,
                         node -> view.location(node).datacenter().equals(name)));
-            });
+            }
             return new ConsistencyRequirement(parts);
         }
         int count = level.required(replication, ring, datacenter);
         if (level == ConsistencyLevel.ANY) {
             var replicas = new ArrayList<>(natural);
             replicas.addAll(pending);
-            return new ConsistencyRequirement(List.of(new Part(count, replicas)));
+            return countAmong(count, replicas);
         }
         return new ConsistencyRequirement(List.of(part(
                 count,
@@ -178,16 +186,17 @@ record ConsistencyRequirement(List<Part> parts, List<Part> future) {
                 node -> !level.isLocal() || view.location(node).datacenter().equals(datacenter))));
     }
 
-    private static Part part(int count, List<NodeId> natural, List<NodeId> pending, Predicate<NodeId> counts) {
-        var among = new ArrayList<>(natural);
-        among.removeIf(counts.negate());
-        int replicas = among.size();
+    /** Returns the group of the nodes that count. Each of its pending replicas raises {@code count} by one. */
+    private static Part part(int count, List<NodeId> natural, List<NodeId> pending, Predicate<NodeId> countsForLevel) {
+        var groupNodes = new ArrayList<>(natural);
+        groupNodes.removeIf(countsForLevel.negate());
+        int naturalCount = groupNodes.size();
         for (var node : pending) {
-            if (counts.test(node)) {
-                among.add(node);
+            if (countsForLevel.test(node)) {
+                groupNodes.add(node);
             }
         }
-        return new Part(count + among.size() - replicas, among);
+        return new Part(count + groupNodes.size() - naturalCount, groupNodes);
     }
 
     /** Returns the total number of required responses. */
@@ -195,13 +204,16 @@ record ConsistencyRequirement(List<Part> parts, List<Part> future) {
         return parts.stream().mapToInt(Part::count).sum();
     }
 
-    /** Returns the number of responses that count towards the requirement. */
+    /**
+     * Returns the number of responses to report to the client. The number is reduced by the responses that a future
+     * group lacks, so that it reaches {@link #required} only if the whole requirement is met.
+     */
     int received(Collection<NodeId> responders) {
         int current = parts.stream()
-                .mapToInt(part -> Math.min(part.count(), part.of(responders)))
+                .mapToInt(part -> Math.min(part.count(), part.countIn(responders)))
                 .sum();
         int lackingInFuture = future.stream()
-                .mapToInt(part -> part.count() - part.of(responders))
+                .mapToInt(part -> part.count() - part.countIn(responders))
                 .max()
                 .orElse(0);
         return Math.max(0, Math.min(current, required() - lackingInFuture));
@@ -209,14 +221,14 @@ record ConsistencyRequirement(List<Part> parts, List<Part> future) {
 
     /** Returns true if responses from the given nodes satisfy the consistency level. */
     boolean isMetBy(Collection<NodeId> responders) {
-        return allParts().stream().allMatch(part -> part.of(responders) >= part.count());
+        return allParts().stream().allMatch(part -> part.countIn(responders) >= part.count());
     }
 
     /** Returns the Unavailable error if the live nodes cannot satisfy the consistency level. */
     Optional<Unavailable> unavailable(ConsistencyLevel level, Collection<NodeId> alive) {
         for (var part : allParts()) {
-            if (part.of(alive) < part.count()) {
-                return Optional.of(new Unavailable(level, part.count(), part.of(alive)));
+            if (part.countIn(alive) < part.count()) {
+                return Optional.of(new Unavailable(level, part.count(), part.countIn(alive)));
             }
         }
         return Optional.empty();

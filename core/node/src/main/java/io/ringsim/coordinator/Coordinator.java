@@ -55,6 +55,10 @@ import java.util.stream.Stream;
  *
  * <p>A node coordinates requests only once it is a ring member. A joining node accepts writes as a replica, but does
  * not coordinate. Responses to requests that have already ended are dropped.
+ *
+ * <p>Before a request runs, it is bound to the current {@linkplain Incarnations incarnations} of its tables. A message
+ * from a peer with a later schema or topology waits in {@link SchemaWaits} until this node has caught up. The
+ * coordinator also owns the node's {@link Hints} actor and its batchlog, and hands both off when the node leaves.
  */
 public final class Coordinator extends AbstractBehavior<Coordinator.Command> {
     /** The name of the actor within its node. */
@@ -140,7 +144,7 @@ public final class Coordinator extends AbstractBehavior<Coordinator.Command> {
             return topology.isPresent() ? topology.get().epoch() : 0;
         }
 
-        /** Returns whether a node is about to stop, and passes on all hints that it gets. */
+        /** Returns whether a node is shutting down and has already streamed its data to the other replicas. */
         boolean hasHandedOver(NodeId node) {
             return topology.flatMap(current -> current.endingOf(node))
                     .filter(RingTopology.Ending::hasHandedOver)
@@ -180,19 +184,28 @@ public final class Coordinator extends AbstractBehavior<Coordinator.Command> {
                     : PaxosPlan.of(view, keyspace, token, level, from, isAlive);
         }
 
-        /** Returns the level to assert for the commit of an applied update. Only the metadata log promises one. */
+        /**
+         * Returns the level that assertions require of the commit of a conditional write. With the metadata log, the
+         * commit must reach the given serial level. With gossip, no level is guaranteed.
+         */
         ExpectedReplicas.Level promisedCommit(ExpectedReplicas.Level serial) {
             return epoch() > 0 ? serial : ExpectedReplicas.Level.NONE;
         }
 
-        /** Returns the future rings in which enough replicas must have the result of a read. With gossip, there are none. */
+        /**
+         * Returns the ring that will result from each topology change in progress. Enough replicas in each of these
+         * rings must store the result of a read before it is returned. The list is empty if the view comes from gossip.
+         */
         List<TokenRing> pendingRings() {
             return topology.isEmpty() || view.futureRings().isEmpty()
                     ? List.of()
                     : List.copyOf(view.futureRings().values());
         }
 
-        /** Returns the future rings in which a read must meet its consistency level too. */
+        /**
+         * Returns the rings that will result from the topology changes whose streaming has ended. A read must meet its
+         * consistency level in these rings as well as in the current ring.
+         */
         List<TokenRing> switchingRings() {
             if (topology.isEmpty() || view.futureRings().isEmpty()) {
                 return List.of();
@@ -204,6 +217,7 @@ public final class Coordinator extends AbstractBehavior<Coordinator.Command> {
         }
     }
 
+    /** A message to the coordinator actor. */
     public sealed interface Command extends DeadLetterSuppression {}
 
     /** A read or write, which is bound to the current incarnations of its tables when it starts. */
@@ -260,7 +274,9 @@ public final class Coordinator extends AbstractBehavior<Coordinator.Command> {
     /** A peer's request that the coordinator forwards to its parent node actor. */
     public sealed interface ForNode {}
 
-    /** Reports that a peer has a later schema or topology. The node catches up, and sends what has changed. */
+    /**
+     * Reports that a peer has a later schema or topology. The node actor catches up, and then updates the coordinator.
+     */
     public record SchemaBehind(NodeId peer) implements ForNode {}
 
     /** Requests a schema change, which is not applied if the current schema differs from {@code from}. */
@@ -369,6 +385,7 @@ public final class Coordinator extends AbstractBehavior<Coordinator.Command> {
      *
      * @param speculating the table, if the read could speculate
      * @param nanos the time until the reply
+     * @param replicas the response time of each replica that was queried
      */
     record ReadEnded(long request, Optional<TableId> speculating, long nanos, List<ReadCoordinator.Timing> replicas)
             implements Command {}
@@ -392,7 +409,7 @@ public final class Coordinator extends AbstractBehavior<Coordinator.Command> {
     private final PeerRequests peers;
     private final SchemaWaits waits;
 
-    /** The ring that the node knew before its restart, and so the ring for which its stored hints have copies. */
+    /** The ring at startup. The hints on disk are assumed to have copies for the replicas of this ring. */
     private final RingSnapshot firstRing;
 
     private Optional<ActorRef<Hints.Command>> hints = Optional.empty();
@@ -428,63 +445,76 @@ public final class Coordinator extends AbstractBehavior<Coordinator.Command> {
     @Override
     public Receive<Command> createReceive() {
         return newReceiveBuilder()
-                .onMessage(ClientRequest.class, then(request -> start(request, replicas)))
-                .onMessage(Substep.class, then(step -> run(step.request(), replicas, WaitingClient.OnObsolete.FAIL)))
-                .onMessage(ReadPart.class, then(reads::readPart))
-                .onMessage(CounterApplied.class, then(writes::onCounterApplied))
-                .onMessage(Truncate.class, then(writes::truncate))
-                .onMessage(Traced.class, then(this::trace))
-                .onMessage(StoreTrace.class, then(keep -> traces.ended(keep.request(), keep.ring())))
-                .onMessage(GetTraces.class, then(get -> get.replyTo().tell(traces.known())))
-                .onMessage(ReplayBatchlog.class, then(write -> writes.replayBatchlog(write.replay(), write.ring())))
-                .onMessage(BatchlogLoaded.class, then(old -> peers.onBatchlogLoaded(old.outcome())))
-                .onMessage(LoadBatchlog.class, then(retry -> peers.loadBatchlog()))
-                .onMessage(BatchlogId.class, then(peers::ended))
-                .onMessage(LocalPaxosRequest.class, then(part -> peers.handlePaxos(part.request())))
-                .onMessage(PartitionTaskEnded.class, then(taskEnded -> partitionQueue.ended(taskEnded.partition())))
-                .onMessage(UseSchema.class, then(serve -> useSchema(serve.schema())))
-                .onMessage(Restart.class, then(this::restart))
-                .onMessage(WaitExpired.class, then(expired -> waits.onExpired(expired.number())))
+                .onMessage(ClientRequest.class, handleWith(request -> start(request, replicas)))
+                .onMessage(
+                        Substep.class, handleWith(step -> run(step.request(), replicas, WaitingClient.OnObsolete.FAIL)))
+                .onMessage(ReadPart.class, handleWith(reads::readPart))
+                .onMessage(CounterApplied.class, handleWith(writes::onCounterApplied))
+                .onMessage(Truncate.class, handleWith(writes::truncate))
+                .onMessage(Traced.class, handleWith(this::runTraced))
+                .onMessage(
+                        StoreTrace.class,
+                        handleWith(storeTrace -> traces.onEnded(storeTrace.request(), storeTrace.ring())))
+                .onMessage(GetTraces.class, handleWith(get -> get.replyTo().tell(traces.storedTraces())))
+                .onMessage(
+                        ReplayBatchlog.class,
+                        handleWith(command -> writes.replayBatchlog(command.replay(), command.ring())))
+                .onMessage(BatchlogLoaded.class, handleWith(loaded -> peers.onBatchlogLoaded(loaded.outcome())))
+                .onMessage(LoadBatchlog.class, handleWith(retry -> peers.loadBatchlog()))
+                .onMessage(BatchlogId.class, handleWith(peers::onBatchEnded))
+                .onMessage(LocalPaxosRequest.class, handleWith(local -> peers.handlePaxos(local.request())))
+                .onMessage(
+                        PartitionTaskEnded.class,
+                        handleWith(taskEnded -> partitionQueue.onTaskEnded(taskEnded.partition())))
+                .onMessage(UseSchema.class, handleWith(command -> useSchema(command.schema())))
+                .onMessage(Restart.class, handleWith(this::restartOnceCaughtUp))
+                .onMessage(WaitExpired.class, handleWith(expired -> waits.onExpired(expired.number())))
                 .onMessage(RingChanged.class, this::onRingChanged)
                 .onMessageEquals(SettingsChanged.INSTANCE, this::onSettingsChanged)
-                .onMessage(DeliverHint.class, then(writes::deliver))
-                .onMessage(HandOff.class, then(handOff -> handOff(handOff.request())))
+                .onMessage(DeliverHint.class, handleWith(writes::deliverHint))
+                .onMessage(HandOff.class, handleWith(handOff -> handOff(handOff.request())))
                 .onMessage(FromPeer.class, this::onFromPeer)
-                .onMessage(Ended.class, then(ended -> requests.ended(ended.request())))
-                .onMessage(ReadEnded.class, then(requests::ended))
+                .onMessage(Ended.class, handleWith(ended -> requests.onEnded(ended.request())))
+                .onMessage(ReadEnded.class, handleWith(requests::onEnded))
                 .onMessage(ConnectionLost.class, lost -> this) // requests that are waiting for this peer will time out
                 .build();
     }
 
-    private <C extends Command> Function<C, Behavior<Command>> then(Consumer<C> work) {
+    /** Adapts an action to a message handler that keeps the current behavior. */
+    private <C extends Command> Function<C, Behavior<Command>> handleWith(Consumer<C> work) {
         return command -> {
             work.accept(command);
             return this;
         };
     }
 
-    private void start(ClientRequest request, Replicas via) {
+    private void start(ClientRequest request, Replicas replicaAccess) {
         if (!isRead(request) && setup.budgets().hints().isFull()) {
-            // StorageProxy#checkHintOverload. A write that has begun is never rejected, so that it gets its hints.
-            requests.<NotCoordinated>client(
+            // As in StorageProxy#checkHintOverload. The limit is checked only here, so that a write that has started
+            // can always store its hints.
+            requests.<NotCoordinated>newClient(
                             RequestListener.Kind.WRITE, request.replyTo(), WaitingClient.OnObsolete.FAIL)
                     .tell(new NotCoordinated(new Rejection.Overloaded("Too many in flight hints on " + setup.self())));
             return;
         }
-        var bound = new Incarnations(requests.plans().schema(), true).bind(request, request.ring());
-        attempt(bound, via, requests.nanos(), Duration.ZERO);
+        var bound =
+                new Incarnations(requests.planner().schema(), /* resolvesNames= */ true).bind(request, request.ring());
+        attempt(bound, replicaAccess, requests.nanos(), Duration.ZERO);
     }
 
     private void startAgain(Restart restart) {
-        var bound = new Incarnations(requests.plans().schema(), false)
+        var bound = new Incarnations(requests.planner().schema(), /* resolvesNames= */ false)
                 .bind(restart.request(), setup.ring().get());
         var elapsed = Duration.ofNanos(requests.nanos() - restart.startNanos());
         attempt(bound, restart.replicas(), restart.startNanos(), elapsed);
     }
 
-    private void attempt(ClientRequest bound, Replicas via, long startNanos, Duration elapsed) {
+    private void attempt(ClientRequest bound, Replicas replicaAccess, long startNanos, Duration elapsed) {
         var self = getContext().getSelf();
-        run(bound, via, new Restarter(fail -> self.tell(new Restart(bound, via, startNanos, fail)), elapsed));
+        run(
+                bound,
+                replicaAccess,
+                new Restarter(fail -> self.tell(new Restart(bound, replicaAccess, startNanos, fail)), elapsed));
     }
 
     private static boolean isRead(ClientRequest request) {
@@ -492,73 +522,77 @@ public final class Coordinator extends AbstractBehavior<Coordinator.Command> {
     }
 
     /**
-     * Repeating a request is safe: its effects on an obsolete incarnation are deleted with that incarnation, and only reads
-     * end because the ring has changed.
+     * Restarts a failed request as soon as this node knows the schema or topology change that caused the failure.
+     *
+     * <p>Repeating the request is safe. Anything that it wrote to an obsolete incarnation is deleted with that
+     * incarnation, and only reads fail because of a ring change.
      */
-    private void restart(Restart restart) {
+    private void restartOnceCaughtUp(Restart restart) {
         var tables = Incarnations.tablesOf(restart.request());
 
         boolean isRingObsolete = isRead(restart.request())
                 && restart.request().ring().epoch() < setup.ring().get().epoch();
         waits.add(new SchemaWaits.Waiting(
                 schema -> isRingObsolete || tables.stream().anyMatch(schema::isObsolete),
-                0,
+                /* bytes= */ 0,
                 () -> startAgain(restart),
                 restart.fail()));
     }
 
-    private void run(ClientRequest request, Replicas via, WaitingClient.OnObsolete onObsolete) {
+    private void run(ClientRequest request, Replicas replicaAccess, WaitingClient.OnObsolete onObsolete) {
         if (request instanceof Write write) {
-            writes(via).write(write, onObsolete);
+            writes(replicaAccess).write(write, onObsolete);
         } else if (request instanceof Read read) {
-            reads(via).read(read, onObsolete);
+            reads(replicaAccess).read(read, onObsolete);
         } else if (request instanceof ReadRange read) {
-            reads(via).readRange(read, onObsolete);
+            reads(replicaAccess).readRange(read, onObsolete);
         } else if (request instanceof WriteBatch batch) {
-            writes(via).writeBatch(batch, onObsolete);
+            writes(replicaAccess).writeBatch(batch, onObsolete);
         } else if (request instanceof WriteIf write) {
-            serial(via).writeIf(write, onObsolete);
+            serial(replicaAccess).writeIf(write, onObsolete);
         } else {
-            writes(via).updateCounter((UpdateCounter) request, onObsolete);
+            writes(replicaAccess).updateCounter((UpdateCounter) request, onObsolete);
         }
     }
 
-    private ClientWrites writes(Replicas via) {
-        return via.trace().isEmpty() ? writes : writes.traced(via);
+    private ClientWrites writes(Replicas replicaAccess) {
+        return replicaAccess.trace().isEmpty() ? writes : writes.withTracing(replicaAccess);
     }
 
-    private SerialRequests serial(Replicas via) {
-        return via.trace().isEmpty() ? serial : new SerialRequests(setup, requests, via);
+    private SerialRequests serial(Replicas replicaAccess) {
+        return replicaAccess.trace().isEmpty() ? serial : new SerialRequests(setup, requests, replicaAccess);
     }
 
-    private ClientReads reads(Replicas via) {
-        return via.trace().isEmpty() ? reads : new ClientReads(setup, requests, via, serial(via));
+    private ClientReads reads(Replicas replicaAccess) {
+        return replicaAccess.trace().isEmpty()
+                ? reads
+                : new ClientReads(setup, requests, replicaAccess, serial(replicaAccess));
     }
 
-    private void trace(Traced traced) {
+    private void runTraced(Traced traced) {
         traces.begin(traced.trace());
-        var via = replicas.traced(traced.trace());
+        var replicaAccess = replicas.traced(traced.trace());
         var command = traced.command();
         if (command instanceof ClientRequest request) {
-            start(request, via);
+            start(request, replicaAccess);
         } else if (command instanceof Substep step) {
-            run(step.request(), via, WaitingClient.OnObsolete.FAIL);
-        } else if (command instanceof CounterApplied counted) {
-            writes(via).onCounterApplied(counted);
+            run(step.request(), replicaAccess, WaitingClient.OnObsolete.FAIL);
+        } else if (command instanceof CounterApplied applied) {
+            writes(replicaAccess).onCounterApplied(applied);
         } else if (command instanceof ReadPart part) {
-            reads(via).readPart(part);
+            reads(replicaAccess).readPart(part);
         } else {
             getContext().getSelf().tell(command);
         }
     }
 
     private void useSchema(Schema schema) {
-        requests.serve(schema);
+        requests.useSchema(schema);
         hints.ifPresent(hintsActor -> hintsActor.tell(new Hints.SchemaChanged(schema)));
         waits.onSchema(schema);
     }
 
-    /** Hints may have been enabled, and their actor starts with the ring. */
+    /** Repeats the last ring update, which starts the hints actor if the new settings enable hints. */
     private Behavior<Command> onSettingsChanged() {
         return lastRingChange.map(this::onRingChanged).orElse(this);
     }
@@ -573,7 +607,7 @@ public final class Coordinator extends AbstractBehavior<Coordinator.Command> {
                     setup,
                     firstRing,
                     change.ring(),
-                    requests.plans().schema(),
+                    requests.planner().schema(),
                     requests.discards(),
                     getContext().getSelf());
             hints = Optional.of(getContext().spawn(behavior, HINTS_NAME));
@@ -589,31 +623,37 @@ public final class Coordinator extends AbstractBehavior<Coordinator.Command> {
         if (stamped.epoch() <= setup.ring().get().epoch()) {
             return onFromPeer(unwrapped);
         }
-        waits.behind(peer);
+        waits.requestCatchUp(peer);
         waits.add(new SchemaWaits.Waiting(
                 any -> stamped.epoch() <= setup.ring().get().epoch(),
                 stamped.wireBytes(),
                 () -> onFromPeer(unwrapped),
-                () -> {}));
+                /* abandon= */ () -> {}));
         return this;
     }
 
-    /** Serves a message if this node and the sender agree on the incarnations of its tables. */
+    /**
+     * Serves a message if this node and the sender agree on the incarnations of its tables. Rejects the message if the
+     * sender's incarnation is obsolete, and postpones it if this node's schema is behind.
+     */
     private Behavior<Command> onFromPeer(FromPeer from) {
         if (from.message() instanceof StorageMessage.Stamped stamped) {
             return onStamped(from.peer(), stamped);
         }
-        var schema = requests.plans().schema();
+        var schema = requests.planner().schema();
         for (var table : Incarnations.tablesOf(from.message())) {
             if (schema.isObsolete(table)) {
                 peers.rejectObsolete(from.peer(), from.message(), table);
                 return this;
             }
             if (schema.isBehind(table)) {
-                waits.behind(from.peer());
+                waits.requestCatchUp(from.peer());
                 // An abandoned request gets no response, so its coordinator times out and stores a hint.
                 waits.add(new SchemaWaits.Waiting(
-                        later -> !later.isBehind(table), from.message().wireBytes(), () -> onFromPeer(from), () -> {}));
+                        newSchema -> !newSchema.isBehind(table),
+                        from.message().wireBytes(),
+                        () -> onFromPeer(from),
+                        /* abandon= */ () -> {}));
                 return this;
             }
         }
@@ -622,7 +662,7 @@ public final class Coordinator extends AbstractBehavior<Coordinator.Command> {
 
     private void onResponse(NodeId peer, StorageMessage.Response response) {
         if (Incarnations.isObsolete(response) && !peer.equals(setup.self())) {
-            waits.behind(peer);
+            waits.requestCatchUp(peer);
         }
         requests.onResponse(peer, response);
     }
@@ -632,36 +672,41 @@ public final class Coordinator extends AbstractBehavior<Coordinator.Command> {
             onResponse(from.peer(), answer);
         } else if (from.message() instanceof StorageMessage.Traced traced) {
             onTraced(from.peer(), traced);
-        } else if (from.message() instanceof StorageMessage.StoreTrace keep) {
-            traces.store(keep.request());
+        } else if (from.message() instanceof StorageMessage.StoreTrace storeTrace) {
+            traces.store(storeTrace.request());
         } else if (from.message() instanceof StorageMessage.Hint hint) {
-            onTransferred(from.peer(), hint);
+            onHintTransferred(from.peer(), hint);
         } else if (from.message() instanceof StorageMessage.HintStored stored) {
             var transferred = new Hints.Transferred(new PeerTable.Id(stored.replica(), stored.id()));
             hints.ifPresent(hintsActor -> hintsActor.tell(transferred));
         } else {
-            peers.on(from.peer(), from.message());
+            peers.onMessage(from.peer(), from.message());
         }
         return this;
     }
 
+    /** Starts or continues the transfer of hints, and replies with the work that remains before the node may stop. */
     private void handOff(Handoff request) {
-        // The batches of a departing node become hints, which must not be ignored as new.
+        // A departing node converts its batchlog entries to hints. While such entries remain, new hints must be
+        // counted.
         boolean ignoresNewHints = request.ignoresNew() && batchesToHandOff.isEmpty();
         batchesToHandOff = peers.storedBatches().stream()
                 .filter(batch -> !request.ignoresNew() || batchesToHandOff.contains(batch))
                 .collect(Collectors.toCollection(TreeSet::new));
-        int batches = batchesToHandOff.size() + (peers.isBatchlogLoaded() ? 0 : 1);
-        int open = setup.ring().get().view().ring().isMember(setup.self()) ? 0 : requests.inFlight();
-        IntConsumer reply = count -> request.replyTo().tell(new Handoff.Remaining(count, batches, open));
+        // A batchlog that is still loading counts as one batch, so that the handoff does not end early.
+        int batchCount = batchesToHandOff.size() + (peers.isBatchlogLoaded() ? 0 : 1);
+        int openRequestCount = setup.ring().get().view().ring().isMember(setup.self()) ? 0 : requests.inFlightCount();
+        IntConsumer reply =
+                hintCount -> request.replyTo().tell(new Handoff.Remaining(hintCount, batchCount, openRequestCount));
         hints.ifPresentOrElse(actor -> actor.tell(new Hints.Transfer(ignoresNewHints, reply)), () -> reply.accept(0));
     }
 
-    /** An overloaded or departing node does not respond, so the leaving node keeps the hint and tries another peer. */
-    private void onTransferred(NodeId peer, StorageMessage.Hint hint) {
-        if (hints.isPresent()
-                && !setup.budgets().hints().isFull()
-                && !setup.ring().get().isDeparting(setup.self())) {
+    /**
+     * Stores a hint that a leaving peer has transferred, and acknowledges it once it is on disk. If this node is
+     * overloaded or departing, it does not respond, so that the peer keeps the hint and tries another node.
+     */
+    private void onHintTransferred(NodeId peer, StorageMessage.Hint hint) {
+        if (hints.isPresent() && canAcceptHints()) {
             var stored = new StorageMessage.HintStored(hint.id(), hint.replica());
             Runnable acknowledge = () -> setup.network().send(setup.self(), peer, StorageMessage.CHANNEL, stored);
             new Hints.Store(hint.replica(), hint.write(), hint.version(), Optional.of(acknowledge))
@@ -669,9 +714,13 @@ public final class Coordinator extends AbstractBehavior<Coordinator.Command> {
         }
     }
 
+    private boolean canAcceptHints() {
+        return !setup.budgets().hints().isFull() && !setup.ring().get().isDeparting(setup.self());
+    }
+
     private void onTraced(NodeId peer, StorageMessage.Traced traced) {
         if (traced.message() instanceof StorageMessage.Request request) {
-            peers.traced(peer, traced.session(), request);
+            peers.serveTraced(peer, traced.session(), request);
         } else {
             traces.onResponse(peer, traced);
             onResponse(peer, (StorageMessage.Response) traced.message());

@@ -33,6 +33,8 @@ public record CoordinatorSettings(
         ReadRouting routing,
         int batchlogAcknowledgements)
         implements WithCoordinatorSettings {
+    private static final int BATCHLOG_NODES = 2;
+
     /**
      * Validates the timeouts.
      *
@@ -43,7 +45,7 @@ public record CoordinatorSettings(
                 .anyMatch(timeout -> timeout.compareTo(Duration.ZERO) <= 0)) {
             throw new IllegalArgumentException("request timeouts must be positive");
         }
-        if (batchlogAcknowledgements < 1 || batchlogAcknowledgements > 2) {
+        if (batchlogAcknowledgements < 1 || batchlogAcknowledgements > BATCHLOG_NODES) {
             throw new IllegalArgumentException(
                     "batchlogAcknowledgements must be 1 or 2, not " + batchlogAcknowledgements);
         }
@@ -59,7 +61,7 @@ public record CoordinatorSettings(
                 ReadRepair.NONE,
                 AcknowledgementRule.ONE_MORE_FOR_EACH_PENDING,
                 ReadRouting.defaults(ReadRouting.Speculation.BOUNDED),
-                2);
+                BATCHLOG_NODES);
     }
 
     /**

@@ -18,7 +18,6 @@ import io.ringsim.ring.NodeId;
 import io.ringsim.runtime.Clock;
 import io.ringsim.spi.LocalStore;
 import java.util.ArrayList;
-import java.util.function.Consumer;
 
 /**
  * Applies one counter update on the leader replica. A counter has one shard for each generation of a replica that has
@@ -42,7 +41,7 @@ final class CounterTask {
     interface Result {
         void onCounterApplied(Mutation write);
 
-        void rejected(Rejection reason);
+        void onRejected(Rejection reason);
     }
 
     /**
@@ -82,61 +81,81 @@ final class CounterTask {
         var names = setup.changes().rows().stream().map(Row::clustering).toList();
         var query = names.isEmpty()
                 ? PartitionQuery.slice(setup.table().id(), setup.increments().key(), Slice.ALL, 1)
-                : PartitionQuery.named(setup.table().id(), setup.increments().key(), names);
+                : PartitionQuery.forClusterings(
+                        setup.table().id(), setup.increments().key(), names);
         setup.store()
                 .tell(new LocalStore.Read(
                         query, context.messageAdapter(LocalStore.ReadOutcome.class, ReadFinished::new)));
         return Behaviors.receive(Event.class)
-                .onMessage(
-                        ReadFinished.class,
-                        current -> current.outcome() instanceof LocalStore.Rows rows
-                                ? writing(onCounterApplied(rows.partition()))
-                                : end(result -> result.rejected(((LocalStore.Refused) current.outcome()).reason())))
+                .onMessage(ReadFinished.class, read -> onRead(read.outcome()))
                 .build();
     }
 
-    private Mutation onCounterApplied(Partition current) {
+    private Behavior<Event> onRead(LocalStore.ReadOutcome outcome) {
+        if (outcome instanceof LocalStore.Rows rows) {
+            return writing(incrementPartition(rows.partition()));
+        }
+        setup.result().onRejected(((LocalStore.Refused) outcome).reason());
+        return end();
+    }
+
+    /** Returns the mutation that adds the increments to this node's shards in the current partition. */
+    private Mutation incrementPartition(Partition current) {
         var order = setup.table().comparator();
         var rows = new ArrayList<Row>();
         for (var row : setup.changes().rows()) {
             var before = current.row(row.clustering(), order).orElseGet(() -> Row.empty(row.clustering()));
-            long deleted = Math.max(
+            long deletedAt = Math.max(
                     before.deletion().markedForDeleteAt(),
-                    current.covering(row.clustering(), order).markedForDeleteAt());
-            rows.add(onCounterApplied(row, before, deleted));
+                    current.coveringDeletion(row.clustering(), order).markedForDeleteAt());
+            rows.add(incrementRow(row, before, deletedAt));
         }
         var partition = Partition.of(setup.increments().key(), rows);
-        var increments = setup.changes().staticRow();
-        return Mutation.of(
-                setup.table().id(),
-                increments.isEmpty()
-                        ? partition
-                        : partition.withStatic(onCounterApplied(
-                                increments,
-                                current.staticRow(),
-                                current.deletion().markedForDeleteAt())));
+        var staticIncrements = setup.changes().staticRow();
+        if (!staticIncrements.isEmpty()) {
+            long deletedAt = current.deletion().markedForDeleteAt();
+            partition = partition.withStatic(incrementRow(staticIncrements, current.staticRow(), deletedAt));
+        }
+        return Mutation.of(setup.table().id(), partition);
     }
 
-    private Row onCounterApplied(Row increments, Row before, long deleted) {
-        var table = setup.table().id();
-        var incarnation = table.uniqueName().substring(table.table().length());
-        long micros = Clock.of(context.getSystem()).timestampMicros();
-        var shardId = Bytes.utf8(setup.self().value() + "@" + setup.generation()
-                + (setup.ringVersion() == 0 ? "" : "." + setup.ringVersion())
-                + incarnation);
+    /**
+     * Returns this node's updated shards of a row. Each is newer than all cells of its counter, so that it wins.
+     *
+     * @param deletedAt the timestamp of the newest tombstone that covers the row
+     */
+    private Row incrementRow(Row increments, Row before, long deletedAt) {
+        long nowMicros = Clock.of(context.getSystem()).timestampMicros();
+        var shardId = shardId();
         var cells = new ArrayList<Cell>();
         for (var increment : increments.cells()) {
-            long last = Math.max(deleted, micros - 1);
-            long sum = 0;
+            long newestTimestamp = Math.max(deletedAt, nowMicros - 1);
+            long oldSum = 0;
             for (var cell : before.cells(increment.column())) {
-                last = Math.max(last, cell.timestamp());
-                boolean isOwn = cell.isElement() && cell.element().equals(shardId) && !cell.isTombstone();
-                sum = isOwn ? cell.value().longAt(0) : sum;
+                newestTimestamp = Math.max(newestTimestamp, cell.timestamp());
+                boolean isLocalShard = cell.isElement() && cell.element().equals(shardId);
+                if (isLocalShard && !cell.isTombstone()) {
+                    oldSum = cell.value().longAt(0);
+                }
             }
-            long next = sum + increment.value().longAt(0);
-            cells.add(Cell.element(increment.column(), shardId, last + 1, 0, 0, Bytes.ofLong(next)));
+            long newSum = oldSum + increment.value().longAt(0);
+            cells.add(Cell.element(
+                    increment.column(),
+                    shardId,
+                    newestTimestamp + 1,
+                    /* ttl= */ 0,
+                    /* nowSeconds= */ 0,
+                    Bytes.ofLong(newSum)));
         }
         return Row.ofUnsorted(increments.clustering(), increments.liveness(), increments.deletion(), cells);
+    }
+
+    /** Returns the id of this node's shard for the current generation, ring version and table incarnation. */
+    private Bytes shardId() {
+        var table = setup.table().id();
+        var incarnationSuffix = table.uniqueName().substring(table.table().length());
+        var versionSuffix = setup.ringVersion() == 0 ? "" : "." + setup.ringVersion();
+        return Bytes.utf8(setup.self().value() + "@" + setup.generation() + versionSuffix + incarnationSuffix);
     }
 
     /** Waits until the updated shards are applied locally, so that the next update reads them. */
@@ -145,22 +164,22 @@ final class CounterTask {
                 .tell(new LocalStore.Apply(
                         write, context.messageAdapter(LocalStore.ApplyOutcome.class, WriteFinished::new)));
         return Behaviors.receive(Event.class)
-                .onMessage(
-                        WriteFinished.class,
-                        done -> end(result -> {
-                            if (done.outcome() instanceof LocalStore.Refused rejected) {
-                                Probe.COUNTER_REJECTED.reach();
-                                result.rejected(rejected.reason());
-                            } else {
-                                Probe.COUNTER_APPLIED.reach();
-                                result.onCounterApplied(write);
-                            }
-                        }))
+                .onMessage(WriteFinished.class, finished -> onWritten(write, finished.outcome()))
                 .build();
     }
 
-    private Behavior<Event> end(Consumer<Result> outcome) {
-        outcome.accept(setup.result());
+    private Behavior<Event> onWritten(Mutation write, LocalStore.ApplyOutcome outcome) {
+        if (outcome instanceof LocalStore.Refused refused) {
+            Probe.COUNTER_REJECTED.reach();
+            setup.result().onRejected(refused.reason());
+        } else {
+            Probe.COUNTER_APPLIED.reach();
+            setup.result().onCounterApplied(write);
+        }
+        return end();
+    }
+
+    private Behavior<Event> end() {
         setup.ended()
                 .tell(new Coordinator.PartitionTaskEnded(
                         new PartitionId(setup.table().id(), setup.increments().key())));

@@ -20,12 +20,13 @@ final class DynamicSnitch {
     /** The default of {@code dynamic_snitch_update_interval}. */
     private static final long UPDATE_INTERVAL = TimeUnit.MILLISECONDS.toNanos(100);
 
+    /** The number of latencies that are kept for each replica. */
     private static final int WINDOW = 100;
 
     /** The weight of a latency falls by the factor e to the power of this value in each second. */
     private static final double DECAY = 0.75;
 
-    /** The last latencies of one replica. */
+    /** The last latencies of one replica and their arrival times, in ring buffers. */
     private static final class Samples {
         private final int[] millis = new int[WINDOW];
         private final long[] seconds = new long[WINDOW];
@@ -35,13 +36,16 @@ final class DynamicSnitch {
         private int score;
 
         private void add(long latency, long now) {
-            int index = (int) (count++ % WINDOW);
+            int index = (int) (count % WINDOW);
+            count++;
             millis[index] = (int) Math.min(Integer.MAX_VALUE, TimeUnit.NANOSECONDS.toMillis(latency));
             seconds[index] = TimeUnit.NANOSECONDS.toSeconds(now);
         }
 
+        /** Returns the cached score, which is recomputed at most once in each update interval. */
         private int score(long now) {
-            if (count != scoredCount && (scoredCount == 0 || now - scoredAt >= UPDATE_INTERVAL)) {
+            boolean isUpdateDue = scoredCount == 0 || now - scoredAt >= UPDATE_INTERVAL;
+            if (count != scoredCount && isUpdateDue) {
                 score = median();
                 scoredCount = count;
                 scoredAt = now;
@@ -49,6 +53,7 @@ final class DynamicSnitch {
             return score;
         }
 
+        /** Returns the weighted median of the latencies, in milliseconds. */
         private int median() {
             int size = (int) Math.min(count, WINDOW);
             long newest = seconds[(int) ((count - 1) % WINDOW)];
@@ -56,16 +61,18 @@ final class DynamicSnitch {
             var byLatency = new long[size];
             double total = 0;
             for (int i = 0; i < size; i++) {
-                weights[i] = i > 0 && seconds[i] == seconds[i - 1]
-                        ? weights[i - 1]
-                        : StrictMath.exp(DECAY * (double) (seconds[i] - newest));
+                boolean isSameSecond = i > 0 && seconds[i] == seconds[i - 1];
+                weights[i] = isSameSecond ? weights[i - 1] : StrictMath.exp(DECAY * (double) (seconds[i] - newest));
+                // Packs the latency and its index into one number, so that a primitive sort keeps them together.
                 byLatency[i] = (long) millis[i] * WINDOW + i;
                 total += weights[i];
             }
             Arrays.sort(byLatency);
             int rank = -1;
-            for (double below = 0; below <= total / 2; ) {
-                below += weights[(int) (byLatency[++rank] % WINDOW)];
+            double cumulativeWeight = 0;
+            while (cumulativeWeight <= total / 2) {
+                rank++;
+                cumulativeWeight += weights[(int) (byLatency[rank] % WINDOW)];
             }
             return (int) (byLatency[rank] / WINDOW);
         }
@@ -89,17 +96,18 @@ final class DynamicSnitch {
     }
 
     /**
-     * Returns the replicas in the given order, which keeps reads on the same caches. If the replica at some position is
-     * worse by more than the badness threshold than the one that the scores would put there, orders them by score.
+     * Returns the replicas in the order in which a read should try them. The order by location is kept where possible,
+     * so that reads keep hitting the same caches. The replicas are sorted by score instead if, at any position, the
+     * score exceeds that of the sorted order by more than the badness threshold.
      */
-    List<NodeId> sorted(List<NodeId> byLocation, long now) {
+    List<NodeId> sortByScore(List<NodeId> byLocation, long now) {
         resetIfDue(now);
         var scores = new int[byLocation.size()];
         Arrays.setAll(scores, i -> score(byLocation.get(i), now));
-        var best = scores.clone();
-        Arrays.sort(best);
+        var sortedScores = scores.clone();
+        Arrays.sort(sortedScores);
         for (int i = 0; i < scores.length; i++) {
-            if (scores[i] > best[i] * (1 + settings.badnessThreshold())) {
+            if (scores[i] > sortedScores[i] * (1 + settings.badnessThreshold())) {
                 var byScore = new ArrayList<>(byLocation);
                 byScore.sort(Comparator.comparingInt(replica -> score(replica, now)));
                 return byScore;

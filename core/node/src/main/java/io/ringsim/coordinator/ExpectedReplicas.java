@@ -16,24 +16,37 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * The replicas of a key, and the responses that a level needs from them, for assertions. They are computed from the ring
- * alone, and must share no code with the plans of the requests.
+ * The replicas of a key and the responses that a consistency level needs from them, as assertions expect them. Both are
+ * computed from the ring alone. This class must share no code with the request plans, because it checks those plans.
  */
 record ExpectedReplicas(Coordinator.RingSnapshot ring, TableId table, Key key) {
+    private static final String ALL_DATACENTERS = "";
+
     /**
      * The level that a request has promised to its client. An internal request promises {@link #NONE}.
      *
      * @param datacenter the coordinator's datacenter
      */
     record Level(ConsistencyLevel consistency, String datacenter) {
-        static final Level NONE = new Level(ConsistencyLevel.ANY, "");
+        static final Level NONE = new Level(ConsistencyLevel.ANY, ALL_DATACENTERS);
+    }
+
+    /** The kind of a request, which determines the topology changes that concern it. */
+    enum Access {
+        /** A read is affected by a topology change once the streaming for the change has ended. */
+        READ,
+        /** A write is affected by a topology change from the start of the change. */
+        WRITE
     }
 
     static ExpectedReplicas of(Coordinator.RingSnapshot ring, Mutation write) {
         return new ExpectedReplicas(ring, write.updates().get(0).table(), write.key());
     }
 
-    /** Returns a strategy without replicas if the ring does not know the keyspace, so that nothing is expected. */
+    /**
+     * Returns the keyspace's replication strategy. For an unknown keyspace, returns a strategy without replicas, so
+     * that the assertions expect no responses.
+     */
     private ReplicationStrategy replication() {
         for (var keyspace : ring.keyspaces()) {
             if (keyspace.name().equals(table.keyspace())) {
@@ -43,26 +56,32 @@ record ExpectedReplicas(Coordinator.RingSnapshot ring, TableId table, Key key) {
         return new LocalStrategy();
     }
 
-    List<NodeId> current() {
+    List<NodeId> currentReplicas() {
         return replication().replicas(ring.view().ring(), key.token());
     }
 
-    /** Returns the current replicas, and those after each logged change in progress. */
-    Set<NodeId> all() {
-        var replicas = new TreeSet<>(current());
-        rings(false).forEach(members -> replicas.addAll(replication().replicas(members, key.token())));
+    /**
+     * Returns the current replicas, plus the replicas after each topology change that the metadata log has in progress.
+     */
+    Set<NodeId> allReplicas() {
+        var replicas = new TreeSet<>(currentReplicas());
+        rings(Access.WRITE).forEach(members -> replicas.addAll(replication().replicas(members, key.token())));
         return replicas;
     }
 
-    /** Returns the current ring, and the result of each logged change in progress that concerns the request. */
-    private List<TokenRing> rings(boolean isRead) {
+    /**
+     * Returns the current ring, plus the ring after each topology change in progress that affects this kind of request.
+     */
+    private List<TokenRing> rings(Access access) {
         var rings = new ArrayList<>(List.of(ring.view().ring()));
-        ring.view().futureRings().forEach((node, members) -> {
-            var placement = ring.placementOf(node);
-            if (placement.isPresent() && (!isRead || placement.get().isSwitching())) {
-                rings.add(members);
+        for (var change : ring.view().futureRings().entrySet()) {
+            var placement = ring.placementOf(change.getKey());
+            boolean concernsRequest = placement.isPresent()
+                    && (access == Access.WRITE || placement.get().isSwitching());
+            if (concernsRequest) {
+                rings.add(change.getValue());
             }
-        });
+        }
         return rings;
     }
 
@@ -71,7 +90,7 @@ record ExpectedReplicas(Coordinator.RingSnapshot ring, TableId table, Key key) {
      *
      * @param knownEpoch the node's epoch when the last response arrived
      */
-    void require(Assertion rule, Level level, boolean isRead, long knownEpoch, Collection<NodeId> responders) {
+    void require(Assertion rule, Level level, Access access, long knownEpoch, Collection<NodeId> responders) {
         if (level.equals(Level.NONE)) {
             return;
         }
@@ -79,27 +98,40 @@ record ExpectedReplicas(Coordinator.RingSnapshot ring, TableId table, Key key) {
                 ring.epoch() >= knownEpoch, "a request for %s of %s missed epoch %s", key, table, knownEpoch);
         var datacenters = ConsistencyLevel.datacenters(replication()).keySet();
         if (level.consistency() != ConsistencyLevel.EACH_QUORUM || datacenters.isEmpty()) {
-            datacenters = new TreeSet<>(List.of(level.consistency().isLocal() ? level.datacenter() : ""));
+            datacenters = new TreeSet<>(List.of(level.consistency().isLocal() ? level.datacenter() : ALL_DATACENTERS));
         }
-        for (var members : rings(isRead)) {
+        for (var members : rings(access)) {
             for (var datacenter : datacenters) {
-                var group = new ArrayList<>(replication().replicas(members, key.token()));
-                group.removeIf(node -> !datacenter.isEmpty()
-                        && !members.location(node).datacenter().equals(datacenter));
-                // A change that only removes replicas adds no requirement.
-                boolean isExempt =
-                        !members.equals(ring.view().ring()) && current().containsAll(group);
-                var silent = new ArrayList<>(group);
-                silent.removeAll(responders);
-                boolean isMet = silent.size() <= tolerated(level.consistency(), group.size());
-                rule.require(
-                        isMet || isExempt, "%s of %s lacks the responses of %s among %s", key, table, silent, group);
+                requireInGroup(rule, level.consistency(), members, datacenter, responders);
             }
         }
     }
 
+    /**
+     * Asserts the level among the replicas of a ring that are in the given datacenter, or in {@link #ALL_DATACENTERS}.
+     */
+    private void requireInGroup(
+            Assertion rule,
+            ConsistencyLevel level,
+            TokenRing members,
+            String datacenter,
+            Collection<NodeId> responders) {
+        var group = new ArrayList<>(replication().replicas(members, key.token()));
+        if (!datacenter.equals(ALL_DATACENTERS)) {
+            group.removeIf(node -> !members.location(node).datacenter().equals(datacenter));
+        }
+        // A change that only removes replicas adds no requirement.
+        boolean isExempt =
+                !members.equals(ring.view().ring()) && currentReplicas().containsAll(group);
+
+        var unresponsive = new ArrayList<>(group);
+        unresponsive.removeAll(responders);
+        boolean isMet = unresponsive.size() <= allowedNonResponders(level, group.size());
+        rule.require(isMet || isExempt, "%s of %s lacks the responses of %s among %s", key, table, unresponsive, group);
+    }
+
     /** Returns how many of the replicas need not respond. */
-    private static int tolerated(ConsistencyLevel level, int replicas) {
+    private static int allowedNonResponders(ConsistencyLevel level, int replicas) {
         return Math.max(
                 0,
                 switch (level) {

@@ -24,15 +24,19 @@ final class ForwardedCounterUpdate {
             timers.startSingleTimer(Replicas.TimedOut.INSTANCE, timeout);
             return Behaviors.receive(Replicas.Event.class)
                     .onAnyMessage(event -> {
-                        client.tell(
-                                event instanceof Replicas.Answered answered
-                                                && answered.answer() instanceof CounterResponse counted
-                                        ? counted.outcome()
-                                        : new WriteTimedOut(level, 0, 1, WriteType.COUNTER));
+                        client.tell(outcomeOf(event, level));
                         ended.tell(new Coordinator.Ended(id));
                         return Behaviors.stopped();
                     })
                     .build();
         });
+    }
+
+    /** Returns the outcome that the leader has reported, or a timeout for any other event. */
+    private static WriteOutcome outcomeOf(Replicas.Event event, ConsistencyLevel level) {
+        if (event instanceof Replicas.Answered answered && answered.answer() instanceof CounterResponse response) {
+            return response.outcome();
+        }
+        return new WriteTimedOut(level, /* received= */ 0, /* required= */ 1, WriteType.COUNTER);
     }
 }

@@ -34,11 +34,15 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The stored hints of a node, in {@linkplain HintSegment segments} of the hints table. Part of the {@link Hints} actor.
+ * The stored hints of a node, in {@linkplain HintSegment segments} of the hints table. Used only by the {@link Hints}
+ * actor. {@link HintReviews} defines stale segments and reviews. Not thread-safe.
  *
- * <p>A segment is on the heap only while it takes new hints, is in use, or differs from the table. So a read of the table
- * never races with a write to the same segment. If the store rejects hints, because its disk is full or it holds no rows,
- * they are delivered from the heap, up to {@link #MAX_UNSAVED_BYTES}.
+ * <p>A segment is <em>loaded</em>, that is, its hints are on the heap, only while it takes new hints, is in use, or has
+ * changes that are not in the table yet. Only unloaded segments are read, so a read never races with a write to the
+ * same segment. A <em>restored</em> segment is one that was found on disk at startup.
+ *
+ * <p>If the store rejects hints, because its disk is full or it does not store rows, the hints are kept on the heap and
+ * delivered from there, up to {@link #MAX_UNSAVED_BYTES}.
  */
 final class HintLog {
     /** The number of failures after which a hint or a segment is discarded: at least three hours with default settings. */
@@ -78,30 +82,33 @@ final class HintLog {
     private final SortedMap<NodeId, Totals> totals = new TreeMap<>();
 
     /** The segments that must be reviewed before one of their hints is delivered or deleted. */
-    private final NavigableSet<Long> stale = new TreeSet<>();
+    private final NavigableSet<Long> staleIds = new TreeSet<>();
 
     /** The segments whose read has failed since the last tick. */
-    private final SortedSet<Long> unreadable = new TreeSet<>();
+    private final SortedSet<Long> unreadableIds = new TreeSet<>();
 
     /** The restored segments that have not been read yet, so that their totals are unknown. */
-    private final SortedSet<Long> uncounted = new TreeSet<>();
+    private final SortedSet<Long> uncountedIds = new TreeSet<>();
 
     /** The writes that wait for the table to be created. */
-    private final List<Runnable> deferred = new ArrayList<>();
+    private final List<Runnable> deferredWrites = new ArrayList<>();
 
-    private final MemoryBudget writing = new MemoryBudget(BUSY_BYTES);
+    private final MemoryBudget writesInProgress = new MemoryBudget(BUSY_BYTES);
 
     /** The number at which the hints since the restart begin. */
     private final long firstNumber;
 
-    /** The timestamp of the last write to the table. A copy can return to a replica whose earlier copy was deleted. */
-    private long timestamp;
+    /**
+     * The timestamp of the last write to the table. It increases with every write, because a deleted hint can be stored
+     * again as a copy, and the new row must then win over its tombstone.
+     */
+    private long lastWriteTimestamp;
 
     private long restoredEnd;
-    private @Nullable HintSegment open;
+    private @Nullable HintSegment openSegment;
     private Totals pending = Totals.NONE;
     private long deletedBytes;
-    private boolean isListed;
+    private boolean isListingComplete;
     private boolean isReading;
     private boolean hasTable;
 
@@ -119,21 +126,24 @@ final class HintLog {
         this.discards = discards;
         this.mayDelete = mayDelete;
         this.firstNumber = firstNumber;
-        this.timestamp = firstNumber;
+        this.lastWriteTimestamp = firstNumber;
         this.table = new PeerTable<>(
                 LocalStore.HINTS,
                 Mutation.class,
                 setup.store(),
                 ring.view().ring().partitioner());
-        list(Optional.empty());
+        requestListing(Optional.empty());
     }
 
-    private void list(Optional<RangeQuery.PagingPosition> after) {
-        table.list(1, after, replyTo((LocalStore.ReadOutcome outcome) -> new Listed(after, outcome)));
+    private void requestListing(Optional<RangeQuery.PagingPosition> after) {
+        table.list(
+                /* perPartition= */ 1,
+                after,
+                spawnReplyAddress((LocalStore.ReadOutcome outcome) -> new Listed(after, outcome)));
     }
 
     /** Returns an address for one reply. Unlike a message adapter, it can tell concurrent requests apart. */
-    <T> ActorRef<T> replyTo(Function<T, Hints.Command> wrap) {
+    <T> ActorRef<T> spawnReplyAddress(Function<T, Hints.Command> wrap) {
         var self = context.getSelf();
         return context.spawnAnonymous(Behaviors.receiveMessage(reply -> {
             self.tell(wrap.apply(reply));
@@ -149,16 +159,23 @@ final class HintLog {
         return pending.count();
     }
 
-    /** Counts the hints of the segments that begin below a number. A listing or a segment that is unread counts as one. */
+    /**
+     * Counts the hints in the segments whose ids are below the given hint number. An unfinished listing of the table,
+     * and each restored segment that has not been read, count as one hint, so that the result is 0 only if no hints
+     * remain.
+     */
     int countBelow(long number) {
-        int count = uncounted.size() + (isListed ? 0 : 1);
+        int count = uncountedIds.size() + (isListingComplete ? 0 : 1);
         for (var segment : segments.headMap(number).values()) {
-            count += segment.totals.values().stream().mapToInt(Totals::count).sum();
+            count += segment.hintCount();
         }
         return count;
     }
 
-    /** Returns the number that new hints must reach to follow the restored ones, or 0 if they do so anyway. */
+    /**
+     * Returns the lowest number that new hints may use without colliding with restored hints. The result is 0 unless
+     * the clock was set back before the restart.
+     */
     long restoredEnd() {
         return restoredEnd;
     }
@@ -170,34 +187,34 @@ final class HintLog {
 
     /** Returns whether so many writes are in progress that no segment should be loaded in the background. */
     boolean isBusy() {
-        return writing.isFull();
+        return writesInProgress.isFull();
     }
 
     /** Stores a new hint for the replicas, and returns its segment. Numbers must ascend. */
-    HintSegment append(long number, Mutation mutation, List<NodeId> replicas, Coordinator.RingSnapshot copiedFor) {
-        if (open == null || open.heapBytes() >= SEGMENT_BYTES) {
-            open = new HintSegment(number, copiedFor);
-            segments.put(number, open);
-            loaded.put(number, open);
+    HintSegment append(long number, Mutation mutation, List<NodeId> replicas, Coordinator.RingSnapshot targetRing) {
+        if (openSegment == null || openSegment.heapBytes() >= SEGMENT_BYTES) {
+            openSegment = new HintSegment(number, targetRing);
+            segments.put(number, openSegment);
+            loaded.put(number, openSegment);
         }
         var value = table.encode(mutation);
         for (var replica : replicas) {
-            add(open, new PeerTable.Id(replica, number), value);
+            add(openSegment, new PeerTable.Id(replica, number), value);
         }
-        return open;
+        return openSegment;
     }
 
     /** Adds a hint to a loaded segment, unless the segment has it, or the replica's hints have reached their limit. */
     void add(HintSegment segment, PeerTable.Id hint, Bytes value) {
-        if (segment.hints.containsKey(hint)) {
+        if (segment.contains(hint)) {
             return;
         }
         if (isFull(hint.peer())) {
             discards.add(Discard.OVERFLOW, 1, "a hint for " + hint.peer());
             return;
         }
-        segment.hints.put(hint, value);
-        count(segment, hint.peer(), new Totals(1, value.size()));
+        segment.add(hint, value);
+        updateTotals(hint.peer(), Totals.of(value));
         save(segment, hint);
     }
 
@@ -209,25 +226,18 @@ final class HintLog {
 
     /** Deletes a hint of a loaded segment, if it still exists. Keeps the hint if the assertion fails. */
     void remove(HintSegment segment, PeerTable.Id hint) {
-        boolean isUnneeded = !segment.hints.containsKey(hint) || mayDelete.test(segment, hint);
+        boolean isUnneeded = !segment.contains(hint) || mayDelete.test(segment, hint);
         if (Assertion.HINT_STAYS_WHILE_NEEDED.check(isUnneeded, "%s still needs a hint", hint.peer())) {
-            acknowledge(segment, hint);
+            segment.maybeAcknowledge(hint);
             delete(segment, hint);
         }
     }
 
-    /** Reports that a hint is on disk, or no longer needed. */
-    private static void acknowledge(HintSegment segment, PeerTable.Id hint) {
-        Optional.ofNullable(segment.acknowledgements.remove(hint)).ifPresent(Runnable::run);
-    }
-
     private void delete(HintSegment segment, PeerTable.Id hint) {
-        var value = segment.hints.remove(hint);
+        var value = segment.remove(hint);
         if (value != null) {
-            segment.unsaved.remove(hint);
-            segment.inTransfer.remove(hint);
             deletedBytes += value.size();
-            count(segment, hint.peer(), new Totals(1, value.size()).negated());
+            updateTotals(hint.peer(), Totals.of(value).negated());
             save(segment, hint);
         }
     }
@@ -238,16 +248,15 @@ final class HintLog {
     }
 
     /** Returns the write of a loaded hint. Discards the hint and returns empty if it is unreadable. */
-    Optional<Mutation> mutation(HintSegment segment, PeerTable.Id hint) {
-        var mutation = table.decode(requireNonNull(segment.hints.get(hint)), discards);
+    Optional<Mutation> decodeOrDiscard(HintSegment segment, PeerTable.Id hint) {
+        var mutation = table.decode(requireNonNull(segment.get(hint)), discards);
         if (mutation.isEmpty()) {
             delete(segment, hint);
         }
         return mutation;
     }
 
-    private void count(HintSegment segment, NodeId replica, Totals change) {
-        change.addTo(segment.totals, replica);
+    private void updateTotals(NodeId replica, Totals change) {
         change.addTo(totals, replica);
         pending = pending.plus(change);
     }
@@ -256,40 +265,44 @@ final class HintLog {
      * Reports the pending hints once every restored segment has been tried, because a partial count would look like progress
      * of the delivery. A segment whose reads have all failed counts as one hint.
      */
-    void reportPending() {
-        if (isListed && uncounted.stream().allMatch(id -> requireNonNull(segments.get(id)).failedReads > 0)) {
-            setup.requests().onPendingHints(setup.self(), pending.count() + uncounted.size(), pending.bytes());
+    void maybeReportPending() {
+        if (isListingComplete
+                && uncountedIds.stream()
+                        .allMatch(id -> requireNonNull(segments.get(id)).failedReads() > 0)) {
+            setup.requests().onPendingHints(setup.self(), pending.count() + uncountedIds.size(), pending.bytes());
         }
     }
 
     /** Writes a hint to the table, or its tombstone if the segment no longer has it. */
     private void save(HintSegment segment, PeerTable.Id hint) {
-        var value = segment.hints.get(hint);
+        var value = segment.get(hint);
         long bytes = MemoryBudget.REQUEST_BYTES + (value == null ? 0L : value.size());
-        long at = ++timestamp;
-        segment.writes++;
-        writing.add(bytes);
+        lastWriteTimestamp++;
+        long writeTimestamp = lastWriteTimestamp;
+        segment.onWriteStarted();
+        writesInProgress.add(bytes);
         setup.budgets().hints().add(bytes);
-        ActorRef<LocalStore.ApplyOutcome> replyTo = replyTo(outcome -> new Saved(segment.id, hint, bytes, outcome));
+        ActorRef<LocalStore.ApplyOutcome> replyTo =
+                spawnReplyAddress(outcome -> new Saved(segment.id, hint, bytes, outcome));
         long now = Clock.of(context.getSystem()).instant().getEpochSecond();
         Runnable write = value == null
-                ? () -> table.delete(segment.id, hint, at, now, replyTo)
-                : () -> table.put(segment.id, hint, at, value, replyTo);
+                ? () -> table.delete(segment.id, hint, writeTimestamp, now, replyTo)
+                : () -> table.put(segment.id, hint, writeTimestamp, value, replyTo);
         if (hasTable) {
             write.run();
             return;
         }
-        if (deferred.isEmpty()) {
-            table.create(replyTo(TableCreated::new));
+        if (deferredWrites.isEmpty()) {
+            table.create(spawnReplyAddress(TableCreated::new));
         }
-        deferred.add(write);
+        deferredWrites.add(write);
     }
 
     /** Returns the first readable segment that may have a hint for the replica with at least the given number. */
     Optional<HintSegment> find(NodeId replica, long from) {
         for (var segment : segments.tailMap(requireNonNullElse(segments.floorKey(from), from))
                 .values()) {
-            if (segment.hasHintsFor(replica) && !unreadable.contains(segment.id)) {
+            if (segment.hasHintsFor(replica) && !unreadableIds.contains(segment.id)) {
                 return Optional.of(segment);
             }
         }
@@ -302,24 +315,33 @@ final class HintLog {
     }
 
     void markStale(Predicate<HintSegment> isAffected) {
-        segments.values().stream().filter(isAffected).forEach(segment -> stale.add(segment.id));
+        for (var segment : segments.values()) {
+            if (isAffected.test(segment)) {
+                staleIds.add(segment.id);
+            }
+        }
     }
 
-    /** Returns whether the segment was stale. The caller must then review it. */
+    /**
+     * Clears the stale mark of a segment, and returns whether the mark was set. If so, the caller must review the
+     * segment.
+     */
     boolean takeIfStale(HintSegment segment) {
-        return stale.remove(segment.id);
+        return staleIds.remove(segment.id);
     }
 
     /** Returns a readable stale segment, if possible one that is loaded. */
     Optional<HintSegment> nextStale() {
-        if (stale.isEmpty()) {
+        if (staleIds.isEmpty()) {
             return Optional.empty();
         }
-        return loaded.keySet().stream()
-                .filter(stale::contains)
-                .findFirst()
-                .or(() -> stale.stream().filter(id -> !unreadable.contains(id)).findFirst())
-                .map(segments::get);
+        var id = loaded.keySet().stream().filter(staleIds::contains).findFirst();
+        if (id.isEmpty()) {
+            id = staleIds.stream()
+                    .filter(staleId -> !unreadableIds.contains(staleId))
+                    .findFirst();
+        }
+        return id.map(segments::get);
     }
 
     boolean isLoaded(HintSegment segment) {
@@ -327,28 +349,29 @@ final class HintLog {
     }
 
     /** Starts to read a segment that is not loaded, unless another read is in progress. */
-    void load(HintSegment segment) {
+    void maybeLoad(HintSegment segment) {
         if (!isReading) {
             isReading = true;
-            table.read(segment.id, replyTo((LocalStore.ReadOutcome outcome) -> new Loaded(segment.id, outcome)));
+            table.read(
+                    segment.id, spawnReplyAddress((LocalStore.ReadOutcome outcome) -> new Loaded(segment.id, outcome)));
         }
     }
 
     /** Returns the segments with hints that wait for the acknowledgement of a peer. */
-    List<HintSegment> inTransfer() {
-        return loaded.values().stream()
-                .filter(segment -> !segment.inTransfer.isEmpty())
-                .toList();
+    List<HintSegment> segmentsInTransfer() {
+        return loaded.values().stream().filter(HintSegment::hasHintsInTransfer).toList();
     }
 
-    /** Unloads the segments that equal the table, except those in use, and forgets those that are empty. */
+    /**
+     * Unloads the segments that are completely saved and not in use, and forgets those among them that have no hints.
+     */
     void unload(@Nullable HintSegment inUse) {
         for (var segment : List.copyOf(loaded.values())) {
-            boolean isInUse = segment.equals(open) || segment.equals(inUse) || !segment.inTransfer.isEmpty();
-            if (!isInUse && segment.writes == 0 && segment.unsaved.isEmpty()) {
+            boolean isInUse = segment.equals(openSegment) || segment.equals(inUse);
+            if (!isInUse && segment.canUnload()) {
                 loaded.remove(segment.id);
-                segment.hints.clear();
-                if (segment.totals.isEmpty()) {
+                segment.unload();
+                if (segment.isEmpty()) {
                     forget(segment);
                 }
             }
@@ -357,7 +380,7 @@ final class HintLog {
 
     private void forget(HintSegment segment) {
         segments.remove(segment.id);
-        stale.remove(segment.id);
+        staleIds.remove(segment.id);
         if (segments.isEmpty() && deletedBytes >= RECLAIM_BYTES) {
             deletedBytes = 0;
             setup.store().tell(new Maintenance.Reclaim(LocalStore.HINTS.id()));
@@ -366,11 +389,10 @@ final class HintLog {
 
     /** Closes the segment that takes new hints, and retries what the store has rejected. */
     void onTick() {
-        open = null;
-        unreadable.clear();
+        openSegment = null;
+        unreadableIds.clear();
         for (var segment : loaded.values()) {
-            segment.unsaved.forEach(hint -> save(segment, hint));
-            segment.unsaved.clear();
+            segment.drainUnsaved().forEach(hint -> save(segment, hint));
         }
     }
 
@@ -381,8 +403,8 @@ final class HintLog {
             onLoaded(requireNonNull(segments.get(read.segment())), read.outcome());
         } else if (reply instanceof TableCreated created) {
             hasTable |= created.outcome() instanceof LocalStore.Applied;
-            deferred.forEach(Runnable::run);
-            deferred.clear();
+            deferredWrites.forEach(Runnable::run);
+            deferredWrites.clear();
         } else if (reply instanceof Listed listed) {
             if (listed.outcome() instanceof LocalStore.Page page) {
                 onListed(page.page());
@@ -390,70 +412,87 @@ final class HintLog {
                 table.retryListing(context, setup, listed.outcome(), new RetryListing(listed.after()));
             }
         } else {
-            list(((RetryListing) reply).after());
+            requestListing(((RetryListing) reply).after());
         }
     }
 
-    /** The totals of a restored segment are known once it has been loaded for its review. */
+    /**
+     * Registers the restored segments in one page of the listing, and requests the next page. The segments are marked
+     * as stale, so that a review loads them and thereby counts their hints.
+     */
     private void onListed(RangePage page) {
         hasTable |= !page.partitions().isEmpty();
         for (var partition : page.partitions()) {
             long id = partition.key().bytes().longAt(0);
             if (segments.putIfAbsent(id, new HintSegment(id, firstRing)) == null) {
-                stale.add(id);
-                uncounted.add(id);
+                staleIds.add(id);
+                uncountedIds.add(id);
                 if (id >= firstNumber) {
-                    // The clock was set back. The numbers in the segment span up to one period.
+                    // The clock was set back, so new hints could get the numbers of restored hints. A segment takes
+                    // hints for at most one period, and the upper half of a hint number is a time in seconds.
                     long span = (setup.settings().hints().period().toSeconds() + 2) << Integer.SIZE;
                     restoredEnd = Math.max(restoredEnd, id + span);
-                    open = null;
+                    openSegment = null;
                 }
             }
         }
-        isListed = page.end().isEmpty();
-        if (!isListed) {
-            list(page.end());
+        isListingComplete = page.end().isEmpty();
+        if (!isListingComplete) {
+            requestListing(page.end());
         }
     }
 
     private void onLoaded(HintSegment segment, LocalStore.ReadOutcome outcome) {
         isReading = false;
-        if (outcome instanceof LocalStore.Refused refused && ++segment.failedReads < MAX_FAILURES) {
-            if (unreadable.isEmpty() && segment.failedReads == 1) {
-                context.getLog().warn("{} could not read some hints, and retries: {}", setup.self(), refused.reason());
+        if (outcome instanceof LocalStore.Refused refused) {
+            segment.onReadFailed();
+            if (segment.failedReads() < MAX_FAILURES) {
+                retryAtNextTick(segment, refused);
+                return;
             }
-            unreadable.add(segment.id);
-            return;
         }
+
+        // Recounts the segment from its rows. A segment that stays unreadable becomes empty.
         int before = pending.count();
-        new TreeMap<>(segment.totals).forEach((replica, old) -> count(segment, replica, old.negated()));
+        segment.totalsByReplica().forEach((replica, old) -> updateTotals(replica, old.negated()));
         if (outcome instanceof LocalStore.Rows rows) {
-            segment.hints.putAll(PeerTable.values(rows.partition()));
-            segment.hints.forEach((hint, value) -> count(segment, hint.peer(), new Totals(1, value.size())));
+            segment.load(PeerTable.values(rows.partition()));
+            segment.totalsByReplica().forEach(this::updateTotals);
             Probe.HINTS_RESTORED.reachIf(segment.id < firstNumber && pending.count() > before);
-            Probe.HINT_SEGMENT_LOADED.reachIf(!segment.hints.isEmpty() && segments.size() > 1);
+            Probe.HINT_SEGMENT_LOADED.reachIf(!segment.isEmpty() && segments.size() > 1);
         } else {
+            segment.abandonUnreadableHints();
             discards.add(Discard.UNREADABLE, Math.max(1, before - pending.count()), "hints after " + outcome);
         }
-        uncounted.remove(segment.id);
+        uncountedIds.remove(segment.id);
         loaded.put(segment.id, segment);
     }
 
-    /** A rejected tombstone needs no retry, because a hint may be delivered twice. */
+    private void retryAtNextTick(HintSegment segment, LocalStore.Refused refused) {
+        if (unreadableIds.isEmpty() && segment.failedReads() == 1) {
+            context.getLog().warn("{} could not read some hints, and retries: {}", setup.self(), refused.reason());
+        }
+        unreadableIds.add(segment.id);
+    }
+
+    /**
+     * Handles the store's reply to a write. A rejected hint is kept on the heap for a retry, or discarded if too many
+     * hints are unsaved. A rejected tombstone is not retried, because delivering a hint twice is harmless.
+     */
     private void onSaved(HintSegment segment, Saved saved) {
-        segment.writes--;
-        writing.release(saved.bytes());
+        segment.onWriteAnswered();
+        writesInProgress.release(saved.bytes());
         setup.budgets().hints().release(saved.bytes());
         if (saved.outcome() instanceof LocalStore.Applied) {
-            acknowledge(segment, saved.hint());
+            segment.maybeAcknowledge(saved.hint());
         }
-        if (saved.outcome() instanceof LocalStore.Refused refused && segment.hints.containsKey(saved.hint())) {
+        if (saved.outcome() instanceof LocalStore.Refused refused && segment.contains(saved.hint())) {
             long unsavedBytes = loaded.values().stream()
-                    .filter(other -> !other.equals(segment) && !other.unsaved.isEmpty())
+                    .filter(other -> !other.equals(segment) && other.hasUnsavedHints())
                     .mapToLong(HintSegment::heapBytes)
                     .sum();
             if (unsavedBytes < MAX_UNSAVED_BYTES) {
-                segment.unsaved.add(saved.hint());
+                segment.markUnsaved(saved.hint());
             } else {
                 delete(segment, saved.hint());
                 var subject = "a hint for " + saved.hint().peer() + " that the store rejected: " + refused.reason();

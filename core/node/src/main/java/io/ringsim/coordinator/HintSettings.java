@@ -19,32 +19,42 @@ public record HintSettings(
     /** An effectively unlimited hint window (ten years), because Cassandra 0.6 has no such limit. */
     public static final Duration NO_WINDOW = Duration.ofDays(3_650);
 
+    private static final Duration DEFAULT_WINDOW = Duration.ofHours(3);
+    private static final long DEFAULT_BYTES_PER_SECOND = 1024L << 10;
+    private static final Duration DEFAULT_PERIOD = Duration.ofSeconds(10);
+    private static final long DEFAULT_MAX_BYTES = 8L << 30;
+
     /** {@return the default settings} */
     public static HintSettings defaults() {
-        return new HintSettings(Duration.ofHours(3), 1024L << 10, Duration.ofSeconds(10), 8L << 30, true);
+        return new HintSettings(
+                DEFAULT_WINDOW,
+                DEFAULT_BYTES_PER_SECOND,
+                DEFAULT_PERIOD,
+                DEFAULT_MAX_BYTES,
+                /* coversRejections= */ true);
     }
 
     /**
      * {@return a copy with the given hint window}
      *
-     * @param other the new hint window; zero disables hints
+     * @param newWindow the new hint window; zero disables hints
      */
-    public HintSettings withWindow(Duration other) {
-        return new HintSettings(other, bytesPerSecond, period, maxBytes, coversRejections);
+    public HintSettings withWindow(Duration newWindow) {
+        return new HintSettings(newWindow, bytesPerSecond, period, maxBytes, coversRejections);
     }
 
     /**
      * {@return a copy with the given throttle}
      *
-     * @param other the new delivery rate in bytes per second; zero for no limit
+     * @param newBytesPerSecond the new delivery rate in bytes per second; zero for no limit
      */
-    public HintSettings withThrottle(long other) {
-        return new HintSettings(window, other, period, maxBytes, coversRejections);
+    public HintSettings withThrottle(long newBytesPerSecond) {
+        return new HintSettings(window, newBytesPerSecond, period, maxBytes, coversRejections);
     }
 
     /** {@return a copy that stores no hint for a rejected write, as in the Cassandra profiles} */
     public HintSettings withoutRejections() {
-        return new HintSettings(window, bytesPerSecond, period, maxBytes, false);
+        return new HintSettings(window, bytesPerSecond, period, maxBytes, /* coversRejections= */ false);
     }
 
     boolean isEnabled() {

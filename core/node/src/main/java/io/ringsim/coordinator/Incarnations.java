@@ -18,10 +18,12 @@ import java.util.Optional;
 /**
  * Binds client requests to the current incarnations of their tables, and recognizes data for obsolete incarnations.
  *
- * <p>A request follows its table through truncations. A request that was made for a dropped table is never bound to a
- * new table of the same name, whose columns may differ.
+ * <p>An <em>incarnation</em> is the lifetime of a table's data: creating or truncating a table starts a new one, with a
+ * new {@link TableId}. A request for a table that has since been truncated is bound to the new incarnation. A request
+ * for a dropped table is never bound to a new table of the same name, whose columns may differ.
  *
- * @param resolvesNames whether an initial id is only a name; false for a request that has been bound before
+ * @param resolvesNames whether an {@linkplain TableId#isInitial initial id} stands for whichever table now has that
+ *     name; false for a request that has been bound before
  */
 record Incarnations(Schema schema, boolean resolvesNames) {
     Coordinator.ClientRequest bind(Coordinator.ClientRequest request, Coordinator.RingSnapshot ring) {
@@ -40,8 +42,9 @@ record Incarnations(Schema schema, boolean resolvesNames) {
             return new Coordinator.WriteIf(
                     bind(write.read()), cas, write.serial(), write.commit(), ring, write.replyTo());
         }
-        var count = (Coordinator.UpdateCounter) request;
-        return new Coordinator.UpdateCounter(bind(count.increments()), count.level(), ring, count.replyTo());
+        var counterUpdate = (Coordinator.UpdateCounter) request;
+        return new Coordinator.UpdateCounter(
+                bind(counterUpdate.increments()), counterUpdate.level(), ring, counterUpdate.replyTo());
     }
 
     private TableId bind(TableId id) {
@@ -133,8 +136,8 @@ record Incarnations(Schema schema, boolean resolvesNames) {
             return List.of(read.query().table());
         } else if (message instanceof StorageMessage.PaxosRequest paxos) {
             return List.of(paxos.table());
-        } else if (message instanceof StorageMessage.CounterMutation count) {
-            return tablesOf(count.steps());
+        } else if (message instanceof StorageMessage.CounterMutation counterUpdate) {
+            return tablesOf(counterUpdate.steps());
         }
         return message instanceof StorageMessage.Traced traced ? tablesOf(traced.message()) : List.of();
     }
@@ -143,7 +146,8 @@ record Incarnations(Schema schema, boolean resolvesNames) {
     static boolean isObsolete(StorageMessage.Response response) {
         return response instanceof StorageMessage.Refused refused
                 ? refused.reason() instanceof Rejection.ObsoleteTable
-                : response instanceof StorageMessage.CounterResponse counted && isObsolete(counted.outcome());
+                : response instanceof StorageMessage.CounterResponse counterResponse
+                        && isObsolete(counterResponse.outcome());
     }
 
     /** Returns whether a request failed because its table was dropped or truncated, or the ring changed. */

@@ -32,15 +32,19 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /**
- * Follows the requests for one partition through the messages of all coordinators, to explain a simulated run. It only
- * reads the messages. A mutation does not say why it was sent, so this class remembers the command that carried the same
- * object before. Not thread-safe.
+ * Tracks the requests for one partition by observing the messages of all coordinators, in order to explain a simulated
+ * run. The messages are never changed. Not thread-safe.
+ *
+ * <p>A mutation message does not say whether it is a client write, a hint or a repair. This class therefore records the
+ * <em>origin</em> of each update object when a coordinator command carries it, and looks the origin up when the same
+ * object is sent or applied.
  */
 public final class KeyRequests {
     /** The purpose of the updates that a read sends to stale replicas. */
     public static final String READ_REPAIR = "read repair";
 
-    private static final WireCodec CODEC = new WireCodec(256 << 20);
+    private static final int MAX_HINT_BYTES = 256 << 20;
+    private static final WireCodec CODEC = new WireCodec(MAX_HINT_BYTES);
 
     /** The types of client requests. */
     public enum Type {
@@ -66,36 +70,38 @@ public final class KeyRequests {
         boolean isSelectedBy(RangeQuery query);
 
         /** Called when a coordinator receives a client's request, other than a range read. */
-        void requested(NodeId coordinator, Request request, Optional<Partition> update, Coordinator.RingSnapshot ring);
+        void onRequest(NodeId coordinator, Request request, Optional<Partition> update, Coordinator.RingSnapshot ring);
 
         /**
          * Called when a coordinator responds to a client.
          *
          * @param data the data that was read, or else the update of the request
          */
-        void answered(NodeId coordinator, Request request, RequestListener.Outcome outcome, Optional<Partition> data);
+        void onResponse(NodeId coordinator, Request request, RequestListener.Outcome outcome, Optional<Partition> data);
 
         /** Called when a node sends an update to a peer. */
-        void sent(NodeId from, NodeId to, WireMessage message, String purpose, Partition update);
+        void onUpdateSent(NodeId from, NodeId to, WireMessage message, String purpose, Partition update);
 
         /** Called when a node passes an update to its store. {@code from} is the node itself for a local update. */
-        void applying(NodeId node, NodeId from, String purpose, Partition update);
+        void onApply(NodeId node, NodeId from, String purpose, Partition update);
 
         /** Called when a coordinator asks for a hint, which the hint window may still prevent. */
-        void missed(NodeId coordinator, NodeId replica, Partition update);
+        void onWriteMissed(NodeId coordinator, NodeId replica, Partition update);
 
         /** Called when a hint is written to disk or sent. */
-        void hinted(NodeId coordinator, NodeId replica, Partition update);
+        void onHint(NodeId coordinator, NodeId replica, Partition update);
 
         /** Called when a replica responds to a Paxos prepare request. */
-        void promised(NodeId replica, boolean isGranted, long ballot, NodeId proposer);
+        void onPromise(NodeId replica, boolean isGranted, long ballot, NodeId proposer);
 
         /** Called when a replica responds to a Paxos proposal, whose update is empty for a serial read. */
-        void accepted(NodeId replica, boolean isGranted, long ballot, NodeId proposer, Optional<Partition> update);
+        void onAccept(NodeId replica, boolean isGranted, long ballot, NodeId proposer, Optional<Partition> update);
     }
 
+    /** A client request that has no response yet. {@code range} is present for a range read. */
     private record Open(NodeId coordinator, Request request, Optional<Partition> update, Optional<RangeQuery> range) {}
 
+    /** The node from which an update comes, and the reason for which it was sent. */
     private record Origin(NodeId node, String purpose) {}
 
     private record Sent(NodeId to, Partition update) {}
@@ -104,7 +110,7 @@ public final class KeyRequests {
     private static final class Origins {
         private final Map<NodeId, IdentityHashMap<Partition, Origin>> byNode = new TreeMap<>();
 
-        IdentityHashMap<Partition, Origin> at(NodeId node) {
+        IdentityHashMap<Partition, Origin> forNode(NodeId node) {
             return byNode.computeIfAbsent(node, any -> new IdentityHashMap<>());
         }
     }
@@ -112,15 +118,18 @@ public final class KeyRequests {
     private final TableId table;
     private final Key key;
     private final Listener listener;
-    private final Map<ActorPath, Open> open = new HashMap<>();
+    private final Map<ActorPath, Open> openRequests = new HashMap<>();
     private final Map<Ballot, Optional<Partition>> ballots = new TreeMap<>();
 
-    /** The actors that have received rows from a replica. A read repairs only after it has. */
+    /** The actors that have received rows from a replica. A local write by such an actor is a read repair. */
     private final Set<ActorPath> readers = new HashSet<>();
 
-    private final Origins coordinating = new Origins();
-    private final Origins hinting = new Origins();
-    private final Origins arriving = new Origins();
+    /** The updates that each node coordinates. */
+    private final Origins coordinatedUpdates = new Origins();
+    /** The hints that are about to be sent to each replica. */
+    private final Origins hintedUpdates = new Origins();
+    /** The updates that were sent to each node, and that the node has not applied yet. */
+    private final Origins arrivingUpdates = new Origins();
 
     /** The latest origin of each sent update, by value: an update that travels between hosts arrives as a copy. */
     private final Map<Sent, Origin> sentOrigins = new HashMap<>();
@@ -145,7 +154,7 @@ public final class KeyRequests {
         } else if (message instanceof LocalStore.Apply apply) {
             onApply(node, apply);
         } else if (message instanceof Hints.Store hint) {
-            update(hint.mutation()).ifPresent(update -> listener.missed(node, hint.replica(), update));
+            findUpdate(hint.mutation()).ifPresent(update -> listener.onWriteMissed(node, hint.replica(), update));
         } else if (message instanceof Replicas.Answered answered) {
             if (answered.answer() instanceof StorageMessage.Rows || answered.answer() instanceof StorageMessage.Page) {
                 readers.add(recipient);
@@ -160,7 +169,7 @@ public final class KeyRequests {
         if (!(message instanceof RequestListener.Outcome outcome)) {
             return;
         }
-        var request = open.remove(client);
+        var request = openRequests.remove(client);
         if (request == null) {
             return;
         }
@@ -170,112 +179,105 @@ public final class KeyRequests {
         } else if (outcome instanceof ConditionalOutcome.Decided decided) {
             data = Optional.of(decided.current());
         } else if (outcome instanceof ReadOutcome.Page page) {
-            data = inPage(page.partitions(), page.next());
+            data = findInPage(page.partitions(), page.next());
         }
         if (data.isPresent() || request.range().isEmpty()) {
-            listener.answered(request.coordinator(), request.request(), outcome, data);
+            listener.onResponse(request.coordinator(), request.request(), outcome, data);
         }
     }
 
     /**
-     * Returns the partition in a page of a query that selects it, which has no rows if the page has passed the key.
-     * Returns empty if the page ends before the key.
+     * Looks for the tracked partition in a page of a range query that selects its key. Returns a partition without rows
+     * if the page covers the key but has no data for it, and empty if the key belongs to a later page.
      */
-    public Optional<Partition> inPage(List<Partition> page, Optional<RangeQuery> next) {
-        return page.stream()
-                .filter(partition -> partition.key().equals(key))
-                .findFirst()
-                .or(() -> next.filter(listener::isSelectedBy).isPresent()
-                        ? Optional.empty()
-                        : Optional.of(Partition.empty(key)));
+    public Optional<Partition> findInPage(List<Partition> page, Optional<RangeQuery> next) {
+        for (var partition : page) {
+            if (partition.key().equals(key)) {
+                return Optional.of(partition);
+            }
+        }
+        boolean isInLaterPage = next.isPresent() && listener.isSelectedBy(next.get());
+        return isInLaterPage ? Optional.empty() : Optional.of(Partition.empty(key));
     }
 
     /** Inspects a message from one node to another. */
     public void onSent(NodeId from, NodeId to, WireMessage sent) {
         var message = StorageMessage.unstamped(sent);
         if (message instanceof StorageMessage.Mutate mutate) {
-            update(mutate.mutation()).ifPresent(update -> {
-                var origin = Optional.ofNullable(hinting.at(to).remove(update))
-                        .orElseGet(() -> coordinating.at(from).getOrDefault(update, new Origin(from, READ_REPAIR)));
-                arriving.at(to).put(update, origin);
-                sentOrigins.put(new Sent(to, update), origin);
-                listener.sent(from, to, sent, origin.purpose(), update);
-            });
+            findUpdate(mutate.mutation()).ifPresent(update -> onUpdateSent(from, to, sent, update));
         } else if (message instanceof StorageMessage.Propose propose) {
-            update(propose.proposal()).ifPresent(update -> listener.sent(from, to, sent, "Paxos proposal", update));
+            findUpdate(propose.proposal())
+                    .ifPresent(update -> listener.onUpdateSent(from, to, sent, "Paxos proposal", update));
         } else if (message instanceof StorageMessage.Commit commit) {
-            update(commit.proposal()).ifPresent(update -> listener.sent(from, to, sent, "Paxos commit", update));
+            findUpdate(commit.proposal())
+                    .ifPresent(update -> listener.onUpdateSent(from, to, sent, "Paxos commit", update));
         } else if (message instanceof StorageMessage.StoreBatch batch) {
-            update(batch.writes()).ifPresent(update -> listener.sent(from, to, sent, "batchlog entry", update));
+            findUpdate(batch.writes())
+                    .ifPresent(update -> listener.onUpdateSent(from, to, sent, "batchlog entry", update));
         } else if (message instanceof StorageMessage.Hint hint) {
-            update(hint.write())
-                    .ifPresent(update -> listener.sent(from, to, sent, "hint for " + hint.replica(), update));
+            findUpdate(hint.write())
+                    .ifPresent(update -> listener.onUpdateSent(from, to, sent, "hint for " + hint.replica(), update));
         } else if (message instanceof StorageMessage.Response response) {
             onVote(from, response);
         }
     }
 
+    private void onUpdateSent(NodeId from, NodeId to, WireMessage message, Partition update) {
+        var origin = hintedUpdates.forNode(to).remove(update);
+        if (origin == null) {
+            origin = coordinatedUpdates.forNode(from).getOrDefault(update, new Origin(from, READ_REPAIR));
+        }
+        arrivingUpdates.forNode(to).put(update, origin);
+        sentOrigins.put(new Sent(to, update), origin);
+        listener.onUpdateSent(from, to, message, origin.purpose(), update);
+    }
+
+    /** Starts to track a command if it is a client's request for the partition. */
     private void onClientRequest(NodeId node, Coordinator.Command command, Predicate<ActorPath> isClient) {
-        var none = Optional.<Partition>empty();
+        var noUpdate = Optional.<Partition>empty();
         if (command instanceof Coordinator.Write write
                 && isClient.test(write.replyTo().path())) {
-            update(write.mutation())
-                    .ifPresent(update -> open(
-                            node,
-                            new Request(Type.WRITE, write.level()),
-                            Optional.of(update),
-                            write.ring(),
-                            write.replyTo()));
+            var update = findUpdate(write.mutation());
+            if (update.isPresent()) {
+                track(node, new Request(Type.WRITE, write.level()), update, write);
+            }
         } else if (command instanceof Coordinator.WriteBatch batch) {
-            update(batch.writes())
-                    .ifPresent(update -> open(
-                            node,
-                            new Request(Type.BATCH, batch.level()),
-                            Optional.of(update),
-                            batch.ring(),
-                            batch.replyTo()));
-        } else if (command instanceof Coordinator.UpdateCounter count
-                && isClient.test(count.replyTo().path())) {
-            update(count.increments())
-                    .ifPresent(any -> open(
-                            node, new Request(Type.INCREMENT, count.level()), none, count.ring(), count.replyTo()));
-        } else if (command instanceof Coordinator.WriteIf write && isFor(write.read())) {
-            open(node, new Request(Type.CONDITIONAL_WRITE, write.serial()), none, write.ring(), write.replyTo());
-        } else if (command instanceof Coordinator.Read read
-                && isFor(read.query())
-                && isClient.test(read.replyTo().path())) {
-            open(node, new Request(Type.READ, read.level()), none, read.ring(), read.replyTo());
+            var update = findUpdate(batch.writes());
+            if (update.isPresent()) {
+                track(node, new Request(Type.BATCH, batch.level()), update, batch);
+            }
+        } else if (command instanceof Coordinator.UpdateCounter increment) {
+            if (isClient.test(increment.replyTo().path())
+                    && findUpdate(increment.increments()).isPresent()) {
+                track(node, new Request(Type.INCREMENT, increment.level()), noUpdate, increment);
+            }
+        } else if (command instanceof Coordinator.WriteIf write && readsTrackedPartition(write.read())) {
+            track(node, new Request(Type.CONDITIONAL_WRITE, write.serial()), noUpdate, write);
+        } else if (command instanceof Coordinator.Read read) {
+            if (readsTrackedPartition(read.query())
+                    && isClient.test(read.replyTo().path())) {
+                track(node, new Request(Type.READ, read.level()), noUpdate, read);
+            }
         } else if (command instanceof Coordinator.ReadRange read && listener.isSelectedBy(read.query())) {
-            open.put(
-                    read.replyTo().path(),
-                    new Open(node, new Request(Type.RANGE_READ, read.level()), none, Optional.of(read.query())));
+            var request = new Request(Type.RANGE_READ, read.level());
+            openRequests.put(read.replyTo().path(), new Open(node, request, noUpdate, Optional.of(read.query())));
         }
     }
 
-    private void open(
-            NodeId node,
-            Request request,
-            Optional<Partition> update,
-            Coordinator.RingSnapshot ring,
-            ActorRef<?> client) {
-        open.put(client.path(), new Open(node, request, update, Optional.empty()));
-        listener.requested(node, request, update, ring);
+    private void track(NodeId node, Request request, Optional<Partition> update, Coordinator.ClientRequest command) {
+        openRequests.put(command.replyTo().path(), new Open(node, request, update, Optional.empty()));
+        listener.onRequest(node, request, update, command.ring());
     }
 
     private void onCommand(NodeId node, Coordinator.Command command) {
         if (command instanceof Coordinator.Write write) {
-            coordinate(node, write.mutation(), "write");
+            recordOrigin(node, write.mutation(), "write");
         } else if (command instanceof Coordinator.CounterApplied applied) {
-            coordinate(node, applied.write(), "counter shard");
+            recordOrigin(node, applied.write(), "counter shard");
         } else if (command instanceof Coordinator.ReplayBatchlog replay) {
-            coordinate(node, replay.replay().write(), "batchlog replay");
+            recordOrigin(node, replay.replay().write(), "batchlog replay");
         } else if (command instanceof Coordinator.DeliverHint hint) {
-            update(hint.mutation()).ifPresent(update -> {
-                (hint.replica().equals(node) ? arriving : hinting)
-                        .at(hint.replica())
-                        .put(update, new Origin(node, "hint"));
-                listener.hinted(node, hint.replica(), update);
-            });
+            findUpdate(hint.mutation()).ifPresent(update -> onHintDelivery(node, hint.replica(), update));
         } else if (command instanceof Coordinator.LocalPaxosRequest local) {
             onPaxos(node, node, local.request().request());
         } else if (command instanceof Coordinator.FromPeer from
@@ -284,34 +286,42 @@ public final class KeyRequests {
         }
     }
 
-    private void coordinate(NodeId node, Mutation mutation, String purpose) {
-        update(mutation).ifPresent(update -> coordinating.at(node).put(update, new Origin(node, purpose)));
+    private void onHintDelivery(NodeId node, NodeId replica, Partition update) {
+        var origins = replica.equals(node) ? arrivingUpdates : hintedUpdates;
+        origins.forNode(replica).put(update, new Origin(node, "hint"));
+        listener.onHint(node, replica, update);
+    }
+
+    private void recordOrigin(NodeId node, Mutation mutation, String purpose) {
+        findUpdate(mutation)
+                .ifPresent(update -> coordinatedUpdates.forNode(node).put(update, new Origin(node, purpose)));
     }
 
     private void onPaxos(NodeId node, NodeId from, StorageMessage.PaxosRequest request) {
-        if (!request.table().named().equals(table) || !request.key().equals(key)) {
+        if (!request.table().withoutIncarnation().equals(table)
+                || !request.key().equals(key)) {
             return;
         }
         if (request instanceof StorageMessage.Prepare prepare) {
             ballots.putIfAbsent(prepare.ballot(), Optional.empty());
         } else if (request instanceof StorageMessage.Propose propose) {
-            ballots.put(propose.proposal().ballot(), update(propose.proposal()));
+            ballots.put(propose.proposal().ballot(), findUpdate(propose.proposal()));
         } else if (request instanceof StorageMessage.Commit commit) {
-            update(commit.proposal())
-                    .ifPresent(update -> arriving.at(node).put(update, new Origin(from, "Paxos commit")));
+            findUpdate(commit.proposal())
+                    .ifPresent(update -> arrivingUpdates.forNode(node).put(update, new Origin(from, "Paxos commit")));
         }
     }
 
     private void onVote(NodeId replica, StorageMessage.Response response) {
         if (response instanceof StorageMessage.Promised vote && ballots.containsKey(vote.ballot())) {
-            listener.promised(
+            listener.onPromise(
                     replica,
                     vote.granted(),
                     vote.ballot().micros(),
                     vote.ballot().coordinator());
         } else if (response instanceof StorageMessage.Accepted vote && ballots.containsKey(vote.ballot())) {
             var update = ballots.getOrDefault(vote.ballot(), Optional.empty());
-            listener.accepted(
+            listener.onAccept(
                     replica,
                     vote.granted(),
                     vote.ballot().micros(),
@@ -326,14 +336,26 @@ public final class KeyRequests {
             onHintStored(node, first.partition());
             return;
         }
-        update(apply.mutation()).ifPresent(update -> {
-            var origin = Optional.ofNullable(arriving.at(node).remove(update))
-                    .or(() -> Optional.ofNullable(coordinating.at(node).get(update)))
-                    .or(() -> Optional.ofNullable(sentOrigins.get(new Sent(node, update)))
-                            .filter(any -> !isRead(apply.replyTo())))
-                    .orElseGet(() -> new Origin(node, isRead(apply.replyTo()) ? READ_REPAIR : "counter shard"));
-            listener.applying(node, origin.node(), origin.purpose(), update);
-        });
+        var update = findUpdate(apply.mutation());
+        if (update.isPresent()) {
+            var origin = takeOrigin(node, update.get(), apply.replyTo());
+            listener.onApply(node, origin.node(), origin.purpose(), update.get());
+        }
+    }
+
+    /** Returns the origin of an update that a node applies, and forgets the update's arrival. */
+    private Origin takeOrigin(NodeId node, Partition update, ActorRef<?> replyTo) {
+        var origin = arrivingUpdates.forNode(node).remove(update);
+        if (origin == null) {
+            origin = coordinatedUpdates.forNode(node).get(update);
+        }
+        if (origin != null) {
+            return origin;
+        }
+        if (isRead(replyTo)) {
+            return new Origin(node, READ_REPAIR);
+        }
+        return sentOrigins.getOrDefault(new Sent(node, update), new Origin(node, "counter shard"));
     }
 
     /** Returns whether a reply address is a message adapter of a {@link ReadCoordinator}. */
@@ -344,10 +366,10 @@ public final class KeyRequests {
     private void onHintStored(NodeId node, Partition hints) {
         PeerTable.values(hints)
                 .forEach((id, hint) ->
-                        update(mutation(hint)).ifPresent(update -> listener.hinted(node, id.peer(), update)));
+                        findUpdate(decodeHint(hint)).ifPresent(update -> listener.onHint(node, id.peer(), update)));
     }
 
-    private static Mutation mutation(Bytes hint) {
+    private static Mutation decodeHint(Bytes hint) {
         try {
             return CODEC.read(Mutation.class, hint.toArray());
         } catch (UnreadableException e) {
@@ -355,22 +377,22 @@ public final class KeyRequests {
         }
     }
 
-    private boolean isFor(PartitionQuery query) {
-        return query.table().named().equals(table) && query.key().equals(key);
+    private boolean readsTrackedPartition(PartitionQuery query) {
+        return query.table().withoutIncarnation().equals(table) && query.key().equals(key);
     }
 
-    private Optional<Partition> update(Proposal<Mutation> proposal) {
-        return proposal.value().flatMap(this::update);
+    private Optional<Partition> findUpdate(Proposal<Mutation> proposal) {
+        return proposal.value().flatMap(this::findUpdate);
     }
 
-    private Optional<Partition> update(List<Mutation> batch) {
-        return batch.stream().flatMap(write -> update(write).stream()).findFirst();
+    private Optional<Partition> findUpdate(List<Mutation> batch) {
+        return batch.stream().flatMap(write -> findUpdate(write).stream()).findFirst();
     }
 
-    private Optional<Partition> update(Mutation mutation) {
+    private Optional<Partition> findUpdate(Mutation mutation) {
         return mutation.updates().stream()
-                .filter(update ->
-                        mutation.key().equals(key) && update.table().named().equals(table))
+                .filter(update -> mutation.key().equals(key)
+                        && update.table().withoutIncarnation().equals(table))
                 .map(Mutation.Update::partition)
                 .findFirst();
     }

@@ -14,7 +14,7 @@ final class PartitionQueue {
     private final Consumer<Behavior<?>> spawn;
     private final MemoryBudget budget;
     /** The queued tasks of each partition. The head of each queue is running. */
-    private final TreeMap<PartitionId, ArrayDeque<Task>> waiting = new TreeMap<>();
+    private final TreeMap<PartitionId, ArrayDeque<Task>> tasksByPartition = new TreeMap<>();
 
     PartitionQueue(Consumer<Behavior<?>> spawn, MemoryBudget budget) {
         this.spawn = spawn;
@@ -32,7 +32,7 @@ final class PartitionQueue {
             reject.accept(new Rejection.Overloaded("Too many conditional writes and counter updates in progress"));
             return;
         }
-        var tasks = waiting.computeIfAbsent(partition, any -> new ArrayDeque<>());
+        var tasks = tasksByPartition.computeIfAbsent(partition, any -> new ArrayDeque<>());
         tasks.add(new Task(task, MemoryBudget.REQUEST_BYTES + bytes));
         budget.add(tasks.getLast().bytes());
         if (tasks.size() == 1) {
@@ -40,14 +40,15 @@ final class PartitionQueue {
         }
     }
 
-    void ended(PartitionId partition) {
-        var tasks = waiting.get(partition);
+    /** Removes the running task of a partition, and starts the next one. */
+    void onTaskEnded(PartitionId partition) {
+        var tasks = tasksByPartition.get(partition);
         if (tasks == null) {
             throw new IllegalStateException("no task is running for partition " + partition);
         }
         budget.release(tasks.remove().bytes());
         if (tasks.isEmpty()) {
-            waiting.remove(partition);
+            tasksByPartition.remove(partition);
         } else {
             spawn.accept(tasks.element().behavior());
         }

@@ -40,16 +40,17 @@ record PartitionRound(ResponseResolver resolver, int limit) implements ReadRound
     }
 
     @Override
-    public ReadRound with(NodeId replica, StorageMessage.Response response) {
+    public ReadRound withResponse(NodeId replica, StorageMessage.Response response) {
         if (response instanceof Rows rows) {
-            return new PartitionRound(resolver.with(replica, rows.partition()), limit);
+            return new PartitionRound(resolver.withResponse(replica, rows.partition()), limit);
         }
         throw new IllegalStateException(replica + " sent an unexpected response to a partition read: " + response);
     }
 
     @Override
-    public ReadRound withEmpty(NodeId replica) {
-        return with(replica, new Rows(0, Partition.empty(resolver.query().key())));
+    public ReadRound withEmptyResponse(NodeId replica) {
+        return withResponse(
+                replica, new Rows(0, Partition.empty(resolver.query().key())));
     }
 
     @Override
@@ -66,13 +67,13 @@ record PartitionRound(ResponseResolver resolver, int limit) implements ReadRound
 
     @Override
     public Merged merge(long nowSeconds, List<NodeId> replicas) {
-        var merged = resolver.merged();
+        var merged = resolver.merge();
         var repairs = new TreeMap<NodeId, List<Mutation>>();
         resolver.repairs(merged).forEach((replica, missing) -> repairs.put(replica, List.of(missing)));
         if (resolver.byReplica().size() > 1) {
             resolver.byReplica().forEach((replica, response) -> {
-                var ownRepairs = repairs.getOrDefault(replica, List.of());
-                ReadAssertions.requireReconciled(merged, replica, response, ownRepairs, table());
+                var replicaRepairs = repairs.getOrDefault(replica, List.of());
+                ReadAssertions.requireReconciled(merged, replica, response, replicaRepairs, table());
             });
         }
         return new Merged(new Found(resolver.result(merged, limit, nowSeconds), replicas), repairs);

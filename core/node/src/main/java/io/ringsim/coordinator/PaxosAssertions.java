@@ -22,18 +22,19 @@ final class PaxosAssertions {
     private final Supplier<Coordinator.RingSnapshot> ring;
     private final ExpectedReplicas.Level level;
     private final List<Replicas.Answered> responses = new ArrayList<>();
+    /** The node's epoch when the last response arrived. */
     private long knownEpoch;
 
-    /** The newest proposals in the promises of this round. */
+    /** The newest accepted proposal and the newest committed proposal that the promises of this round reported. */
     private Optional<Proposal<Mutation>> accepted = Optional.empty();
 
     private Optional<Proposal<Mutation>> committed = Optional.empty();
 
-    /** The last ballots that have reached each step. */
-    private Optional<Ballot> read = Optional.empty();
+    /** The last ballot under which the rows were read, the last that was proposed, and the last known to be chosen. */
+    private Optional<Ballot> readBallot = Optional.empty();
 
-    private Optional<Ballot> proposed = Optional.empty();
-    private Optional<Ballot> chosen = Optional.empty();
+    private Optional<Ballot> proposedBallot = Optional.empty();
+    private Optional<Ballot> chosenBallot = Optional.empty();
 
     PaxosAssertions(PaxosCoordinator.Setup setup, Supplier<Coordinator.RingSnapshot> ring) {
         this.setup = setup;
@@ -55,73 +56,84 @@ final class PaxosAssertions {
         Comparator<Proposal<Mutation>> byBallot = Comparator.comparing(Proposal::ballot);
         accepted = states.stream().flatMap(state -> state.accepted().stream()).max(byBallot);
         committed = states.stream().flatMap(state -> state.committed().stream()).max(byBallot);
-        chosen = committed.map(Proposal::ballot);
+        chosenBallot = committed.map(Proposal::ballot);
     }
 
     void onRead(Ballot ballot) {
         requirePromises(ballot);
         committed.ifPresent(last -> requireCommit(Assertion.QUORUM_HAS_PREVIOUS_COMMIT, level, last.ballot()));
-        read = Optional.of(ballot);
+        readBallot = Optional.of(ballot);
     }
 
-    /** A proposal that does not follow a read of its round may only repeat the newest value. */
+    /**
+     * Asserts that a proposal has a quorum of promises, a new ballot and a permitted value. The coordinator may propose
+     * a value of its own only if it has read the rows under the same ballot and no earlier proposal is unfinished.
+     * Otherwise it must repeat the newest value that the promises reported.
+     */
     void onPropose(Proposal<Mutation> proposal) {
         var ballot = proposal.ballot();
         var key = setup.query().key();
         requirePromises(ballot);
-        boolean isNewBallot = proposed.isEmpty() || proposed.get().compareTo(ballot) < 0;
+        boolean isNewBallot = proposedBallot.isEmpty() || proposedBallot.get().compareTo(ballot) < 0;
         Assertion.ONE_PROPOSAL_PER_BALLOT.require(isNewBallot, "%s is used again for %s", ballot, key);
-        proposed = Optional.of(ballot);
+        proposedBallot = Optional.of(ballot);
         var unfinished = accepted.filter(newest -> newest.value().isPresent() && newest.isLaterThan(committed));
-        boolean isFree = unfinished.isEmpty() && read.equals(proposed);
+        boolean mayChooseValue = unfinished.isEmpty() && readBallot.equals(proposedBallot);
         boolean isRepeated = unfinished.or(() -> committed).map(Proposal::value).equals(Optional.of(proposal.value()));
-        Assertion.UNFINISHED_PROPOSAL_FIRST.require(isFree || isRepeated, "%s has a wrong value for %s", ballot, key);
+        Assertion.UNFINISHED_PROPOSAL_FIRST.require(
+                mayChooseValue || isRepeated, "%s has a wrong value for %s", ballot, key);
     }
 
     void requireChosen(Ballot ballot) {
-        if (!chosen.equals(Optional.of(ballot))) {
-            requireQuorum(
-                    Assertion.DECISION_NEEDS_A_QUORUM,
-                    level,
-                    response -> response instanceof Accepted vote
-                            && vote.granted()
-                            && vote.ballot().equals(ballot));
-            chosen = Optional.of(ballot);
+        if (!chosenBallot.equals(Optional.of(ballot))) {
+            requireQuorum(Assertion.DECISION_NEEDS_A_QUORUM, level, response -> isAcceptance(response, ballot));
+            chosenBallot = Optional.of(ballot);
         }
     }
 
     void onDecided(boolean isApplied) {
         if (!isApplied) {
-            requireChosen(read.orElseThrow());
+            requireChosen(readBallot.orElseThrow());
         } else {
-            requireCommit(Assertion.APPLIED_NEEDS_A_QUORUM, ring.get().promisedCommit(level), proposed.orElseThrow());
+            requireCommit(
+                    Assertion.APPLIED_NEEDS_A_QUORUM, ring.get().promisedCommit(level), proposedBallot.orElseThrow());
         }
     }
 
     private void requirePromises(Ballot ballot) {
-        requireQuorum(
-                Assertion.PROMISES_COME_FIRST,
-                level,
-                response -> response instanceof Promised vote
-                        && vote.granted()
-                        && vote.ballot().equals(ballot));
+        requireQuorum(Assertion.PROMISES_COME_FIRST, level, response -> isPromise(response, ballot));
     }
 
-    private void requireCommit(Assertion rule, ExpectedReplicas.Level needed, Ballot ballot) {
-        requireQuorum(
-                rule,
-                needed,
-                response -> response instanceof Promised vote
-                        ? vote.state().committed().map(Proposal::ballot).equals(Optional.of(ballot))
-                        : response.equals(new Committed(setup.id(), ballot)));
+    private void requireCommit(Assertion rule, ExpectedReplicas.Level requiredLevel, Ballot ballot) {
+        requireQuorum(rule, requiredLevel, response -> confirmsCommit(response, ballot));
+    }
+
+    private static boolean isPromise(StorageMessage.Response response, Ballot ballot) {
+        return response instanceof Promised vote
+                && vote.granted()
+                && vote.ballot().equals(ballot);
+    }
+
+    private static boolean isAcceptance(StorageMessage.Response response, Ballot ballot) {
+        return response instanceof Accepted vote
+                && vote.granted()
+                && vote.ballot().equals(ballot);
+    }
+
+    /** A replica confirms a commit by acknowledging it, or by reporting it in a promise. */
+    private boolean confirmsCommit(StorageMessage.Response response, Ballot ballot) {
+        if (response instanceof Promised vote) {
+            return vote.state().committed().map(Proposal::ballot).equals(Optional.of(ballot));
+        }
+        return response.equals(new Committed(setup.id(), ballot));
     }
 
     private void requireQuorum(
-            Assertion rule, ExpectedReplicas.Level needed, Predicate<StorageMessage.Response> counts) {
+            Assertion rule, ExpectedReplicas.Level requiredLevel, Predicate<StorageMessage.Response> isVote) {
         var voters = responses.stream()
-                .filter(response -> counts.test(response.answer()))
+                .filter(response -> isVote.test(response.answer()))
                 .map(Replicas.Answered::replica);
         new ExpectedReplicas(ring.get(), setup.query().table(), setup.query().key())
-                .require(rule, needed, false, knownEpoch, voters.toList());
+                .require(rule, requiredLevel, ExpectedReplicas.Access.WRITE, knownEpoch, voters.toList());
     }
 }

@@ -30,6 +30,7 @@ record PaxosPlan(
         alive = List.copyOf(alive);
     }
 
+    /** Creates the plan of Cassandra, in which each pending replica raises the quorum by one. */
     static PaxosPlan of(
             RingView view,
             Keyspace keyspace,
@@ -37,17 +38,21 @@ record PaxosPlan(
             ConsistencyLevel level,
             Location coordinatorLocation,
             Predicate<NodeId> isAlive) {
-        var counts = participants(view, level, coordinatorLocation);
+        var isParticipant = participantFilter(view, level, coordinatorLocation);
         var natural = keyspace.replication().replicas(view.ring(), token).stream()
-                .filter(counts)
+                .filter(isParticipant)
                 .toList();
         var pending = new ArrayList<>(view.writeTargets(keyspace.replication(), token));
         pending.removeAll(natural);
-        pending.removeIf(counts.negate());
+        pending.removeIf(isParticipant.negate());
         var participants = new ArrayList<>(natural);
         participants.addAll(pending);
-        var quorum = requiring(natural.size() / 2 + 1 + pending.size(), participants);
-        return new PaxosPlan(level, participants.stream().filter(isAlive).toList(), quorum, requiring(0, participants));
+        var quorum = ConsistencyRequirement.countAmong(natural.size() / 2 + 1 + pending.size(), participants);
+        return new PaxosPlan(
+                level,
+                participants.stream().filter(isAlive).toList(),
+                quorum,
+                ConsistencyRequirement.countAmong(0, participants));
     }
 
     /** Creates a plan whose quorum is a majority of the current replicas, and of those after each change in progress. */
@@ -59,26 +64,24 @@ record PaxosPlan(
             Location coordinatorLocation,
             Predicate<NodeId> isAlive) {
         Function<TokenRing, List<NodeId>> replicasIn = ring -> keyspace.replication().replicas(ring, token).stream()
-                .filter(participants(view, level, coordinatorLocation))
+                .filter(participantFilter(view, level, coordinatorLocation))
                 .toList();
         var natural = replicasIn.apply(view.ring());
         var quorum = majorityOf(natural)
-                .andAfter(natural, view.futureRings().values(), replicasIn, (ring, replicas) -> majorityOf(replicas));
+                .withFutureRings(
+                        natural, view.futureRings().values(), replicasIn, (ring, replicas) -> majorityOf(replicas));
         var participants = Stream.concat(natural.stream(), quorum.futureReplicas(natural).stream());
         return new PaxosPlan(level, participants.filter(isAlive).toList(), quorum, quorum);
     }
 
-    private static Predicate<NodeId> participants(RingView view, ConsistencyLevel level, Location coordinatorLocation) {
+    private static Predicate<NodeId> participantFilter(
+            RingView view, ConsistencyLevel level, Location coordinatorLocation) {
         return node -> level == ConsistencyLevel.SERIAL
                 || view.location(node).datacenter().equals(coordinatorLocation.datacenter());
     }
 
     private static ConsistencyRequirement majorityOf(List<NodeId> replicas) {
-        return requiring(replicas.size() / 2 + 1, replicas);
-    }
-
-    private static ConsistencyRequirement requiring(int count, List<NodeId> among) {
-        return new ConsistencyRequirement(List.of(new ConsistencyRequirement.Part(count, among)));
+        return ConsistencyRequirement.countAmong(replicas.size() / 2 + 1, replicas);
     }
 
     int required() {

@@ -46,12 +46,13 @@ import org.jspecify.annotations.Nullable;
 final class PaxosTask {
 
     /**
-     * The state lives for the table's gc grace period, but at least this long. A commit that was repeated later could bring
-     * back a deleted row. [db/SystemKeyspace.paxosTtlSec]
+     * The minimum TTL of the Paxos state, which otherwise expires after the table's gc grace period. The state must
+     * expire, because repeating an older commit could bring back a deleted row. [db/SystemKeyspace.paxosTtlSec]
      */
     private static final Duration STATE_TTL_MIN = Duration.ofHours(3);
 
-    private static final WireCodec CODEC = new WireCodec(256 << 20);
+    private static final int MAX_STATE_BYTES = 256 << 20;
+    private static final WireCodec CODEC = new WireCodec(MAX_STATE_BYTES);
 
     /** A coordinator's Paxos request, with a reply callback that runs on the task's actor. */
     record Invocation(PaxosRequest request, Consumer<StorageMessage.Response> reply) {
@@ -91,6 +92,11 @@ final class PaxosTask {
         }
     }
 
+    /** The step that follows a successful write to the store. */
+    private interface Next {
+        Behavior<Event> begin();
+    }
+
     private sealed interface Event {}
 
     private record ReadFinished(LocalStore.ReadOutcome outcome) implements Event {}
@@ -106,11 +112,12 @@ final class PaxosTask {
     private final ActorRef<? super Coordinator.PartitionTaskEnded> ended;
     private final int ttlSeconds;
     private long stateTimestamp;
+    private boolean hasTriedToCreateTable;
 
     /** The state before and after the request, and the writes that the store has applied. Only assertions use them. */
-    private PaxosState<Mutation> before = PaxosState.initial();
+    private PaxosState<Mutation> stateBefore = PaxosState.initial();
 
-    private PaxosState<Mutation> after = PaxosState.initial();
+    private PaxosState<Mutation> stateAfter = PaxosState.initial();
     private int appliedWrites;
 
     private PaxosTask(
@@ -124,7 +131,8 @@ final class PaxosTask {
         this.context = context;
         this.store = node.store();
         this.column = Bytes.utf8(node.self().value());
-        // A node that has replaced its disk may receive its own former state, which must be the older one.
+        // A node that lost its disk may get its former state back by streaming. Timestamps start at the generation, so
+        // that the states written from now on win over that former state.
         this.stateTimestamp = (long) node.generation().getAsInt() << Integer.SIZE;
         this.codec = codec;
         this.partitionId = invocation.partitionId();
@@ -141,54 +149,58 @@ final class PaxosTask {
         return Behaviors.<Event>setup(context -> {
             var task = new PaxosTask(context, node, codec, invocation, gcGrace, ended);
             return AssertionGuard.around(
-                    Event.class, task.loadingState(true), reason -> task.reject(new Rejection.Other(reason)));
+                    Event.class, task.loadingState(), reason -> task.reject(new Rejection.Other(reason)));
         });
     }
 
-    /** Each incarnation has its own state, so a proposal from before a drop or truncation is never completed. */
-    private Bytes row() {
+    /**
+     * Returns the clustering of the row that holds the state. Each incarnation of a table has its own row, so a
+     * proposal from before a drop or truncation is never completed.
+     */
+    private Bytes stateClustering() {
         return LocalStore.paxosRow(partitionId.table());
     }
 
-    /**
-     * Reads the partition's Paxos state from the local store.
-     *
-     * @param createTable whether to create the Paxos table and retry if the store rejects the read
-     */
-    private Behavior<Event> loadingState(boolean createTable) {
+    /** Reads the partition's Paxos state from the local store. */
+    private Behavior<Event> loadingState() {
         store.tell(new LocalStore.Read(
-                PartitionQuery.named(LocalStore.PAXOS.id(), partitionId.key(), List.of(row())),
+                PartitionQuery.forClusterings(LocalStore.PAXOS.id(), partitionId.key(), List.of(stateClustering())),
                 context.messageAdapter(LocalStore.ReadOutcome.class, ReadFinished::new)));
         return Behaviors.receive(Event.class)
-                .onMessage(ReadFinished.class, loaded -> {
-                    if (loaded.outcome() instanceof LocalStore.Rows rows) {
-                        return decide(state(rows.partition()));
-                    }
-                    return createTable ? creatingTable() : reject(((LocalStore.Refused) loaded.outcome()).reason());
-                })
+                .onMessage(ReadFinished.class, finished -> onStateRead(finished.outcome()))
                 .build();
+    }
+
+    /** Continues with the stored state. After a first rejection, creates the Paxos table, which may not exist yet. */
+    private Behavior<Event> onStateRead(LocalStore.ReadOutcome outcome) {
+        if (outcome instanceof LocalStore.Rows rows) {
+            return decide(restoreState(rows.partition()));
+        }
+        return hasTriedToCreateTable ? reject(((LocalStore.Refused) outcome).reason()) : creatingTable();
     }
 
     /** Waits for the Paxos table to be created, then retries the read. */
     private Behavior<Event> creatingTable() {
+        hasTriedToCreateTable = true;
         store.tell(new LocalStore.DefineTables(
                 List.of(),
                 List.of(LocalStore.PAXOS),
                 context.messageAdapter(LocalStore.ApplyOutcome.class, WriteFinished::new)));
         return Behaviors.receive(Event.class)
-                .onMessage(WriteFinished.class, written -> loadingState(false))
+                .onMessage(WriteFinished.class, written -> loadingState())
                 .build();
     }
 
-    private PaxosState<Mutation> state(Partition partition) {
+    /** Merges this node's stored state with the streamed states, and remembers the result and its newest timestamp. */
+    private PaxosState<Mutation> restoreState(Partition partition) {
         var localState = PaxosState.<Mutation>initial();
         var streamed = PaxosState.<Mutation>initial();
-        var parts = new ArrayList<PaxosState<Mutation>>();
+        var storedStates = new ArrayList<PaxosState<Mutation>>();
         for (var row : partition.rows()) {
             for (var cell : row.cells()) {
                 stateTimestamp = Math.max(stateTimestamp, cell.timestamp());
                 var state = cell.isTombstone() ? PaxosState.<Mutation>initial() : codec.read(cell.value());
-                parts.add(state);
+                storedStates.add(state);
                 if (cell.column().equals(column)) {
                     localState = state;
                 } else {
@@ -196,32 +208,42 @@ final class PaxosTask {
                 }
             }
         }
-        before = localState.adopt(streamed);
+        stateBefore = localState.adopt(streamed);
         Assertion.PAXOS_STATE_IS_MERGED.require(
-                parts.stream().allMatch(part -> includes(before, part)), "%s has lost a vote", partitionId.key());
-        return before;
+                storedStates.stream().allMatch(part -> includes(stateBefore, part)),
+                "%s has lost a vote",
+                partitionId.key());
+        return stateBefore;
     }
 
     /** Returns whether a state has the promise and the proposals of another, or later ones. */
     private static boolean includes(PaxosState<Mutation> state, PaxosState<Mutation> other) {
-        return other.promised().map(Ballot::micros).orElse(0L)
-                        <= state.promised().map(Ballot::micros).orElse(0L)
-                && Stream.concat(other.accepted().stream(), other.committed().stream())
-                        .noneMatch(proposal ->
-                                proposal.isLaterThan(state.accepted()) && proposal.isLaterThan(state.committed()));
+        if (promisedMicros(other) > promisedMicros(state)) {
+            return false;
+        }
+        return Stream.concat(other.accepted().stream(), other.committed().stream())
+                .noneMatch(
+                        proposal -> proposal.isLaterThan(state.accepted()) && proposal.isLaterThan(state.committed()));
     }
 
+    private static long promisedMicros(PaxosState<Mutation> state) {
+        return state.promised().map(Ballot::micros).orElse(0L);
+    }
+
+    /** Asserts that a granted vote breaks no earlier promise, and that the state with the vote has been stored. */
     private void requireVote(Ballot ballot, Optional<Proposal<Mutation>> accepted) {
-        var promised = before.promised().orElse(ballot);
+        var promised = stateBefore.promised().orElse(ballot);
         boolean isAllowed = ballot.equals(promised) || ballot.micros() > promised.micros();
         Assertion.REPLICA_KEEPS_PROMISES.require(
                 isAllowed, "%s follows %s for %s", ballot, promised, partitionId.key());
-        requireStored(1, after.equals(new PaxosState<>(Optional.of(ballot), accepted, before.committed())));
+        requireStored(
+                /* expectedWrites= */ 1,
+                stateAfter.equals(new PaxosState<>(Optional.of(ballot), accepted, stateBefore.committed())));
     }
 
-    private void requireStored(int writes, boolean isInState) {
+    private void requireStored(int expectedWrites, boolean isInState) {
         Assertion.VOTE_IS_STORED_FIRST.require(
-                appliedWrites == writes && isInState, "the state of %s lacks the response", partitionId.key());
+                appliedWrites == expectedWrites && isInState, "the state of %s lacks the response", partitionId.key());
     }
 
     private Behavior<Event> decide(PaxosState<Mutation> state) {
@@ -239,24 +261,21 @@ final class PaxosTask {
         }
         var commit = (Commit) request;
         var response = new Committed(commit.id(), commit.proposal().ballot());
-        var next = state.commit(commit.proposal());
-        return commit.proposal()
-                .value()
-                .map(write -> apply(write, () -> persist(next, response)))
-                .orElseGet(() -> persist(next, response));
+        var committedState = state.commit(commit.proposal());
+        var update = commit.proposal().value();
+        return update.isPresent()
+                ? apply(update.get(), () -> persist(committedState, response))
+                : persist(committedState, response);
     }
 
     private Behavior<Event> persist(PaxosState<Mutation> state, StorageMessage.Response response) {
         Probe.PAXOS_APPLIED.reachIf(response instanceof Committed);
-        after = state;
+        stateAfter = state;
         long now = Clock.of(context.getSystem()).instant().getEpochSecond();
         var cell = Cell.expiring(column, stateTimestamp + 1, ttlSeconds, now, codec.write(state));
-        var write = Mutation.of(LocalStore.PAXOS.id(), Partition.of(partitionId.key(), Row.of(row(), cell)));
+        var write =
+                Mutation.of(LocalStore.PAXOS.id(), Partition.of(partitionId.key(), Row.of(stateClustering(), cell)));
         return apply(write, () -> end(response));
-    }
-
-    private interface Next {
-        Behavior<Event> begin();
     }
 
     /** Applies a mutation to the local store and waits for the acknowledgement. */
@@ -264,11 +283,12 @@ final class PaxosTask {
         store.tell(
                 new LocalStore.Apply(write, context.messageAdapter(LocalStore.ApplyOutcome.class, WriteFinished::new)));
         return Behaviors.receive(Event.class)
-                .onMessage(WriteFinished.class, done -> {
-                    appliedWrites += done.outcome() instanceof LocalStore.Applied ? 1 : 0;
-                    return done.outcome() instanceof LocalStore.Refused refused
-                            ? reject(refused.reason())
-                            : next.begin();
+                .onMessage(WriteFinished.class, finished -> {
+                    if (finished.outcome() instanceof LocalStore.Refused refused) {
+                        return reject(refused.reason());
+                    }
+                    appliedWrites++;
+                    return next.begin();
                 })
                 .build();
     }
@@ -277,16 +297,22 @@ final class PaxosTask {
         return end(new Refused(invocation.request().id(), reason));
     }
 
-    private Behavior<Event> end(StorageMessage.Response response) {
+    /** Asserts that the stored state justifies a response. */
+    private void requireJustified(StorageMessage.Response response) {
         if (response instanceof Promised vote && vote.granted()) {
             requireVote(vote.ballot(), vote.state().accepted());
         } else if (response instanceof Accepted vote && vote.granted()) {
             requireVote(vote.ballot(), Optional.of(((Propose) invocation.request()).proposal()));
         } else if (response instanceof Committed) {
             var agreed = ((Commit) invocation.request()).proposal();
-            int writes = agreed.value().isPresent() ? 2 : 1;
-            requireStored(writes, includes(after, before) && !agreed.isLaterThan(after.committed()));
+            int expectedWrites = agreed.value().isPresent() ? 2 : 1; // the update, if any, and the state
+            requireStored(
+                    expectedWrites, includes(stateAfter, stateBefore) && !agreed.isLaterThan(stateAfter.committed()));
         }
+    }
+
+    private Behavior<Event> end(StorageMessage.Response response) {
+        requireJustified(response);
         invocation.reply().accept(response);
         ended.tell(new Coordinator.PartitionTaskEnded(partitionId));
         return Behaviors.stopped();

@@ -57,11 +57,11 @@ final class PeerRequests {
         this.partitionQueue = partitionQueue;
     }
 
-    void on(NodeId peer, StorageMessage message) {
+    void onMessage(NodeId peer, StorageMessage message) {
         if (message instanceof StorageMessage.Request request) {
             serve(replicas, peer, request);
         } else if (message instanceof StorageMessage.PaxosRequest request) {
-            handlePaxos(new PaxosTask.Invocation(request, answer -> answer(peer, answer)));
+            handlePaxos(new PaxosTask.Invocation(request, response -> respond(peer, response)));
         } else if (message instanceof StorageMessage.StoreBatch batch) {
             storeBatch(peer, batch);
         } else if (message instanceof StorageMessage.RemoveBatch batch) {
@@ -69,9 +69,9 @@ final class PeerRequests {
             if (stored != null) {
                 stored.entry().tell(BatchlogEntry.Drop.INSTANCE);
             }
-        } else if (message instanceof StorageMessage.CounterMutation count) {
-            var answering = context.spawnAnonymous(answering(peer, count.id()));
-            setup.node().tell(new Coordinator.LeadCounterUpdate(count.steps(), count.level(), answering));
+        } else if (message instanceof StorageMessage.CounterMutation counterUpdate) {
+            var replyTo = context.spawnAnonymous(counterResponder(peer, counterUpdate.id()));
+            setup.node().tell(new Coordinator.LeadCounterUpdate(counterUpdate.steps(), counterUpdate.level(), replyTo));
         } else {
             throw new IllegalStateException("no handler for " + message.kind() + " from " + peer);
         }
@@ -80,7 +80,7 @@ final class PeerRequests {
     /** Rejects a request for an incarnation that was dropped or truncated. */
     void rejectObsolete(NodeId peer, StorageMessage request, TableId table) {
         var reason = new Rejection.ObsoleteTable(table);
-        answer(
+        respond(
                 peer,
                 request instanceof StorageMessage.CounterMutation
                         ? new StorageMessage.CounterResponse(request.id(), new NotCoordinated(reason))
@@ -100,15 +100,15 @@ final class PeerRequests {
     }
 
     /** Serves a traced request and attaches this replica's trace events to the response. */
-    void traced(NodeId peer, String session, StorageMessage.Request request) {
+    void serveTraced(NodeId peer, String session, StorageMessage.Request request) {
         var trace = new RequestTrace(session, setup.self(), Clock.of(context.getSystem()));
-        trace.received(request.kind(), peer);
+        trace.recordReceived(request.kind(), peer);
         serve(replicas.traced(trace), peer, request);
     }
 
     /** Queues a Paxos request behind the other tasks for its partition. */
     void handlePaxos(PaxosTask.Invocation invocation) {
-        var gcGrace = requests.plans()
+        var gcGrace = requests.planner()
                 .schema()
                 .table(invocation.request().table())
                 .map(table -> table.metadata().gcGrace())
@@ -121,18 +121,19 @@ final class PeerRequests {
                 PaxosTask.create(setup, paxosStates, invocation, gcGrace, self));
     }
 
-    private void answer(NodeId peer, StorageMessage.Response answer) {
+    private void respond(NodeId peer, StorageMessage.Response response) {
         if (peer.equals(setup.self())) {
-            self.tell(new Coordinator.FromPeer(peer, answer));
+            self.tell(new Coordinator.FromPeer(peer, response));
         } else {
-            setup.send(peer, answer);
+            setup.send(peer, response);
         }
     }
 
-    private Behavior<WriteOutcome> answering(NodeId peer, long id) {
+    /** Returns an actor that sends the outcome of a counter update to the peer that forwarded it. */
+    private Behavior<WriteOutcome> counterResponder(NodeId peer, long id) {
         return Behaviors.receive(WriteOutcome.class)
                 .onAnyMessage(outcome -> {
-                    answer(peer, new StorageMessage.CounterResponse(id, outcome));
+                    respond(peer, new StorageMessage.CounterResponse(id, outcome));
                     return Behaviors.stopped();
                 })
                 .build();
@@ -153,7 +154,10 @@ final class PeerRequests {
         batchlog.orElseThrow().list(Integer.MAX_VALUE, loadedTo, replyTo);
     }
 
-    /** Resumes a page of the batchlog entries on disk. They fit the heap, because they were admitted within their budget. */
+    /**
+     * Resumes the entries in one page of the batchlog on disk, and requests the next page. All entries fit on the heap,
+     * because they were within the batchlog's memory budget when they were stored.
+     */
     void onBatchlogLoaded(LocalStore.ReadOutcome outcome) {
         var table = batchlog.orElseThrow();
         if (!(outcome instanceof LocalStore.Page page)) {
@@ -161,7 +165,7 @@ final class PeerRequests {
             return;
         }
         for (var partition : page.page().partitions()) {
-            PeerTable.values(partition).forEach((id, value) -> resume(table, id, value));
+            PeerTable.values(partition).forEach((id, value) -> resumeBatchlogEntry(table, id, value));
         }
         loadedTo = page.page().end();
         isBatchlogLoaded = loadedTo.isEmpty();
@@ -170,13 +174,13 @@ final class PeerRequests {
         }
     }
 
-    private void resume(PeerTable<BatchlogEntry.Batch> table, PeerTable.Id id, Bytes value) {
+    private void resumeBatchlogEntry(PeerTable<BatchlogEntry.Batch> table, PeerTable.Id id, Bytes value) {
         var key = new Coordinator.BatchlogId(id.peer(), id.number());
         var batch = table.decode(value, discards);
         if (batch.isEmpty()) {
             BatchlogEntry.delete(table, key, context.getSystem());
         } else if (!batches.containsKey(key)) {
-            begin(key, batch.get(), BatchlogEntry.loaded(setupOf(key, batch.get(), table)));
+            spawnBatchlogEntry(key, batch.get(), BatchlogEntry.resume(setupOf(key, batch.get(), table)));
         }
     }
 
@@ -188,7 +192,7 @@ final class PeerRequests {
         return List.copyOf(batches.keySet());
     }
 
-    private long now() {
+    private long nowSeconds() {
         return Clock.of(context.getSystem()).instant().getEpochSecond();
     }
 
@@ -196,13 +200,14 @@ final class PeerRequests {
     private void storeBatch(NodeId peer, StorageMessage.StoreBatch message) {
         if (setup.budgets().batches().isFull()) {
             var reason = new Rejection.Overloaded("Too many logged batches in progress on " + setup.self());
-            answer(peer, new StorageMessage.Refused(message.id(), reason));
+            respond(peer, new StorageMessage.Refused(message.id(), reason));
             return;
         }
         batchlog.ifPresent(table -> {
             var key = new Coordinator.BatchlogId(peer, message.id());
-            var batch = new BatchlogEntry.Batch(now(), message.writes());
-            begin(key, batch, BatchlogEntry.create(setupOf(key, batch, table), response -> answer(peer, response)));
+            var batch = new BatchlogEntry.Batch(nowSeconds(), message.writes());
+            spawnBatchlogEntry(
+                    key, batch, BatchlogEntry.create(setupOf(key, batch, table), response -> respond(peer, response)));
         });
     }
 
@@ -213,9 +218,9 @@ final class PeerRequests {
         return new BatchlogEntry.Setup(key, batch, table, replayTimeout, setup.node(), discards);
     }
 
-    private void begin(
+    private void spawnBatchlogEntry(
             Coordinator.BatchlogId key, BatchlogEntry.Batch batch, Behavior<BatchlogEntry.Command> behavior) {
-        ended(key); // the request may be a duplicate
+        onBatchEnded(key); // the request may be a duplicate
         var entry = context.spawnAnonymous(behavior);
         context.watchWith(entry, key);
         long bytes = batch.writes().stream()
@@ -226,7 +231,7 @@ final class PeerRequests {
     }
 
     /** Forgets a batchlog entry that was completed by its coordinator or replayed by this node. */
-    void ended(Coordinator.BatchlogId batch) {
+    void onBatchEnded(Coordinator.BatchlogId batch) {
         var stored = batches.remove(batch);
         if (stored != null) {
             setup.budgets().batches().release(stored.bytes());

@@ -30,10 +30,12 @@ import java.util.TreeMap;
  * A local system table of values that this node holds for its peers: hints or batchlog entries. The caller assigns the
  * rows to numbered partitions, and must keep each partition small enough to be read at once.
  *
- * @param kind the type of the stored values
+ * @param valueType the type of the stored values
  */
-record PeerTable<T>(TableMetadata table, Class<T> kind, ActorRef<LocalStore.Command> store, Partitioner partitioner) {
-    private static final WireCodec CODEC = new WireCodec(256 << 20);
+record PeerTable<T>(
+        TableMetadata table, Class<T> valueType, ActorRef<LocalStore.Command> store, Partitioner partitioner) {
+    private static final int MAX_VALUE_BYTES = 256 << 20;
+    private static final WireCodec CODEC = new WireCodec(MAX_VALUE_BYTES);
     private static final Bytes COLUMN = Bytes.utf8("write");
 
     /** The identity of a row. Sorted by peer, then by number. */
@@ -65,9 +67,9 @@ record PeerTable<T>(TableMetadata table, Class<T> kind, ActorRef<LocalStore.Comm
             int perPartition,
             Optional<RangeQuery.PagingPosition> after,
             ActorRef<? super LocalStore.ReadOutcome> replyTo) {
-        var ring = new TokenRange(partitioner.minimum(), partitioner.minimum());
-        var query =
-                new RangeQuery(table.id(), ring, after, List.of(Slice.ALL), List.of(), perPartition, Integer.MAX_VALUE);
+        var wholeRing = new TokenRange(partitioner.minimum(), partitioner.minimum());
+        var query = new RangeQuery(
+                table.id(), wholeRing, after, List.of(Slice.ALL), List.of(), perPartition, Integer.MAX_VALUE);
         store.tell(new LocalStore.ReadRange(query, replyTo));
     }
 
@@ -108,7 +110,7 @@ record PeerTable<T>(TableMetadata table, Class<T> kind, ActorRef<LocalStore.Comm
     /** Deserializes a value. Reports an unreadable value as discarded and returns empty; the caller must delete its row. */
     Optional<T> decode(Bytes value, DiscardLog discards) {
         try {
-            return Optional.of(decode(kind, value));
+            return Optional.of(decode(valueType, value));
         } catch (UnreadableException e) {
             discards.add(RequestListener.Discard.UNREADABLE, 1, "a row of " + table.id() + ": " + e.getMessage());
             return Optional.empty();
@@ -116,8 +118,8 @@ record PeerTable<T>(TableMetadata table, Class<T> kind, ActorRef<LocalStore.Comm
     }
 
     /** Deserializes a value of a table whose values have the given type. */
-    static <T> T decode(Class<T> kind, Bytes value) throws UnreadableException {
-        return CODEC.read(kind, value.toArray());
+    static <T> T decode(Class<T> valueType, Bytes value) throws UnreadableException {
+        return CODEC.read(valueType, value.toArray());
     }
 
     /** Returns the serialized values of the live rows. */

@@ -50,8 +50,8 @@ final class RangeCoordinator {
     private final Setup setup;
     private final List<Partition> partitions = new ArrayList<>();
     private final TreeSet<NodeId> replicas = new TreeSet<>();
-    private int rows;
-    private long bytes;
+    private int rowCount;
+    private long pageBytes;
     private int subrangeIndex;
 
     private RangeCoordinator(ActorContext<ReadOutcome> context, Setup setup) {
@@ -61,7 +61,9 @@ final class RangeCoordinator {
 
     static Behavior<ReadOutcome> create(Setup setup) {
         return Behaviors.setup(context -> Behaviors.withTimers(timers -> {
-            timers.startSingleTimer(new ReadTimedOut(setup.level(), 0, 1), setup.timeout());
+            // The timer's message is the timeout outcome itself, and ends the page like the failure of a subrange.
+            timers.startSingleTimer(
+                    new ReadTimedOut(setup.level(), /* received= */ 0, /* required= */ 1), setup.timeout());
             return new RangeCoordinator(context, setup).read(setup.query());
         }));
     }
@@ -79,36 +81,46 @@ final class RangeCoordinator {
                         .toList();
         var subranges = new ArrayList<TokenRange>();
         for (var range : query.remainingRanges()) {
-            List<TreeSet<NodeId>> nodes = List.of();
-            int first = subranges.size();
-            for (var piece : pieces(range, tokens)) {
-                var pieceReplicas = rings.stream()
-                        .map(ring -> new TreeSet<>(replication.replicas(ring, piece.right())))
-                        .toList();
-                int last = subranges.size() - 1;
-                if (last >= first && pieceReplicas.equals(nodes)) {
-                    subranges.set(last, new TokenRange(subranges.get(last).left(), piece.right()));
-                } else {
-                    subranges.add(piece);
-                }
-                nodes = pieceReplicas;
-            }
+            subranges.addAll(mergeEqualReplicas(splitAtTokens(range, tokens), rings, replication));
         }
-        var from = query.after().map(place -> place.key().token());
-        while (from.isPresent() && !subranges.isEmpty() && !subranges.get(0).contains(from.get())) {
-            subranges.remove(0);
+
+        // Skips the subranges that earlier pages have completed.
+        if (query.after().isPresent()) {
+            var resumeToken = query.after().get().key().token();
+            while (!subranges.isEmpty() && !subranges.get(0).contains(resumeToken)) {
+                subranges.remove(0);
+            }
         }
         return subranges;
     }
 
+    /** Merges adjacent pieces of a range that have the same replicas in each ring. */
+    private static List<TokenRange> mergeEqualReplicas(
+            List<TokenRange> pieces, List<TokenRing> rings, ReplicationStrategy replication) {
+        var merged = new ArrayList<TokenRange>();
+        List<TreeSet<NodeId>> previousReplicas = List.of();
+        for (var piece : pieces) {
+            var pieceReplicas = rings.stream()
+                    .map(ring -> new TreeSet<>(replication.replicas(ring, piece.right())))
+                    .toList();
+            if (!merged.isEmpty() && pieceReplicas.equals(previousReplicas)) {
+                int last = merged.size() - 1;
+                merged.set(last, new TokenRange(merged.get(last).left(), piece.right()));
+            } else {
+                merged.add(piece);
+            }
+            previousReplicas = pieceReplicas;
+        }
+        return merged;
+    }
+
     /** Splits a non-wrapping range at the ring tokens that it contains. */
-    private static List<TokenRange> pieces(TokenRange range, List<Token> tokens) {
+    private static List<TokenRange> splitAtTokens(TokenRange range, List<Token> tokens) {
         var pieces = new ArrayList<TokenRange>();
         var left = range.left();
         for (var token : tokens) {
-            boolean isWithin =
-                    token.compareTo(left) > 0 && (range.right().isMinimum() || token.compareTo(range.right()) < 0);
-            if (isWithin) {
+            boolean isBeforeEnd = range.right().isMinimum() || token.compareTo(range.right()) < 0;
+            if (token.compareTo(left) > 0 && isBeforeEnd) {
                 pieces.add(new TokenRange(left, token));
                 left = token;
             }
@@ -122,8 +134,8 @@ final class RangeCoordinator {
         if (subrangeIndex == setup.subranges().size()) {
             return end(page(Optional.empty()));
         }
-        var query = from.within(setup.subranges().get(subrangeIndex))
-                .withLimit(setup.query().limit() - rows);
+        var query = from.restrictTo(setup.subranges().get(subrangeIndex))
+                .withLimit(setup.query().limit() - rowCount);
         setup.coordinator()
                 .tell(setup.replicas()
                         .traced(new Coordinator.ReadPart(query, setup.level(), setup.ring(), context.getSelf())));
@@ -134,26 +146,27 @@ final class RangeCoordinator {
     }
 
     private Behavior<ReadOutcome> onPage(RangeQuery query, Page page) {
-        page.partitions().forEach(this::add);
+        page.partitions().forEach(this::appendPartition);
         replicas.addAll(page.replicas());
-        rows += page.rows();
-        var end = page.next().flatMap(RangeQuery::after);
-        if (rows == setup.query().limit()) {
-            return end(page(end.map(setup.query()::from)));
+        rowCount += page.rows();
+        var stoppedAt = page.next().flatMap(RangeQuery::after);
+        if (rowCount == setup.query().limit()) {
+            return end(page(stoppedAt.map(setup.query()::resumeAfter)));
         }
-        if (bytes >= RangePage.MAX_BYTES) {
-            var last = partitions.get(partitions.size() - 1).key();
-            return end(page(Optional.of(setup.query().from(end.orElse(RangeQuery.PagingPosition.after(last))))));
+        if (pageBytes >= RangePage.MAX_BYTES) {
+            var lastKey = partitions.get(partitions.size() - 1).key();
+            var resumeAt = stoppedAt.orElse(RangeQuery.PagingPosition.after(lastKey));
+            return end(page(Optional.of(setup.query().resumeAfter(resumeAt))));
         }
-        if (end.isPresent()) {
-            return read(query.from(end.get()));
+        if (stoppedAt.isPresent()) {
+            return read(query.resumeAfter(stoppedAt.get()));
         }
         subrangeIndex++;
         return read(query);
     }
 
-    private void add(Partition partition) {
-        bytes += WireSizes.of(partition);
+    private void appendPartition(Partition partition) {
+        pageBytes += WireSizes.of(partition);
         int last = partitions.size() - 1;
         if (last >= 0 && partitions.get(last).key().equals(partition.key())) {
             partitions.set(last, partitions.get(last).merge(partition, setup.table()));
@@ -163,7 +176,7 @@ final class RangeCoordinator {
     }
 
     private Page page(Optional<RangeQuery> next) {
-        return new Page(partitions, rows, next, List.copyOf(replicas));
+        return new Page(partitions, rowCount, next, List.copyOf(replicas));
     }
 
     private Behavior<ReadOutcome> end(ReadOutcome outcome) {

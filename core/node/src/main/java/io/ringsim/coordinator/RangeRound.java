@@ -50,8 +50,9 @@ record RangeRound(
 
     @Override
     public StorageMessage.Request request(long id) {
-        var roundQuery = recheck.map(second -> query.among(second.keys())).orElse(query);
-        return new ReadRange(id, roundQuery.wholePartitions());
+        var roundQuery = recheck.map(secondRound -> query.withCandidates(secondRound.keys()))
+                .orElse(query);
+        return new ReadRange(id, roundQuery.withoutPartitionLimit());
     }
 
     @Override
@@ -60,7 +61,7 @@ record RangeRound(
     }
 
     @Override
-    public ReadRound with(NodeId replica, StorageMessage.Response response) {
+    public ReadRound withResponse(NodeId replica, StorageMessage.Response response) {
         if (response instanceof Page page) {
             var pages = new TreeMap<>(byReplica);
             pages.put(replica, page.page());
@@ -70,8 +71,8 @@ record RangeRound(
     }
 
     @Override
-    public ReadRound withEmpty(NodeId replica) {
-        return with(replica, new Page(0, LocalStore.Page.EMPTY.page()));
+    public ReadRound withEmptyResponse(NodeId replica) {
+        return withResponse(replica, new Page(0, LocalStore.Page.EMPTY.page()));
     }
 
     @Override
@@ -85,12 +86,13 @@ record RangeRound(
      */
     @Override
     public Optional<ReadRound> shortReadRetry(long nowSeconds) {
-        if (query.candidates().isEmpty() || recheck.isPresent() || byReplica.size() == 1) {
+        boolean isFirstIndexedRound = query.candidates().isPresent() && recheck.isEmpty();
+        if (!isFirstIndexedRound || byReplica.size() == 1) {
             return Optional.empty();
         }
-        var end = end();
+        var end = earliestEnd();
         var returned = byReplica.values().stream()
-                .map(page -> upTo(end, page).keySet())
+                .map(page -> partitionsUpTo(end, page).keySet())
                 .toList();
         var keys = new TreeSet<Key>();
         returned.forEach(keys::addAll);
@@ -98,53 +100,75 @@ record RangeRound(
             return Optional.empty();
         }
         Probe.INDEX_READ_RECHECKED.reach();
-        var second = new Recheck(new Candidates.Listed(List.copyOf(keys)), end);
-        return Optional.of(new RangeRound(query, table, Collections.emptySortedMap(), Optional.of(second)));
+        var secondRound = new Recheck(new Candidates.Listed(List.copyOf(keys)), end);
+        return Optional.of(new RangeRound(query, table, Collections.emptySortedMap(), Optional.of(secondRound)));
     }
 
     @Override
     public Merged merge(long nowSeconds, List<NodeId> replicas) {
-        var end = end();
+        var end = earliestEnd();
         var responses = new TreeMap<NodeId, SortedMap<Key, Partition>>();
-        byReplica.forEach((replica, page) -> responses.put(replica, upTo(end, page)));
+        byReplica.forEach((replica, page) -> responses.put(replica, partitionsUpTo(end, page)));
         var keys = new TreeSet<Key>();
         responses.values().forEach(partitions -> keys.addAll(partitions.keySet()));
         var repairs = new TreeMap<NodeId, List<Mutation>>();
         var merged = new ArrayList<UnfilteredRows>();
         for (var key : keys) {
-            var reconciled = reconciled(key, responses.values());
-            if (!isUndecided(reconciled, end, nowSeconds)) {
+            var reconciled = reconcile(key, responses.values());
+            if (!isCutBeforeFirstLiveRow(reconciled, end, nowSeconds)) {
                 merged.add(reconciled.read(table));
             }
-            responses.forEach((replica, partitions) -> {
-                var fromReplica = partitions.getOrDefault(key, Partition.empty(key));
-                var missing = ReadRepairDiff.of(reconciled, fromReplica, table);
-                if (!missing.isEmpty()) {
-                    repairs.computeIfAbsent(replica, any -> new ArrayList<>()).add(Mutation.of(query.table(), missing));
-                }
-                var ownRepairs = repairs.getOrDefault(replica, List.of());
-                ReadAssertions.requireReconciled(reconciled, replica, fromReplica, ownRepairs, table);
-            });
+            collectRepairs(reconciled, responses, repairs);
         }
+
         var page = RangePage.of(merged.iterator(), query, table, nowSeconds);
-        // A page that its size has ended takes its last partition for complete, although a replica may have cut it.
-        boolean isRowLimit = page.rows() == query.limit();
-        var next = page.end()
-                .filter(pageEnd -> isRowLimit
-                        || end.filter(place -> place.isBefore(pageEnd, table.comparator()))
-                                .isEmpty())
-                .or(() -> end.map(place -> counted(place, page)))
-                .map(query::from);
+        var next = resumePosition(page, end).map(query::resumeAfter);
         return new Merged(new ReadOutcome.Page(page.partitions(), page.rows(), next, replicas), repairs);
+    }
+
+    /** Adds to {@code repairs} the part of a reconciled partition that each replica is missing. */
+    private void collectRepairs(
+            Partition reconciled,
+            SortedMap<NodeId, SortedMap<Key, Partition>> responses,
+            SortedMap<NodeId, List<Mutation>> repairs) {
+        var key = reconciled.key();
+        for (var response : responses.entrySet()) {
+            var replica = response.getKey();
+            var fromReplica = response.getValue().getOrDefault(key, Partition.empty(key));
+            var missing = ReadRepairDiff.of(reconciled, fromReplica, table);
+            if (!missing.isEmpty()) {
+                repairs.computeIfAbsent(replica, any -> new ArrayList<>()).add(Mutation.of(query.table(), missing));
+            }
+            var replicaRepairs = repairs.getOrDefault(replica, List.of());
+            ReadAssertions.requireReconciled(reconciled, replica, fromReplica, replicaRepairs, table);
+        }
+    }
+
+    /** Returns the position at which the next page starts, or empty if the subrange is exhausted. */
+    private Optional<RangeQuery.PagingPosition> resumePosition(
+            RangePage page, Optional<RangeQuery.PagingPosition> replicaEnd) {
+        var pageEnd = page.end();
+        if (pageEnd.isPresent()) {
+            // A page that reached its size limit treats its last partition as complete, although a replica may have cut
+            // it.
+            boolean hasReachedRowLimit = page.rows() == query.limit();
+            boolean isCutByReplica =
+                    replicaEnd.isPresent() && replicaEnd.get().isBefore(pageEnd.get(), table.comparator());
+            if (hasReachedRowLimit || !isCutByReplica) {
+                return pageEnd;
+            }
+        }
+        return replicaEnd.map(position -> withClientRowCount(position, page));
     }
 
     /**
      * Returns true if the page ends inside the partition before any live row, so that it is not yet known whether the
      * partition has only a static row.
      */
-    private static boolean isUndecided(Partition partition, Optional<RangeQuery.PagingPosition> end, long nowSeconds) {
-        boolean isCut = end.filter(place -> place.clustering().isPresent())
-                .filter(place -> place.key().equals(partition.key()))
+    private static boolean isCutBeforeFirstLiveRow(
+            Partition partition, Optional<RangeQuery.PagingPosition> end, long nowSeconds) {
+        boolean isCut = end.filter(position -> position.clustering().isPresent())
+                .filter(position -> position.key().equals(partition.key()))
                 .isPresent();
         return isCut && partition.rows().stream().noneMatch(row -> row.isLive(nowSeconds));
     }
@@ -153,42 +177,47 @@ record RangeRound(
      * Returns the position with its row count set to the partition's rows returned to the client, rather than one
      * replica's count.
      */
-    private RangeQuery.PagingPosition counted(RangeQuery.PagingPosition place, RangePage page) {
-        if (place.clustering().isEmpty()) {
-            return place;
+    private RangeQuery.PagingPosition withClientRowCount(RangeQuery.PagingPosition position, RangePage page) {
+        if (position.clustering().isEmpty()) {
+            return position;
         }
-        int before = query.rowsBefore(place.key());
+        int before = query.rowsBefore(position.key());
         var partitions = page.partitions();
         boolean isReturned = !partitions.isEmpty()
-                && partitions.get(partitions.size() - 1).key().equals(place.key());
+                && partitions.get(partitions.size() - 1).key().equals(position.key());
         return new RangeQuery.PagingPosition(
-                place.key(), place.clustering(), before + (isReturned ? page.rowsOfLast() : 0));
+                position.key(), position.clustering(), before + (isReturned ? page.rowsOfLast() : 0));
     }
 
     /** Returns the earliest position at which a replica stopped. */
-    private Optional<RangeQuery.PagingPosition> end() {
+    private Optional<RangeQuery.PagingPosition> earliestEnd() {
         return Stream.concat(
                         byReplica.values().stream().flatMap(page -> page.end().stream()),
                         recheck.flatMap(Recheck::end).stream())
                 .reduce((a, b) -> b.isBefore(a, table.comparator()) ? b : a);
     }
 
-    private SortedMap<Key, Partition> upTo(Optional<RangeQuery.PagingPosition> end, RangePage page) {
+    /** Returns the data of a replica's page up to and including the position, or all data if there is no position. */
+    private SortedMap<Key, Partition> partitionsUpTo(Optional<RangeQuery.PagingPosition> end, RangePage page) {
         var partitions = new TreeMap<Key, Partition>();
         for (var partition : page.partitions()) {
-            int order = end.map(place -> partition.key().compareTo(place.key())).orElse(-1);
-            var last = end.flatMap(RangeQuery.PagingPosition::clustering);
-            if (order < 0 || (order == 0 && last.isEmpty())) {
+            int order = end.map(position -> partition.key().compareTo(position.key()))
+                    .orElse(-1);
+            var lastClustering = end.flatMap(RangeQuery.PagingPosition::clustering);
+            if (order > 0) {
+                continue;
+            }
+            if (order == 0 && lastClustering.isPresent()) {
+                var slice = new Slice(Position.BOTTOM, Position.after(lastClustering.get()));
+                partitions.put(partition.key(), Partition.of(partition.read(slice, /* reversed= */ false, table)));
+            } else {
                 partitions.put(partition.key(), partition);
-            } else if (order == 0) {
-                var read = new Slice(Position.BOTTOM, Position.after(last.orElseThrow()));
-                partitions.put(partition.key(), Partition.of(partition.read(read, false, table)));
             }
         }
         return partitions;
     }
 
-    private Partition reconciled(Key key, Iterable<SortedMap<Key, Partition>> responses) {
+    private Partition reconcile(Key key, Iterable<SortedMap<Key, Partition>> responses) {
         var sources = new ArrayList<UnfilteredRows>();
         for (var partitions : responses) {
             var partition = partitions.get(key);

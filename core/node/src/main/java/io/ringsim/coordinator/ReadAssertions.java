@@ -10,7 +10,10 @@ import io.ringsim.probe.Assertion;
 import io.ringsim.ring.NodeId;
 import java.util.List;
 
-/** Asserts that a read has reconciled the responses. Compares row by row, whereas the read merges iterators. */
+/**
+ * Assertions that a read has reconciled the responses of its replicas. They compare partitions row by row, so that they
+ * are independent of the merge iterators that the read uses.
+ */
 final class ReadAssertions {
     private ReadAssertions() {}
 
@@ -24,34 +27,39 @@ final class ReadAssertions {
         var key = merged.key();
         Assertion.RESULT_INCLUDES_RESPONSES.require(
                 includes(merged, response, table), "%s of %s lacks data of %s", key, table.id(), replica);
-        var last = repairs.isEmpty()
+        var lastRepair = repairs.isEmpty()
                 ? Partition.empty(key)
                 : repairs.get(repairs.size() - 1).updates().get(0).partition();
-        var repaired = last.key().equals(key) ? response.merge(last, table) : response;
+        var repaired = lastRepair.key().equals(key) ? response.merge(lastRepair, table) : response;
         Assertion.READ_REPAIR_IS_COMPLETE.require(
                 includes(repaired, merged, table), "%s of %s stays stale on %s", key, table.id(), replica);
     }
 
+    /** Returns whether {@code newer} contains or shadows all data and tombstones of {@code older}. */
     private static boolean includes(Partition newer, Partition older, TableMetadata table) {
         if (newer.equals(older)) {
             return true;
         }
-        boolean includes = !older.deletion().supersedes(newer.deletion())
-                && newestDeletion(older) <= newestDeletion(newer)
-                && includes(newer.staticRow(), older.staticRow(), newer.deletion());
+        boolean coversDeletions =
+                !older.deletion().supersedes(newer.deletion()) && newestDeletion(older) <= newestDeletion(newer);
+        boolean includesAll = coversDeletions && includes(newer.staticRow(), older.staticRow(), newer.deletion());
         for (var row : older.rows()) {
-            var same = newer.row(row.clustering(), table.comparator()).orElse(Row.empty(row.clustering()));
-            includes &= includes(same, row, newer.covering(row.clustering(), table.comparator()));
+            var newerRow = newer.row(row.clustering(), table.comparator()).orElse(Row.empty(row.clustering()));
+            includesAll &= includes(newerRow, row, newer.coveringDeletion(row.clustering(), table.comparator()));
         }
-        return includes;
+        return includesAll;
     }
 
-    /** Merging a row with itself drops the cells that its own tombstones shadow. */
+    /**
+     * Returns whether {@code newer} contains or shadows all data of {@code older}, that is, whether merging them
+     * changes nothing. Both sides are finally merged with {@code newer}, which drops the cells that the row's
+     * tombstones shadow.
+     */
     private static boolean includes(Row newer, Row older, Deletion covering) {
         return newer.merge(older)
                 .merge(newer)
-                .without(covering)
-                .equals(newer.merge(newer).without(covering));
+                .dropShadowedBy(covering)
+                .equals(newer.merge(newer).dropShadowedBy(covering));
     }
 
     private static long newestDeletion(Partition partition) {

@@ -68,24 +68,29 @@ record ReadPlan(
         }
         var natural = keyspace.replication().replicas(view.ring(), token);
         var datacenter = view.location(self).datacenter();
-        var requirement = ConsistencyRequirement.inAll(level, view, switching, keyspace, token, datacenter, natural);
+        var requirement =
+                ConsistencyRequirement.ofAllRings(level, view, switching, keyspace, token, datacenter, natural);
         var up = new ArrayList<>(natural);
         if (!switching.isEmpty()) {
             up.addAll(requirement.futureReplicas(natural));
         }
         up.removeIf(isAlive.negate());
-        var alive = proximity.sorted(self, up, view::location);
+        var alive = proximity.sort(self, up, view::location);
         return new ReadPlan(level, alive, nearest(alive, requirement), requirement, ConsistencyRequirement.NONE);
     }
 
-    /** Returns a plan that prefers the replicas that stay, so that its result rarely has to be written to others. */
+    /**
+     * Returns a copy whose result must also be stored on the given replicas of pending rings. If the contacts do not
+     * meet that requirement, those replicas are preferred as contacts, so that the result rarely has to be written to
+     * others.
+     */
     ReadPlan withPending(ConsistencyRequirement required) {
         var plan = new ReadPlan(level, alive, contacts, requirement, required);
-        return required.isMetBy(contacts) ? plan : plan.preferring(required.nodes());
+        return required.isMetBy(contacts) ? plan : plan.withPreferred(required.nodes());
     }
 
     /** Returns the plan without a replica that rejected the read, or empty if too few replicas remain. */
-    Optional<ReadPlan> without(NodeId rejecting) {
+    Optional<ReadPlan> withoutReplica(NodeId rejecting) {
         var remaining =
                 alive.stream().filter(replica -> !replica.equals(rejecting)).toList();
         return requirement.unavailable(level, remaining).isPresent()
@@ -93,55 +98,59 @@ record ReadPlan(
                 : Optional.of(new ReadPlan(level, remaining, nearest(remaining, requirement), requirement, pending));
     }
 
-    /** Returns, for each ring, the closest replica that counts for the level and is no contact. EACH_QUORUM has none. [CASSANDRA-11980] */
+    /**
+     * Returns the replicas that a speculative retry queries: for each ring, the closest live replica that counts for
+     * the level and is not contacted yet. Reads at EACH_QUORUM never speculate. [CASSANDRA-11980]
+     */
     List<NodeId> spares() {
         if (level == ConsistencyLevel.EACH_QUORUM) {
             return List.of();
         }
         var spares = new ArrayList<NodeId>();
         for (var part : requirement.allParts()) {
-            for (var replica : alive) {
-                if (!contacts.contains(replica) && part.among().contains(replica)) {
-                    if (!spares.contains(replica)) {
-                        spares.add(replica);
-                    }
-                    break;
-                }
+            var spare = closestSpare(part);
+            if (spare.isPresent() && !spares.contains(spare.get())) {
+                spares.add(spare.get());
             }
         }
         return spares;
     }
 
+    private Optional<NodeId> closestSpare(ConsistencyRequirement.Part part) {
+        for (var replica : alive) {
+            if (!contacts.contains(replica) && part.nodes().contains(replica)) {
+                return Optional.of(replica);
+            }
+        }
+        return Optional.empty();
+    }
+
     /** Returns the plan with more contacts. */
-    ReadPlan with(List<NodeId> spares) {
+    ReadPlan withSpares(List<NodeId> spares) {
         return new ReadPlan(
                 level, alive, Stream.concat(contacts.stream(), spares.stream()).toList(), requirement, pending);
     }
 
     /** Returns the plan in which the given replicas count as the closest. */
-    ReadPlan preferring(Collection<NodeId> responsive) {
+    ReadPlan withPreferred(Collection<NodeId> preferred) {
         var sorted = new ArrayList<>(alive);
-        sorted.sort(Comparator.comparing(replica -> !responsive.contains(replica)));
+        sorted.sort(Comparator.comparing(replica -> !preferred.contains(replica)));
         return new ReadPlan(level, sorted, nearest(sorted, requirement), requirement, pending);
     }
 
     /** Returns a plan that contacts every live replica matching the filter, or empty if this plan already does. */
-    Optional<ReadPlan> ofAll(Predicate<NodeId> filter) {
+    Optional<ReadPlan> contactingAll(Predicate<NodeId> filter) {
         var candidates = alive.stream().filter(filter).toList();
-        return contacts.containsAll(candidates)
-                ? Optional.empty()
-                : Optional.of(new ReadPlan(
-                        level,
-                        candidates,
-                        candidates,
-                        new ConsistencyRequirement(
-                                List.of(new ConsistencyRequirement.Part(candidates.size(), candidates))),
-                        ConsistencyRequirement.NONE));
+        if (contacts.containsAll(candidates)) {
+            return Optional.empty();
+        }
+        var allCandidates = ConsistencyRequirement.countAmong(candidates.size(), candidates);
+        return Optional.of(new ReadPlan(level, candidates, candidates, allCandidates, ConsistencyRequirement.NONE));
     }
 
     private static Collection<NodeId> nearestOf(List<NodeId> alive, ConsistencyRequirement.Part part) {
         var among = new ArrayList<>(alive);
-        among.retainAll(part.among());
+        among.retainAll(part.nodes());
         return among.subList(0, Math.min(part.count(), among.size()));
     }
 

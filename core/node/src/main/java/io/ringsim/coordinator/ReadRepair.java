@@ -31,10 +31,10 @@ public record ReadRepair(double probability, boolean isLocal) {
     /**
      * Returns a copy with the given read repair chance.
      *
-     * @param other the new probability, from 0 to 1
+     * @param newProbability the new probability, from 0 to 1
      * @throws IllegalArgumentException if the probability is out of range
      */
-    public ReadRepair withProbability(double other) {
-        return new ReadRepair(other, isLocal);
+    public ReadRepair withProbability(double newProbability) {
+        return new ReadRepair(newProbability, isLocal);
     }
 }

@@ -24,8 +24,8 @@ final class ReadRepairDiff {
         var rows = new ArrayList<Row>();
         for (int i = 0; i < merged.rowCount(); i++) {
             var row = merged.row(i);
-            var same = replica.row(row.clustering(), table.comparator());
-            var missing = same.isPresent() ? of(row, same.get()) : row;
+            var replicaRow = replica.row(row.clustering(), table.comparator());
+            var missing = replicaRow.isPresent() ? missingRow(row, replicaRow.get()) : row;
             if (!missing.isEmpty()) {
                 rows.add(missing);
             }
@@ -35,17 +35,18 @@ final class ReadRepairDiff {
                 : merged.rangeTombstones();
         return Partition.of(
                 merged.key(),
-                of(merged.deletion(), replica.deletion()),
-                of(merged.staticRow(), replica.staticRow()),
+                missingDeletion(merged.deletion(), replica.deletion()),
+                missingRow(merged.staticRow(), replica.staticRow()),
                 rows,
                 ranges);
     }
 
-    private static Deletion of(Deletion merged, Deletion replica) {
+    private static Deletion missingDeletion(Deletion merged, Deletion replica) {
         return merged.equals(replica) ? Deletion.LIVE : merged;
     }
 
-    private static Row of(Row merged, Row replica) {
+    /** Returns the part of a merged row that the replica lacks. The cells of both rows are sorted by name. */
+    private static Row missingRow(Row merged, Row replica) {
         var cells = new ArrayList<Cell>();
         int replicaNext = 0;
         for (var cell : merged.cells()) {
@@ -59,7 +60,7 @@ final class ReadRepairDiff {
         return Row.of(
                 merged.clustering(),
                 merged.liveness().equals(replica.liveness()) ? Liveness.NONE : merged.liveness(),
-                of(merged.deletion(), replica.deletion()),
+                missingDeletion(merged.deletion(), replica.deletion()),
                 cells);
     }
 }

@@ -19,10 +19,10 @@ interface ReadRound {
     Optional<Long> nowSeconds();
 
     /** Returns a copy that includes the replica's response. */
-    ReadRound with(NodeId replica, StorageMessage.Response response);
+    ReadRound withResponse(NodeId replica, StorageMessage.Response response);
 
     /** Returns a copy in which the replica has no data, so that its repairs are the whole result. */
-    ReadRound withEmpty(NodeId replica);
+    ReadRound withEmptyResponse(NodeId replica);
 
     /** Returns the replicas that have responded. */
     NavigableSet<NodeId> responders();

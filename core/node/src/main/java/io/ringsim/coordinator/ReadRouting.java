@@ -6,12 +6,13 @@ import java.time.Duration;
 import org.immutables.value.Value;
 
 /**
- * How a coordinator keeps slow replicas from delaying reads: speculative retry and the dynamic snitch. Immutable.
+ * The settings that keep slow replicas from delaying reads: speculative retry and the dynamic snitch. Immutable.
  *
- * @param speculation the rules of speculative retry
- * @param speculativeRetry the policy of the tables that a configuration defines; a table of CQL has its own
+ * @param speculation whether speculative retry is enabled, and whether its delay is capped
+ * @param speculativeRetry the default {@code speculative_retry} policy, for tables that do not set that option
  * @param dynamicSnitch whether replicas are ordered by their recent latency ({@code dynamic_snitch})
- * @param badnessThreshold the fraction by which a replica may be slower before it loses its place; not negative
+ * @param badnessThreshold the fraction by which a preferred replica may be slower than another replica before the
+ *     snitch reorders them; not negative
  *     ({@code dynamic_snitch_badness_threshold})
  * @param resetInterval the interval at which the snitch forgets all latencies, so that a slow replica is tried again;
  *     positive ({@code dynamic_snitch_reset_interval})
@@ -25,31 +26,47 @@ public record ReadRouting(
         double badnessThreshold,
         Duration resetInterval)
         implements WithReadRouting {
-    /** The rules of speculative retry. */
+    private static final double DEFAULT_BADNESS_THRESHOLD = 1.0;
+    private static final Duration DEFAULT_RESET_INTERVAL = Duration.ofMinutes(10);
+
+    /**
+     * The mode of speculative retry. A read queries one more replica after a delay, which a policy such as {@code 99p}
+     * derives from the table's recent read latencies.
+     */
     public enum Speculation {
-        /** No read speculates, as before Cassandra 2.0.2. */
+        /** Speculative retry is disabled for all tables, as before Cassandra 2.0.2. */
         NONE,
-        /** Cassandra's rules: while the percentile of a table is as long as the read timeout, no read speculates. */
+        /**
+         * The delay has no cap, as in Cassandra. After many timeouts the latency percentile reaches the read timeout, and
+         * reads stop speculating until it falls again.
+         */
         UNBOUNDED,
-        /** A percentile counts as at most half the read timeout, so that reads also speculate after an outage. */
+        /** The latency percentile is capped at half the read timeout, so that reads still speculate after an outage. */
         BOUNDED
     }
 
     /**
      * Validates the settings of the snitch.
      *
-     * @throws IllegalArgumentException if one is out of range
+     * @throws IllegalArgumentException if the badness threshold is negative or NaN, or the reset interval is not positive
      */
     public ReadRouting {
-        if (!(badnessThreshold >= 0) || resetInterval.compareTo(Duration.ZERO) <= 0) {
+        boolean isThresholdInvalid = Double.isNaN(badnessThreshold) || badnessThreshold < 0;
+        if (isThresholdInvalid || resetInterval.compareTo(Duration.ZERO) <= 0) {
             throw new IllegalArgumentException(
                     "the badness threshold must not be negative, and the reset interval must be positive");
         }
     }
 
-    /** {@return Cassandra's defaults since 4.0 ({@code 99p}, a threshold of 1.0, a reset every 10 minutes), with the given rules} */
+    /**
+     * {@return the defaults of Cassandra 4.0 and later} The dynamic snitch is enabled, and tables speculate at the 99th
+     * percentile unless the mode is {@link Speculation#NONE}.
+     *
+     * @param speculation the mode of speculative retry
+     */
     public static ReadRouting defaults(Speculation speculation) {
         var policy = speculation == Speculation.NONE ? SpeculativeRetry.NEVER : SpeculativeRetry.DEFAULT;
-        return new ReadRouting(speculation, policy, true, 1.0, Duration.ofMinutes(10));
+        return new ReadRouting(
+                speculation, policy, /* dynamicSnitch= */ true, DEFAULT_BADNESS_THRESHOLD, DEFAULT_RESET_INTERVAL);
     }
 }

@@ -5,11 +5,12 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * Plans a running write again when the node's topology has changed. A request asks after each response: the node has
- * caught up with the replica by then, so a response never counts for a plan that its replica knows to be obsolete.
+ * Plans a running write again when the node's topology has changed. The write checks for a new plan after each
+ * response. A response is delivered only once this node has caught up with the replica's epoch, so it never counts
+ * towards a plan that the replica already knows to be obsolete.
  */
 final class Replanner<P> {
-    private final Supplier<Coordinator.RingSnapshot> newest;
+    private final Supplier<Coordinator.RingSnapshot> newestRing;
     private final Function<Coordinator.RingSnapshot, Optional<P>> planner;
     private long epoch;
     private Coordinator.RingSnapshot planned;
@@ -24,26 +25,28 @@ final class Replanner<P> {
             Coordinator.Setup node,
             Coordinator.RingSnapshot planned,
             Function<Coordinator.RingSnapshot, Optional<P>> planner) {
-        this.newest = node.ring();
+        this.newestRing = node.ring();
         this.planner = planner;
         this.epoch = planned.epoch();
         this.planned = planned;
     }
 
     /** Returns the ring of the current plan. */
-    Coordinator.RingSnapshot planned() {
+    Coordinator.RingSnapshot plannedRing() {
         return planned;
     }
 
-    /** Returns the new plan, if the topology has changed since the last one. */
-    Optional<P> changedPlan() {
-        var ring = newest.get();
+    /** Plans again if the topology has changed since the last call. Returns the new plan, or empty if the old one stays. */
+    Optional<P> replanIfChanged() {
+        var ring = newestRing.get();
         if (ring.epoch() == epoch) {
             return Optional.empty();
         }
         epoch = ring.epoch();
         var plan = planner.apply(ring);
-        planned = plan.isPresent() ? ring : planned;
+        if (plan.isPresent()) {
+            planned = ring;
+        }
         return plan;
     }
 }

@@ -13,6 +13,7 @@ import io.ringsim.ring.Keyspace;
 import io.ringsim.ring.Location;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Proximity;
+import io.ringsim.ring.RingView;
 import io.ringsim.ring.Token;
 import io.ringsim.ring.TokenRange;
 import io.ringsim.runtime.Randomness;
@@ -49,7 +50,10 @@ record ReplicaPlanner(NodeId self, Schema schema, AcknowledgementRule acknowledg
                 .orElse(0);
     }
 
-    /** Prefers the snapshot's replication, which belongs to its epoch. */
+    /**
+     * Returns a keyspace from the ring snapshot, whose replication settings match the snapshot's epoch. Falls back to
+     * the schema if the snapshot does not contain the keyspace yet.
+     */
     private Keyspace keyspace(String name, Coordinator.RingSnapshot ring) {
         for (var keyspace : ring.keyspaces()) {
             if (keyspace.name().equals(name)) {
@@ -59,7 +63,7 @@ record ReplicaPlanner(NodeId self, Schema schema, AcknowledgementRule acknowledg
         return schema.keyspace(name).map(KeyspaceDefinition::keyspace).orElseThrow();
     }
 
-    private Predicate<NodeId> alive(Coordinator.RingSnapshot ring) {
+    private Predicate<NodeId> isAliveIn(Coordinator.RingSnapshot ring) {
         return node -> node.equals(self) || ring.up().contains(node);
     }
 
@@ -93,10 +97,11 @@ record ReplicaPlanner(NodeId self, Schema schema, AcknowledgementRule acknowledg
     }
 
     Optional<NotCoordinated> readRejection(TableId table, ConsistencyLevel level, Coordinator.RingSnapshot ring) {
-        return rejection(table, ring)
-                .or(() -> level == ConsistencyLevel.ANY
-                        ? Optional.of(new NotCoordinated("ANY ConsistencyLevel is only supported for writes"))
-                        : Optional.empty());
+        var rejection = rejection(table, ring);
+        if (rejection.isEmpty() && level == ConsistencyLevel.ANY) {
+            return Optional.of(new NotCoordinated("ANY ConsistencyLevel is only supported for writes"));
+        }
+        return rejection;
     }
 
     /**
@@ -106,11 +111,12 @@ record ReplicaPlanner(NodeId self, Schema schema, AcknowledgementRule acknowledg
     Optional<? extends WriteOutcome> writeRejection(
             Mutation write, ConsistencyLevel level, Coordinator.RingSnapshot ring) {
         var rejected = rejection(write, ring);
-        return rejected.isPresent() ? rejected : write(write, level, ring).unavailable();
+        return rejected.isPresent() ? rejected : planWrite(write, level, ring).unavailable();
     }
 
-    WritePlan write(Mutation write, ConsistencyLevel level, Coordinator.RingSnapshot ring) {
-        return write(write.keyspace(), write.key().token(), level, ring.view().location(self), ring);
+    WritePlan planWrite(Mutation write, ConsistencyLevel level, Coordinator.RingSnapshot ring) {
+        return planWrite(
+                write.keyspace(), write.key().token(), level, ring.view().location(self), ring);
     }
 
     /**
@@ -118,50 +124,54 @@ record ReplicaPlanner(NodeId self, Schema schema, AcknowledgementRule acknowledg
      *
      * @param coordinatorLocation the coordinator's location, which the ring lacks if the coordinator has left during the write
      */
-    WritePlan write(
+    WritePlan planWrite(
             String keyspace,
             Token token,
             ConsistencyLevel level,
             Location coordinatorLocation,
             Coordinator.RingSnapshot ring) {
         return ring.planWrite(
-                keyspace(keyspace, ring), token, level, coordinatorLocation, alive(ring), acknowledgements);
+                keyspace(keyspace, ring), token, level, coordinatorLocation, isAliveIn(ring), acknowledgements);
     }
 
     /**
      * Returns the plan for a batchlog replay, which requires all live replicas, or empty if none is alive. Also works
      * on a node that has left the ring.
      */
-    Optional<WritePlan> replay(Mutation write, Coordinator.RingSnapshot ring) {
-        return toAllReplicas(write, ring)
+    Optional<WritePlan> planReplay(Mutation write, Coordinator.RingSnapshot ring) {
+        return planForAllReplicas(write, ring)
                 .filter(plan -> !plan.alive().isEmpty())
                 .map(WritePlan::requiringAllLive);
     }
 
     /** Returns the plan of a write at ALL, or empty if the keyspace or the ring is unknown. */
-    Optional<WritePlan> toAllReplicas(Mutation write, Coordinator.RingSnapshot ring) {
+    Optional<WritePlan> planForAllReplicas(Mutation write, Coordinator.RingSnapshot ring) {
         var members = ring.view().ring();
-        return members.nodes().stream()
-                .findFirst()
-                .filter(any -> schema.keyspace(write.keyspace()).isPresent())
-                .map(node -> write(
-                        write.keyspace(), write.key().token(), ConsistencyLevel.ALL, members.location(node), ring));
+        if (members.nodes().isEmpty() || schema.keyspace(write.keyspace()).isEmpty()) {
+            return Optional.empty();
+        }
+        // The location does not matter at ALL, and this node has none if it has left the ring.
+        var location = members.location(members.nodes().get(0));
+        return Optional.of(planWrite(write.keyspace(), write.key().token(), ConsistencyLevel.ALL, location, ring));
     }
 
     /** Returns a plan that requires an acknowledgement from every ring member. */
-    WritePlan all(Coordinator.RingSnapshot ring) {
-        return WritePlan.ofAll(ring.view(), alive(ring));
+    WritePlan planForAllMembers(Coordinator.RingSnapshot ring) {
+        return WritePlan.ofAllMembers(ring.view(), isAliveIn(ring));
     }
 
-    ReadPlan read(TableId table, Token token, ConsistencyLevel level, Coordinator.RingSnapshot ring) {
+    ReadPlan planRead(TableId table, Token token, ConsistencyLevel level, Coordinator.RingSnapshot ring) {
         var keyspace = keyspace(table.keyspace(), ring);
-        var plan = ReadPlan.of(ring.view(), ring.switchingRings(), keyspace, token, level, self, snitch, alive(ring));
-        if (ring.pendingRings().isEmpty() || level == ConsistencyLevel.ONE || level == ConsistencyLevel.LOCAL_ONE) {
+        var plan =
+                ReadPlan.of(ring.view(), ring.switchingRings(), keyspace, token, level, self, snitch, isAliveIn(ring));
+        boolean readsOneReplica = level == ConsistencyLevel.ONE || level == ConsistencyLevel.LOCAL_ONE;
+        if (ring.pendingRings().isEmpty() || readsOneReplica) {
             return plan;
         }
-        return plan.withPending(write(keyspace.name(), token, level, ring.view().location(self), ring)
-                .requirement()
-                .toIntersectFutureQuorums());
+        return plan.withPending(
+                planWrite(keyspace.name(), token, level, ring.view().location(self), ring)
+                        .requirement()
+                        .toIntersectFutureQuorums());
     }
 
     /** Splits the query's range into subranges that each have a single set of replicas. */
@@ -172,25 +182,25 @@ record ReplicaPlanner(NodeId self, Schema schema, AcknowledgementRule acknowledg
         return RangeCoordinator.subranges(query, rings, replication);
     }
 
-    PaxosPlan paxos(
+    PaxosPlan planPaxos(
             PartitionQuery query,
             ConsistencyLevel serial,
             Location coordinatorLocation,
             Coordinator.RingSnapshot ring) {
         var keyspace = keyspace(query.table().keyspace(), ring);
-        return ring.planPaxos(keyspace, query.key().token(), serial, coordinatorLocation, alive(ring));
+        return ring.planPaxos(keyspace, query.key().token(), serial, coordinatorLocation, isAliveIn(ring));
     }
 
     /** Returns the leader for a counter update: this node if it is a replica, otherwise the closest live replica. */
-    NodeId leader(Mutation increments, Coordinator.RingSnapshot ring) {
+    NodeId counterLeader(Mutation increments, Coordinator.RingSnapshot ring) {
         var view = ring.view();
         var natural = keyspace(increments.keyspace(), ring)
                 .replication()
                 .replicas(view.ring(), increments.key().token());
-        var candidates = natural.stream().filter(alive(ring)).toList();
+        var candidates = natural.stream().filter(isAliveIn(ring)).toList();
         return natural.contains(self)
                 ? self
-                : Proximity.BY_LOCATION.sorted(self, candidates, view::location).get(0);
+                : Proximity.BY_LOCATION.sort(self, candidates, view::location).get(0);
     }
 
     /**
@@ -207,18 +217,21 @@ record ReplicaPlanner(NodeId self, Schema schema, AcknowledgementRule acknowledg
                         !node.equals(self) && view.location(node).datacenter().equals(local.datacenter()))
                 .toList();
         var alive = peers.stream().filter(peer -> ring.up().contains(peer)).toList();
-        if (peers.isEmpty() || (alive.isEmpty() && level == ConsistencyLevel.ANY)) {
+        boolean fallsBackToSelf = alive.isEmpty() && level == ConsistencyLevel.ANY;
+        if (peers.isEmpty() || fallsBackToSelf) {
             return List.of(self);
         }
-        if (alive.size() <= BATCHLOG_REPLICAS) {
-            return alive;
-        }
+        return alive.size() <= BATCHLOG_REPLICAS ? alive : pickAcrossRacks(alive, view, random);
+    }
 
-        var elsewhere = alive.stream()
+    /** Picks two of the peers at random, avoiding this node's rack and a shared rack where possible. */
+    private List<NodeId> pickAcrossRacks(List<NodeId> alive, RingView view, Randomness random) {
+        var local = view.location(self);
+        var inOtherRacks = alive.stream()
                 .filter(peer -> !view.location(peer).equals(local))
                 .toList();
         var byRack = new TreeMap<String, List<NodeId>>();
-        for (var peer : elsewhere.size() >= BATCHLOG_REPLICAS ? elsewhere : alive) {
+        for (var peer : inOtherRacks.size() >= BATCHLOG_REPLICAS ? inOtherRacks : alive) {
             byRack.computeIfAbsent(view.location(peer).rack(), rack -> new ArrayList<>())
                     .add(peer);
         }

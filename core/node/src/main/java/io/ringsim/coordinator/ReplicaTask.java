@@ -21,7 +21,7 @@ final class ReplicaTask {
             local.store().tell(new LocalStore.Apply(mutate.mutation(), context.getSelf(), local.tracing()));
             return Behaviors.receive(LocalStore.ApplyOutcome.class)
                     .onAnyMessage(outcome -> {
-                        local.answer(coordinator, Replicas.answer(id, outcome), Tracing.Stage.MUTATION);
+                        local.sendResponse(coordinator, Replicas.toResponse(id, outcome), Tracing.Stage.MUTATION);
                         return Behaviors.stopped();
                     })
                     .build();
@@ -29,19 +29,19 @@ final class ReplicaTask {
     }
 
     static Behavior<LocalStore.ReadOutcome> read(Replicas local, NodeId coordinator, Read read) {
-        return read(
+        return serveRead(
                 local, coordinator, read.id(), replyTo -> new LocalStore.Read(read.query(), replyTo, local.tracing()));
     }
 
     static Behavior<LocalStore.ReadOutcome> read(Replicas local, NodeId coordinator, ReadRange read) {
-        return read(
+        return serveRead(
                 local,
                 coordinator,
                 read.id(),
                 replyTo -> new LocalStore.ReadRange(read.query(), replyTo, local.tracing()));
     }
 
-    private static Behavior<LocalStore.ReadOutcome> read(
+    private static Behavior<LocalStore.ReadOutcome> serveRead(
             Replicas local,
             NodeId coordinator,
             long id,
@@ -50,7 +50,7 @@ final class ReplicaTask {
             local.store().tell(command.apply(context.getSelf()));
             return Behaviors.receive(LocalStore.ReadOutcome.class)
                     .onAnyMessage(outcome -> {
-                        local.answer(coordinator, Replicas.answer(id, outcome), Tracing.Stage.READ);
+                        local.sendResponse(coordinator, Replicas.toResponse(id, outcome), Tracing.Stage.READ);
                         return Behaviors.stopped();
                     })
                     .build();

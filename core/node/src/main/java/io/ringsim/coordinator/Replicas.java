@@ -67,12 +67,12 @@ record Replicas(Coordinator.Setup node, Optional<RequestTrace> trace) {
     }
 
     /** Adds a trace event for a message sent to a peer. */
-    void sending(StorageMessage message, NodeId peer) {
-        trace.ifPresent(requestTrace -> requestTrace.sending(message.kind(), peer));
+    void traceSending(StorageMessage message, NodeId peer) {
+        trace.ifPresent(requestTrace -> requestTrace.recordSending(message.kind(), peer));
     }
 
     private void send(NodeId peer, Request request) {
-        sending(request, peer);
+        traceSending(request, peer);
         node.send(
                 peer,
                 trace.isPresent()
@@ -81,14 +81,14 @@ record Replicas(Coordinator.Setup node, Optional<RequestTrace> trace) {
     }
 
     /** Sends a response to a coordinator, with this replica's trace events if the request is traced. */
-    void answer(NodeId coordinator, StorageMessage.Response answer, Tracing.Stage stage) {
+    void sendResponse(NodeId coordinator, StorageMessage.Response answer, Tracing.Stage stage) {
         node.send(coordinator, trace.isPresent() ? withTrace(trace.get(), coordinator, answer, stage) : answer);
     }
 
     private static StorageMessage withTrace(
             RequestTrace requestTrace, NodeId coordinator, StorageMessage.Response answer, Tracing.Stage stage) {
-        requestTrace.on(stage).step("Enqueuing response to " + coordinator);
-        requestTrace.sending(answer.kind(), coordinator);
+        requestTrace.forStage(stage).step("Enqueuing response to " + coordinator);
+        requestTrace.recordSending(answer.kind(), coordinator);
         return new StorageMessage.Traced(answer.id(), requestTrace.session(), requestTrace.steps(), answer);
     }
 
@@ -101,32 +101,26 @@ record Replicas(Coordinator.Setup node, Optional<RequestTrace> trace) {
         if (!replica.equals(self)) {
             send(replica, request);
         } else if (request instanceof Mutate mutate) {
-            store().tell(new LocalStore.Apply(
-                    mutate.mutation(),
-                    context.messageAdapter(
-                            LocalStore.ApplyOutcome.class,
-                            outcome -> new Answered(self, answer(request.id(), outcome))),
-                    tracing()));
+            var replyTo = context.messageAdapter(
+                    LocalStore.ApplyOutcome.class, outcome -> new Answered(self, toResponse(request.id(), outcome)));
+            store().tell(new LocalStore.Apply(mutate.mutation(), replyTo, tracing()));
         } else if (request instanceof Read read) {
-            store().tell(new LocalStore.Read(
-                    read.query(),
-                    context.messageAdapter(
-                            LocalStore.ReadOutcome.class, outcome -> new Answered(self, answer(request.id(), outcome))),
-                    tracing()));
+            store().tell(new LocalStore.Read(read.query(), readAdapter(context, request.id()), tracing()));
         } else if (request instanceof ReadRange read) {
-            store().tell(new LocalStore.ReadRange(
-                    read.query(),
-                    context.messageAdapter(
-                            LocalStore.ReadOutcome.class, outcome -> new Answered(self, answer(request.id(), outcome))),
-                    tracing()));
+            store().tell(new LocalStore.ReadRange(read.query(), readAdapter(context, request.id()), tracing()));
         }
     }
 
-    static StorageMessage.Response answer(long id, LocalStore.ApplyOutcome outcome) {
+    private ActorRef<LocalStore.ReadOutcome> readAdapter(ActorContext<Event> context, long id) {
+        return context.messageAdapter(
+                LocalStore.ReadOutcome.class, outcome -> new Answered(self(), toResponse(id, outcome)));
+    }
+
+    static StorageMessage.Response toResponse(long id, LocalStore.ApplyOutcome outcome) {
         return outcome instanceof LocalStore.Refused refused ? new Refused(id, refused.reason()) : new Mutated(id);
     }
 
-    static StorageMessage.Response answer(long id, LocalStore.ReadOutcome outcome) {
+    static StorageMessage.Response toResponse(long id, LocalStore.ReadOutcome outcome) {
         if (outcome instanceof LocalStore.Rows rows) {
             return new Rows(id, rows.partition());
         }

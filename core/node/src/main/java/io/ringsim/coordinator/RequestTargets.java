@@ -24,24 +24,25 @@ public final class RequestTargets {
     private final List<NodeId> contacts;
     private final List<NodeId> replicas;
 
-    /** For each part of the consistency requirement, the number of responses, and the indexes of the replicas that count. */
-    private final int[] required;
+    /** The number of responses that each part of the consistency requirement needs. */
+    private final int[] requiredByPart;
 
-    private final int[][] counted;
+    /** The indexes in {@link #replicas} of the nodes that count for each part. */
+    private final int[][] replicaIndexesByPart;
 
     private RequestTargets(List<NodeId> contacts, List<NodeId> spares, ConsistencyRequirement requirement) {
         this.contacts = contacts;
         this.replicas = new ArrayList<>(contacts);
         replicas.addAll(spares);
         var parts = requirement.allParts();
-        required = new int[parts.size()];
-        counted = new int[parts.size()][];
-        for (int i = 0; i < required.length; i++) {
-            var among = new ArrayList<>(parts.get(i).among());
+        requiredByPart = new int[parts.size()];
+        replicaIndexesByPart = new int[parts.size()][];
+        for (int i = 0; i < requiredByPart.length; i++) {
+            var among = new ArrayList<>(parts.get(i).nodes());
             among.retainAll(replicas);
-            required[i] = parts.get(i).count();
-            counted[i] = new int[among.size()];
-            Arrays.setAll(counted[i], index -> replicas.indexOf(among.get(index)));
+            requiredByPart[i] = parts.get(i).count();
+            replicaIndexesByPart[i] = new int[among.size()];
+            Arrays.setAll(replicaIndexesByPart[i], index -> replicas.indexOf(among.get(index)));
         }
     }
 
@@ -73,10 +74,11 @@ public final class RequestTargets {
             NodeId coordinator,
             Optional<AcknowledgementRule> rule,
             Predicate<NodeId> isAlive) {
-        var from = view.location(coordinator);
+        var coordinatorLocation = view.location(coordinator);
         var plan = rule.isPresent()
-                ? WritePlan.of(view, keyspace, token, level, from, isAlive).withRule(rule.get())
-                : WritePlan.inAllRings(view, keyspace, token, level, from, isAlive);
+                ? WritePlan.of(view, keyspace, token, level, coordinatorLocation, isAlive)
+                        .withRule(rule.get())
+                : WritePlan.inAllRings(view, keyspace, token, level, coordinatorLocation, isAlive);
         return plan.unavailable().isPresent()
                 ? UNAVAILABLE
                 : new RequestTargets(plan.alive(), List.of(), plan.requirement());
@@ -93,26 +95,34 @@ public final class RequestTargets {
     }
 
     /** Returns the time at which the consistency level is met, given the response time of each of the {@link #replicas}. */
-    public long completion(long[] responses) {
+    public long completionTime(long[] responseTimes) {
         long latest = 0;
-        for (int part = 0; part < required.length; part++) {
-            for (int replica : counted[part]) {
-                int earlier = 0;
-                for (int other : counted[part]) {
-                    earlier += responses[other] < responses[replica] ? 1 : 0;
-                }
-                if (earlier < required[part]) {
-                    latest = Math.max(latest, responses[replica]);
+        for (int part = 0; part < requiredByPart.length; part++) {
+            for (int replica : replicaIndexesByPart[part]) {
+                // The request waits for a replica only if the faster ones are too few.
+                if (countFaster(replicaIndexesByPart[part], responseTimes, responseTimes[replica])
+                        < requiredByPart[part]) {
+                    latest = Math.max(latest, responseTimes[replica]);
                 }
             }
         }
         return latest;
     }
 
+    private static int countFaster(int[] replicaIndexes, long[] responseTimes, long time) {
+        int count = 0;
+        for (int replica : replicaIndexes) {
+            if (responseTimes[replica] < time) {
+                count++;
+            }
+        }
+        return count;
+    }
+
     /** Returns the nodes that receive a write if the topology comes from the metadata log, and all nodes are up. */
-    public static List<NodeId> inAllRings(RingView view, Keyspace keyspace, Token token) {
-        var anywhere = view.location(view.ring().owner(token));
-        return WritePlan.inAllRings(view, keyspace, token, ConsistencyLevel.ONE, anywhere, any -> true)
+    public static List<NodeId> writeTargetsInAllRings(RingView view, Keyspace keyspace, Token token) {
+        var ownerLocation = view.location(view.ring().owner(token));
+        return WritePlan.inAllRings(view, keyspace, token, ConsistencyLevel.ONE, ownerLocation, any -> true)
                 .alive();
     }
 }

@@ -26,14 +26,14 @@ record ResponseResolver(PartitionQuery query, TableMetadata table, SortedMap<Nod
         return new ResponseResolver(query, table, Collections.emptySortedMap());
     }
 
-    ResponseResolver with(NodeId replica, Partition partition) {
+    ResponseResolver withResponse(NodeId replica, Partition partition) {
         var responses = new TreeMap<>(byReplica);
         responses.put(replica, partition);
         return new ResponseResolver(query, table, responses);
     }
 
     /** Returns the merged responses, without data that is shadowed by a tombstone. */
-    Partition merged() {
+    Partition merge() {
         if (byReplica.size() == 1) {
             return byReplica.values().iterator().next();
         }
@@ -54,28 +54,28 @@ record ResponseResolver(PartitionQuery query, TableMetadata table, SortedMap<Nod
         }
         var order = readOrder();
         var ends = byReplica.values().stream()
-                .map(response -> lastOfLimit(response, nowSeconds))
+                .map(response -> lastRowAtLimit(response, nowSeconds))
                 .flatMap(List::stream)
                 .sorted(order)
                 .toList();
         if (ends.isEmpty()) {
             return false;
         }
-        long certain = merged().rows().stream()
+        long confirmedRows = merge().rows().stream()
                 .filter(row -> row.isLive(nowSeconds) && order.compare(row, ends.get(0)) <= 0)
                 .count();
-        return certain < query.limit();
+        return confirmedRows < query.limit();
     }
 
     /**
      * Returns the last live row of a response that reached the limit, or an empty list if the limit was not reached.
      */
-    private List<Row> lastOfLimit(Partition response, long nowSeconds) {
-        var live = live(response, nowSeconds);
+    private List<Row> lastRowAtLimit(Partition response, long nowSeconds) {
+        var live = liveRows(response, nowSeconds);
         return live.size() < query.limit() ? List.of() : List.of(live.get(live.size() - 1));
     }
 
-    private List<Row> live(Partition partition, long nowSeconds) {
+    private List<Row> liveRows(Partition partition, long nowSeconds) {
         return partition.rows().stream()
                 .filter(row -> row.isLive(nowSeconds))
                 .sorted(readOrder())
@@ -92,7 +92,7 @@ record ResponseResolver(PartitionQuery query, TableMetadata table, SortedMap<Nod
         if (merged.rowCount() <= limit) {
             return merged;
         }
-        var live = live(merged, nowSeconds);
+        var live = liveRows(merged, nowSeconds);
         if (live.size() <= limit) {
             return merged;
         }

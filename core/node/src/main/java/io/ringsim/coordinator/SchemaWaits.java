@@ -35,7 +35,7 @@ final class SchemaWaits {
     private final Map<NodeId, Long> reportedAt = new TreeMap<>();
     private Schema schema;
     private long bytes;
-    private long next;
+    private long nextNumber;
 
     SchemaWaits(ActorContext<Coordinator.Command> context, Coordinator.Setup setup) {
         this.context = context;
@@ -44,7 +44,7 @@ final class SchemaWaits {
     }
 
     /** Asks the node to catch up with a peer that has a later schema. */
-    void behind(NodeId peer) {
+    void requestCatchUp(NodeId peer) {
         long now = Clock.of(context.getSystem()).nanos();
         var last = reportedAt.get(peer);
         if (last == null || now - last >= REPORT_INTERVAL.toNanos()) {
@@ -53,6 +53,7 @@ final class SchemaWaits {
         }
     }
 
+    /** Resumes a request at once if it is ready, abandons it if too many wait, and otherwise queues it. */
     void add(Waiting request) {
         if (request.isReady().test(schema)) {
             request.resume().run();
@@ -60,7 +61,7 @@ final class SchemaWaits {
             request.abandon().run();
         } else {
             Probe.SCHEMA_AWAITED.reach();
-            long number = next++;
+            long number = nextNumber++;
             waiting.put(number, request);
             bytes += request.bytes();
             context.scheduleOnce(
@@ -68,19 +69,21 @@ final class SchemaWaits {
         }
     }
 
-    void onSchema(Schema now) {
-        schema = now;
+    void onSchema(Schema newSchema) {
+        schema = newSchema;
         resumeReady();
     }
 
     void resumeReady() {
-        new TreeMap<>(waiting).forEach((number, request) -> {
+        // Iterates over a copy, because a resumed request may wait again.
+        for (var entry : new TreeMap<>(waiting).entrySet()) {
+            var request = entry.getValue();
             if (request.isReady().test(schema)) {
-                waiting.remove(number);
+                waiting.remove(entry.getKey());
                 bytes -= request.bytes();
                 request.resume().run();
             }
-        });
+        }
     }
 
     void onExpired(long number) {

@@ -24,7 +24,7 @@ final class SerialRequests {
 
     void writeIf(Coordinator.WriteIf write, WaitingClient.OnObsolete onObsolete) {
         WaitingClient<ConditionalOutcome> client =
-                requests.client(RequestListener.Kind.WRITE, write.replyTo(), onObsolete);
+                requests.newClient(RequestListener.Kind.WRITE, write.replyTo(), onObsolete);
         startPaxos(write.read(), write.casRequest(), write.serial(), write.commit(), write.ring(), client::tell);
     }
 
@@ -49,25 +49,26 @@ final class SerialRequests {
             ConsistencyLevel commit,
             Coordinator.RingSnapshot ring,
             Consumer<ConditionalOutcome> client) {
-        var rejection = requests.plans().rejection(query.table(), ring);
+        var rejection = requests.planner().rejection(query.table(), ring);
         if (rejection.isPresent()) {
             client.accept(rejection.get());
             return;
         }
-        var planner = requests.plans();
+        var planner = requests.planner();
         var coordinatorLocation = ring.view().location(setup.self());
         Function<Coordinator.RingSnapshot, PaxosCoordinator.Plans> plansFor = snapshot -> new PaxosCoordinator.Plans(
                 snapshot,
-                planner.paxos(query, serial, coordinatorLocation, snapshot),
-                planner.write(query.table().keyspace(), query.key().token(), commit, coordinatorLocation, snapshot));
+                planner.planPaxos(query, serial, coordinatorLocation, snapshot),
+                planner.planWrite(
+                        query.table().keyspace(), query.key().token(), commit, coordinatorLocation, snapshot));
         var plans = plansFor.apply(ring);
         var unavailable = plans.paxos().unavailable().or(plans.commit()::unavailable);
         if (unavailable.isPresent()) {
             client.accept(unavailable.get());
             return;
         }
-        long id = requests.next();
-        requests.begin(
+        long id = requests.nextRequestId();
+        requests.spawn(
                 "paxos-",
                 id,
                 PaxosCoordinator.create(new PaxosCoordinator.Setup(

@@ -14,7 +14,7 @@ public record StoredHint(NodeId replica, Mutation mutation) {
      *
      * @throws UnreadableException if a row cannot be deserialized
      */
-    public static List<StoredHint> in(Partition segment) throws UnreadableException {
+    public static List<StoredHint> readAll(Partition segment) throws UnreadableException {
         var hints = new ArrayList<StoredHint>();
         for (var row : PeerTable.values(segment).entrySet()) {
             hints.add(new StoredHint(row.getKey().peer(), PeerTable.decode(Mutation.class, row.getValue())));

@@ -22,23 +22,23 @@ final class Traces {
     private final Network network;
     private final Map<String, RequestTrace> coordinated = new LinkedHashMap<>();
     private final Map<String, TracedRequest> stored = new LinkedHashMap<>();
-    private SortedSet<NodeId> up = Collections.emptySortedSet();
+    private SortedSet<NodeId> livePeers = Collections.emptySortedSet();
 
     Traces(NodeId self, Network network) {
         this.self = self;
         this.network = network;
     }
 
-    private static <T> void put(Map<String, T> latest, String session, T value) {
-        latest.put(session, value);
-        if (latest.size() > MAX_TRACES) {
-            latest.remove(latest.keySet().iterator().next());
+    private static <T> void putEvictingOldest(Map<String, T> traces, String session, T value) {
+        traces.put(session, value);
+        if (traces.size() > MAX_TRACES) {
+            traces.remove(traces.keySet().iterator().next());
         }
     }
 
     /** Registers the trace of a request that this node coordinates. */
     void begin(RequestTrace trace) {
-        put(coordinated, trace.session(), trace);
+        putEvictingOldest(coordinated, trace.session(), trace);
     }
 
     /** Adds a replica's trace events. If the client already has its reply, replicates the updated trace again. */
@@ -46,32 +46,34 @@ final class Traces {
         var trace = coordinated.get(traced.session());
         if (trace != null) {
             trace.add(traced.steps());
-            trace.received(traced.kind(), peer);
-            trace.on(Tracing.Stage.REQUEST_RESPONSE).step("Processing response from " + peer);
+            trace.recordReceived(traced.kind(), peer);
+            trace.forStage(Tracing.Stage.REQUEST_RESPONSE).step("Processing response from " + peer);
             var storedRequest = stored.get(traced.session());
             if (storedRequest != null) {
-                replicate(storedRequest.with(trace.steps()));
+                replicate(storedRequest.withSteps(trace.steps()));
             }
         }
     }
 
-    void ended(TracedRequest request, Coordinator.RingSnapshot ring) {
-        up = ring.up();
+    /** Stores a finished trace, and replicates it to the live peers. */
+    void onEnded(TracedRequest request, Coordinator.RingSnapshot ring) {
+        livePeers = ring.up();
         // A replica may have responded since the client got its reply.
         var trace = coordinated.get(request.session());
-        replicate(trace == null ? request : request.with(trace.steps()));
+        replicate(trace == null ? request : request.withSteps(trace.steps()));
     }
 
     private void replicate(TracedRequest request) {
         store(request);
-        up.forEach(peer -> network.send(self, peer, StorageMessage.CHANNEL, new StorageMessage.StoreTrace(0, request)));
+        livePeers.forEach(peer ->
+                network.send(self, peer, StorageMessage.CHANNEL, new StorageMessage.StoreTrace(/* id= */ 0, request)));
     }
 
     void store(TracedRequest request) {
-        put(stored, request.session(), request);
+        putEvictingOldest(stored, request.session(), request);
     }
 
-    TracedRequest.Known known() {
+    TracedRequest.Known storedTraces() {
         return new TracedRequest.Known(List.copyOf(stored.values()));
     }
 }

@@ -19,44 +19,66 @@ import java.util.TreeMap;
 /**
  * Coordinates one TRUNCATE, as a schema change that gives the table a new incarnation. As in Cassandra, the client gets
  * a timeout unless every ring member acknowledges the truncation.
+ *
+ * @param schemaProposer the actor of this node, which proposes schema changes on the coordinator's behalf
  */
 record TruncateCoordinator(
         NodeId self,
         TableId table,
         List<NodeId> members,
-        ActorRef<? super Coordinator.ProposeSchema> node,
+        ActorRef<? super Coordinator.ProposeSchema> schemaProposer,
         WaitingClient<WriteOutcome> client) {
     /** Proposes the change, and proposes it again if another schema change comes first. */
-    Behavior<SchemaOutcome> propose(Schema from) {
-        if (from.table(table).isEmpty()) {
+    Behavior<SchemaOutcome> propose(Schema baseSchema) {
+        if (baseSchema.table(table).isEmpty()) {
             return end(new NotCoordinated("unconfigured table " + table.table()));
         }
         return Behaviors.setup(context -> {
-            node.tell(new Coordinator.ProposeSchema(from, from.truncated(table), context.getSelf()));
+            schemaProposer.tell(
+                    new Coordinator.ProposeSchema(baseSchema, baseSchema.truncate(table), context.getSelf()));
             return Behaviors.receiveMessage(outcome -> outcome instanceof SchemaOutcome.Outdated outdated
                     ? propose(outdated.current())
-                    : end(of(outcome)));
+                    : end(toWriteOutcome(outcome)));
         });
     }
 
-    private WriteOutcome of(SchemaOutcome outcome) {
-        if (outcome instanceof SchemaOutcome.Unavailable minority && minority.alive() < minority.required()) {
-            return new Unavailable(ConsistencyLevel.ALL, members.size(), minority.alive());
+    /** Translates the final outcome of the schema change into that of a write at consistency level ALL. */
+    private WriteOutcome toWriteOutcome(SchemaOutcome outcome) {
+        if (outcome instanceof SchemaOutcome.Changed changed) {
+            // The change is committed, but the client gets a timeout if any member has not applied it in time.
+            var applied = members.stream()
+                    .filter(member -> !changed.late().contains(member))
+                    .sorted()
+                    .toList();
+            return writtenOrTimedOut(applied);
         }
-        if (outcome instanceof SchemaOutcome.Failure failure && !(outcome instanceof SchemaOutcome.TimedOut)) {
-            var reasons = new TreeMap<NodeId, Rejection>();
-            reasons.put(self, new Rejection.Other(failure.reason()));
-            return new WriteOutcome.WriteFailed(ConsistencyLevel.ALL, 0, members.size(), WriteType.SIMPLE, reasons);
+        if (outcome instanceof SchemaOutcome.TimedOut) {
+            // The change may still take effect, but no member is known to have applied it.
+            return writtenOrTimedOut(/* applied= */ List.of());
         }
-        var applied = members.stream()
-                .filter(member -> outcome instanceof SchemaOutcome.Changed changed
-                        && !changed.late().contains(member))
-                .sorted()
-                .toList();
+        if (outcome instanceof SchemaOutcome.Unavailable unavailable) {
+            // If a majority of the voters responded, the change failed because too few could store their votes.
+            boolean isMajorityAlive = unavailable.alive() >= unavailable.required();
+            return isMajorityAlive
+                    ? failed(unavailable.reason())
+                    : new Unavailable(ConsistencyLevel.ALL, members.size(), unavailable.alive());
+        }
+        // Only a refusal remains, because propose() retries an outdated change.
+        return failed(((SchemaOutcome.Refused) outcome).reason());
+    }
+
+    private WriteOutcome writtenOrTimedOut(List<NodeId> applied) {
         return applied.size() == members.size()
                 ? new WriteOutcome.Written(applied)
                 : new WriteOutcome.WriteTimedOut(
                         ConsistencyLevel.ALL, applied.size(), members.size(), WriteType.SIMPLE);
+    }
+
+    /** Returns a failure that no member has acknowledged, and attributes the reason to this node. */
+    private WriteOutcome failed(String reason) {
+        var reasons = new TreeMap<NodeId, Rejection>();
+        reasons.put(self, new Rejection.Other(reason));
+        return new WriteOutcome.WriteFailed(ConsistencyLevel.ALL, 0, members.size(), WriteType.SIMPLE, reasons);
     }
 
     private Behavior<SchemaOutcome> end(WriteOutcome outcome) {

@@ -14,7 +14,7 @@ import java.util.List;
  */
 record WaitingClient<O extends RequestListener.Outcome>(
         ActorRef<? super O> replyTo,
-        RequestListener watch,
+        RequestListener listener,
         RequestListener.Kind kind,
         Clock clock,
         long startNanos,
@@ -27,17 +27,21 @@ record WaitingClient<O extends RequestListener.Outcome>(
         /** Either starts the request again, or runs {@code fail} to report the failure to the client. */
         void handle(Runnable fail);
 
-        /** Returns the time that earlier attempts of the request have taken. It counts for its latency and a read's timeout. */
+        /**
+         * Returns the time that earlier attempts of the request have taken. This time is added to the reported latency,
+         * and is subtracted from the timeout of a read.
+         */
         default Duration elapsed() {
             return Duration.ZERO;
         }
     }
 
-    /** Returns what the earlier attempts have left of a timeout. */
+    /** Returns the timeout minus the time of earlier attempts, but at least zero. */
     Duration remaining(Duration timeout) {
         return Collections.max(List.of(timeout.minus(onObsolete.elapsed()), Duration.ZERO));
     }
 
+    /** Sends the outcome to the client, unless the request is obsolete and its handler restarts it. */
     void tell(O outcome) {
         if (Incarnations.isObsolete(outcome)) {
             onObsolete.handle(() -> reply(outcome));
@@ -47,7 +51,7 @@ record WaitingClient<O extends RequestListener.Outcome>(
     }
 
     private void reply(O outcome) {
-        watch.onCompleted(
+        listener.onCompleted(
                 kind,
                 outcome.result(),
                 clock.nanos() - startNanos + onObsolete.elapsed().toNanos());

@@ -18,8 +18,15 @@ import java.util.List;
 
 /** Estimates serialized sizes in bytes, approximating the format of Cassandra 2.1. */
 final class WireSizes {
+    /** The size of the length prefix of a name or a key. */
     private static final int LENGTH = 2;
+    /** The size of the element count of a collection. */
     private static final int COUNT = 4;
+
+    private static final int BALLOT = 16;
+    /** The size of the markers that say whether the two bounds of a slice are inclusive. */
+    private static final int SLICE_BOUND_FLAGS = 2;
+
     private static final int TABLE_ID = 16;
     /** The size of a deletion time: timestamp and local deletion time. */
     private static final int DELETION = 12;
@@ -56,7 +63,7 @@ final class WireSizes {
 
     /** Returns the size of a table id, a ballot and the partition key. */
     static long ofPaxos(Key key) {
-        return 2 * TABLE_ID + of(key.bytes());
+        return TABLE_ID + BALLOT + of(key.bytes());
     }
 
     static long of(Key key, Proposal<Mutation> proposal) {
@@ -64,7 +71,7 @@ final class WireSizes {
     }
 
     static long of(PaxosState<Mutation> state) {
-        long bytes = 1;
+        long bytes = 1; // whether the promise was granted
         for (var proposal : List.of(state.accepted(), state.committed())) {
             bytes += proposal.flatMap(Proposal::value).map(WireSizes::of).orElse(0L);
         }
@@ -83,11 +90,11 @@ final class WireSizes {
     }
 
     private static long ofCandidates(Candidates candidates) {
-        return candidates instanceof Candidates.Listed listed
-                ? listed.keys().stream().mapToLong(key -> of(key.bytes())).sum()
-                : (long) LENGTH
-                        + ((Candidates.Indexed) candidates).index().name().length()
-                        + Long.BYTES;
+        if (candidates instanceof Candidates.Listed listed) {
+            return listed.keys().stream().mapToLong(key -> of(key.bytes())).sum();
+        }
+        var indexName = ((Candidates.Indexed) candidates).index().name();
+        return (long) LENGTH + indexName.length() + Long.BYTES;
     }
 
     private static long ofQuery(TableId table, List<Slice> slices, List<Bytes> columns) {
@@ -136,7 +143,7 @@ final class WireSizes {
     }
 
     private static long of(Slice slice) {
-        return of(slice.from().clustering()) + of(slice.to().clustering()) + 2;
+        return of(slice.from().clustering()) + of(slice.to().clustering()) + SLICE_BOUND_FLAGS;
     }
 
     private static long of(Bytes bytes) {

@@ -22,6 +22,7 @@ import io.ringsim.probe.Probe;
 import io.ringsim.ring.NodeId;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -46,7 +47,7 @@ final class WriteCoordinator {
      * The parameters of one write.
      *
      * @param plan the replica plan; must not be {@linkplain WritePlan#unavailable unavailable}
-     * @param level the level to assert
+     * @param level the consistency level that assertions check the acknowledgements against
      * @param client receives the outcome
      * @param storeHint stores a hint for a replica that does not respond
      * @param ended notified after the client
@@ -77,12 +78,13 @@ final class WriteCoordinator {
     private final Setup setup;
     private WritePlan plan;
     private Mutate request;
-    private boolean isWritten;
+    /** Whether the client has received a successful reply. */
+    private boolean hasReportedSuccess;
 
-    /** The bytes that this write counts for while it waits for replicas after the reply. */
+    /** The bytes that this write has charged to the budget for writes that still wait for replicas after the reply. */
     private long lateBytes;
     /** The remote replicas of a traced write, which are contacted after the local replica responds. */
-    private List<NodeId> deferred = List.of();
+    private List<NodeId> deferredReplicas = List.of();
 
     private final SortedSet<NodeId> acknowledged = new TreeSet<>();
     private final SortedMap<NodeId, Rejection> refused = new TreeMap<>();
@@ -111,62 +113,74 @@ final class WriteCoordinator {
         var alive = plan.alive();
         var self = setup.replicas().self();
         if (setup.replicas().trace().isPresent() && alive.contains(self)) {
-            deferred = alive.stream().filter(replica -> !replica.equals(self)).toList();
+            deferredReplicas =
+                    alive.stream().filter(replica -> !replica.equals(self)).toList();
             sendTo(self);
         } else {
             alive.forEach(this::sendTo);
         }
-        return next();
+        return replyIfDecided();
     }
 
     private void sendTo(NodeId replica) {
         setup.replicas().sendRequest(context, replica, request);
     }
 
-    /**
-     * Returns whether a response counts. If the ring has changed, the write is sent again under a new id instead: a replica
-     * that has acknowledged it may have lost and regained the range since, and set it aside.
-     */
-    private boolean counts(Answered answered) {
+    /** Records a response, replans if the ring has changed, and returns whether the response is for the current plan. */
+    private boolean acceptResponse(Answered answered) {
         responses.add(answered);
         knownEpoch = setup.replicas().epoch();
-        setup.replanner().changedPlan().ifPresent(next -> {
-            setup.storeHint()
-                    .ifPresent(next.down().stream()
-                            .filter(node -> !plan.down().contains(node))
-                            .toList()::forEach);
-            Probe.WRITE_REPLANNED.reach();
-            plan = next;
-            request = new Mutate(setup.id() + (request.id() + 1) % ClientRequests.IDS_PER_REQUEST, request.mutation());
-            acknowledged.clear();
-            refused.clear();
-            deferred = List.of();
-            plan.alive().forEach(this::sendTo);
-        });
+        setup.replanner().replanIfChanged().ifPresent(this::restartWith);
         return answered.answer().id() == request.id();
     }
 
-    private Behavior<Replicas.Event> next() {
+    /**
+     * Sends the write again under a new id, to the replicas of a new plan. Earlier acknowledgements no longer count,
+     * because a replica may since have lost the range, discarded its data, and become a replica again.
+     */
+    private void restartWith(WritePlan newPlan) {
+        var newlyDown = new ArrayList<>(newPlan.downReplicas());
+        newlyDown.removeAll(plan.downReplicas());
+        storeHints(newlyDown);
+        Probe.WRITE_REPLANNED.reach();
+
+        plan = newPlan;
+        request = new Mutate(setup.id() + (request.id() + 1) % ClientRequests.IDS_PER_REQUEST, request.mutation());
+        acknowledged.clear();
+        refused.clear();
+        deferredReplicas = List.of();
+        plan.alive().forEach(this::sendTo);
+    }
+
+    private Behavior<Replicas.Event> replyIfDecided() {
         var requirement = plan.requirement();
         if (requirement.isMetBy(acknowledged)) {
-            expected().require(Assertion.WRITE_MEETS_ITS_LEVEL, setup.level(), false, knownEpoch, confirmed());
-            return end(new Written(List.copyOf(acknowledged)));
+            expectedReplicas()
+                    .require(
+                            Assertion.WRITE_MEETS_ITS_LEVEL,
+                            setup.level(),
+                            ExpectedReplicas.Access.WRITE,
+                            knownEpoch,
+                            confirmedReplicas());
+            return replyToClient(new Written(List.copyOf(acknowledged)));
         }
         var remaining = new ArrayList<>(plan.alive());
         remaining.removeAll(refused.keySet());
-        // Replicas that are behind must not complete a write to an incarnation that another replica has deleted.
-        return (requirement.isMetBy(remaining) || refused.isEmpty())
-                        && refused.values().stream().noneMatch(Rejection.ObsoleteTable.class::isInstance)
+        // If one replica reports that the table was dropped or truncated, the write fails at once. Otherwise replicas
+        // with an older schema could acknowledge a write that is about to be deleted.
+        boolean isTableObsolete = refused.values().stream().anyMatch(Rejection.ObsoleteTable.class::isInstance);
+        boolean canSucceed = requirement.isMetBy(remaining) || refused.isEmpty();
+        return canSucceed && !isTableObsolete
                 ? waiting()
-                : end(new WriteFailed(plan.level(), received(), requirement.required(), type(), refused));
+                : replyToClient(new WriteFailed(plan.level(), received(), requirement.required(), type(), refused));
     }
 
-    private ExpectedReplicas expected() {
-        return ExpectedReplicas.of(setup.replanner().planned(), request.mutation());
+    private ExpectedReplicas expectedReplicas() {
+        return ExpectedReplicas.of(setup.replanner().plannedRing(), request.mutation());
     }
 
     /** Returns the replicas that have acknowledged the request of the current plan. */
-    private List<NodeId> confirmed() {
+    private List<NodeId> confirmedReplicas() {
         var acknowledgement = new Mutated(request.id());
         return responses.stream()
                 .filter(response -> acknowledgement.equals(response.answer()))
@@ -176,17 +190,18 @@ final class WriteCoordinator {
 
     private Behavior<Replicas.Event> onAssertionFailed(String reason) {
         refused.put(setup.replicas().self(), new Rejection.Other(reason));
-        return end(new WriteFailed(plan.level(), received(), plan.requirement().required(), type(), refused));
+        return replyToClient(
+                new WriteFailed(plan.level(), received(), plan.requirement().required(), type(), refused));
     }
 
-    /** Runs after the reply, so a failure is only reported. */
+    /** Asserts that each replica has the write or a hint. Runs after the reply, so a failure is only reported. */
     private void checkHints(HintSink hints) {
-        var missed = expected().all();
-        missed.removeAll(confirmed());
+        var missed = expectedReplicas().allReplicas();
+        missed.removeAll(confirmedReplicas());
         missed.removeAll(hints.hinted());
-        boolean mayReject =
-                !isWritten || !setup.replicas().node().settings().hints().coversRejections();
-        missed.removeIf(replica -> mayReject && refused.containsKey(replica));
+        if (!mustHintRejections()) {
+            missed.removeIf(replica -> refused.containsKey(replica));
+        }
         Assertion.REPLICA_HAS_WRITE_OR_HINT.check(
                 missed.isEmpty(),
                 "%s missed a write of %s",
@@ -202,11 +217,11 @@ final class WriteCoordinator {
     }
 
     private Behavior<Replicas.Event> onAnswered(Answered answered) {
-        if (!counts(answered)) {
+        if (!acceptResponse(answered)) {
             return Behaviors.same();
         }
-        deferred.forEach(this::sendTo);
-        deferred = List.of();
+        deferredReplicas.forEach(this::sendTo);
+        deferredReplicas = List.of();
         if (answered.answer() instanceof Mutated) {
             acknowledged.add(answered.replica());
         } else if (answered.answer() instanceof Refused rejection) {
@@ -215,16 +230,20 @@ final class WriteCoordinator {
             throw new IllegalStateException(
                     answered.replica() + " sent an unexpected response to a write: " + answered.answer());
         }
-        return next();
+        return replyIfDecided();
     }
 
-    /** At ANY, the hints satisfy the level, as in Cassandra's {@code StorageProxy.mutate}. */
+    /**
+     * Reports a timeout to the client, and stores hints for the replicas that have not responded. At ANY, the hints
+     * satisfy the level and the write succeeds, as in Cassandra's {@code StorageProxy.mutate}.
+     */
     private Behavior<Replicas.Event> onTimedOut() {
-        isWritten = plan.level() == ConsistencyLevel.ANY && setup.storeHint().isPresent();
+        hasReportedSuccess =
+                plan.level() == ConsistencyLevel.ANY && setup.storeHint().isPresent();
         var timeout =
                 new WriteTimedOut(plan.level(), received(), plan.requirement().required(), type());
-        setup.client().tell(isWritten ? new Written(List.copyOf(acknowledged)) : timeout);
-        return hint();
+        setup.client().tell(hasReportedSuccess ? new Written(List.copyOf(acknowledged)) : timeout);
+        return storeHintsAndStop();
     }
 
     private int received() {
@@ -235,11 +254,15 @@ final class WriteCoordinator {
         return setup.type();
     }
 
-    private Behavior<Replicas.Event> end(WriteOutcome outcome) {
+    /**
+     * Replies to the client, and then waits for the remaining replicas. If too many writes are already waiting in this
+     * way, stores hints for those replicas at once instead.
+     */
+    private Behavior<Replicas.Event> replyToClient(WriteOutcome outcome) {
         setup.client().tell(outcome);
-        isWritten = outcome instanceof Written;
+        hasReportedSuccess = outcome instanceof Written;
         if (lateWrites().isFull()) {
-            return hint();
+            return storeHintsAndStop();
         }
         lateBytes = MemoryBudget.REQUEST_BYTES + request.wireBytes();
         lateWrites().add(lateBytes);
@@ -252,40 +275,46 @@ final class WriteCoordinator {
 
     /** Waits for the remaining replicas after the client has its reply, and stores hints for those that time out. */
     private Behavior<Replicas.Event> awaitingRemainingReplicas() {
-        if (setup.storeHint().isEmpty() || unresponsive().isEmpty()) {
-            return hint();
+        if (setup.storeHint().isEmpty() || unresponsiveReplicas().isEmpty()) {
+            return storeHintsAndStop();
         }
         return Behaviors.receive(Replicas.Event.class)
-                .onMessage(Answered.class, answered -> {
-                    if (!counts(answered) || Incarnations.isObsolete(answered.answer())) {
-                        return Behaviors.same(); // a hint delivers the updates to the mutation's other tables
-                    }
-                    if (answered.answer() instanceof Refused rejection) {
-                        refused.put(answered.replica(), rejection.reason());
-                    } else {
-                        acknowledged.add(answered.replica());
-                    }
-                    return awaitingRemainingReplicas();
-                })
-                .onMessageEquals(TimedOut.INSTANCE, this::hint)
+                .onMessage(Answered.class, this::onLateResponse)
+                .onMessageEquals(TimedOut.INSTANCE, this::storeHintsAndStop)
                 .build();
     }
 
-    private List<NodeId> unresponsive() {
+    private Behavior<Replicas.Event> onLateResponse(Answered answered) {
+        if (!acceptResponse(answered) || Incarnations.isObsolete(answered.answer())) {
+            return Behaviors.same(); // a hint delivers the updates to the mutation's other tables
+        }
+        if (answered.answer() instanceof Refused rejection) {
+            refused.put(answered.replica(), rejection.reason());
+        } else {
+            acknowledged.add(answered.replica());
+        }
+        return awaitingRemainingReplicas();
+    }
+
+    private List<NodeId> unresponsiveReplicas() {
         return plan.alive().stream()
                 .filter(replica -> !acknowledged.contains(replica) && !refused.containsKey(replica))
                 .toList();
     }
 
-    private Behavior<Replicas.Event> hint() {
-        setup.storeHint().ifPresent(unresponsive()::forEach);
-        if (isWritten && setup.replicas().node().settings().hints().coversRejections()) {
-            setup.storeHint().ifPresent(refused.keySet()::forEach);
-        }
-        return finish();
+    private boolean mustHintRejections() {
+        return hasReportedSuccess && setup.replicas().node().settings().hints().coversRejections();
     }
 
-    private Behavior<Replicas.Event> finish() {
+    private void storeHints(Collection<NodeId> replicas) {
+        setup.storeHint().ifPresent(replicas::forEach);
+    }
+
+    private Behavior<Replicas.Event> storeHintsAndStop() {
+        storeHints(unresponsiveReplicas());
+        if (mustHintRejections()) {
+            storeHints(refused.keySet());
+        }
         setup.storeHint().ifPresent(this::checkHints);
         lateWrites().release(lateBytes);
         setup.ended().tell(new Coordinator.Ended(setup.id()));

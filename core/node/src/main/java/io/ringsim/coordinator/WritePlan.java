@@ -64,25 +64,21 @@ record WritePlan(
     }
 
     /** Creates a plan that requires an acknowledgement from every ring member. */
-    static WritePlan ofAll(RingView view, Predicate<NodeId> isAlive) {
+    static WritePlan ofAllMembers(RingView view, Predicate<NodeId> isAlive) {
         var members = view.ring().nodes();
         return new WritePlan(
                 ConsistencyLevel.ALL,
                 members,
                 List.of(),
                 members.stream().filter(isAlive).toList(),
-                new ConsistencyRequirement(List.of(new ConsistencyRequirement.Part(members.size(), members))));
+                ConsistencyRequirement.countAmong(members.size(), members));
     }
 
     /** Creates a plan for a write to a single node. */
-    static WritePlan to(NodeId node) {
+    static WritePlan ofSingleNode(NodeId node) {
         var replicas = List.of(node);
         return new WritePlan(
-                ConsistencyLevel.ONE,
-                replicas,
-                List.of(),
-                replicas,
-                new ConsistencyRequirement(List.of(new ConsistencyRequirement.Part(1, replicas))));
+                ConsistencyLevel.ONE, replicas, List.of(), replicas, ConsistencyRequirement.countAmong(1, replicas));
     }
 
     /** Returns a copy that requires the acknowledgements of the given rule. */
@@ -92,9 +88,9 @@ record WritePlan(
         }
         int targets = natural.size() + pending.size();
         return switch (level) {
-            case ONE -> requiring(1);
-            case QUORUM -> requiring(targets / 2 + 1);
-            case ALL -> requiring(targets);
+            case ONE -> withRequiredCount(1);
+            case QUORUM -> withRequiredCount(targets / 2 + 1);
+            case ALL -> withRequiredCount(targets);
             default -> this;
         };
     }
@@ -123,28 +119,24 @@ record WritePlan(
                 natural,
                 targets.stream().skip(natural.size()).toList(),
                 targets.stream().filter(isAlive).toList(),
-                ConsistencyRequirement.inAll(
+                ConsistencyRequirement.ofAllRings(
                         level, view, rings, keyspace, token, coordinatorLocation.datacenter(), natural));
     }
 
-    private WritePlan requiring(int count) {
+    private WritePlan withRequiredCount(int count) {
         var targets = Stream.concat(natural.stream(), pending.stream()).toList();
         return new WritePlan(
-                level,
-                natural,
-                pending,
-                alive,
-                new ConsistencyRequirement(List.of(new ConsistencyRequirement.Part(Math.max(1, count), targets))));
+                level, natural, pending, alive, ConsistencyRequirement.countAmong(Math.max(1, count), targets));
     }
 
     /** Returns a copy that requires an acknowledgement from every live node, however few there are. */
     WritePlan requiringAllLive() {
-        var allAlive = new ConsistencyRequirement(List.of(new ConsistencyRequirement.Part(alive.size(), alive)));
+        var allAlive = ConsistencyRequirement.countAmong(alive.size(), alive);
         return new WritePlan(level, natural, pending, alive, allAlive);
     }
 
     /** Returns the natural and pending replicas that are down. */
-    List<NodeId> down() {
+    List<NodeId> downReplicas() {
         return Stream.concat(natural.stream(), pending.stream())
                 .filter(node -> !alive.contains(node))
                 .toList();

@@ -9,47 +9,49 @@ public final class BadInputException extends RuntimeException {
     private static final long serialVersionUID = 1;
 
     private final transient List<Problem> problems;
-    private final int count;
+    private final int errorCount;
 
-    BadInputException(List<Problem> problems, int count) {
-        this(problems, count, null);
+    BadInputException(List<Problem> problems, int errorCount) {
+        this(problems, errorCount, null);
     }
 
-    private BadInputException(List<Problem> problems, int count, @Nullable Throwable cause) {
+    private BadInputException(List<Problem> problems, int errorCount, @Nullable Throwable cause) {
         super(problems.stream().map(Problem::headline).collect(Collectors.joining("\n")), cause, false, false);
         this.problems = List.copyOf(problems);
-        this.count = count;
+        this.errorCount = errorCount;
     }
 
     /** Creates an exception for an error that concerns the whole input rather than one line. */
     public static BadInputException in(String name, String description, String remedy) {
-        return new BadInputException(List.of(Problem.error(name, description, remedy)), 1);
+        return new BadInputException(List.of(Problem.error(name, description, remedy)), /* errorCount= */ 1);
     }
 
     public static BadInputException in(String name, String description, String remedy, Throwable cause) {
-        return new BadInputException(List.of(Problem.error(name, description, remedy)), 1, cause);
+        return new BadInputException(List.of(Problem.error(name, description, remedy)), /* errorCount= */ 1, cause);
     }
 
     /** Creates an exception for an error in one line. Line 0 stands for the whole input. */
     public static BadInputException at(String name, int line, String description, String remedy) {
-        return new BadInputException(List.of(Problem.error(name, Math.max(0, line), description, remedy)), 1);
+        return new BadInputException(
+                List.of(Problem.error(name, Math.max(0, line), description, remedy)), /* errorCount= */ 1);
     }
 
     public static BadInputException at(String name, int line, String description, String remedy, Throwable cause) {
-        return new BadInputException(List.of(Problem.error(name, Math.max(0, line), description, remedy)), 1, cause);
+        return new BadInputException(
+                List.of(Problem.error(name, Math.max(0, line), description, remedy)), /* errorCount= */ 1, cause);
     }
 
     /** Creates an exception for an error at a place in a source. */
     public static BadInputException at(SourceSpan place, String description, String remedy) {
         var problems = new Problems();
         problems.error(place, description, remedy);
-        return new BadInputException(problems.errors(), 1);
+        return new BadInputException(problems.errors(), /* errorCount= */ 1);
     }
 
     public static BadInputException at(SourceSpan place, String description, String remedy, Throwable cause) {
         var problems = new Problems();
         problems.error(place, description, remedy);
-        return new BadInputException(problems.errors(), 1, cause);
+        return new BadInputException(problems.errors(), /* errorCount= */ 1, cause);
     }
 
     public List<Problem> problems() {
@@ -57,7 +59,7 @@ public final class BadInputException extends RuntimeException {
     }
 
     /** Returns the total number of errors, which can exceed the size of {@link #problems()}. */
-    public int count() {
-        return count;
+    public int errorCount() {
+        return errorCount;
     }
 }

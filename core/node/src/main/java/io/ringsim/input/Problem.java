@@ -8,9 +8,11 @@ import java.util.Locale;
  *
  * @param line the line number, or 0 if the problem concerns the whole file
  * @param length the number of characters to underline with carets
+ * @param what the description of the problem
  * @param remedy the suggested fix; may be empty
  * @param text the source line; may be empty
- * @param path the {@link SourceSpan#path}, which a generated document has in place of lines
+ * @param path the {@linkplain SourceSpan#path path} of the value in a generated document, which has no line numbers; empty
+ *     for a file
  */
 public record Problem(
         String file,
@@ -22,9 +24,10 @@ public record Problem(
         String remedy,
         String text,
         List<String> path) {
+    /** The maximum number of characters that are quoted from a source line. */
     private static final int WIDTH = 110;
 
-    /** Creates a problem in a text. */
+    /** Creates a problem in a file, where it is located by line and column rather than by a path. */
     public Problem(
             String file, int line, int column, int length, boolean isWarning, String what, String remedy, String text) {
         this(file, line, column, length, isWarning, what, remedy, text, List.of());
@@ -46,21 +49,45 @@ public record Problem(
 
     /** Returns an error in a file or an option as a whole. */
     public static Problem error(String name, String description, String remedy) {
-        return new Problem(name, 0, 0, 0, false, description, remedy, "");
+        return new Problem(
+                name,
+                /* line= */ 0,
+                /* column= */ 0,
+                /* length= */ 0,
+                /* isWarning= */ false,
+                description,
+                remedy,
+                /* text= */ "");
     }
 
     /** Returns an error at a line of a file whose text is not quoted. */
     public static Problem error(String name, int line, String description, String remedy) {
-        return new Problem(name, line, 1, 0, false, description, remedy, "");
+        return new Problem(
+                name,
+                line,
+                /* column= */ 1,
+                /* length= */ 0,
+                /* isWarning= */ false,
+                description,
+                remedy,
+                /* text= */ "");
     }
 
     /** Returns a warning about a file as a whole. */
     public static Problem warning(String name, String description, String remedy) {
-        return new Problem(name, 0, 0, 0, true, description, remedy, "");
+        return new Problem(
+                name,
+                /* line= */ 0,
+                /* column= */ 0,
+                /* length= */ 0,
+                /* isWarning= */ true,
+                description,
+                remedy,
+                /* text= */ "");
     }
 
     /** Returns a problem at the same place, with another description and remedy. */
-    public Problem reworded(String description, String otherRemedy) {
+    public Problem withWording(String description, String otherRemedy) {
         return new Problem(file, line, column, length, isWarning, description, otherRemedy, text, path);
     }
 
@@ -77,23 +104,26 @@ public record Problem(
         if (line == 0 || text.isEmpty()) {
             return headline();
         }
+        // If the error does not fit, the excerpt starts so that the error is at two thirds of the width.
         int start = column + length <= WIDTH ? 0 : Math.max(0, column - 1 - WIDTH * 2 / 3);
         int end = Math.min(text.length(), start + WIDTH);
-        String number = String.format(Locale.ROOT, "%5d | ", line);
-        String shown = clean(text.substring(Math.min(start, end), end));
-        int caret = column - 1 - start;
-        int carets = Math.max(1, Math.min(length, WIDTH - caret));
-        return headline() + "\n" + number + shown + "\n      | " + " ".repeat(caret) + "^".repeat(carets);
+        String gutter = String.format(Locale.ROOT, "%5d | ", line);
+        String excerpt = clean(text.substring(Math.min(start, end), end));
+        int caretOffset = column - 1 - start;
+        int caretCount = Math.max(1, Math.min(length, WIDTH - caretOffset));
+        return headline() + "\n" + gutter + excerpt + "\n      | " + " ".repeat(caretOffset) + "^".repeat(caretCount);
     }
 
     /** Replaces control characters, so that an untrusted file cannot send escape sequences to the terminal. */
     public static String clean(String raw) {
         var clean = new StringBuilder(raw.length());
-        raw.chars().forEach(c -> clean.append(printable((char) c)));
+        for (int i = 0; i < raw.length(); i++) {
+            clean.append(toPrintable(raw.charAt(i)));
+        }
         return clean.toString();
     }
 
-    private static char printable(char c) {
+    private static char toPrintable(char c) {
         if (c == '\t') {
             return ' ';
         }

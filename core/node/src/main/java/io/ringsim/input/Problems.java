@@ -11,51 +11,56 @@ public final class Problems {
 
     private final List<Problem> errors = new ArrayList<>();
     private final List<Problem> warnings = new ArrayList<>();
-    private int dropped;
+    private int droppedErrors;
 
     public void error(Source source, int line, int column, int length, String description, String remedy) {
-        add(new Problem(source.name(), line, column, length, false, description, remedy, source.line(line)));
+        add(new Problem(
+                source.name(), line, column, length, /* isWarning= */ false, description, remedy, source.line(line)));
     }
 
     public void error(SourceSpan place, String description, String remedy) {
-        add(Problem.at(place, false, description, remedy));
+        add(Problem.at(place, /* isWarning= */ false, description, remedy));
     }
 
     public void error(Source source, String description, String remedy) {
-        error(source, 0, 0, 0, description, remedy);
+        error(source, /* line= */ 0, /* column= */ 0, /* length= */ 0, description, remedy);
     }
 
     public void warning(Source source, int line, int column, int length, String description, String remedy) {
-        add(new Problem(source.name(), line, column, length, true, description, remedy, source.line(line)));
+        add(new Problem(
+                source.name(), line, column, length, /* isWarning= */ true, description, remedy, source.line(line)));
     }
 
     public void warning(SourceSpan place, String description, String remedy) {
-        add(Problem.at(place, true, description, remedy));
+        add(Problem.at(place, /* isWarning= */ true, description, remedy));
     }
 
     public void warning(Source source, String description, String remedy) {
-        warning(source, 0, 0, 0, description, remedy);
+        warning(source, /* line= */ 0, /* column= */ 0, /* length= */ 0, description, remedy);
     }
 
     public void add(Problem problem) {
         List<Problem> list = problem.isWarning() ? warnings : errors;
         if (list.contains(problem)) {
-            return; // a value that is read several times, such as an alias
+            return; // A value that is read several times, for example through an alias, is reported only once.
         }
         if (list.size() < MAX_STORED) {
             list.add(problem);
         } else if (!problem.isWarning()) {
-            dropped++;
+            droppedErrors++;
         }
     }
 
     /** Removes an error that turned out to be the consequence of another one. */
     public void retract(SourceSpan place, String description) {
-        errors.removeIf(error -> error.file().equals(place.source().name())
-                && error.line() == place.line()
-                && error.column() == place.column()
-                && error.path().equals(place.path())
-                && error.what().equals(description));
+        errors.removeIf(error -> isAt(error, place) && error.what().equals(description));
+    }
+
+    private static boolean isAt(Problem problem, SourceSpan place) {
+        return problem.file().equals(place.source().name())
+                && problem.line() == place.line()
+                && problem.column() == place.column()
+                && problem.path().equals(place.path());
     }
 
     public boolean hasErrors() {
@@ -63,15 +68,15 @@ public final class Problems {
     }
 
     public List<Problem> errors() {
-        return sorted(errors);
+        return sortByLocation(errors);
     }
 
     public List<Problem> warnings() {
-        return sorted(warnings);
+        return sortByLocation(warnings);
     }
 
     /** Sorts by file, in order of first appearance, then by line and column. */
-    private static List<Problem> sorted(List<Problem> problems) {
+    private static List<Problem> sortByLocation(List<Problem> problems) {
         List<String> files = problems.stream().map(Problem::file).distinct().toList();
         return problems.stream()
                 .sorted(Comparator.comparingInt((Problem problem) -> files.indexOf(problem.file()))
@@ -82,7 +87,7 @@ public final class Problems {
 
     /** Returns the total number of errors, including the ones that were not stored. */
     public int errorCount() {
-        return errors.size() + dropped;
+        return errors.size() + droppedErrors;
     }
 
     /** Throws {@link BadInputException} if any error was recorded. */

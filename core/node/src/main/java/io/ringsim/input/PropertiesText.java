@@ -22,20 +22,29 @@ public final class PropertiesText {
     public static List<Entry> read(Path file, String remedy, Problems problems) {
         var entries = new ArrayList<Entry>();
         try {
-            var lines = Source.text(file, Source.MAX_SETTINGS_BYTES).lines().toList();
-            int next = 0;
-            while (next < lines.size()) {
-                int first = next++;
-                var text = new StringBuilder(lines.get(first));
-                while (!isComment(lines.get(first)) && continues(lines.get(next - 1)) && next < lines.size()) {
-                    text.append('\n').append(lines.get(next++));
-                }
-                add(file, first + 1, text.toString(), entries, problems);
+            var lines = Source.readText(file, Source.MAX_SETTINGS_BYTES).lines().toList();
+            int first = 0;
+            while (first < lines.size()) {
+                int end = endOfEntry(lines, first);
+                parseEntry(file, first + 1, String.join("\n", lines.subList(first, end)), entries, problems);
+                first = end;
             }
         } catch (IOException unreadable) {
             problems.add(Problem.error(file.toString(), "cannot be read", remedy));
         }
         return entries;
+    }
+
+    /** Returns the index after the last line of the entry that starts at {@code first}. A comment cannot be continued. */
+    private static int endOfEntry(List<String> lines, int first) {
+        int end = first + 1;
+        if (isComment(lines.get(first))) {
+            return end;
+        }
+        while (end < lines.size() && isContinued(lines.get(end - 1))) {
+            end++;
+        }
+        return end;
     }
 
     private static boolean isComment(String line) {
@@ -44,7 +53,7 @@ public final class PropertiesText {
     }
 
     /** Returns whether the line ends with an unescaped backslash. */
-    private static boolean continues(String line) {
+    private static boolean isContinued(String line) {
         int end = line.length();
         while (end > 0 && line.charAt(end - 1) == '\\') {
             end--;
@@ -52,7 +61,7 @@ public final class PropertiesText {
         return (line.length() - end) % 2 == 1;
     }
 
-    private static void add(Path file, int line, String text, List<Entry> entries, Problems problems)
+    private static void parseEntry(Path file, int line, String text, List<Entry> entries, Problems problems)
             throws IOException {
         var parsed = new Properties();
         try {

@@ -9,6 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 
@@ -25,29 +26,34 @@ public record Source(String name, String text, List<String> lines) {
     public static final long MAX_BYTES =
             Math.min(256L << 20, Runtime.getRuntime().maxMemory() / 8);
 
-    /** The maximum number of lines. Each line is a string of at least 48 bytes of heap. */
+    /** The maximum number of lines. Even a very short line takes a string of at least 48 bytes on the heap. */
     private static final long MAX_LINES = MAX_BYTES / 32;
 
     /** The maximum size of a file with settings, users or secrets, in bytes. */
     public static final int MAX_SETTINGS_BYTES = 1 << 20;
+
+    // The byte order marks.
+    private static final byte[] UTF_16LE_MARK = {(byte) 0xFF, (byte) 0xFE};
+    private static final byte[] UTF_16BE_MARK = {(byte) 0xFE, (byte) 0xFF};
+    private static final byte[] UTF_8_MARK = {(byte) 0xEF, (byte) 0xBB, (byte) 0xBF};
 
     public Source {
         lines = Collections.unmodifiableList(lines);
     }
 
     public static Source of(String name, String text) {
-        return new Source(name, text, split(name, text));
+        return new Source(name, text, splitLines(name, text));
     }
 
-    private static List<String> split(String name, String text) {
+    private static List<String> splitLines(String name, String text) {
         var lines = new ArrayList<String>();
         int start = 0;
         while (start < text.length()) {
             if (lines.size() == MAX_LINES) {
                 throw BadInputException.in(name, "has more than " + MAX_LINES + " lines", "specify another file");
             }
-            int feed = text.indexOf('\n', start);
-            int end = feed < 0 ? text.length() : feed;
+            int lineFeed = text.indexOf('\n', start);
+            int end = lineFeed < 0 ? text.length() : lineFeed;
             boolean endsWithCr = end > start && text.charAt(end - 1) == '\r';
             lines.add(text.substring(start, endsWithCr ? end - 1 : end));
             start = end + 1;
@@ -80,7 +86,7 @@ public record Source(String name, String text, List<String> lines) {
                         "is " + size + " bytes, which exceeds the limit of " + maxBytes + " bytes",
                         "specify another file");
             }
-            return decoded(name, bytes(file, maxBytes));
+            return fromBytes(name, readBytes(file, maxBytes));
         } catch (IOException failure) {
             throw BadInputException.in(
                     name,
@@ -96,9 +102,9 @@ public record Source(String name, String text, List<String> lines) {
      *
      * @throws BadInputException if the file is larger than {@code maxBytes} or {@link #MAX_BYTES}
      */
-    public static String text(Path file, long maxBytes) throws IOException {
-        var bytes = bytes(file, maxBytes);
-        boolean isUtf16 = startsWith(bytes, 0xFF, 0xFE) || startsWith(bytes, 0xFE, 0xFF);
+    public static String readText(Path file, long maxBytes) throws IOException {
+        var bytes = readBytes(file, maxBytes);
+        boolean isUtf16 = startsWith(bytes, UTF_16LE_MARK) || startsWith(bytes, UTF_16BE_MARK);
         var charset = isUtf16 ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8;
         var text = charset.newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
         return text.startsWith("\uFEFF") ? text.substring(1) : text;
@@ -109,9 +115,9 @@ public record Source(String name, String text, List<String> lines) {
      *
      * @throws BadInputException if the file is larger than {@code maxBytes} or {@link #MAX_BYTES}
      */
-    public static byte[] bytes(Path file, long maxBytes) throws IOException {
+    public static byte[] readBytes(Path file, long maxBytes) throws IOException {
         try (var in = Files.newInputStream(file)) {
-            return bytes(file.toString(), in, maxBytes);
+            return readBytes(file.toString(), in, maxBytes);
         }
     }
 
@@ -120,7 +126,7 @@ public record Source(String name, String text, List<String> lines) {
      *
      * @throws BadInputException if the stream is longer than {@code maxBytes} or {@link #MAX_BYTES}
      */
-    public static byte[] bytes(String name, InputStream in, long maxBytes) throws IOException {
+    public static byte[] readBytes(String name, InputStream in, long maxBytes) throws IOException {
         int limit = (int) Math.min(maxBytes, MAX_BYTES);
         var bytes = in.readNBytes(limit);
         if (in.read() >= 0) {
@@ -134,7 +140,7 @@ public record Source(String name, String text, List<String> lines) {
      *
      * @throws BadInputException if the text is longer than {@code maxCharacters}, or a line is longer than {@code maxLineLength}
      */
-    public Source limitedTo(long maxCharacters, int maxLineLength) {
+    public Source checkLimits(long maxCharacters, int maxLineLength) {
         if (text.length() > maxCharacters) {
             throw BadInputException.in(
                     name, "exceeds the limit of " + maxCharacters + " characters", "specify another file");
@@ -152,7 +158,7 @@ public record Source(String name, String text, List<String> lines) {
     }
 
     /** Decodes bytes by the same rules as {@link #read(Path)}. */
-    public static Source decoded(String name, byte[] bytes) {
+    public static Source fromBytes(String name, byte[] bytes) {
         return of(name, decode(name, bytes));
     }
 
@@ -160,12 +166,13 @@ public record Source(String name, String text, List<String> lines) {
         if (bytes.length == 0) {
             throw BadInputException.in(name, "is empty", "it must contain a scenario or the output of a tool");
         }
-        if (startsWith(bytes, 0xFF, 0xFE)) {
-            return strict(name, StandardCharsets.UTF_16LE, bytes, 2);
+        if (startsWith(bytes, UTF_16LE_MARK)) {
+            return decodeStrictly(name, StandardCharsets.UTF_16LE, bytes, UTF_16LE_MARK.length);
         }
-        if (startsWith(bytes, 0xFE, 0xFF)) {
-            return strict(name, StandardCharsets.UTF_16BE, bytes, 2);
+        if (startsWith(bytes, UTF_16BE_MARK)) {
+            return decodeStrictly(name, StandardCharsets.UTF_16BE, bytes, UTF_16BE_MARK.length);
         }
+
         boolean isAscii = true;
         for (int i = 0; i < bytes.length; i++) {
             if (bytes[i] == 0) {
@@ -174,12 +181,13 @@ public record Source(String name, String text, List<String> lines) {
             isAscii &= bytes[i] > 0;
         }
         if (isAscii) {
-            return new String(bytes, StandardCharsets.ISO_8859_1);
+            return new String(bytes, StandardCharsets.ISO_8859_1); // decodes ASCII correctly, and is only a copy
         }
-        return strict(name, StandardCharsets.UTF_8, bytes, startsWith(bytes, 0xEF, 0xBB, 0xBF) ? 3 : 0);
+        int start = startsWith(bytes, UTF_8_MARK) ? UTF_8_MARK.length : 0;
+        return decodeStrictly(name, StandardCharsets.UTF_8, bytes, start);
     }
 
-    private static String strict(String name, Charset charset, byte[] bytes, int from) {
+    private static String decodeStrictly(String name, Charset charset, byte[] bytes, int from) {
         try {
             return charset.newDecoder()
                     .decode(ByteBuffer.wrap(bytes, from, bytes.length - from))
@@ -189,16 +197,8 @@ public record Source(String name, String text, List<String> lines) {
         }
     }
 
-    private static boolean startsWith(byte[] bytes, int... mark) {
-        if (bytes.length < mark.length) {
-            return false;
-        }
-        for (int i = 0; i < mark.length; i++) {
-            if ((bytes[i] & 0xFF) != mark[i]) {
-                return false;
-            }
-        }
-        return true;
+    private static boolean startsWith(byte[] bytes, byte[] mark) {
+        return bytes.length >= mark.length && Arrays.equals(bytes, 0, mark.length, mark, 0, mark.length);
     }
 
     /** Returns the line with the given number, or an empty string if there is no such line. */
@@ -206,7 +206,7 @@ public record Source(String name, String text, List<String> lines) {
         return number >= 1 && number <= lines.size() ? lines.get(number - 1) : "";
     }
 
-    /** Returns the remedy for a file that cannot be read: the usual one, unless the file is a missing example. */
+    /** Returns a hint about RingSim's directory for a missing file under {@code examples}, and otherwise the fallback. */
     public static String remedy(Path file, String fallback) {
         return file.normalize().startsWith("examples") && !Files.exists(file)
                 ? "check the path: the examples are in RingSim's directory, so run the command there or give the full path"

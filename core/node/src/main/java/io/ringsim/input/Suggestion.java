@@ -18,10 +18,16 @@ public final class Suggestion {
     private static final Pattern UNIT_SUFFIX =
             Pattern.compile("(_in_(ms|kb|mb|seconds)|_(mb|megabits)_per_sec|_ms|_seconds)$");
 
-    /** A line of the table. The advice is the remedy where the name is not valid; it may be empty. */
+    /**
+     * A row of the synonym table.
+     *
+     * @param name the word that RingSim uses; empty if the row only gives advice
+     * @param words the name, and the words that users may type in its place
+     * @param advice the remedy to show in a place where the name is not valid either; may be empty
+     */
     private record Synonyms(String name, List<String> words, String advice) {}
 
-    /** The table, which is loaded at the first error. */
+    /** Holds the synonym table, so that the table is loaded only when a suggestion is first needed. */
     private static final class Table {
         static final List<Synonyms> ROWS = load();
 
@@ -30,30 +36,34 @@ public final class Suggestion {
                 return new String(in.readAllBytes(), StandardCharsets.UTF_8)
                         .lines()
                         .filter(line -> !line.isBlank() && !line.startsWith("#"))
-                        .map(line -> (line + "|").split("\\s*\\|\\s*", -1))
-                        .map(cells -> new Synonyms(
-                                cells[0],
-                                List.of((cells[0] + " " + cells[1]).strip().split(" ", -1)),
-                                cells[2]))
+                        .map(Table::parseRow)
                         .toList();
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             }
+        }
+
+        /** Parses {@code name | synonyms | advice}. The last cell is optional. */
+        private static Synonyms parseRow(String line) {
+            String[] cells = (line + "|").split("\\s*\\|\\s*", -1);
+            String name = cells[0];
+            List<String> words = List.of((name + " " + cells[1]).strip().split(" ", -1));
+            return new Synonyms(name, words, cells[2]);
         }
     }
 
     private Suggestion() {}
 
     /** Returns the known word that differs from the given one at most in case, hyphens, underscores and spaces. */
-    public static Optional<String> sameWord(String input, Collection<String> candidates) {
+    public static Optional<String> findSameWord(String input, Collection<String> candidates) {
         return candidates.contains(input)
                 ? Optional.of(input)
                 : candidates.stream()
-                        .filter(word -> letters(word).equals(letters(input)))
+                        .filter(word -> normalize(word).equals(normalize(input)))
                         .findFirst();
     }
 
-    private static String letters(String word) {
+    private static String normalize(String word) {
         return word.toLowerCase(Locale.ROOT).replaceAll("[-_ ]", "");
     }
 
@@ -61,41 +71,46 @@ public final class Suggestion {
         return UNIT_SUFFIX.matcher(key).replaceFirst("");
     }
 
-    private static Stream<Synonyms> synonyms(String input) {
+    private static Stream<Synonyms> findSynonymRows(String input) {
         return Table.ROWS.stream()
-                .filter(row -> sameWord(withoutUnit(input), row.words()).isPresent());
+                .filter(row -> findSameWord(withoutUnit(input), row.words()).isPresent());
     }
 
     /** Returns the known word that was probably meant: another spelling, a synonym, or a likely typo. */
-    public static Optional<String> closest(String input, Collection<String> candidates) {
-        return sameWord(input, candidates)
-                .or(() -> sameWord(withoutUnit(input), candidates))
-                .or(() -> synonyms(input)
-                        .map(Synonyms::name)
-                        .filter(name -> !name.isEmpty() && candidates.contains(name))
-                        .findFirst())
-                .or(() -> advice(input).isPresent() ? Optional.empty() : nearest(withoutUnit(input), candidates));
+    public static Optional<String> findClosest(String input, Collection<String> candidates) {
+        return findSameWord(input, candidates)
+                .or(() -> findSameWord(withoutUnit(input), candidates))
+                .or(() -> findSynonym(input, candidates))
+                .or(() ->
+                        advice(input).isPresent() ? Optional.empty() : findLikelyTypo(withoutUnit(input), candidates));
+    }
+
+    private static Optional<String> findSynonym(String input, Collection<String> candidates) {
+        return findSynonymRows(input)
+                .map(Synonyms::name)
+                .filter(name -> !name.isEmpty() && candidates.contains(name))
+                .findFirst();
     }
 
     /** Returns the advice for a word that belongs elsewhere, if the table has any. */
     public static Optional<String> advice(String input) {
-        return synonyms(input)
+        return findSynonymRows(input)
                 .map(Synonyms::advice)
                 .filter(text -> !text.isEmpty())
                 .findFirst();
     }
 
     /** Returns the known word with the smallest edit distance, if it is close enough to be a likely typo. */
-    private static Optional<String> nearest(String input, Collection<String> candidates) {
+    private static Optional<String> findLikelyTypo(String input, Collection<String> candidates) {
         String lower = input.toLowerCase(Locale.ROOT);
         return candidates.stream()
                 .min(Comparator.comparingInt(word -> distance(lower, word.toLowerCase(Locale.ROOT))))
-                .filter(word -> distance(lower, word.toLowerCase(Locale.ROOT)) <= tolerance(input, word));
+                .filter(word -> distance(lower, word.toLowerCase(Locale.ROOT)) <= maxTypoEdits(input, word));
     }
 
     /** Returns {@code did you mean X?}, the advice for a word that belongs elsewhere, or a list of the valid values. */
     public static String remedy(String input, Collection<String> candidates) {
-        return closest(input, candidates)
+        return findClosest(input, candidates)
                 .map(word -> "did you mean " + word + "?")
                 .or(() -> advice(input))
                 .orElseGet(() ->
@@ -103,29 +118,38 @@ public final class Suggestion {
     }
 
     /** Allows one edit in three characters of the shorter word. More than three edits make another word, not a typo. */
-    private static int tolerance(String input, String word) {
+    private static int maxTypoEdits(String input, String word) {
         int edits = Math.min(3, Math.min(input.length(), word.length()) / 3);
         return Math.max(input.length(), word.length()) <= 2 ? 0 : Math.max(1, edits);
     }
 
     /** Returns the edit distance, counting a transposition of adjacent characters as one edit. */
     static int distance(String a, String b) {
-        int[][] d = new int[a.length() + 1][b.length() + 1];
+        // distances[i][j] is the distance between the first i characters of a and the first j characters of b.
+        int[][] distances = new int[a.length() + 1][b.length() + 1];
         for (int i = 0; i <= a.length(); i++) {
-            d[i][0] = i;
+            distances[i][0] = i;
         }
         for (int j = 0; j <= b.length(); j++) {
-            d[0][j] = j;
+            distances[0][j] = j;
         }
         for (int i = 1; i <= a.length(); i++) {
             for (int j = 1; j <= b.length(); j++) {
-                int change = d[i - 1][j - 1] + (a.charAt(i - 1) == b.charAt(j - 1) ? 0 : 1);
-                d[i][j] = Math.min(change, 1 + Math.min(d[i - 1][j], d[i][j - 1]));
-                if (i > 1 && j > 1 && a.charAt(i - 1) == b.charAt(j - 2) && a.charAt(i - 2) == b.charAt(j - 1)) {
-                    d[i][j] = Math.min(d[i][j], d[i - 2][j - 2] + 1);
+                int bySubstitution = distances[i - 1][j - 1] + (a.charAt(i - 1) == b.charAt(j - 1) ? 0 : 1);
+                distances[i][j] = Math.min(bySubstitution, 1 + Math.min(distances[i - 1][j], distances[i][j - 1]));
+                if (endsWithTransposition(a, i, b, j)) {
+                    distances[i][j] = Math.min(distances[i][j], distances[i - 2][j - 2] + 1);
                 }
             }
         }
-        return d[a.length()][b.length()];
+        return distances[a.length()][b.length()];
+    }
+
+    /** Returns whether the prefixes of lengths {@code i} and {@code j} end with the same two characters in opposite order. */
+    private static boolean endsWithTransposition(String a, int i, String b, int j) {
+        if (i < 2 || j < 2) {
+            return false;
+        }
+        return a.charAt(i - 1) == b.charAt(j - 2) && a.charAt(i - 2) == b.charAt(j - 1);
     }
 }

@@ -4,41 +4,48 @@ import io.ringsim.runtime.DurationText;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Parses and formats sizes, rates, durations, counts and fractions with their units. */
 public final class Units {
+    /** Matches a number (group 1) and an optional unit (group 2). */
     private static final Pattern QUANTITY =
             Pattern.compile("(\\d[\\d_]*(?:\\.\\d+)?(?:[eE][+-]?\\d{1,2})?)\\s*([A-Za-z%/\u00B5\u03BC]*)");
+
     private static final Pattern TIME_PART = Pattern.compile("\\s*(\\d[\\d_]*(?:\\.\\d+)?)\\s*([A-Za-z\u00B5\u03BC]+)");
     private static final Pattern RATE_UNIT = Pattern.compile("(?i)(.+)(?:/s|/sec|ps)");
-    private static final BigDecimal LONG_MAX = BigDecimal.valueOf(Long.MAX_VALUE);
+    /** Mb/s and mbps are bits, and MB/s is bytes, but mb/s, Mib/s and bps could be either. */
+    private static final Pattern AMBIGUOUS_RATE_UNIT = Pattern.compile("[mgt]b/.*|(\\wi)?b(/|ps).*");
 
-    private static final Map<String, Long> SIZES = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
-    private static final Map<String, Long> RATES_IN_BITS = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
-    private static final Map<String, Long> TIMES = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
-    private static final Map<String, Long> COUNTS = new LinkedHashMap<>();
+    private static final BigDecimal LONG_MAX = BigDecimal.valueOf(Long.MAX_VALUE);
+    private static final String SIZE_PREFIXES = "KMGTPE";
+    private static final long BYTES_PER_MEGABIT = 125_000;
+    private static final long BYTES_PER_GIGABIT = 125_000_000;
+
+    private static final Map<String, Long> BYTES_BY_UNIT = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+    private static final Map<String, Long> BITS_PER_SECOND_BY_UNIT = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+    private static final Map<String, Long> NANOS_BY_UNIT = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+    private static final Map<String, Long> FACTOR_BY_SUFFIX = new LinkedHashMap<>();
 
     static {
-        SIZES.put("B", 1L);
-        SIZES.put("bytes", 1L);
-        String prefixes = "KMGTPE";
-        for (int i = 0; i < prefixes.length(); i++) {
-            String prefix = prefixes.substring(i, i + 1);
-            SIZES.put(prefix + "iB", 1L << (10 * (i + 1)));
-            SIZES.put((prefix.equals("K") ? "k" : prefix) + "B", Math.round(Math.pow(1000, i + 1)));
+        BYTES_BY_UNIT.put("B", 1L);
+        BYTES_BY_UNIT.put("bytes", 1L);
+        for (int i = 0; i < SIZE_PREFIXES.length(); i++) {
+            String prefix = SIZE_PREFIXES.substring(i, i + 1);
+            BYTES_BY_UNIT.put(prefix + "iB", 1L << (10 * (i + 1)));
+            BYTES_BY_UNIT.put((prefix.equals("K") ? "k" : prefix) + "B", Math.round(Math.pow(1000, i + 1)));
         }
-        RATES_IN_BITS.put("bit/s", 1L);
-        RATES_IN_BITS.put("kbit/s", 1_000L);
-        RATES_IN_BITS.put("Mbit/s", 1_000_000L);
-        RATES_IN_BITS.put("Gbit/s", 1_000_000_000L);
-        RATES_IN_BITS.put("Tbit/s", 1_000_000_000_000L);
+        BITS_PER_SECOND_BY_UNIT.put("bit/s", 1L);
+        BITS_PER_SECOND_BY_UNIT.put("kbit/s", 1_000L);
+        BITS_PER_SECOND_BY_UNIT.put("Mbit/s", 1_000_000L);
+        BITS_PER_SECOND_BY_UNIT.put("Gbit/s", 1_000_000_000L);
+        BITS_PER_SECOND_BY_UNIT.put("Tbit/s", 1_000_000_000_000L);
         addTime(1L, "ns");
         addTime(1_000L, "us", "\u00B5s", "\u03BCs");
         addTime(1_000_000L, "ms", "msec", "millis", "millisecond", "milliseconds");
@@ -46,22 +53,22 @@ public final class Units {
         addTime(60_000_000_000L, "m", "min", "mins", "minute", "minutes");
         addTime(3_600_000_000_000L, "h", "hr", "hrs", "hour", "hours");
         addTime(86_400_000_000_000L, "d", "day", "days");
-        COUNTS.put("", 1L);
-        COUNTS.put("k", 1_000L);
-        COUNTS.put("K", 1_000L);
-        COUNTS.put("M", 1_000_000L);
-        COUNTS.put("G", 1_000_000_000L);
+        FACTOR_BY_SUFFIX.put("", 1L);
+        FACTOR_BY_SUFFIX.put("k", 1_000L);
+        FACTOR_BY_SUFFIX.put("K", 1_000L);
+        FACTOR_BY_SUFFIX.put("M", 1_000_000L);
+        FACTOR_BY_SUFFIX.put("G", 1_000_000_000L);
     }
 
     private Units() {}
 
     private static void addTime(long nanos, String... units) {
-        List.of(units).forEach(unit -> TIMES.put(unit, nanos));
+        List.of(units).forEach(unit -> NANOS_BY_UNIT.put(unit, nanos));
     }
 
     /** Parses a size such as {@code 420GiB}, {@code 1.5 TB} or {@code 512B}, and returns bytes. */
     public static long size(String text) {
-        return amount(text, SIZES, 1, "size", "420GiB, 24MiB, 1.5TB or 512B");
+        return parseQuantity(text, BYTES_BY_UNIT, /* divisor= */ 1, "size", "420GiB, 24MiB, 1.5TB or 512B");
     }
 
     /** Parses a size from {@code min} to {@code max} bytes, both inclusive. */
@@ -83,25 +90,29 @@ public final class Units {
         if (text.equalsIgnoreCase("unlimited")) {
             return 0;
         }
-        Matcher matcher = matched(text, "rate", examples);
+        Matcher matcher = matchQuantity(text, "rate", examples);
         String unit = matcher.group(2);
         Matcher rate = RATE_UNIT.matcher(unit);
-        // Mb/s and mbps are bits, MB/s is bytes, and mb/s, Mib/s and bps could be either.
-        String amount = rate.matches() && !unit.matches("[mgt]b/.*|(\\wi)?b(/|ps).*") ? rate.group(1) : "";
-        String inBits = amount.replaceFirst("^([kKmMgGtT])b(its)?$", "$1bit") + "/s";
-        long perSecond;
-        if (RATES_IN_BITS.containsKey(inBits)) {
-            perSecond = amount(matcher.group(1) + inBits, RATES_IN_BITS, 8, "rate", examples);
-        } else if (SIZES.containsKey(amount)) {
-            perSecond = size(matcher.group(1) + amount);
+        boolean isRateUnit =
+                rate.matches() && !AMBIGUOUS_RATE_UNIT.matcher(unit).matches();
+        String sizeUnit = isRateUnit ? rate.group(1) : "";
+        // Normalizes units such as Mb and Mbits to Mbit/s. They are looked up first, because sizes ignore case.
+        String bitRateUnit = sizeUnit.replaceFirst("^([kKmMgGtT])b(its)?$", "$1bit") + "/s";
+
+        long bytesPerSecond;
+        if (BITS_PER_SECOND_BY_UNIT.containsKey(bitRateUnit)) {
+            bytesPerSecond =
+                    parseQuantity(matcher.group(1) + bitRateUnit, BITS_PER_SECOND_BY_UNIT, Byte.SIZE, "rate", examples);
+        } else if (BYTES_BY_UNIT.containsKey(sizeUnit)) {
+            bytesPerSecond = size(matcher.group(1) + sizeUnit);
         } else {
-            throw wrongUnit(text, unit, "rate", examples);
+            throw wrongUnitError(text, unit, "rate", examples);
         }
-        if (perSecond <= 0) {
+        if (bytesPerSecond <= 0) {
             throw new MalformedTextException(
                     "the rate '" + text + "' is less than a byte per second", "use unlimited for no limit");
         }
-        return perSecond;
+        return bytesPerSecond;
     }
 
     /** Parses a duration such as {@code 30s}, {@code 300us}, {@code 1h30m} or {@code 2 minutes}. */
@@ -110,21 +121,24 @@ public final class Units {
         Matcher part = TIME_PART.matcher(text.strip());
         BigDecimal nanos = BigDecimal.ZERO;
         int end = 0;
-        while (part.find() && part.start() == end && TIMES.containsKey(part.group(2))) {
-            nanos = nanos.add(
-                    number(part.group(1)).multiply(BigDecimal.valueOf(TIMES.getOrDefault(part.group(2), 1L))));
+        while (part.find() && part.start() == end) {
+            Long unitNanos = NANOS_BY_UNIT.get(part.group(2));
+            if (unitNanos == null) {
+                break;
+            }
+            nanos = nanos.add(parseNumber(part.group(1)).multiply(BigDecimal.valueOf(unitNanos)));
             end = part.end();
         }
         if (end == 0 || end != text.strip().length()) {
-            Matcher matcher = matched(text, "duration", examples);
-            throw wrongUnit(text, matcher.group(2), "duration", examples);
+            Matcher matcher = matchQuantity(text, "duration", examples);
+            throw wrongUnitError(text, matcher.group(2), "duration", examples);
         }
-        return Duration.ofNanos(whole(text, nanos, "duration", "106751d, about 292 years"));
+        return Duration.ofNanos(roundToLong(text, nanos, "duration", "106751d, about 292 years"));
     }
 
     /** Parses a count such as {@code 60}, {@code 20k} or {@code 50M}. */
     public static long count(String text) {
-        return amount(text, COUNTS, 1, "number", "60, 20k or 50M");
+        return parseQuantity(text, FACTOR_BY_SUFFIX, /* divisor= */ 1, "number", "60, 20k or 50M");
     }
 
     /** Parses a count from {@code min} to {@code max}, both inclusive. */
@@ -148,29 +162,29 @@ public final class Units {
     /** Parses a fraction between 0 and 1, such as {@code 0.01%} or {@code 0.0001}. */
     public static double fraction(String text) {
         String examples = "0.5% or 0.005, from 0 to 1";
-        Matcher matcher = matched(text, "fraction", examples);
+        Matcher matcher = matchQuantity(text, "fraction", examples);
         String unit = matcher.group(2);
         if (!unit.isEmpty() && !unit.equals("%")) {
-            throw wrongUnit(text, unit, "fraction", examples);
+            throw wrongUnitError(text, unit, "fraction", examples);
         }
-        double value = number(matcher.group(1)).doubleValue() / (unit.isEmpty() ? 1 : 100);
+        double value = parseNumber(matcher.group(1)).doubleValue() / (unit.isEmpty() ? 1 : 100);
         if (value > 1) {
             throw new MalformedTextException("'" + text + "' is more than 100%", "use a value such as " + examples);
         }
         return value;
     }
 
-    private static long amount(String text, Map<String, Long> units, int divisor, String kind, String examples) {
-        Matcher matcher = matched(text, kind, examples);
+    private static long parseQuantity(String text, Map<String, Long> units, int divisor, String kind, String examples) {
+        Matcher matcher = matchQuantity(text, kind, examples);
         Long factor = units.get(matcher.group(2));
         if (factor == null) {
-            throw wrongUnit(text, matcher.group(2), kind, examples);
+            throw wrongUnitError(text, matcher.group(2), kind, examples);
         }
-        BigDecimal exact = number(matcher.group(1)).multiply(BigDecimal.valueOf(factor));
-        return whole(text, exact.divide(BigDecimal.valueOf(divisor)), kind, "2^63");
+        BigDecimal exact = parseNumber(matcher.group(1)).multiply(BigDecimal.valueOf(factor));
+        return roundToLong(text, exact.divide(BigDecimal.valueOf(divisor)), kind, "2^63");
     }
 
-    private static Matcher matched(String text, String kind, String examples) {
+    private static Matcher matchQuantity(String text, String kind, String examples) {
         Matcher matcher = QUANTITY.matcher(text.strip());
         if (!matcher.matches()) {
             throw new MalformedTextException(
@@ -179,30 +193,24 @@ public final class Units {
         return matcher;
     }
 
-    private static MalformedTextException wrongUnit(String text, String unit, String kind, String examples) {
+    private static MalformedTextException wrongUnitError(String text, String unit, String kind, String examples) {
         if (unit.isEmpty()) {
             return new MalformedTextException(
                     "the " + kind + " '" + text + "' has no unit", "use a value such as " + examples);
         }
-        var knownUnits = new ArrayList<>(
-                switch (kind) {
-                    case "size" -> SIZES.keySet();
-                    case "duration" -> TIMES.keySet();
-                    case "rate" -> RATES_IN_BITS.keySet();
-                    default -> COUNTS.keySet();
-                });
-        String suggestion = Suggestion.closest(unit, knownUnits)
-                .filter(word -> !word.isEmpty() && kind.equals("size"))
-                .map(word -> "did you mean " + word + "?")
-                .orElse("use a value such as " + examples);
+        Optional<String> intendedUnit = kind.equals("size")
+                ? Suggestion.findClosest(unit, List.copyOf(BYTES_BY_UNIT.keySet()))
+                : Optional.empty();
+        String suggestion =
+                intendedUnit.map(word -> "did you mean " + word + "?").orElse("use a value such as " + examples);
         return new MalformedTextException("'" + unit + "' is not a valid unit for a " + kind, suggestion);
     }
 
-    private static BigDecimal number(String digits) {
+    private static BigDecimal parseNumber(String digits) {
         return new BigDecimal(digits.replace("_", ""));
     }
 
-    private static long whole(String text, BigDecimal exact, String kind, String maximum) {
+    private static long roundToLong(String text, BigDecimal exact, String kind, String maximum) {
         if (exact.compareTo(LONG_MAX) > 0) {
             throw new MalformedTextException(
                     "the " + kind + " '" + text + "' is too large", "the maximum is " + maximum);
@@ -212,14 +220,13 @@ public final class Units {
 
     /** Formats a number of bytes as the shortest text that {@link #size} parses to the same value. */
     public static String formatSize(long bytes) {
-        String prefixes = "KMGTPE";
         int power = 0;
         long rest = bytes;
-        while (rest != 0 && rest % 1024 == 0 && power < prefixes.length()) {
+        while (rest != 0 && rest % 1024 == 0) { // a long cannot exceed the last prefix
             rest /= 1024;
             power++;
         }
-        return rest + (power == 0 ? "B" : prefixes.charAt(power - 1) + "iB");
+        return rest + (power == 0 ? "B" : SIZE_PREFIXES.charAt(power - 1) + "iB");
     }
 
     /** Formats bytes per second as text that {@link #rate} parses to the same value. */
@@ -227,10 +234,13 @@ public final class Units {
         if (bytesPerSecond == 0) {
             return "unlimited";
         }
-        if (bytesPerSecond % 125_000_000 == 0) {
-            return bytesPerSecond / 125_000_000 + "Gbit/s";
+        if (bytesPerSecond % BYTES_PER_GIGABIT == 0) {
+            return bytesPerSecond / BYTES_PER_GIGABIT + "Gbit/s";
         }
-        return bytesPerSecond % 125_000 == 0 ? bytesPerSecond / 125_000 + "Mbit/s" : formatSize(bytesPerSecond) + "/s";
+        if (bytesPerSecond % BYTES_PER_MEGABIT == 0) {
+            return bytesPerSecond / BYTES_PER_MEGABIT + "Mbit/s";
+        }
+        return formatSize(bytesPerSecond) + "/s";
     }
 
     /** Formats a duration as text that {@link #time} parses to the same value. */

@@ -29,7 +29,7 @@ import java.util.function.Predicate;
 public record ClusterMetadata(
         LogHistory history, long epoch, Schema schema, List<Voter> voters, RingTopology topology, RingFormat format) {
 
-    /** A recovery skips to a multiple of this epoch, to supersede the entries that only the lost voters knew. */
+    /** A recovery skips to the next multiple of this number, to supersede the entries that only the lost voters knew. */
     private static final long RECOVERY_EPOCHS = 1_000_000;
 
     public ClusterMetadata {
@@ -47,11 +47,11 @@ public record ClusterMetadata(
                 .sorted(Comparator.comparing(Voter::node))
                 .toList();
         return new ClusterMetadata(
-                LogHistory.founding(founding.ring(), schema.version()),
-                0,
+                LogHistory.ofFirstEntry(founding.ring(), schema.version()),
+                /* epoch= */ 0,
                 schema,
                 Voter.choose(founders),
-                new RingTopology(0, 0, members, List.of(), List.of()),
+                new RingTopology(/* epoch= */ 0, /* version= */ 0, members, List.of(), List.of()),
                 new RingFormat(RingFormat.supported(), List.of()));
     }
 
@@ -66,33 +66,44 @@ public record ClusterMetadata(
     }
 
     /** Returns whether the voters that pass the test are a majority. */
-    public boolean hasMajority(Predicate<NodeId> test) {
-        return voterNames().stream().filter(test).count() >= majority();
+    public boolean hasMajority(Predicate<NodeId> isCounted) {
+        return voterNames().stream().filter(isCounted).count() >= majority();
     }
 
-    /** Returns this content as the next entry, which the change with the given id proposes. */
-    public ClusterMetadata next(long change) {
-        var longer = history.next(epoch + 1, change);
+    /**
+     * Returns this content as the entry of the next epoch. A proposer first edits the newest entry with the {@code with}
+     * methods, which keep the epoch, and then calls this method.
+     *
+     * @param changeId the random id of the change, which is hashed into the history
+     */
+    public ClusterMetadata next(long changeId) {
+        var nextHistory = history.next(epoch + 1, changeId);
         return new ClusterMetadata(
-                longer, epoch + 1, schema.tagged(longer.newest().hash()), voters, topology, format);
+                nextHistory,
+                epoch + 1,
+                schema.tagNewIncarnations(nextHistory.newest().hash()),
+                voters,
+                topology,
+                format);
     }
 
     /** Returns a copy with another schema. A change of replication moves ranges, so it is a change of the topology too. */
     public ClusterMetadata with(Schema changed) {
-        boolean movesRanges = schema.keyspaces().stream()
-                .map(KeyspaceDefinition::keyspace)
-                .anyMatch(old -> changed.keyspace(old.name())
-                        .filter(next -> !next.keyspace().equals(old))
-                        .isPresent());
+        boolean movesRanges = keyspaces().stream().anyMatch(keyspace -> isAlteredIn(changed, keyspace));
         var next = new ClusterMetadata(history, epoch, changed, voters, topology, format);
         return movesRanges ? next.with(topology.withNextVersion()) : next;
     }
 
-    /** Returns a copy in which the next entry has another topology, or this entry if the topology is equal. */
+    private static boolean isAlteredIn(Schema newSchema, Keyspace keyspace) {
+        var definition = newSchema.keyspace(keyspace.name());
+        return definition.isPresent() && !definition.get().keyspace().equals(keyspace);
+    }
+
+    /** Returns a copy with another topology, stamped with the next epoch, or this entry if the topology is equal. */
     public ClusterMetadata with(RingTopology changed) {
         return changed.equals(topology)
                 ? this
-                : new ClusterMetadata(history, epoch, schema, voters, changed.at(epoch + 1), format);
+                : new ClusterMetadata(history, epoch, schema, voters, changed.withEpoch(epoch + 1), format);
     }
 
     public ClusterMetadata with(RingFormat changed) {
@@ -104,21 +115,24 @@ public record ClusterMetadata(
         return schema.keyspaces().stream().map(KeyspaceDefinition::keyspace).toList();
     }
 
-    /** Returns a copy in which the next entry removes the node, and the node is no voter unless it is the only one. */
+    /** Returns a copy in which the node departs at the next epoch. The node loses its vote, unless it is the only voter. */
     public ClusterMetadata withDeparture(NodeId node, RingTopology.Departure.Reason reason) {
         return withoutVoter(node).with(topology.withDeparture(new RingTopology.Departure(node, epoch + 1, reason)));
     }
 
-    /** Returns a copy in which the node is no voter, unless it is the only one. */
+    /** Returns a copy without the node as a voter, or this entry if the node is the only voter. */
     public ClusterMetadata withoutVoter(NodeId node) {
         return withVotersAmong(
                 voterNames().stream().filter(voter -> !voter.equals(node)).toList());
     }
 
-    /** Returns a copy with only those voters that are among the nodes, unless none is. */
+    /** Returns a copy with only those voters that are among the nodes, or this entry if no voter would remain. */
     public ClusterMetadata withVotersAmong(Collection<NodeId> nodes) {
-        var rest = voters.stream().filter(voter -> nodes.contains(voter.node())).toList();
-        return rest.isEmpty() ? this : new ClusterMetadata(history, epoch, schema, rest, topology, format);
+        var remainingVoters =
+                voters.stream().filter(voter -> nodes.contains(voter.node())).toList();
+        return remainingVoters.isEmpty()
+                ? this
+                : new ClusterMetadata(history, epoch, schema, remainingVoters, topology, format);
     }
 
     /**
@@ -142,9 +156,10 @@ public record ClusterMetadata(
     }
 
     /** Returns the entry that an unsafe recovery installs without a vote. The survivor is its only voter. */
-    public ClusterMetadata recoveredBy(Voter survivor, long change) {
-        long later = (epoch / RECOVERY_EPOCHS + 1) * RECOVERY_EPOCHS;
-        return new ClusterMetadata(history.next(later, change), later, schema, List.of(survivor), topology, format);
+    public ClusterMetadata recoveryEntry(Voter survivor, long changeId) {
+        long recoveryEpoch = (epoch / RECOVERY_EPOCHS + 1) * RECOVERY_EPOCHS;
+        return new ClusterMetadata(
+                history.next(recoveryEpoch, changeId), recoveryEpoch, schema, List.of(survivor), topology, format);
     }
 
     /** Describes in one line how this entry differs from an earlier one. */
@@ -153,9 +168,11 @@ public record ClusterMetadata(
         if (!history.incarnation().equals(earlier.history.incarnation())) {
             changes.add("unsafe recovery");
         }
-        schema.changes().stream()
-                .filter(entry -> !earlier.schema.entries().contains(entry))
-                .forEach(entry -> changes.add(verbOf(entry, earlier.schema) + " " + describe(entry.name())));
+        for (var entry : schema.changes()) {
+            if (!earlier.schema.entries().contains(entry)) {
+                changes.add(verbOf(entry, earlier.schema) + " " + describe(entry.name()));
+            }
+        }
         changes.addAll(topology.changesSince(earlier.topology));
         if (!voters.equals(earlier.voters)) {
             changes.add("voters " + voterNames());
@@ -174,12 +191,18 @@ public record ClusterMetadata(
                 .filter(existing -> existing.name().equals(entry.name()))
                 .flatMap(existing -> existing.definition().stream())
                 .findFirst();
-        if (entry.definition().get() instanceof TableDefinition table
-                && before.orElse(null) instanceof TableDefinition old
-                && !old.metadata().id().equals(table.metadata().id())) {
-            return old.id().equals(table.id()) ? "truncates" : "recreates";
+        if (before.isEmpty()) {
+            return "creates";
         }
-        return before.isEmpty() ? "creates" : "alters";
+        if (entry.definition().get() instanceof TableDefinition table
+                && before.get() instanceof TableDefinition oldTable) {
+            boolean isNewIncarnation =
+                    !oldTable.metadata().id().equals(table.metadata().id());
+            if (isNewIncarnation) {
+                return oldTable.id().equals(table.id()) ? "truncates" : "recreates";
+            }
+        }
+        return "alters";
     }
 
     private static String describe(Definition.Name name) {

@@ -43,7 +43,7 @@ public record LogHistory(String ring, Link incarnation, List<Link> links) {
     }
 
     /** Returns the history of entry 0. */
-    static LogHistory founding(String ring, String schemaVersion) {
+    static LogHistory ofFirstEntry(String ring, String schemaVersion) {
         var first = new Link(0, Randomness.of(0).fork(ring).fork(schemaVersion).nextLong());
         return new LogHistory(ring, first, List.of(first));
     }
@@ -53,20 +53,22 @@ public record LogHistory(String ring, Link incarnation, List<Link> links) {
     }
 
     /** Returns the history with the entry that a change adds. An entry that skips epochs begins a new incarnation. */
-    LogHistory next(long epoch, long change) {
-        var link = new Link(epoch, chain(newest(), change));
-        var kept = new ArrayList<>(links.subList(Math.max(0, links.size() + 1 - LINKS_MAX), links.size()));
-        kept.add(link);
-        return new LogHistory(ring, epoch == newest().epoch() + 1 ? incarnation : link, kept);
+    LogHistory next(long epoch, long changeId) {
+        var link = new Link(epoch, chainHash(newest(), changeId));
+        var newLinks = new ArrayList<>(links.subList(Math.max(0, links.size() + 1 - LINKS_MAX), links.size()));
+        newLinks.add(link);
+        boolean isConsecutive = epoch == newest().epoch() + 1;
+        return new LogHistory(ring, isConsecutive ? incarnation : link, newLinks);
     }
 
-    private static long chain(Link previous, long change) {
-        return Randomness.of(31 * previous.hash() + change).nextLong();
+    private static long chainHash(Link previous, long changeId) {
+        return Randomness.of(31 * previous.hash() + changeId).nextLong();
     }
 
     /** Returns whether the change with the given id added one of the entries. */
-    public boolean includes(long change) {
-        return IntStream.range(1, links.size()).anyMatch(i -> links.get(i).hash() == chain(links.get(i - 1), change));
+    public boolean includes(long changeId) {
+        return IntStream.range(1, links.size())
+                .anyMatch(i -> links.get(i).hash() == chainHash(links.get(i - 1), changeId));
     }
 
     public boolean contains(Link link) {

@@ -12,7 +12,13 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/** A message of the metadata log. Each entry is chosen by one instance of Paxos among the previous entry's voters. */
+/**
+ * A message of the metadata log. Each entry is chosen by one instance of Paxos among the previous entry's voters.
+ *
+ * <p>A node <em>serves</em> an entry once it has fsynced the entry and created its tables. A node's <em>old copy</em> of a
+ * range is the data that it still has from an earlier time as a replica. The node hides that data when it gains the range
+ * again, and restores it only if no node with the current data is left.
+ */
 public sealed interface MetadataMessage extends WireMessage {
     Channel<MetadataMessage> CHANNEL = new Channel<>("metadata", MetadataMessage.class, Channel.Guarantee.RELIABLE);
 
@@ -20,14 +26,14 @@ public sealed interface MetadataMessage extends WireMessage {
     int HEADER_BYTES = 64;
 
     /**
-     * The modelled size of one definition, voter, placement or departure of an entry. Founders do not count: a real ring
-     * grows from a few, but a simulated one is founded with all its members.
+     * The modelled size of one definition, voter, placement or departure of an entry. The list of founders is not
+     * counted, because it is short in a real ring, whereas a simulated ring is founded with all its members.
      */
     int ITEM_BYTES = 128;
 
     @Override
     default long wireBytes() {
-        return HEADER_BYTES + carriedEntry().map(MetadataMessage::bytes).orElse(0L);
+        return HEADER_BYTES + carriedEntry().map(MetadataMessage::entryBytes).orElse(0L);
     }
 
     @Override
@@ -40,7 +46,7 @@ public sealed interface MetadataMessage extends WireMessage {
         return Optional.empty();
     }
 
-    private static long bytes(ClusterMetadata entry) {
+    private static long entryBytes(ClusterMetadata entry) {
         return (long) ITEM_BYTES
                 * (entry.schema().entries().size()
                         + entry.voters().size()
@@ -126,7 +132,7 @@ public sealed interface MetadataMessage extends WireMessage {
     /**
      * Reports that the sender has fsynced and serves all entries up to this epoch.
      *
-     * @param isBusy whether it still sets aside or restores its old copy of ranges that it gains, and will report again
+     * @param isBusy whether the sender is still setting aside or restoring an old copy; if so, it reports again afterwards
      */
     record Reached(long epoch, boolean isBusy) implements MetadataMessage {}
 

@@ -11,12 +11,17 @@ import java.util.TreeMap;
  * up to {@link #supported()}. The agreed format rises once every member has recorded a higher one, and never falls.
  * Immutable.
  *
- * <p>Until then, a node must not send or store a message type or an enum constant of the higher format. Its added fields
- * may be dropped by any peer that relays or stores them.
+ * <p>Until then, a node must not send or store a message type or an enum constant of the higher format. Fields that the
+ * higher format adds may be dropped by any peer that relays or stores them.
  *
- * <p>A release that is too old is stopped at three points. Its host does not start on a {@code node-record} of a higher
- * format, and does not join a host whose greeting has one. A node that learns an entry of a higher format, because it
- * lost a race with the last upgrade, steps back as after a fork.
+ * <p>A release that is too old is stopped at three points:
+ *
+ * <ul>
+ *   <li>Its host does not start if a {@code node-record} on disk has a higher format.
+ *   <li>Its host does not join another host that announces a higher format in its greeting.
+ *   <li>A node that learns an entry of a higher format goes out of service, as if its log had forked. This happens if the
+ *       node starts just as the last upgrade completes.
+ * </ul>
  *
  * @param agreed the format that every member understands
  * @param upgraded the members that understand a higher format, sorted by name; empty except during an upgrade
@@ -38,12 +43,12 @@ public record RingFormat(int agreed, List<Upgraded> upgraded) {
     }
 
     /** Returns why a release cannot take part in a ring, with the remedy. */
-    public static String refusal(int agreed, int supported) {
+    public static String refusalMessage(int agreed, int supported) {
         return "the ring uses format " + agreed + ", but the release supports only formats up to " + supported
                 + "; run a newer release of RingSim";
     }
 
-    /** Returns whether no member, including one that understands the given format, is ahead of the others. */
+    /** Returns whether the given format is the agreed one, and no upgrade is in progress. */
     public boolean isSettledAt(int format) {
         return agreed == format && upgraded.isEmpty();
     }
@@ -54,18 +59,17 @@ public record RingFormat(int agreed, List<Upgraded> upgraded) {
      * @param format at least the agreed format; lower than the node's last record if its upgrade was rolled back
      * @param members all members, including those that are down or joining
      */
-    public RingFormat with(NodeId node, int format, Collection<NodeId> members) {
+    public RingFormat withMemberFormat(NodeId node, int format, Collection<NodeId> members) {
         var formats = new TreeMap<NodeId, Integer>();
         members.forEach(member -> formats.put(member, agreed));
         upgraded.forEach(member -> formats.replace(member.node(), member.format()));
         formats.put(node, format);
         int common = Collections.min(formats.values());
-        return new RingFormat(
-                common,
-                formats.entrySet().stream()
-                        .filter(member -> member.getValue() > common)
-                        .map(member -> new Upgraded(member.getKey(), member.getValue()))
-                        .toList());
+        var membersAhead = formats.entrySet().stream()
+                .filter(member -> member.getValue() > common)
+                .map(member -> new Upgraded(member.getKey(), member.getValue()))
+                .toList();
+        return new RingFormat(common, membersAhead);
     }
 
     @Override

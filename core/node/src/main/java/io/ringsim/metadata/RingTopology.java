@@ -91,8 +91,8 @@ public record RingTopology(
         departures = List.copyOf(departures);
     }
 
-    /** Returns the view of the ring, which has the generations of the time at which each state was recorded. */
-    public RingView view(RingView empty) {
+    /** Returns the view of the ring. Each node has the generation that it had when the log recorded its state. */
+    public RingView view(RingView emptyView) {
         var changed = Stream.concat(
                         departures.stream().map(Departure::node),
                         placements.stream().map(NodePlacement::node))
@@ -101,7 +101,7 @@ public record RingTopology(
                 .map(NodePlacement::state)
                 .sorted(Comparator.comparing(state -> state.status().isBootstrapping()))
                 .toList();
-        return empty.withAll(founders).withReplaced(changed, membersFirst);
+        return emptyView.withAll(founders).withReplaced(changed, membersFirst);
     }
 
     /** Returns the node's placement; empty for an unknown node, and for a founder that never changed its place. */
@@ -112,8 +112,11 @@ public record RingTopology(
     }
 
     /**
-     * Returns the departure of a node after the newest entry that the node knows. Such a node still has the data and the
-     * tokens from before. A node that knows of the departure of its name has started with an empty disk.
+     * Returns the departure that applies to a node, if any. A departure applies only if it is later than the newest entry
+     * that the node knows, because the node then still has its old data and tokens. If the node knows of the departure,
+     * it is a new node that has reused the name with an empty disk.
+     *
+     * @param epochOfNode the epoch of the newest entry that the node knows
      */
     public Optional<Departure> departureOf(NodeId node, long epochOfNode) {
         return departures.stream()
@@ -127,7 +130,10 @@ public record RingTopology(
         return endings.stream().filter(ending -> ending.node().equals(node)).findFirst();
     }
 
-    /** Returns a copy in which a member is ending. A process that was ending already keeps its place in the order. */
+    /**
+     * Returns a copy that records a member's shutdown. An update from the same process keeps its position in the list,
+     * whereas an announcement from a new process is appended and replaces the node's earlier one.
+     */
     public RingTopology with(Ending ending) {
         var newEndings = new ArrayList<>(endings);
         newEndings.replaceAll(earlier ->
@@ -141,9 +147,9 @@ public record RingTopology(
 
     /** Returns a copy in which the node is not ending. */
     public RingTopology withoutEnding(NodeId node) {
-        var rest =
+        var otherEndings =
                 endings.stream().filter(ending -> !ending.node().equals(node)).toList();
-        return new RingTopology(epoch, version, founders, placements, departures, rest);
+        return new RingTopology(epoch, version, founders, placements, departures, otherEndings);
     }
 
     /** Returns a copy in which a change begins, or takes a step that leaves the natural replicas as they are. */
@@ -152,11 +158,16 @@ public record RingTopology(
         newPlacements.removeIf(earlier -> earlier.node().equals(placement.node()));
         newPlacements.add(placement);
         return new RingTopology(
-                epoch, relocates(placement) ? version + 1 : version, founders, newPlacements, departures, endings);
+                epoch,
+                changesLocation(placement) ? version + 1 : version,
+                founders,
+                newPlacements,
+                departures,
+                endings);
     }
 
     /** Returns whether a member replaces its lost disk in another rack. Changes that were planned with the old rack are then stale. */
-    private boolean relocates(NodePlacement placement) {
+    private boolean changesLocation(NodePlacement placement) {
         if (placement.status() != Status.HIBERNATE) {
             return false;
         }
@@ -170,23 +181,27 @@ public record RingTopology(
     /** Returns a copy in which a node is a NORMAL member at the tokens that it was joining with or moving to. */
     public RingTopology withArrival(NodePlacement placement) {
         var state = placement.state();
-        return with(normal(placement, state.movingTo().isEmpty() ? state.tokens() : state.movingTo()))
+        return with(asNormal(placement, state.movingTo().isEmpty() ? state.tokens() : state.movingTo()))
                 .withNextVersion();
     }
 
     /** Returns a copy without the node's change, if it has one that can be aborted. */
     public RingTopology withAborted(NodeId node) {
-        return placementOf(node)
-                .filter(NodePlacement::isAbortable)
-                .map(open -> open.status().isBootstrapping()
-                        ? without(placement -> placement.node().equals(node))
-                        : with(normal(open, open.state().tokens())))
-                .orElse(this);
+        var abortable = placementOf(node).filter(NodePlacement::isAbortable);
+        if (abortable.isEmpty()) {
+            return this;
+        }
+        var change = abortable.get();
+        return change.status().isBootstrapping()
+                ? withoutPlacements(placement -> placement.node().equals(node))
+                : with(asNormal(change, change.state().tokens()));
     }
 
-    private static NodePlacement normal(NodePlacement placement, List<Token> tokens) {
+    private static NodePlacement asNormal(NodePlacement placement, List<Token> tokens) {
         return new NodePlacement(
-                placement.state().with(0, Status.NORMAL, tokens, List.of()), placement.incarnation(), false);
+                placement.state().withStatus(/* laterVersion= */ 0, Status.NORMAL, tokens, List.of()),
+                placement.incarnation(),
+                /* isSwitching= */ false);
     }
 
     /** Returns a copy without a node, and without the nodes that were still replacing it. */
@@ -196,16 +211,16 @@ public record RingTopology(
         newDepartures.removeIf(earlier -> earlier.node().equals(node));
         newDepartures.add(departure);
         return new RingTopology(epoch, version + 1, founders, placements, newDepartures, withoutEnding(node).endings)
-                .without(placement -> placement.node().equals(node)
+                .withoutPlacements(placement -> placement.node().equals(node)
                         || placement.state().replaces().contains(node));
     }
 
-    private RingTopology without(Predicate<NodePlacement> dropped) {
+    private RingTopology withoutPlacements(Predicate<NodePlacement> isDropped) {
         return new RingTopology(
                 epoch,
                 version,
                 founders,
-                placements.stream().filter(dropped.negate()).toList(),
+                placements.stream().filter(isDropped.negate()).toList(),
                 departures,
                 endings);
     }
@@ -214,38 +229,43 @@ public record RingTopology(
         return new RingTopology(epoch, version + 1, founders, placements, departures, endings);
     }
 
-    RingTopology at(long entry) {
-        return new RingTopology(entry, version, founders, placements, departures, endings);
+    RingTopology withEpoch(long newEpoch) {
+        return new RingTopology(newEpoch, version, founders, placements, departures, endings);
     }
 
     /** Describes how this topology differs from an earlier one. */
     List<String> changesSince(RingTopology earlier) {
         var changes = new ArrayList<String>();
-        placements.stream()
-                .filter(placement -> !earlier.placements.contains(placement))
-                .forEach(placement -> changes.add(placement.node() + " is " + placement.status()
-                        + (placement.isSwitching() ? ", reads switch" : "")));
-        departures.stream()
-                .filter(departure -> !earlier.departures.contains(departure))
-                .forEach(departure -> changes.add(departure.node() + " is " + departure.reason()));
-        endings.stream()
-                .filter(ending -> !earlier.endings.contains(ending))
-                .forEach(ending ->
-                        changes.add(ending.node() + (ending.hasHandedOver() ? " has handed over" : " is ending")));
-        earlier.placements.stream()
-                .filter(placement -> placementOf(placement.node()).isEmpty()
-                        && departureOf(placement.node(), earlier.epoch).isEmpty())
-                .forEach(placement -> changes.add("aborts the join of " + placement.node()));
+        for (var placement : addedSince(earlier.placements, placements)) {
+            changes.add(
+                    placement.node() + " is " + placement.status() + (placement.isSwitching() ? ", reads switch" : ""));
+        }
+        for (var departure : addedSince(earlier.departures, departures)) {
+            changes.add(departure.node() + " is " + departure.reason());
+        }
+        for (var ending : addedSince(earlier.endings, endings)) {
+            changes.add(ending.node() + (ending.hasHandedOver() ? " has handed over" : " is ending"));
+        }
+        for (var placement : earlier.placements) {
+            var node = placement.node();
+            if (placementOf(node).isEmpty() && departureOf(node, earlier.epoch).isEmpty()) {
+                changes.add("aborts the join of " + node);
+            }
+        }
         return changes;
+    }
+
+    private static <T> List<T> addedSince(List<T> earlier, List<T> current) {
+        return current.stream().filter(element -> !earlier.contains(element)).toList();
     }
 
     @Override
     public String toString() {
-        return "changing "
-                + placements.stream()
-                        .filter(placement -> placement.status() != Status.NORMAL)
-                        .map(placement -> placement.node() + " " + placement.status())
-                        .toList()
-                + ", removed " + departures.stream().map(Departure::node).toList();
+        var changing = placements.stream()
+                .filter(placement -> placement.status() != Status.NORMAL)
+                .map(placement -> placement.node() + " " + placement.status())
+                .toList();
+        return "changing " + changing + ", removed "
+                + departures.stream().map(Departure::node).toList();
     }
 }

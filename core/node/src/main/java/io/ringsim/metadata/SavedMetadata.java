@@ -12,14 +12,17 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A node's durable part of the metadata log.
+ * A node's durable part of the metadata log. Immutable.
+ *
+ * <p>The last three components concern <em>old copies</em>: data that the node still has in a range from an earlier time
+ * as a replica. An old copy may contain rows that were deleted since, so the node sets it aside when it regains the range.
  *
  * @param incarnation identifies this disk among all disks that the node has had: the node's generation when it received
  *     its first entry, or 0 for a founder
  * @param committed the newest entry that the node knows; empty until a new node has fetched one
  * @param vote the node's Paxos state for the entry after {@code committed}
  * @param suspended the ranges that the node has gained, and whose old copy it has yet to set aside
- * @param retained the old copies that the node keeps if it regains their ranges soon
+ * @param retained the ranges whose old copy is not set aside if the node regains them soon
  * @param unfilled the ranges that the node has gained, and whose data it has not received
  */
 public record SavedMetadata(
@@ -37,9 +40,9 @@ public record SavedMetadata(
      */
     public record Unfilled(KeyspaceRanges ranges, List<NodeId> sources) {
         /** Returns the part outside some ranges, or empty if there is none. */
-        public Optional<Unfilled> without(List<TokenRange> others) {
-            var rest = new KeyspaceRanges(ranges.keyspace(), TokenRange.difference(ranges.ranges(), others));
-            return rest.ranges().isEmpty() ? Optional.empty() : Optional.of(new Unfilled(rest, sources));
+        public Optional<Unfilled> without(List<TokenRange> excluded) {
+            var remainder = new KeyspaceRanges(ranges.keyspace(), TokenRange.difference(ranges.ranges(), excluded));
+            return remainder.ranges().isEmpty() ? Optional.empty() : Optional.of(new Unfilled(remainder, sources));
         }
     }
     /**
@@ -51,7 +54,7 @@ public record SavedMetadata(
     public record Retained(KeyspaceRanges ranges, long sinceSeconds, boolean isOrphaned) {
         /** The codec calls this for a record that was saved without the last field. */
         public Retained(KeyspaceRanges ranges, long sinceSeconds) {
-            this(ranges, sinceSeconds, false);
+            this(ranges, sinceSeconds, /* isOrphaned= */ false);
         }
     }
 
@@ -65,14 +68,15 @@ public record SavedMetadata(
         this(incarnation, committed, vote, suspended, retained, List.of());
     }
 
+    /** The incarnation of a founder's first disk. */
     static final int FOUNDER = 0;
 
     /** The state of an empty disk. */
-    public static final SavedMetadata NONE =
-            new SavedMetadata(-1, Optional.empty(), PaxosState.initial(), List.of(), List.of(), List.of());
+    public static final SavedMetadata NONE = new SavedMetadata(
+            /* incarnation= */ -1, Optional.empty(), PaxosState.initial(), List.of(), List.of(), List.of());
 
     /** Returns the state with which each founder starts. */
-    public static SavedMetadata founding(Founding founding, Schema configured, List<Endpoint> members) {
+    public static SavedMetadata ofFounder(Founding founding, Schema configured, List<Endpoint> members) {
         return new SavedMetadata(
                 FOUNDER,
                 Optional.of(ClusterMetadata.first(founding, configured, members)),
@@ -112,7 +116,7 @@ public record SavedMetadata(
     }
 
     /** Returns the state after the node, in the given generation, has learned a newer entry. */
-    public SavedMetadata learned(ClusterMetadata entry, int generation) {
+    public SavedMetadata withLearnedEntry(ClusterMetadata entry, int generation) {
         return new SavedMetadata(
                 committed.isEmpty() ? generation : incarnation,
                 Optional.of(entry),
@@ -122,8 +126,8 @@ public record SavedMetadata(
                 unfilled);
     }
 
-    public SavedMetadata with(PaxosState<ClusterMetadata> next) {
-        return new SavedMetadata(incarnation, committed, next, suspended, retained, unfilled);
+    public SavedMetadata withVote(PaxosState<ClusterMetadata> newVote) {
+        return new SavedMetadata(incarnation, committed, newVote, suspended, retained, unfilled);
     }
 
     public SavedMetadata withSuspended(List<KeyspaceRanges> ranges) {
@@ -144,7 +148,7 @@ public record SavedMetadata(
                 keyspace, unfilled.stream().map(Unfilled::ranges).toList());
     }
 
-    /** Returns whether the node that joins with this disk and these tokens has all its data, and serves reads. */
+    /** Returns whether the log shows that this node has finished streaming for a join with the given tokens. */
     public boolean hasStreamed(List<Token> tokens) {
         return committed.stream()
                 .flatMap(entry -> entry.topology().placements().stream())

@@ -27,14 +27,14 @@ public record Voter(NodeId node, int incarnation, Location location, String host
      */
     public static List<Voter> choose(List<Voter> candidates) {
         boolean hasOneHost = candidates.stream().map(Voter::host).distinct().count() == 1;
-        var rest = new ArrayList<>(candidates);
+        var remaining = new ArrayList<>(candidates);
         var chosen = new ArrayList<Voter>();
         var leastRepresented = Comparator.<Voter>comparingLong(voter -> voter.countInDatacenter(chosen))
                 .thenComparingLong(voter -> voter.countInRack(chosen));
-        while (!rest.isEmpty() && chosen.size() < MAX) {
-            var next = Collections.min(rest, leastRepresented);
+        while (!remaining.isEmpty() && chosen.size() < MAX) {
+            var next = Collections.min(remaining, leastRepresented);
             chosen.add(next);
-            rest.removeIf(voter -> hasOneHost ? voter.equals(next) : voter.host.equals(next.host));
+            remaining.removeIf(voter -> hasOneHost ? voter.equals(next) : voter.host.equals(next.host));
         }
         chosen.sort(Comparator.comparing(Voter::node));
         return chosen;

@@ -77,9 +77,9 @@ public final class DirectNetwork implements Network {
         }
     }
 
-    private boolean isPartitioned(NodeId one, NodeId other) {
-        var now = isolated;
-        return !now.isEmpty() && now.contains(one) != now.contains(other);
+    private boolean isPartitioned(NodeId first, NodeId second) {
+        List<NodeId> isolatedNodes = isolated; // reads the volatile field once
+        return !isolatedNodes.isEmpty() && isolatedNodes.contains(first) != isolatedNodes.contains(second);
     }
 
     /** Returns whether the node has an inbox on this network. */
@@ -88,19 +88,24 @@ public final class DirectNetwork implements Network {
         return first != null && first.node().equals(node);
     }
 
+    /** Passes a message to its inbox. Returns false if the receiver is unreachable or has no inbox. */
     @SuppressWarnings("unchecked")
     private <M extends WireMessage> boolean deliver(NodeId from, NodeId to, Channel<M> channel, M message) {
-        var inbox = isPartitioned(from, to) ? null : (@Nullable Inbox<M>) inboxes.get(new Port(to, channel.name()));
-        if (inbox != null) {
-            inbox.received(from, message);
+        if (isPartitioned(from, to)) {
+            return false;
         }
-        return inbox != null;
+        var inbox = (@Nullable Inbox<M>) inboxes.get(new Port(to, channel.name()));
+        if (inbox == null) {
+            return false;
+        }
+        inbox.onMessage(from, message);
+        return true;
     }
 
     private void notifyConnectionLost(End end) {
         var inbox = inboxes.get(new Port(end.node(), end.channel()));
         if (inbox != null) {
-            inbox.connectionLost(end.peer(), "connection reset by " + end.peer());
+            inbox.onConnectionLost(end.peer(), "connection reset by " + end.peer());
         }
     }
 }

@@ -24,8 +24,8 @@ public final class Traffic {
     private final List<Runnable> collectors = new ArrayList<>();
 
     /** Registers a task that adds externally counted traffic. The task runs before every query of the statistics. */
-    public void beforeReading(Runnable register) {
-        collectors.add(register);
+    public void addCollector(Runnable collector) {
+        collectors.add(collector);
     }
 
     /** Adds messages of one kind; {@code bytes} is their total size. */

@@ -5,12 +5,15 @@ public interface WireMessage {
     /** Returns the size on the wire in bytes, including headers. */
     long wireBytes();
 
-    /** Returns the part of {@link #wireBytes} that a simulated network has already carried as a paced transfer. */
+    /**
+     * Returns the part of {@link #wireBytes} that a simulation has already accounted for in a <em>paced transfer</em>,
+     * which models bulk data as a rate of bytes rather than as individual messages.
+     */
     default long pacedBytes() {
         return 0;
     }
 
-    /** Returns whether the latency of this message has passed within a paced transfer, so that it is delivered at once. */
+    /** Returns whether a paced transfer has already included this message's latency, so that it can be delivered at once. */
     default boolean hasArrived() {
         return false;
     }

@@ -12,10 +12,13 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** Collects the confirmations for the progress barrier of a node's operation. Runs on the node's actor. */
+/**
+ * Waits at a progress barrier: a topology change may take its next step only after enough replicas have confirmed that
+ * they serve the current epoch. Asks the replicas repeatedly, and replies to the operation. Runs on the node's actor.
+ */
 final class BarrierWait {
     private static final Duration RESEND_INTERVAL = Duration.ofSeconds(1);
-    /** The number of resends after which a barrier fails, unless a node has confirmed or is busy with an old copy. */
+    /** The number of resends without progress after which a barrier fails. */
     private static final int RESENDS_MAX = 30;
 
     enum Resend implements MetadataLog.Event {
@@ -25,12 +28,14 @@ final class BarrierWait {
     private final MetadataLog.Setup setup;
     private final NodeId self;
     /** The epoch that each node has confirmed. */
-    private final SortedMap<NodeId, Long> confirmed = new TreeMap<>();
+    private final SortedMap<NodeId, Long> confirmedEpochs = new TreeMap<>();
 
     private final TopologySource topology;
+    /** The request that is waiting, or null if there is none. */
     private MetadataRequest.@Nullable PassBarrier request;
-    private long epoch;
-    private int resends;
+
+    private long awaitedEpoch;
+    private int resendsSinceProgress;
 
     BarrierWait(MetadataLog.Setup setup, TopologySource topology) {
         this.topology = topology;
@@ -40,71 +45,85 @@ final class BarrierWait {
 
     void begin(MetadataRequest.PassBarrier next) {
         request = next;
-        epoch = setup.local().knowledge().topologyEpoch();
-        resends = 0;
-        confirmed.clear();
+        awaitedEpoch = setup.local().knowledge().topologyEpoch();
+        resendsSinceProgress = 0;
+        confirmedEpochs.clear();
         resend();
     }
 
     void resend() {
-        var open = request;
-        if (open != null) {
-            open.barrier().nodes().stream()
-                    .filter(node -> !isConfirmedBy(node))
-                    .forEach(node -> setup.send(node, new MetadataMessage.Await(epoch, open.planned())));
-            setup.timers().startSingleTimer(Resend.INSTANCE, RESEND_INTERVAL);
-            Probe.BARRIER_RESENT.reachIf(resends > 0);
-            resends++;
-            review();
+        var pending = request;
+        if (pending == null) {
+            return;
         }
+        for (var node : pending.barrier().nodes()) {
+            if (!isConfirmedBy(node)) {
+                setup.send(node, new MetadataMessage.Await(awaitedEpoch, pending.planned()));
+            }
+        }
+        setup.timers().startSingleTimer(Resend.INSTANCE, RESEND_INTERVAL);
+        Probe.BARRIER_RESENT.reachIf(resendsSinceProgress > 0);
+        resendsSinceProgress++;
+        endIfDecided();
     }
 
     void onReached(NodeId node, MetadataMessage.Reached reached) {
-        if (request != null && reached.epoch() >= epoch && !isConfirmedBy(node)) {
-            if (reached.isBusy() || confirmed.put(node, reached.epoch()) == null) {
-                resends = 0;
-            }
-            review();
+        boolean isAwaited = request != null && reached.epoch() >= awaitedEpoch && !isConfirmedBy(node);
+        if (!isAwaited) {
+            return;
         }
+        // A busy node or a first confirmation is progress, and restarts the timeout.
+        if (reached.isBusy() || !confirmedEpochs.containsKey(node)) {
+            resendsSinceProgress = 0;
+        }
+        if (!reached.isBusy()) {
+            confirmedEpochs.put(node, reached.epoch());
+        }
+        endIfDecided();
     }
 
-    /** A node that is ahead counts once this node has caught up, so that the operation does not continue with an old ring. */
+    /**
+     * Returns whether a node's confirmation counts. If the node has confirmed a later epoch, the confirmation counts
+     * only after this node has caught up, so that the operation does not continue with an old ring. A node that has not
+     * confirmed is given an epoch that the log never reaches.
+     */
     private boolean isConfirmedBy(NodeId node) {
-        return topology.hasFollowed(confirmed.getOrDefault(node, Long.MAX_VALUE));
+        return topology.hasFollowed(confirmedEpochs.getOrDefault(node, Long.MAX_VALUE));
     }
 
-    void review() {
-        var open = request;
-        if (open == null) {
+    /** Ends the barrier if it has passed, if a required node is down, or if it has timed out. */
+    void endIfDecided() {
+        var pending = request;
+        if (pending == null) {
             return;
         }
         var alive = setup.local().knowledge().alive(self);
-        var waiting = open.barrier().waitingFor(this::isConfirmedBy, alive);
+        var waiting = pending.barrier().waitingFor(this::isConfirmedBy, alive);
         var down = waiting.stream()
-                .filter(node -> open.barrier().required().contains(node))
+                .filter(node -> pending.barrier().required().contains(node))
                 .filter(alive.negate())
                 .toList();
         if (waiting.isEmpty()) {
-            end(open, new SchemaOutcome.Changed(setup.local().schema(), new TreeSet<>()));
+            end(pending, new SchemaOutcome.Changed(setup.local().schema(), new TreeSet<>()));
         } else if (!down.isEmpty()) {
             Probe.BARRIER_FAILED.reach();
             end(
-                    open,
+                    pending,
                     new SchemaOutcome.Refused("a node that must send or receive data is down: " + down
                             + ". Start it, or remove it if it will not return"));
-        } else if (resends > RESENDS_MAX) {
+        } else if (resendsSinceProgress > RESENDS_MAX) {
             end(
-                    open,
+                    pending,
                     new SchemaOutcome.Refused(
-                            waiting + " did not confirm epoch " + epoch + " of the cluster metadata within "
+                            waiting + " did not confirm epoch " + awaitedEpoch + " of the cluster metadata within "
                                     + Amounts.duration(RESEND_INTERVAL.multipliedBy(RESENDS_MAX))
                                     + ". Start or reconnect them, and check their disks"));
         }
     }
 
-    private void end(MetadataRequest.PassBarrier open, SchemaOutcome outcome) {
+    private void end(MetadataRequest.PassBarrier pending, SchemaOutcome outcome) {
         request = null;
         setup.timers().cancel(Resend.INSTANCE);
-        open.replyTo().tell(outcome);
+        pending.replyTo().tell(outcome);
     }
 }

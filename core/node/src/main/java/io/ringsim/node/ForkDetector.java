@@ -22,19 +22,21 @@ import java.util.TreeSet;
 import java.util.function.Consumer;
 
 /**
- * Finds the peers that have another history of the metadata log, and decides whether this node steps back. It runs on
- * the node's actor.
+ * Detects that the metadata log has forked, which can happen after a restore or an unsafe recovery, and decides whether
+ * this node <em>steps back</em>, that is, takes itself out of service. Runs on the node's actor.
  *
- * <p>Such a peer is <em>foreign</em>. Its entries and vote requests are ignored, and it counts as down, so that it gets no
- * requests. While there are foreign peers, the node asks its voters to confirm its history, and sends the result to those
- * peers. Only a confirmed history makes a node step back, so a minority never stops a majority.
+ * <p>A peer with another history is <em>foreign</em>. The node ignores the entries and vote requests of a foreign peer,
+ * and marks the peer down so that no client requests are sent to it. While there are foreign peers, the node asks its
+ * own voters to confirm its history, and sends the result to those peers. Only a confirmed history makes a node step
+ * back, so a minority never stops a majority.
  *
- * <p>A node steps back for a confirmed history in these cases:
+ * <p>A node steps back for a peer's confirmed history in these cases:
  *
  * <ul>
  *   <li>Its own voters do not confirm its history.
  *   <li>The other history has more voters. Voters that the rival history has removed do not count.
- *   <li>Both have as many voters, and the other has the later incarnation. The hash breaks a tie.
+ *   <li>Both have as many voters, and the other has the later {@link LogHistory#incarnation}. The newest entry breaks a
+ *       tie.
  * </ul>
  *
  * <p>If neither history is confirmed, both sides keep ignoring each other until one is. The decision is not saved: a
@@ -51,38 +53,42 @@ final class ForkDetector {
     private final NodeId self;
     private final LocalNodeState local;
     private final MetadataProposer proposer;
-    private final Consumer<Membership.Event> liveness;
-    private final SortedSet<NodeId> foreign = new TreeSet<>();
+    private final Consumer<Membership.Event> livenessListener;
+    private final SortedSet<NodeId> foreignPeers = new TreeSet<>();
 
-    /** The foreign peers that are up for the failure detector. */
-    private final Set<NodeId> hidden = new TreeSet<>();
+    /** The foreign peers that the failure detector considers up, although this class reports them as down. */
+    private final Set<NodeId> hiddenLivePeers = new TreeSet<>();
 
     /** The announcements that can be checked only after this node has caught up. */
-    private final SortedMap<NodeId, Link> unchecked = new TreeMap<>();
+    private final SortedMap<NodeId, Link> uncheckedAnnouncements = new TreeMap<>();
 
+    /** Whether the periodic confirmation of this node's history is running. */
     private boolean isComparing;
+
+    /** Whether the voters failed to confirm this node's history at the last attempt. */
     private boolean lacksMajority;
+
     private boolean hasSteppedBack;
 
     /**
      * Creates the detector.
      *
-     * @param liveness receives the events that mark a foreign peer down, and up again once it is no longer foreign
+     * @param livenessListener receives the events that mark a foreign peer down, and up again once it is no longer foreign
      */
-    ForkDetector(MetadataLog.Setup setup, MetadataProposer proposer, Consumer<Membership.Event> liveness) {
+    ForkDetector(MetadataLog.Setup setup, MetadataProposer proposer, Consumer<Membership.Event> livenessListener) {
         this.setup = setup;
         this.self = setup.settings().node();
         this.local = setup.local();
         this.proposer = proposer;
-        this.liveness = liveness;
+        this.livenessListener = livenessListener;
     }
 
-    private Optional<ClusterMetadata> newest() {
-        return local.record().metadata().committed();
+    private Optional<ClusterMetadata> newestEntry() {
+        return local.metadata().committed();
     }
 
     boolean hasForeignPeers() {
-        return !foreign.isEmpty();
+        return !foreignPeers.isEmpty();
     }
 
     /** Checks the entries that peers announce. Returns the event without the foreign peers that it marks up. */
@@ -90,14 +96,15 @@ final class ForkDetector {
         if (event instanceof Membership.EndpointsChanged changed) {
             changed.endpoints().forEach(this::onAnnounced);
         } else if (event instanceof Membership.EndpointRemoved removed) {
-            hidden.remove(removed.node());
+            hiddenLivePeers.remove(removed.node());
             forget(removed.node());
-        } else if (event instanceof Membership.PeersDown down && !hidden.isEmpty()) {
-            down.peers().forEach(hidden::remove);
+        } else if (event instanceof Membership.PeersDown down && !hiddenLivePeers.isEmpty()) {
+            down.peers().forEach(hiddenLivePeers::remove);
         } else if (event instanceof Membership.PeersUp up && (hasForeignPeers() || hasSteppedBack)) {
-            foreign.stream().filter(up.peers()::contains).forEach(hidden::add);
+            hiddenLivePeers.addAll(
+                    foreignPeers.stream().filter(up.peers()::contains).toList());
             return new Membership.PeersUp(up.peers().stream()
-                    .filter(peer -> !hasSteppedBack && !foreign.contains(peer))
+                    .filter(peer -> !hasSteppedBack && !foreignPeers.contains(peer))
                     .toList());
         }
         return event;
@@ -108,18 +115,22 @@ final class ForkDetector {
         if (epoch == 0 || endpoint.status().hasLeft()) {
             forget(endpoint.node());
         } else {
-            check(endpoint.node(), new Link(epoch, endpoint.metadataHash()));
+            checkAnnouncement(endpoint.node(), new Link(epoch, endpoint.metadataHash()));
         }
     }
 
-    /** An announcement that is too old to be checked proves nothing, because its node may have learned much since. */
-    private void check(NodeId peer, Link announced) {
-        var localEntry = newest().orElse(null);
+    /**
+     * Marks a peer foreign if the entry that it announces is missing from this node's history, and otherwise clears the
+     * mark. The check of a later entry is postponed until this node has caught up. An entry that is older than the
+     * retained history proves nothing, because the peer may have learned newer entries since.
+     */
+    private void checkAnnouncement(NodeId peer, Link announced) {
+        var localEntry = newestEntry().orElse(null);
         if (localEntry == null || announced.epoch() > localEntry.epoch()) {
-            unchecked.put(peer, announced);
+            uncheckedAnnouncements.put(peer, announced);
         } else if (localEntry.history().covers(announced.epoch())
                 && !localEntry.history().contains(announced)) {
-            unchecked.remove(peer);
+            uncheckedAnnouncements.remove(peer);
             markForeign(peer, announced);
         } else {
             forget(peer);
@@ -128,12 +139,17 @@ final class ForkDetector {
 
     /** Checks the announcements that the node has caught up with. */
     void onLearned() {
-        new TreeMap<>(unchecked).forEach(this::check);
+        new TreeMap<>(uncheckedAnnouncements).forEach(this::checkAnnouncement);
     }
 
-    /** Returns whether the log may process a message. It may not if the message belongs to another history. */
-    boolean admits(NodeId peer, MetadataMessage message) {
-        var localEntry = newest().orElse(null);
+    /**
+     * Checks a message for a fork. If the message belongs to another history, marks its sender foreign, and steps back
+     * if that history wins.
+     *
+     * @return whether the log may process the message
+     */
+    boolean checkMessage(NodeId peer, MetadataMessage message) {
+        var localEntry = newestEntry().orElse(null);
         if (localEntry == null || hasSteppedBack) {
             return !hasSteppedBack;
         }
@@ -145,46 +161,53 @@ final class ForkDetector {
             return false;
         }
         var remote = message.carriedEntry().orElse(null);
-        // The entry of a promise is not chosen yet, so it may differ from the entry that was.
+        // A promise carries a proposal, which may differ from the chosen entry without any fork.
         if (remote == null || message instanceof FromVoter || !remote.history().divergesFrom(localEntry.history())) {
             return true;
         }
         markForeign(peer, remote.history().newest());
-        if (message instanceof Diverged diverged && diverged.isConfirmed() && yields(localEntry, remote)) {
+        boolean isRemoteConfirmed = message instanceof Diverged diverged && diverged.isConfirmed();
+        if (isRemoteConfirmed && shouldStepBack(localEntry, remote)) {
             stepBack(peer, localEntry, remote);
         }
         return false;
     }
 
-    private boolean yields(ClusterMetadata localEntry, ClusterMetadata confirmed) {
+    private boolean shouldStepBack(ClusterMetadata localEntry, ClusterMetadata confirmed) {
         return lacksMajority
-                || !localEntry.hasMajority(voter -> !foreign.contains(voter))
+                || !localEntry.hasMajority(voter -> !foreignPeers.contains(voter))
                 || outranks(confirmed, localEntry);
     }
 
-    /** Orders two histories that both have a majority, which takes an unsafe recovery or different sets of voters. */
+    /**
+     * Returns whether the first history wins when both have a majority. Two majorities are possible only after an unsafe
+     * recovery, or with different sets of voters.
+     */
     private static boolean outranks(ClusterMetadata entry, ClusterMetadata other) {
-        long lead = votersKept(entry, other) - votersKept(other, entry);
-        var later = Comparator.comparing(LogHistory::incarnation).thenComparing(LogHistory::newest);
-        return lead != 0 ? lead > 0 : later.compare(entry.history(), other.history()) > 0;
+        long voterLead = countRemainingVoters(entry, other) - countRemainingVoters(other, entry);
+        var byRecency = Comparator.comparing(LogHistory::incarnation).thenComparing(LogHistory::newest);
+        return voterLead != 0 ? voterLead > 0 : byRecency.compare(entry.history(), other.history()) > 0;
     }
 
-    private static long votersKept(ClusterMetadata entry, ClusterMetadata competing) {
+    private static long countRemainingVoters(ClusterMetadata entry, ClusterMetadata competing) {
         return entry.voterNames().stream()
-                .filter(voter -> competing.topology().departureOf(voter, -1).isEmpty())
+                .filter(voter -> competing
+                        .topology()
+                        .departureOf(voter, /* epochOfNode= */ -1)
+                        .isEmpty())
                 .count();
     }
 
     private void markForeign(NodeId peer, Link remote) {
-        if (peer.equals(self) || !foreign.add(peer)) {
+        if (peer.equals(self) || !foreignPeers.add(peer)) {
             return;
         }
         setup.context()
                 .getLog()
                 .error("{} treats {} as down: its metadata entry {} belongs to another history", self, peer, remote);
         if (local.knowledge().up().contains(peer)) {
-            liveness.accept(new Membership.PeersDown(List.of(peer)));
-            hidden.add(peer);
+            livenessListener.accept(new Membership.PeersDown(List.of(peer)));
+            hiddenLivePeers.add(peer);
         }
         if (!isComparing) {
             isComparing = true;
@@ -193,30 +216,36 @@ final class ForkDetector {
     }
 
     private void forget(NodeId peer) {
-        unchecked.remove(peer);
-        if (foreign.remove(peer) && hidden.remove(peer)) {
-            liveness.accept(new Membership.PeersUp(List.of(peer)));
+        uncheckedAnnouncements.remove(peer);
+        if (foreignPeers.remove(peer) && hiddenLivePeers.remove(peer)) {
+            livenessListener.accept(new Membership.PeersUp(List.of(peer)));
         }
     }
 
-    /** Also sends to the foreign peers that are down, because a starting peer waits for the result before it serves. */
+    /**
+     * Asks the voters to confirm this node's history, and sends the result to the foreign peers. That includes the peers
+     * that are down, because a starting peer waits for the result before it serves.
+     */
     void compare() {
-        if (foreign.isEmpty() || local.mode().hasLeft()) {
+        if (foreignPeers.isEmpty() || local.mode().hasLeft()) {
             isComparing = false;
             lacksMajority = false;
             return;
         }
-        proposer.confirm(isConfirmed -> {
-            lacksMajority = !isConfirmed;
-            var diverged = new Diverged(newest().orElseThrow(), isConfirmed);
-            foreign.forEach(peer -> setup.send(peer, diverged));
-            setup.timers().startSingleTimer(Timer.COMPARE, COMPARE_INTERVAL);
-        });
+        proposer.confirm(this::onConfirmationEnded);
+    }
+
+    private void onConfirmationEnded(boolean isConfirmed) {
+        lacksMajority = !isConfirmed;
+        var diverged = new Diverged(newestEntry().orElseThrow(), isConfirmed);
+        foreignPeers.forEach(peer -> setup.send(peer, diverged));
+        setup.timers().startSingleTimer(Timer.COMPARE, COMPARE_INTERVAL);
     }
 
     private void stepBack(NodeId peer, ClusterMetadata localEntry, ClusterMetadata remote) {
         hasSteppedBack = true;
-        liveness.accept(new Membership.PeersDown(List.copyOf(local.knowledge().up())));
+        livenessListener.accept(
+                new Membership.PeersDown(List.copyOf(local.knowledge().up())));
         setup.owner()
                 .onDiverged("its cluster metadata (entry "
                         + localEntry.history().newest() + ") has another history than that of "

@@ -10,10 +10,14 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** The source of the view in the Cassandra profiles. Each gossiped status changes the view, and no entry of the log does. */
+/**
+ * The topology source of the profiles that emulate Cassandra. The node's view of the ring follows the statuses in
+ * gossip, and the entries of the metadata log do not change it.
+ */
 final class GossipedTopology implements TopologySource {
     private final LocalNodeState local;
-    private final SortedMap<NodeId, NodeId> replacing = new TreeMap<>();
+    /** The dead node that each node in BOOT_REPLACE replaces. The dead node has departed once its replacement is NORMAL. */
+    private final SortedMap<NodeId, NodeId> replacedByNode = new TreeMap<>();
 
     GossipedTopology(LocalNodeState local) {
         this.local = local;
@@ -35,15 +39,15 @@ final class GossipedTopology implements TopologySource {
     }
 
     @Override
-    public List<NodeId> unrecordedDepartures(List<Endpoint> updates) {
+    public List<NodeId> trackUnrecordedDepartures(List<Endpoint> updates) {
         var departed = new ArrayList<NodeId>();
         for (var state : updates) {
             if (state.status().hasLeft()) {
                 departed.add(state.node());
             } else if (state.status() == Status.BOOT_REPLACE) {
-                replacing.put(state.node(), state.replaces().get(0));
-            } else if (state.status() == Status.NORMAL && replacing.containsKey(state.node())) {
-                departed.add(replacing.remove(state.node()));
+                replacedByNode.put(state.node(), state.replaces().get(0));
+            } else if (state.status() == Status.NORMAL && replacedByNode.containsKey(state.node())) {
+                departed.add(replacedByNode.remove(state.node()));
             }
         }
         return departed;

@@ -8,7 +8,8 @@ import java.util.function.Consumer;
 import org.apiguardian.api.API;
 
 /**
- * One start of a node: its log, and the facts for that log that only the host or the simulation knows.
+ * The start-up log for one start of a node, with the facts that the node reports to that log but cannot find out itself.
+ * The host or the simulation supplies those facts.
  *
  * @param log receives each step of the start
  * @param cluster the cluster name; empty if the simulated membership has none
@@ -67,10 +68,10 @@ public record Launch(
                 Optional.empty(),
                 List.of(),
                 TokenOrigin.RANDOM,
-                false,
-                true,
-                "",
-                "",
-                log -> {});
+                /* isSeed= */ false,
+                /* autoBootstrap= */ true,
+                /* transport= */ "",
+                /* membership= */ "",
+                any -> {});
     }
 }

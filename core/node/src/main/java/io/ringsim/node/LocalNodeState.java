@@ -29,11 +29,11 @@ final class LocalNodeState implements ExposedState {
     private final boolean mayShareTokens;
     private final int startGeneration;
     private final ActorRef<LocalStore.Command> store;
-    private final ActorRef<? super Node.Event> watcher;
+    private final ActorRef<? super Node.Event> eventListener;
     private final List<ActorRef<? super Node.State>> watchers = new ArrayList<>();
     private final List<Runnable> observers = new ArrayList<>();
     private NodeRecord record;
-    /** Volatile, because the streamer of a host checks the ranges of each session against it. */
+    /** Volatile, because a host's streamer reads this field on another thread to validate the ranges of a session. */
     private volatile RingKnowledge knowledge;
 
     private Mode mode = Mode.STARTING;
@@ -46,7 +46,7 @@ final class LocalNodeState implements ExposedState {
             NodeSettings settings,
             NodeRecord record,
             ActorRef<LocalStore.Command> store,
-            ActorRef<? super Node.Event> watcher) {
+            ActorRef<? super Node.Event> eventListener) {
         this.node = settings.node();
         this.record = record;
         this.mayShareTokens = !settings.operations().rules().has(Improvement.DISTINCT_TOKENS);
@@ -54,10 +54,10 @@ final class LocalNodeState implements ExposedState {
         this.startGeneration = record.generation();
         this.schema = record.metadata().schema().orElseGet(settings::configuredSchema);
         this.schemaVersion = schema.version();
-        this.knowledge = RingKnowledge.alone(settings.emptyView().withAll(record.peers()))
+        this.knowledge = RingKnowledge.initial(settings.emptyView().withAll(record.peers()))
                 .withKeyspaces(keyspacesOf(schema));
         this.store = store;
-        this.watcher = watcher;
+        this.eventListener = eventListener;
     }
 
     Mode mode() {
@@ -68,7 +68,15 @@ final class LocalNodeState implements ExposedState {
         return record;
     }
 
-    /** Returns the generation that identifies this process in the metadata log. Gossip may continue in a higher one. */
+    /** Returns the node's part of the metadata log as it is in memory, which may be ahead of the disk. */
+    SavedMetadata metadata() {
+        return record.metadata();
+    }
+
+    /**
+     * Returns the generation with which this process started, and which identifies it in the metadata log. Gossip may
+     * have raised the generation in {@link #record()} since.
+     */
     int startGeneration() {
         return startGeneration;
     }
@@ -96,8 +104,8 @@ final class LocalNodeState implements ExposedState {
         subscriber.tell(state());
     }
 
-    void unwatch(ActorRef<?> ended) {
-        watchers.removeIf(watcher -> watcher.path().equals(ended.path()));
+    void unwatch(ActorRef<?> subscriber) {
+        watchers.removeIf(watcher -> watcher.path().equals(subscriber.path()));
     }
 
     void notifyWatchers() {
@@ -105,21 +113,20 @@ final class LocalNodeState implements ExposedState {
         observers.forEach(Runnable::run);
     }
 
-    /** Changes the mode. Returns false if the node is already in that mode. */
-    boolean become(Mode next) {
-        if (mode == next) {
-            return false;
-        }
+    /** Changes the mode, and notifies the subscribers. */
+    void become(Mode next) {
         mode = next;
-        watcher.tell(new Node.ModeChanged(node, next));
+        eventListener.tell(new Node.ModeChanged(node, next));
         notifyWatchers();
-        return true;
     }
 
-    void save(Operation.PersistState request, boolean setsStage) {
-        if (setsStage) {
-            record = record.with(request.stage()).withTokens(request.tokens());
-        }
+    /** Adopts the stage and tokens of an operation in memory. The next write of the saved state includes them. */
+    void setStageAndTokens(Operation.PersistState request) {
+        record = record.with(request.stage()).withTokens(request.tokens());
+    }
+
+    /** Writes the saved state with the ranges that an operation has streamed. */
+    void saveProgress(Operation.PersistState request) {
         if (forgetsStreamedRanges || !request.done().isEmpty()) {
             record = record.withDone(request.done());
         }
@@ -139,7 +146,7 @@ final class LocalNodeState implements ExposedState {
      * Saves the ring members when they change. After a restart, the node must count the members that are still down, or
      * it would mistake part of the ring for the whole ring.
      */
-    void saveMembers(RingView before) {
+    void maybeSaveMembers(RingView before) {
         var view = knowledge.view();
         if (!view.ring().equals(before.ring()) && !mode.hasLeft()) {
             save(record.withPeers(view.members()));
@@ -156,7 +163,7 @@ final class LocalNodeState implements ExposedState {
     }
 
     /** Switches to another schema, and recomputes which peers disagree with it. */
-    void serve(Schema next) {
+    void useSchema(Schema next) {
         var version = next.version();
         knowledge =
                 knowledge.afterLocalSchemaChange(node, schemaVersion, version).withKeyspaces(keyspacesOf(next));
@@ -169,7 +176,7 @@ final class LocalNodeState implements ExposedState {
     }
 
     /** Replaces the node's metadata in memory. The next write of the saved state includes it. */
-    void set(SavedMetadata metadata) {
+    void setMetadata(SavedMetadata metadata) {
         record = record.with(metadata);
     }
 
@@ -186,23 +193,22 @@ final class LocalNodeState implements ExposedState {
         if (!update.node().equals(node) || mode.hasLeft()) {
             return Optional.empty();
         }
-        boolean isEarlier = update.generation() < record.generation();
+        boolean isFromEarlierGeneration = update.generation() < record.generation();
         boolean wasMember = mode == Mode.STARTING && record.isMember();
-        boolean applies = !isEarlier || (update.status().isRemoval() && wasMember);
+        boolean applies = !isFromEarlierGeneration || (update.status().isRemoval() && wasMember);
         return applies ? Optional.of(Mode.of(update.status())) : Optional.empty();
     }
 
     /**
-     * Makes the node a member of its own view when it announces NORMAL, even if another node got the same tokens first.
-     * {@code StorageService#setTokens} does so too, although the peers ignore the node (CASSANDRA-16364).
+     * Adds the node to its own view of the ring when it announces NORMAL, even if another node already owns the same
+     * tokens. Cassandra's {@code StorageService#setTokens} behaves the same way, although the peers ignore such a node
+     * (CASSANDRA-16364).
      */
-    void claimOwnTokens(Endpoint update) {
+    void maybeClaimOwnTokens(Endpoint update) {
         var view = knowledge.view();
-        boolean isOwn = update.node().equals(node) && update.generation() >= record.generation();
-        if (isOwn
-                && update.status() == Status.NORMAL
-                && mayShareTokens
-                && !view.ring().isMember(node)) {
+        boolean isAboutThisProcess = update.node().equals(node) && update.generation() >= record.generation();
+        boolean announcesNormal = isAboutThisProcess && update.status() == Status.NORMAL;
+        if (announcesNormal && mayShareTokens && !view.ring().isMember(node)) {
             var rivals = view.ring().nodes().stream()
                     .filter(member -> update.tokens().containsAll(view.ring().tokensOf(member)))
                     .toList();

@@ -9,18 +9,11 @@ import akka.actor.typed.javadsl.TimerScheduler;
 import io.ringsim.metadata.ClusterMetadata;
 import io.ringsim.metadata.LogHistory;
 import io.ringsim.metadata.MetadataMessage;
-import io.ringsim.metadata.MetadataMessage.Accept;
 import io.ringsim.metadata.MetadataMessage.Agreed;
 import io.ringsim.metadata.MetadataMessage.Applied;
 import io.ringsim.metadata.MetadataMessage.Commit;
-import io.ringsim.metadata.MetadataMessage.Confirm;
-import io.ringsim.metadata.MetadataMessage.Confirmed;
 import io.ringsim.metadata.MetadataMessage.Fetch;
 import io.ringsim.metadata.MetadataMessage.FromVoter;
-import io.ringsim.metadata.MetadataMessage.Prepare;
-import io.ringsim.metadata.MetadataMessage.Promise;
-import io.ringsim.metadata.MetadataMessage.Propose;
-import io.ringsim.metadata.MetadataMessage.Reject;
 import io.ringsim.metadata.MetadataMessage.ToVoter;
 import io.ringsim.metadata.MetadataRequest;
 import io.ringsim.metadata.MetadataStep;
@@ -29,10 +22,8 @@ import io.ringsim.metadata.SavedMetadata;
 import io.ringsim.metadata.Voter;
 import io.ringsim.network.Inbox;
 import io.ringsim.network.Network;
-import io.ringsim.paxos.PaxosState;
 import io.ringsim.probe.Assertion;
 import io.ringsim.probe.Probe;
-import io.ringsim.ring.Endpoint;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.RingView;
 import io.ringsim.ring.movement.MissingData;
@@ -43,27 +34,31 @@ import io.ringsim.spi.Maintenance;
 import io.ringsim.spi.Membership;
 import io.ringsim.spi.Snapshots;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A node's replica of the metadata log. It votes, learns chosen entries, catches up with peers, and applies each entry to
- * the node. It runs on the node's actor, which is the only writer of the saved state.
+ * A node's replica of the metadata log. Saves each chosen entry and applies it to the node. Runs on the node's actor,
+ * which is the only writer of the saved state.
  *
- * <p>An entry passes through three stages. It is <em>learned</em> when this node knows that it was chosen, <em>saved</em>
- * when it is fsynced, and <em>served</em> when the store has its tables. The node announces the epoch that it serves, and
- * fetches the newest entry from any peer that announces a later one. A vote is sent only after it is fsynced.
+ * <p>An entry passes through three stages:
  *
- * <p>In a ring of more than 100 members, a NORMAL node that is no voter announces only the epochs that change the
- * schema, because each announcement goes to all nodes. A voter that cannot fsync its vote abstains with the disk's
- * error, which the proposer reports if the change fails.
+ * <ol>
+ *   <li>It is <em>learned</em> when this node knows that the voters have chosen it.
+ *   <li>It is <em>saved</em> when the store has fsynced it.
+ *   <li>It is <em>served</em> when the store has created and dropped its tables. The node then announces the entry's
+ *       epoch in gossip, and acknowledges it to the peers that wait for it.
+ * </ol>
+ *
+ * <p>A starting node does not take its place in the ring until it serves the newest entry that it has heard of: see
+ * {@link #onMembership}.
+ *
+ * <p>The other roles of the protocol have their own classes, to which this class dispatches messages and timers. The
+ * main ones are the {@link MetadataProposer}, the {@link MetadataAcceptor} and the {@link MetadataFetcher}.
  */
 final class MetadataLog {
-    private static final Duration FETCH_INTERVAL = Duration.ofSeconds(1);
     private static final Duration STORE_RETRY_DELAY = Duration.ofSeconds(5);
 
     /** How long a starting node tries to catch up before it continues, because the peers that are ahead may be down. */
@@ -78,11 +73,10 @@ final class MetadataLog {
 
     private record TablesDefined(LocalStore.ApplyOutcome outcome) implements Event {}
 
-    private record Vote(NodeId proposer, FromVoter answer) {}
-
     record Requested(MetadataRequest request) implements Event {}
 
-    private enum Timer implements Event {
+    /** The events without content. All are timers except {@code CONNECTION_LOST}, which comes from the network. */
+    enum Timer implements Event {
         CONNECTION_LOST,
         FETCH,
         STORE_RETRY,
@@ -95,23 +89,27 @@ final class MetadataLog {
         void serve(Schema schema, LogHistory.Link entry);
 
         /** Makes the coordinator and the node's subscribers use a schema whose tables the store may lack. */
-        void use(Schema schema);
+        void useSchema(Schema schema);
 
+        /** Applies a membership event, which the log may have filtered, delayed or generated itself. */
         void onMembership(Membership.Event event);
 
+        /** Records that the nodes have the same schema as this node, before gossip reports it. */
         void onSchemaAgreement(List<NodeId> nodes);
 
         /** Takes the node out of service, because the ring has removed it. */
         void onRemoved();
 
+        /** Saves and announces that the node has left the ring, because the log has completed its decommission. */
         void onDecommissioned();
 
         /** Takes the node out of service until it restarts, because the ring continues another history or a newer format. */
         void onDiverged(String reason);
 
+        /** Reports a step of the log to the simulator's checks. */
         void onStep(MetadataStep step, SavedMetadata state);
 
-        /** Makes the rest of the node use a new topology, which the node's knowledge already has. */
+        /** Passes a new view of the ring, already stored in {@link LocalNodeState}, to the rest of the node. */
         void onTopology(RingView before);
 
         /** Changes the node's mode, and announces it. */
@@ -140,67 +138,73 @@ final class MetadataLog {
         }
 
         Voter asVoter() {
-            return new Voter(
-                    settings.node(), local.record().metadata().incarnation(), settings.location(), settings.host());
+            return new Voter(settings.node(), local.metadata().incarnation(), settings.location(), settings.host());
         }
     }
 
     private final Setup setup;
     private final NodeId self;
     private final LocalNodeState local;
-    private final PaxosState<ClusterMetadata> loadedVote;
+    private final MetadataAcceptor acceptor;
+    private final MetadataFetcher fetcher;
+    private final EntryPushes pushes;
     private final MetadataProposer proposer;
+    private final MetadataRequestHandler requestHandler;
     private final MembershipRecords records;
     private final TopologySource topology;
-    private final RegainedRanges regained;
+    private final RegainedRanges regainedRanges;
     private final BarrierWait barrier;
     private final ForkDetector forks;
 
-    /** The epoch of each peer that has announced a later one than this node has learned. */
-    private final SortedMap<NodeId, Long> ahead = new TreeMap<>();
-
     /** The latest request of each proposer that is ahead, to be answered after catching up. */
-    private final SortedMap<NodeId, ToVoter> postponed = new TreeMap<>();
+    private final SortedMap<NodeId, ToVoter> postponedRequests = new TreeMap<>();
 
     /** The epoch that each peer waits for this node to serve. */
-    private final SortedMap<NodeId, Long> unacknowledged = new TreeMap<>();
+    private final SortedMap<NodeId, Long> unacknowledgedCommits = new TreeMap<>();
 
     /** The epoch that each peer's progress barrier waits for. */
-    private final SortedMap<NodeId, Long> awaited = new TreeMap<>();
-    /** The votes that wait for the next write of the saved state, and those that wait for the running write. */
-    private List<Vote> unsavedVotes = new ArrayList<>();
+    private final SortedMap<NodeId, Long> awaitedEpochs = new TreeMap<>();
+    /** The state that the store is writing, or null if no write is running. */
+    private @Nullable SavedMetadata stateBeingSaved;
 
-    private List<Vote> savingVotes = List.of();
-    private @Nullable SavedMetadata saving;
-    private @Nullable ClusterMetadata defining;
-    private SavedMetadata saved;
+    /** The entry whose tables the store is creating and dropping, or null if the store is doing neither. */
+    private @Nullable ClusterMetadata entryBeingDefined;
+
+    /** The last state that was fsynced. It lags behind {@link #state()}. */
+    private SavedMetadata savedState;
+
     private long servedEpoch;
 
     /** The schema whose tables the store has. */
-    private Schema defined;
+    private Schema storeSchema;
 
-    /** The epoch of the latest schema that the node has used without having served it. */
-    private long unservedEpoch;
+    /**
+     * The epoch of the latest schema that the node began to use early, because the store was failing; 0 if there is
+     * none. Serving an older entry afterwards must not take the node back to that entry's schema.
+     */
+    private long earlySchemaEpoch;
 
+    /** Whether {@link Membership.DiscoveryCompleted} has arrived, and is held back until the node has caught up. */
     private boolean isDiscoveryHeld;
-    private int fetches;
 
     MetadataLog(Setup setup) {
         this.setup = setup;
         this.self = setup.settings().node();
         this.local = setup.local();
-        this.saved = local.record().metadata();
-        this.servedEpoch = saved.epoch();
-        this.defined = local.schema();
-        this.loadedVote = saved.vote();
-        this.regained = new RegainedRanges(setup);
-        this.topology = TopologySource.of(setup, regained);
-        this.proposer = new MetadataProposer(setup, topology, this::learn);
+        this.savedState = local.metadata();
+        this.servedEpoch = savedState.epoch();
+        this.storeSchema = local.schema();
+        this.fetcher = new MetadataFetcher(setup);
+        this.regainedRanges = new RegainedRanges(setup);
+        this.topology = TopologySource.of(setup, regainedRanges);
+        this.pushes = new EntryPushes(setup);
+        this.proposer = new MetadataProposer(setup, pushes, this::learn);
+        this.requestHandler = new MetadataRequestHandler(setup, topology, proposer);
         this.records = new MembershipRecords(setup, topology, proposer);
         this.barrier = new BarrierWait(setup, topology);
         this.forks = new ForkDetector(setup, proposer, this::onMembership);
-        Probe.VOTE_RESTORED.reachIf(loadedVote.promised().isPresent());
-        setup.owner().onStep(MetadataStep.LOADED, saved);
+        this.acceptor = new MetadataAcceptor(setup, this::maybeSave, records::scheduleProposalIfNeeded);
+        setup.owner().onStep(MetadataStep.LOADED, savedState);
         setup.network()
                 .attach(
                         self,
@@ -209,8 +213,9 @@ final class MetadataLog {
                                 setup.context().getSelf(), FromPeer::new, (peer, reason) -> Timer.CONNECTION_LOST));
     }
 
+    /** Returns the state in memory, which has the newest learned entry. */
     private SavedMetadata state() {
-        return local.record().metadata();
+        return local.metadata();
     }
 
     TopologySource topology() {
@@ -224,53 +229,58 @@ final class MetadataLog {
             onRequest(requested.request());
         } else if (event instanceof Saved written) {
             onSaved(written.result());
-        } else if (event instanceof TablesDefined defined) {
-            onTablesDefined(defined.outcome());
+        } else if (event instanceof TablesDefined reply) {
+            onTablesDefined(reply.outcome());
         } else if (event instanceof MetadataProposer.Timer timer) {
             proposer.on(timer);
         } else if (event instanceof MetadataProposer.PushTimedOut push) {
-            proposer.on(push);
+            pushes.onTimeout(push);
         } else if (event == MembershipRecords.Timer.PROPOSE) {
             records.propose();
         } else if (event instanceof MembershipRecords.JoinerTimedOut timedOut) {
-            records.on(timedOut);
+            records.onJoinerTimedOut(timedOut);
         } else if (event instanceof TopologyFollower.GossipOverdue overdue) {
-            topology.on(overdue);
+            topology.onGossipOverdue(overdue);
         } else if (event instanceof RegainedRanges.Event task) {
-            regained.on(task);
-            proceed();
+            regainedRanges.on(task);
+            saveAndApplyChanges();
         } else if (event == BarrierWait.Resend.INSTANCE) {
             barrier.resend();
         } else if (event == ForkDetector.Timer.COMPARE) {
             forks.compare();
         } else if (event == Timer.FETCH) {
-            fetch();
+            fetcher.fetchFromPeersAhead();
         } else if (event == Timer.STORE_RETRY) {
-            save();
-            serve();
+            maybeSave();
+            applyEntries();
         } else if (event == Timer.CATCH_UP_TIMED_OUT) {
-            releaseDiscovery();
+            maybeReleaseDiscovery();
         } // A lost connection needs no action, because every request is repeated.
     }
 
     private void onRequest(MetadataRequest request) {
         if (request instanceof MetadataRequest.PassBarrier pass) {
             barrier.begin(pass);
-        } else if (!(request instanceof MetadataRequest.Recover)) {
-            proposer.submit(request);
-        } else if (state().committed().isEmpty()
-                || ahead.keySet().stream().anyMatch(local.knowledge().alive(self))) {
-            request.replyTo()
-                    .tell(new SchemaOutcome.Refused(self + " does not have the newest metadata yet; try again"));
+        } else if (request instanceof MetadataRequest.Recover) {
+            recoverWithoutMajority(request);
         } else {
-            var recovered = state().committed().get().recoveredBy(setup.asVoter(), proposer.newChangeId());
-            setup.context().getLog().warn("{} recovers the cluster metadata without a majority: {}", self, recovered);
-            proposer.publish(recovered, request.replyTo());
+            requestHandler.submit(request);
         }
     }
 
+    private void recoverWithoutMajority(MetadataRequest request) {
+        if (state().committed().isEmpty() || fetcher.isLivePeerAhead()) {
+            request.replyTo()
+                    .tell(new SchemaOutcome.Refused(self + " does not have the newest metadata yet; try again"));
+            return;
+        }
+        var recovered = state().committed().get().recoveryEntry(setup.asVoter(), proposer.newChangeId());
+        setup.context().getLog().warn("{} recovers the cluster metadata without a majority: {}", self, recovered);
+        requestHandler.publish(recovered, request.replyTo());
+    }
+
     private void onMessage(NodeId peer, MetadataMessage message) {
-        if (!forks.admits(peer, message)) {
+        if (!forks.checkMessage(peer, message)) {
             return;
         }
         if (message instanceof ToVoter request) {
@@ -284,14 +294,14 @@ final class MetadataLog {
         } else if (message instanceof MetadataMessage.Reached reached) {
             onReached(peer, reached);
         } else if (message instanceof MetadataMessage.Filled filled) {
-            regained.onFilled(filled);
-            save();
+            regainedRanges.onFilled(filled);
+            maybeSave();
         } else if (message instanceof MetadataMessage.Restored restored) {
-            regained.onRestoredBy(peer, restored.ranges());
+            regainedRanges.onRestoredBy(peer, restored.ranges());
             setup.owner().onOldCopyServed(restored.asMissingOn(peer));
-            save();
+            maybeSave();
         } else if (message instanceof Applied applied) {
-            proposer.onApplied(peer, applied.epoch());
+            pushes.onApplied(peer, applied.epoch());
         } else if (message instanceof Agreed agreed) {
             if (agreed.version().equals(local.schemaVersion())) {
                 setup.owner().onSchemaAgreement(agreed.nodes());
@@ -306,8 +316,8 @@ final class MetadataLog {
     private void onCommit(NodeId peer, Commit commit) {
         learn(commit.entry());
         if (commit.acknowledge()) {
-            unacknowledged.merge(peer, commit.entry().epoch(), Math::max);
-            acknowledge();
+            unacknowledgedCommits.merge(peer, commit.entry().epoch(), Math::max);
+            maybeAcknowledge();
         }
     }
 
@@ -320,258 +330,258 @@ final class MetadataLog {
     }
 
     private void onAwait(NodeId peer, MetadataMessage.Await await) {
-        if (awaited.put(peer, await.epoch()) == null) {
-            await.planned().ifPresent(regained::prepareFor);
+        if (awaitedEpochs.put(peer, await.epoch()) == null) {
+            await.planned().ifPresent(regainedRanges::prepareFor);
         }
         if (await.epoch() > state().epoch()) {
             fetchFrom(peer);
         }
-        acknowledge();
+        maybeAcknowledge();
     }
 
-    private void sendIfLater(NodeId peer, long theirEpoch) {
+    private void sendIfLater(NodeId peer, long peerEpoch) {
         state().committed()
-                .filter(entry -> entry.epoch() > theirEpoch)
+                .filter(entry -> entry.epoch() > peerEpoch)
                 .ifPresent(entry -> setup.send(peer, new MetadataMessage.Fetched(entry)));
     }
 
+    /** Votes if both nodes have the same newest entry. Otherwise, first catches up the node that is behind. */
     private void onVoteRequest(NodeId proposer, ToVoter request) {
         if (request.epoch() < state().epoch()) {
             sendIfLater(proposer, request.epoch());
         } else if (request.epoch() > state().epoch()) {
             Probe.VOTE_POSTPONED.reach();
-            postponed.put(proposer, request);
+            postponedRequests.put(proposer, request);
             fetchFrom(proposer);
         } else if (state().isVoter(self)) {
-            vote(proposer, request, state().vote());
+            acceptor.vote(proposer, request);
         }
     }
 
-    private void vote(NodeId proposer, ToVoter request, PaxosState<ClusterMetadata> vote) {
-        if (request instanceof Confirm confirm) {
-            if (vote.accepted().isEmpty()) {
-                setup.send(proposer, new Confirmed(confirm.ballot()));
-            }
-            return;
-        }
-        var ballot = request instanceof Propose propose ? propose.proposal().ballot() : ((Prepare) request).ballot();
-        Probe.VOTE_REPEATED.reachIf(vote.promised().isPresent() && vote.equals(loadedVote));
-        if (!vote.allows(ballot)) {
-            Probe.BALLOT_REJECTED.reach();
-            setup.send(proposer, new Reject(ballot, vote.promised().orElseThrow()));
-        } else if (request instanceof Propose propose) {
-            saveVote(vote.accept(propose.proposal()), proposer, new Accept(ballot));
-            records.review();
-        } else {
-            saveVote(vote.promise(ballot), proposer, new Promise(ballot, vote.accepted()));
-        }
-    }
-
-    private void saveVote(PaxosState<ClusterMetadata> vote, NodeId proposer, FromVoter answer) {
-        var before = state().vote();
-        boolean isHighest = vote.promised().equals(Optional.of(answer.ballot()))
-                && before.promised().orElse(answer.ballot()).compareTo(answer.ballot()) <= 0;
-        boolean hidesNothing = !(answer instanceof Promise promise)
-                || (promise.accepted().equals(before.accepted())
-                        && vote.accepted().equals(before.accepted()));
-        if (!Assertion.VOTES_RESPECT_BALLOTS.check(isHighest && hidesNothing, "%s after %s", answer, before)) {
-            setup.send(proposer, new MetadataMessage.Abstain(answer.ballot(), "internal error; see its log"));
-            return;
-        }
-        local.set(state().with(vote));
-        unsavedVotes.add(new Vote(proposer, answer));
-        Probe.VOTE_CAST.reach();
-        save();
-    }
-
-    /** Adopts a chosen entry if it is newer. The node's stage and its gained ranges are saved no later than the entry. */
+    /** Adopts a chosen entry, unless it is not newer, belongs to another history or has an unsupported format. */
     private void learn(ClusterMetadata entry) {
+        if (entry.epoch() <= state().epoch() || !checkExtendsHistory(entry)) {
+            return;
+        }
+        if (entry.format().agreed() <= RingFormat.supported()) {
+            adopt(entry);
+            resumeWorkAfterLearning();
+        } else if (local.mode() != Mode.DRAINED) {
+            setup.owner().onDiverged(RingFormat.refusalMessage(entry.format().agreed(), RingFormat.supported()));
+        }
+    }
+
+    /** Returns whether the entry extends this node's history, and reports a failed assertion if it does not. */
+    private boolean checkExtendsHistory(ClusterMetadata entry) {
+        var localEntry = state().committed().orElse(entry);
+        return Assertion.FOREIGN_ENTRIES_ARE_IGNORED.check(
+                entry.history().contains(localEntry.history().newest()), "%s does not extend %s", entry, localEntry);
+    }
+
+    /** Makes the entry the newest one in memory, and starts to apply and save it. */
+    private void adopt(ClusterMetadata entry) {
         var before = state();
-
-        if (entry.epoch() <= before.epoch()) {
-            return;
-        }
-        var localEntry = before.committed().orElse(entry);
-        if (!Assertion.FOREIGN_ENTRIES_ARE_IGNORED.check(
-                entry.history().contains(localEntry.history().newest()), "%s does not extend %s", entry, localEntry)) {
-            return;
-        }
-        if (entry.format().agreed() > RingFormat.supported()) {
-            if (local.mode() != Mode.DRAINED) {
-                setup.owner().onDiverged(RingFormat.refusal(entry.format().agreed(), RingFormat.supported()));
-            }
-            return;
-        }
-
         Probe.EPOCHS_SKIPPED.reachIf(before.epoch() > 0 && entry.epoch() > before.epoch() + 1);
         Probe.VOTERS_CHANGED.reachIf(before.committed().isPresent()
                 && !before.committed().get().voters().equals(entry.voters()));
+
+        // The node's stage and gained ranges must reach the disk no later than the entry that changes them, or a
+        // restart would find them out of date. The topology source therefore updates both before the write starts.
         topology.beforeLearning(entry);
-        local.set(before.learned(entry, local.record().generation()));
+        local.setMetadata(before.withLearnedEntry(entry, local.record().generation()));
         Probe.ENTRY_LEARNED.reach();
         setup.owner().onStep(MetadataStep.LEARNED, state());
-        before.committed().ifPresent(last -> topology.onLearned(last, entry));
-        serve();
-        ahead.values().removeIf(epoch -> epoch <= entry.epoch());
-        save();
-        var requests = new TreeMap<>(postponed);
-        postponed.clear();
-        requests.forEach(this::onMessage);
-        proposer.onLearned();
-        forks.onLearned();
-        records.review();
+        before.committed().ifPresent(previous -> topology.onLearned(previous, entry));
+
+        applyEntries();
+        fetcher.onLearned(entry.epoch());
+        maybeSave();
     }
 
-    /** Writes the saved state, unless a write is running. Changes during a write share the next one. */
-    private void save() {
-        boolean isChanged = saved.epoch() < state().epoch()
-                || !saved.suspended().equals(state().suspended())
-                || !saved.unfilled().equals(state().unfilled());
-        if (saving == null && (!unsavedVotes.isEmpty() || isChanged)) {
-            saving = state();
-            savingVotes = unsavedVotes;
-            unsavedVotes = new ArrayList<>();
+    /** Resumes the parts of the protocol that were waiting for a newer entry. */
+    private void resumeWorkAfterLearning() {
+        answerPostponedRequests();
+        proposer.onLearned();
+        forks.onLearned();
+        records.scheduleProposalIfNeeded();
+    }
+
+    /** Handles the postponed requests again. Uses a copy, because a request that is still ahead is postponed again. */
+    private void answerPostponedRequests() {
+        var requests = new TreeMap<>(postponedRequests);
+        postponedRequests.clear();
+        requests.forEach(this::onMessage);
+    }
+
+    /** Starts a write if the state has unsaved changes and no write is running. Later changes share the next write. */
+    private void maybeSave() {
+        boolean isChanged = savedState.epoch() < state().epoch()
+                || !savedState.suspended().equals(state().suspended())
+                || !savedState.unfilled().equals(state().unfilled());
+        boolean needsWrite = isChanged || acceptor.hasUnsavedVotes();
+        if (stateBeingSaved == null && needsWrite) {
+            stateBeingSaved = state();
+            acceptor.onSaveStarted();
             var replyTo = setup.context().messageAdapter(Maintenance.Result.class, Saved::new);
             setup.store().tell(new Maintenance.SaveRecordAndReply(local.record(), replyTo));
         }
     }
 
     private void onSaved(Maintenance.Result result) {
-        var written = requireNonNull(saving);
-        saving = null;
+        var written = requireNonNull(stateBeingSaved);
+        stateBeingSaved = null;
         if (result instanceof Maintenance.Failed failed) {
             Probe.METADATA_SAVE_FAILED.reach();
-            savingVotes.forEach(vote -> setup.send(
-                    vote.proposer(), new MetadataMessage.Abstain(vote.answer().ballot(), failed.reason())));
-            retryLater("save", failed.reason());
+            acceptor.onSaveFailed(failed.reason());
+            onStoreFailed("save", failed.reason());
             return;
         }
-        saved = written;
-        setup.owner().onStep(MetadataStep.SAVED, saved);
-        savingVotes.forEach(vote -> setup.send(vote.proposer(), vote.answer()));
-        Probe.VOTE_SENT.reachIf(!savingVotes.isEmpty());
-        proceed();
+        savedState = written;
+        setup.owner().onStep(MetadataStep.SAVED, savedState);
+        acceptor.onSaveCompleted();
+        saveAndApplyChanges();
     }
 
-    /** Continues after a write, or a task for regained ranges. */
-    private void proceed() {
-        save();
-        if (saving == null) {
-            regained.onSaved(saved);
+    /** Takes all steps that became possible when the store finished a write, or when {@link RegainedRanges} progressed. */
+    private void saveAndApplyChanges() {
+        maybeSave();
+        boolean isFullySaved = stateBeingSaved == null;
+        if (isFullySaved) {
+            regainedRanges.onSaved(savedState);
         }
-        serve();
-        acknowledge();
+        applyEntries();
+        maybeAcknowledge();
         if (!isBehind()) {
-            releaseDiscovery();
+            maybeReleaseDiscovery();
         }
     }
 
-    private void retryLater(String action, String reason) {
-        if (!setup.timers().isTimerActive(Timer.STORE_RETRY)) {
+    /** Handles a failure of the store: schedules a retry, and uses the newest entry in the meantime. */
+    private void onStoreFailed(String action, String reason) {
+        if (!isStoreFailing()) {
             setup.context().getLog().warn("{} cannot {} the cluster metadata, retrying: {}", self, action, reason);
             setup.timers().startSingleTimer(Timer.STORE_RETRY, STORE_RETRY_DELAY);
         }
         setup.owner().onStep(MetadataStep.FAILED, state());
-        useNewest();
-    }
-
-    /**
-     * Uses the newest entry before it is saved, as far as possible, so that a node with a failing disk can still coordinate
-     * requests. A topology is used at once. A schema is used once the store has failed: the old one would return the rows
-     * of truncated tables, and grant revoked permissions. The store rejects the requests for tables that it lacks.
-     */
-    private void useNewest() {
-        var newest = state().committed().orElse(null);
-        if (newest == null || regained.isPausing()) {
-            return;
-        }
-        if (setup.timers().isTimerActive(Timer.STORE_RETRY) && !newest.schema().equals(local.schema())) {
-            unservedEpoch = newest.epoch();
-            setup.owner().use(newest.schema());
-        }
-        if (newest.schema().equals(local.schema())) {
-            follow(newest);
+        if (!regainedRanges.isPausing()) {
+            state().committed().ifPresent(this::useLearnedEntry);
         }
     }
 
+    /** Returns whether the store has failed, and the retry is still pending. */
+    private boolean isStoreFailing() {
+        return setup.timers().isTimerActive(Timer.STORE_RETRY);
+    }
+
     /**
-     * Applies the saved entry to the store. Only a saved entry may create tables, or a restart would lose their rows.
+     * Applies the newest learned entry to the node, and the newest saved entry to the store. Both wait while {@link
+     * RegainedRanges} asks for a pause.
      */
-    private void serve() {
-        if (regained.isPausing()) {
+    private void applyEntries() {
+        if (!regainedRanges.isPausing()) {
+            state().committed().ifPresent(this::useLearnedEntry);
+            maybeServeSavedEntry();
+        }
+    }
+
+    /**
+     * Uses as much of an entry as possible before it is served, so that a node with a failing disk can still coordinate
+     * requests.
+     *
+     * <p>A new schema is used early only while the store is failing, because the old schema would then keep returning
+     * the rows of truncated tables and granting revoked permissions. The store rejects requests for tables that it
+     * lacks. The topology is used as soon as the node uses the entry's schema.
+     */
+    private void useLearnedEntry(ClusterMetadata entry) {
+        if (isStoreFailing() && !entry.schema().equals(local.schema())) {
+            earlySchemaEpoch = entry.epoch();
+            setup.owner().useSchema(entry.schema());
+        }
+        if (entry.schema().equals(local.schema())) {
+            useTopology(entry);
+        }
+    }
+
+    /**
+     * Starts to serve the newest saved entry, unless it is already served or the store is still busy with an earlier
+     * one. Only a saved entry may create tables, because a restart would otherwise lose their rows.
+     */
+    private void maybeServeSavedEntry() {
+        if (entryBeingDefined != null || savedState.epoch() == servedEpoch) {
             return;
         }
-        useNewest();
-        if (defining != null || saved.epoch() == servedEpoch) {
-            return;
-        }
-        var entry = saved.committed().orElseThrow();
-        if (entry.schema().equals(defined)) {
+        var entry = savedState.committed().orElseThrow();
+        if (entry.schema().equals(storeSchema)) {
             onServed(entry);
             return;
         }
         Probe.SCHEMA_SAVED.reach();
-        defining = entry;
+        entryBeingDefined = entry;
         var replyTo = setup.context().messageAdapter(LocalStore.ApplyOutcome.class, TablesDefined::new);
-        var dropped = defined.droppedIn(entry.schema());
+        var dropped = storeSchema.droppedIn(entry.schema());
         var ring = local.knowledge().view().ring();
         var snapshots = dropped.stream()
-                .map(table -> Snapshots.Spec.automatic(self, ring, defined, table))
+                .map(table -> Snapshots.Spec.automatic(self, ring, storeSchema, table))
                 .toList();
         setup.store()
                 .tell(new LocalStore.DefineTables(
                         snapshots, dropped, entry.schema().metadata(), replyTo));
     }
 
-    private void follow(ClusterMetadata entry) {
+    /** Updates the node's view of the ring to the entry. The new view may end a barrier, or call for a proposal. */
+    private void useTopology(ClusterMetadata entry) {
         topology.follow(entry);
-        barrier.review();
-        records.review();
+        barrier.endIfDecided();
+        records.scheduleProposalIfNeeded();
     }
 
     private void onTablesDefined(LocalStore.ApplyOutcome outcome) {
-        var entry = requireNonNull(defining);
-        defining = null;
+        var entry = requireNonNull(entryBeingDefined);
+        entryBeingDefined = null;
         if (outcome instanceof LocalStore.Refused refused) {
-            retryLater("apply", refused.reason().toString());
+            onStoreFailed("apply", refused.reason().toString());
         } else {
             onServed(entry);
-            serve();
+            applyEntries();
         }
     }
 
     private void onServed(ClusterMetadata entry) {
         servedEpoch = entry.epoch();
-        defined = entry.schema();
-        follow(entry);
+        storeSchema = entry.schema();
+        useTopology(entry);
+        boolean usesNewerSchema = entry.epoch() < earlySchemaEpoch;
         setup.owner()
                 .serve(
-                        entry.epoch() < unservedEpoch ? local.schema() : defined,
+                        usesNewerSchema ? local.schema() : storeSchema,
                         entry.history().newest());
-        acknowledge();
+        maybeAcknowledge();
         if (!isBehind()) {
-            releaseDiscovery();
+            maybeReleaseDiscovery();
         }
     }
 
-    private void acknowledge() {
-        unacknowledged.forEach((peer, epoch) -> {
-            if (epoch <= servedEpoch) {
-                setup.send(peer, new Applied(servedEpoch));
+    /** Answers the peers that wait for an epoch that this node now serves. */
+    private void maybeAcknowledge() {
+        for (var commit : unacknowledgedCommits.entrySet()) {
+            if (commit.getValue() <= servedEpoch) {
+                setup.send(commit.getKey(), new Applied(servedEpoch));
             }
-        });
-        unacknowledged.values().removeIf(epoch -> epoch <= servedEpoch);
-        awaited.forEach((peer, epoch) -> {
-            if (epoch <= servedEpoch && !regained.hasFailed()) {
-                setup.send(peer, new MetadataMessage.Reached(servedEpoch, regained.isBusy()));
+        }
+        unacknowledgedCommits.values().removeIf(epoch -> epoch <= servedEpoch);
+
+        for (var wait : awaitedEpochs.entrySet()) {
+            if (wait.getValue() <= servedEpoch && !regainedRanges.hasFailed()) {
+                setup.send(wait.getKey(), new MetadataMessage.Reached(servedEpoch, regainedRanges.isBusy()));
             }
-        });
-        awaited.values().removeIf(epoch -> epoch <= servedEpoch && !regained.isBusy());
+        }
+        awaitedEpochs.values().removeIf(epoch -> epoch <= servedEpoch && !regainedRanges.isBusy());
     }
 
     /**
-     * Passes a membership event on to the node. The end of discovery is held
-     * back until the node has caught up, so that it neither joins nor resumes its place with old metadata.
+     * Passes a membership event to the node, and to the parts of the log that depend on gossip or liveness. The end of
+     * discovery is held back until the node has caught up, so that the node neither joins nor resumes its place in the
+     * ring with old metadata.
      */
     void onMembership(Membership.Event received) {
         var event = forks.filter(received);
@@ -581,62 +591,42 @@ final class MetadataLog {
             setup.timers().startSingleTimer(Timer.CATCH_UP_TIMED_OUT, CATCH_UP_TIMEOUT);
         } else {
             if (event instanceof Membership.EndpointsChanged changed) {
-                noteEpochs(changed.endpoints());
+                fetcher.onEndpointsChanged(changed.endpoints());
             }
             topology.onMembership(event);
             setup.owner().onMembership(event);
         }
         if (event instanceof Membership.PeersDown down) {
-            proposer.onDown(down.peers());
+            pushes.onDown(down.peers());
         } else if (event instanceof Membership.EndpointRemoved removed) {
-            ahead.remove(removed.node());
+            fetcher.onPeerRemoved(removed.node());
         }
-        if (!ahead.isEmpty() && !setup.timers().isTimerActive(Timer.FETCH)) {
-            fetch();
-        }
+        fetcher.maybeStartFetching();
         records.onMembership(event);
     }
 
-    private void noteEpochs(List<Endpoint> endpoints) {
-        long localEpoch = state().epoch();
-        for (var endpoint : endpoints) {
-            long epoch = endpoint.metadataEpoch();
-            if (epoch > localEpoch && !endpoint.node().equals(self)) {
-                ahead.put(endpoint.node(), epoch);
-            }
-        }
-    }
-
+    /** Returns whether the node may still have to fetch, verify or apply an entry. */
     private boolean isBehind() {
-        return !ahead.isEmpty() || servedEpoch < state().epoch() || forks.hasForeignPeers() || regained.isBusy();
+        return fetcher.isAnyPeerAhead()
+                || servedEpoch < state().epoch()
+                || forks.hasForeignPeers()
+                || regainedRanges.isBusy();
     }
 
-    private void releaseDiscovery() {
+    /** Passes the end of discovery to the node, if that event is being held back. */
+    private void maybeReleaseDiscovery() {
         if (isDiscoveryHeld) {
             isDiscoveryHeld = false;
             setup.timers().cancel(Timer.CATCH_UP_TIMED_OUT);
             if (!local.mode().hasLeft()) {
                 setup.owner().onMembership(Membership.DiscoveryCompleted.INSTANCE);
-                records.review();
+                records.scheduleProposalIfNeeded();
             }
         }
     }
 
-    /** Asks the peers that are ahead, in turn. A starting node does not know yet which of them are up. */
-    private void fetch() {
-        var up = ahead.keySet().stream().filter(local.knowledge().alive(self)).toList();
-        var peers = up.isEmpty() && !local.knowledge().ringDiscovered() ? List.copyOf(ahead.keySet()) : up;
-        if (peers.isEmpty() || local.mode().hasLeft()) {
-            return;
-        }
-        for (int i = 0; i < Math.min(peers.size(), up.isEmpty() ? Voter.MAX : 1); i++) {
-            fetchFrom(peers.get(Math.floorMod(fetches++, peers.size())));
-        }
-        setup.timers().startSingleTimer(Timer.FETCH, FETCH_INTERVAL);
-    }
-
     /** Asks a peer for its newest entry. */
     void fetchFrom(NodeId peer) {
-        setup.send(peer, new Fetch(state().epoch()));
+        fetcher.fetchFrom(peer);
     }
 }

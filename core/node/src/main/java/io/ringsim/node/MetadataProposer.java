@@ -2,11 +2,9 @@ package io.ringsim.node;
 
 import static java.util.Objects.requireNonNull;
 
-import akka.actor.typed.ActorRef;
 import io.ringsim.metadata.ClusterMetadata;
 import io.ringsim.metadata.LogHistory;
 import io.ringsim.metadata.MetadataMessage;
-import io.ringsim.metadata.MetadataMessage.Agreed;
 import io.ringsim.metadata.MetadataMessage.Commit;
 import io.ringsim.metadata.MetadataMessage.Confirm;
 import io.ringsim.metadata.MetadataMessage.FromVoter;
@@ -15,8 +13,6 @@ import io.ringsim.metadata.MetadataMessage.Promise;
 import io.ringsim.metadata.MetadataMessage.Propose;
 import io.ringsim.metadata.MetadataMessage.Reject;
 import io.ringsim.metadata.MetadataMessage.ToVoter;
-import io.ringsim.metadata.MetadataRequest;
-import io.ringsim.operation.OperationKind;
 import io.ringsim.paxos.Ballot;
 import io.ringsim.paxos.Proposal;
 import io.ringsim.probe.Assertion;
@@ -32,15 +28,12 @@ import java.util.Collection;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
-import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -50,8 +43,13 @@ import org.jspecify.annotations.Nullable;
  * proposal, that proposal may already have been chosen, so it is completed first. The change is then computed again from
  * the newest entry, so of two concurrent changes the second sees the first.
  *
- * <p>A request fails after 8 s, or after 1 s if the failure detector already sees no majority. Ballots begin at the
- * clock, but a rejected proposer continues above the ballot that rejected it, so a wrong clock locks no node out.
+ * <p>A request fails after 8 s, or after 1 s if the failure detector already sees no majority. Ballots are taken
+ * from the clock. After a rejection, the proposer continues above the ballot that the voter has promised, so a node
+ * with a slow clock can still propose.
+ *
+ * <p>A request is queued as a <em>task</em>. A task takes one or more <em>rounds</em>, each with a new ballot, and each
+ * round consists of <em>phases</em> that wait for a majority of the voters. See {@link RunningTask} and {@link
+ * VotingPhase} for their state.
  */
 final class MetadataProposer {
     /** The timeout of a request. It is below the 10 s after which cqlsh and most drivers give up. */
@@ -72,229 +70,148 @@ final class MetadataProposer {
 
     record PushTimedOut(long number) implements MetadataLog.Event {}
 
-    private enum Kind {
+    /** What a task asks of the voters. */
+    enum Kind {
         /** Proposes an entry unless the change has no effect. */
         CHANGE,
         /** Proposes an entry in any case, to decide a proposal that its proposer has abandoned. */
         DECIDE,
+        /** Proposes nothing, and only checks that a majority has the newest entry of this node. */
         CONFIRM
     }
 
     /** The receiver of a task's result. */
-    private interface Callback {
+    interface Callback {
         /**
          * Reports success.
          *
          * @param entry the newest entry
          * @param isChanged whether the task added an entry
          */
-        void done(ClusterMetadata entry, boolean isChanged);
+        void onSuccess(ClusterMetadata entry, boolean isChanged);
     }
 
-    private record Task(
-            Kind kind, UnaryOperator<ClusterMetadata> change, Callback callback, Consumer<SchemaOutcome> failed) {}
-
-    /** A request that was sent to the voters of {@code base}, and their answers so far. */
-    private record Phase(ClusterMetadata base, ToVoter request, SortedMap<NodeId, FromVoter> answers) {}
-
-    /** A chosen entry that waits for some nodes to serve it. Those that went down or timed out are late. */
-    private record Push(
-            long epoch,
-            SortedSet<NodeId> waitingFor,
-            SortedSet<NodeId> late,
-            SortedSet<NodeId> unconfirmed,
-            Consumer<SortedSet<NodeId>> ended) {}
+    /** A queued request. Exactly one of {@code callback} and {@code onFailure} receives its result. */
+    record Task(
+            Kind kind, UnaryOperator<ClusterMetadata> change, Callback callback, Consumer<SchemaOutcome> onFailure) {}
 
     private final MetadataLog.Setup setup;
-    private final TopologySource topology;
     private final NodeId self;
     private final LocalNodeState local;
     private final Consumer<ClusterMetadata> learner;
-    private final Deque<Task> tasks = new ArrayDeque<>();
-    private final SortedMap<Long, Push> pushes = new TreeMap<>();
-    /** The voters that could not fsync their latest vote on the running task, with the reason. */
-    private final SortedMap<NodeId, String> abstentions = new TreeMap<>();
+    private final EntryPushes pushes;
+    private final Deque<Task> queuedTasks = new ArrayDeque<>();
 
-    private @Nullable Phase phase;
-    private @Nullable Randomness random;
+    /** The running task, or null between tasks. */
+    private @Nullable RunningTask running;
+
+    /** The phase that waits for answers; null while the proposer is idle, backing off or waiting for its first entry. */
+    private @Nullable VotingPhase phase;
+
+    /** Created at the first backoff. */
+    private @Nullable Randomness backoffRandom;
+
     private Ballot ballot;
 
     /** Numbers the tasks and pushes. The generation in the upper half makes the numbers unique across restarts. */
-    private long number;
+    private long sequenceNumber;
 
-    private long changeId;
-    private int backoffs;
-
-    /** The epoch for which the running task has been proposed, and may have been chosen; 0 if there is none. */
-    private long proposedEpoch;
-
-    /** The last entry with the running task's change that was sent to the voters. Only an assertion reads it. */
-    private @Nullable ClusterMetadata lastProposed;
-
-    MetadataProposer(MetadataLog.Setup setup, TopologySource topology, Consumer<ClusterMetadata> learner) {
+    MetadataProposer(MetadataLog.Setup setup, EntryPushes pushes, Consumer<ClusterMetadata> learner) {
+        this.pushes = pushes;
         this.setup = setup;
-        this.topology = topology;
         this.self = setup.settings().node();
         this.local = setup.local();
         this.learner = learner;
-        this.number = (long) local.record().generation() << Integer.SIZE;
-        this.ballot = new Ballot(0, self, number);
-    }
-
-    void submit(MetadataRequest request) {
-        var replyTo = request.replyTo();
-
-        if (request instanceof MetadataRequest.ChangeSchema change) {
-            changeSchema(change);
-        } else if (request instanceof MetadataRequest.ChangeTopology change) {
-            enqueue(new Task(
-                    Kind.CHANGE,
-                    entry -> change.change().apply(entry, setup.asVoter()),
-                    (entry, isChanged) -> replyWhenServed(entry, replyTo),
-                    replyTo::tell));
-        } else {
-            enqueue(new Task(
-                    Kind.CONFIRM,
-                    UnaryOperator.identity(),
-                    (entry, isChanged) -> replyWhenFollowed(entry, replyTo),
-                    replyTo::tell));
-        }
-    }
-
-    private boolean isFollowed(ClusterMetadata entry) {
-        return topology.hasFollowed(entry.topology().epoch());
-    }
-
-    private void replyWhenFollowed(ClusterMetadata entry, ActorRef<? super SchemaOutcome> replyTo) {
-        if (isFollowed(entry)) {
-            replyTo.tell(new SchemaOutcome.Changed(entry.schema(), new TreeSet<>()));
-        } else {
-            replyWhenServed(entry, replyTo);
-        }
-    }
-
-    /** Waits for the entry to be saved. If that times out, it suffices that the node uses the entry's topology. */
-    private void replyWhenServed(ClusterMetadata entry, ActorRef<? super SchemaOutcome> replyTo) {
-        push(
-                entry,
-                List.of(self),
-                late -> replyTo.tell(
-                        isFollowed(entry)
-                                ? new SchemaOutcome.Changed(entry.schema(), late)
-                                : new SchemaOutcome.TimedOut(
-                                        1, 0, self + " cannot save the cluster metadata; check its disk")));
-    }
-
-    /** A change without effect is only confirmed, because the schema that makes it redundant may be out of date. */
-    private void changeSchema(MetadataRequest.ChangeSchema request) {
-        Predicate<ClusterMetadata> applies = entry -> request.from().stream().allMatch(entry.schema()::equals);
-        boolean hasNoEffect = request.from()
-                .filter(from -> request.change().apply(from).equals(from))
-                .isPresent();
-        enqueue(new Task(
-                hasNoEffect ? Kind.CONFIRM : Kind.CHANGE,
-                entry -> applies.test(entry) ? entry.with(request.change().apply(entry.schema())) : entry,
-                (entry, isChanged) -> {
-                    if (isChanged) {
-                        publish(entry, request.replyTo());
-                    } else if (!applies.test(entry)) {
-                        Probe.SCHEMA_CHANGE_OUTDATED.reach();
-                        push(
-                                entry,
-                                List.of(self),
-                                late -> request.replyTo().tell(new SchemaOutcome.Outdated(entry.schema())));
-                    } else {
-                        request.replyTo().tell(new SchemaOutcome.Changed(entry.schema(), new TreeSet<>()));
-                    }
-                },
-                request.replyTo()::tell));
+        this.sequenceNumber = (long) local.record().generation() << Integer.SIZE;
+        this.ballot = new Ballot(/* micros= */ 0, self, sequenceNumber);
     }
 
     /**
      * Proposes a change that no client has requested.
      *
-     * @param always whether to add an entry even if the change has no effect
-     * @param ended runs after success or failure
+     * @param onEnd runs after success or failure
      */
-    void propose(UnaryOperator<ClusterMetadata> change, boolean always, Runnable ended) {
-        enqueue(new Task(
-                always ? Kind.DECIDE : Kind.CHANGE, change, (entry, isChanged) -> ended.run(), failure -> ended.run()));
+    void propose(Kind kind, UnaryOperator<ClusterMetadata> change, Runnable onEnd) {
+        enqueue(new Task(kind, change, (entry, isChanged) -> onEnd.run(), failure -> onEnd.run()));
     }
 
     /** Reports whether a majority of the voters has this node's history. */
-    void confirm(Consumer<Boolean> ended) {
+    void confirm(Consumer<Boolean> onEnd) {
         enqueue(new Task(
                 Kind.CONFIRM,
                 UnaryOperator.identity(),
-                (entry, isChanged) -> ended.accept(true),
-                failure -> ended.accept(false)));
+                (entry, isChanged) -> onEnd.accept(true),
+                failure -> onEnd.accept(false)));
     }
 
-    private void enqueue(Task task) {
-        tasks.add(task);
-        if (tasks.size() == 1) {
-            begin();
+    /** Queues a task, and begins it at once if no other task is running or queued. */
+    void enqueue(Task task) {
+        boolean isIdle = running == null && queuedTasks.isEmpty();
+        queuedTasks.add(task);
+        if (isIdle) {
+            beginNextTask();
         }
     }
 
-    private void begin() {
-        changeId = newChangeId();
-        backoffs = 0;
-        abstentions.clear();
-        lastProposed = null;
-        proposedEpoch = 0;
-        boolean seesMajority = newest().stream()
+    private void beginNextTask() {
+        running = new RunningTask(queuedTasks.remove(), self, newChangeId());
+        boolean seesMajority = newestEntry().stream()
                 .allMatch(entry -> entry.hasMajority(local.knowledge().alive(self)));
         setup.timers().startSingleTimer(Timer.TIMED_OUT, seesMajority ? TIMEOUT : MINORITY_TIMEOUT);
         startRound();
     }
 
-    /** Returns a random id. The time is part of the stream's name, because a restored copy of a node repeats its numbers. */
+    /**
+     * Generates the random id of a change. The time is part of the seed, because a node that was restored from a backup
+     * repeats its sequence numbers.
+     */
     long newChangeId() {
         var system = setup.context().getSystem();
-        return Randomness.of(
-                        system,
-                        "change " + self + " " + ++number + " "
-                                + Clock.of(system).instant())
-                .nextLong();
+        sequenceNumber++;
+        var streamName =
+                "change " + self + " " + sequenceNumber + " " + Clock.of(system).instant();
+        return Randomness.of(system, streamName).nextLong();
     }
 
-    private Optional<ClusterMetadata> newest() {
-        return local.record().metadata().committed();
+    private Optional<ClusterMetadata> newestEntry() {
+        return local.metadata().committed();
     }
 
-    /** Starts a round on the newest entry. A node without any entry waits until it has fetched one. */
+    /**
+     * Starts a round of the running task on the newest entry, or ends the task if that entry already decides it. A node
+     * without any entry waits until it has fetched one.
+     */
     private void startRound() {
         phase = null;
-        var task = tasks.peek();
-        var base = newest().orElse(null);
+        var task = running;
+        var base = newestEntry().orElse(null);
         if (task == null || base == null) {
             return;
         }
-        if (base.history().includes(changeId)) {
-            end(() -> task.callback().done(base, true));
+        if (task.isIncludedIn(base)) {
+            endTask(() -> task.reportSuccess(base, /* isChanged= */ true));
             return;
         }
-        if (proposedEpoch > 0 && proposedEpoch <= base.epoch()) {
-            if (base.epoch() - proposedEpoch >= LogHistory.LINKS_MAX) {
-                end(() -> task.failed().accept(unknownOutcome(base, 0)));
+        if (task.hasProposed() && task.proposedEpoch() <= base.epoch()) {
+            // The epoch is decided. Another change has won it, unless the history is too short to show the winner.
+            if (base.epoch() - task.proposedEpoch() >= LogHistory.LINKS_MAX) {
+                endTask(() -> task.reportFailure(task.unknownOutcome(base, /* accepted= */ 0)));
                 return;
             }
             Probe.PROPOSAL_SUPERSEDED.reach();
-            proposedEpoch = 0;
+            task.onSuperseded();
         }
         if (local.record().stage() == NodeRecord.Stage.REMOVED) {
-            fail(task, refusal(self + " was removed from the ring"));
+            fail(task, task.refusal(self + " was removed from the ring"));
             return;
         }
-        if (task.kind() == Kind.CHANGE && task.change().apply(base).equals(base)) {
-            end(() -> task.callback().done(base, false));
+        if (task.hasNoEffectOn(base)) {
+            endTask(() -> task.reportSuccess(base, /* isChanged= */ false));
             return;
         }
-        var now = Clock.of(setup.context().getSystem()).instant();
-        long micros = TimeUnit.SECONDS.toMicros(now.getEpochSecond()) + now.getNano() / 1_000;
-        ballot = new Ballot(Math.max(micros, ballot.micros() + 1), self, number);
-        ask(
+        ballot = nextBallot();
+        startPhase(
+                task,
                 base,
                 switch (task.kind()) {
                     case CHANGE, DECIDE -> new Prepare(base.history().newest(), ballot);
@@ -302,297 +219,173 @@ final class MetadataProposer {
                 });
     }
 
-    private void ask(ClusterMetadata base, ToVoter request) {
-        request.carriedEntry()
-                .filter(entry -> entry.history().includes(changeId))
-                .ifPresent(entry -> lastProposed = entry);
-        phase = new Phase(base, request, new TreeMap<>());
-        resend(phase);
+    private Ballot nextBallot() {
+        var now = Clock.of(setup.context().getSystem()).instant();
+        long micros = TimeUnit.SECONDS.toMicros(now.getEpochSecond()) + TimeUnit.NANOSECONDS.toMicros(now.getNano());
+        return new Ballot(Math.max(micros, ballot.micros() + 1), self, sequenceNumber);
     }
 
-    private void resend(Phase open) {
-        open.base().voterNames().stream()
-                .filter(voter -> !open.answers().containsKey(voter))
-                .forEach(voter -> setup.send(voter, open.request()));
+    private void startPhase(RunningTask task, ClusterMetadata base, ToVoter request) {
+        request.carriedEntry().ifPresent(task::onSent);
+        phase = new VotingPhase(base, request, new TreeMap<>());
+        sendToSilentVoters(phase);
+    }
+
+    /** Sends the request to the voters that have not answered it, and schedules the next attempt. */
+    private void sendToSilentVoters(VotingPhase current) {
+        for (var voter : current.base().voterNames()) {
+            if (!current.answers().containsKey(voter)) {
+                setup.send(voter, current.request());
+            }
+        }
         setup.timers().startSingleTimer(Timer.RESEND, RESEND_INTERVAL);
     }
 
+    /** Records the answer of a voter, and takes the next step once a majority has agreed. */
     void onAnswer(NodeId voter, FromVoter answer) {
-        var open = phase;
-        if (open == null || !answer.ballot().equals(ballot)) {
+        var current = phase;
+        if (current == null || !answer.ballot().equals(ballot)) {
             return;
         }
+        var task = requireNonNull(running);
         if (answer instanceof MetadataMessage.Abstain abstain) {
-            abstentions.put(voter, abstain.reason());
+            task.recordAbstention(voter, abstain.reason());
             return;
         }
-        abstentions.remove(voter);
+        task.clearAbstention(voter);
         if (answer instanceof Reject reject) {
-            backOff(reject.promised());
+            backOff(task, reject.promised());
             return;
         }
-        if (answer instanceof Promise && open.request() instanceof Propose) {
+        // A late promise has the same ballot as the proposal, but does not accept it.
+        if (answer instanceof Promise && current.request() instanceof Propose) {
             return;
         }
-        open.answers().put(voter, answer);
-        if (!open.base().hasMajority(node -> open.answers().containsKey(node))) {
+        current.answers().put(voter, answer);
+        if (!current.hasMajority()) {
             return;
         }
-        var task = tasks.element();
-        if (open.request() instanceof Prepare) {
-            onPromised(open, task);
-        } else if (open.request() instanceof Propose propose) {
-            onChosen(open.base(), propose.proposal().value().orElseThrow());
+        if (current.request() instanceof Prepare) {
+            onPromised(task, current);
+        } else if (current.request() instanceof Propose propose) {
+            onChosen(task, current.base(), propose.proposal().value().orElseThrow());
         } else {
-            end(() -> task.callback().done(open.base(), false));
+            endTask(() -> task.reportSuccess(current.base(), /* isChanged= */ false));
         }
     }
 
-    private void onPromised(Phase open, Task task) {
-        var accepted = open.answers().values().stream()
-                .flatMap(answer -> ((Promise) answer).accepted().stream())
-                .toList();
-        var entry = Proposal.latest(accepted)
-                .flatMap(Proposal::value)
-                .orElseGet(() -> task.change().apply(open.base()).next(changeId));
-        if (!mayPropose(open, entry)) {
-            fail(task, refusal("internal error: " + self + " computed an invalid entry; see its log"));
+    /** Proposes the entry that a voter has already accepted, or else a new entry with the task's change. */
+    private void onPromised(RunningTask task, VotingPhase prepare) {
+        var base = prepare.base();
+        var entry = prepare.latestAcceptedEntry().orElseGet(() -> task.nextEntry(base));
+        if (!prepare.checkProposal(entry, ballot, setup.settings())) {
+            fail(task, task.refusal("internal error: " + self + " computed an invalid entry; see its log"));
             return;
         }
-        if (entry.history().includes(changeId)) {
-            proposedEpoch = entry.epoch();
-        }
+        task.onProposing(entry);
         Probe.ENTRY_PROPOSED.reach();
-        Probe.PROPOSAL_ADOPTED.reachIf(proposedEpoch != entry.epoch());
-        ask(open.base(), new Propose(open.base().history().newest(), new Proposal<>(ballot, Optional.of(entry))));
+        Probe.PROPOSAL_ADOPTED.reachIf(task.proposedEpoch() != entry.epoch());
+        startPhase(task, base, new Propose(base.history().newest(), new Proposal<>(ballot, Optional.of(entry))));
     }
 
-    /** Asserts the proposer's rules of Paxos, and the rules for the content of an entry. */
-    private boolean mayPropose(Phase open, ClusterMetadata entry) {
-        int promises = 0;
-        Proposal<ClusterMetadata> highest = null;
-        for (var voter : open.base().voterNames()) {
-            if (open.answers().get(voter) instanceof Promise promise
-                    && promise.ballot().equals(ballot)) {
-                promises++;
-                var accepted = promise.accepted().orElse(null);
-                if (accepted != null && (highest == null || accepted.ballot().compareTo(highest.ballot()) > 0)) {
-                    highest = accepted;
-                }
-            }
-        }
-        var base = open.base();
-        return Assertion.MAJORITY_PROMISES.check(2 * promises > base.voters().size(), "%s after %s", promises, base)
-                && (highest == null
-                        ? EntryAssertions.allow(base, entry, setup.settings().emptyView())
-                        : Assertion.ACCEPTED_ENTRY_IS_PROPOSED.check(
-                                highest.value().equals(Optional.of(entry)), "%s instead of %s", entry, highest));
-    }
-
-    /** Returns a refusal, unless an earlier round has proposed the change, which may then still be chosen. */
-    private SchemaOutcome refusal(String reason) {
-        return proposedEpoch > 0 ? new SchemaOutcome.TimedOut(1, 0, reason) : new SchemaOutcome.Refused(reason);
-    }
-
-    /** Fails the running task. Only a timeout may leave a change that was chosen, or that still can be. */
-    private void fail(Task task, SchemaOutcome outcome) {
-        var sent = lastProposed;
-        var newest = newest().orElse(null);
-        boolean isPossible = sent != null
-                && newest != null
-                && (sent.epoch() > newest.epoch() || newest.history().includes(changeId));
-        boolean isTrue = Assertion.UNAVAILABLE_NEVER_APPLIED.check(
-                !isPossible || outcome instanceof SchemaOutcome.TimedOut,
+    /**
+     * Fails the running task. If its change was chosen or can still be chosen, the only truthful outcome is a timeout,
+     * because all other failures promise that nothing was changed. An assertion enforces this.
+     */
+    private void fail(RunningTask task, SchemaOutcome outcome) {
+        boolean mayBeChosen = newestEntry().filter(task::mayBeChosen).isPresent();
+        boolean isTruthful = Assertion.UNAVAILABLE_NEVER_APPLIED.check(
+                !mayBeChosen || outcome instanceof SchemaOutcome.TimedOut,
                 "%s proposed it, but reports %s",
                 self,
                 outcome);
-        end(() -> task.failed().accept(isTrue ? outcome : unknownOutcome(newest().orElseThrow(), 0)));
+        endTask(() -> task.reportFailure(
+                isTruthful ? outcome : task.unknownOutcome(newestEntry().orElseThrow(), /* accepted= */ 0)));
     }
 
-    private void onChosen(ClusterMetadata base, ClusterMetadata entry) {
-        boolean isPublishedLater =
-                entry.history().includes(changeId) && !entry.schema().equals(base.schema());
+    /**
+     * Sends a chosen entry to the live nodes and to the voters that are marked down, and then learns it. For the running
+     * task's own schema change, the live nodes are skipped, because {@link MetadataRequestHandler#publish} sends them
+     * the entry afterwards.
+     */
+    private void onChosen(RunningTask task, ClusterMetadata base, ClusterMetadata entry) {
+        boolean isPublishedLater = task.isIncludedIn(entry) && !entry.schema().equals(base.schema());
         var nodes =
                 new TreeSet<>(isPublishedLater ? List.of() : local.knowledge().up());
-        base.voterNames().stream()
+        nodes.addAll(base.voterNames().stream()
                 .filter(local.knowledge().alive(self).negate())
-                .forEach(nodes::add);
-        nodes.forEach(node -> setup.send(node, new Commit(entry, false)));
+                .toList());
+        nodes.forEach(node -> setup.send(node, new Commit(entry, /* acknowledge= */ false)));
         learner.accept(entry);
     }
 
-    private void backOff(Ballot promised) {
+    /** Abandons the round after a rejection, and starts the next one after a random delay. */
+    private void backOff(RunningTask task, Ballot promised) {
         phase = null;
         ballot = ballot.withMicros(Math.max(ballot.micros(), promised.micros()));
-        if (random == null) {
-            random = Randomness.of(setup.context().getSystem(), "metadata " + self + " " + number);
+        if (backoffRandom == null) {
+            backoffRandom = Randomness.of(setup.context().getSystem(), "metadata " + self + " " + sequenceNumber);
         }
-        int bound = Math.min(BACKOFF_MILLIS_MAX, BACKOFF_MILLIS * ++backoffs);
-        setup.timers().startSingleTimer(Timer.BACKOFF_ELAPSED, Duration.ofMillis(1 + random.nextInt(bound)));
+        int boundMillis = Math.min(BACKOFF_MILLIS_MAX, BACKOFF_MILLIS * task.incrementBackoffCount());
+        setup.timers()
+                .startSingleTimer(Timer.BACKOFF_ELAPSED, Duration.ofMillis(1 + backoffRandom.nextInt(boundMillis)));
     }
 
-    /** Continues with the entry that the node has just learned. */
+    /** Starts a new round on the entry that the node has just learned. Any new entry completes a DECIDE task. */
     void onLearned() {
         setup.timers().cancel(Timer.BACKOFF_ELAPSED);
-        var task = tasks.peek();
+        var task = running;
         if (task != null && task.kind() == Kind.DECIDE) {
-            end(() -> task.callback().done(newest().orElseThrow(), false));
+            endTask(() -> task.reportSuccess(newestEntry().orElseThrow(), /* isChanged= */ false));
         } else {
             startRound();
         }
     }
 
     void on(Timer timer) {
-        var open = phase;
+        var current = phase;
         if (timer == Timer.TIMED_OUT) {
             onTimeout();
         } else if (timer == Timer.BACKOFF_ELAPSED) {
             startRound();
-
-        } else if (open != null) {
+        } else if (current != null) {
             Probe.PROPOSAL_RESENT.reach();
-            resend(open);
+            sendToSilentVoters(current);
         }
     }
 
-    /** Fails the queued tasks too, because each would only wait for the same voters again. */
+    /** Fails the running task, and also the queued tasks, which would only wait for the same voters again. */
     private void onTimeout() {
-        var task = tasks.element();
+        var task = requireNonNull(running);
         var answered =
                 phase == null ? List.<NodeId>of() : List.copyOf(phase.answers().keySet());
-        var unavailable = unavailable(answered);
-        var outcome = proposedEpoch > 0 ? unknownOutcome(newest().orElseThrow(), answered.size()) : unavailable;
-        Probe.PROPOSAL_TIMED_OUT.reachIf(proposedEpoch > 0);
-        Probe.MAJORITY_UNAVAILABLE.reachIf(proposedEpoch == 0);
-        var queued = tasks.stream().skip(1).toList();
-        queued.forEach(any -> tasks.removeLast());
+        var unavailable = task.unavailableOutcome(newestEntry().orElse(null), answered);
+        var outcome =
+                task.hasProposed() ? task.unknownOutcome(newestEntry().orElseThrow(), answered.size()) : unavailable;
+        Probe.PROPOSAL_TIMED_OUT.reachIf(task.hasProposed());
+        Probe.MAJORITY_UNAVAILABLE.reachIf(!task.hasProposed());
+        var queued = List.copyOf(queuedTasks);
+        queuedTasks.clear();
         fail(task, outcome);
-        queued.forEach(other -> other.failed().accept(unavailable));
+        queued.forEach(queuedTask -> queuedTask.onFailure().accept(unavailable));
     }
 
-    private SchemaOutcome unavailable(List<NodeId> answered) {
-        var entry = newest().orElse(null);
-        if (entry == null) {
-            return new SchemaOutcome.Unavailable(1, 0, self + " has not received the ring's metadata yet; try again");
-        }
-        var missing = entry.voterNames().stream()
-                .filter(voter -> !answered.contains(voter) && !abstentions.containsKey(voter))
-                .toList();
-        int responded = entry.voters().size() - missing.size();
-        if (responded >= entry.majority() && !abstentions.isEmpty()) {
-            return new SchemaOutcome.Unavailable(
-                    entry.majority(),
-                    responded,
-                    "the cluster metadata cannot be stored, so nothing was changed" + diskErrors());
-        }
-
-        return new SchemaOutcome.Unavailable(
-                entry.majority(),
-                answered.size(),
-                "no majority for the cluster metadata: " + entry.majority() + " of the voters " + entry.voterNames()
-                        + " are required, but " + missing + " did not respond to " + self
-                        + ". Nothing was changed. Start or reconnect them; if"
-                        + " they are lost for good, see the operation " + OperationKind.UNSAFE_RECOVER + diskErrors());
-    }
-
-    private String diskErrors() {
-        return abstentions.entrySet().stream()
-                .map(voter -> ". The disk of " + voter.getKey() + " failed: " + voter.getValue())
-                .collect(Collectors.joining());
-    }
-
-    private SchemaOutcome unknownOutcome(ClusterMetadata entry, int accepted) {
-        return new SchemaOutcome.TimedOut(
-                entry.majority(),
-                accepted,
-                "the change of the cluster metadata timed out, and may still take effect: " + entry.majority()
-                        + " of the voters " + entry.voterNames() + " must accept it, and " + accepted + " did so far"
-                        + diskErrors());
-    }
-
-    private void end(Runnable reply) {
+    /** Ends the running task, runs {@code reply} to report its result, and begins the next task. */
+    private void endTask(Runnable reply) {
         phase = null;
-        tasks.remove();
+        running = null;
         List.of(Timer.values()).forEach(setup.timers()::cancel);
-        boolean hasMore = !tasks.isEmpty();
+        // Evaluated before the reply, which may enqueue a task. On an empty queue, enqueue() begins that task itself.
+        boolean hasMore = !queuedTasks.isEmpty();
         reply.run();
         if (hasMore) {
-            begin();
+            beginNextTask();
         }
     }
 
-    /** Sends a chosen entry to all live nodes, and replies when they serve it or after a timeout. */
-    void publish(ClusterMetadata entry, ActorRef<? super SchemaOutcome> replyTo) {
-        var nodes = new TreeSet<>(local.knowledge().up());
-        nodes.add(self);
-        push(entry, nodes, late -> {
-            if (entry.schema().equals(local.schema())) {
-                announceAgreement(
-                        nodes.stream().filter(node -> !late.contains(node)).toList());
-            }
-            replyTo.tell(new SchemaOutcome.Changed(entry.schema(), late));
-        });
-    }
-
-    private void push(ClusterMetadata entry, Collection<NodeId> nodes, Consumer<SortedSet<NodeId>> ended) {
-        var timedOut = new PushTimedOut(++number);
-        pushes.put(
-                timedOut.number(),
-                new Push(entry.epoch(), new TreeSet<>(nodes), new TreeSet<>(), new TreeSet<>(nodes), ended));
-        nodes.forEach(node -> setup.send(node, new Commit(entry, true)));
-        setup.timers().startSingleTimer(timedOut, setup.settings().requests().rangeRequestTimeout());
-    }
-
-    void onApplied(NodeId node, long epoch) {
-        for (var push : pushes.values()) {
-            if (push.epoch() <= epoch) {
-                push.waitingFor().remove(node);
-                push.unconfirmed().remove(node);
-            }
-        }
-        endCompletedPushes();
-    }
-
-    void onDown(List<NodeId> nodes) {
-        pushes.values().forEach(push -> giveUp(push, nodes));
-        endCompletedPushes();
-    }
-
-    void on(PushTimedOut timedOut) {
-        var push = pushes.get(timedOut.number());
-        if (push != null) {
-            giveUp(push, List.copyOf(push.waitingFor()));
-            endCompletedPushes();
-        }
-    }
-
-    private static void giveUp(Push push, List<NodeId> nodes) {
-        for (var node : nodes) {
-            if (push.waitingFor().remove(node)) {
-                push.late().add(node);
-            }
-        }
-    }
-
-    private void endCompletedPushes() {
-        for (var key : List.copyOf(pushes.keySet())) {
-            var push = requireNonNull(pushes.get(key));
-            if (push.waitingFor().isEmpty()) {
-                pushes.remove(key);
-                setup.timers().cancel(new PushTimedOut(key));
-                boolean isExact = Assertion.LATE_NODES_ARE_REPORTED.check(
-                        push.late().containsAll(push.unconfirmed()),
-                        "%s lack epoch %s",
-                        push.unconfirmed(),
-                        push.epoch());
-                push.ended().accept(isExact ? push.late() : push.unconfirmed());
-            }
-        }
-    }
-
-    private void announceAgreement(List<NodeId> nodes) {
-        var agreed = new Agreed(local.schemaVersion(), nodes);
-        setup.owner().onSchemaAgreement(nodes);
-        nodes.stream().filter(node -> !node.equals(self)).forEach(node -> setup.send(node, agreed));
+    /** Sends a chosen entry to the nodes. {@code onEnd} receives the nodes that did not serve the entry in time. */
+    void push(ClusterMetadata entry, Collection<NodeId> nodes, Consumer<SortedSet<NodeId>> onEnd) {
+        sequenceNumber++;
+        pushes.start(sequenceNumber, entry, nodes, onEnd);
     }
 }

@@ -28,7 +28,7 @@ public enum Mode {
     }
 
     /** Returns the node's role in the ring, which operations use to check their preconditions. */
-    OperationPreconditions.Role part() {
+    OperationPreconditions.Role role() {
         return switch (this) {
             case STARTING, DECOMMISSIONED -> OperationPreconditions.Role.NONE;
             case JOINING -> OperationPreconditions.Role.JOINING;

@@ -115,7 +115,8 @@ public final class Node extends AbstractBehavior<Node.Command> {
     /**
      * Starts a repair that yields: the node ends it in favor of another operation, and starts it again afterwards.
      *
-     * @param isScheduled whether the repair yields to all operations, or only to a cleanup, which Cassandra runs beside it
+     * @param isScheduled true if the repair yields to all operations. If false, it yields only to a cleanup, because
+     *     Cassandra allows a cleanup during a repair
      */
     @API(status = API.Status.INTERNAL)
     public record RunRepair(Operate operate, boolean isScheduled) implements Command {}
@@ -206,7 +207,7 @@ public final class Node extends AbstractBehavior<Node.Command> {
 
         /** {@return the nodes that are bootstrapping, as an immutable list in name order} */
         public List<NodeId> joining() {
-            return List.copyOf(knowledge.view().joiners().keySet());
+            return List.copyOf(knowledge.view().joinerLocations().keySet());
         }
 
         /** {@return the members that are leaving, as an immutable list in name order} */
@@ -263,18 +264,20 @@ public final class Node extends AbstractBehavior<Node.Command> {
     public record Streamed(NodeId node, RangeStreamer.Event event) implements Event {}
 
     private final NodeSettings settings;
+    // The coordinator's actors read these three fields on other threads.
     private final AtomicReference<CoordinatorSettings> requestSettings;
-    private final AtomicReference<Coordinator.RingSnapshot> ring;
+    private final AtomicReference<Coordinator.RingSnapshot> sharedRingSnapshot;
+    private volatile int generation;
+
     private final Subsystems subsystems;
     private final Network network;
-    private volatile int generation;
     private final ActorRef<? super Event> watcher;
     private final OperationSlot operations;
     private final RepairInterruptions interruptions;
     private final StartupSteps startup;
 
     private final LocalNodeState localState;
-    private final MetadataLog metadata;
+    private final MetadataLog metadataLog;
 
     private final ActorRef<LocalStore.Command> store;
     private final ActorRef<Membership.Command> membership;
@@ -286,7 +289,7 @@ public final class Node extends AbstractBehavior<Node.Command> {
 
     private @Nullable ActorRef<Removals.Command> removals;
     private final AtomicReference<@Nullable ChangeProgress> progress = new AtomicReference<>();
-    private int plans;
+    private int operationCount;
     private @Nullable ActorRef<LoadBroadcast.Command> loadBroadcast;
 
     /** Creates the behavior of a node, which starts when it is spawned. */
@@ -294,9 +297,9 @@ public final class Node extends AbstractBehavior<Node.Command> {
     public static Behavior<Command> create(
             NodeSettings settings, Subsystems subsystems, ActorRef<? super Event> watcher) {
         return Behaviors.setup(context -> Behaviors.withStash(EARLY_COMMANDS_MAX, stash -> {
-            var startup = new StartupSteps(settings, subsystems.launch(context, settings.node()));
-            startup.configured();
-            var store = subsystems.store(context, settings.node());
+            var startup = new StartupSteps(settings, subsystems.beginLaunch(context, settings.node()));
+            startup.onConfigured();
+            var store = subsystems.spawnStore(context, settings.node());
             context.watch(store);
             store.tell(new LocalStore.LoadRecord(context.messageAdapter(NodeRecord.class, RecordLoaded::new)));
             return awaitingRecord(context, stash, settings, subsystems, startup, store, watcher);
@@ -333,66 +336,72 @@ public final class Node extends AbstractBehavior<Node.Command> {
             StartupSteps startup,
             ActorRef<LocalStore.Command> store,
             ActorRef<? super Event> watcher,
-            NodeRecord last) {
+            NodeRecord storedRecord) {
         super(context);
         this.settings = settings;
         this.requestSettings = new AtomicReference<>(settings.requests());
         this.watcher = watcher;
         this.operations = new OperationSlot(context);
-        var kept = subsystems.resumesJoinAfterRestart()
-                ? TopologySource.afterRestart(settings, last)
-                : last.withDone(List.of());
-        var record =
-                founded(kept, settings).startedAt(Clock.of(context.getSystem()).instant());
+        var record = recordForThisStart(storedRecord, settings, subsystems);
         this.startup = startup;
-        startup.metadataLoaded(last, record);
+        startup.onMetadataLoaded(storedRecord, record);
         startup.startGcInspector();
         this.subsystems = subsystems;
         this.network = subsystems.network();
         this.generation = record.generation();
         this.store = store;
         this.localState = new LocalNodeState(settings, record, store, watcher);
-        this.metadata = new MetadataLog(
+        this.metadataLog = new MetadataLog(
                 new MetadataLog.Setup(context, timers, settings, network, store, localState, new MetadataEffects()));
-        this.ring = new AtomicReference<>(ringSnapshot());
+        this.sharedRingSnapshot = new AtomicReference<>(ringSnapshot());
 
         var node = settings.node();
-        var self = new Subsystems.Self(
-                node,
-                settings.location(),
-                record,
-                record.metadata()
-                        .committed()
-                        .map(entry -> announced(entry.history().newest()))
-                        .orElseGet(localState::schemaVersion));
-        this.membership = subsystems.membership(context, self);
-        this.streamer = subsystems.streamer(
+        var self = new Subsystems.Self(node, settings.location(), record, initialSchemaAnnouncement(record));
+        this.membership = subsystems.spawnMembership(context, self);
+        this.streamer = subsystems.spawnStreamer(
                 context, self, store, context.messageAdapter(RangeStreamer.Event.class, WrappedStreamEvent::new));
-        this.coordinator = spawnCoordinator(subsystems.requests());
+        this.coordinator = spawnCoordinator(subsystems.requestListener());
         List.of(membership, streamer, coordinator).forEach(context::watch);
         store.tell(new LocalStore.SaveRecord(record));
         this.repairs = spawnRepairs();
         context.watch(repairs);
-        this.interruptions = new RepairInterruptions(operations, repairs, this::begin);
+        this.interruptions = new RepairInterruptions(operations, repairs, this::beginOperation);
         this.bootstrapTokens = settings.operations()
                 .legacyDelays()
-                .map(byLoad -> context.spawn(BootstrapTokenService.create(node, network, store), "halving-tokens"));
+                .map(any -> context.spawn(BootstrapTokenService.create(node, network, store), "halving-tokens"));
         bootstrapTokens.ifPresent(context::watch);
-        startup.messagingStarted();
+        startup.onMessagingStarted();
         subsystems.expose(node, localState);
         start(record);
     }
 
-    private String announced(LogHistory.Link entry) {
-        return Endpoint.announced(localState.schemaVersion(), entry.epoch(), entry.hash());
+    /** Returns the saved state with a new generation, without stale streaming progress, and with a founder's first entry. */
+    private NodeRecord recordForThisStart(NodeRecord storedRecord, NodeSettings settings, Subsystems subsystems) {
+        var resumed = subsystems.resumesJoinAfterRestart()
+                ? TopologySource.recordAfterRestart(settings, storedRecord)
+                : storedRecord.withDone(List.of());
+        return withFoundingMetadata(resumed, settings)
+                .startedAt(Clock.of(getContext().getSystem()).instant());
     }
 
-    private static NodeRecord founded(NodeRecord record, NodeSettings settings) {
-        return settings.founding()
-                .filter(any -> record.metadata().committed().isEmpty())
-                .map(founding ->
-                        record.with(SavedMetadata.founding(founding, settings.configuredSchema(), record.peers())))
-                .orElse(record);
+    private String initialSchemaAnnouncement(NodeRecord record) {
+        return record.metadata()
+                .committed()
+                .map(entry -> schemaAnnouncement(entry.history().newest()))
+                .orElseGet(localState::schemaVersion);
+    }
+
+    /** Returns the gossip value that carries the node's schema version, and the epoch and hash of its entry. */
+    private String schemaAnnouncement(LogHistory.Link entry) {
+        return Endpoint.encodeSchema(localState.schemaVersion(), entry.epoch(), entry.hash());
+    }
+
+    private static NodeRecord withFoundingMetadata(NodeRecord record, NodeSettings settings) {
+        if (settings.founding().isEmpty() || record.metadata().committed().isPresent()) {
+            return record;
+        }
+        return record.with(
+                SavedMetadata.ofFounder(settings.founding().get(), settings.configuredSchema(), record.peers()));
     }
 
     private ActorRef<Coordinator.Command> spawnCoordinator(RequestListener requests) {
@@ -405,7 +414,7 @@ public final class Node extends AbstractBehavior<Node.Command> {
                 localState.schema(),
                 self,
                 requestSettings::get,
-                ring::get,
+                sharedRingSnapshot::get,
                 requests,
                 Coordinator.Budgets.of(MemoryBudget.share(getContext().getSystem())));
         return getContext().spawn(Coordinator.create(setup), Coordinator.NAME);
@@ -418,8 +427,8 @@ public final class Node extends AbstractBehavior<Node.Command> {
         return getContext().spawn(Repairs.create(setup), "repairs");
     }
 
-    /** Spawns the actor at the first removal, so that other nodes need no inbox for removal messages. */
-    private ActorRef<Removals.Command> removals() {
+    /** Returns the actor for removals. It is spawned on first use, because most nodes never take part in a removal. */
+    private ActorRef<Removals.Command> getOrSpawnRemovals() {
         if (removals == null) {
             var self = getContext().messageAdapter(Removals.Streamed.class, WrappedRemovalEvent::new);
             var setup = new Removals.Setup(settings.node(), generation, settings.operations(), network, streamer, self);
@@ -443,7 +452,7 @@ public final class Node extends AbstractBehavior<Node.Command> {
         var listener = getContext().messageAdapter(Membership.Event.class, WrappedMembershipEvent::new);
         membership.tell(new Membership.Start(listener, !record.isMember(), record.peers()));
         loadBroadcast = getContext().spawn(LoadBroadcast.create(settings, store, membership), "load-broadcast");
-        startup.loadBroadcastStarted();
+        startup.onLoadBroadcastStarted();
     }
 
     @Override
@@ -453,14 +462,8 @@ public final class Node extends AbstractBehavior<Node.Command> {
                 .onMessage(Operate.class, this::onOperate)
                 .onMessage(ForceRemoval.class, force -> tellOperation(Operation.Force.INSTANCE))
                 .onMessage(CancelOperation.class, cancel -> tellOperation(new Operation.Cancel(cancel.reason())))
-                .onMessage(RunRepair.class, repair -> {
-                    interruptions.run(repair);
-                    return this;
-                })
-                .onMessage(CancelRepair.class, cancel -> {
-                    interruptions.cancel(cancel);
-                    return this;
-                })
+                .onMessage(RunRepair.class, this::onRunRepair)
+                .onMessage(CancelRepair.class, this::onCancelRepair)
                 .onMessage(ClientCommand.class, this::onClientCommand)
                 .onMessage(GetState.class, this::onGetState)
                 .onMessage(Watch.class, this::onWatch)
@@ -471,13 +474,23 @@ public final class Node extends AbstractBehavior<Node.Command> {
                 .onMessage(PeerRequest.class, request -> onPeerRequest(request.message()))
                 .onMessage(MetadataLog.Event.class, this::onMetadata)
                 .onMessage(WrappedMembershipEvent.class, update -> onMembershipEvent(update.event()))
-                .onMessage(WrappedOperationEvent.class, update -> onOperation(update.event()))
+                .onMessage(WrappedOperationEvent.class, update -> onOperationReport(update.event()))
                 .onMessage(WrappedRepairEvent.class, update -> onRepairStreamed(update.streamed()))
                 .onMessage(WrappedStreamEvent.class, update -> report(new Streamed(settings.node(), update.event())))
                 .onMessage(WrappedRemovalEvent.class, update -> onRemovalStreamed(update.streamed()))
                 .onSignal(ChildFailed.class, Node::onChildFailed)
                 .onSignal(Terminated.class, this::onTerminated)
                 .build();
+    }
+
+    private Behavior<Command> onRunRepair(RunRepair repair) {
+        interruptions.run(repair);
+        return this;
+    }
+
+    private Behavior<Command> onCancelRepair(CancelRepair cancel) {
+        interruptions.cancel(cancel);
+        return this;
     }
 
     private Behavior<Command> onClientCommand(ClientCommand command) {
@@ -513,7 +526,7 @@ public final class Node extends AbstractBehavior<Node.Command> {
     }
 
     private Behavior<Command> onMetadata(MetadataLog.Event event) {
-        metadata.on(event);
+        metadataLog.on(event);
         return this;
     }
 
@@ -523,7 +536,7 @@ public final class Node extends AbstractBehavior<Node.Command> {
             generation = raised.generation();
             localState.save(localState.record().withGeneration(generation));
         }
-        metadata.onMembership(event);
+        metadataLog.onMembership(event);
         return this;
     }
 
@@ -544,25 +557,27 @@ public final class Node extends AbstractBehavior<Node.Command> {
     private final class MetadataEffects implements MetadataLog.Owner {
         @Override
         public void serve(Schema schema, LogHistory.Link entry) {
-            // A node that missed an entry fetches it from the voters, so a large ring needs no other announcements.
+            // Each announcement goes to all nodes. In a large ring, a NORMAL node that is not a voter therefore
+            // announces
+            // only schema changes. A peer that has missed another entry notices it from the voters' announcements.
             boolean isLeftToVoters =
                     localState.knowledge().view().ring().nodes().size() > ALL_ANNOUNCE_MEMBERS_MAX
                             && localState.mode() == Mode.NORMAL
                             && !localState.record().metadata().isVoter(settings.node())
                             && schema.equals(localState.schema());
-            use(schema);
+            useSchema(schema);
             // Peers would take a node that announces the epoch of its own departure for a new node of the same name.
-            if (!isLeftToVoters
-                    && !localState.mode().hasLeft()
-                    && localState.record().stage() != Stage.DECOMMISSIONED) {
-                membership.tell(new Membership.AnnounceSchema(announced(entry)));
+            boolean hasDeparted =
+                    localState.mode().hasLeft() || localState.record().stage() == Stage.DECOMMISSIONED;
+            if (!isLeftToVoters && !hasDeparted) {
+                membership.tell(new Membership.AnnounceSchema(schemaAnnouncement(entry)));
             }
         }
 
         @Override
-        public void use(Schema schema) {
+        public void useSchema(Schema schema) {
             if (!schema.equals(localState.schema())) {
-                localState.serve(schema);
+                localState.useSchema(schema);
                 coordinator.tell(new Coordinator.UseSchema(schema));
                 publish(localState.knowledge());
             }
@@ -586,9 +601,9 @@ public final class Node extends AbstractBehavior<Node.Command> {
         @Override
         public void onDecommissioned() {
             localState.save(localState.record().with(Stage.DECOMMISSIONED).withDone(List.of()));
-            // After a restart, no operation waits for the handoff.
-            coordinator.tell(new Coordinator.HandOff(
-                    new Handoff(false, getContext().getSystem().ignoreRef())));
+            // The decommission normally requests the handoff of hints and batches, but a restart may have ended it.
+            coordinator.tell(new Coordinator.HandOff(new Handoff(
+                    /* ignoresNew= */ false, getContext().getSystem().ignoreRef())));
             announce(new Membership.Announce(Status.LEFT, localState.record().tokens(), List.of()));
         }
 
@@ -608,7 +623,7 @@ public final class Node extends AbstractBehavior<Node.Command> {
 
         @Override
         public void onTopology(RingView before) {
-            localState.saveMembers(before);
+            localState.maybeSaveMembers(before);
             publish(localState.knowledge());
             coordinator.tell(new Coordinator.RingChanged(ringSnapshot()));
             if (removals != null) {
@@ -624,13 +639,12 @@ public final class Node extends AbstractBehavior<Node.Command> {
 
         @Override
         public void onOldCopyServed(MissingData stale) {
-            var request = operations.running();
-            if (request.flatMap(Request::dead).isPresent()) {
-                operations.addStale(stale);
-                onOperation(new Operation.Step(stale.toString(), List.of(stale), false));
-            } else if (request.filter(running -> running instanceof Alter || running instanceof Decommission)
-                    .isPresent()) {
-                onOperation(new Operation.Step(stale.toString(), List.of(), true));
+            var request = operations.runningRequest();
+            if (request.flatMap(Request::deadNode).isPresent()) {
+                operations.addStaleCopy(stale);
+                onOperationReport(new Operation.Step(stale.toString(), List.of(stale), /* isWarning= */ false));
+            } else if (request.orElse(null) instanceof Alter || request.orElse(null) instanceof Decommission) {
+                onOperationReport(new Operation.Step(stale.toString(), List.of(), /* isWarning= */ true));
             }
         }
 
@@ -648,7 +662,7 @@ public final class Node extends AbstractBehavior<Node.Command> {
     /** Updates the ring view, and notifies the watchers and the operation, which may be waiting for this change. */
     private void publish(RingKnowledge knowledge) {
         localState.setKnowledge(knowledge);
-        ring.set(ringSnapshot());
+        sharedRingSnapshot.set(ringSnapshot());
         operations.tell(new Operation.RingChanged(knowledge));
         localState.notifyWatchers();
     }
@@ -658,50 +672,56 @@ public final class Node extends AbstractBehavior<Node.Command> {
         return this;
     }
 
-    private void begin(Operate command) {
+    private void beginOperation(Operate command) {
         var request = command.request();
         var rejection = preconditions().rejectionReason(request);
         if (rejection.isPresent()) {
             command.replyTo().tell(new Operation.Refused(Operation.Cause.WRONG_STATE, rejection.get()));
             return;
         }
-        plans++;
-        startup.operationStarted(request, localState.record());
+        operationCount++;
+        startup.onOperationStarted(request, localState.record());
         boolean isConcurrent = request.kind().has(OperationKind.Effect.CONCURRENT);
         var owner = isConcurrent
-                ? operations.replying(command.replyTo())
+                ? operations.spawnOutcomeForwarder(command.replyTo())
                 : getContext().messageAdapter(Operation.Report.class, WrappedOperationEvent::new);
-        var context = new OperationContext(
-                settings.node(),
-                localState.mode() == Mode.JOINING,
-                settings.node() + "-" + generation + "-" + plans,
-                settings.operations(),
-                localState.record().withGeneration(localState.startGeneration()),
+        var context = newOperationContext(owner);
+        var steps = context.withFailureHandling(OperationSteps.create(context, request, localState.knowledge()));
+        if (isConcurrent) {
+            getContext().spawnAnonymous(steps);
+        } else {
+            operations.begin(request, operationCount, steps, command.replyTo());
+        }
+    }
+
+    private OperationContext newOperationContext(ActorRef<Operation.Report> owner) {
+        var actors = new OperationContext.Actors(
                 membership,
                 streamer,
                 store,
                 repairs,
                 bootstrapTokens,
-                this::removals,
+                this::getOrSpawnRemovals,
                 getContext().messageAdapter(MetadataRequest.class, MetadataLog.Requested::new),
-                getContext().messageAdapter(Handoff.class, HandOff::new),
+                getContext().messageAdapter(Handoff.class, HandOff::new));
+        return new OperationContext(
+                settings.node(),
+                localState.mode() == Mode.JOINING,
+                settings.node() + "-" + generation + "-" + operationCount,
+                settings.operations(),
+                localState.record().withGeneration(localState.startGeneration()),
+                actors,
                 progress,
                 owner);
-        var steps = context.failingOnException(OperationSteps.create(context, request, localState.knowledge()));
-        if (isConcurrent) {
-            getContext().spawnAnonymous(steps);
-        } else {
-            operations.begin(request, plans, steps, command.replyTo());
-        }
     }
 
     private OperationPreconditions preconditions() {
         return new OperationPreconditions(
                 settings.node(),
                 settings.location(),
-                localState.mode().part(),
+                localState.mode().role(),
                 localState.record().stage(),
-                operations.running());
+                operations.runningRequest());
     }
 
     private Behavior<Command> tellOperation(Operation.Command command) {
@@ -711,7 +731,7 @@ public final class Node extends AbstractBehavior<Node.Command> {
 
     private Behavior<Command> onPeerRequest(Coordinator.ForNode message) {
         if (message instanceof Coordinator.SchemaBehind behind) {
-            metadata.fetchFrom(behind.peer());
+            metadataLog.fetchFrom(behind.peer());
             return this;
         }
         if (message instanceof Coordinator.ProposeSchema change) {
@@ -735,50 +755,59 @@ public final class Node extends AbstractBehavior<Node.Command> {
                 knowledge.view(), knowledge.up(), knowledge.keyspaces(), knowledge.topology());
     }
 
+    /** Applies a membership event that has passed the metadata log, and notifies the parts that depend on the ring. */
     private void onMembership(Membership.Event event) {
-        var before = localState.knowledge().view();
-        localState.setKnowledge(localState.knowledge().after(event, localState.schemaVersion()));
-        var update = event instanceof Membership.EndpointsChanged changed ? changed.endpoints() : List.<Endpoint>of();
-        if (localState.mode() == Mode.JOINING || localState.mode() == Mode.STARTING) {
-            update.forEach(localState::claimOwnTokens);
-        }
-        localState
-                .knowledge()
-                .view()
-                .displacedSince(before, update)
-                .forEach(displaced -> membership.tell(new Membership.Evict(displaced)));
-        update.forEach(this::onEndpointChanged);
-        if (bootstrapTokens.isPresent() && !localState.record().isMember()) {
-            localState.setKnowledge(localState.knowledge().withLoads(update));
-        }
-        localState.saveMembers(before);
+        var updates = event instanceof Membership.EndpointsChanged changed ? changed.endpoints() : List.<Endpoint>of();
+        updateKnowledge(event, updates);
         if (event instanceof Membership.DiscoveryCompleted) {
-            startup.ringDiscovered(localState.knowledge());
+            onDiscoveryCompleted();
         }
-        if (event instanceof Membership.DiscoveryCompleted
-                && localState.record().isMember()) {
-            membership.tell(
-                    new Membership.Announce(Status.NORMAL, localState.record().tokens(), List.of()));
-        }
+
         publish(localState.knowledge());
-        if (event instanceof Membership.PeersUp
+        boolean affectsLiveness = event instanceof Membership.PeersUp
                 || event instanceof Membership.PeersDown
-                || event instanceof Membership.DiscoveryCompleted) {
+                || event instanceof Membership.DiscoveryCompleted;
+        if (affectsLiveness) {
             coordinator.tell(new Coordinator.RingChanged(ringSnapshot()));
         }
-        if (removals != null || update.stream().anyMatch(endpoint -> endpoint.status() == Status.REMOVING)) {
-            removals().tell(new Removals.RingChanged(localState.knowledge(), update));
+        if (removals != null || updates.stream().anyMatch(endpoint -> endpoint.status() == Status.REMOVING)) {
+            getOrSpawnRemovals().tell(new Removals.RingChanged(localState.knowledge(), updates));
+        }
+    }
+
+    private void updateKnowledge(Membership.Event event, List<Endpoint> updates) {
+        var before = localState.knowledge().view();
+        localState.setKnowledge(localState.knowledge().after(event, localState.schemaVersion()));
+        if (localState.mode() == Mode.JOINING || localState.mode() == Mode.STARTING) {
+            updates.forEach(localState::maybeClaimOwnTokens);
+        }
+        for (var displaced : localState.knowledge().view().displacedSince(before, updates)) {
+            membership.tell(new Membership.Evict(displaced));
+        }
+        updates.forEach(this::onEndpointChanged);
+        // Only a node of Cassandra 0.6 that has yet to choose its token needs the loads of its peers.
+        if (bootstrapTokens.isPresent() && !localState.record().isMember()) {
+            localState.setKnowledge(localState.knowledge().withLoads(updates));
+        }
+        localState.maybeSaveMembers(before);
+    }
+
+    /** Logs the end of discovery. A former member then announces NORMAL, to resume its place in the ring. */
+    private void onDiscoveryCompleted() {
+        startup.onRingDiscovered(localState.knowledge());
+        if (localState.record().isMember()) {
+            membership.tell(
+                    new Membership.Announce(Status.NORMAL, localState.record().tokens(), List.of()));
         }
     }
 
     private void onEndpointChanged(Endpoint endpoint) {
-        localState.modeAfter(endpoint).ifPresent(next -> {
-            if (next == Mode.DRAINED) {
-                onRemovedByPeer();
-            } else {
-                become(next);
-            }
-        });
+        var next = localState.modeAfter(endpoint).orElse(null);
+        if (next == Mode.DRAINED) {
+            onRemovedByPeer();
+        } else if (next != null) {
+            become(next);
+        }
     }
 
     /** Stops participating in the ring and serving requests. Keeps the saved ring state. */
@@ -806,32 +835,43 @@ public final class Node extends AbstractBehavior<Node.Command> {
                         settings.node());
     }
 
-    private Behavior<Command> onOperation(Operation.Report report) {
+    private Behavior<Command> onOperationReport(Operation.Report report) {
         if (report instanceof Operation.Filled filled) {
             return onFilled(filled);
         }
         var event = report instanceof Operation.Ended end
-                ? new Operation.Ended(operations.withStale(end.outcome()))
+                ? new Operation.Ended(operations.withStaleCopies(end.outcome()))
                 : report;
+        // Watchers receive only the tokens of a state that the operation saves.
         var published = event instanceof Operation.PersistState saved
                 ? new Operation.Checkpoint(saved.tokens())
                 : (Operation.Event) event;
-        watcher.tell(
-                new OperationProgressed(settings.node(), operations.running().orElseThrow(), published));
+        watcher.tell(new OperationProgressed(
+                settings.node(), operations.runningRequest().orElseThrow(), published));
         if (event instanceof Operation.PersistState message && localState.mode() != Mode.DRAINED) {
-            localState.save(message, metadata.topology().letsOperationsSetStage());
-        } else if (event instanceof Operation.Ended ended) {
-            if (localState.record().stage() == Stage.DECOMMISSIONED) {
-                membership.tell(Membership.Stop.INSTANCE);
-            } else if (localState.mode() == Mode.DRAINING) {
-                drain();
+            if (metadataLog.topology().letsOperationsSetStage()) {
+                localState.setStageAndTokens(message);
             }
-            interruptions.end(ended.outcome());
+            localState.saveProgress(message);
+        } else if (event instanceof Operation.Ended ended) {
+            onOperationEnded(ended.outcome());
         }
         return this;
     }
 
-    /** Notifies the replicas. None has unfilled ranges unless the metadata log has changed the topology. */
+    private void onOperationEnded(Operation.Outcome outcome) {
+        if (localState.record().stage() == Stage.DECOMMISSIONED) {
+            membership.tell(Membership.Stop.INSTANCE);
+        } else if (localState.mode() == Mode.DRAINING) {
+            drain();
+        }
+        interruptions.end(outcome);
+    }
+
+    /**
+     * Notifies the replicas that a repair or rebuild has given them the data of some ranges. This is skipped until the
+     * metadata log has changed the topology, because no replica can be waiting for such data before then.
+     */
     private Behavior<Command> onFilled(Operation.Filled filled) {
         if (localState.knowledge().topologyEpoch() > 0) {
             var message = new MetadataMessage.Filled(filled.ranges(), filled.sources());
@@ -842,10 +882,12 @@ public final class Node extends AbstractBehavior<Node.Command> {
     }
 
     private void become(Mode next) {
-        if (next != localState.mode()) {
-            startup.modeChanged(next, localState.record(), localState.knowledge());
+        if (next == localState.mode()) {
+            return;
         }
-        if (localState.become(next) && next.hasLeft() && loadBroadcast != null) {
+        startup.onModeChanged(next, localState.record(), localState.knowledge());
+        localState.become(next);
+        if (next.hasLeft() && loadBroadcast != null) {
             getContext().stop(loadBroadcast);
         }
     }

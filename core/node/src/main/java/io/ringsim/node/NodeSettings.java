@@ -70,15 +70,15 @@ public record NodeSettings(
 
     /** Returns the schema that a ring is founded with. Afterwards, the metadata log has the schema. */
     public Schema configuredSchema() {
-        return Schema.configured(schema(), keyspaces, tables);
+        return Schema.configured(schemaVersion(), keyspaces, tables);
     }
 
-    public String schema() {
-        return schemaOf(keyspaces);
+    public String schemaVersion() {
+        return schemaVersionOf(keyspaces);
     }
 
     /** Returns the schema version for the given keyspaces. Equal keyspaces yield equal versions. */
-    public static String schemaOf(List<Keyspace> keyspaces) {
+    public static String schemaVersionOf(List<Keyspace> keyspaces) {
         return Integer.toHexString(keyspaces.toString().hashCode());
     }
 }

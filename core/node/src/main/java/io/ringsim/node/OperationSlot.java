@@ -19,14 +19,19 @@ final class OperationSlot {
             Request request, ActorRef<Operation.Command> actor, ActorRef<? super Operation.Outcome> replyTo) {}
 
     private final ActorContext<?> context;
-    private final List<MissingData> stale = new ArrayList<>();
+    /**
+     * The ranges for which a replica serves possibly stale data, because the running operation has left no node with the
+     * current data. See {@link RegainedRanges}.
+     */
+    private final List<MissingData> staleCopies = new ArrayList<>();
+
     private @Nullable Running running;
 
     OperationSlot(ActorContext<?> context) {
         this.context = context;
     }
 
-    Optional<Request> running() {
+    Optional<Request> runningRequest() {
         return Optional.ofNullable(running).map(Running::request);
     }
 
@@ -40,7 +45,7 @@ final class OperationSlot {
             int number,
             Behavior<Operation.Command> steps,
             ActorRef<? super Operation.Outcome> replyTo) {
-        stale.clear();
+        staleCopies.clear();
         running = new Running(request, context.spawn(steps, request.nodetoolName() + "-" + number), replyTo);
     }
 
@@ -52,23 +57,27 @@ final class OperationSlot {
     }
 
     /** Notes that a replica serves an old copy because of the running operation. */
-    void addStale(MissingData data) {
-        stale.add(data);
+    void addStaleCopy(MissingData data) {
+        staleCopies.add(data);
     }
 
-    /** Returns the outcome with the old copies, which replace other reports of the same ranges. */
-    Operation.Outcome withStale(Operation.Outcome outcome) {
+    /** Adds the stale copies to the missing data of a completed operation, replacing its own reports of those ranges. */
+    Operation.Outcome withStaleCopies(Operation.Outcome outcome) {
         if (!(outcome instanceof Operation.Completed completed)) {
             return outcome;
         }
         var missing = new ArrayList<>(completed.missing());
-        for (var copy : stale) {
-            missing.removeIf(data -> data.replica().equals(copy.replica())
-                    && data.keyspace().equals(copy.keyspace())
-                    && TokenRange.difference(data.ranges(), copy.ranges()).isEmpty());
+        for (var copy : staleCopies) {
+            missing.removeIf(data -> covers(copy, data));
         }
-        missing.addAll(0, stale);
+        missing.addAll(0, staleCopies);
         return new Operation.Completed(completed.sessions(), missing);
+    }
+
+    private static boolean covers(MissingData copy, MissingData data) {
+        return data.replica().equals(copy.replica())
+                && data.keyspace().equals(copy.keyspace())
+                && TokenRange.difference(data.ranges(), copy.ranges()).isEmpty();
     }
 
     /** Frees the slot without a reply, because the operation will start again. */
@@ -85,8 +94,11 @@ final class OperationSlot {
         }
     }
 
-    /** Returns the owner of an operation that runs outside the slot. It passes on only the outcome. */
-    ActorRef<Operation.Report> replying(ActorRef<? super Operation.Outcome> replyTo) {
+    /**
+     * Spawns the actor to which a concurrent operation reports. Such an operation does not occupy the slot, so the actor
+     * forwards only its outcome.
+     */
+    ActorRef<Operation.Report> spawnOutcomeForwarder(ActorRef<? super Operation.Outcome> replyTo) {
         return context.spawnAnonymous(Behaviors.receive(Operation.Report.class)
                 .onMessage(Operation.Ended.class, ended -> {
                     replyTo.tell(ended.outcome());

@@ -22,8 +22,11 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Follows the current data of a node's unfilled ranges from one entry of the metadata log to a later one. Immutable.
+ * Tracks which peers have the current data of a node's unfilled ranges, from one entry of the metadata log to a later one.
+ * A range is unfilled if the node replicates it, but has not received its data. Immutable.
  *
+ * @param before the earlier entry, whose ring is {@code oldView}
+ * @param entry the later entry, whose ring is {@code view}
  * @param isUp tests whether the node marks a peer up
  */
 record RangeSources(
@@ -35,9 +38,9 @@ record RangeSources(
         Predicate<NodeId> isUp) {
 
     /** Returns ranges that the node gains with the later entry, each with its replicas at the earlier one. */
-    List<Unfilled> ofGained(KeyspaceRanges gained) {
+    List<Unfilled> sourcesOfGainedRanges(KeyspaceRanges gained) {
         var strategy = replication(before, gained).orElseThrow();
-        return grouped(gained, token -> Optional.of(strategy.replicas(oldView.ring(), token)));
+        return groupBySources(gained, token -> Optional.of(strategy.replicas(oldView.ring(), token)));
     }
 
     /** Returns the parts of the ranges that are still unfilled at the later entry, with their sources then. */
@@ -47,37 +50,44 @@ record RangeSources(
         if (oldStrategy.isEmpty() || strategy.isEmpty()) {
             return List.of();
         }
-        return grouped(
+        return groupBySources(
                 unfilled.ranges(), token -> follow(unfilled.sources(), token, oldStrategy.get(), strategy.get()));
     }
 
-    /** Returns empty if the node has received the token's data, or no longer needs it. */
+    /**
+     * Returns the nodes that have a token's current data at the later entry, given those that had it at the earlier one.
+     * The list is empty if no source is left. The result is absent if the token is no longer unfilled, because this node
+     * has received its data or no longer replicates it.
+     */
     private Optional<List<NodeId>> follow(
             List<NodeId> sources, Token token, ReplicationStrategy oldStrategy, ReplicationStrategy strategy) {
         // A change of replication streams nothing, so only the former strategy shows where data has moved.
-        var afterMoves = oldStrategy.replicas(view.ring(), token);
-        var receivers = new ArrayList<>(afterMoves);
+        var replicasAfterMoves = oldStrategy.replicas(view.ring(), token);
+        var receivers = new ArrayList<>(replicasAfterMoves);
         receivers.removeAll(oldStrategy.replicas(oldView.ring(), token));
-        var surviving = sources.stream().filter(source -> !isGone(source)).toList();
-        boolean isHandedOver = !afterMoves.containsAll(surviving);
-        boolean hasLiveSource = surviving.stream().anyMatch(isUp);
-        boolean wasPending = isReplica(oldView, oldStrategy, token);
-        boolean hasStreamed = isHandedOver ? wasPending : hasLiveSource && wasSwitching(oldStrategy, token);
-        if ((receivers.contains(self) && hasStreamed) || !isReplica(view, strategy, token)) {
+        var survivingSources =
+                sources.stream().filter(source -> !isGone(source)).toList();
+        // A source that is alive but no longer a replica has streamed its data to the new replicas.
+        boolean isHandedOver = !replicasAfterMoves.containsAll(survivingSources);
+        boolean hasLiveSource = survivingSources.stream().anyMatch(isUp);
+        boolean wasAlreadyReplica = isReplica(oldView, oldStrategy, token);
+        boolean hasStreamed = isHandedOver ? wasAlreadyReplica : hasLiveSource && wasSwitching(oldStrategy, token);
+        boolean hasReceived = receivers.contains(self) && hasStreamed;
+        if (hasReceived || !isReplica(view, strategy, token)) {
             return Optional.empty();
         }
-        var next = new TreeSet<>(surviving);
+        var nextSources = new TreeSet<>(survivingSources);
         if (isHandedOver || hasLiveSource) {
-            next.addAll(sources); // A node that replaces its own disk gets the data back.
-            next.addAll(receivers);
+            nextSources.addAll(sources); // A node that replaces its own disk gets the data back.
+            nextSources.addAll(receivers);
         }
-        next.remove(self);
-        next.retainAll(strategy.replicas(view.ring(), token));
-        return Optional.of(List.copyOf(next));
+        nextSources.remove(self);
+        nextSources.retainAll(strategy.replicas(view.ring(), token));
+        return Optional.of(List.copyOf(nextSources));
     }
 
     /** Returns the ranges of other nodes whose last replica the later entry removes or replaces. */
-    List<TokenRange> orphaned(ReplicationStrategy strategy) {
+    List<TokenRange> orphanedRanges(ReplicationStrategy strategy) {
         var ring = oldView.ring();
         return ring.nodes().stream()
                 .filter(node -> isGone(node) && (!view.ring().isMember(node) || statusOf(node) == Status.HIBERNATE))
@@ -94,7 +104,7 @@ record RangeSources(
                 .orElse(Status.NORMAL);
     }
 
-    /** Returns whether the operator has given up a node's disk. */
+    /** Returns whether a node's data is lost to the ring, because the node is being, or has been, removed or replaced. */
     private boolean isGone(NodeId node) {
         var status = statusOf(node);
         var eviction = entry.topology()
@@ -106,7 +116,10 @@ record RangeSources(
                 || view.replacing().containsValue(node);
     }
 
-    /** Returns whether the change that gives the token to this node had finished streaming. A forced removal has not. */
+    /**
+     * Returns whether the change that gives the token to this node had finished streaming at the earlier
+     * entry. A forced removal completes without that step.
+     */
     private boolean wasSwitching(ReplicationStrategy strategy, Token token) {
         return before.topology().placements().stream()
                 .filter(RingTopology.NodePlacement::isSwitching)
@@ -124,25 +137,26 @@ record RangeSources(
                 .filter(ring -> ring.size() > 0);
     }
 
-    private static Optional<ReplicationStrategy> replication(ClusterMetadata at, KeyspaceRanges ranges) {
-        return at.schema()
+    private static Optional<ReplicationStrategy> replication(ClusterMetadata metadata, KeyspaceRanges ranges) {
+        return metadata.schema()
                 .keyspace(ranges.keyspace())
                 .map(definition -> definition.keyspace().replication());
     }
 
     /** Splits ranges into parts that have one set of replicas in each ring, and groups the parts by their sources. */
-    private List<Unfilled> grouped(KeyspaceRanges ranges, Function<Token, Optional<List<NodeId>>> sourcesOf) {
+    private List<Unfilled> groupBySources(KeyspaceRanges ranges, Function<Token, Optional<List<NodeId>>> sourcesOf) {
         var parts = ranges.ranges();
         for (var ring : Stream.concat(ringsOf(oldView), ringsOf(view)).toList()) {
             parts = split(parts, ring);
         }
         var bySources = new LinkedHashMap<List<NodeId>, List<TokenRange>>();
         for (var part : parts) {
-            sourcesOf
-                    .apply(part.right())
-                    .ifPresent(sources -> bySources
-                            .computeIfAbsent(sources, any -> new ArrayList<>())
-                            .add(part));
+            var sources = sourcesOf.apply(part.right());
+            if (sources.isPresent()) {
+                bySources
+                        .computeIfAbsent(sources.get(), any -> new ArrayList<>())
+                        .add(part);
+            }
         }
         var groups = new ArrayList<Unfilled>();
         bySources.forEach(
@@ -150,6 +164,7 @@ record RangeSources(
         return groups;
     }
 
+    /** Cuts each range at the ring's tokens, from right to left. */
     private static List<TokenRange> split(List<TokenRange> ranges, TokenRing ring) {
         var parts = new ArrayList<TokenRange>();
         for (var range : ranges) {

@@ -18,7 +18,7 @@ final class StartupSteps {
     private final StartupLog log;
 
     /** The reason why the node does or does not bootstrap; null until a new node receives its request to join. */
-    private @Nullable String decision;
+    private @Nullable String bootstrapDecision;
 
     private boolean hasDiscoveredRing;
 
@@ -28,8 +28,8 @@ final class StartupSteps {
         this.log = launch.log();
     }
 
-    void configured() {
-        log.ended(
+    void onConfigured() {
+        log.reportEnd(
                 Step.CONFIGURATION,
                 settings.emptyView().ring().partitioner().name() + ", "
                         + Amounts.count(settings.keyspaces().size(), "keyspace") + ", datacenter "
@@ -38,38 +38,38 @@ final class StartupSteps {
     }
 
     /** Reports the saved state before and after this start has updated it. */
-    void metadataLoaded(NodeRecord stored, NodeRecord current) {
-        boolean isFirst = stored.generation() == 0;
-        log.ended(
+    void onMetadataLoaded(NodeRecord stored, NodeRecord current) {
+        boolean isFirstStart = stored.generation() == 0;
+        log.reportEnd(
                 Step.STORAGE_METADATA,
                 tokensAtStart(stored) + ", generation " + current.generation()
-                        + (isFirst ? " (first start)" : " (was " + stored.generation() + ")")
+                        + (isFirstStart ? " (first start)" : " (was " + stored.generation() + ")")
                         + launch.cluster()
                                 .map(name -> ", cluster '" + name + "'")
                                 .orElse(""));
         if (stored.isMember()) {
-            decision = "no bootstrap: " + (isFirst ? founderRule() : "the node has joined before");
+            bootstrapDecision = "no bootstrap: " + (isFirstStart ? founderReason() : "the node has joined before");
         }
     }
 
     private String tokensAtStart(NodeRecord stored) {
         // The tokens of a founder are on its disk before its first start.
         if (!stored.tokens().isEmpty()) {
-            return text(stored.tokens()) + " ("
+            return formatTokens(stored.tokens()) + " ("
                     + (stored.generation() == 0 ? launch.tokenOrigin().text() : "stored") + ")";
         } else if (!launch.tokens().isEmpty()) {
-            return text(launch.tokens()) + " (" + launch.tokenOrigin().text() + ")";
+            return formatTokens(launch.tokens()) + " (" + launch.tokenOrigin().text() + ")";
         }
         boolean isFromRing = launch.tokenOrigin() == Launch.TokenOrigin.REPLACED
                 || launch.tokenOrigin() == Launch.TokenOrigin.ALLOCATED;
         return "no token yet (" + (isFromRing ? launch.tokenOrigin().text() : "chosen by load") + ")";
     }
 
-    private static String text(List<Token> tokens) {
+    private static String formatTokens(List<Token> tokens) {
         return tokens.size() == 1 ? "token " + tokens.get(0) : Amounts.count(tokens.size(), "token");
     }
 
-    private String founderRule() {
+    private String founderReason() {
         if (!launch.autoBootstrap()) {
             return "AutoBootstrap is false, and the node founds the ring";
         }
@@ -82,49 +82,49 @@ final class StartupSteps {
         launch.gcInspector().accept(log);
     }
 
-    void messagingStarted() {
-        log.ended(Step.MESSAGING, launch.transport());
+    void onMessagingStarted() {
+        log.reportEnd(Step.MESSAGING, launch.transport());
     }
 
-    void loadBroadcastStarted() {
-        log.ended(
+    void onLoadBroadcastStarted() {
+        log.reportEnd(
                 Step.LOAD_BROADCAST,
                 "first in " + Amounts.duration(settings.loadBroadcastDelay()) + ", then every "
                         + Amounts.duration(settings.loadBroadcastPeriod()));
     }
 
-    void ringDiscovered(RingKnowledge knowledge) {
+    void onRingDiscovered(RingKnowledge knowledge) {
         hasDiscoveredRing = true;
-        log.ended(
+        log.reportEnd(
                 Step.GOSSIP,
                 launch.membership() + "; knows "
                         + Amounts.count(knowledge.view().ring().nodes().size(), "member"));
-        reportDecision();
+        maybeReportDecision();
     }
 
     /** Notes the operation by which a new node joins. The operation first waits until the ring is discovered. */
-    void operationStarted(Request request, NodeRecord record) {
+    void onOperationStarted(Request request, NodeRecord record) {
         var resumed = record.stage() == NodeRecord.Stage.IN_PROGRESS ? "; an earlier attempt was interrupted" : "";
         if (request.kind().has(Effect.JOINS)) {
             if (request.kind().has(Effect.SKIPS_STREAMING)) {
-                decision = "no bootstrap: " + joinRule();
+                bootstrapDecision = "no bootstrap: " + skippedBootstrapReason();
             } else {
-                var rule = request.dead().isPresent() ? "the node replaces a dead member" : bootstrapRule();
-                decision = "bootstrap: " + rule + resumed;
+                var rule = request.deadNode().isPresent() ? "the node replaces a dead member" : bootstrapReason();
+                bootstrapDecision = "bootstrap: " + rule + resumed;
             }
         }
         if (hasDiscoveredRing) {
-            reportDecision();
+            maybeReportDecision();
         }
     }
 
-    private String joinRule() {
+    private String skippedBootstrapReason() {
         return launch.autoBootstrap() && launch.isSeed()
                 ? "AutoBootstrap is true, but the node is a seed"
                 : "AutoBootstrap is false";
     }
 
-    private String bootstrapRule() {
+    private String bootstrapReason() {
         if (!launch.autoBootstrap()) {
             return "AutoBootstrap is false, but the operator requested it";
         }
@@ -133,23 +133,26 @@ final class StartupSteps {
                 : "AutoBootstrap is true, and the node is not a seed";
     }
 
-    private void reportDecision() {
-        if (decision != null) {
-            log.ended(Step.BOOTSTRAP_DECISION, decision);
+    private void maybeReportDecision() {
+        if (bootstrapDecision != null) {
+            log.reportEnd(Step.BOOTSTRAP_DECISION, bootstrapDecision);
         }
     }
 
-    /** Reports the end of the start, if the new mode is one. Call this before anything learns of the mode. */
-    void modeChanged(Mode mode, NodeRecord record, RingKnowledge knowledge) {
+    /**
+     * Completes the start-up log if the node has become NORMAL or has left the ring. Must be called before the new mode
+     * is published, so that a subscriber that sees the mode finds the log complete.
+     */
+    void onModeChanged(Mode mode, NodeRecord record, RingKnowledge knowledge) {
         if (mode == Mode.NORMAL) {
             // A preloaded member learns its own status together with the ring, before discovery is signalled.
-            ringDiscovered(knowledge);
-            log.ended(Step.JOIN, "NORMAL with " + text(record.tokens()));
+            onRingDiscovered(knowledge);
+            log.reportEnd(Step.JOIN, "NORMAL with " + formatTokens(record.tokens()));
         } else if (mode.hasLeft()) {
             var reason = "the node is " + mode;
             for (var step :
                     List.of(Step.LOAD_BROADCAST, Step.GOSSIP, Step.BOOTSTRAP_DECISION, Step.JOIN, Step.CLIENT_SERVER)) {
-                log.skipped(step, reason);
+                log.reportSkipped(step, reason);
             }
         }
     }

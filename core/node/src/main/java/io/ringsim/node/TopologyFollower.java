@@ -27,33 +27,39 @@ import java.util.TreeMap;
 final class TopologyFollower implements TopologySource {
     /** How long gossip may take to report that a node has left. */
     private static final Duration LEFT_TIMEOUT = Duration.ofSeconds(30);
-    /** How often a node is probed that has joined, but that gossip has not reported. */
+    /** The interval between probes of a node that the log has admitted, but that gossip has not reported yet. */
     private static final Duration PROBE_INTERVAL = Duration.ofSeconds(5);
 
     /** Signals that gossip has had time to spread the state of a node that joins or has left. */
     record GossipOverdue(NodeId node) implements MetadataLog.Event {}
 
+    private enum ProbeState {
+        IDLE,
+        UNANSWERED
+    }
+
     private final MetadataLog.Setup setup;
-    private final RegainedRanges regained;
+    private final RegainedRanges regainedRanges;
     private final NodeId self;
     private final LocalNodeState local;
     /** The latest gossip state of each node that is not in the view, or that gossip shows to have left. */
     private final SortedMap<NodeId, Endpoint> nonMembers = new TreeMap<>();
 
     /** The nodes that count as up although gossip has not said so, and whether each has yet to respond to a probe. */
-    private final SortedMap<NodeId, Boolean> presumedUp = new TreeMap<>();
+    private final SortedMap<NodeId, ProbeState> presumedUp = new TreeMap<>();
 
+    /** The epoch of the last entry that the view reflects; negative while the node has no entry. */
     private long followedEpoch;
 
-    TopologyFollower(MetadataLog.Setup setup, RegainedRanges regained) {
+    TopologyFollower(MetadataLog.Setup setup, RegainedRanges regainedRanges) {
         this.setup = setup;
-        this.regained = regained;
+        this.regainedRanges = regainedRanges;
         this.self = setup.settings().node();
         this.local = setup.local();
-        this.followedEpoch = local.record().metadata().epoch();
-        var saved = local.record().metadata().committed();
+        this.followedEpoch = local.metadata().epoch();
+        var saved = local.metadata().committed();
         saved.ifPresent(entry -> local.setKnowledge(
-                local.knowledge().following(entry, setup.settings().emptyView())));
+                local.knowledge().withEntry(entry, setup.settings().emptyView())));
     }
 
     @Override
@@ -74,13 +80,13 @@ final class TopologyFollower implements TopologySource {
     }
 
     @Override
-    public List<NodeId> unrecordedDepartures(List<Endpoint> updates) {
+    public List<NodeId> trackUnrecordedDepartures(List<Endpoint> updates) {
         return List.of();
     }
 
     @Override
     public void onLearned(ClusterMetadata before, ClusterMetadata entry) {
-        regained.onLearned(before, entry);
+        regainedRanges.onLearned(before, entry);
     }
 
     /** Makes the node use the topology of an entry whose tables it has, unless it already uses a later one. */
@@ -96,52 +102,71 @@ final class TopologyFollower implements TopologySource {
         if (before.topologyEpoch() == topology.epoch()) {
             return;
         }
-        var knowledge = before.following(entry, setup.settings().emptyView());
-        if (local.mode() == Mode.DRAINED) {
-            knowledge = knowledge.withView(knowledge.view().without(self));
-        } else if (before.ringDiscovered()) {
-            knowledge = knowledge.withUp(presumeUp(topology, before));
+        updateKnowledge(entry, before);
+        for (var departure : topology.departures()) {
+            if (departure.epoch() > previousEpoch) {
+                onDeparture(departure, before.view());
+            }
         }
-        local.setKnowledge(knowledge.withView(knowledge.view().withGenerations(List.copyOf(nonMembers.values()))));
-        var view = knowledge.view();
-        nonMembers
-                .values()
-                .removeIf(state -> view.knows(state.node()) && !state.status().hasLeft());
 
-        topology.departures().stream()
-                .filter(departure -> departure.epoch() > previousEpoch)
-                .forEach(departure -> onDeparture(departure, before.view()));
-        var earlier = before.placementOf(self);
-        // A placement with another incarnation belongs to a former node of this name.
-        var localEndpoint = topology.placementOf(self)
-                .filter(placement ->
-                        placement.incarnation() == local.record().metadata().incarnation())
-                .map(NodePlacement::state)
-                .filter(state -> !local.mode().hasLeft()
-                        && !earlier.map(NodePlacement::state).equals(Optional.of(state)));
-
+        var earlierPlacement = before.placementOf(self);
+        var changedState = changedLocalState(topology, earlierPlacement);
         setup.owner().onTopology(before.view());
-        localEndpoint.ifPresent(this::announce);
-        if (topology.placementOf(self).isEmpty()
-                && earlier.filter(this::isOwnJoin).isPresent()) {
+        changedState.ifPresent(this::maybeAnnounce);
+        boolean isJoinAborted = topology.placementOf(self).isEmpty()
+                && earlierPlacement.filter(this::isOwnJoin).isPresent();
+        if (isJoinAborted) {
             setup.owner().cancelOperation(LoggedChange.abortedMessage(self));
         }
     }
 
-    /** A join can complete before gossip has reported the node. Requests would then treat a healthy replica as down. */
+    private void updateKnowledge(ClusterMetadata entry, RingKnowledge before) {
+        var knowledge = before.withEntry(entry, setup.settings().emptyView());
+        if (local.mode() == Mode.DRAINED) {
+            knowledge = knowledge.withView(knowledge.view().without(self));
+        } else if (before.ringDiscovered()) {
+            knowledge = knowledge.withUp(presumeUp(entry.topology(), before));
+        }
+        var view = knowledge.view();
+        local.setKnowledge(knowledge.withView(view.withGenerations(List.copyOf(nonMembers.values()))));
+        nonMembers
+                .values()
+                .removeIf(state -> view.knows(state.node()) && !state.status().hasLeft());
+    }
+
+    /** Returns this node's state in the topology, if it differs from the earlier placement and the node has not left. */
+    private Optional<Endpoint> changedLocalState(RingTopology topology, Optional<NodePlacement> earlierPlacement) {
+        if (local.mode().hasLeft()) {
+            return Optional.empty();
+        }
+        var state = topology.placementOf(self).filter(this::isOfThisIncarnation).map(NodePlacement::state);
+        return state.equals(earlierPlacement.map(NodePlacement::state)) ? Optional.empty() : state;
+    }
+
+    /** A placement with another incarnation belongs to a former node of this name. */
+    private boolean isOfThisIncarnation(NodePlacement placement) {
+        return placement.incarnation() == local.metadata().incarnation();
+    }
+
+    /**
+     * Presumes that the new nodes of a topology are up if gossip has not reported them yet, and starts to probe them. A
+     * join can complete before gossip reports the node, and requests would otherwise treat a healthy replica as down.
+     *
+     * @return the nodes that are newly presumed up
+     */
     private List<NodeId> presumeUp(RingTopology topology, RingKnowledge before) {
         var admitted = new ArrayList<NodeId>();
         for (var placement : topology.placements()) {
             var node = placement.node();
             var gossiped = nonMembers.get(node);
-            boolean isUnheard = gossiped == null
+            boolean lacksGossip = gossiped == null
                     || gossiped.generation() < placement.state().generation();
-            if (isUnheard
-                    && !node.equals(self)
+            boolean isNewPeer = !node.equals(self)
                     && !before.view().knows(node)
-                    && !before.up().contains(node)) {
+                    && !before.up().contains(node);
+            if (lacksGossip && isNewPeer) {
                 admitted.add(node);
-                presumedUp.put(node, false);
+                presumedUp.put(node, ProbeState.IDLE);
                 expectGossipAbout(node);
             }
         }
@@ -157,22 +182,14 @@ final class TopologyFollower implements TopologySource {
 
     private void onDeparture(Departure departure, RingView before) {
         var node = departure.node();
-        if (node.equals(self) || !before.knows(node) || local.knowledge().view().knows(node)) {
+        boolean hasLeftView = before.knows(node) && !local.knowledge().view().knows(node);
+        if (node.equals(self) || !hasLeftView) {
             return;
         }
         if (departure.reason() == Departure.Reason.REPLACED) {
             setup.owner().tellMembership(new Membership.Evict(node));
         } else if (nonMembers.get(node) == null) {
-            var state = new Endpoint(
-                    node,
-                    before.location(node),
-                    before.generation(node),
-                    0,
-                    Status.NORMAL,
-                    List.of(),
-                    List.of(),
-                    "",
-                    0);
+            var state = assumedGossipState(node, before);
             nonMembers.put(node, state);
             if (isLingering(state)) {
                 expectGossipAbout(node);
@@ -180,27 +197,48 @@ final class TopologyFollower implements TopologySource {
         }
     }
 
-    /** Updates the node's stage and tokens for an entry before that is saved, so that a restart never finds them behind. */
+    /** Returns a placeholder for the gossip state of a former member, which gossip presumably still shows as NORMAL. */
+    private static Endpoint assumedGossipState(NodeId node, RingView view) {
+        return new Endpoint(
+                node,
+                view.location(node),
+                view.generation(node),
+                /* version= */ 0,
+                Status.NORMAL,
+                /* tokens= */ List.of(),
+                /* movingTo= */ List.of(),
+                /* schema= */ "",
+                /* load= */ 0);
+    }
+
+    /**
+     * Saves the stage and tokens that an entry gives to this node. They are saved before the entry, so that a restart
+     * never finds them older than the entry.
+     */
     @Override
     public void beforeLearning(ClusterMetadata entry) {
         if (local.record().stage() != Stage.REMOVED && local.record().stage() != Stage.DECOMMISSIONED) {
-            checkArrival(entry.topology());
-            checkDeparture(entry);
+            maybeSaveArrival(entry.topology());
+            maybeLeaveRing(entry);
         }
     }
 
-    private void checkArrival(RingTopology topology) {
+    /** Saves the node as a member with its new tokens, if the topology has completed its join or move. */
+    private void maybeSaveArrival(RingTopology topology) {
         var record = local.record();
-        topology.placementOf(self)
-                .filter(placement -> placement.status() == Status.NORMAL
-                        && placement.incarnation() == record.metadata().incarnation())
-                .map(placement -> placement.state().tokens())
-                .filter(tokens -> !record.isMember() || !tokens.equals(record.tokens()))
-                .ifPresent(tokens -> local.save(
-                        record.with(Stage.COMPLETED).withTokens(tokens).withDone(List.of())));
+        var placement =
+                topology.placementOf(self).filter(this::isOfThisIncarnation).orElse(null);
+        if (placement == null || placement.status() != Status.NORMAL) {
+            return;
+        }
+        var tokens = placement.state().tokens();
+        if (!record.isMember() || !tokens.equals(record.tokens())) {
+            local.save(record.with(Stage.COMPLETED).withTokens(tokens).withDone(List.of()));
+        }
     }
 
-    private void checkDeparture(ClusterMetadata entry) {
+    /** Takes the node out of the ring if the entry decommissions, removes or replaces it. */
+    private void maybeLeaveRing(ClusterMetadata entry) {
         var record = local.record();
         boolean hasData =
                 record.metadata().committed().isPresent() && (record.isMember() || record.stage() == Stage.IN_PROGRESS);
@@ -210,23 +248,24 @@ final class TopologyFollower implements TopologySource {
         var departure = entry.topology().departureOf(self, record.metadata().epoch());
         boolean isRemoved = entry.topology()
                 .placementOf(self)
-                .filter(placement -> placement.status() == Status.REMOVING
-                        || (record.isMember()
-                                && placement.incarnation() != record.metadata().incarnation()))
+                .filter(placement ->
+                        placement.status() == Status.REMOVING || (record.isMember() && !isOfThisIncarnation(placement)))
                 .isPresent();
-        if (departure
-                .filter(recorded -> recorded.reason() == Departure.Reason.DECOMMISSIONED)
-                .isPresent()) {
+        if (departure.isPresent() && departure.get().reason() == Departure.Reason.DECOMMISSIONED) {
             setup.owner().onDecommissioned();
         } else if (departure.isPresent() || isRemoved) {
             setup.owner().onRemoved();
         }
     }
 
-    /** Announces a change of this process, or its end. A node that is starting or draining announces its own status. */
-    private void announce(Endpoint endpoint) {
-        boolean isCurrent = endpoint.status() == Status.NORMAL || endpoint.generation() == local.startGeneration();
-        if (isCurrent && local.knowledge().ringDiscovered() && local.mode() != Mode.DRAINING) {
+    /**
+     * Announces this node's state from the log, if that state is NORMAL or belongs to a change that this process began.
+     * Nothing is announced while the node is starting or draining, because those steps announce a status themselves.
+     */
+    private void maybeAnnounce(Endpoint endpoint) {
+        boolean isAboutThisProcess =
+                endpoint.status() == Status.NORMAL || endpoint.generation() == local.startGeneration();
+        if (isAboutThisProcess && local.knowledge().ringDiscovered() && local.mode() != Mode.DRAINING) {
             setup.owner()
                     .announce(new Membership.Announce(
                             endpoint.status(), endpoint.tokens(), endpoint.movingTo(), endpoint.replaces()));
@@ -239,21 +278,11 @@ final class TopologyFollower implements TopologySource {
 
     @Override
     public void onMembership(Membership.Event event) {
-        var knowledge = local.knowledge();
         if (followedEpoch < 0) {
             return;
         }
         if (event instanceof Membership.EndpointsChanged changed) {
-            for (var state : changed.endpoints()) {
-                if (!knowledge.view().knows(state.node()) || state.status().hasLeft()) {
-                    nonMembers.put(state.node(), state);
-                    if (isLingering(state)) {
-                        expectGossipAbout(state.node());
-                    }
-                } else {
-                    nonMembers.remove(state.node());
-                }
-            }
+            changed.endpoints().forEach(this::onGossipState);
         } else if (event instanceof Membership.EndpointRemoved evicted) {
             nonMembers.remove(evicted.node());
         } else if (event instanceof Membership.PeersUp up) {
@@ -261,29 +290,48 @@ final class TopologyFollower implements TopologySource {
         }
     }
 
+    private void onGossipState(Endpoint state) {
+        if (local.knowledge().view().knows(state.node()) && !state.status().hasLeft()) {
+            nonMembers.remove(state.node());
+            return;
+        }
+        nonMembers.put(state.node(), state);
+        if (isLingering(state)) {
+            expectGossipAbout(state.node());
+        }
+    }
+
     /** Returns whether this node votes, and gossip still shows a node as a member that the log has removed. */
     private boolean isLingering(Endpoint state) {
         return !state.status().hasLeft()
                 && !state.node().equals(self)
-                && local.record().metadata().isVoter(self)
+                && local.metadata().isVoter(self)
                 && local.knowledge().hasDeparted(state.node(), state.metadataEpoch());
     }
 
     @Override
     public void onReached(NodeId node) {
         if (local.knowledge().view().knows(node)) {
-            presumedUp.replace(node, false);
+            presumedUp.replace(node, ProbeState.IDLE);
         }
     }
 
-    /** Corrects what gossip has failed to say, so that liveness and status pages agree with the log. */
+    /**
+     * Handles a node about which gossip still disagrees with the log. A node that is only presumed up is probed, and is
+     * marked down if the previous probe went unanswered. A departed node that gossip shows as a member is announced as
+     * removed.
+     */
     @Override
-    public void on(GossipOverdue overdue) {
+    public void onGossipOverdue(GossipOverdue overdue) {
         var node = overdue.node();
-        if (presumedUp.replace(node, false, true)) {
-            setup.send(node, new MetadataMessage.Await(0, Optional.empty()));
+        var probe = presumedUp.get(node);
+        if (probe == ProbeState.IDLE) {
+            presumedUp.put(node, ProbeState.UNANSWERED);
+            // Waiting for epoch 0 serves as a ping.
+            setup.send(node, new MetadataMessage.Await(/* epoch= */ 0, /* planned= */ Optional.empty()));
             expectGossipAbout(node);
-        } else if (presumedUp.remove(node, true)) {
+        } else if (probe == ProbeState.UNANSWERED) {
+            presumedUp.remove(node);
             setup.owner().onMembership(new Membership.PeersDown(List.of(node)));
         }
         var state = nonMembers.get(node);

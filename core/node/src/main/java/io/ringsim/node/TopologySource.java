@@ -23,33 +23,35 @@ sealed interface TopologySource permits TopologyFollower, GossipedTopology {
     }
 
     /**
-     * Returns what a restart keeps of a record. It aborts a logged change, so the ranges received for that do not count.
-     * The receivers of a member's ranges have missed writes since it stopped.
+     * Returns the record without the streaming progress that a restart invalidates. Progress is invalid in two cases. If
+     * the metadata log controls the topology, the restart aborts the change for which the ranges were streamed. If the
+     * node is a member, the nodes to which it streamed have missed writes since it stopped.
      */
-    static NodeRecord afterRestart(NodeSettings settings, NodeRecord last) {
+    static NodeRecord recordAfterRestart(NodeSettings settings, NodeRecord stored) {
         var operations = settings.operations();
-        boolean isOutdated = operations.topologyProtocol() == TopologyProtocol.LOG || last.isMember();
-        return isOutdated && operations.forgetsStreamedRanges() ? last.withDone(List.of()) : last;
+        boolean isOutdated = operations.topologyProtocol() == TopologyProtocol.LOG || stored.isMember();
+        return isOutdated && operations.forgetsStreamedRanges() ? stored.withDone(List.of()) : stored;
     }
 
-    /** Returns whether the node's view reflects all that the entries up to this epoch say about it. */
+    /** Returns whether the node's view of the ring includes the topology changes of all entries up to this epoch. */
     boolean hasFollowed(long epoch);
 
-    /** Returns the ring at an entry, which the node may not follow yet. */
+    /** Returns the view of the ring at an entry, even if the node's own view is still older. */
     RingView viewAt(ClusterMetadata entry);
 
     /** Returns whether an operation may change the node's stage and tokens. */
     boolean letsOperationsSetStage();
 
     /** Returns the nodes that have left according to these gossip states, and that no entry will record. */
-    List<NodeId> unrecordedDepartures(List<Endpoint> updates);
+    List<NodeId> trackUnrecordedDepartures(List<Endpoint> updates);
 
     /** Handles a chosen entry before the node's saved state includes it. */
     default void beforeLearning(ClusterMetadata entry) {}
 
+    /** Handles a chosen entry that has just replaced {@code before} in memory, and is about to be saved. */
     default void onLearned(ClusterMetadata before, ClusterMetadata entry) {}
 
-    /** Handles an entry whose tables the node has. */
+    /** Updates the node's view of the ring to an entry, once the node uses that entry's schema. */
     default void follow(ClusterMetadata entry) {}
 
     default void onMembership(Membership.Event event) {}
@@ -57,5 +59,5 @@ sealed interface TopologySource permits TopologyFollower, GossipedTopology {
     /** Notes that a node has responded to a probe or a barrier. */
     default void onReached(NodeId node) {}
 
-    default void on(TopologyFollower.GossipOverdue overdue) {}
+    default void onGossipOverdue(TopologyFollower.GossipOverdue overdue) {}
 }

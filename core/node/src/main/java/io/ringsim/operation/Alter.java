@@ -102,8 +102,8 @@ public record Alter(NodeId node, Optional<String> keyspace, int replicas, Option
             return Refusal.invalid("the replication factor must not be negative, but is " + replicas);
         }
         var changed = new ArrayList<Keyspace>();
-        for (var target : chosen(keyspaces, choice.rules())) {
-            var next = replication(target, choice.rules());
+        for (var target : selectKeyspaces(keyspaces, choice.rules())) {
+            var next = alteredReplication(target, choice.rules());
             if (next.isEmpty()) {
                 return Refusal.invalid("cannot set this replication factor for keyspace " + target.name()
                         + ": its replication is " + target.replication().name() + " "
@@ -115,7 +115,7 @@ public record Alter(NodeId node, Optional<String> keyspace, int replicas, Option
             }
             changed.add(new Keyspace(target.name(), next.get()));
         }
-        return RangeMovement.replicate(view, node, chosen(keyspaces, choice.rules()), changed, choice);
+        return RangeMovement.replicate(view, node, selectKeyspaces(keyspaces, choice.rules()), changed, choice);
     }
 
     /**
@@ -127,43 +127,54 @@ public record Alter(NodeId node, Optional<String> keyspace, int replicas, Option
     public List<Keyspace> applyTo(List<Keyspace> keyspaces, TopologyRules rules) {
         var byName = new LinkedHashMap<String, Keyspace>();
         keyspaces.forEach(existing -> byName.put(existing.name(), existing));
-        for (var target : chosen(keyspaces, rules)) {
-            replication(target, rules).ifPresent(next -> byName.put(target.name(), new Keyspace(target.name(), next)));
+        for (var target : selectKeyspaces(keyspaces, rules)) {
+            alteredReplication(target, rules)
+                    .ifPresent(next -> byName.put(target.name(), new Keyspace(target.name(), next)));
         }
         return List.copyOf(byName.values());
     }
 
-    private List<Keyspace> chosen(List<Keyspace> keyspaces, TopologyRules rules) {
-        return keyspace.map(
-                        name -> Stream.concat(keyspaces.stream(), rules.unalteredSystemKeyspaces(keyspaces).stream())
-                                .filter(candidate -> candidate.name().equals(name))
-                                .toList())
-                .orElse(keyspaces);
+    /** Returns the keyspaces that this request alters. A system keyspace that was never altered is included only if it is named. */
+    private List<Keyspace> selectKeyspaces(List<Keyspace> keyspaces, TopologyRules rules) {
+        if (keyspace.isEmpty()) {
+            return keyspaces;
+        }
+        return Stream.concat(keyspaces.stream(), rules.unalteredSystemKeyspaces(keyspaces).stream())
+                .filter(candidate -> candidate.name().equals(keyspace.get()))
+                .toList();
     }
 
     /** Returns the strategy with the new replication factor, or empty if the strategy has no matching option. */
-    private Optional<ReplicationStrategy> replication(Keyspace current, TopologyRules rules) {
+    private Optional<ReplicationStrategy> alteredReplication(Keyspace current, TopologyRules rules) {
         var strategy = current.replication();
         var options = new TreeMap<>(strategy.options());
-        if (options.containsKey(FACTOR) && datacenter.isEmpty()) {
-            options.put(FACTOR, Integer.toString(replicas));
+        var factor = Integer.toString(replicas);
+        boolean hasSingleFactor = options.containsKey(FACTOR);
+        if (hasSingleFactor && datacenter.isEmpty()) {
+            options.put(FACTOR, factor);
             return Optional.of(ReplicationStrategy.of(strategy.name(), options));
         }
-        if (options.containsKey(FACTOR)
+        // Naming a datacenter converts a system keyspace from SimpleStrategy to NetworkTopologyStrategy.
+        if (hasSingleFactor
                 && rules.systemKeyspaces().stream()
                         .anyMatch(system -> system.name().equals(current.name()))) {
             options.clear();
-            options.put(datacenter.orElseThrow(), Integer.toString(replicas));
+            options.put(datacenter.orElseThrow(), factor);
             return Optional.of(ReplicationStrategy.of("NetworkTopologyStrategy", options));
         }
-        if (options.isEmpty() || options.containsKey(FACTOR) || strategy instanceof CustomStrategy) {
+        boolean hasFactorPerDatacenter =
+                !options.isEmpty() && !hasSingleFactor && !(strategy instanceof CustomStrategy);
+        if (!hasFactorPerDatacenter) {
             return Optional.empty();
         }
-        datacenter.ifPresentOrElse(
-                only -> options.put(only, Integer.toString(replicas)),
-                () -> options.replaceAll((option, before) -> Integer.toString(replicas)));
-        if (options.size() > 1) {
-            datacenter.ifPresent(only -> options.remove(only, "0"));
+
+        if (datacenter.isEmpty()) {
+            options.replaceAll((option, before) -> factor);
+        } else {
+            options.put(datacenter.get(), factor);
+            if (replicas == 0 && options.size() > 1) {
+                options.remove(datacenter.get());
+            }
         }
         return Optional.of(ReplicationStrategy.of(strategy.name(), options));
     }
@@ -174,11 +185,11 @@ public record Alter(NodeId node, Optional<String> keyspace, int replicas, Option
         var defined =
                 schema.keyspaces().stream().map(KeyspaceDefinition::keyspace).toList();
         var next = schema;
-        for (var altered : chosen(applyTo(defined, rules), rules)) {
-            next = next.with(schema.keyspaces().stream()
+        for (var altered : selectKeyspaces(applyTo(defined, rules), rules)) {
+            next = next.withDefinition(schema.keyspaces().stream()
                     .filter(candidate -> candidate.keyspace().name().equals(altered.name()))
                     .findFirst()
-                    .map(definition -> definition.with(altered.replication()))
+                    .map(definition -> definition.withReplication(altered.replication()))
                     .orElseGet(() -> KeyspaceDefinition.of(altered)));
         }
         return next;

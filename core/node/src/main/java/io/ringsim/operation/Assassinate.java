@@ -61,7 +61,7 @@ public record Assassinate(NodeId node) implements Request {
 
     @Override
     @API(status = API.Status.INTERNAL)
-    public TokenRing after(TokenRing ring) {
+    public TokenRing ringAfter(TokenRing ring) {
         return ring.without(node);
     }
 

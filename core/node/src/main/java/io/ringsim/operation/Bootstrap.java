@@ -62,7 +62,7 @@ public record Bootstrap(NodeId node, Location location, List<Token> tokens, Opti
     }
 
     @API(status = API.Status.INTERNAL)
-    public Bootstrap with(List<Token> chosen) {
+    public Bootstrap withTokens(List<Token> chosen) {
         return new Bootstrap(node, location, chosen);
     }
 
@@ -87,7 +87,7 @@ public record Bootstrap(NodeId node, Location location, List<Token> tokens, Opti
 
     @Override
     @API(status = API.Status.INTERNAL)
-    public TokenRing after(TokenRing ring) {
+    public TokenRing ringAfter(TokenRing ring) {
         return ring.with(node, location, tokens);
     }
 
@@ -95,7 +95,9 @@ public record Bootstrap(NodeId node, Location location, List<Token> tokens, Opti
     @API(status = API.Status.INTERNAL)
     public Duration fixedDelay(OperationSettings settings) {
         var beforeAllocation = tokens.isEmpty() ? settings.allocationDelay() : Duration.ZERO;
-        return settings.schemaDelay(false).plus(beforeAllocation).plus(settings.pendingRangeDelay());
+        return settings.schemaDelay(/* hasSchema= */ false)
+                .plus(beforeAllocation)
+                .plus(settings.pendingRangeDelay());
     }
 
     @Override

@@ -13,7 +13,8 @@ import org.apiguardian.api.API;
 
 /**
  * A request to delete the data in ranges that a member no longer replicates, like {@code nodetool cleanup}. The request
- * is rejected while the node has pending ranges, because their data would be deleted too, except in the profiles before 3.11. A running cleanup stops if
+ * is rejected while the node has pending ranges, because their data would be deleted too. The profiles of Cassandra
+ * versions before 3.11 lack this check. A running cleanup stops if
  * the node gets pending ranges. Immutable.
  */
 @API(status = API.Status.EXPERIMENTAL)
@@ -45,16 +46,18 @@ public record Cleanup(NodeId node) implements Request {
         if (!choice.alive().test(node)) {
             return Refusal.down(node);
         }
-        if (!choice.rules().checksPendingRangesForCleanup()) {
-            return new RangeMovement(node, List.of(), List.of(), List.of());
+        if (choice.rules().checksPendingRangesForCleanup() && hasPendingRanges(view, keyspaces, choice)) {
+            return new Refusal(
+                    Refusal.Kind.CONCURRENT_CHANGE,
+                    "Node is involved in cluster membership changes. Not safe to run cleanup.");
         }
+        return new RangeMovement(node, List.of(), List.of(), List.of());
+    }
+
+    private boolean hasPendingRanges(RingView view, List<Keyspace> keyspaces, SourceChoice choice) {
         return Stream.concat(keyspaces.stream(), choice.rules().unalteredSystemKeyspaces(keyspaces).stream())
-                        .allMatch(keyspace -> view.pendingRanges(keyspace.replication())
-                                .rangesOf(node)
-                                .isEmpty())
-                ? new RangeMovement(node, List.of(), List.of(), List.of())
-                : new Refusal(
-                        Refusal.Kind.CONCURRENT_CHANGE,
-                        "Node is involved in cluster membership changes. Not safe to run cleanup.");
+                .anyMatch(keyspace -> !view.pendingRanges(keyspace.replication())
+                        .rangesOf(node)
+                        .isEmpty());
     }
 }

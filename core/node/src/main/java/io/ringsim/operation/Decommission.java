@@ -69,7 +69,7 @@ public record Decommission(NodeId node, boolean force) implements Request {
 
     @Override
     @API(status = API.Status.INTERNAL)
-    public TokenRing after(TokenRing ring) {
+    public TokenRing ringAfter(TokenRing ring) {
         return ring.without(node);
     }
 

@@ -19,7 +19,7 @@ public record FormValues(Partitioner partitioner, List<String> datacenters, List
     }
 
     /**
-     * Returns the text if it is a valid value for the field.
+     * Validates the value of a field, and returns it with its lists, durations and ranges in canonical form.
      *
      * @throws MalformedTextException if the value is invalid
      */
@@ -64,9 +64,9 @@ public record FormValues(Partitioner partitioner, List<String> datacenters, List
         return range.left() + ".." + range.right();
     }
 
-    private static String requireOneOf(String otherwise, String text, List<String> choices) {
+    private static String requireOneOf(String problem, String text, List<String> choices) {
         if (!choices.contains(text)) {
-            throw new MalformedTextException("'" + text + "' is " + otherwise, Suggestion.remedy(text, choices));
+            throw new MalformedTextException("'" + text + "' is " + problem, Suggestion.remedy(text, choices));
         }
         return text;
     }

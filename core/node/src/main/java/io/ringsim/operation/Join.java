@@ -65,7 +65,7 @@ public record Join(NodeId node, Location location, List<Token> tokens, Optional<
     @Override
     @API(status = API.Status.INTERNAL)
     public Optional<String> rejectionReason(OperationPreconditions preconditions) {
-        return preconditions.part() == OperationPreconditions.Role.JOINING
+        return preconditions.role() == OperationPreconditions.Role.JOINING
                 ? Optional.of(node + " is already joining")
                 : preconditions.rejectIfCannotJoin(
                         location, "This node is already a member of the token ring; join aborted.");
@@ -79,7 +79,7 @@ public record Join(NodeId node, Location location, List<Token> tokens, Optional<
 
     @Override
     @API(status = API.Status.INTERNAL)
-    public TokenRing after(TokenRing ring) {
+    public TokenRing ringAfter(TokenRing ring) {
         return ring.with(node, location, tokens);
     }
 

@@ -17,7 +17,8 @@ import org.apiguardian.api.API;
  * A request to stream snapshots to the current replicas of their rows, like {@code sstableloader}. The snapshots can come
  * from any ring with the same partitioner. Missing keyspaces, types and tables are created. Immutable.
  *
- * @param directory a directory of the node's host with the snapshots of any nodes; if empty, the node's own snapshot is loaded
+ * @param directory a directory on the node's host that contains the snapshots to load, which any nodes may have taken;
+ *     empty to load the node's own snapshot
  */
 @API(status = API.Status.EXPERIMENTAL)
 public record LoadSnapshot(NodeId node, SnapshotScope scope, Optional<Path> directory) implements Request {
@@ -69,25 +70,28 @@ public record LoadSnapshot(NodeId node, SnapshotScope scope, Optional<Path> dire
     }
 
     /**
-     * Returns the ranges of each replica that are not restored after several nodes have each loaded their own snapshot.
+     * Returns the data that each replica still lacks after several nodes have each loaded their own snapshot. These are the ranges
+     * that none of the loaded snapshots covers.
      *
-     * @param snapshots the snapshots of the nodes, of any name
-     * @param skipped the nodes without the snapshot. Their ranges count as restored if the snapshot is an automatic one,
-     *     because a node takes none of a table without rows
-     * @param live the keyspaces of the ring after the loads
+     * @param snapshots all snapshots of the nodes; only those with this request's name are considered
+     * @param skipped the nodes that do not have the snapshot. For an automatic snapshot (taken before a DROP or TRUNCATE), their
+     *     ranges count as restored, because a node takes no automatic snapshot of a table in which it has no rows
+     * @param liveKeyspaces the keyspaces of the ring after the loads
      */
     @API(status = API.Status.INTERNAL)
-    public List<MissingData> missing(
-            List<Snapshots.Stored> snapshots, List<NodeId> skipped, List<Keyspace> live, TokenRing ring) {
-        var set = SnapshotSet.of(snapshots, scope);
-        var keyspaces = live.stream()
-                .filter(keyspace -> set.schema().keyspace(keyspace.name()).isPresent())
+    public List<MissingData> findMissingData(
+            List<Snapshots.Stored> snapshots, List<NodeId> skipped, List<Keyspace> liveKeyspaces, TokenRing ring) {
+        var snapshotSet = SnapshotSet.of(snapshots, scope);
+        var keyspaces = liveKeyspaces.stream()
+                .filter(keyspace ->
+                        snapshotSet.schema().keyspace(keyspace.name()).isPresent())
                 .toList();
-        var loaded = new ArrayList<>(set.specs());
+        var loaded = new ArrayList<>(snapshotSet.specs());
+        // Treat each skipped node as if it had loaded an empty snapshot of all its ranges.
         if (scope.name().startsWith(Snapshots.AUTOMATIC_PREFIX)) {
-            skipped.forEach(
-                    empty -> loaded.add(Snapshots.Spec.of(scope.name(), empty, ring, set.schema(), any -> true)));
+            skipped.forEach(skippedNode ->
+                    loaded.add(Snapshots.Spec.of(scope.name(), skippedNode, ring, snapshotSet.schema(), any -> true)));
         }
-        return SnapshotSet.missing(loaded, keyspaces, ring);
+        return SnapshotSet.findMissingData(loaded, keyspaces, ring);
     }
 }

@@ -71,7 +71,7 @@ public record Move(NodeId node, Token token) implements Request {
 
     @Override
     @API(status = API.Status.INTERNAL)
-    public TokenRing after(TokenRing ring) {
+    public TokenRing ringAfter(TokenRing ring) {
         return ring.with(node, ring.location(node), List.of(token));
     }
 

@@ -47,7 +47,7 @@ public interface Operation {
                     SnapshotsFound,
                     RepairResponded {}
 
-    /** Signals that the ring or the liveness of a peer has changed. It may cross the operation's {@link Ended}. */
+    /** Signals that the ring or the liveness of a peer has changed. The node may send it after the operation has stopped. */
     record RingChanged(RingKnowledge knowledge) implements Command, DeadLetterSuppression {}
 
     /** Aborts the operation. States that were already announced are not rolled back. */
@@ -175,7 +175,7 @@ public interface Operation {
     record Step(String text, List<MissingData> missing, boolean isWarning) implements Event {
         /** Creates a step that is no warning, and reports no missing data. */
         public Step(String text) {
-            this(text, List.of(), false);
+            this(text, List.of(), /* isWarning= */ false);
         }
     }
 
@@ -212,7 +212,7 @@ public interface Operation {
     @API(status = API.Status.EXPERIMENTAL)
     record Ended(Outcome outcome) implements Event {}
 
-    /** The causes of a rejection or failure that have a remedy of their own. */
+    /** The cause of a rejection or failure, by which a caller can choose a remedy. */
     @API(status = API.Status.EXPERIMENTAL)
     enum Cause {
         /** The ring already has a member with the name of the joining node. */

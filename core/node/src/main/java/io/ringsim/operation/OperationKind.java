@@ -41,12 +41,15 @@ public enum OperationKind {
     LOAD_SNAPSHOT(List.of(), MAINTENANCE),
     DRAIN(List.of(Status.SHUTDOWN)),
     UNSAFE_RECOVER(List.of()),
-    /** A step of an operator that has no request of its own: a drain, a stop and a start. */
+    /** An operator's drain, stop and start of a node. No {@link Request} has this kind. */
     RESTART(List.of()),
-    /** Likewise, the repetition of a failed request. */
+    /** An operator's repetition of a failed request. No {@link Request} has this kind. */
     RESUME(List.of());
 
-    /** A property of an operation. One that changes replica placement either streams the gained ranges or skips that. */
+    /**
+     * A property of an operation. An operation that changes replica placement has either {@link #STREAMS_GAINED_RANGES} or
+     * {@link #SKIPS_STREAMING}.
+     */
     public enum Effect {
         /** The operation's node becomes a member. */
         JOINS,
@@ -80,7 +83,7 @@ public enum OperationKind {
     }
 
     /** Returns the kind whose {@link #toString} is the name. */
-    public static Optional<OperationKind> named(String name) {
+    public static Optional<OperationKind> findByName(String name) {
         return Stream.of(values()).filter(kind -> kind.toString().equals(name)).findFirst();
     }
 

@@ -9,12 +9,12 @@ import java.util.Optional;
  * A snapshot of the node that receives an operation request, with the precondition checks that several operations
  * share. Where Cassandra has the same check, the rejection uses Cassandra's message.
  *
- * @param part the node's current role in the ring
+ * @param role the node's current role in the ring
  * @param stage the node's persisted lifecycle stage
- * @param busyWith the operation that the node is running, if any
+ * @param runningOperation the operation that the node is running, if any
  */
 public record OperationPreconditions(
-        NodeId node, Location location, Role part, Stage stage, Optional<Request> busyWith) {
+        NodeId node, Location location, Role role, Stage stage, Optional<Request> runningOperation) {
     /** A node's current role in the ring. */
     public enum Role {
         NONE,
@@ -36,7 +36,7 @@ public record OperationPreconditions(
     }
 
     Optional<String> rejectIfBusy() {
-        return busyWith.map(request -> node + " is already running " + request.nodetoolName());
+        return runningOperation.map(request -> node + " is already running " + request.nodetoolName());
     }
 
     /**
@@ -64,7 +64,7 @@ public record OperationPreconditions(
 
     /** Returns the reason why the node cannot run an operation that requires ring membership. */
     Optional<String> rejectIfNotMember() {
-        return switch (part) {
+        return switch (role) {
             case MEMBER, MOVING, LEAVING -> Optional.empty();
             case NONE, JOINING, DRAINED -> Optional.of(notMemberReason());
         };
@@ -74,7 +74,7 @@ public record OperationPreconditions(
         if (stage == Stage.DECOMMISSIONED || stage == Stage.REMOVED) {
             return "Node has already been " + departureDescription() + ".";
         }
-        return part == Role.DRAINED
+        return role == Role.DRAINED
                 ? node + " is drained; restart it first"
                 : "local node is not a member of the token ring yet";
     }
@@ -85,11 +85,11 @@ public record OperationPreconditions(
     }
 
     Optional<String> rejectIfLeaving() {
-        return part == Role.LEAVING ? Optional.of(node + " is leaving the ring") : Optional.empty();
+        return role == Role.LEAVING ? Optional.of(node + " is leaving the ring") : Optional.empty();
     }
 
     Optional<String> rejectIfMoving() {
-        return part == Role.MOVING
+        return role == Role.MOVING
                 ? Optional.of(node + " is in MOVING state after a failed move; restart it first")
                 : Optional.empty();
     }

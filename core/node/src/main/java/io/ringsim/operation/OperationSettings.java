@@ -56,7 +56,7 @@ public record OperationSettings(
         TopologyRules rules)
         implements WithOperationSettings {
     /** The time in which a new node of Cassandra 5.0.5 received and applied its first schema, in four recordings. */
-    private static final Duration FIRST_SCHEMA = Duration.ofSeconds(5);
+    private static final Duration FIRST_SCHEMA_DELAY = Duration.ofSeconds(5);
 
     /**
      * The delays that exist only in Cassandra 0.6. Immutable.
@@ -87,7 +87,7 @@ public record OperationSettings(
             boolean resumable) {
         this(
                 ringDelay,
-                Duration.ZERO,
+                /* gossipSettleWait= */ Duration.ZERO,
                 replaceDelay,
                 batchlogTimeout,
                 consistentRangeMovement,
@@ -96,20 +96,25 @@ public record OperationSettings(
                 Optional.empty(),
                 Optional.empty(),
                 TopologyProtocol.LOG,
-                true,
+                /* quorumSources= */ true,
                 TopologyRules.RINGSIM);
     }
 
     /** {@return the default settings} */
     public static OperationSettings defaults() {
         return new OperationSettings(
-                Duration.ofSeconds(30), Duration.ofSeconds(60), Duration.ofSeconds(4), true, false, true);
+                /* ringDelay= */ Duration.ofSeconds(30),
+                /* replaceDelay= */ Duration.ofSeconds(60),
+                /* batchlogTimeout= */ Duration.ofSeconds(4),
+                /* consistentRangeMovement= */ true,
+                /* balancedSources= */ false,
+                /* resumable= */ true);
     }
 
-    /** Returns how long a node waits for ring information at least ({@code StorageService#waitForSchema}). */
+    /** Returns the minimum time for which a joining node waits for ring information ({@code StorageService#waitForSchema}). */
     @API(status = API.Status.INTERNAL)
     public Duration schemaDelay(boolean hasSchema) {
-        var firstSchema = Collections.min(List.of(FIRST_SCHEMA, gossipSettleWait));
+        var firstSchema = Collections.min(List.of(FIRST_SCHEMA_DELAY, gossipSettleWait));
         return hasSchema ? gossipSettleWait : gossipSettleWait.plus(firstSchema);
     }
 
@@ -121,6 +126,7 @@ public record OperationSettings(
 
     /**
      * Returns how long a leaving node waits before it streams: the longer of the ring delay and the batchlog timeout.
+     * With the metadata log, the node does not wait.
      */
     @API(status = API.Status.INTERNAL)
     public Duration leavingDelay() {

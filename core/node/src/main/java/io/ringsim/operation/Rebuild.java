@@ -65,15 +65,15 @@ public record Rebuild(NodeId node, Optional<String> fromDatacenter, Optional<Str
     @Override
     @API(status = API.Status.INTERNAL)
     public MovementPlan movement(RingView view, List<Keyspace> keyspaces, SourceChoice choice) {
-        var chosen = keyspaces.stream()
+        var selectedKeyspaces = keyspaces.stream()
                 .filter(candidate -> keyspace.isEmpty() || keyspace.get().equals(candidate.name()))
                 .toList();
-        if (keyspace.isPresent() && chosen.isEmpty()) {
+        if (keyspace.isPresent() && selectedKeyspaces.isEmpty()) {
             return Refusal.invalid("Keyspace " + keyspace.get() + " does not exist");
         }
         return fromDatacenter.isPresent()
-                ? RangeMovement.rebuild(view, chosen, node, fromDatacenter.get(), choice)
-                : RangeMovement.rebuild(view, chosen, node, choice);
+                ? RangeMovement.rebuild(view, selectedKeyspaces, node, fromDatacenter.get(), choice)
+                : RangeMovement.rebuild(view, selectedKeyspaces, node, choice);
     }
 
     @Override

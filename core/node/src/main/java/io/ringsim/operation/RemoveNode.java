@@ -51,7 +51,10 @@ public record RemoveNode(NodeId node) implements Request {
     @Override
     @API(status = API.Status.INTERNAL)
     public Optional<String> rejectionReason(OperationPreconditions preconditions) {
-        if (preconditions.busyWith().filter(RemoveNode.class::isInstance).isPresent()) {
+        if (preconditions
+                .runningOperation()
+                .filter(RemoveNode.class::isInstance)
+                .isPresent()) {
             return Optional.of(
                     "This node is already processing a removal. Wait for it to complete, or force the removal"
                             + " if this has failed.");
@@ -67,7 +70,7 @@ public record RemoveNode(NodeId node) implements Request {
 
     @Override
     @API(status = API.Status.INTERNAL)
-    public TokenRing after(TokenRing ring) {
+    public TokenRing ringAfter(TokenRing ring) {
         return ring.without(node);
     }
 

@@ -62,44 +62,45 @@ public record Repair(NodeId node, RepairOptions options) implements Request {
 
     /** {@return a copy that repairs only these keyspaces, or all if there are none} */
     public Repair withKeyspaces(String... names) {
-        return with(copy().keyspaces(List.of(names)));
+        return withOptions(optionsBuilder().keyspaces(List.of(names)));
     }
 
     /** {@return a copy in which only the replicas of these datacenters take part} They must include the node's. */
     public Repair withDatacenters(String... names) {
-        return with(copy().datacenters(List.of(names)));
+        return withOptions(optionsBuilder().datacenters(List.of(names)));
     }
 
     /** {@return a copy in which only the named replicas take part} They must include the node. */
     public Repair withHosts(String... names) {
-        return with(copy().hosts(Stream.of(names).map(NodeId::new).toList()));
+        return withOptions(
+                optionsBuilder().hosts(Stream.of(names).map(NodeId::new).toList()));
     }
 
     /** {@return a copy that repairs only the node's primary ranges} */
     public Repair withPrimaryRange() {
-        return with(copy().isPrimaryOnly(true));
+        return withOptions(optionsBuilder().isPrimaryOnly(true));
     }
 
     /** {@return a copy that repairs only this range} It must lie within one range of the node. */
     public Repair withRange(TokenRange range) {
-        return with(copy().start(List.of(range.left())).end(List.of(range.right())));
+        return withOptions(optionsBuilder().start(List.of(range.left())).end(List.of(range.right())));
     }
 
     /** {@return a copy with another number of replicas that build their Merkle trees at the same time} */
     public Repair withParallelism(Parallelism parallelism) {
-        return with(copy().parallelism(parallelism));
+        return withOptions(optionsBuilder().parallelism(parallelism));
     }
 
     /** {@return a copy that only reports mismatches, without streaming} */
     public Repair withPreview() {
-        return with(copy().isPreview(true));
+        return withOptions(optionsBuilder().isPreview(true));
     }
 
-    private RepairOptionsBuilder copy() {
+    private RepairOptionsBuilder optionsBuilder() {
         return new RepairOptionsBuilder().from(options);
     }
 
-    private Repair with(RepairOptionsBuilder changed) {
+    private Repair withOptions(RepairOptionsBuilder changed) {
         return new Repair(node, changed.build());
     }
 
@@ -170,19 +171,25 @@ public record Repair(NodeId node, RepairOptions options) implements Request {
         if (!Stream.concat(options.start().stream(), options.end().stream()).allMatch(partitioner::owns)) {
             return Refusal.invalid("the range to repair is not a range of " + partitioner.name());
         }
-        var owned = keyspaces.stream()
+        var ownedRanges = keyspaces.stream()
                 .flatMap(keyspace -> keyspace.replication().rangesOf(view.ring(), node).stream())
                 .toList();
-        var rejection = options.rejectionReason(node, view.ring().location(node), owned);
+        var rejection = options.rejectionReason(node, view.ring().location(node), ownedRanges);
         if (rejection.isPresent()) {
             return Refusal.invalid(rejection.get());
         }
-        return RepairSession.of(this, view.ring(), keyspaces).stream()
-                .flatMap(session -> session.replicas().stream())
-                .filter(replica -> !choice.alive().test(replica))
-                .findFirst()
-                .<MovementPlan>map(dead -> new Refusal(Refusal.Kind.NODE_DOWN, "Endpoint not alive: " + dead))
-                .orElseGet(() -> new RangeMovement(node, List.of(), List.of(), List.of()));
+        return planIfReplicasAreUp(RepairSession.of(this, view.ring(), keyspaces), choice);
+    }
+
+    private MovementPlan planIfReplicasAreUp(List<RepairSession> sessions, SourceChoice choice) {
+        for (var session : sessions) {
+            for (var replica : session.replicas()) {
+                if (!choice.alive().test(replica)) {
+                    return new Refusal(Refusal.Kind.NODE_DOWN, "Endpoint not alive: " + replica);
+                }
+            }
+        }
+        return new RangeMovement(node, List.of(), List.of(), List.of());
     }
 
     @Override

@@ -50,7 +50,15 @@ public record RepairOptions(
 
     /** A full, parallel repair of all keyspaces and ranges of the node. */
     public static final RepairOptions ALL = new RepairOptions(
-            List.of(), List.of(), false, Parallelism.PARALLEL, false, List.of(), List.of(), List.of(), false);
+            List.of(),
+            List.of(),
+            /* isPrimaryOnly= */ false,
+            Parallelism.PARALLEL,
+            /* isPreview= */ false,
+            List.of(),
+            List.of(),
+            List.of(),
+            /* isIncremental= */ false);
 
     /** Creates the options with unmodifiable copies of the lists. */
     @API(status = API.Status.INTERNAL)
@@ -71,7 +79,7 @@ public record RepairOptions(
      * Returns the reason why the options are invalid in Cassandra or unsupported in RingSim, or empty if the repair can
      * start.
      */
-    Optional<String> rejectionReason(NodeId node, Location location, List<TokenRange> owned) {
+    Optional<String> rejectionReason(NodeId node, Location location, List<TokenRange> ownedRanges) {
         if (isIncremental) {
             return Optional.of("incremental repair is not supported; omit incremental to run a full repair");
         }
@@ -95,7 +103,7 @@ public record RepairOptions(
             if (range.isWholeRing()) {
                 return Optional.of("Start and end tokens must be different.");
             }
-            if (owned.stream().noneMatch(ownedRange -> ownedRange.contains(range))) {
+            if (ownedRanges.stream().noneMatch(ownedRange -> ownedRange.contains(range))) {
                 return Optional.of("Requested range " + range + " is not fully contained in one of the node's ranges;"
                         + " this would lead to imprecise repair");
             }

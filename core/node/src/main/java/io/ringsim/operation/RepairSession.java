@@ -26,13 +26,16 @@ public record RepairSession(String keyspace, List<TokenRange> ranges, List<NodeI
     public static List<RepairSession> of(Repair repair, TokenRing ring, List<Keyspace> keyspaces) {
         var sessions = new ArrayList<RepairSession>();
         for (var keyspace : keyspaces) {
-            if (repair.options().keyspaces().isEmpty()
-                    || repair.options().keyspaces().contains(keyspace.name())) {
-                rangesByReplicas(repair, ring, keyspace).forEach((replicas, ranges) -> {
-                    if (replicas.size() > 1 && !ranges.isEmpty()) {
-                        sessions.add(new RepairSession(keyspace.name(), ranges, replicas));
-                    }
-                });
+            var requested = repair.options().keyspaces();
+            if (!requested.isEmpty() && !requested.contains(keyspace.name())) {
+                continue;
+            }
+            for (var group : rangesByReplicas(repair, ring, keyspace).entrySet()) {
+                var replicas = group.getKey();
+                var ranges = group.getValue();
+                if (replicas.size() > 1 && !ranges.isEmpty()) {
+                    sessions.add(new RepairSession(keyspace.name(), ranges, replicas));
+                }
             }
         }
         return sessions;
@@ -43,10 +46,10 @@ public record RepairSession(String keyspace, List<TokenRange> ranges, List<NodeI
             Repair repair, TokenRing ring, Keyspace keyspace) {
         var byReplicas = new LinkedHashMap<List<NodeId>, List<TokenRange>>();
         for (var range : keyspace.replication().rangesOf(ring, repair.node())) {
-            var holders = keyspace.replication().replicas(ring, range.right());
-            if (!repair.options().isPrimaryOnly() || holders.get(0).equals(repair.node())) {
+            var naturalReplicas = keyspace.replication().replicas(ring, range.right());
+            if (!repair.options().isPrimaryOnly() || naturalReplicas.get(0).equals(repair.node())) {
                 byReplicas
-                        .computeIfAbsent(replicas(repair, ring, holders), any -> new ArrayList<>())
+                        .computeIfAbsent(participants(repair, ring, naturalReplicas), any -> new ArrayList<>())
                         .addAll(requestedParts(range, repair.options().ranges()));
             }
         }
@@ -54,18 +57,18 @@ public record RepairSession(String keyspace, List<TokenRange> ranges, List<NodeI
     }
 
     /** Returns the non-wrapping parts of the range that were requested for repair. */
-    private static List<TokenRange> requestedParts(TokenRange range, List<TokenRange> only) {
-        return only.isEmpty()
+    private static List<TokenRange> requestedParts(TokenRange range, List<TokenRange> requestedRanges) {
+        return requestedRanges.isEmpty()
                 ? range.unwrap()
-                : only.stream()
+                : requestedRanges.stream()
                         .flatMap(part -> range.intersection(part).stream())
                         .flatMap(part -> part.unwrap().stream())
                         .toList();
     }
 
-    private static List<NodeId> replicas(Repair repair, TokenRing ring, List<NodeId> holders) {
+    private static List<NodeId> participants(Repair repair, TokenRing ring, List<NodeId> naturalReplicas) {
         var datacenters = repair.options().datacenters();
-        var others = new TreeSet<>(holders);
+        var others = new TreeSet<>(naturalReplicas);
         others.remove(repair.node());
         others.removeIf(node -> !datacenters.isEmpty()
                 && !datacenters.contains(ring.location(node).datacenter()));
@@ -81,18 +84,21 @@ public record RepairSession(String keyspace, List<TokenRange> ranges, List<NodeI
         return switch (parallelism) {
             case PARALLEL -> List.of(replicas);
             case SEQUENTIAL -> replicas.stream().map(List::of).toList();
-            case DATACENTER_PARALLEL -> {
-                var validationGroups = new ArrayList<List<NodeId>>();
-                var before = new TreeMap<String, Integer>();
-                for (var replica : replicas) {
-                    int group = before.merge(ring.location(replica).datacenter(), 1, Integer::sum) - 1;
-                    if (group == validationGroups.size()) {
-                        validationGroups.add(new ArrayList<>());
-                    }
-                    validationGroups.get(group).add(replica);
-                }
-                yield validationGroups;
-            }
+            case DATACENTER_PARALLEL -> groupsOfOnePerDatacenter(ring);
         };
+    }
+
+    /** Puts the n-th replica of each datacenter into the n-th group. */
+    private List<List<NodeId>> groupsOfOnePerDatacenter(TokenRing ring) {
+        var groups = new ArrayList<List<NodeId>>();
+        var countByDatacenter = new TreeMap<String, Integer>();
+        for (var replica : replicas) {
+            int index = countByDatacenter.merge(ring.location(replica).datacenter(), 1, Integer::sum) - 1;
+            if (index == groups.size()) {
+                groups.add(new ArrayList<>());
+            }
+            groups.get(index).add(replica);
+        }
+        return groups;
     }
 }

@@ -51,7 +51,7 @@ public record Replace(NodeId node, NodeId replaced, Location location) implement
 
     @Override
     @API(status = API.Status.INTERNAL)
-    public Optional<NodeId> dead() {
+    public Optional<NodeId> deadNode() {
         return Optional.of(replaced);
     }
 
@@ -70,14 +70,16 @@ public record Replace(NodeId node, NodeId replaced, Location location) implement
 
     @Override
     @API(status = API.Status.INTERNAL)
-    public TokenRing after(TokenRing ring) {
+    public TokenRing ringAfter(TokenRing ring) {
         return ring.without(replaced).with(node, location, ring.tokensOf(replaced));
     }
 
     @Override
     @API(status = API.Status.INTERNAL)
     public Duration fixedDelay(OperationSettings settings) {
-        return settings.schemaDelay(false).plus(settings.pendingRangeDelay()).plus(settings.replaceDelay());
+        return settings.schemaDelay(/* hasSchema= */ false)
+                .plus(settings.pendingRangeDelay())
+                .plus(settings.replaceDelay());
     }
 
     @Override

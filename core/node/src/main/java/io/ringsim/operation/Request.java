@@ -59,7 +59,7 @@ public interface Request {
 
     /** {@return the member that the operation assumes to be dead, or empty if there is none} */
     @API(status = API.Status.INTERNAL)
-    default Optional<NodeId> dead() {
+    default Optional<NodeId> deadNode() {
         return isRunByAnotherNode() ? Optional.of(node()) : Optional.empty();
     }
 
@@ -105,7 +105,7 @@ public interface Request {
 
     /** {@return the token ring after the operation has completed} */
     @API(status = API.Status.INTERNAL)
-    default TokenRing after(TokenRing ring) {
+    default TokenRing ringAfter(TokenRing ring) {
         return ring;
     }
 

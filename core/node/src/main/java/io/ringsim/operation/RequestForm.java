@@ -33,7 +33,7 @@ public record RequestForm(
         TOKEN,
         DATACENTER,
         KEYSPACE,
-        /** An integer of at least 1. */
+        /** An integer from 0 to 999. */
         COUNT,
         /** A comma-separated list of node names. */
         NODES,
@@ -56,22 +56,22 @@ public record RequestForm(
     public record Field(
             String name, Kind kind, boolean isRequired, boolean isList, String description, String example) {
         static Field flag(String name, String description) {
-            return new Field(name, Kind.FLAG, false, false, description, "true");
+            return new Field(name, Kind.FLAG, /* isRequired= */ false, /* isList= */ false, description, "true");
         }
 
         static Field optional(String name, Kind kind, String description, String example) {
-            return new Field(name, kind, false, false, description, example);
+            return new Field(name, kind, /* isRequired= */ false, /* isList= */ false, description, example);
         }
 
         static Field required(String name, Kind kind, String description, String example) {
-            return new Field(name, kind, true, false, description, example);
+            return new Field(name, kind, /* isRequired= */ true, /* isList= */ false, description, example);
         }
 
         static Field list(String name, Kind kind, String description, String example) {
-            return new Field(name, kind, false, true, description, example);
+            return new Field(name, kind, /* isRequired= */ false, /* isList= */ true, description, example);
         }
 
-        /** Returns the items of a value, of which only a list has several. */
+        /** Returns the comma-separated items of the text if this option is a list, and otherwise the whole text as one item. */
         public List<String> items(String text) {
             return isList ? split(text) : List.of(text);
         }
@@ -135,13 +135,17 @@ public record RequestForm(
     /** Creates the form of an operation that the target node runs itself. */
     static RequestForm of(
             OperationKind kind, String description, List<Field> fields, Function<Arguments, Request> parser) {
-        return new RequestForm(kind.toString(), description, false, fields, parser);
+        return new RequestForm(kind.toString(), description, /* isRunByAnotherNode= */ false, fields, parser);
     }
 
     /** Creates the form of an operation that another member runs for a dead node. */
     static RequestForm forDeadNode(OperationKind kind, String description, Function<NodeId, Request> parser) {
         return new RequestForm(
-                kind.toString(), description, true, List.of(), arguments -> parser.apply(arguments.node()));
+                kind.toString(),
+                description,
+                /* isRunByAnotherNode= */ true,
+                List.of(),
+                arguments -> parser.apply(arguments.node()));
     }
 
     public Request request(Arguments arguments) {

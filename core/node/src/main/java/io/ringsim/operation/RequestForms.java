@@ -29,7 +29,7 @@ public final class RequestForms {
 
     private RequestForms() {}
 
-    public static Optional<RequestForm> named(String name) {
+    public static Optional<RequestForm> findByName(String name) {
         return ALL.stream().filter(form -> form.name().equals(name)).findFirst();
     }
 

@@ -40,12 +40,12 @@ public record RingKnowledge(
         SortedMap<NodeId, Long> loads,
         @API(status = API.Status.INTERNAL) Optional<RingTopology> topology) {
     /** {@return the initial state of a node, with no live peers and no keyspaces, before ring discovery} */
-    public static RingKnowledge alone(RingView view) {
+    public static RingKnowledge initial(RingView view) {
         return new RingKnowledge(
                 view,
                 NodeSet.EMPTY,
                 Collections.emptySortedMap(),
-                false,
+                /* ringDiscovered= */ false,
                 List.of(),
                 Collections.emptySortedMap(),
                 Optional.empty());
@@ -57,13 +57,13 @@ public record RingKnowledge(
         return topology.isPresent() ? topology.get().epoch() : -1;
     }
 
-    /** Returns how often the metadata log has changed the natural replicas. */
+    /** Returns how often the metadata log has changed the natural replicas. Requires that the view is derived from the log. */
     @API(status = API.Status.INTERNAL)
     public int ringVersion() {
         return topology.orElseThrow().version();
     }
 
-    /** {@return the place that the metadata log has recorded for a node, if any} */
+    /** {@return the status and tokens that the metadata log has recorded for a node, if any} */
     @API(status = API.Status.INTERNAL)
     public Optional<RingTopology.NodePlacement> placementOf(NodeId node) {
         return topology.flatMap(current -> current.placementOf(node));
@@ -75,7 +75,7 @@ public record RingKnowledge(
         return topology.flatMap(current -> current.endingOf(node));
     }
 
-    /** {@return all places that the metadata log has recorded} */
+    /** {@return the status and tokens of every node in the metadata log; empty if the view comes from gossip} */
     @API(status = API.Status.INTERNAL)
     public List<RingTopology.NodePlacement> placements() {
         return topology.map(RingTopology::placements).orElse(List.of());
@@ -94,13 +94,13 @@ public record RingKnowledge(
         return topology.isPresent() ? RingView.of(view.ring()) : view;
     }
 
-    /** {@return whether the node is certainly not in the ring, whatever gossip says about it} */
+    /** {@return whether the view is derived from the metadata log and does not contain the node, regardless of its gossip state} */
     @API(status = API.Status.INTERNAL)
     public boolean excludes(NodeId node) {
         return topology.isPresent() && !view.knows(node);
     }
 
-    /** Returns whether the view lacks a removal that gossip has announced, because the entry for it is still to come. */
+    /** Returns whether the view lacks a removal that gossip has announced, because this node has not learned its log entry yet. */
     @API(status = API.Status.INTERNAL)
     public boolean lagsBehindRemovalOf(NodeId node) {
         return topology.isPresent() && !view.leaving().contains(node);
@@ -130,6 +130,7 @@ public record RingKnowledge(
 
         @Override
         public RingKnowledge onEndpointsChanged(Membership.EndpointsChanged updates) {
+            // If the metadata log defines the ring, gossip contributes only generations and schema versions.
             var next = withView(
                     topology.isPresent()
                             ? view.withGenerations(updates.endpoints())
@@ -143,7 +144,7 @@ public record RingKnowledge(
         @Override
         public RingKnowledge onEndpointRemoved(Membership.EndpointRemoved removed) {
             return withView(topology.isPresent() ? view : view.without(removed.node()))
-                    .withSchema(removed.node(), schema, schema);
+                    .withSchemaAgreement(List.of(removed.node())); // a removed node no longer counts as disagreeing
         }
 
         @Override
@@ -163,7 +164,7 @@ public record RingKnowledge(
 
         @Override
         public RingKnowledge onDiscoveryCompleted() {
-            return new RingKnowledge(view, up, otherSchema, true, keyspaces, loads, topology);
+            return new RingKnowledge(view, up, otherSchema, /* ringDiscovered= */ true, keyspaces, loads, topology);
         }
     }
 
@@ -175,17 +176,17 @@ public record RingKnowledge(
     /**
      * {@return a copy whose view and keyspaces are those of an entry of the metadata log}
      *
-     * @param empty the view without nodes, which shares derived values among the nodes of a process
+     * @param empty the view without nodes from which the new view is built, so that the nodes of a process share derived values
      */
-    public RingKnowledge following(ClusterMetadata entry, RingView empty) {
+    public RingKnowledge withEntry(ClusterMetadata entry, RingView empty) {
         var next = entry.topology().view(empty).withGenerationsOf(view);
         return new RingKnowledge(
                 next, up, otherSchema, ringDiscovered, entry.keyspaces(), loads, Optional.of(entry.topology()));
     }
 
     /** {@return a copy with the given keyspaces} */
-    public RingKnowledge withKeyspaces(List<Keyspace> served) {
-        return new RingKnowledge(view, up, otherSchema, ringDiscovered, List.copyOf(served), loads, topology);
+    public RingKnowledge withKeyspaces(List<Keyspace> newKeyspaces) {
+        return new RingKnowledge(view, up, otherSchema, ringDiscovered, List.copyOf(newKeyspaces), loads, topology);
     }
 
     /**
@@ -203,32 +204,39 @@ public record RingKnowledge(
     /** {@return a copy in which the given peers are marked up} */
     public RingKnowledge withUp(Collection<NodeId> peers) {
         return new RingKnowledge(
-                view, NodeSet.of(up).with(peers), otherSchema, ringDiscovered, keyspaces, loads, topology);
+                view, NodeSet.of(up).plus(peers), otherSchema, ringDiscovered, keyspaces, loads, topology);
     }
 
     /** {@return a copy in which the given peers are marked down} */
     public RingKnowledge withDown(Collection<NodeId> peers) {
         return new RingKnowledge(
-                view, NodeSet.of(up).without(peers), otherSchema, ringDiscovered, keyspaces, loads, topology);
+                view, NodeSet.of(up).minus(peers), otherSchema, ringDiscovered, keyspaces, loads, topology);
     }
 
     private RingKnowledge withSchema(NodeId peer, String peerSchema, String localSchema) {
-        boolean same = peerSchema.equals(localSchema);
-        if (same ? !otherSchema.containsKey(peer) : peerSchema.equals(otherSchema.get(peer))) {
+        boolean isSameSchema = peerSchema.equals(localSchema);
+        boolean isUnchanged = isSameSchema ? !otherSchema.containsKey(peer) : peerSchema.equals(otherSchema.get(peer));
+        if (isUnchanged) {
             return this;
         }
-        var others = new TreeMap<>(otherSchema);
-        if (same) {
-            others.remove(peer);
+        var differingSchemas = new TreeMap<>(otherSchema);
+        if (isSameSchema) {
+            differingSchemas.remove(peer);
         } else {
-            others.put(peer, peerSchema);
+            differingSchemas.put(peer, peerSchema);
         }
-        return withOthers(others);
+        return withOtherSchema(differingSchemas);
     }
 
-    private RingKnowledge withOthers(SortedMap<NodeId, String> others) {
+    private RingKnowledge withOtherSchema(SortedMap<NodeId, String> differingSchemas) {
         return new RingKnowledge(
-                view, up, Collections.unmodifiableSortedMap(others), ringDiscovered, keyspaces, loads, topology);
+                view,
+                up,
+                Collections.unmodifiableSortedMap(differingSchemas),
+                ringDiscovered,
+                keyspaces,
+                loads,
+                topology);
     }
 
     /** {@return a copy in which the given nodes have the same schema as the local node} */
@@ -236,29 +244,29 @@ public record RingKnowledge(
         if (nodes.stream().noneMatch(node -> otherSchema.containsKey(node))) {
             return this;
         }
-        var others = new TreeMap<>(otherSchema);
-        nodes.forEach(others::remove);
-        return withOthers(others);
+        var differingSchemas = new TreeMap<>(otherSchema);
+        nodes.forEach(differingSchemas::remove);
+        return withOtherSchema(differingSchemas);
     }
 
     /**
      * {@return a copy with the schema disagreements recomputed after a local schema change}
      *
-     * @param before the digest of the previous local schema
-     * @param now the digest of the new local schema
+     * @param oldSchema the digest of the previous local schema
+     * @param newSchema the digest of the new local schema
      */
-    public RingKnowledge afterLocalSchemaChange(NodeId self, String before, String now) {
-        var others = new TreeMap<NodeId, String>();
+    public RingKnowledge afterLocalSchemaChange(NodeId self, String oldSchema, String newSchema) {
+        var differingSchemas = new TreeMap<NodeId, String>();
         var knownNodes = new TreeSet<>(view.ring().nodes());
-        knownNodes.addAll(view.joiners().keySet());
+        knownNodes.addAll(view.joinerLocations().keySet());
         knownNodes.addAll(otherSchema.keySet());
         knownNodes.remove(self);
         for (var peer : knownNodes) {
-            var peerSchema = otherSchema.getOrDefault(peer, before);
-            if (!peerSchema.equals(now)) {
-                others.put(peer, peerSchema);
+            var peerSchema = otherSchema.getOrDefault(peer, oldSchema);
+            if (!peerSchema.equals(newSchema)) {
+                differingSchemas.put(peer, peerSchema);
             }
         }
-        return withOthers(others);
+        return withOtherSchema(differingSchemas);
     }
 }

@@ -38,7 +38,7 @@ public record SnapshotScope(String name, Optional<String> keyspace, Optional<Str
         return new SnapshotScope(values.text("tag").orElse(""), values.text("keyspace"), values.text("table"));
     }
 
-    /** {@return whether the scope has a table} */
+    /** {@return whether the scope includes the table} */
     @API(status = API.Status.INTERNAL)
     public boolean includes(TableId id) {
         return keyspace.stream().allMatch(id.keyspace()::equals)

@@ -22,7 +22,7 @@ import java.util.function.BinaryOperator;
 
 /**
  * The snapshots of several nodes that are loaded together. The nodes took them at different times, so their schemas can
- * differ. The newest definition of each table counts, and the files of a table that was truncated in between are left out.
+ * differ. The newest definition of each table is used, and the files of a table that was truncated in between are left out.
  *
  * @param schema the newest definitions of the tables to load
  */
@@ -30,19 +30,19 @@ public record SnapshotSet(List<Snapshots.Stored> snapshots, Schema schema) {
 
     /** Selects the snapshots and tables of the scope. */
     public static SnapshotSet of(List<Snapshots.Stored> stored, SnapshotScope scope) {
-        var named = stored.stream()
+        var matching = stored.stream()
                 .filter(snapshot -> snapshot.spec().name().equals(scope.name()))
                 .toList();
         var newest = new TreeMap<Definition.Name, Schema.Entry>();
-        for (var snapshot : named) {
+        for (var snapshot : matching) {
             for (var entry : snapshot.spec().schema().entries()) {
                 newest.merge(entry.name(), entry, BinaryOperator.maxBy(Comparator.comparingInt(Schema.Entry::version)));
             }
         }
-        var schema = new Schema("", List.copyOf(newest.values())).restrictedTo(scope::includes);
+        var schema = new Schema(/* configured= */ "", List.copyOf(newest.values())).restrictTo(scope::includes);
         var tables = schema.metadata().stream().map(TableMetadata::id).toList();
         return new SnapshotSet(
-                named.stream()
+                matching.stream()
                         .map(snapshot -> snapshot.restrictedTo(tables::contains))
                         .toList(),
                 schema);
@@ -51,44 +51,62 @@ public record SnapshotSet(List<Snapshots.Stored> snapshots, Schema schema) {
     /** Returns the first reason why a ring with the given schema would misread or hide the rows. */
     public Optional<String> conflictWith(Schema live) {
         for (var type : types()) {
-            if (typeIn(live, type)
-                    .filter(liveType -> !liveType.properties()
+            var liveType = typeIn(live, type);
+            if (liveType.isPresent()
+                    && !liveType.get()
+                            .properties()
                             .entrySet()
-                            .containsAll(type.properties().entrySet()))
-                    .isPresent()) {
+                            .containsAll(type.properties().entrySet())) {
                 return Optional.of("the type " + type.keyspace() + "." + type.title()
                         + " lacks fields of the snapshot, or has other ones; alter or drop it");
             }
         }
-        return schema.tables().stream()
-                .flatMap(table ->
-                        live.table(table.metadata().id()).flatMap(liveTable -> conflict(table, liveTable)).stream())
-                .findFirst();
+        for (var table : schema.tables()) {
+            var conflict = live.table(table.metadata().id()).flatMap(liveTable -> tableConflict(table, liveTable));
+            if (conflict.isPresent()) {
+                return conflict;
+            }
+        }
+        return Optional.empty();
     }
 
-    private static Optional<String> conflict(TableDefinition saved, TableDefinition live) {
+    private static Optional<String> tableConflict(TableDefinition saved, TableDefinition live) {
         var name = "the table " + saved.metadata().id();
-        // A configured table has no columns of its own.
+        // A table that is defined in the configuration has no column definitions, so only its comparator can be
+        // compared.
         boolean hasColumns = !saved.columns().isEmpty() && !live.columns().isEmpty();
-        if (!saved.metadata().comparator().equals(live.metadata().comparator())
-                || (hasColumns && !keyOf(saved).equals(keyOf(live)))) {
+        boolean hasSameKey =
+                saved.metadata().comparator().equals(live.metadata().comparator())
+                        && (!hasColumns || primaryKeyOf(saved).equals(primaryKeyOf(live)));
+        if (!hasSameKey) {
             return Optional.of(
                     name + " has another primary key than in the snapshot; drop it, and the load creates it");
         }
-        var names = live.columns().stream().map(ColumnDefinition::name).toList();
-        return saved.columns().stream()
-                .filter(column -> hasColumns && !live.columns().contains(column))
-                .filter(column ->
-                        !droppedColumns(live).containsKey(TableDefinition.DROPPED_COLUMNS + "/" + column.name()))
-                .findFirst()
-                .map(column -> names.contains(column.name())
-                        ? name + " defines the column " + column.name() + " differently from the snapshot, where it is "
-                                + column.type() + "; drop the table, and the load creates it"
-                        : name + " lacks the column " + column.name() + " " + column.type()
-                                + " of the snapshot; add it, or drop the table");
+        if (!hasColumns) {
+            return Optional.empty();
+        }
+        for (var column : saved.columns()) {
+            if (!live.columns().contains(column) && !hasDropped(live, column)) {
+                return Optional.of(name + describeColumnConflict(column, live));
+            }
+        }
+        return Optional.empty();
     }
 
-    private static List<ColumnDefinition> keyOf(TableDefinition table) {
+    private static boolean hasDropped(TableDefinition table, ColumnDefinition column) {
+        return droppedColumns(table).containsKey(TableDefinition.DROPPED_COLUMNS + "/" + column.name());
+    }
+
+    private static String describeColumnConflict(ColumnDefinition column, TableDefinition live) {
+        var liveNames = live.columns().stream().map(ColumnDefinition::name).toList();
+        return liveNames.contains(column.name())
+                ? " defines the column " + column.name() + " differently from the snapshot, where it is "
+                        + column.type() + "; drop the table, and the load creates it"
+                : " lacks the column " + column.name() + " " + column.type()
+                        + " of the snapshot; add it, or drop the table";
+    }
+
+    private static List<ColumnDefinition> primaryKeyOf(TableDefinition table) {
         return table.columns().stream()
                 .filter(column -> column.position() >= 0)
                 .sorted(Comparator.comparing(ColumnDefinition::name))
@@ -103,57 +121,63 @@ public record SnapshotSet(List<Snapshots.Stored> snapshots, Schema schema) {
 
     private List<Described> types() {
         return schema.keyspaces().stream()
-                .flatMap(keyspace ->
-                        schema.described(Described.TYPE, keyspace.keyspace().name()).stream())
+                .flatMap(keyspace -> schema
+                        .describedObjects(Described.TYPE, keyspace.keyspace().name())
+                        .stream())
                 .toList();
     }
 
     private static Optional<Described> typeIn(Schema live, Described type) {
-        return live.described(Described.TYPE, type.keyspace()).stream()
+        return live.describedObjects(Described.TYPE, type.keyspace()).stream()
                 .filter(candidate -> candidate.name().equals(type.name()))
                 .findFirst();
     }
 
     /**
-     * Returns the schema with the definitions that it lacks. An existing table only gains the record of the dropped columns,
-     * whose cells in the snapshot would otherwise be visible.
+     * Returns the live schema plus the keyspaces, types and tables that only the snapshots have. A table that already exists
+     * gains only the list of dropped columns, because the snapshot's cells of those columns would otherwise be visible.
      */
     public Schema addedTo(Schema live) {
         var missing = new ArrayList<Definition>();
-        schema.keyspaces().stream()
-                .filter(definition ->
-                        live.keyspace(definition.keyspace().name()).isEmpty())
-                .forEach(missing::add);
-        types().stream().filter(type -> typeIn(live, type).isEmpty()).forEach(missing::add);
+        for (var definition : schema.keyspaces()) {
+            if (live.keyspace(definition.keyspace().name()).isEmpty()) {
+                missing.add(definition);
+            }
+        }
+        for (var type : types()) {
+            if (typeIn(live, type).isEmpty()) {
+                missing.add(type);
+            }
+        }
         for (var table : schema.tables()) {
-            var liveTable = live.table(table.metadata().id());
-            var properties = droppedColumns(table);
-            liveTable.ifPresent(existing -> properties.putAll(existing.properties()));
-            if (liveTable.isEmpty()) {
+            var liveTable = live.table(table.metadata().id()).orElse(null);
+            if (liveTable == null) {
                 missing.add(table);
-            } else if (!properties.equals(liveTable.get().properties())) {
-                missing.add(TableDefinition.of(
-                        liveTable.get().metadata(),
-                        liveTable.get().columns(),
-                        liveTable.get().indexes(),
-                        properties));
+                continue;
+            }
+            var properties = droppedColumns(table);
+            properties.putAll(liveTable.properties());
+            if (!properties.equals(liveTable.properties())) {
+                missing.add(
+                        TableDefinition.of(liveTable.metadata(), liveTable.columns(), liveTable.indexes(), properties));
             }
         }
         var extended = live;
         for (var definition : missing) {
-            extended = extended.with(definition);
+            extended = extended.withDefinition(definition);
         }
         return extended;
     }
 
     /** Returns the ranges of each replica that none of the given snapshots has. */
-    public static List<MissingData> missing(List<Snapshots.Spec> loaded, List<Keyspace> keyspaces, TokenRing ring) {
+    public static List<MissingData> findMissingData(
+            List<Snapshots.Spec> loadedSnapshots, List<Keyspace> keyspaces, TokenRing ring) {
         var reason = "no snapshot of this load has these ranges; load those of the other nodes too";
         var missing = new ArrayList<MissingData>();
         for (var replica : ring.nodes().stream().sorted().toList()) {
-            for (var owned : KeyspaceRanges.owned(keyspaces, ring, replica)) {
-                var covered = loaded.stream()
-                        .flatMap(snapshot -> snapshot.covered(owned.keyspace(), owned.ranges()).stream())
+            for (var owned : KeyspaceRanges.replicatedBy(keyspaces, ring, replica)) {
+                var covered = loadedSnapshots.stream()
+                        .flatMap(snapshot -> snapshot.coveredRanges(owned.keyspace(), owned.ranges()).stream())
                         .toList();
                 var lacking = owned.ranges().stream()
                         .flatMap(range -> range.subtract(covered).stream())
@@ -170,13 +194,13 @@ public record SnapshotSet(List<Snapshots.Stored> snapshots, Schema schema) {
         return snapshots.stream().map(Snapshots.Stored::spec).toList();
     }
 
-    /** Returns the tables to load of which some snapshots have an earlier incarnation. */
-    public List<TableId> superseded() {
+    /** Returns the tables that were truncated or recreated between the snapshots, so that some snapshots have obsolete rows. */
+    public List<TableId> supersededTables() {
         return snapshots.stream()
                 .flatMap(snapshot -> snapshot.spec().schema().metadata().stream())
                 .map(TableMetadata::id)
                 .filter(id -> schema.table(id).isPresent() && schema.isObsolete(id))
-                .map(TableId::named)
+                .map(TableId::withoutIncarnation)
                 .distinct()
                 .toList();
     }

@@ -61,8 +61,8 @@ public record StreamRanges(NodeId node, NodeId target, String keyspace, List<Str
     }
 
     /** {@return a copy that streams only these ranges, or all if the list is empty} */
-    public StreamRanges withRanges(List<TokenRange> only) {
-        return new StreamRanges(node, target, keyspace, tables, only);
+    public StreamRanges withRanges(List<TokenRange> newRanges) {
+        return new StreamRanges(node, target, keyspace, tables, newRanges);
     }
 
     @Override
@@ -100,36 +100,36 @@ public record StreamRanges(NodeId node, NodeId target, String keyspace, List<Str
         } else if (node.equals(target)) {
             return Refusal.invalid(node + " cannot stream to itself; name another replica as the target");
         }
-        for (var end : List.of(node, target)) {
-            if (!view.ring().isMember(end)) {
-                return new Refusal(Refusal.Kind.NOT_A_MEMBER, end + " is not a member of the ring");
-            } else if (!choice.alive().test(end)) {
-                return new Refusal(Refusal.Kind.NODE_DOWN, end + " is down; start it first");
+        for (var member : List.of(node, target)) {
+            if (!view.ring().isMember(member)) {
+                return new Refusal(Refusal.Kind.NOT_A_MEMBER, member + " is not a member of the ring");
+            } else if (!choice.alive().test(member)) {
+                return new Refusal(Refusal.Kind.NODE_DOWN, member + " is down; start it first");
             }
         }
-        return between(view.ring(), matching.get());
+        return planTransfers(view.ring(), matching.get());
     }
 
     /** Plans the transfers between two live members. */
-    private MovementPlan between(TokenRing ring, Keyspace replicated) {
+    private MovementPlan planTransfers(TokenRing ring, Keyspace definition) {
         var tokenType = ring.partitioner().minimum().getClass();
         for (var range : ranges) {
             if (!tokenType.isInstance(range.left()) || !tokenType.isInstance(range.right())) {
                 return Refusal.invalid(
                         range + " is not a range of " + ring.partitioner().name());
             }
-            for (var end : List.of(node, target)) {
-                var foreign = range.subtract(replicated.replication().rangesOf(ring, end));
-                if (!foreign.isEmpty()) {
-                    return Refusal.invalid(end + " is not a replica of " + foreign.get(0) + " in keyspace " + keyspace
-                            + "; name only ranges that both nodes replicate");
+            for (var member : List.of(node, target)) {
+                var unownedParts = range.subtract(definition.replication().rangesOf(ring, member));
+                if (!unownedParts.isEmpty()) {
+                    return Refusal.invalid(member + " is not a replica of " + unownedParts.get(0) + " in keyspace "
+                            + keyspace + "; name only ranges that both nodes replicate");
                 }
             }
         }
         var wanted =
-                TokenRange.normalise(ranges.isEmpty() ? replicated.replication().rangesOf(ring, target) : ranges);
+                TokenRange.normalise(ranges.isEmpty() ? definition.replication().rangesOf(ring, target) : ranges);
         var transfers = new ArrayList<Transfer>();
-        for (var ownedRange : replicated.replication().rangesOf(ring, node)) {
+        for (var ownedRange : definition.replication().rangesOf(ring, node)) {
             for (var range : wanted) {
                 ownedRange
                         .intersection(range)
@@ -140,6 +140,4 @@ public record StreamRanges(NodeId node, NodeId target, String keyspace, List<Str
                 ? Refusal.invalid(node + " and " + target + " replicate no common range of keyspace " + keyspace)
                 : new RangeMovement(node, transfers, List.of(), List.of());
     }
-
-    /** Confirms the topology first, because a node with a stale view may no longer be a replica. */
 }

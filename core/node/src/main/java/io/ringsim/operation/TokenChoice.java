@@ -27,6 +27,9 @@ import org.apiguardian.api.API;
 public record TokenChoice(int count, int replicationFactor, Optional<String> keyspace) {
     private static final int OFFSET_BITS = 32;
 
+    /** The tokens of the RandomPartitioner wrap around at 2^127. */
+    private static final int BIG_TOKEN_BITS = 127;
+
     /**
      * Validates the settings.
      *
@@ -62,7 +65,7 @@ public record TokenChoice(int count, int replicationFactor, Optional<String> key
         return allocator.allocate(knowledge.view().ring(), location, count, random);
     }
 
-    /** Returns the tokens for the ring in which all other joining nodes have become members. */
+    /** Allocates tokens as if all other joining nodes were already members, and shifts them by the offset of the node's name. */
     @API(status = API.Status.INTERNAL)
     public List<Token> allocate(RingView view, NodeId node, Location location) {
         var ring = view.ring();
@@ -82,21 +85,23 @@ public record TokenChoice(int count, int replicationFactor, Optional<String> key
                 .lenient()
                 .allocate(ring, location, count, random)
                 .stream()
-                .map(token -> {
-                    var shifted = shift(token, offset);
-                    return shifted.isMinimum() || ring.holder(shifted) != null ? token : shifted;
-                })
+                .map(token -> shiftIfFree(token, offset, ring))
                 .sorted()
                 .toList();
     }
 
+    private static Token shiftIfFree(Token token, long offset, TokenRing ring) {
+        var shifted = shift(token, offset);
+        return shifted.isMinimum() || ring.holder(shifted) != null ? token : shifted;
+    }
+
     private static Token shift(Token token, long offset) {
-        if (token instanceof Token.LongToken small) {
-            return new Token.LongToken(small.value() + offset);
+        if (token instanceof Token.LongToken longToken) {
+            return new Token.LongToken(longToken.value() + offset);
         }
-        return token instanceof Token.BigIntegerToken large
+        return token instanceof Token.BigIntegerToken bigToken
                 ? new Token.BigIntegerToken(
-                        large.value().add(BigInteger.valueOf(offset)).clearBit(127))
+                        bigToken.value().add(BigInteger.valueOf(offset)).clearBit(BIG_TOKEN_BITS))
                 : token;
     }
 }

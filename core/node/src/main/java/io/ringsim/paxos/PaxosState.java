@@ -24,8 +24,10 @@ public record PaxosState<V>(
      * replaces.
      */
     public boolean allows(Ballot ballot) {
-        return promised.filter(other -> !other.equals(ballot) && other.micros() >= ballot.micros())
-                .isEmpty();
+        if (promised.isEmpty()) {
+            return true;
+        }
+        return promised.get().equals(ballot) || promised.get().micros() < ballot.micros();
     }
 
     public PaxosState<V> promise(Ballot ballot) {
@@ -45,12 +47,12 @@ public record PaxosState<V>(
      * an accepted proposal, because this replica may not have applied it.
      */
     public PaxosState<V> adopt(PaxosState<V> other) {
-        return new PaxosState<>(
-                Stream.concat(promised.stream(), other.promised.stream()).max(Comparator.naturalOrder()),
-                Proposal.latest(Stream.of(accepted, other.accepted, other.committed)
-                        .flatMap(Optional::stream)
-                        .toList()),
-                committed);
+        var highestPromise =
+                Stream.concat(promised.stream(), other.promised.stream()).max(Comparator.naturalOrder());
+        var proposals = Stream.of(accepted, other.accepted, other.committed)
+                .flatMap(Optional::stream)
+                .toList();
+        return new PaxosState<>(highestPromise, Proposal.latest(proposals), committed);
     }
 
     /**

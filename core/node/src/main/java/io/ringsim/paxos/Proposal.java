@@ -15,8 +15,8 @@ public record Proposal<V>(Ballot ballot, Optional<V> value) {
         return proposals.stream().reduce((a, b) -> b.isLaterThan(Optional.of(a)) ? b : a);
     }
 
+    /** Returns whether this proposal has a higher ballot than the other one, or there is no other one. */
     public boolean isLaterThan(Optional<Proposal<V>> other) {
-        return other.filter(proposal -> proposal.ballot().compareTo(ballot) >= 0)
-                .isEmpty();
+        return other.isEmpty() || ballot.compareTo(other.get().ballot()) > 0;
     }
 }

@@ -11,7 +11,7 @@ import org.slf4j.LoggerFactory;
  * A rule of a protocol, which is evaluated at the event where it could break. The protocols are redundant, so a bug breaks
  * a rule long before a client sees wrong data. The idea is TigerBeetle's.
  *
- * <p>Each rule quotes its sentence in a page of {@code docs/design}. A rule about one node is asserted in the product, in
+ * <p>Each constant names a page of {@code docs/design}, and quotes the sentence that states the rule there. A rule about one node is asserted in the product, in
  * every mode. A rule about several nodes is asserted by the simulator. A failure ends a simulated run. Elsewhere it is
  * logged and counted, and fails only the request or operation that broke the rule. Thread-safe.
  */
@@ -147,7 +147,9 @@ public enum Assertion {
     private AssertionFailedException report(String format, Object[] facts) {
         var failure = new AssertionFailedException(this, String.format(Locale.ROOT, format, facts), List.of(facts));
         long count = FAILURES.merge(this, 1L, Long::sum);
-        if (Long.bitCount(count) == 1) { // a bug can fail every request, and must not fill the disk with its log
+        // A bug can fail every request, and must not fill the disk with its log.
+        boolean isPowerOfTwo = Long.bitCount(count) == 1;
+        if (isPowerOfTwo) {
             LoggerFactory.getLogger(Assertion.class)
                     .error("Failure {} of this assertion; please report it as a bug in RingSim", count, failure);
         }

@@ -6,12 +6,14 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * A rare situation in a node. The code that handles the situation calls {@link #reach}. A sweep lists the probes that no
- * seed reached, and a step can start at a probe. The idea is FoundationDB's {@code CODE_PROBE}.
+ * A rare situation in a node. The code that handles the situation calls {@link #reach}. A sweep (a run of one scenario with many
+ * seeds) lists the probes that no seed reached, and a scenario can trigger a step, such as a fault, at a probe. The idea is
+ * FoundationDB's {@code CODE_PROBE}.
  *
- * <p>Each group begins with its windows: common but short states, such as a vote that is fsynced and not yet sent, in which
- * a fault would rarely land by itself. A step that a probe triggers runs after the current turn or disk task, so a window's
- * probe is reached in an earlier turn than the effect that closes the window. Thread-safe.
+ * <p>Each group of constants begins with its <em>windows</em>. A window is a common but short state, such as a vote that is
+ * fsynced and not yet sent, in which a randomly timed fault would rarely land. A triggered step runs only after the current
+ * actor message or disk task has been processed. The probe of a window must therefore be reached during an earlier message or
+ * task than the one that ends the state. Thread-safe.
  */
 public enum Probe {
     // Metadata log

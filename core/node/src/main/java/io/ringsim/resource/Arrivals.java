@@ -11,12 +11,18 @@ import java.util.stream.IntStream;
  * @param serviceNanos maps 64 random bits to a service time, whose quantile the highest bits select
  */
 public record Arrivals(double perSecond, double meanNanos, LongUnaryOperator serviceNanos) {
+    private static final int GAP_QUANTILES = 1 << 12;
+    private static final double NANOS_PER_SECOND = 1e9;
+
     /** Quantiles of the exponential distribution with mean 1. A lookup is much faster than {@code StrictMath.log}. */
-    private static final double[] GAPS = IntStream.range(0, 4096)
-            .mapToDouble(i -> -StrictMath.log((i + 0.5) / 4096))
+    private static final double[] GAPS = IntStream.range(0, GAP_QUANTILES)
+            .mapToDouble(i -> -StrictMath.log((i + 0.5) / GAP_QUANTILES))
             .toArray();
 
     private static final int QUANTILE_BITS = 6;
+
+    /** The number of service times from which {@link #residualNanos} estimates their mean square. */
+    private static final int SERVICE_QUANTILES = 1 << QUANTILE_BITS;
 
     /** Returns a stream of requests with a constant service time. */
     public static Arrivals of(double perSecond, long nanos) {
@@ -30,14 +36,17 @@ public record Arrivals(double perSecond, double meanNanos, LongUnaryOperator ser
 
     /** Returns the mean remaining service time of these requests at a random instant, summed over all servers. */
     double residualNanos() {
-        if (serviceNanos.applyAsLong(0) == serviceNanos.applyAsLong(-1)) {
-            return perSecond / 1e9 * meanNanos * meanNanos / 2; // a constant service time
+        boolean isServiceTimeConstant = serviceNanos.applyAsLong(0) == serviceNanos.applyAsLong(-1);
+        if (isServiceTimeConstant) {
+            return perSecond / NANOS_PER_SECOND * meanNanos * meanNanos / 2;
         }
-        double squares = 0;
-        for (long quantile = 0; quantile < 1 << QUANTILE_BITS; quantile++) {
-            double nanos = (double) serviceNanos.applyAsLong((2 * quantile + 1) << (Long.SIZE - QUANTILE_BITS - 1));
-            squares += nanos * nanos;
+
+        double sumOfSquares = 0;
+        for (long quantile = 0; quantile < SERVICE_QUANTILES; quantile++) {
+            long midpointBits = (2 * quantile + 1) << (Long.SIZE - QUANTILE_BITS - 1);
+            double nanos = (double) serviceNanos.applyAsLong(midpointBits);
+            sumOfSquares += nanos * nanos;
         }
-        return perSecond / 1e9 * squares / (1 << QUANTILE_BITS) / 2;
+        return perSecond / NANOS_PER_SECOND * sumOfSquares / SERVICE_QUANTILES / 2;
     }
 }

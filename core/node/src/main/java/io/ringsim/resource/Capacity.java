@@ -4,16 +4,17 @@ import java.util.function.LongConsumer;
 import java.util.function.LongToDoubleFunction;
 
 /**
- * The time of one resource, as <em>paced transfers</em> share it. A paced transfer is a rate, which {@link FairShares}
- * computes: it queues no work and needs no events. Other bulk work still passes through the resource's own queue, and
- * the paced transfers make room for it. All times are virtual nanoseconds. Not thread-safe.
+ * Tracks how <em>paced transfers</em> share the time of one resource. A paced transfer is modeled as a rate, which
+ * {@link FairShares} computes, so it queues no work and needs no events. All other bulk work is <em>unpaced</em>: it passes
+ * through the resource's own queue, and is {@linkplain #charge charged} here as a backlog. The paced transfers then get lower
+ * rates until they have made up for the backlog. All times are virtual nanoseconds. Not thread-safe.
  */
 public final class Capacity {
     /**
      * The cost of a transfer on one resource.
      *
      * @param nanosPerByte the time of the whole resource that one byte takes
-     * @param until the time at which that changes, such as the end of a fault
+     * @param until the time at which the cost changes, such as the end of a fault
      */
     public record Use(Capacity capacity, double nanosPerByte, long until) {
         /** Creates a cost that does not change by itself. */
@@ -23,29 +24,35 @@ public final class Capacity {
 
         /** Returns a cost that lets no bytes pass until the given time. It is finite, so that the transfer still has a rate. */
         public static Use stalled(Capacity capacity, long until) {
-            return new Use(capacity, 1e15, until);
+            return new Use(capacity, STALLED_NANOS_PER_BYTE, until);
         }
     }
 
     /** The time in which paced transfers make room for a backlog of other work. */
-    private static final long CATCH_UP = 100_000_000;
+    private static final long CATCH_UP_NANOS = 100_000_000;
 
     /** A smaller backlog is carried forward, so that a single small message or fsync changes no rate. */
-    private static final long BACKLOG_MIN = CATCH_UP / 20;
+    private static final long BACKLOG_MIN_NANOS = CATCH_UP_NANOS / 20;
+
+    private static final double STALLED_NANOS_PER_BYTE = 1e15;
 
     private final LongToDoubleFunction bulkShare;
     private LongConsumer onChange = delay -> {};
-    private int paced;
-    private int unpaced;
+    private int pacedCount;
+    private int unpacedCount;
     private double load;
-    private double backlog;
+    /** The time of other bulk work for which the paced transfers have not yet made room. */
+    private double backlogNanos;
+
+    /** The total time that paced transfers have used up to {@link #updatedAt}. */
     private double pacedNanos;
+
     private long updatedAt;
 
     /**
      * Creates the capacity of an idle resource.
      *
-     * @param bulkShare returns the positive share of the time that all bulk work can get at a time
+     * @param bulkShare maps a point in time to the share of the resource, greater than 0, that is then available to all bulk work
      */
     public Capacity(LongToDoubleFunction bulkShare) {
         this.bulkShare = bulkShare;
@@ -58,7 +65,7 @@ public final class Capacity {
 
     /** Returns the number of paced transfers. */
     public int transfers() {
-        return paced;
+        return pacedCount;
     }
 
     /** Returns the total time that paced transfers have used. */
@@ -68,21 +75,24 @@ public final class Capacity {
 
     /** Returns the factor by which paced transfers slow other bulk work down. That work gets at least its fair share. */
     public double slowdown(long now) {
-        return paced == 0 ? 1 : 1 / Math.max(1 - load / bulkShare.applyAsDouble(now), unpacedShare());
+        return pacedCount == 0 ? 1 : 1 / Math.max(1 - load / bulkShare.applyAsDouble(now), unpacedShare());
     }
 
-    /** Takes the time of other bulk work from the paced transfers, including those that begin while it lasts. */
+    /** Adds the service time of unpaced work to the backlog, which slows down both current and future paced transfers. */
     public void charge(long now, double nanos) {
         advance(now);
-        backlog += nanos;
-        if (backlog > BACKLOG_MIN) {
-            changed(CATCH_UP);
+        backlogNanos += nanos;
+        if (backlogNanos > BACKLOG_MIN_NANOS) {
+            requestReallocation(CATCH_UP_NANOS);
         }
     }
 
-    /** Charges work if there are paced transfers, and returns the time that it takes beside them. */
+    /**
+     * Returns the time that unpaced work takes while it shares the resource with the paced transfers. If there are paced
+     * transfers, also {@linkplain #charge charges} the work.
+     */
     public long serve(long now, long nanos) {
-        if (paced == 0) {
+        if (pacedCount == 0) {
             return nanos;
         }
         charge(now, (double) nanos);
@@ -90,56 +100,59 @@ public final class Capacity {
     }
 
     /** Requests new rates for the paced transfers within the given delay. */
-    public void changed(long delay) {
+    public void requestReallocation(long delay) {
         onChange.accept(delay);
     }
 
     /** Discards the backlog of other work. */
     void clear() {
-        backlog = 0;
+        backlogNanos = 0;
     }
 
     /** Forgets all transfers. */
     void release(long now) {
         advance(now);
         onChange = delay -> {};
-        paced = 0;
-        unpaced = 0;
+        pacedCount = 0;
+        unpacedCount = 0;
         load = 0;
     }
 
     void addPaced(LongConsumer observer) {
         onChange = observer;
-        paced++;
+        pacedCount++;
     }
 
     void addUnpaced() {
-        unpaced++;
+        unpacedCount++;
     }
 
     void addLoad(double share) {
         load += share;
     }
 
-    /** Returns the share of the time that the paced transfers may use. */
-    double available(long now) {
+    /** Returns the share of the time that the paced transfers may use. During a backlog, also requests new rates for later. */
+    double availableShare(long now) {
         advance(now);
         double total = bulkShare.applyAsDouble(now);
-        if (backlog <= BACKLOG_MIN) {
+        if (backlogNanos <= BACKLOG_MIN_NANOS) {
             return total;
         }
-        changed(CATCH_UP);
-        return total - Math.min(backlog / CATCH_UP, total * unpacedShare());
+        requestReallocation(CATCH_UP_NANOS);
+        return total - Math.min(backlogNanos / CATCH_UP_NANOS, total * unpacedShare());
     }
 
+    /** Returns the fair share of the unpaced work, which counts as at least one transfer. */
     private double unpacedShare() {
-        double others = Math.max(1, unpaced);
-        return others / (others + paced);
+        double others = Math.max(1, unpacedCount);
+        return others / (others + pacedCount);
     }
 
+    /** Accounts for the time since the last update, in which the share that paced transfers left unused has reduced the backlog. */
     private void advance(long now) {
-        if (backlog > 0) {
-            backlog = Math.max(0, backlog - (now - updatedAt) * Math.max(0, bulkShare.applyAsDouble(now) - load));
+        if (backlogNanos > 0) {
+            double spareShare = Math.max(0, bulkShare.applyAsDouble(now) - load);
+            backlogNanos = Math.max(0, backlogNanos - (now - updatedAt) * spareShare);
         }
         pacedNanos = pacedNanos(now);
         updatedAt = now;

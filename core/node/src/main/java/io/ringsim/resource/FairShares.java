@@ -10,12 +10,13 @@ import java.util.Map;
 import java.util.function.LongConsumer;
 
 /**
- * Divides resources among paced transfers by max-min fairness: all rates rise together, and each stops when one of its
- * resources is full. That is the mean of what equal chunks get from FIFO queues. Not thread-safe.
+ * Divides resources among paced transfers by max-min fairness: all rates rise together, and each rate stops rising when
+ * one of the resources of its transfer is full. The rates equal the mean throughput that the transfers would get by sending
+ * chunks of equal size through FIFO queues. {@link Capacity} defines paced and unpaced transfers. Not thread-safe.
  */
 public final class FairShares {
     /** Rates that differ by less than this factor stop rising together. */
-    private static final double EQUAL = 1 + 1e-9;
+    private static final double EQUALITY_FACTOR = 1 + 1e-9;
 
     /** The time of a resource that is not allocated yet, and the cost of the transfers whose rates still rise. */
     private static final class Remainder {
@@ -24,7 +25,7 @@ public final class FairShares {
     }
 
     private final LongConsumer onChange;
-    private final Map<Capacity, Remainder> shared = new LinkedHashMap<>();
+    private final Map<Capacity, Remainder> remainders = new LinkedHashMap<>();
 
     /**
      * Creates an allocator without transfers.
@@ -38,48 +39,78 @@ public final class FairShares {
     /**
      * Replaces all transfers, and returns the rate of each paced one in bytes per nanosecond.
      *
-     * @param paced the resources of each paced transfer, of which at least one must take time
+     * @param paced the resources of each paced transfer, of which at least one must have a positive cost
      * @param unpaced the resources of each transfer that queues its own work
      */
     public double[] allocate(long now, List<List<Use>> paced, List<List<Use>> unpaced) {
-        shared.keySet().forEach(capacity -> capacity.release(now));
-        shared.clear();
+        replaceTransfers(now, paced, unpaced);
+
+        var rates = new double[paced.size()];
+        var rising = new BitSet();
+        rising.set(0, rates.length);
+        while (!rising.isEmpty()) {
+            int[] transfers = rising.stream().toArray();
+            sumCosts(paced, transfers);
+
+            double lowestRate = Double.POSITIVE_INFINITY;
+            for (int transfer : transfers) {
+                rates[transfer] = highestRate(paced.get(transfer));
+                lowestRate = Math.min(lowestRate, rates[transfer]);
+            }
+
+            // The slowest transfers have filled a resource, so their rates are final.
+            for (int transfer : transfers) {
+                if (rates[transfer] <= lowestRate * EQUALITY_FACTOR) {
+                    rising.clear(transfer);
+                    paced.get(transfer).forEach(use -> consume(use, rates[transfer]));
+                }
+            }
+        }
+        return rates;
+    }
+
+    /** Registers the transfers with their resources, and makes all the available time of these resources unallocated. */
+    private void replaceTransfers(long now, List<List<Use>> paced, List<List<Use>> unpaced) {
+        remainders.keySet().forEach(capacity -> capacity.release(now));
+        remainders.clear();
         for (var uses : paced) {
             for (var use : uses) {
-                shared.computeIfAbsent(use.capacity(), any -> new Remainder());
+                remainders.computeIfAbsent(use.capacity(), any -> new Remainder());
                 use.capacity().addPaced(onChange);
                 if (use.until() < Long.MAX_VALUE) {
                     onChange.accept(use.until() - now);
                 }
             }
         }
-        unpaced.stream()
-                .flatMap(List::stream)
-                .map(Use::capacity)
-                .filter(shared::containsKey)
-                .forEach(Capacity::addUnpaced);
-        shared.forEach((capacity, remainder) -> remainder.share = capacity.available(now));
-
-        var rates = new double[paced.size()];
-        var rising = new BitSet();
-        rising.set(0, rates.length);
-        while (!rising.isEmpty()) {
-            shared.values().forEach(remainder -> remainder.nanosPerByte = 0);
-            rising.stream()
-                    .forEach(i -> paced.get(i).forEach(use -> remainderOf(use).nanosPerByte += use.nanosPerByte()));
-            rising.stream().forEach(i -> rates[i] = highestRate(paced.get(i)));
-            double lowest = rising.stream().mapToDouble(i -> rates[i]).min().orElseThrow();
-            for (int i : rising.stream()
-                    .filter(index -> rates[index] <= lowest * EQUAL)
-                    .toArray()) {
-                rising.clear(i);
-                paced.get(i).forEach(use -> take(use, rates[i]));
+        for (var uses : unpaced) {
+            for (var use : uses) {
+                if (remainders.containsKey(use.capacity())) {
+                    use.capacity().addUnpaced();
+                }
             }
         }
-        return rates;
+        for (var entry : remainders.entrySet()) {
+            entry.getValue().share = entry.getKey().availableShare(now);
+        }
     }
 
-    /** Returns the bytes per nanosecond that the last {@link #allocate} has left on some resources of a paced transfer. */
+    /** Sets the cost of each resource to the total of the transfers with the given indexes. */
+    private void sumCosts(List<List<Use>> paced, int[] transfers) {
+        for (var remainder : remainders.values()) {
+            remainder.nanosPerByte = 0;
+        }
+        for (int transfer : transfers) {
+            for (var use : paced.get(transfer)) {
+                remainderOf(use).nanosPerByte += use.nanosPerByte();
+            }
+        }
+    }
+
+    /**
+     * Returns the additional rate, in bytes per nanosecond, that the given resources could still carry.
+     *
+     * @param uses resources of a transfer that was paced in the last call of {@link #allocate}
+     */
     public double spareRate(List<Use> uses) {
         double rate = Double.POSITIVE_INFINITY;
         for (var use : uses) {
@@ -102,12 +133,12 @@ public final class FairShares {
         return rate;
     }
 
-    private void take(Use use, double rate) {
+    private void consume(Use use, double rate) {
         remainderOf(use).share -= rate * use.nanosPerByte();
         use.capacity().addLoad(rate * use.nanosPerByte());
     }
 
     private Remainder remainderOf(Use use) {
-        return requireNonNull(shared.get(use.capacity()));
+        return requireNonNull(remainders.get(use.capacity()));
     }
 }

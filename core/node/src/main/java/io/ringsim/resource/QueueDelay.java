@@ -8,13 +8,13 @@ package io.ringsim.resource;
  * @param utilization the demand of requests, as a multiple of the capacity
  * @param slowdown the factor by which a fault multiplies service times
  * @param ofRequests the random wait behind other requests
- * @param withBulk the same if the slices of bulk work arrived independently, like requests
+ * @param withBulk the random wait behind requests and bulk work, assuming that slices of bulk work arrive independently
  * @param bulkWaitMax the wait behind all slices that bulk work can keep queued
  */
 public record QueueDelay(
         long backlog, double utilization, double slowdown, Tail ofRequests, Tail withBulk, double bulkWaitMax) {
 
-    /** Keeps the random wait finite. The backlog describes a queue with a higher utilization. */
+    /** The lowest idle share that the formulas assume, which keeps the random wait finite. An overload appears as a backlog. */
     static final double IDLE_MIN = 0.002;
 
     /** The change of a backlog, in seconds, after which the distribution is out of date. */
@@ -38,7 +38,7 @@ public record QueueDelay(
             return new Tail(exponent * StrictMath.log(busy), residual / utilization / (servers * (1 - busy)));
         }
 
-        private double at(double draw) {
+        private double waitNanos(double draw) {
             return draw + logProbability > 0 ? mean * (draw + logProbability) : 0;
         }
     }
@@ -50,8 +50,10 @@ public record QueueDelay(
      * @param cost the service time on a healthy server
      */
     public long nanos(double draw, double cost) {
-        double bounded = ofRequests.at(draw) + bulkWaitMax * draw / (1 + draw);
-        return backlog + (long) (Math.min(withBulk.at(draw), bounded) + cost * slowdown);
+        // Bulk work keeps only a few slices queued, so the wait that it adds approaches bulkWaitMax and never exceeds
+        // it.
+        double boundedWait = ofRequests.waitNanos(draw) + bulkWaitMax * draw / (1 + draw);
+        return backlog + (long) (Math.min(withBulk.waitNanos(draw), boundedWait) + cost * slowdown);
     }
 
     /** Returns whether requests arrive faster than they are served. */

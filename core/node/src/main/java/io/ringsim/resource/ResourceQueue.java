@@ -10,13 +10,23 @@ import java.util.concurrent.TimeUnit;
  * The queue of a simulated resource with one or more servers. It computes completion times and schedules no events.
  * All times are virtual nanoseconds, and {@code now} must never decrease. Not thread-safe.
  *
- * <p><em>Requests</em> are served in FIFO order. <em>Bulk</em> work, such as a stream, gets the capacity that requests
- * leave. It enters the queue in slices, so a request waits for a few slices but never for a whole transfer. The same holds
- * for {@linkplain Capacity paced transfers}.
+ * <p>The queue serves two classes of work. <em>Requests</em> are served in FIFO order. <em>Bulk</em> work, such as a stream,
+ * gets the capacity that requests leave. Bulk work enters the queue in <em>slices</em>, so a request waits for a few slices
+ * but never for a whole transfer.
  *
- * <p>Background load is a rate. When a request arrives, the queue draws the background arrivals of the recent past and
- * applies Lindley's recursion to them. Earlier arrivals count only by their mean, so the cost of a call does not grow
+ * <p>Work reaches the queue in three ways:
+ * <ul>
+ *   <li><em>Explicit</em> work is submitted piece by piece, with {@link #request} or {@link #submitBulk}.
+ *   <li>{@linkplain Capacity <em>Paced transfers</em>} are bulk work that runs at a rate which {@link FairShares} allocates.
+ *   <li><em>Background</em> load is given as arrival rates, with {@link #setBackground}.
+ * </ul>
+ *
+ * <p>When an explicit request arrives, the queue draws random background requests and slices for the recent past, and serves
+ * them first (Lindley's recursion). Earlier arrivals count only by their mean, so the running time of a call does not grow
  * with the rate or with the time since the previous call.
+ *
+ * <p>A <em>cost</em> is the service time on a healthy server. A <em>utilization</em> or <em>share</em> is a fraction of the time
+ * of all servers together.
  */
 public final class ResourceQueue {
     /** The size of a slice of bulk work: Linux's default {@code read_ahead_kb}. */
@@ -25,73 +35,109 @@ public final class ResourceQueue {
     /** The number of slices per server that bulk work keeps queued at most. */
     private static final int SLICES_QUEUED = 4;
 
-    /** The wait after which a request is shed, as Cassandra drops expired messages: its longest request timeout. */
+    /** The wait after which a request is shed, as Cassandra drops expired messages. This is Cassandra's longest request timeout. */
     static final long WAIT_MAX = TimeUnit.SECONDS.toNanos(10);
 
     /** The share that bulk work keeps when requests saturate the resource. */
     private static final double BULK_SHARE_MIN = 0.05;
 
+    /** The shortest window of the moving averages. */
     private static final long SMOOTHING_MIN = TimeUnit.MILLISECONDS.toNanos(250);
-    /** The delay with which paced transfers follow the load of requests. */
-    private static final long FOLLOW_DELAY = TimeUnit.SECONDS.toNanos(1);
+    /** The time within which the rates of paced transfers are reallocated after an explicit request. */
+    private static final long REALLOCATION_DELAY = TimeUnit.SECONDS.toNanos(1);
 
-    /** A shorter queue is random, and not a backlog. */
+    /** The shortest wait that is reported as a backlog. Shorter waits are treated as random fluctuation. */
     private static final long BACKLOG_MIN = TimeUnit.MILLISECONDS.toNanos(50);
 
+    /** The expected number of background arrivals that one call draws at most. */
     private static final int ARRIVALS_MAX = 4_000;
-    private static final double NEGLIGIBLE = 1e-4;
-    private static final double SECOND = 1e9;
+
+    /** The utilization by bulk work below which no slices are drawn. */
+    private static final double NEGLIGIBLE_UTILIZATION = 1e-4;
+
+    /** Keeps the relaxation time of a saturated queue finite. */
+    private static final double IDLE_SHARE_MIN = 0.01;
+
+    /** Keeps sums of backlogs from overflowing during an endless stall. */
+    private static final long BACKLOG_MAX = Long.MAX_VALUE / 64;
+
+    private static final double NANOS_PER_SECOND = 1e9;
 
     private final Randomness random;
-    private final long slice;
-    private final double smoothing;
-    private final long[] freeAt;
+    private final long sliceCost;
+    private final double smoothingNanos;
+
+    private final Servers servers;
+
+    /** A ring buffer of the completion times of the latest slices, which starts at {@link #oldestSlice}. */
     private final long[] sliceEnds;
-    private final PriorityQueue<Long> bulkEnds = new PriorityQueue<>();
-    private final Capacity capacity = new Capacity(this::bulkShare);
+
     private int oldestSlice;
+
+    /** The completion times of explicit bulk work. */
+    private final PriorityQueue<Long> bulkEnds = new PriorityQueue<>();
+
+    private final Capacity capacity = new Capacity(this::bulkShare);
+
+    /** The time up to which the background arrivals have been queued at the servers. */
     private long drawnUntil;
+
+    /** The time at which all explicit bulk work would complete if it were served in FIFO order. */
     private long bulkFreeAt;
+
+    /** The time until which explicit bulk work uses the resource. */
     private long bulkUntil;
 
-    /** The time of paced transfers that {@link #bulkFreeAt} includes. */
-    private double queuedPaced;
+    /** The value of {@link Capacity#pacedNanos} when the time of paced transfers was last added to {@link #bulkFreeAt}. */
+    private double queuedPacedNanos;
 
     private List<Arrivals> background = List.of();
     private SharedArrivals shared = SharedArrivals.NONE;
-    /** The arrivals per nanosecond, without the shared ones. */
+
+    /** The background requests per nanosecond, excluding the shared arrivals. */
     private double backgroundRate;
 
-    private double backgroundRequests;
-    private double backgroundResidual;
-    private double backgroundBulk;
+    /** The utilization by background requests. */
+    private double backgroundRequestUtilization;
 
-    /** The recent utilization by explicit requests and by explicit bulk work, as moving averages. */
-    private double recentRequests;
+    /** The mean remaining service time of background requests, per server. */
+    private double backgroundResidualNanos;
 
-    private double recentBulk;
-    private double recentSlice;
-    private double currentBulk;
+    /** The utilization by background bulk work. */
+    private double backgroundBulkUtilization;
+
+    /** The moving average of the utilization by explicit requests. */
+    private double recentRequestUtilization;
+
+    /** The moving average of the utilization by explicit bulk work. */
+    private double recentBulkUtilization;
+
+    /** The moving average of the cost of a slice of explicit bulk work. */
+    private double recentSliceCost;
+
+    /** The time at which the moving averages of the utilization were last updated. */
     private long averagedAt;
-    private double demand;
-    private long countedAt;
 
-    private double slowdown = 1;
-    private long slowUntil;
-    private long stalledUntil;
+    /** The utilization by explicit bulk work until {@link #bulkUntil}. */
+    private double currentBulkUtilization;
+
+    /** The cumulative service time per server that all work except paced transfers has demanded up to {@link #countedAt}. */
+    private double demand;
+
+    private long countedAt;
 
     /**
      * Creates an idle queue.
      *
-     * @param slice the service time of {@link #SLICE_BYTES} of bulk work
+     * @param sliceCost the service time of {@link #SLICE_BYTES} of bulk work
      */
-    public ResourceQueue(int servers, long slice, Randomness random) {
+    public ResourceQueue(int serverCount, long sliceCost, Randomness random) {
         this.random = random;
-        this.slice = Math.max(1, slice);
-        this.recentSlice = (double) this.slice;
-        this.smoothing = (double) Math.max(SMOOTHING_MIN, 2 * SLICES_QUEUED * slice);
-        this.freeAt = new long[servers];
-        this.sliceEnds = new long[SLICES_QUEUED * servers];
+        this.sliceCost = Math.max(1, sliceCost);
+        this.recentSliceCost = (double) this.sliceCost;
+        this.smoothingNanos = (double) Math.max(SMOOTHING_MIN, 2 * SLICES_QUEUED * sliceCost);
+        this.servers = new Servers(serverCount);
+        this.sliceEnds = new long[SLICES_QUEUED * serverCount];
     }
 
     /** Queues a request, and returns the time at which it completes. */
@@ -105,65 +151,85 @@ public final class ResourceQueue {
     }
 
     private long request(long now, long cost, long waitMax) {
-        average(now);
-        capacity.changed(FOLLOW_DELAY);
+        updateAverages(now);
+        capacity.requestReallocation(REALLOCATION_DELAY);
         drawBackground(now);
-        recentRequests += cost / smoothing / freeAt.length;
+        recentRequestUtilization += cost / smoothingNanos / servers.count();
         // During bulk work the resource already counts as fully used, unless the requests alone overload it.
-        if (now >= bulkUntil || currentBulk <= BULK_SHARE_MIN) {
-            demand += (double) (endOf(now, cost) - now) / freeAt.length;
+        if (now >= bulkUntil || isBulkAtMinimumShare()) {
+            demand += (double) (endOf(now, cost) - now) / servers.count();
         }
-        return serve(now, cost, waitMax);
+        return servers.serve(now, cost, waitMax);
     }
 
     /** Queues bulk work, which uses one server at a time, and returns the time at which it completes. */
-    public long bulk(long now, long cost) {
-        return bulk(now, cost, slice);
+    public long submitBulk(long now, long cost) {
+        return submitBulk(now, cost, sliceCost);
     }
 
     /** Queues bulk work that consists of operations of the given mean service time. No slice is longer than an operation. */
-    public long bulk(long now, long cost, long operation) {
-        average(now);
-        recentSlice += (Math.min(slice, operation) - recentSlice) * Math.min(1, (double) cost / slice);
+    public long submitBulk(long now, long cost, long operationCost) {
+        updateAverages(now);
+        recentSliceCost +=
+                (Math.min(sliceCost, operationCost) - recentSliceCost) * Math.min(1, (double) cost / sliceCost);
         while (!bulkEnds.isEmpty() && bulkEnds.peek() <= now) {
             bulkEnds.remove();
         }
+        // In FIFO order, the work follows the earlier bulk work and the time that paced transfers have used since.
         double share = bulkShare(now);
-        double time = cost / (share * freeAt.length);
-        long begin = Math.max(now, stalledUntil);
-        bulkFreeAt += (long) ((capacity.pacedNanos(now) - queuedPaced) / share);
-        queuedPaced = capacity.pacedNanos(now);
+        double duration = cost / (share * servers.count());
+        long begin = Math.max(now, servers.stalledUntil());
+        bulkFreeAt += (long) ((capacity.pacedNanos(now) - queuedPacedNanos) / share);
+        queuedPacedNanos = capacity.pacedNanos(now);
         boolean isIdle = bulkEnds.isEmpty() && capacity.transfers() == 0;
-        bulkFreeAt = endOf(isIdle ? begin : Math.max(begin, bulkFreeAt), (long) time);
+        bulkFreeAt = endOf(isIdle ? begin : Math.max(begin, bulkFreeAt), (long) duration);
+
         // Short work shares the resource with long work, instead of waiting for its end.
         double sharers = (bulkEnds.size() + 1) * capacity.slowdown(now);
-        long end = Math.max(Math.min(bulkFreeAt, endOf(begin, (long) (time * sharers))), endOf(begin, cost));
+        long endIfShared = endOf(begin, (long) (duration * sharers));
+        long endOnOneServer = endOf(begin, cost);
+        long end = Math.max(Math.min(bulkFreeAt, endIfShared), endOnOneServer);
+
         bulkEnds.add(end);
         bulkUntil = Math.min(bulkFreeAt, Math.max(bulkUntil, end));
-        currentBulk = share / capacity.slowdown(now);
-        capacity.charge(now, (double) (endOf(begin, cost) - begin) / freeAt.length);
+        currentBulkUtilization = share / capacity.slowdown(now);
+        capacity.charge(now, (double) (endOnOneServer - begin) / servers.count());
         return end;
     }
 
-    /** Returns the cost of a paced transfer whose bytes take the given service time on a healthy server. */
-    public Capacity.Use use(long now, double nanosPerByte) {
+    /**
+     * Returns the cost of a paced transfer whose bytes take the given service time on a healthy server. If the explicit bulk
+     * work has ended, also discards its backlog, so that paced transfers no longer make room for that work.
+     */
+    public Capacity.Use pacedCost(long now, double nanosPerByte) {
         if (now - bulkUntil > SMOOTHING_MIN) {
-            capacity.clear(); // like queued chunks, paced transfers make room only while other work lasts
+            capacity.clear();
         }
-        if (now < stalledUntil) {
-            return Capacity.Use.stalled(capacity, stalledUntil);
+        if (now < servers.stalledUntil()) {
+            return Capacity.Use.stalled(capacity, servers.stalledUntil());
         }
         return new Capacity.Use(
-                capacity, nanosPerByte * slowdownAt(now) / freeAt.length, now < slowUntil ? slowUntil : Long.MAX_VALUE);
+                capacity,
+                nanosPerByte * servers.slowdownAt(now) / servers.count(),
+                now < servers.slowUntil() ? servers.slowUntil() : Long.MAX_VALUE);
     }
 
+    /** Returns whether other work leaves explicit bulk work no more than its guaranteed share. */
+    private boolean isBulkAtMinimumShare() {
+        return currentBulkUtilization <= BULK_SHARE_MIN;
+    }
+
+    /**
+     * Updates the moving averages, and returns the share that is available to explicit bulk work and paced transfers
+     * together.
+     */
     private double bulkShare(long now) {
-        return Math.max(BULK_SHARE_MIN, spare(now) - backgroundBulk * slowdownAt(now));
+        return Math.max(BULK_SHARE_MIN, spareShare(now) - backgroundBulkUtilization * servers.slowdownAt(now));
     }
 
     /** Returns the recent utilization by explicit bulk work and paced transfers. */
-    private double foregroundBulk() {
-        return recentBulk + capacity.load();
+    private double foregroundBulkUtilization() {
+        return recentBulkUtilization + capacity.load();
     }
 
     /**
@@ -176,36 +242,40 @@ public final class ResourceQueue {
     }
 
     /** Replaces the background load, which includes requests that other queues get at the same times. */
-    public void setBackground(long now, List<Arrivals> requests, SharedArrivals together, double bulk) {
-        average(now);
-        skipBackground(now - memory(now));
+    public void setBackground(long now, List<Arrivals> requests, SharedArrivals sharedArrivals, double bulk) {
+        updateAverages(now);
+        applyMeanBackground(now - memoryNanos(now));
         background = requests;
-        shared = together;
+        shared = sharedArrivals;
         backgroundRate = 0;
-        backgroundRequests = shared.own().perSecond() * shared.own().meanNanos() / SECOND / freeAt.length;
-        backgroundResidual = shared.own().residualNanos() / freeAt.length;
+        backgroundRequestUtilization =
+                shared.own().perSecond() * shared.own().meanNanos() / NANOS_PER_SECOND / servers.count();
+        backgroundResidualNanos = shared.own().residualNanos() / servers.count();
         for (var arrivals : requests) {
-            backgroundResidual += arrivals.residualNanos() / freeAt.length;
-            backgroundRate += arrivals.perSecond() / SECOND;
-            backgroundRequests += arrivals.perSecond() * arrivals.meanNanos() / SECOND / freeAt.length;
+            backgroundResidualNanos += arrivals.residualNanos() / servers.count();
+            backgroundRate += arrivals.perSecond() / NANOS_PER_SECOND;
+            backgroundRequestUtilization +=
+                    arrivals.perSecond() * arrivals.meanNanos() / NANOS_PER_SECOND / servers.count();
         }
-        backgroundBulk = bulk / freeAt.length;
-        capacity.changed(0);
+        backgroundBulkUtilization = bulk / servers.count();
+        capacity.requestReallocation(/* delay= */ 0);
     }
 
-    /** Returns the share of the capacity that requests leave to bulk work, from 0.05 to 1. */
-    public double spare(long now) {
-        average(now);
-        return Math.max(BULK_SHARE_MIN, 1 - (backgroundRequests + recentRequests) * slowdownAt(now));
+    /** Updates the moving averages, and returns the share of the capacity that requests leave to bulk work, from 0.05 to 1. */
+    public double spareShare(long now) {
+        updateAverages(now);
+        return Math.max(
+                BULK_SHARE_MIN,
+                1 - (backgroundRequestUtilization + recentRequestUtilization) * servers.slowdownAt(now));
     }
 
     /**
-     * Returns the service time, in seconds per second, that background bulk work can get: all that is unused, or else
-     * as much as explicit bulk work gets.
+     * Returns the service time, in seconds per second, that background bulk work can get. This is the unused
+     * capacity, but at least half of the capacity that requests leave. Updates the moving averages.
      */
     public double availableToBackground(long now) {
-        double spare = spare(now);
-        return Math.max(spare - foregroundBulk(), spare / 2) * freeAt.length / slowdownAt(now);
+        double spare = spareShare(now);
+        return Math.max(spare - foregroundBulkUtilization(), spare / 2) * servers.count() / servers.slowdownAt(now);
     }
 
     /**
@@ -219,166 +289,157 @@ public final class ResourceQueue {
 
     /** Returns the distribution of the wait of a request that arrives now. A call changes no completion time. */
     public QueueDelay delay(long now) {
-        return delay(
-                now,
-                recentBulkAt(now) + capacity.load() + backgroundBulk * slowdownAt(now),
-                (double) slice,
-                SLICES_QUEUED);
+        double bulkUtilization =
+                recentBulkUtilizationAt(now) + capacity.load() + backgroundBulkUtilization * servers.slowdownAt(now);
+        return delay(now, bulkUtilization, (double) sliceCost, SLICES_QUEUED);
     }
 
     /**
      * Returns the distribution of the wait for a resource whose bulk work is queued elsewhere.
      *
      * @param bulk the utilization by bulk work
-     * @param slices the number of its slices that a request can have to wait for
+     * @param slices the number of slices of bulk work that a request can have to wait for
      */
     public QueueDelay delay(long now, double bulk, double sliceNanos, int slices) {
-        double factor = slowdownAt(now);
-        double requests = (backgroundRequests + decay(recentRequests, now - averagedAt)) * factor;
-        double residual = backgroundResidual * factor * factor;
-        long backlog = Math.min(
-                Long.MAX_VALUE / Long.SIZE,
-                afterBackground(Arrays.stream(freeAt).min().orElseThrow(), now) - now);
+        double factor = servers.slowdownAt(now);
+        double utilization =
+                (backgroundRequestUtilization + decay(recentRequestUtilization, now - averagedAt)) * factor;
+        double residual = backgroundResidualNanos * factor * factor;
+        long firstFreeAt = servers.firstFreeTimeAfterLoad(backgroundRequestUtilization, drawnUntil, now);
+        long backlog = Math.min(BACKLOG_MAX, firstFreeAt - now);
         return new QueueDelay(
                 backlog < BACKLOG_MIN ? 0 : backlog,
-                requests,
+                utilization,
                 factor,
-                QueueDelay.Tail.of(freeAt.length, requests, residual),
-                QueueDelay.Tail.of(freeAt.length, requests + bulk, residual + bulk * sliceNanos * factor / 2),
-                slices * sliceNanos * factor / Math.max(BULK_SHARE_MIN, 1 - requests));
+                QueueDelay.Tail.of(servers.count(), utilization, residual),
+                QueueDelay.Tail.of(servers.count(), utilization + bulk, residual + bulk * sliceNanos * factor / 2),
+                slices * sliceNanos * factor / Math.max(BULK_SHARE_MIN, 1 - utilization));
     }
 
     /** Makes work take {@code factor} times as long until the given time. */
     public void slowDown(double factor, long until) {
-        slowdown = factor;
-        slowUntil = until;
-        capacity.changed(0);
+        servers.slowDown(factor, until);
+        capacity.requestReallocation(/* delay= */ 0);
     }
 
     /** Makes new work wait until the given time. */
     public void stall(long until) {
-        stalledUntil = until;
-        capacity.changed(0);
+        servers.stall(until);
+        capacity.requestReallocation(/* delay= */ 0);
     }
 
     /** Discards all queued work and the background load, as the end of a process does. Faults remain. */
     public void clear(long now) {
-        setBackground(now, List.of(), 0);
-        Arrays.fill(freeAt, 0);
+        setBackground(now, List.of(), /* bulk= */ 0);
+        servers.clear();
         Arrays.fill(sliceEnds, 0);
         bulkEnds.clear();
         capacity.clear();
         bulkUntil = 0;
-        recentRequests = 0;
-        recentBulk = 0;
+        recentRequestUtilization = 0;
+        recentBulkUtilization = 0;
     }
 
     /** Returns the end of work that begins at the given time. Work that outlasts a slowdown ends at normal speed. */
     public long endOf(long begin, long cost) {
-        if (slowUntil <= begin) {
-            return begin + cost;
-        }
-        double doneSlowly = Math.min((double) cost, (double) (slowUntil - begin) / slowdown);
-        return begin + cost + (long) (doneSlowly * (slowdown - 1));
+        return servers.endOf(begin, cost);
     }
 
-    private double slowdownAt(long time) {
-        return time < slowUntil ? slowdown : 1;
-    }
-
-    private long serve(long arrival, long cost, long waitMax) {
-        int first = 0;
-        for (int i = 1; i < freeAt.length && freeAt[first] > arrival; i++) {
-            first = freeAt[i] < freeAt[first] ? i : first;
-        }
-        long begin = Math.max(Math.max(arrival, stalledUntil), freeAt[first]);
-        if (begin - arrival > waitMax) {
-            return begin;
-        }
-        freeAt[first] = endOf(begin, cost);
-        return freeAt[first];
-    }
-
+    /**
+     * Adds the background load and the explicit bulk work since {@link #countedAt} to the demand. Explicit bulk work counts
+     * with the share that all other work leaves unused, or with its minimum share if the resource is saturated.
+     */
     private void countDemand(long now) {
         if (now <= countedAt) {
             return;
         }
-        long inBulk = Math.max(0, Math.min(now, bulkUntil) - countedAt);
-        double steady = (backgroundRequests + backgroundBulk) * slowdownAt(countedAt);
-        double rest = Math.max(0, 1 - steady - capacity.load());
-        demand += (now - countedAt) * steady + inBulk * (currentBulk <= BULK_SHARE_MIN ? currentBulk : rest);
+        long bulkNanos = Math.max(0, Math.min(now, bulkUntil) - countedAt);
+        double backgroundShare =
+                (backgroundRequestUtilization + backgroundBulkUtilization) * servers.slowdownAt(countedAt);
+        double remainingShare = Math.max(0, 1 - backgroundShare - capacity.load());
+        demand += (now - countedAt) * backgroundShare
+                + bulkNanos * (isBulkAtMinimumShare() ? currentBulkUtilization : remainingShare);
         countedAt = now;
     }
 
-    /** The decay is linear, so the averages depend on the times of the calls. A measurement must not call this. */
-    private void average(long now) {
+    /**
+     * Advances the moving averages and the demand to the given time. The decay is linear, so the averages depend on the times
+     * of the calls. Methods that only observe the queue must not call this method, or they would change completion times.
+     */
+    private void updateAverages(long now) {
         long elapsed = now - averagedAt;
         if (elapsed <= 0) {
             return;
         }
         countDemand(now);
-        recentBulk = recentBulkAt(now);
-        recentRequests = decay(recentRequests, elapsed);
+        recentBulkUtilization = recentBulkUtilizationAt(now);
+        recentRequestUtilization = decay(recentRequestUtilization, elapsed);
         averagedAt = now;
     }
 
-    private double recentBulkAt(long now) {
-        long inBulk = Math.max(0, Math.min(now, bulkUntil) - averagedAt);
-        return decay(currentBulk + decay(recentBulk - currentBulk, inBulk), now - averagedAt - inBulk);
+    /** Returns the moving average at a later time. It approaches the current utilization until the bulk work ends, and then zero. */
+    private double recentBulkUtilizationAt(long now) {
+        long bulkNanos = Math.max(0, Math.min(now, bulkUntil) - averagedAt);
+        return decay(
+                currentBulkUtilization + decay(recentBulkUtilization - currentBulkUtilization, bulkNanos),
+                now - averagedAt - bulkNanos);
     }
 
     private double decay(double level, long elapsed) {
-        return level * Math.max(0, 1 - elapsed / smoothing);
+        return level * Math.max(0, 1 - elapsed / smoothingNanos);
     }
 
+    /** Returns the arrivals of slices per nanosecond that correspond to the utilization by all bulk work. */
     private double sliceRate() {
-        double share = foregroundBulk() + backgroundBulk;
-        return share < NEGLIGIBLE ? 0 : share * freeAt.length / meanSlice();
+        double share = foregroundBulkUtilization() + backgroundBulkUtilization;
+        return share < NEGLIGIBLE_UTILIZATION ? 0 : share * servers.count() / meanSliceCost();
     }
 
-    private double meanSlice() {
-        double whole = backgroundBulk + capacity.load();
-        return Math.max(1, (recentBulk * recentSlice + whole * slice) / (recentBulk + whole));
+    /** Returns the mean cost of a slice, weighted by utilization. Only explicit bulk work can have short slices. */
+    private double meanSliceCost() {
+        double fullSliceShare = backgroundBulkUtilization + capacity.load();
+        return Math.max(
+                1,
+                (recentBulkUtilization * recentSliceCost + fullSliceShare * sliceCost)
+                        / (recentBulkUtilization + fullSliceShare));
     }
 
-    /** Returns the time after which the queue's state no longer depends on single arrivals: several relaxation times. */
-    private long memory(long now) {
-        double rate = backgroundRate + shared.own().perSecond() / SECOND + sliceRate();
+    /**
+     * Returns how far into the past background arrivals are drawn individually. This is several relaxation times of the queue,
+     * after which its state no longer depends on single arrivals.
+     */
+    private long memoryNanos(long now) {
+        double rate = backgroundRate + shared.own().perSecond() / NANOS_PER_SECOND + sliceRate();
         if (rate == 0) {
             return 0;
         }
-        double idle = Math.max(0.01, 1 - backgroundRequests * slowdownAt(now));
-        double longest = shared.own().meanNanos();
+        double idle = Math.max(IDLE_SHARE_MIN, 1 - backgroundRequestUtilization * servers.slowdownAt(now));
+        double longestService = shared.own().meanNanos();
         for (var arrivals : background) {
-            longest = Math.max(longest, arrivals.meanNanos());
+            longestService = Math.max(longestService, arrivals.meanNanos());
         }
-        double ofRequests = longest * (6 + 12 / (freeAt.length * idle * idle));
-        double ofSlices = sliceRate() == 0 ? 0 : SLICES_QUEUED * SLICES_QUEUED * meanSlice() / idle;
-        return (long) Math.min((ofRequests + ofSlices) * slowdownAt(now), ARRIVALS_MAX / rate);
+        // The relaxation time of a queue grows with the inverse square of its idle share.
+        double requestMemory = longestService * (6 + 12 / (servers.count() * idle * idle));
+        double sliceMemory = sliceRate() == 0 ? 0 : SLICES_QUEUED * SLICES_QUEUED * meanSliceCost() / idle;
+        return (long) Math.min((requestMemory + sliceMemory) * servers.slowdownAt(now), ARRIVALS_MAX / rate);
     }
 
     /** Applies the mean of the background requests up to the given time. A backlog drains, or grows under overload. */
-    private void skipBackground(long until) {
+    private void applyMeanBackground(long until) {
         if (until <= drawnUntil) {
             return;
         }
-        for (int i = 0; backgroundRequests > 0 && i < freeAt.length; i++) {
-            freeAt[i] = afterBackground(freeAt[i], until);
+        if (backgroundRequestUtilization > 0) {
+            servers.addSteadyLoad(backgroundRequestUtilization, drawnUntil, until);
         }
         drawnUntil = until;
     }
 
-    /** Returns when a server is free, given the mean of the background requests up to a time. */
-    private long afterBackground(long serverFreeAt, long until) {
-        long work = (long) ((until - drawnUntil) * backgroundRequests * slowdownAt(until));
-        long begin = Math.max(serverFreeAt, Math.max(drawnUntil, stalledUntil));
-        return Math.max(begin, Math.min(begin + work, until + WAIT_MAX));
-    }
-
+    /** Serves the random background arrivals since the previous request, as far as they still affect the queue. */
     private void drawBackground(long now) {
-        skipBackground(now - memory(now));
+        applyMeanBackground(now - memoryNanos(now));
         double rate = backgroundRate + sliceRate();
-        long nextShared = shared.first(drawnUntil, now);
+        long nextShared = shared.nextArrival(drawnUntil, now);
         double offset = 0;
         while (rate > 0) {
             long bits = random.nextLong();
@@ -388,34 +449,44 @@ public final class ResourceQueue {
             }
             long time = drawnUntil + (long) offset;
             nextShared = serveShared(nextShared, time, now);
-            arrive(time, (double) (bits >>> 12) * 0x1p-52 * rate * SECOND);
+            double uniform = (double) (bits >>> 12) * 0x1p-52; // the 52 bits that the gap did not use
+            serveBackgroundArrival(time, uniform * rate * NANOS_PER_SECOND);
         }
         serveShared(nextShared, now, now);
         drawnUntil = now;
     }
 
-    /** Serves the shared arrivals from {@code first} to {@code until}, and returns the time of the next one. */
+    /**
+     * Serves the shared arrivals from {@code first} to {@code until}. Returns the time of the next shared arrival, or
+     * {@link Long#MAX_VALUE} if there is none up to {@code now}.
+     */
     private long serveShared(long first, long until, long now) {
         long time = first;
-        for (; time <= until; time = shared.first(time, now)) {
-            serve(time, shared.own().serviceNanos().applyAsLong(random.nextLong()), WAIT_MAX);
+        while (time <= until) {
+            servers.serve(time, shared.own().serviceNanos().applyAsLong(random.nextLong()), WAIT_MAX);
+            time = shared.nextArrival(time, now);
         }
         return time;
     }
 
-    /** Serves one background arrival. The position, a random part of the total rate, selects its kind. */
-    private void arrive(long time, double position) {
-        double covered = 0;
+    /**
+     * Serves one background arrival, which is a request or a slice of bulk work.
+     *
+     * @param position a uniform random number below the total arrivals per second, which selects the kind of the arrival
+     */
+    private void serveBackgroundArrival(long time, double position) {
+        double cumulativeRate = 0;
         for (int i = 0; i < background.size(); i++) {
             var arrivals = background.get(i);
-            covered += arrivals.perSecond();
-            if (position < covered) {
-                serve(time, arrivals.serviceNanos().applyAsLong(random.nextLong()), WAIT_MAX);
+            cumulativeRate += arrivals.perSecond();
+            if (position < cumulativeRate) {
+                servers.serve(time, arrivals.serviceNanos().applyAsLong(random.nextLong()), WAIT_MAX);
                 return;
             }
         }
+        // The arrival is a slice of bulk work, which is queued only if the oldest slice has completed.
         if (sliceEnds[oldestSlice] <= time) {
-            sliceEnds[oldestSlice] = serve(time, (long) meanSlice(), WAIT_MAX);
+            sliceEnds[oldestSlice] = servers.serve(time, (long) meanSliceCost(), WAIT_MAX);
             oldestSlice = (oldestSlice + 1) % sliceEnds.length;
         }
     }

@@ -15,17 +15,20 @@ public record SharedArrivals(long seed, double perSecond, Arrivals own) {
     public static final SharedArrivals NONE = new SharedArrivals(0, 0, Arrivals.of(0, 0));
 
     /** Returns the time of this queue's first request in {@code (from, to]}, or {@link Long#MAX_VALUE} if there is none. */
-    long first(long from, long to) {
+    long nextArrival(long from, long to) {
         if (own.perSecond() == 0) {
             return Long.MAX_VALUE;
         }
         // Each slot of one mean gap has its own random sequence, so no earlier arrival has to be computed.
-        double gap = 1e9 / perSecond;
-        for (long slot = (long) (from / gap); slot * gap <= to; slot++) {
+        double meanGap = 1e9 / perSecond;
+        for (long slot = (long) (from / meanGap); slot * meanGap <= to; slot++) {
             var random = Randomness.of(seed + slot);
-            for (double at = Arrivals.gap(random.nextLong()); at < 1; at += Arrivals.gap(random.nextLong())) {
-                long time = (long) ((slot + at) * gap);
-                if (random.nextDouble() * perSecond < own.perSecond() && time > from) {
+            for (double offsetInSlot = Arrivals.gap(random.nextLong());
+                    offsetInSlot < 1;
+                    offsetInSlot += Arrivals.gap(random.nextLong())) {
+                long time = (long) ((slot + offsetInSlot) * meanGap);
+                boolean reachesThisQueue = random.nextDouble() * perSecond < own.perSecond();
+                if (reachesThisQueue && time > from) {
                     return time <= to ? time : Long.MAX_VALUE;
                 }
             }

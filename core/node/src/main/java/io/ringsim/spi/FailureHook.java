@@ -14,8 +14,8 @@ import java.util.function.Supplier;
 public final class FailureHook<T> extends BehaviorInterceptor<T, T> {
     private final Consumer<String> onFailure;
 
-    private FailureHook(Class<T> messages, Consumer<String> onFailure) {
-        super(messages);
+    private FailureHook(Class<T> messageType, Consumer<String> onFailure) {
+        super(messageType);
         this.onFailure = onFailure;
     }
 
@@ -24,21 +24,21 @@ public final class FailureHook<T> extends BehaviorInterceptor<T, T> {
      *
      * @param onFailure receives the reason for the operator, on the thread of the failing actor
      */
-    public static <T> Behavior<T> around(Class<T> messages, Behavior<T> behavior, Consumer<String> onFailure) {
-        return Behaviors.intercept(() -> new FailureHook<>(messages, onFailure), behavior);
+    public static <T> Behavior<T> around(Class<T> messageType, Behavior<T> behavior, Consumer<String> onFailure) {
+        return Behaviors.intercept(() -> new FailureHook<>(messageType, onFailure), behavior);
     }
 
     @Override
     public Behavior<T> aroundStart(TypedActorContext<T> context, PreStartTarget<T> target) {
-        return reporting(() -> target.start(context));
+        return runAndReportFailure(() -> target.start(context));
     }
 
     @Override
     public Behavior<T> aroundReceive(TypedActorContext<T> context, T message, ReceiveTarget<T> target) {
-        return reporting(() -> target.apply(context, message));
+        return runAndReportFailure(() -> target.apply(context, message));
     }
 
-    private Behavior<T> reporting(Supplier<Behavior<T>> step) {
+    private Behavior<T> runAndReportFailure(Supplier<Behavior<T>> step) {
         try {
             return step.get();
         } catch (RuntimeException | Error bug) {

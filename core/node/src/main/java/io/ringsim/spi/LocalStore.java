@@ -23,11 +23,11 @@ public interface LocalStore {
 
     /** The node-local table that stores hints for writes that other replicas missed. */
     TableMetadata HINTS = TableMetadata.standard(new TableId("system", "hints"))
-            .with(TableOptions.defaults().withGcGrace(Duration.ZERO));
+            .withOptions(TableOptions.defaults().withGcGrace(Duration.ZERO));
 
     /** The node-local batchlog table, which stores logged batches until their coordinators have applied them. */
     TableMetadata BATCHES = TableMetadata.standard(new TableId("system", "batches"))
-            .with(TableOptions.defaults().withGcGrace(Duration.ZERO));
+            .withOptions(TableOptions.defaults().withGcGrace(Duration.ZERO));
 
     /** The node-local system tables, which are created on first use. */
     List<TableMetadata> SYSTEM_TABLES = List.of(PAXOS, HINTS, BATCHES);
@@ -83,7 +83,10 @@ public interface LocalStore {
     /** The local result of a partition read, including tombstones that have not been purged. */
     record Rows(Partition partition) implements ReadOutcome {}
 
-    /** Returns the row of {@link #PAXOS} with the state of a table's incarnation. */
+    /**
+     * Returns the clustering of the row in {@link #PAXOS} that holds the Paxos state for the given table. Each
+     * incarnation of a table has its own row.
+     */
     static Bytes paxosRow(TableId table) {
         return Bytes.utf8(table.keyspace() + "." + table.uniqueName());
     }
@@ -108,14 +111,16 @@ public interface LocalStore {
 
     /** The local result of a range read, up to the query's limit. */
     record Page(RangePage page) implements ReadOutcome {
-        public static final Page EMPTY = new Page(new RangePage(List.of(), 0, 0, Optional.empty()));
+        public static final Page EMPTY =
+                new Page(new RangePage(List.of(), /* rows= */ 0, /* rowsOfLast= */ 0, Optional.empty()));
     }
 
     /**
      * Replaces the store's table definitions. Replies once the new tables are available.
      *
-     * @param snapshots the automatic snapshots of the dropped tables, which the store takes first if it can
-     * @param dropped the incarnations whose data is deleted
+     * @param snapshots the automatic snapshots of the dropped tables. A store that can take them does so before it
+     *     deletes the data
+     * @param dropped the table incarnations whose data is deleted
      * @param tables the complete new list of tables
      */
     record DefineTables(
@@ -138,15 +143,17 @@ public interface LocalStore {
     /**
      * Requests the size of the node's live data in bytes, at the time of the request.
      *
-     * @param known the size that the sender knows, or -1. If it is correct, the store may hold back its reply until the
-     *     size changes, so that the sender need not poll. Only one such request may be pending.
+     * @param known the size in bytes that the sender received last, or -1 to get an immediate reply. If the data still
+     *     has that size, the store may delay its reply until the size changes, so that the sender need not poll. Only
+     *     one such request may be pending.
      */
     record GetLoad(long known, ActorRef<? super Load> replyTo) implements Command {
         public GetLoad(ActorRef<? super Load> replyTo) {
-            this(-1, replyTo);
+            this(/* known= */ -1, replyTo);
         }
     }
 
+    /** The reply to {@link GetLoad}: the size of the node's live data. */
     record Load(long bytes) {}
 
     /** Requests the node's saved state. The reply is {@link NodeRecord#NEW} if none has been saved. */

@@ -11,7 +11,13 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** The store's messages for maintenance operations, and for checking whether streaming still holds resources. */
+/**
+ * The store's messages for maintenance operations, and for checking whether streaming still holds resources.
+ *
+ * <p>Several messages deal with <em>old copies</em>. A node that gains a range may still have data from an earlier time
+ * at which it replicated that range. The store sets such data aside as an old copy, which stays on disk but is not
+ * read, streamed or validated.
+ */
 public interface Maintenance {
     sealed interface Command extends LocalStore.Extension
             permits SaveRecordAndReply,
@@ -39,7 +45,7 @@ public interface Maintenance {
      */
     record Flush(ActorRef<? super Result> replyTo, boolean isDrain) implements Command {
         public Flush(ActorRef<? super Result> replyTo) {
-            this(replyTo, false);
+            this(replyTo, /* isDrain= */ false);
         }
     }
 
@@ -51,7 +57,10 @@ public interface Maintenance {
 
     /**
      * Rewrites the SSTables that contain keys outside the owned ranges, like {@code nodetool cleanup}. Keyspaces that
-     * are not listed are left unchanged. Also deletes the old copies, except those of the unfilled ranges of the saved state.
+     * are not listed are left unchanged.
+     *
+     * <p>The cleanup also deletes old copies. It keeps the old copies of the ranges that the node has gained without
+     * having received their data, which {@code SavedMetadata.unfilled} lists.
      */
     record Cleanup(List<KeyspaceRanges> owned, ActorRef<? super Result> replyTo) implements Command {
         public Cleanup {
@@ -65,11 +74,12 @@ public interface Maintenance {
     }
 
     /**
-     * Turns all data in the ranges into an old copy, which stays on disk, but is not read, streamed or validated. Replies
-     * once that is durable, which takes a flush at most. If the store has no data in the ranges, it writes nothing.
+     * Turns all data in the ranges into an old copy. Replies once the change is durable, which requires at most one
+     * flush. If the store has no data in the ranges, it writes nothing.
      *
-     * <p>Until {@link ResumeRanges}, the store holds back up to 4 MiB of reads and writes of these ranges, and rejects their
-     * validations and streams. After a failure it rejects all of them, until the command succeeds or the store restarts.
+     * <p>Until it receives {@link ResumeRanges}, the store holds back up to 4 MiB of reads and writes of these ranges,
+     * and rejects validations and streams of these ranges. If this command fails, the store rejects the reads and
+     * writes as well, until a repetition of the command succeeds or the store restarts.
      */
     record SetAside(List<KeyspaceRanges> ranges, ActorRef<? super Result> replyTo) implements Command {
         public SetAside {
@@ -88,7 +98,7 @@ public interface Maintenance {
         INSTANCE
     }
 
-    /** Changes the throttle of compaction and cleanup, also of those in progress. 0 means no limit. */
+    /** Changes the throughput limit of compactions and cleanups, including those in progress. 0 means no limit. */
     record SetCompactionThroughput(long bytesPerSecond) implements Command {}
 
     /**
@@ -107,7 +117,10 @@ public interface Maintenance {
 
     sealed interface Validation permits Validated, Failed {}
 
-    /** The Merkle trees of each table, one per range. A table that the node withholds has none. */
+    /**
+     * The Merkle trees of each table, one per range. The list is empty for a table that the node withholds from its
+     * peers after a long absence.
+     */
     record Validated(SortedMap<TableId, List<MerkleTree>> trees) implements Validation {
         public Validated {
             trees = Collections.unmodifiableSortedMap(new TreeMap<>(trees));

@@ -39,11 +39,14 @@ public interface Membership {
     }
 
     /**
-     * Starts membership without announcing the node. The listener receives the known state, then every change. Peers
-     * learn of this node at its first announcement. Until then, the node receives what peers know about its earlier
-     * generation, including its removal. A former member that finds it was removed does not announce itself.
+     * Starts membership without announcing the node. The listener receives the known state, then every change.
      *
-     * @param isNewcomer whether the saved state says that the node was not a member at its last run, or has never run
+     * <p>Peers learn of this node at its first {@link Announce}. Until then, the node receives what peers know about
+     * its previous generation. A former member can thus find out that it was removed, in which case it does not
+     * announce itself.
+     *
+     * @param isNewcomer whether the node has never run, or was not a member at its last run, according to its saved
+     *     state
      * @param savedMembers the ring members in the saved state
      */
     record Start(ActorRef<? super Event> listener, boolean isNewcomer, List<Endpoint> savedMembers) implements Command {
@@ -56,17 +59,22 @@ public interface Membership {
         }
 
         /**
-         * Returns the saved members other than the local node, as stopped nodes. After a restart of the whole ring, no
-         * running node announces a member that stayed down. Each node therefore shares these states, so that all views
-         * agree and the member can be removed or replaced (CASSANDRA-16213). They have version 0, so every state that
-         * the member announced in that generation supersedes them.
+         * Returns the saved members other than the local node, each with status SHUTDOWN.
+         *
+         * <p>After a restart of the whole ring, no running node would announce a member that stayed down. Each node
+         * therefore shares these states with its peers, so that all views agree and the member can be removed or
+         * replaced (CASSANDRA-16213). The states have version 0, so they are superseded by any state that the member
+         * itself announced in the same generation.
          */
         public List<Endpoint> savedPeers(Endpoint self) {
             return savedMembers.stream()
                     .filter(member -> !member.node().equals(self.node()))
-                    .map(member -> member.with(0, Status.SHUTDOWN, member.tokens(), List.of())
-                            .withSchema(0, self.schema()))
+                    .map(member -> asStopped(member).withSchema(/* laterVersion= */ 0, self.schema()))
                     .toList();
+        }
+
+        private static Endpoint asStopped(Endpoint member) {
+            return member.withStatus(/* laterVersion= */ 0, Status.SHUTDOWN, member.tokens(), List.of());
         }
 
         @Override
@@ -106,10 +114,10 @@ public interface Membership {
         }
 
         /** Returns the endpoint state that results from this announcement. */
-        public Endpoint after(Endpoint last, int version) {
+        public Endpoint applyTo(Endpoint last, int version) {
             return status == Status.BOOT_REPLACE
-                    ? last.replacing(version, replaces.get(0), tokens)
-                    : last.with(version, status, tokens, movingTo);
+                    ? last.asReplacementOf(version, replaces.get(0), tokens)
+                    : last.withStatus(version, status, tokens, movingTo);
         }
 
         @Override
@@ -122,9 +130,10 @@ public interface Membership {
      * Announces that this node is removing, or has removed, a dead peer. The announcement uses a higher generation of
      * the peer, so it supersedes everything that the peer announced.
      *
-     * <p>The local listener receives it like any other node. If the peer is in fact alive, it receives the announcement
-     * too, and its own updates are ignored from then on. If it restarts, it learns of its removal during discovery.
-     * Nothing is announced if the peer is unknown, or already known in this generation or a higher one.
+     * <p>The local listener receives the announcement, like the listener of any other node. If the peer is in fact
+     * alive, it receives the announcement too, and its own updates are ignored from then on. If the peer restarts, it
+     * learns of its removal during discovery. Nothing is announced if the peer is unknown, or is already known in this
+     * generation or a higher one.
      *
      * @param status REMOVING or REMOVED
      */
@@ -136,9 +145,9 @@ public interface Membership {
         }
 
         /** Returns the resulting endpoint state of the dead node, or empty if the announcement has no effect. */
-        public Optional<Endpoint> after(Optional<Endpoint> last, NodeId by) {
-            return last.filter(endpoint -> endpoint.generation() < generation && !dead.equals(by))
-                    .map(endpoint -> endpoint.removedBy(generation, status, by));
+        public Optional<Endpoint> applyTo(Optional<Endpoint> last, NodeId remover) {
+            return last.filter(endpoint -> endpoint.generation() < generation && !dead.equals(remover))
+                    .map(endpoint -> endpoint.removedBy(generation, status, remover));
         }
 
         @Override
@@ -206,9 +215,9 @@ public interface Membership {
     }
 
     /**
-     * Newer endpoint states than those reported before, batched as they arrived. Intermediate states can be skipped:
-     * NORMAL without BOOT, or LEFT without LEAVING. For the local node, the listener receives its own announcements and
-     * its removal by another node.
+     * Endpoint states that are newer than those reported before. States that arrived together are reported in one
+     * event. Intermediate states can be skipped, so the listener may see NORMAL without BOOT, or LEFT without LEAVING.
+     * For the local node, the listener receives the node's own announcements, and its removal by another node.
      */
     record EndpointsChanged(List<Endpoint> endpoints) implements Event {
         public EndpointsChanged {
@@ -230,9 +239,10 @@ public interface Membership {
     }
 
     /**
-     * The node continues in a higher generation, because peers remember its name in its generation or a later one. That
-     * happens if a clock was wrong and the saved state is lost or old. Sent before any state in the remembered generation.
-     * Cassandra's gossip never sends it.
+     * The local node continues in a higher generation, because its peers already know a node of this name whose
+     * generation is not lower than the one with which the node started. This happens if a clock was wrong and the saved
+     * state is lost or outdated. The event is sent before any endpoint state of the generation that the peers know.
+     * Cassandra's gossip never sends this event.
      */
     record GenerationRaised(int generation) implements Event {
         @Override

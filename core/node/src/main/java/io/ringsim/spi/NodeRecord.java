@@ -9,14 +9,15 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The state that a node saves on disk across restarts, like Cassandra's system tables local, peers and
- * available_ranges.
+ * The state that a node saves on disk across restarts, like Cassandra's system tables {@code local}, {@code peers} and
+ * {@code available_ranges}.
  *
  * @param generation the generation of the last start; the next start uses a higher one
  * @param tokens the node's tokens; empty until it has chosen them
  * @param stage the bootstrap state
- * @param done the completed transfers of an unfinished operation, or in the Cassandra profiles of all operations
- * @param peers the last known ring members, including this node if it was one. After a restart, they count as down
+ * @param done the transfers that the unfinished topology operation has completed. In the Cassandra profiles, the list
+ *     also keeps the transfers of earlier operations
+ * @param peers the last known ring members, including this node if it was a member. After a restart, they count as down
  *     until they are marked up
  * @param metadata the node's replica of the metadata log, which includes the schema
  */
@@ -27,11 +28,15 @@ public record NodeRecord(
         List<Transfer> done,
         List<Endpoint> peers,
         SavedMetadata metadata) {
-    /** The highest generation that a clock can give, reached in July 2037. The rest is left for restarts and removals. */
+    /**
+     * The highest generation that is taken from the clock, which reaches this value in July 2037. Higher values are
+     * reserved for restarts and removals, which increment the generation.
+     */
     private static final int CLOCK_GENERATION_MAX = Integer.MAX_VALUE - (1 << 24);
 
     /** The state of a node that has never started. */
-    public static final NodeRecord NEW = new NodeRecord(0, List.of(), Stage.NEEDS_BOOTSTRAP, List.of(), List.of());
+    public static final NodeRecord NEW =
+            new NodeRecord(/* generation= */ 0, List.of(), Stage.NEEDS_BOOTSTRAP, List.of(), List.of());
 
     /** The bootstrap states that Cassandra saves, plus {@code REMOVED} for a node that another node removed. */
     public enum Stage {
@@ -73,18 +78,21 @@ public record NodeRecord(
     }
 
     /**
-     * Returns the reason to reject replica reads if the node has started but not yet joined. Peers may still treat the
-     * node as the former member of the same name whose disk was lost. Cassandra also rejects reads while bootstrapping.
+     * Returns the reason to reject replica reads, or empty if the node may serve them. A node rejects reads if it has
+     * started, but has neither joined the ring nor streamed its data. Such a node can receive reads if it lost its
+     * disk, because peers may still treat it as the former member of the same name. Cassandra also rejects reads while
+     * bootstrapping.
      */
     public Optional<String> readRejectionReason() {
         boolean hasNotJoined = stage == Stage.NEEDS_BOOTSTRAP || stage == Stage.IN_PROGRESS;
-        return generation > 0 && hasNotJoined && !metadata.hasStreamed(tokens)
+        boolean hasStarted = generation > 0;
+        return hasStarted && hasNotJoined && !metadata.hasStreamed(tokens)
                 ? Optional.of("the node has not joined the ring yet, and does not have its data")
                 : Optional.empty();
     }
 
-    public NodeRecord withGeneration(int higher) {
-        return new NodeRecord(higher, tokens, stage, done, peers, metadata);
+    public NodeRecord withGeneration(int newGeneration) {
+        return new NodeRecord(newGeneration, tokens, stage, done, peers, metadata);
     }
 
     public NodeRecord with(Stage next) {
@@ -95,12 +103,12 @@ public record NodeRecord(
         return new NodeRecord(generation, tokens, stage, done, members, metadata);
     }
 
-    public NodeRecord withTokens(List<Token> chosen) {
-        return new NodeRecord(generation, chosen, stage, done, peers, metadata);
+    public NodeRecord withTokens(List<Token> newTokens) {
+        return new NodeRecord(generation, newTokens, stage, done, peers, metadata);
     }
 
-    public NodeRecord withDone(List<Transfer> finished) {
-        return new NodeRecord(generation, tokens, stage, finished, peers, metadata);
+    public NodeRecord withDone(List<Transfer> completedTransfers) {
+        return new NodeRecord(generation, tokens, stage, completedTransfers, peers, metadata);
     }
 
     public NodeRecord with(SavedMetadata next) {

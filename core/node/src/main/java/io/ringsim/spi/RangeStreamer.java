@@ -16,8 +16,9 @@ public interface RangeStreamer {
     String REPAIR = "Repair";
 
     /**
-     * The stream operations for which Cassandra opens one session with each peer. Only its {@code RangeStreamer} and its
-     * bulk loader pass {@code streaming_connections_per_host} to their {@code StreamPlan}.
+     * The stream operations for which Cassandra opens only one session with each peer. In Cassandra, only the class
+     * {@code RangeStreamer} and the bulk loader pass {@code streaming_connections_per_host} to their {@code
+     * StreamPlan}, so the setting does not affect these operations.
      */
     @API(status = API.Status.INTERNAL)
     List<String> WITH_ONE_CONNECTION = List.of("Unbootstrap", "Restore replica count", "Relocation", REPAIR);
@@ -32,7 +33,7 @@ public interface RangeStreamer {
      * @param plan the plan id; unique per node and generation
      * @param operation the stream operation, such as {@code Bootstrap} or {@code Unbootstrap}
      * @param snapshot the snapshot from which this node sends, instead of its live tables
-     * @param tables the {@linkplain TableId#named names} of the only tables that this node sends; empty for all
+     * @param tables the {@linkplain TableId#withoutIncarnation names} of the only tables that this node sends; empty for all
      */
     record Stream(
             String plan,
@@ -121,7 +122,7 @@ public interface RangeStreamer {
         }
     }
 
-    /** The cause of a session's failure, as far as the reporting node found it itself. */
+    /** The cause of a session's failure, if the reporting node detected the cause itself. */
     @API(status = API.Status.EXPERIMENTAL)
     enum FailureCause {
         /** The session did not fail. */
@@ -130,11 +131,13 @@ public interface RangeStreamer {
         CORRUPT_TRANSFER,
         /** A file on this node's disk is corrupt. */
         CORRUPT_FILE,
-        /** A size-only store has reached its capacity. */
+        /** A size-only store, which models the size of the data without storing rows, has reached its capacity. */
         NO_SPACE,
         /** The peer requested or sent ranges of which this node is not a replica. */
         NOT_A_REPLICA,
-        /** This node is setting aside its old copy of a range of the session, because it has gained that range again. */
+        /**
+         * This node has regained a range of the session, and is still setting aside its outdated data of that range.
+         */
         RANGE_SUSPENDED,
         /** The source of a file transfer does not offer the requested set of files. */
         NOT_OFFERED,

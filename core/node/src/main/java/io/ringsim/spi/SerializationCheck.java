@@ -10,10 +10,11 @@ public final class SerializationCheck {
     private SerializationCheck() {}
 
     /**
-     * Exempts RingSim's local messages from the check, as Akka's own are. A {@code reference.conf} cannot do that: Akka's
-     * own list replaces it if Akka comes first on the class path.
+     * Exempts RingSim's local messages from Akka's check that all messages are serializable. Akka exempts its own
+     * messages in the same way. This method changes the settings by reflection, because an entry in RingSim's {@code
+     * reference.conf} would be replaced by Akka's list whenever Akka comes first on the class path.
      *
-     * @throws IllegalStateException if this version of Akka does not allow it
+     * @throws IllegalStateException if the settings of this version of Akka cannot be changed by reflection
      */
     public static void exemptRingSim(ActorSystem<?> system) {
         var settings = system.classicSystem().settings();
@@ -23,11 +24,11 @@ public final class SerializationCheck {
                 var field = settings.getClass().getDeclaredField(FIELD);
                 field.setAccessible(true);
                 field.set(settings, prefixes.incl(PREFIX));
-            } catch (ReflectiveOperationException changed) {
+            } catch (ReflectiveOperationException unsupported) {
                 throw new IllegalStateException(
                         "akka.actor.serialize-messages is on; add \"" + PREFIX
                                 + "\" to akka.actor.no-serialization-verification-needed-class-prefix",
-                        changed);
+                        unsupported);
             }
         }
     }

@@ -16,11 +16,16 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * The store's messages for snapshots, like {@code nodetool snapshot}. A snapshot consists of hard links to the SSTables of
- * some tables, and a manifest with their schema.
+ * The store's messages for snapshots, like {@code nodetool snapshot}. A snapshot consists of hard links to the SSTables
+ * of some tables, and a manifest with their schema.
+ *
+ * <p>A {@link Spec} says what a snapshot is to contain. A {@link Manifest} adds the files that the snapshot does
+ * contain, and a {@link Stored} adds the directory in which it lies.
  */
 public interface Snapshots {
-    /** The start of the names of automatic snapshots. No other snapshot may have it. */
+    /**
+     * The name prefix that is reserved for the snapshots that a node takes automatically before a drop or truncation.
+     */
     String AUTOMATIC_PREFIX = "auto-";
 
     /** The reply to a {@link Take} that selects no table. */
@@ -32,10 +37,13 @@ public interface Snapshots {
     }
 
     /**
-     * Flushes the tables and links their SSTables. Replies with their size, or fails if no table is selected.
+     * Takes a snapshot: flushes the tables and creates hard links to their SSTables. Replies with the total size of the
+     * SSTables, or with {@link #NO_TABLE} if no table is selected.
      *
-     * @param isSelected selects the size-only tables, which are not in the schema
-     * @param ttl zero means no expiry
+     * @param spec the name of the snapshot, and the tables of the schema that it contains
+     * @param isSelected selects among the size-only tables, which model an amount of data without storing rows. Those
+     *     tables are not in the schema, so {@code spec} cannot list them
+     * @param ttl the time after which the node deletes the snapshot, or zero to keep it
      */
     record Take(Spec spec, Predicate<TableId> isSelected, Duration ttl, ActorRef<? super Maintenance.Result> replyTo)
             implements Command {}
@@ -56,7 +64,8 @@ public interface Snapshots {
      * The result of a search.
      *
      * @param snapshots the snapshots, ordered by directory
-     * @param problems one message for each corrupt manifest and, below a root, for each directory of SSTables without one
+     * @param problems one message for each corrupt manifest. A search below {@link Find#root} also reports each
+     *     directory that has SSTables but no manifest
      */
     record Found(List<Stored> snapshots, List<String> problems) implements SearchOutcome {
         public Found {
@@ -86,30 +95,37 @@ public interface Snapshots {
     }
 
     /**
-     * The subject of a snapshot.
+     * The specification of a snapshot: its name, its node, and the tables and ranges that it covers.
      *
      * @param partitioner the name of the ring's partitioner
      * @param schema the tables, with their keyspaces and user-defined types, and without roles
-     * @param ranges the ranges that the node replicates. Its SSTables can hold outdated copies of other ranges, which would
-     *     bring back deleted rows if they were loaded
+     * @param ranges the ranges that the node replicates. The node's SSTables can also hold outdated data of other
+     *     ranges, which would bring back deleted rows if it were loaded
      */
     record Spec(String name, NodeId node, String partitioner, Schema schema, List<KeyspaceRanges> ranges) {
         public Spec {
             ranges = List.copyOf(ranges);
         }
 
-        /** Returns the subject of a snapshot of the selected tables of a schema. */
+        /** Returns the specification of a snapshot of the selected tables of a schema. */
         public static Spec of(String name, NodeId node, TokenRing ring, Schema schema, Predicate<TableId> isSelected) {
-            var part = schema.restrictedTo(isSelected);
-            var keyspaces =
-                    part.keyspaces().stream().map(KeyspaceDefinition::keyspace).toList();
-            return new Spec(name, node, ring.partitioner().name(), part, KeyspaceRanges.owned(keyspaces, ring, node));
+            var selectedSchema = schema.restrictTo(isSelected);
+            var keyspaces = selectedSchema.keyspaces().stream()
+                    .map(KeyspaceDefinition::keyspace)
+                    .toList();
+            return new Spec(
+                    name,
+                    node,
+                    ring.partitioner().name(),
+                    selectedSchema,
+                    KeyspaceRanges.replicatedBy(keyspaces, ring, node));
         }
 
         /**
-         * Returns the snapshot before a drop or truncation. It has the same name on all nodes, such as
-         * {@code auto-shop-notes-1.0}. The suffix is the schema version at which the table was created (0 for a
-         * configured table), and the number of earlier truncations.
+         * Returns the specification of the snapshot that is taken before a table is dropped or truncated. The snapshot
+         * has the same name on all nodes, such as {@code auto-shop-notes-1.0}. The suffix consists of the schema
+         * version at which the table was created (0 for a table from the configuration), and the number of earlier
+         * truncations.
          */
         public static Spec automatic(NodeId node, TokenRing ring, Schema schema, TableId table) {
             var incarnation = table.incarnation();
@@ -119,40 +135,51 @@ public interface Snapshots {
         }
 
         /** Returns the parts of the ranges of a keyspace that the snapshot covers. */
-        public List<TokenRange> covered(String keyspace, List<TokenRange> wanted) {
+        public List<TokenRange> coveredRanges(String keyspace, List<TokenRange> requestedRanges) {
             return ranges.stream()
                     .filter(keyspaceRanges -> keyspaceRanges.keyspace().equals(keyspace))
                     .flatMap(keyspaceRanges -> keyspaceRanges.ranges().stream())
-                    .flatMap(ownedRange -> wanted.stream().flatMap(range -> ownedRange.intersection(range).stream()))
+                    .flatMap(ownedRange ->
+                            requestedRanges.stream().flatMap(range -> ownedRange.intersection(range).stream()))
                     .toList();
         }
     }
 
     /**
-     * The generations and the total size of the SSTables of one table.
+     * The SSTables of one table in a snapshot.
      *
-     * @param oldCopies the ranges that were set aside, and so do not belong to the snapshot
+     * @param generations the generation number of each SSTable, which identifies its files
+     * @param bytes the total size of the SSTables
+     * @param oldCopies the parts of the SSTables that do not belong to the snapshot, because their data is outdated
      */
     record TableFiles(TableId table, List<Long> generations, long bytes, List<OldCopy> oldCopies) {
         public TableFiles {
             generations = List.copyOf(generations);
         }
 
-        /** The codec calls this for a manifest that was saved without the last field. */
+        /**
+         * Creates a value without old copies. The codec uses this constructor to read a manifest that lacks that field.
+         */
         public TableFiles(TableId table, List<Long> generations, long bytes) {
             this(table, generations, bytes, List.of());
         }
     }
 
-    /** The ranges in which the SSTable of a generation is an old copy. */
+    /**
+     * The ranges in which one SSTable holds outdated data, which the store has {@linkplain Maintenance.SetAside set
+     * aside}.
+     *
+     * @param generation the generation number of the SSTable
+     */
     record OldCopy(long generation, List<TokenRange> ranges) {}
 
     /**
      * The stored description of a complete snapshot.
      *
      * @param createdMillis the time of the snapshot, in milliseconds since the epoch
-     * @param ttl the time to live, or zero
-     * @param tables the tables of the schema, except those that were dropped or truncated meanwhile
+     * @param ttl the time after which the node deletes the snapshot, or zero to keep it
+     * @param tables the files of each table of {@code spec}, except the tables that were dropped or truncated while the
+     *     snapshot was being taken
      */
     record Manifest(Spec spec, long createdMillis, Duration ttl, List<TableFiles> tables) {
         public Manifest {
@@ -160,7 +187,7 @@ public interface Snapshots {
         }
 
         /** Returns the time after which the node deletes the snapshot, or empty if it never does. */
-        public Optional<Instant> expires() {
+        public Optional<Instant> expiryTime() {
             return ttl.isZero()
                     ? Optional.empty()
                     : Optional.of(Instant.ofEpochMilli(createdMillis).plus(ttl));
@@ -172,10 +199,12 @@ public interface Snapshots {
     }
 
     /**
-     * A snapshot and its place.
+     * A complete snapshot and its location on disk.
      *
-     * @param root as in {@link Find}
-     * @param directory the snapshot's directory, relative to the root or to the node's directory
+     * @param root the directory of the host below which the snapshot was found; empty for one of the node's own
+     *     snapshots
+     * @param directory the snapshot's directory, relative to {@code root}, or to the node's directory if there is no
+     *     root
      */
     record Stored(Optional<Path> root, String directory, Manifest manifest) {
         public Spec spec() {

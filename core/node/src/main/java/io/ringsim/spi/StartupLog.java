@@ -12,9 +12,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The log of one start of a node. The component that performs a step reports it when it ends, and the step is logged
- * at INFO. A skipped step only reaches the listener. A step lasts from the end of the previous step. Reporting sends no message, so it does not change a
- * simulation. Thread-safe.
+ * The log of the steps of one start of a node. Thread-safe.
+ *
+ * <p>The component that performs a step reports the end of that step, which is then logged at INFO and passed to a
+ * listener. A skipped step is passed to the listener, but not logged. The duration of a step is measured from the end
+ * of the previous step. Reporting sends no actor message, so it does not change the course of a simulation.
  */
 public final class StartupLog {
     /** The steps of Cassandra 0.6's {@code CassandraDaemon.setup} and {@code StorageService.initServer}, in order. */
@@ -53,15 +55,15 @@ public final class StartupLog {
 
     private final Clock clock;
     private final Consumer<Report> sink;
-    private final Set<Step> reported = EnumSet.noneOf(Step.class);
-    private long previousEnd;
+    private final Set<Step> reportedSteps = EnumSet.noneOf(Step.class);
+    private long previousEndNanos;
 
     private record Report(Step step, Duration ended, Duration duration, String detail, boolean isSkipped) {}
 
     private StartupLog(Clock clock, Consumer<Report> sink) {
         this.clock = clock;
         this.sink = sink;
-        this.previousEnd = clock.nanos();
+        this.previousEndNanos = clock.nanos();
     }
 
     /**
@@ -70,17 +72,19 @@ public final class StartupLog {
      * @param listener receives each step, on the thread that reports it
      */
     public static StartupLog begin(NodeId node, Clock clock, Consumer<Entry> listener) {
-        return new StartupLog(clock, report -> {
-            if (!report.isSkipped() && LOG.isInfoEnabled()) {
-                LOG.info(
-                        "{} {} ({}): {}",
-                        node,
-                        report.step().title(),
-                        Amounts.duration(report.duration()),
-                        report.detail());
-            }
-            listener.accept(new Entry(node, report.step(), report.ended(), report.duration(), report.detail()));
-        });
+        return new StartupLog(clock, report -> publish(node, report, listener));
+    }
+
+    private static void publish(NodeId node, Report report, Consumer<Entry> listener) {
+        if (!report.isSkipped() && LOG.isInfoEnabled()) {
+            LOG.info(
+                    "{} {} ({}): {}",
+                    node,
+                    report.step().title(),
+                    Amounts.duration(report.duration()),
+                    report.detail());
+        }
+        listener.accept(new Entry(node, report.step(), report.ended(), report.duration(), report.detail()));
     }
 
     /** Returns a log that discards all steps, for a component that runs outside a node. */
@@ -89,25 +93,29 @@ public final class StartupLog {
     }
 
     /** Reports that a step has just ended. Only the first report of a step counts, because a node starts once. */
-    public void ended(Step step, String detail) {
-        ended(step, clock.nanos(), detail);
+    public void reportEnd(Step step, String detail) {
+        reportEnd(step, clock.nanos(), detail);
     }
 
     /** Reports that a step ended at the given time of the node's monotonic clock, in nanoseconds. */
-    public void ended(Step step, long nanos, String detail) {
-        report(step, nanos, detail, false);
+    public void reportEnd(Step step, long endNanos, String detail) {
+        report(step, endNanos, detail, /* isSkipped= */ false);
     }
 
     /** Reports that a step does not apply to this start. */
-    public void skipped(Step step, String reason) {
-        report(step, clock.nanos(), "skipped: " + reason, true);
+    public void reportSkipped(Step step, String reason) {
+        report(step, clock.nanos(), "skipped: " + reason, /* isSkipped= */ true);
     }
 
-    private synchronized void report(Step step, long nanos, String detail, boolean isSkipped) {
-        if (reported.add(step)) {
+    private synchronized void report(Step step, long endNanos, String detail, boolean isSkipped) {
+        if (reportedSteps.add(step)) {
             sink.accept(new Report(
-                    step, Duration.ofNanos(nanos), Duration.ofNanos(nanos - previousEnd), detail, isSkipped));
-            previousEnd = nanos;
+                    step,
+                    Duration.ofNanos(endNanos),
+                    Duration.ofNanos(endNanos - previousEndNanos),
+                    detail,
+                    isSkipped));
+            previousEndNanos = endNanos;
         }
     }
 }

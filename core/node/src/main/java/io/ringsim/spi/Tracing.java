@@ -41,10 +41,11 @@ public interface Tracing {
         }
     }
 
+    /** Records one event of the trace. */
     void step(String activity);
 
     /** Returns a view of this trace whose events belong to the given stage. */
-    default Tracing on(Stage stage) {
+    default Tracing forStage(Stage stage) {
         return this;
     }
 

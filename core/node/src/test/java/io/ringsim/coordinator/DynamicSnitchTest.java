@@ -25,15 +25,17 @@ class DynamicSnitchTest {
 
     @Test
     void theOrderChangesOnlyBeyondTheBadnessThreshold() {
-        assertThat(snitch(DEFAULTS, 20, 10, 10).sorted(BY_LOCATION, SECOND)).isEqualTo(BY_LOCATION);
-        assertThat(snitch(DEFAULTS, 21, 11, 10).sorted(BY_LOCATION, SECOND)).containsExactly(N3, N2, N1);
-        assertThat(snitch(DEFAULTS.withBadnessThreshold(0.1), 12, 10, 10).sorted(BY_LOCATION, SECOND))
+        assertThat(snitch(DEFAULTS, 20, 10, 10).sortByScore(BY_LOCATION, SECOND))
+                .isEqualTo(BY_LOCATION);
+        assertThat(snitch(DEFAULTS, 21, 11, 10).sortByScore(BY_LOCATION, SECOND))
+                .containsExactly(N3, N2, N1);
+        assertThat(snitch(DEFAULTS.withBadnessThreshold(0.1), 12, 10, 10).sortByScore(BY_LOCATION, SECOND))
                 .containsExactly(N2, N3, N1);
     }
 
     @Test
     void aReplicaWithoutLatenciesIsTriedFirst() {
-        assertThat(snitch(DEFAULTS, 3, 3).sorted(BY_LOCATION, SECOND)).containsExactly(N3, N1, N2);
+        assertThat(snitch(DEFAULTS, 3, 3).sortByScore(BY_LOCATION, SECOND)).containsExactly(N3, N1, N2);
     }
 
     @Test
@@ -43,25 +45,25 @@ class DynamicSnitchTest {
             snitch.add(N1, MILLI, SECOND);
         }
         snitch.add(N1, 5 * SECOND, 6 * SECOND);
-        assertThat(snitch.sorted(BY_LOCATION, 6 * SECOND)).isEqualTo(BY_LOCATION);
+        assertThat(snitch.sortByScore(BY_LOCATION, 6 * SECOND)).isEqualTo(BY_LOCATION);
 
         snitch.add(N1, 5 * SECOND, 6 * SECOND);
         snitch.add(N1, 5 * SECOND, 6 * SECOND);
-        assertThat(snitch.sorted(BY_LOCATION, 6 * SECOND + 99 * MILLI)).isEqualTo(BY_LOCATION);
-        assertThat(snitch.sorted(BY_LOCATION, 6 * SECOND + 100 * MILLI)).containsExactly(N2, N3, N1);
+        assertThat(snitch.sortByScore(BY_LOCATION, 6 * SECOND + 99 * MILLI)).isEqualTo(BY_LOCATION);
+        assertThat(snitch.sortByScore(BY_LOCATION, 6 * SECOND + 100 * MILLI)).containsExactly(N2, N3, N1);
     }
 
     @Test
     void aSlowReplicaIsTriedAgainAfterTheResetInterval() {
         var snitch = snitch(DEFAULTS, 5_000, 1, 1);
 
-        assertThat(snitch.sorted(BY_LOCATION, 599 * SECOND)).containsExactly(N2, N3, N1);
-        assertThat(snitch.sorted(BY_LOCATION, 600 * SECOND)).isEqualTo(BY_LOCATION);
+        assertThat(snitch.sortByScore(BY_LOCATION, 599 * SECOND)).containsExactly(N2, N3, N1);
+        assertThat(snitch.sortByScore(BY_LOCATION, 600 * SECOND)).isEqualTo(BY_LOCATION);
     }
 
     @Test
     void aDisabledSnitchKeepsTheOrder() {
-        assertThat(snitch(DEFAULTS.withDynamicSnitch(false), 5_000, 1, 1).sorted(BY_LOCATION, SECOND))
+        assertThat(snitch(DEFAULTS.withDynamicSnitch(false), 5_000, 1, 1).sortByScore(BY_LOCATION, SECOND))
                 .isEqualTo(BY_LOCATION);
     }
 }

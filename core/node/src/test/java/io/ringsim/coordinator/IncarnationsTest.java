@@ -65,11 +65,11 @@ class IncarnationsTest {
     }
 
     private void create() {
-        ring.change("n1", schema(), schema().with(Definitions.table("shop", "items", "")));
+        ring.change("n1", schema(), schema().withDefinition(Definitions.table("shop", "items", "")));
     }
 
     private void drop() {
-        ring.change("n1", schema(), schema().without(Definitions.table("shop", "items", "")));
+        ring.change("n1", schema(), schema().drop(Definitions.table("shop", "items", "")));
     }
 
     private void truncate(TableId table) {
@@ -104,7 +104,7 @@ class IncarnationsTest {
     /** Truncates a table in such a way that n3 does not learn of it. */
     private void truncateWithoutN3(TableId table) {
         ring.network.partition(List.of(N3));
-        ring.change("n1", schema(), schema().truncated(table));
+        ring.change("n1", schema(), schema().truncate(table));
         ring.network.partition(List.of());
         assertThat(ring.state("n3").schema().isBehind(current(table))).isTrue();
     }

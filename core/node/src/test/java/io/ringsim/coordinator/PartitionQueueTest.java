@@ -24,7 +24,7 @@ class PartitionQueueTest {
         for (int i = 0; i < 3; i++) {
             queue.add(partition, 60_000, rejections::add, Behaviors.empty());
         }
-        queue.ended(partition);
+        queue.onTaskEnded(partition);
         queue.add(partition, 60_000, rejections::add, Behaviors.empty());
 
         assertThat(started).hasSize(2);

@@ -50,16 +50,16 @@ record RandomRing(
         var after = ring;
         switch (change) {
             case "join" -> {
-                view = view.with(joiner);
+                view = view.withEndpoint(joiner);
                 after = ring.with(joiner.node(), joiner.location(), joiner.tokens());
             }
             case "leave" -> {
-                view = view.with(
+                view = view.withEndpoint(
                         new Endpoint(one.node(), one.location(), 1, 1, Status.LEAVING, one.tokens(), List.of(), "", 0));
                 after = ring.without(one.node());
             }
             case "replace" -> {
-                view = view.with(joiner.replacing(1, one.node(), one.tokens()));
+                view = view.withEndpoint(joiner.asReplacementOf(1, one.node(), one.tokens()));
                 after = ring.without(one.node()).with(joiner.node(), joiner.location(), one.tokens());
             }
             default -> {}
@@ -104,7 +104,7 @@ record RandomRing(
     }
 
     List<NodeId> pending() {
-        var pending = new ArrayList<>(view.pendingRanges(keyspace.replication()).pending(token));
+        var pending = new ArrayList<>(view.pendingRanges(keyspace.replication()).pendingReplicas(token));
         pending.removeAll(natural());
         return pending;
     }

@@ -73,7 +73,7 @@ class RangeRoundTest {
             ReadRound round = RangeRound.first(asked, TABLE);
             for (var replica : replicas.entrySet()) {
                 var request = (StorageMessage.ReadRange) round.request(1);
-                round = round.with(
+                round = round.withResponse(
                         replica.getKey(), new StorageMessage.Page(1, answer(replica.getValue(), request.query())));
             }
             var merged = round.merge(NOW, List.copyOf(replicas.keySet()));

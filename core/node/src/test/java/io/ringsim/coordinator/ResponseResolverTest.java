@@ -27,7 +27,7 @@ class ResponseResolverTest {
 
     private static PartitionQuery query(int limit, boolean reversed) {
         var forward = PartitionQuery.slice(TABLE.id(), RandomPartitions.key(1), Slice.ALL, limit);
-        return reversed ? forward.backwards() : forward;
+        return reversed ? forward.reverse() : forward;
     }
 
     /** Three replicas, each holding a different subset of the writes. */
@@ -48,7 +48,8 @@ class ResponseResolverTest {
     private static ResponseResolver ask(SortedMap<NodeId, Partition> replicas, ResponseResolver question) {
         var answers = question;
         for (var replica : replicas.entrySet()) {
-            answers = answers.with(replica.getKey(), FakeStore.read(replica.getValue(), question.query(), TABLE));
+            answers =
+                    answers.withResponse(replica.getKey(), FakeStore.read(replica.getValue(), question.query(), TABLE));
         }
         return answers;
     }
@@ -68,7 +69,7 @@ class ResponseResolverTest {
             var replicas = replicas(Randomness.of(seed));
 
             assertThat(ask(replicas, ResponseResolver.empty(query(Integer.MAX_VALUE, false), TABLE))
-                            .merged())
+                            .merge())
                     .as("seed %s", seed)
                     .isEqualTo(all(replicas));
         }
@@ -81,7 +82,7 @@ class ResponseResolverTest {
         for (long seed = 0; seed < SEEDS; seed++) {
             var replicas = replicas(Randomness.of(seed));
             var answers = ask(replicas, ResponseResolver.empty(query(Integer.MAX_VALUE, false), TABLE));
-            var together = answers.merged();
+            var together = answers.merge();
             var repairs = answers.repairs(together);
 
             repairs.forEach((replica, mutation) -> replicas.computeIfPresent(
@@ -94,7 +95,7 @@ class ResponseResolverTest {
                         .as("seed %s, %s", seed, answer.getKey())
                         .isEqualTo(together);
             }
-            assertThat(again.repairs(again.merged())).as("seed %s", seed).isEmpty();
+            assertThat(again.repairs(again.merge())).as("seed %s", seed).isEmpty();
         }
         assertThat(repaired).isGreaterThan(SEEDS);
     }
@@ -107,7 +108,7 @@ class ResponseResolverTest {
         replicas.put(new NodeId("n2"), partition);
         var answers = ask(replicas, ResponseResolver.empty(query(Integer.MAX_VALUE, false), TABLE));
 
-        assertThat(answers.repairs(answers.merged())).isEmpty();
+        assertThat(answers.repairs(answers.merge())).isEmpty();
     }
 
     /**
@@ -129,7 +130,7 @@ class ResponseResolverTest {
                 rounds++;
             }
 
-            var found = answers.result(answers.merged(), limit, 0);
+            var found = answers.result(answers.merge(), limit, 0);
 
             var expected = live(all(replicas));
             if (reversed) {

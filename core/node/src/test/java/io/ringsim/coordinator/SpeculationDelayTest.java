@@ -17,7 +17,7 @@ class SpeculationDelayTest {
     /** Returns the delay after 98 reads of 1 ms and two slow ones. */
     private static SpeculationDelay delay(Speculation rules, String policy, long slow) {
         var delay = new SpeculationDelay(rules, TIMEOUT, 0);
-        delay.use(SpeculativeRetry.parse(policy));
+        delay.setPolicy(SpeculativeRetry.parse(policy));
         for (int i = 0; i < 100; i++) {
             delay.add(i < 98 ? MILLI : slow, SECOND);
         }
@@ -36,25 +36,27 @@ class SpeculationDelayTest {
     void aPercentileIsHalfTheTimeoutUntilItIsMeasured(String policy, long first, long least, long most) {
         var delay = delay(Speculation.UNBOUNDED, policy, 100 * MILLI);
 
-        assertThat(delay.at(4 * SECOND)).contains(Duration.ofMillis(first));
-        assertThat(delay.at(5 * SECOND).orElseThrow().toMillis()).isBetween(least, most);
+        assertThat(delay.delayAt(4 * SECOND)).contains(Duration.ofMillis(first));
+        assertThat(delay.delayAt(5 * SECOND).orElseThrow().toMillis()).isBetween(least, most);
     }
 
     @Test
     void timeoutsStopSpeculationInCassandraUntilTheyHaveDecayed() {
         var delay = delay(Speculation.UNBOUNDED, "99p", 5 * SECOND);
-        assertThat(delay.at(5 * SECOND).orElseThrow()).isGreaterThanOrEqualTo(TIMEOUT);
+        assertThat(delay.delayAt(5 * SECOND).orElseThrow()).isGreaterThanOrEqualTo(TIMEOUT);
 
         for (long second = 6; second < 200; second++) {
             delay.add(MILLI, second * SECOND);
         }
-        assertThat(delay.at(200 * SECOND).orElseThrow()).isLessThan(Duration.ofMillis(2));
-        assertThat(delay(Speculation.BOUNDED, "99p", 5 * SECOND).at(5 * SECOND)).contains(TIMEOUT.dividedBy(2));
+        assertThat(delay.delayAt(200 * SECOND).orElseThrow()).isLessThan(Duration.ofMillis(2));
+        assertThat(delay(Speculation.BOUNDED, "99p", 5 * SECOND).delayAt(5 * SECOND))
+                .contains(TIMEOUT.dividedBy(2));
     }
 
     @Test
     void noReadSpeculatesWithNoneOrInAVersionWithoutTheOption() {
-        assertThat(delay(Speculation.BOUNDED, "NONE", MILLI).at(9 * SECOND)).isEmpty();
-        assertThat(delay(Speculation.NONE, "ALWAYS", MILLI).at(9 * SECOND)).isEmpty();
+        assertThat(delay(Speculation.BOUNDED, "NONE", MILLI).delayAt(9 * SECOND))
+                .isEmpty();
+        assertThat(delay(Speculation.NONE, "ALWAYS", MILLI).delayAt(9 * SECOND)).isEmpty();
     }
 }

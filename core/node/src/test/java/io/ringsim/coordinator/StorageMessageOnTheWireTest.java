@@ -46,12 +46,12 @@ class StorageMessageOnTheWireTest {
 
     private RangeQuery rangeQuery() {
         return RangeQuery.all(TABLE.id(), Partitioner.MURMUR3, 5)
-                .from(new RangeQuery.PagingPosition(RandomPartitions.key(9), Optional.of(partitions.name()), 3));
+                .resumeAfter(new RangeQuery.PagingPosition(RandomPartitions.key(9), Optional.of(partitions.name()), 3));
     }
 
     private static Schema.Entry schemaEntry() {
         return Schema.configured("", List.of(), List.of())
-                .with(Definitions.table("ks", "t", "seen"))
+                .withDefinition(Definitions.table("ks", "t", "seen"))
                 .changes()
                 .get(0);
     }

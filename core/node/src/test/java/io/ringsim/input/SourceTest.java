@@ -14,28 +14,28 @@ import org.junit.jupiter.api.io.TempDir;
 class SourceTest {
     @Test
     void readsUtf8AndUtf16WithByteOrderMarks() {
-        assertThat(Source.decoded("x", "a\r\nb\r\n".getBytes(StandardCharsets.UTF_8))
+        assertThat(Source.fromBytes("x", "a\r\nb\r\n".getBytes(StandardCharsets.UTF_8))
                         .lines())
                 .containsExactly("a", "b");
-        assertThat(Source.decoded("x", "\uFEFFa\nb".getBytes(StandardCharsets.UTF_8))
+        assertThat(Source.fromBytes("x", "\uFEFFa\nb".getBytes(StandardCharsets.UTF_8))
                         .lines())
                 .containsExactly("a", "b");
-        assertThat(Source.decoded("x", "\uFEFFa\r\nb".getBytes(StandardCharsets.UTF_16LE))
+        assertThat(Source.fromBytes("x", "\uFEFFa\r\nb".getBytes(StandardCharsets.UTF_16LE))
                         .lines())
                 .containsExactly("a", "b");
-        assertThat(Source.decoded("x", "\uFEFFa".getBytes(StandardCharsets.UTF_16BE))
+        assertThat(Source.fromBytes("x", "\uFEFFa".getBytes(StandardCharsets.UTF_16BE))
                         .lines())
                 .containsExactly("a");
     }
 
     @Test
     void rejectsFilesThatAreNotText() {
-        assertThatThrownBy(() -> Source.decoded("x", new byte[0]))
+        assertThatThrownBy(() -> Source.fromBytes("x", new byte[0]))
                 .isInstanceOf(BadInputException.class)
                 .hasMessageStartingWith("x: is empty");
-        assertThatThrownBy(() -> Source.decoded("x", new byte[] {'a', 0, 'b'}))
+        assertThatThrownBy(() -> Source.fromBytes("x", new byte[] {'a', 0, 'b'}))
                 .hasMessageStartingWith("x: is binary (a zero byte at offset 1)");
-        assertThatThrownBy(() -> Source.decoded("x", new byte[] {'a', (byte) 0xC3, '('}))
+        assertThatThrownBy(() -> Source.fromBytes("x", new byte[] {'a', (byte) 0xC3, '('}))
                 .hasMessageStartingWith("x: is not valid UTF-8");
     }
 
@@ -72,7 +72,7 @@ class SourceTest {
         for (var charset : List.of(StandardCharsets.UTF_8, StandardCharsets.UTF_16LE, StandardCharsets.UTF_16BE)) {
             var file = Files.writeString(folder.resolve("token"), "\uFEFFsecret", charset);
 
-            assertThat(Source.text(file, 100)).isEqualTo("secret");
+            assertThat(Source.readText(file, 100)).isEqualTo("secret");
         }
     }
 

@@ -106,11 +106,11 @@ class UnitsTest {
 
     @Test
     void suggestsTheClosestKnownWord() {
-        assertThat(Suggestion.closest("num_token", java.util.List.of("nodes", "num_tokens", "racks")))
+        assertThat(Suggestion.findClosest("num_token", java.util.List.of("nodes", "num_tokens", "racks")))
                 .contains("num_tokens");
-        assertThat(Suggestion.closest("decomission", java.util.List.of("bootstrap", "decommission")))
+        assertThat(Suggestion.findClosest("decomission", java.util.List.of("bootstrap", "decommission")))
                 .contains("decommission");
-        assertThat(Suggestion.closest("zebra", java.util.List.of("bootstrap", "decommission")))
+        assertThat(Suggestion.findClosest("zebra", java.util.List.of("bootstrap", "decommission")))
                 .isEmpty();
     }
 }

@@ -42,8 +42,9 @@ class ClusterMetadataTest {
     @Test
     void everyMessageRoundTrips() {
         var entry = founded(any -> RACK, "a-1", "b-1");
-        var changed = entry.with(
-                        entry.schema().with(Definitions.keyspace("shop", 3)).with(Definitions.table("shop", "t", "")))
+        var changed = entry.with(entry.schema()
+                        .withDefinition(Definitions.keyspace("shop", 3))
+                        .withDefinition(Definitions.table("shop", "t", "")))
                 .withDeparture(new NodeId("b-1"), RingTopology.Departure.Reason.REPLACED)
                 .next(7);
 

@@ -13,39 +13,44 @@ class RingFormatTest {
     private static final List<NodeId> ALL = List.of(A, B, C);
 
     private final RingFormat first = new RingFormat(1, List.of());
-    private final RingFormat twoUpgraded = first.with(A, 2, ALL).with(B, 2, ALL);
+    private final RingFormat twoUpgraded = first.withMemberFormat(A, 2, ALL).withMemberFormat(B, 2, ALL);
 
     @Test
     void risesWithTheLastMember() {
         assertThat(twoUpgraded.agreed()).isEqualTo(1);
-        assertThat(twoUpgraded.with(C, 2, ALL)).isEqualTo(new RingFormat(2, List.of()));
+        assertThat(twoUpgraded.withMemberFormat(C, 2, ALL)).isEqualTo(new RingFormat(2, List.of()));
     }
 
     @Test
     void risesOnlyToTheFormatThatAllUnderstand() {
-        assertThat(twoUpgraded.with(C, 3, ALL)).isEqualTo(new RingFormat(2, List.of(new RingFormat.Upgraded(C, 3))));
+        assertThat(twoUpgraded.withMemberFormat(C, 3, ALL))
+                .isEqualTo(new RingFormat(2, List.of(new RingFormat.Upgraded(C, 3))));
     }
 
     @Test
     void waitsForAMemberThatWasRolledBack() {
-        assertThat(twoUpgraded.with(A, 1, ALL).with(C, 2, ALL).agreed()).isEqualTo(1);
+        assertThat(twoUpgraded
+                        .withMemberFormat(A, 1, ALL)
+                        .withMemberFormat(C, 2, ALL)
+                        .agreed())
+                .isEqualTo(1);
     }
 
     @Test
     void waitsForAMemberThatHasJoinedMeanwhile() {
         var larger = List.of(A, B, C, new NodeId("d"));
 
-        assertThat(twoUpgraded.with(C, 2, larger).agreed()).isEqualTo(1);
+        assertThat(twoUpgraded.withMemberFormat(C, 2, larger).agreed()).isEqualTo(1);
     }
 
     @Test
     void risesWhenTheLastMemberOfTheEarlierReleaseHasLeft() {
-        assertThat(twoUpgraded.with(A, 2, List.of(A, B))).isEqualTo(new RingFormat(2, List.of()));
+        assertThat(twoUpgraded.withMemberFormat(A, 2, List.of(A, B))).isEqualTo(new RingFormat(2, List.of()));
     }
 
     @Test
     void aMemberThatHasNothingNewToRecordChangesNothing() {
-        assertThat(twoUpgraded.with(A, 2, ALL)).isEqualTo(twoUpgraded);
-        assertThat(twoUpgraded.with(C, 1, ALL)).isEqualTo(twoUpgraded);
+        assertThat(twoUpgraded.withMemberFormat(A, 2, ALL)).isEqualTo(twoUpgraded);
+        assertThat(twoUpgraded.withMemberFormat(C, 1, ALL)).isEqualTo(twoUpgraded);
     }
 }

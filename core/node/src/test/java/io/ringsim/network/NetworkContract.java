@@ -153,12 +153,12 @@ public abstract class NetworkContract {
     private Inbox<Letter> inbox(String name) {
         return new Inbox<>() {
             @Override
-            public void received(NodeId from, Letter message) {
+            public void onMessage(NodeId from, Letter message) {
                 reported.add(name + "<-" + from + " " + message);
             }
 
             @Override
-            public void connectionLost(NodeId peer, String reason) {
+            public void onConnectionLost(NodeId peer, String reason) {
                 reported.add(name + " lost " + peer);
             }
         };

@@ -38,7 +38,7 @@ class ForkDetectorTest {
     private void createTables(String node, int count) {
         for (int i = 0; i < count; i++) {
             var schema = ring.state(node).schema();
-            assertThat(ring.change(node, schema, schema.with(Definitions.table("shop", "t" + i, ""))))
+            assertThat(ring.change(node, schema, schema.withDefinition(Definitions.table("shop", "t" + i, ""))))
                     .singleElement()
                     .isInstanceOf(SchemaOutcome.Changed.class);
         }

@@ -49,7 +49,7 @@ class MetadataLogTest {
 
     private static List<SchemaOutcome> create(SmallRing ring, String node, String keyspace) {
         var schema = ring.state(node).schema();
-        return ring.change(node, schema, schema.with(Definitions.keyspace(keyspace, 1)));
+        return ring.change(node, schema, schema.withDefinition(Definitions.keyspace(keyspace, 1)));
     }
 
     private static List<String> keyspaces(SmallRing ring, String node) {
@@ -273,7 +273,7 @@ class MetadataLogTest {
         var outcome = ring.replace("n6", "n4");
         ring.runFor(LONG);
         assertThat(outcome).singleElement().isInstanceOf(Operation.Completed.class);
-        return ring.membership.endpoint(id("n6")).orElseThrow().replacing(1, id("n4"), SmallRing.tokens(300));
+        return ring.membership.endpoint(id("n6")).orElseThrow().asReplacementOf(1, id("n4"), SmallRing.tokens(300));
     }
 
     private static TokenRing tokenRing(SmallRing ring, String node) {

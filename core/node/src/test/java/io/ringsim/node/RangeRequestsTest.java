@@ -88,7 +88,7 @@ class RangeRequestsTest {
             var range = new TokenRange(new Token.LongToken(350), new Token.LongToken(0));
             var all = RangeQuery.all(SmallRing.TABLE.id(), Partitioner.MURMUR3, limit);
 
-            assertThat(readAll(ring, all.within(range), ConsistencyLevel.QUORUM))
+            assertThat(readAll(ring, all.restrictTo(range), ConsistencyLevel.QUORUM))
                     .containsExactly("400r0", "400r1", "450r0", "450r1", "-50r0", "-50r1", "0r0", "0r1");
         }
     }

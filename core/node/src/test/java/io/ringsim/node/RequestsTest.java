@@ -314,12 +314,12 @@ class RequestsTest {
     private static Inbox<StorageMessage> ignoring(List<Long> asked) {
         return new Inbox<>() {
             @Override
-            public void received(NodeId from, StorageMessage message) {
+            public void onMessage(NodeId from, StorageMessage message) {
                 asked.add(message.id());
             }
 
             @Override
-            public void connectionLost(NodeId peer, String reason) {}
+            public void onConnectionLost(NodeId peer, String reason) {}
         };
     }
 }

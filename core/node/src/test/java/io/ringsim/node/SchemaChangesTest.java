@@ -42,7 +42,8 @@ class SchemaChangesTest {
     }
 
     private static Schema withTable(Schema schema) {
-        return schema.with(Definitions.keyspace("cart", 3)).with(Definitions.table("cart", "items", ""));
+        return schema.withDefinition(Definitions.keyspace("cart", 3))
+                .withDefinition(Definitions.table("cart", "items", ""));
     }
 
     private static Mutation write() {
@@ -80,7 +81,7 @@ class SchemaChangesTest {
             var before = schema(ring, "n1");
             ring.change("n1", before, withTable(before));
 
-            assertThat(ring.change("n2", before, before.with(Definitions.keyspace("late", 1))))
+            assertThat(ring.change("n2", before, before.withDefinition(Definitions.keyspace("late", 1))))
                     .containsExactly(new Outdated(schema(ring, "n2")));
         }
     }
@@ -145,11 +146,11 @@ class SchemaChangesTest {
             ring.write("n1", write(), ConsistencyLevel.ALL);
 
             var now = schema(ring, "n2");
-            ring.change("n2", now, now.without(Definitions.table("cart", "items", "")));
+            ring.change("n2", now, now.drop(Definitions.table("cart", "items", "")));
             assertThat(ring.read("n1", PartitionQuery.all(TABLE, KEY), ConsistencyLevel.ONE))
                     .containsExactly(new NotCoordinated("unconfigured table items"));
             var dropped = schema(ring, "n3");
-            ring.change("n3", dropped, dropped.with(Definitions.table("cart", "items", "")));
+            ring.change("n3", dropped, dropped.withDefinition(Definitions.table("cart", "items", "")));
 
             assertThat(ring.read("n1", PartitionQuery.all(TABLE, KEY), ConsistencyLevel.ALL))
                     .singleElement()

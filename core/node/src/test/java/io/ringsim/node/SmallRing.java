@@ -323,7 +323,7 @@ public final class SmallRing implements AutoCloseable {
 
     private final class Fakes implements Subsystems, RequestListener, Network {
         @Override
-        public RequestListener requests() {
+        public RequestListener requestListener() {
             return this;
         }
 
@@ -363,19 +363,19 @@ public final class SmallRing implements AutoCloseable {
         }
 
         @Override
-        public ActorRef<LocalStore.Command> store(ActorContext<?> node, NodeId self) {
+        public ActorRef<LocalStore.Command> spawnStore(ActorContext<?> node, NodeId self) {
             return node.spawn(FakeStore.create(disk(self.value()), 1_000), "store");
         }
 
         @Override
-        public ActorRef<Membership.Command> membership(ActorContext<?> node, Self self) {
+        public ActorRef<Membership.Command> spawnMembership(ActorContext<?> node, Self self) {
             return node.spawn(
                     membership.of(self.node(), self.location(), self.record().generation(), self.schema()),
                     "membership");
         }
 
         @Override
-        public ActorRef<RangeStreamer.Command> streamer(
+        public ActorRef<RangeStreamer.Command> spawnStreamer(
                 ActorContext<?> node,
                 Self self,
                 ActorRef<LocalStore.Command> store,

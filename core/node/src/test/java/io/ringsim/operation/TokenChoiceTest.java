@@ -28,7 +28,7 @@ class TokenChoiceTest {
             var node = new NodeId("n" + i);
             var tokens = CHOICE.allocate(view, node, SmallRing.RACK);
             assertThat(tokens).doesNotContainAnyElementsOf(CHOICE.allocate(view, new NodeId("other"), SmallRing.RACK));
-            view = view.with(endpoint(node, i <= 6 ? Status.NORMAL : Status.BOOT, tokens));
+            view = view.withEndpoint(endpoint(node, i <= 6 ? Status.NORMAL : Status.BOOT, tokens));
         }
 
         var ring = view.ring();

@@ -116,7 +116,7 @@ class ResourceQueueTest {
     @Test
     void aRequestWaitsForAFewSlicesButNotForAWholeTransfer() {
         var queue = queue(1);
-        queue.bulk(0, 100_000 * SECOND);
+        queue.submitBulk(0, 100_000 * SECOND);
 
         var times = responses(queue, CONSTANT, 1e-4, 1000);
 
@@ -127,22 +127,22 @@ class ResourceQueueTest {
     @Test
     void bulkWorkOfSmallOperationsDelaysRequestsLess() {
         var queue = queue(1);
-        queue.bulk(0, 100_000 * SECOND, SLICE / 8);
+        queue.submitBulk(0, 100_000 * SECOND, SLICE / 8);
 
         assertThat(percentile(responses(queue, CONSTANT, 1e-4, 1000), 99)).isLessThanOrEqualTo(SERVICE + SLICE / 2);
     }
 
     @Test
     void bulkWorkGetsTheCapacityThatRequestsLeave() {
-        assertThat(loaded(1, CONSTANT, 0.75).bulk(0, SECOND)).isCloseTo(4 * SECOND, withinPercentage(1));
+        assertThat(loaded(1, CONSTANT, 0.75).submitBulk(0, SECOND)).isCloseTo(4 * SECOND, withinPercentage(1));
     }
 
     @Test
     void shortBulkWorkSharesTheResourceWithLongBulkWork() {
         var queue = queue(1);
-        queue.bulk(0, 1000 * SECOND);
+        queue.submitBulk(0, 1000 * SECOND);
 
-        assertThat(queue.bulk(0, SECOND)).isEqualTo(2 * SECOND);
+        assertThat(queue.submitBulk(0, SECOND)).isEqualTo(2 * SECOND);
     }
 
     @Test
@@ -174,6 +174,6 @@ class ResourceQueueTest {
 
         observed.demandNanos(SECOND / 10);
 
-        assertThat(observed.bulk(SECOND / 5, SECOND)).isEqualTo(unobserved.bulk(SECOND / 5, SECOND));
+        assertThat(observed.submitBulk(SECOND / 5, SECOND)).isEqualTo(unobserved.submitBulk(SECOND / 5, SECOND));
     }
 }

@@ -105,7 +105,7 @@ public final class FakeMembership {
         }
         boolean isNew = endpoints.put(node, endpoint) == null;
         tellOthers(node, new EndpointsChanged(List.of(endpoint)));
-        if (!endpoint.status().isTakingPart()) {
+        if (!endpoint.status().canBeMarkedUp()) {
             down(node);
             return;
         }
@@ -116,7 +116,7 @@ public final class FakeMembership {
     }
 
     private synchronized void speakFor(Membership.AnnounceRemoval removal, NodeId by) {
-        removal.after(endpoint(removal.dead()), by).ifPresent(dead -> {
+        removal.applyTo(endpoint(removal.dead()), by).ifPresent(dead -> {
             endpoints.put(dead.node(), dead);
             listeners.values().forEach(listener -> listener.tell(new EndpointsChanged(List.of(dead))));
             down(dead.node());
@@ -178,13 +178,13 @@ public final class FakeMembership {
         }
 
         private Behavior<Command> onAnnounce(Membership.Announce announce) {
-            self = announce.after(self, self.version() + 1);
+            self = announce.applyTo(self, self.version() + 1);
             say();
             return this;
         }
 
         private Behavior<Command> onReport(Membership.AnnounceLoad report) {
-            self = self.with(self.version() + 1, report.load());
+            self = self.withLoad(self.version() + 1, report.load());
             if (!self.tokens().isEmpty()) {
                 say();
             }

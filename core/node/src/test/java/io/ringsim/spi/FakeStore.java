@@ -65,7 +65,7 @@ public final class FakeStore {
             var trees = new TreeMap<TableId, List<MerkleTree>>();
             tables.forEach((id, table) -> {
                 var ofTable = ranges.stream()
-                        .map(range -> MerkleTree.over(range, Partitioner.MURMUR3, 3))
+                        .map(range -> MerkleTree.create(range, Partitioner.MURMUR3, 3))
                         .toList();
                 table.rows()
                         .forEach((key, rows) -> ofTable.stream()
@@ -299,7 +299,7 @@ public final class FakeStore {
         var taken = new ArrayList<Row>();
         int live = 0;
         for (int i = 0; i < rows.size() && live < query.limit(); i++) {
-            taken.add(query.columns().isEmpty() ? rows.get(i) : rows.get(i).only(query.columns()));
+            taken.add(query.columns().isEmpty() ? rows.get(i) : rows.get(i).selectColumns(query.columns()));
             live += taken.get(i).isLive(0) ? 1 : 0;
         }
         taken.sort(Comparator.comparing(Row::clustering, table.comparator()));

@@ -11,28 +11,29 @@ import org.apiguardian.api.API;
  */
 @API(status = API.Status.INTERNAL)
 public final class Amounts {
-    private static final String[] BINARY = {"B", "KiB", "MiB", "GiB", "TiB", "PiB", "EiB"};
+    private static final String[] BINARY_UNITS = {"B", "KiB", "MiB", "GiB", "TiB", "PiB", "EiB"};
 
     private Amounts() {}
 
     /** Formats a size with three significant digits: {@code 512 B}, {@code 1.5 GiB}, {@code 212 GiB}. */
     public static String bytes(long bytes) {
         int unit = unitOf(bytes);
-        return bytesIn(unit, bytes) + " " + BINARY[unit];
+        return formatInUnit(unit, bytes) + " " + BINARY_UNITS[unit];
     }
 
     /** Returns the power of 1024 that leaves one to four digits before the decimal point. */
     private static int unitOf(long bytes) {
+        // From 1023.5 on, the number would be rounded to 1024, which is one of the next unit.
         int unit = 0;
-        for (double rest = Math.abs((double) bytes); rest >= 1023.5 && unit < BINARY.length - 1; rest /= 1024) {
+        for (double rest = Math.abs((double) bytes); rest >= 1023.5 && unit < BINARY_UNITS.length - 1; rest /= 1024) {
             unit++;
         }
         return unit;
     }
 
     /** Formats a size in the given power of 1024, without the unit. */
-    private static String bytesIn(int unit, long bytes) {
-        return unit == 0 ? Long.toString(bytes) : threeDigits(bytes / Math.pow(1024, unit));
+    private static String formatInUnit(int unit, long bytes) {
+        return unit == 0 ? Long.toString(bytes) : formatThreeDigits(bytes / Math.pow(1024, unit));
     }
 
     /**
@@ -52,10 +53,10 @@ public final class Amounts {
             if (micros == 0) {
                 return duration.toNanos() + "ns";
             }
-            return micros < 1_000 ? micros + "us" : threeDigits(micros / 1e3) + "ms";
+            return micros < 1_000 ? micros + "us" : formatThreeDigits(micros / 1e3) + "ms";
         }
         if (seconds < 60) {
-            return threeDigits(duration.toMillis() / 1e3) + "s";
+            return formatThreeDigits(duration.toMillis() / 1e3) + "s";
         }
         return timestamp(Duration.ofSeconds(seconds));
     }
@@ -66,9 +67,9 @@ public final class Amounts {
     }
 
     /** Formats an elapsed time for a log or a trace, with milliseconds: {@code 0.25s}, {@code 3m}, {@code 3h12m5.25s}. */
-    public static String timestamp(Duration at) {
+    public static String timestamp(Duration elapsed) {
         var text = new StringBuilder();
-        long millis = at.toMillis();
+        long millis = elapsed.toMillis();
         for (var unit : List.of(ChronoUnit.DAYS, ChronoUnit.HOURS, ChronoUnit.MINUTES)) {
             long length = unit.getDuration().toMillis();
             // No unit between the first and the last is skipped.
@@ -89,8 +90,9 @@ public final class Amounts {
     /** Formats a number with commas as thousands separators. */
     public static String count(long count) {
         var digits = new StringBuilder(Long.toString(count));
-        for (int at = digits.length() - 3; at > (count < 0 ? 1 : 0); at -= 3) {
-            digits.insert(at, ',');
+        int firstDigit = count < 0 ? 1 : 0;
+        for (int index = digits.length() - 3; index > firstDigit; index -= 3) {
+            digits.insert(index, ',');
         }
         return digits.toString();
     }
@@ -109,6 +111,8 @@ public final class Amounts {
         if (fraction == 0) {
             return sign + scaled / scale;
         }
+
+        // Adding the scale and deleting its leading 1 keeps the leading zeros of the fraction.
         var decimals = new StringBuilder(Long.toString(scale + fraction)).deleteCharAt(0);
         while (decimals.charAt(decimals.length() - 1) == '0') {
             decimals.setLength(decimals.length() - 1);
@@ -116,7 +120,8 @@ public final class Amounts {
         return sign + scaled / scale + "." + decimals;
     }
 
-    private static String threeDigits(double value) {
+    /** Formats a number with three significant digits. The thresholds are where rounding adds a digit. */
+    private static String formatThreeDigits(double value) {
         if (Math.abs(value) < 9.995) {
             return decimal(value, 2);
         }

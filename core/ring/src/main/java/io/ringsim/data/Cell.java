@@ -1,6 +1,7 @@
 package io.ringsim.data;
 
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A timestamped column value or cell tombstone. Immutable.
@@ -55,7 +56,7 @@ public record Cell(Bytes column, List<Bytes> path, long timestamp, int ttl, long
      * @param timestamp the write timestamp, by convention in microseconds
      */
     public static Cell live(Bytes column, long timestamp, Bytes value) {
-        return new Cell(column, timestamp, 0, NEVER, value);
+        return new Cell(column, timestamp, /* ttl= */ 0, NEVER, value);
     }
 
     /**
@@ -76,7 +77,7 @@ public record Cell(Bytes column, List<Bytes> path, long timestamp, int ttl, long
      * @param localDeletionTime the time of the deletion, in seconds since the epoch
      */
     public static Cell tombstone(Bytes column, long timestamp, long localDeletionTime) {
-        return new Cell(column, timestamp, 0, localDeletionTime, Bytes.EMPTY);
+        return new Cell(column, timestamp, /* ttl= */ 0, localDeletionTime, Bytes.EMPTY);
     }
 
     /**
@@ -97,12 +98,12 @@ public record Cell(Bytes column, List<Bytes> path, long timestamp, int ttl, long
      * @param localDeletionTime the time of the deletion, in seconds since the epoch
      */
     public static Cell tombstone(Bytes column, Bytes path, long timestamp, long localDeletionTime) {
-        return new Cell(column, List.of(path), timestamp, 0, localDeletionTime, Bytes.EMPTY);
+        return new Cell(column, List.of(path), timestamp, /* ttl= */ 0, localDeletionTime, Bytes.EMPTY);
     }
 
     /** Converts an expired cell to a tombstone whose local deletion time is the time of the original write. */
-    Cell expired() {
-        return new Cell(column, path, timestamp, 0, localDeletionTime - ttl, Bytes.EMPTY);
+    Cell toTombstone() {
+        return new Cell(column, path, timestamp, /* ttl= */ 0, localDeletionTime - ttl, Bytes.EMPTY);
     }
 
     /** {@return whether this cell is an element of a collection} */
@@ -134,13 +135,21 @@ public record Cell(Bytes column, List<Bytes> path, long timestamp, int ttl, long
                 : element().compareTo(other.element());
     }
 
+    /**
+     * Returns whether the row deletion or the tombstone of the whole collection deletes this cell.
+     *
+     * @param columnCell the closest cell for a whole column at or before this cell in its row, or null if there is none
+     */
+    boolean isShadowedBy(Deletion rowDeletion, @Nullable Cell columnCell) {
+        return rowDeletion.deletes(timestamp) || (columnCell != null && columnCell.covers(this));
+    }
+
     /** Returns whether this cell is a column tombstone that deletes the given collection element. */
     boolean covers(Cell other) {
-        return timestamp >= other.timestamp
-                && isTombstone()
-                && other.isElement()
-                && !isElement()
-                && column.equals(other.column);
+        if (timestamp < other.timestamp || !isTombstone()) {
+            return false;
+        }
+        return !isElement() && other.isElement() && column.equals(other.column);
     }
 
     /** {@return whether this cell has a TTL} */
@@ -184,6 +193,7 @@ public record Cell(Bytes column, List<Bytes> path, long timestamp, int ttl, long
         return value.compareTo(other.value) >= 0 ? this : other;
     }
 
+    /** Ranks cells of equal timestamp: a tombstone above an expiring cell, and that above a regular cell. */
     private int precedence() {
         if (isTombstone()) {
             return 2;

@@ -61,7 +61,7 @@ public sealed interface ComparatorType extends Comparator<Bytes>
      * @param name a class name with or without its package, followed by any type parameters in parentheses
      * @throws IllegalArgumentException if the type is unknown; the message lists the known types
      */
-    static ComparatorType named(String name) {
+    static ComparatorType forClassName(String name) {
         return TypeClassName.parse(name, TypeClassName.COMPARATOR_DEPTH_MAX).comparator();
     }
 

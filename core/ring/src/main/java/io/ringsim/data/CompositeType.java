@@ -17,9 +17,13 @@ import java.util.stream.Collectors;
  * @param parts the component types, in order
  */
 public record CompositeType(List<ComparatorType> parts) implements ComparatorType {
-    private static final byte WITHIN = 0;
-    private static final byte AFTER = 1;
-    private static final int VALUE_MAX = 0xFFFF;
+    private static final byte END_OF_COMPONENT = 0;
+    private static final byte END_OF_PREFIX = 1;
+    private static final int MAX_COMPONENT_BYTES = 0xFFFF;
+    private static final int LENGTH_BYTES = Short.BYTES;
+
+    /** The bytes that surround the value of a component: its length and the end-of-component byte. */
+    private static final int FRAMING_BYTES = LENGTH_BYTES + 1;
 
     /**
      * A lower or upper bound on one component.
@@ -41,45 +45,49 @@ public record CompositeType(List<ComparatorType> parts) implements ComparatorTyp
      * @throws IllegalArgumentException if a component is longer than 65,535 bytes
      */
     public static Bytes of(List<Bytes> values) {
-        return of(values, WITHIN);
+        return encode(values, END_OF_COMPONENT);
     }
 
-    private static Bytes of(List<Bytes> values, byte end) {
+    private static Bytes encode(List<Bytes> values, byte lastEndByte) {
         int size = 0;
         for (var value : values) {
-            if (value.size() > VALUE_MAX) {
+            if (value.size() > MAX_COMPONENT_BYTES) {
                 throw new IllegalArgumentException(
-                        "a key component must be at most " + VALUE_MAX + " bytes, not " + value.size());
+                        "a key component must be at most " + MAX_COMPONENT_BYTES + " bytes, not " + value.size());
             }
-            size += 3 + value.size();
+            size += FRAMING_BYTES + value.size();
         }
-        var name = ByteBuffer.allocate(size);
+        var composite = ByteBuffer.allocate(size);
         for (int i = 0; i < values.size(); i++) {
-            name.putShort((short) values.get(i).size());
-            values.get(i).writeTo(name);
-            name.put(i == values.size() - 1 ? end : WITHIN);
+            composite.putShort((short) values.get(i).size());
+            values.get(i).writeTo(composite);
+            composite.put(i == values.size() - 1 ? lastEndByte : END_OF_COMPONENT);
         }
-        return Bytes.wrap(name.array());
+        return Bytes.wrap(composite.array());
     }
 
     /**
      * {@return a new list of the components of a composite value}
      *
-     * @param name the composite value
+     * @param composite the composite value
      * @throws IllegalArgumentException if a component is truncated
      */
-    public static List<Bytes> split(Bytes name) {
+    public static List<Bytes> split(Bytes composite) {
         var values = new ArrayList<Bytes>();
-        for (int next = 0; next < name.size(); next += 3 + size(name, next)) {
-            values.add(name.slice(next + 2, size(name, next)));
+        int offset = 0;
+        while (offset < composite.size()) {
+            int length = lengthAt(composite, offset);
+            values.add(composite.slice(offset + LENGTH_BYTES, length));
+            offset += FRAMING_BYTES + length;
         }
         return values;
     }
 
-    private static int size(Bytes name, int from) {
-        int size = (name.at(from) & 0xFF) << Byte.SIZE | (name.at(from + 1) & 0xFF);
-        if (from + 3 + size > name.size()) {
-            throw new IllegalArgumentException(name + " is truncated");
+    /** Returns the length of the value of the component that starts at an offset. */
+    private static int lengthAt(Bytes composite, int offset) {
+        int size = (composite.at(offset) & 0xFF) << Byte.SIZE | (composite.at(offset + 1) & 0xFF);
+        if (offset + FRAMING_BYTES + size > composite.size()) {
+            throw new IllegalArgumentException(composite + " is truncated");
         }
         return size;
     }
@@ -99,7 +107,7 @@ public record CompositeType(List<ComparatorType> parts) implements ComparatorTyp
      * @param prefix the leading components; may be empty
      */
     public static Position after(List<Bytes> prefix) {
-        return prefix.isEmpty() ? Position.TOP : Position.after(of(prefix, AFTER));
+        return prefix.isEmpty() ? Position.TOP : Position.after(encode(prefix, END_OF_PREFIX));
     }
 
     /**
@@ -124,20 +132,29 @@ public record CompositeType(List<ComparatorType> parts) implements ComparatorTyp
         boolean isDescending = parts.get(prefix.size()) instanceof ReversedType;
         var first = isDescending ? upper : lower;
         var last = isDescending ? lower : upper;
-        var from = first.map(bound -> bound.inclusive() ? before(with(prefix, bound)) : after(with(prefix, bound)))
-                .orElse(before(prefix));
-        var to = last.map(bound -> bound.inclusive() ? after(with(prefix, bound)) : before(with(prefix, bound)))
-                .orElse(after(prefix));
+        var from = first.map(bound -> startOf(prefix, bound)).orElse(before(prefix));
+        var to = last.map(bound -> endOf(prefix, bound)).orElse(after(prefix));
         return from.compareTo(to, this) < 0 ? Optional.of(new Slice(from, to)) : Optional.empty();
     }
 
-    private static List<Bytes> with(List<Bytes> prefix, Bound bound) {
+    private static Position startOf(List<Bytes> prefix, Bound bound) {
+        return bound.inclusive() ? before(append(prefix, bound)) : after(append(prefix, bound));
+    }
+
+    private static Position endOf(List<Bytes> prefix, Bound bound) {
+        return bound.inclusive() ? after(append(prefix, bound)) : before(append(prefix, bound));
+    }
+
+    private static List<Bytes> append(List<Bytes> prefix, Bound bound) {
         var values = new ArrayList<>(prefix);
         values.add(bound.value());
         return values;
     }
 
-    /** Compares component by component, skipping the components before the first differing byte. */
+    /**
+     * Compares two values component by component. Equal components are ordered by their end-of-component bytes, and a
+     * prefix otherwise sorts before the longer value.
+     */
     @Override
     public int compare(Bytes left, Bytes right) {
         int firstMismatch = left.mismatch(right);
@@ -147,17 +164,20 @@ public record CompositeType(List<ComparatorType> parts) implements ComparatorTyp
         int leftOffset = 0;
         int rightOffset = 0;
         for (int part = 0; leftOffset < left.size() && rightOffset < right.size(); part++) {
-            int leftLength = size(left, leftOffset);
-            int leftEnd = leftOffset + 2 + leftLength;
+            int leftLength = lengthAt(left, leftOffset);
+            int leftStart = leftOffset + LENGTH_BYTES;
+            int leftEnd = leftStart + leftLength;
+            // A component that ends before the first differing byte is equal in both values.
             if (leftOffset == rightOffset && leftEnd < firstMismatch) {
                 leftOffset = leftEnd + 1;
                 rightOffset = leftOffset;
                 continue;
             }
-            int rightLength = size(right, rightOffset);
-            int rightEnd = rightOffset + 2 + rightLength;
-            int order =
-                    parts.get(part).compareParts(left, leftOffset + 2, leftLength, right, rightOffset + 2, rightLength);
+
+            int rightLength = lengthAt(right, rightOffset);
+            int rightStart = rightOffset + LENGTH_BYTES;
+            int rightEnd = rightStart + rightLength;
+            int order = parts.get(part).compareParts(left, leftStart, leftLength, right, rightStart, rightLength);
             order = order != 0 ? order : Byte.compare(left.at(leftEnd), right.at(rightEnd));
             if (order != 0) {
                 return order;
@@ -178,9 +198,9 @@ public record CompositeType(List<ComparatorType> parts) implements ComparatorTyp
      * backslash.
      */
     @Override
-    public String print(Bytes name) {
+    public String print(Bytes composite) {
         var text = new StringBuilder();
-        var values = split(name);
+        var values = split(composite);
         for (int i = 0; i < values.size(); i++) {
             var value = parts.get(i).print(values.get(i));
             text.append(i == 0 ? "" : ":").append(value.replace("\\", "\\\\").replace(":", "\\:"));
@@ -192,6 +212,7 @@ public record CompositeType(List<ComparatorType> parts) implements ComparatorTyp
     public Bytes parse(String text) {
         var values = new ArrayList<Bytes>();
         var value = new StringBuilder();
+        // The end of the text terminates the last component like a colon.
         for (int i = 0; i <= text.length() && !text.isEmpty(); i++) {
             char next = i == text.length() ? ':' : text.charAt(i);
             if (next == '\\' && i + 1 < text.length()) {
@@ -212,11 +233,11 @@ public record CompositeType(List<ComparatorType> parts) implements ComparatorTyp
     }
 
     @Override
-    public void validate(Bytes name) {
-        var values = split(name);
+    public void validate(Bytes composite) {
+        var values = split(composite);
         if (values.size() > parts.size()) {
             throw new IllegalArgumentException(
-                    name + " has " + values.size() + " components, which is too many for " + className());
+                    composite + " has " + values.size() + " components, which is too many for " + className());
         }
         for (int i = 0; i < values.size(); i++) {
             parts.get(i).validate(values.get(i));

@@ -28,14 +28,17 @@ public record Deletion(long markedForDeleteAt, long localDeletionTime) {
 
     /** {@return whether this deletion has a higher timestamp, or the same timestamp and a later local deletion time} */
     public boolean supersedes(Deletion other) {
-        return markedForDeleteAt > other.markedForDeleteAt
-                || (markedForDeleteAt == other.markedForDeleteAt
-                        && localDeletionTime > other.localDeletionTime
-                        && !isLive());
+        if (markedForDeleteAt != other.markedForDeleteAt) {
+            return markedForDeleteAt > other.markedForDeleteAt;
+        }
+        return localDeletionTime > other.localDeletionTime && !isLive();
     }
 
     /** {@return the deletion that supersedes the other, or this deletion if they are equal} */
     public Deletion max(Deletion other) {
-        return isLive() || (!other.isLive() && other.supersedes(this)) ? other : this;
+        if (isLive()) {
+            return other;
+        }
+        return !other.isLive() && other.supersedes(this) ? other : this;
     }
 }

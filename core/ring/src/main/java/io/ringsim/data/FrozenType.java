@@ -13,6 +13,7 @@ import java.util.stream.Collectors;
  * @param parts the field types of a tuple, the key and value types of a map, or the element type of a list or set
  */
 record FrozenType(Kind kind, List<ComparatorType> parts) implements ComparatorType {
+    /** The kinds of frozen value, each with its Cassandra class name and the brackets of its text form. */
     enum Kind {
         LIST("ListType", "[", "]"),
         SET("SetType", "{", "}"),
@@ -51,22 +52,28 @@ record FrozenType(Kind kind, List<ComparatorType> parts) implements ComparatorTy
         }
     }
 
-    ComparatorType typeOf(int element) {
-        return parts.get(element % parts.size());
+    /** Returns the type of the element at an index. In a map, the key type and the value type alternate. */
+    ComparatorType typeOf(int elementIndex) {
+        return parts.get(elementIndex % parts.size());
     }
 
+    /**
+     * Locates the elements of a serialized value. Each key and each value of a map is one element.
+     *
+     * @throws IllegalArgumentException if the value is truncated
+     */
     List<Element> elements(Bytes value) {
         var elements = new ArrayList<Element>();
-        int next = kind == Kind.TUPLE ? 0 : Integer.BYTES;
-        while (next < value.size()) {
-            if (next + Integer.BYTES > value.size()) {
+        int offset = kind == Kind.TUPLE ? 0 : Integer.BYTES;
+        while (offset < value.size()) {
+            if (offset + Integer.BYTES > value.size()) {
                 throw new IllegalArgumentException(value + " is truncated");
             }
-            int size = value.intAt(next);
-            next += Integer.BYTES;
-            elements.add(new Element(next, size));
-            next += Math.max(size, 0);
-            if (next > value.size() || next < 0) {
+            int size = value.intAt(offset);
+            offset += Integer.BYTES;
+            elements.add(new Element(offset, size));
+            offset += Math.max(size, 0);
+            if (offset > value.size() || offset < 0) {
                 throw new IllegalArgumentException(value + " is truncated");
             }
         }
@@ -75,29 +82,36 @@ record FrozenType(Kind kind, List<ComparatorType> parts) implements ComparatorTy
 
     @Override
     public int compare(Bytes left, Bytes right) {
-        var fromLeft = elements(left);
-        var fromRight = elements(right);
-        for (int i = 0; i < Math.min(fromLeft.size(), fromRight.size()); i++) {
-            int order = compare(left, fromLeft.get(i), right, fromRight.get(i), typeOf(i));
+        var leftElements = elements(left);
+        var rightElements = elements(right);
+        for (int i = 0; i < Math.min(leftElements.size(), rightElements.size()); i++) {
+            int order = compare(left, leftElements.get(i), right, rightElements.get(i), typeOf(i));
             if (order != 0) {
                 return order;
             }
         }
-        return kind == Kind.TUPLE && restIsNull(fromLeft, fromRight)
+        return kind == Kind.TUPLE && restIsNull(leftElements, rightElements)
                 ? 0
-                : Integer.compare(fromLeft.size(), fromRight.size());
+                : Integer.compare(leftElements.size(), rightElements.size());
     }
 
-    private static int compare(Bytes left, Element fromLeft, Bytes right, Element fromRight, ComparatorType type) {
-        return fromLeft.isNull() || fromRight.isNull()
-                ? Boolean.compare(fromRight.isNull(), fromLeft.isNull())
-                : type.compareParts(left, fromLeft.from(), fromLeft.size(), right, fromRight.from(), fromRight.size());
+    /** Compares two elements. Null sorts first. */
+    private static int compare(
+            Bytes left, Element leftElement, Bytes right, Element rightElement, ComparatorType type) {
+        if (leftElement.isNull() || rightElement.isNull()) {
+            return Boolean.compare(rightElement.isNull(), leftElement.isNull());
+        }
+        return type.compareParts(
+                left, leftElement.from(), leftElement.size(), right, rightElement.from(), rightElement.size());
     }
 
-    /** Treats missing trailing fields as null, for tuples that were written before fields were added to their type. */
-    private static boolean restIsNull(List<Element> fromLeft, List<Element> fromRight) {
-        var longer = fromLeft.size() > fromRight.size() ? fromLeft : fromRight;
-        return longer.subList(Math.min(fromLeft.size(), fromRight.size()), longer.size()).stream()
+    /**
+     * Returns whether the additional fields of the longer tuple are all null. Such tuples are equal, because a tuple
+     * that was written before fields were added to its type lacks those fields.
+     */
+    private static boolean restIsNull(List<Element> leftElements, List<Element> rightElements) {
+        var longer = leftElements.size() > rightElements.size() ? leftElements : rightElements;
+        return longer.subList(Math.min(leftElements.size(), rightElements.size()), longer.size()).stream()
                 .allMatch(Element::isNull);
     }
 
@@ -138,11 +152,7 @@ record FrozenType(Kind kind, List<ComparatorType> parts) implements ComparatorTy
     @Override
     public void validate(Bytes value) {
         var elements = elements(value);
-        boolean isComplete = kind == Kind.TUPLE
-                ? elements.size() <= parts.size()
-                : value.isEmpty()
-                        || (value.size() >= Integer.BYTES && elements.size() == parts.size() * value.intAt(0));
-        if (!isComplete) {
+        if (!isValidCount(value, elements.size())) {
             throw new IllegalArgumentException(value + " is not a valid " + className());
         }
         for (int i = 0; i < elements.size(); i++) {
@@ -151,6 +161,20 @@ record FrozenType(Kind kind, List<ComparatorType> parts) implements ComparatorTy
                 typeOf(i).validate(value.slice(element.from(), element.size()));
             }
         }
+    }
+
+    /**
+     * Returns whether a value has a valid number of elements. A tuple may lack trailing fields. A non-empty collection
+     * must have as many entries as its header states.
+     */
+    private boolean isValidCount(Bytes value, int elementCount) {
+        if (kind == Kind.TUPLE) {
+            return elementCount <= parts.size();
+        }
+        if (value.isEmpty()) {
+            return true;
+        }
+        return value.size() >= Integer.BYTES && elementCount == parts.size() * value.intAt(0);
     }
 
     @Override

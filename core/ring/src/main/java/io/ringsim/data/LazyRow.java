@@ -14,17 +14,17 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A large row whose cells stay on disk. Appends to a collection can make a row larger than the heap. Compactions and
- * validations therefore pass through such a row cell by cell, and only a read loads it, up to {@link #MAX_BYTES}.
+ * validations therefore process such a row cell by cell. Only a read loads the row, up to {@link #MAX_BYTES}.
  *
- * <p>Each iteration reads the cells again, and needs the SSTables that the row came from. It throws an
- * {@link UncheckedIOException} if they cannot be read.
+ * <p>Each iteration over the cells reads them again from the SSTables that the row came from, and throws an {@link
+ * UncheckedIOException} if those SSTables cannot be read.
  */
 @API(status = API.Status.INTERNAL)
 public final class LazyRow implements RowData {
-    /** The estimated heap of a row's cells beyond which no further cell is loaded. */
+    /** The limit on the estimated heap usage of a loaded row. Once a row exceeds it, no further cell is loaded. */
     public static final long MAX_BYTES = 16 << 20;
 
-    /** The estimated heap of a cell in addition to its data. */
+    /** The estimated heap usage of a cell in addition to its data, in bytes. */
     private static final int CELL_OVERHEAD = 64;
 
     /** Thrown when a row is too large to be loaded. */
@@ -37,10 +37,12 @@ public final class LazyRow implements RowData {
         }
     }
 
+    /** The row without its cells. */
     private final Row head;
+
     private final Iterable<Cell> cells;
 
-    /** An upper bound of the estimated heap of the cells. */
+    /** An upper bound on the estimated heap usage of the cells if they were all loaded. */
     private final long heapBytes;
 
     private LazyRow(Row head, Iterable<Cell> cells, long heapBytes) {
@@ -50,13 +52,13 @@ public final class LazyRow implements RowData {
     }
 
     /**
-     * Returns a stored row.
+     * Returns a row whose cells are read on demand.
      *
      * @param head the row without its cells
-     * @param bytes the serialized size of the cells
+     * @param serializedBytes the serialized size of the cells
      */
-    public static LazyRow of(Row head, Iterable<Cell> cells, int count, long bytes) {
-        return new LazyRow(head, cells, bytes + (long) count * CELL_OVERHEAD);
+    public static LazyRow of(Row head, Iterable<Cell> cells, int cellCount, long serializedBytes) {
+        return new LazyRow(head, cells, serializedBytes + (long) cellCount * CELL_OVERHEAD);
     }
 
     private static LazyRow of(RowData data) {
@@ -85,7 +87,10 @@ public final class LazyRow implements RowData {
         return Row.of(row.clustering(), row.liveness(), row.deletion(), loaded);
     }
 
-    /** Loads a row unless it may be too large. That saves the repeated reading of a row that is used more than once. */
+    /**
+     * Returns the row with its cells on the heap if they are known to fit in {@link #MAX_BYTES}, and otherwise the
+     * argument. Loading avoids reading the cells from disk repeatedly when a row is used more than once.
+     */
     public static RowData loadIfSmall(RowData data) {
         if (data instanceof LazyRow row && row.heapBytes <= MAX_BYTES) {
             var loaded = new ArrayList<Cell>();
@@ -95,15 +100,18 @@ public final class LazyRow implements RowData {
         return data;
     }
 
-    /** Returns the union of two versions, by the rules of {@link Row#merge}. It is on the heap if both versions are small. */
-    static RowData merge(RowData one, RowData other) {
-        if (one instanceof Row first && other instanceof Row second) {
-            return first.merge(second);
+    /**
+     * Returns the union of two versions of a row, by the rules of {@link Row#merge}. The result is on the heap if both
+     * versions already are, or if each fits in {@link #MAX_BYTES}. Otherwise the cells are merged during iteration.
+     */
+    static RowData merge(RowData first, RowData second) {
+        if (first instanceof Row firstRow && second instanceof Row secondRow) {
+            return firstRow.merge(secondRow);
         }
-        var left = of(one);
-        var right = of(other);
+        var left = of(first);
+        var right = of(second);
         if (left.heapBytes <= MAX_BYTES && right.heapBytes <= MAX_BYTES) {
-            return merge(loadIfSmall(one), loadIfSmall(other));
+            return merge(loadIfSmall(first), loadIfSmall(second));
         }
         var head = left.head.merge(right.head);
         Iterable<Cell> cells = () -> new Union(left.cells.iterator(), right.cells.iterator(), head.deletion());
@@ -141,18 +149,19 @@ public final class LazyRow implements RowData {
     }
 
     @Override
-    public LazyRow without(Deletion outer) {
-        return with(
-                head.without(outer), cell -> outer.deletes(cell.timestamp()) ? Optional.empty() : Optional.of(cell));
+    public LazyRow dropShadowedBy(Deletion outer) {
+        return transform(
+                head.dropShadowedBy(outer),
+                cell -> outer.deletes(cell.timestamp()) ? Optional.empty() : Optional.of(cell));
     }
 
     @Override
     public LazyRow purge(Purge purge) {
-        return with(head.purge(purge), purge::apply);
+        return transform(head.purge(purge), purge::apply);
     }
 
-    private LazyRow with(Row newHead, Function<Cell, Optional<Cell>> change) {
-        Iterable<Cell> changed = () -> StreamSupport.stream(cells.spliterator(), false)
+    private LazyRow transform(Row newHead, Function<Cell, Optional<Cell>> change) {
+        Iterable<Cell> changed = () -> StreamSupport.stream(cells.spliterator(), /* parallel= */ false)
                 .flatMap(cell -> change.apply(cell).stream())
                 .iterator();
         return new LazyRow(newHead, changed, heapBytes);
@@ -165,7 +174,10 @@ public final class LazyRow implements RowData {
         private final Deletion deletion;
         private @Nullable Cell leftHead;
         private @Nullable Cell rightHead;
+
+        /** The latest cell for a whole column, which may be the tombstone of the elements that follow it. */
         private @Nullable Cell columnCell;
+
         private @Nullable Cell next;
 
         Union(Iterator<Cell> left, Iterator<Cell> right, Deletion deletion) {
@@ -182,31 +194,36 @@ public final class LazyRow implements RowData {
                     return false;
                 }
                 columnCell = cell.isElement() ? columnCell : cell;
-                if (!deletion.deletes(cell.timestamp()) && (columnCell == null || !columnCell.covers(cell))) {
+                if (!cell.isShadowedBy(deletion, columnCell)) {
                     next = cell;
                 }
             }
             return true;
         }
 
+        /**
+         * Consumes and returns the cell that sorts first, or null if both sequences are exhausted. Two versions of the
+         * same cell are reconciled. A cell that was read but sorts later stays in {@link #leftHead} or {@link
+         * #rightHead}.
+         */
         private @Nullable Cell takeLowest() {
-            var head = leftHead == null && left.hasNext() ? left.next() : leftHead;
-            var other = rightHead == null && right.hasNext() ? right.next() : rightHead;
+            var leftCell = leftHead == null && left.hasNext() ? left.next() : leftHead;
+            var rightCell = rightHead == null && right.hasNext() ? right.next() : rightHead;
             leftHead = null;
             rightHead = null;
-            if (head == null || other == null) {
-                return head == null ? other : head;
+            if (leftCell == null || rightCell == null) {
+                return leftCell == null ? rightCell : leftCell;
             }
-            int order = head.compareNames(other);
+            int order = leftCell.compareNames(rightCell);
             if (order < 0) {
-                rightHead = other;
-                return head;
+                rightHead = rightCell;
+                return leftCell;
             }
             if (order > 0) {
-                leftHead = head;
-                return other;
+                leftHead = leftCell;
+                return rightCell;
             }
-            return head.reconcile(other);
+            return leftCell.reconcile(rightCell);
         }
 
         @Override

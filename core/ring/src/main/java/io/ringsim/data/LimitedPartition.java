@@ -5,13 +5,13 @@ import java.util.Collections;
 import java.util.List;
 
 /**
- * A partition truncated after the last live row that a query's limit allows. Immutable.
+ * A partition truncated after the last row that a query's limits allow. Immutable.
  *
  * @param partition the rows and tombstones up to the limit
- * @param liveRows the number of live rows in the partition
+ * @param liveRows the number of live rows in {@code partition}
  * @param tombstones the number of tombstones scanned
  * @param bytes the size of the content, with an overhead for each row and cell
- * @param isCut whether the limit in bytes ended the partition before the row limit and before its end
+ * @param isCut whether reading stopped at the byte limit, although the row limit was not reached and content remained
  */
 public record LimitedPartition(Partition partition, int liveRows, int tombstones, long bytes, boolean isCut) {
     /** The bytes that a row, a cell or a tombstone counts for in addition to its data. */
@@ -29,42 +29,59 @@ public record LimitedPartition(Partition partition, int liveRows, int tombstones
     public static LimitedPartition of(
             UnfilteredRows source, List<Bytes> columns, int limit, long maxBytes, long nowSeconds) {
         var content = new ArrayList<Unfiltered>();
-        int live = 0;
+        int liveRows = 0;
         int tombstones = source.deletion().isLive() ? 0 : 1;
-        var open = Deletion.LIVE;
+        var openDeletion = Deletion.LIVE;
         long bytes = source.key().bytes().size() + sizeOf(source.staticRow());
         boolean isCut = false;
         while (!isCut && source.hasNext()) {
             var next = source.next();
             if (next instanceof RangeTombstoneMarker marker) {
-                open = source.isReversed() ? marker.before() : marker.after();
+                openDeletion = source.isReversed() ? marker.before() : marker.after();
                 content.add(marker);
                 tombstones++;
                 bytes += OVERHEAD + marker.position().clustering().size();
                 continue;
             }
-            var row = columns.isEmpty() ? (Row) next : ((Row) next).only(columns);
+
+            var row = select((Row) next, columns);
             content.add(row);
-            tombstones += tombstones(row, nowSeconds);
-            live += row.isLive(nowSeconds) ? 1 : 0;
+            tombstones += countTombstones(row, nowSeconds);
+            liveRows += row.isLive(nowSeconds) ? 1 : 0;
             bytes += sizeOf(row);
-            if (live == limit) {
+            if (liveRows == limit) {
                 break;
             }
-            // A live static row without any live row would be taken for a result of its own.
-            isCut = bytes >= maxBytes && (live > 0 || !source.staticRow().isLive(nowSeconds)) && source.hasNext();
+            isCut = bytes >= maxBytes && canEndEarly(source, liveRows, nowSeconds) && source.hasNext();
         }
-        if ((live == limit || isCut) && !open.isLive()) {
-            content.add(end((Row) content.get(content.size() - 1), open, source.isReversed()));
+
+        boolean isTruncated = liveRows == limit || isCut;
+        if (isTruncated && !openDeletion.isLive()) {
+            content.add(closingMarker((Row) content.get(content.size() - 1), openDeletion, source.isReversed()));
         }
+        return new LimitedPartition(toPartition(source, content, columns), liveRows, tombstones, bytes, isCut);
+    }
+
+    /**
+     * Returns whether the byte limit may end the partition at this point. A partition with a live static row must first
+     * yield a live row, because it would otherwise be mistaken for a partition that has only static data.
+     */
+    private static boolean canEndEarly(UnfilteredRows source, int liveRows, long nowSeconds) {
+        return liveRows > 0 || !source.staticRow().isLive(nowSeconds);
+    }
+
+    /** Builds the partition from content in reading order. */
+    private static Partition toPartition(UnfilteredRows source, List<Unfiltered> content, List<Bytes> columns) {
         if (source.isReversed()) {
             Collections.reverse(content);
         }
-        var staticRow =
-                columns.isEmpty() ? source.staticRow() : source.staticRow().only(columns);
-        var partition =
-                Partition.of(new UnfilteredRows(source.key(), source.deletion(), staticRow, false, content.iterator()));
-        return new LimitedPartition(partition, live, tombstones, bytes, isCut);
+        var staticRow = select(source.staticRow(), columns);
+        return Partition.of(new UnfilteredRows(
+                source.key(), source.deletion(), staticRow, /* reversed= */ false, content.iterator()));
+    }
+
+    private static Row select(Row row, List<Bytes> columns) {
+        return columns.isEmpty() ? row : row.selectColumns(columns);
     }
 
     private static long sizeOf(Row row) {
@@ -72,13 +89,13 @@ public record LimitedPartition(Partition partition, int liveRows, int tombstones
     }
 
     /** Returns the marker that closes a range tombstone that is still open after the last row. */
-    private static RangeTombstoneMarker end(Row last, Deletion open, boolean reversed) {
+    private static RangeTombstoneMarker closingMarker(Row last, Deletion openDeletion, boolean reversed) {
         return reversed
-                ? new RangeTombstoneMarker(Position.before(last.clustering()), Deletion.LIVE, open)
-                : new RangeTombstoneMarker(Position.after(last.clustering()), open, Deletion.LIVE);
+                ? new RangeTombstoneMarker(Position.before(last.clustering()), Deletion.LIVE, openDeletion)
+                : new RangeTombstoneMarker(Position.after(last.clustering()), openDeletion, Deletion.LIVE);
     }
 
-    private static int tombstones(Row row, long nowSeconds) {
+    private static int countTombstones(Row row, long nowSeconds) {
         int count = row.deletion().isLive() ? 0 : 1;
         for (int i = 0; i < row.size(); i++) {
             count += row.cell(i).isLive(nowSeconds) ? 0 : 1;

@@ -21,6 +21,8 @@ public final class Partition {
     private final Row staticRow;
     private final RowTree rows;
     private final RangeTombstones ranges;
+
+    /** The total data size of {@link #rows}, kept so that a merge does not have to visit every row. */
     private final long rowBytes;
 
     private Partition(Key key, Deletion deletion, Row staticRow, RowTree rows, RangeTombstones ranges, long rowBytes) {
@@ -98,16 +100,16 @@ public final class Partition {
     public static Partition of(UnfilteredRows source) {
         var rows = new ArrayList<Row>();
         var ranges = new ArrayList<RangeTombstone>();
-        var open = Position.BOTTOM;
+        var rangeStart = Position.BOTTOM;
         while (source.hasNext()) {
             var next = source.next();
             if (next instanceof Row row) {
                 rows.add(row);
             } else if (next instanceof RangeTombstoneMarker marker) {
                 if (marker.closes()) {
-                    ranges.add(new RangeTombstone(new Slice(open, marker.position()), marker.before()));
+                    ranges.add(new RangeTombstone(new Slice(rangeStart, marker.position()), marker.before()));
                 }
-                open = marker.position();
+                rangeStart = marker.position();
             }
         }
         return new Partition(
@@ -185,14 +187,13 @@ public final class Partition {
 
     /** {@return the union of two versions of a partition, with conflicts resolved by timestamp} */
     public Partition merge(Partition other, TableMetadata table) {
-        var union = new Union();
+        var union = new Union(rowBytes + other.rowBytes);
         var merged = rows;
-        union.bytes = rowBytes + other.rowBytes;
         if (merged.size() == 0) {
             merged = other.rows;
         } else {
             for (int i = 0; i < other.rows.size(); i++) {
-                merged = merged.with(other.rows.get(i), table.comparator(), union);
+                merged = merged.upsert(other.rows.get(i), table.comparator(), union);
             }
         }
         return new Partition(
@@ -211,9 +212,14 @@ public final class Partition {
         return other.isEmpty() ? staticRow : staticRow.merge(other);
     }
 
-    /** Merges rows, and tracks the total data size of the result. */
+    /** Merges two versions of a row, and keeps track of the total data size of all rows of the merged partition. */
     private static final class Union implements BinaryOperator<Row> {
+        /** Starts as the size of the rows of both versions, and is corrected for each pair of rows that is merged. */
         private long bytes;
+
+        private Union(long unmergedBytes) {
+            bytes = unmergedBytes;
+        }
 
         @Override
         public Row apply(Row existing, Row update) {
@@ -228,8 +234,8 @@ public final class Partition {
      *
      * @param order the clustering comparator of the table
      */
-    public Deletion covering(Bytes clustering, Comparator<Bytes> order) {
-        return deletion.max(ranges.at(Position.of(clustering), order));
+    public Deletion coveringDeletion(Bytes clustering, Comparator<Bytes> order) {
+        return deletion.max(ranges.deletionAt(Position.of(clustering), order));
     }
 
     /** {@return an iterator over the rows and range tombstone markers in a slice} */
@@ -248,7 +254,7 @@ public final class Partition {
 
     /** {@return an iterator over all rows and range tombstone markers, in clustering order} */
     public UnfilteredRows read(TableMetadata table) {
-        return read(Slice.ALL, false, table);
+        return read(Slice.ALL, /* reversed= */ false, table);
     }
 
     /** Merges the rows and range tombstone markers into one sorted sequence. */
@@ -257,9 +263,9 @@ public final class Partition {
         private final List<RangeTombstoneMarker> markers;
         private final int step;
         private final Comparator<Bytes> order;
-        private int row;
+        private int rowIndex;
         private int rowsLeft;
-        private int marker;
+        private int markerIndex;
         private int markersLeft;
 
         private SliceIterator(
@@ -273,9 +279,9 @@ public final class Partition {
             this.markers = markers;
             this.step = reversed ? -1 : 1;
             this.order = order;
-            this.row = reversed ? to - 1 : from;
+            this.rowIndex = reversed ? to - 1 : from;
             this.rowsLeft = to - from;
-            this.marker = reversed ? markers.size() - 1 : 0;
+            this.markerIndex = reversed ? markers.size() - 1 : 0;
             this.markersLeft = markers.size();
         }
 
@@ -289,23 +295,25 @@ public final class Partition {
             if (!hasNext()) {
                 throw new NoSuchElementException();
             }
-            if (markersLeft == 0
-                    || (rowsLeft > 0
-                            && step
-                                            * rows.get(row)
-                                                    .position()
-                                                    .compareTo(
-                                                            markers.get(marker).position(), order)
-                                    < 0)) {
-                var next = rows.get(row);
-                row += step;
+            if (isRowNext()) {
+                var next = rows.get(rowIndex);
+                rowIndex += step;
                 rowsLeft--;
                 return next;
             }
-            var next = markers.get(marker);
-            marker += step;
+            var next = markers.get(markerIndex);
+            markerIndex += step;
             markersLeft--;
             return next;
+        }
+
+        private boolean isRowNext() {
+            if (markersLeft == 0 || rowsLeft == 0) {
+                return markersLeft == 0;
+            }
+            var rowPosition = rows.get(rowIndex).position();
+            // The step is -1 in a reversed read, which inverts the comparison.
+            return step * rowPosition.compareTo(markers.get(markerIndex).position(), order) < 0;
         }
     }
 
@@ -320,13 +328,17 @@ public final class Partition {
         for (var range : rangeTombstones()) {
             max = Math.max(max, range.deletion().markedForDeleteAt());
         }
-        for (int i = -1; i < rowCount(); i++) {
-            var row = i < 0 ? staticRow() : row(i);
-            max = Math.max(
-                    max, Math.max(row.liveness().timestamp(), row.deletion().markedForDeleteAt()));
-            for (var cell : row.cells()) {
-                max = Math.max(max, cell.timestamp());
-            }
+        max = Math.max(max, maxTimestampOf(staticRow));
+        for (int i = 0; i < rowCount(); i++) {
+            max = Math.max(max, maxTimestampOf(row(i)));
+        }
+        return max;
+    }
+
+    private static long maxTimestampOf(Row row) {
+        long max = Math.max(row.liveness().timestamp(), row.deletion().markedForDeleteAt());
+        for (var cell : row.cells()) {
+            max = Math.max(max, cell.timestamp());
         }
         return max;
     }

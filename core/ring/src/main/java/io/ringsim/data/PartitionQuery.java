@@ -55,9 +55,14 @@ public record PartitionQuery(
      *
      * @param clusterings the clusterings, in clustering order; not empty
      */
-    public static PartitionQuery named(TableId table, Key key, List<Bytes> clusterings) {
+    public static PartitionQuery forClusterings(TableId table, Key key, List<Bytes> clusterings) {
         return new PartitionQuery(
-                table, key, clusterings.stream().map(Slice::of).toList(), List.of(), false, Integer.MAX_VALUE);
+                table,
+                key,
+                clusterings.stream().map(Slice::of).toList(),
+                List.of(),
+                /* reversed= */ false,
+                Integer.MAX_VALUE);
     }
 
     /**
@@ -66,7 +71,7 @@ public record PartitionQuery(
      * @param limit the maximum number of live rows; at least 1
      */
     public static PartitionQuery slice(TableId table, Key key, Slice slice, int limit) {
-        return new PartitionQuery(table, key, List.of(slice), List.of(), false, limit);
+        return new PartitionQuery(table, key, List.of(slice), List.of(), /* reversed= */ false, limit);
     }
 
     /**
@@ -74,12 +79,12 @@ public record PartitionQuery(
      *
      * @param selected the column names; empty for all
      */
-    public PartitionQuery of(List<Bytes> selected) {
+    public PartitionQuery withColumns(List<Bytes> selected) {
         return new PartitionQuery(table, key, slices, selected, reversed, limit, nowSeconds);
     }
 
     /** {@return a copy that reads in the opposite direction} */
-    public PartitionQuery backwards() {
+    public PartitionQuery reverse() {
         return new PartitionQuery(table, key, slices, columns, !reversed, limit, nowSeconds);
     }
 
@@ -88,7 +93,7 @@ public record PartitionQuery(
      *
      * @param clustering the clustering of the last row read
      */
-    public Optional<PartitionQuery> after(Bytes clustering, TableMetadata metadata) {
+    public Optional<PartitionQuery> resumeAfter(Bytes clustering, TableMetadata metadata) {
         var order = metadata.comparator();
         var remaining = reversed ? Slice.before(slices, clustering, order) : Slice.after(slices, clustering, order);
         return remaining.isEmpty()
@@ -99,9 +104,7 @@ public record PartitionQuery(
     /** {@return whether every slice selects a single row by its clustering} */
     public boolean isNamed() {
         for (var slice : slices) {
-            if (slice.from().side() != -1
-                    || slice.to().side() != 1
-                    || !slice.from().clustering().equals(slice.to().clustering())) {
+            if (!slice.isSingleRow()) {
                 return false;
             }
         }
@@ -113,7 +116,7 @@ public record PartitionQuery(
      *
      * @param seconds the time by which TTLs expire, in seconds since the epoch
      */
-    public PartitionQuery at(long seconds) {
+    public PartitionQuery withNowSeconds(long seconds) {
         return new PartitionQuery(table, key, slices, columns, reversed, limit, Optional.of(seconds));
     }
 

@@ -11,6 +11,7 @@ import java.util.Comparator;
  *     rows
  */
 public record Position(Bytes clustering, int side) {
+    /** The absolute value of the side of {@link #BOTTOM} and {@link #TOP}. */
     private static final int EDGE = 2;
 
     /** The position before all rows. */
@@ -25,7 +26,8 @@ public record Position(Bytes clustering, int side) {
      * @throws IllegalArgumentException if the side is not between -2 and 2, or is -2 or 2 with a non-empty clustering
      */
     public Position {
-        if (side < -EDGE || side > EDGE || (Math.abs(side) == EDGE && !clustering.isEmpty())) {
+        boolean isEdgeWithClustering = Math.abs(side) == EDGE && !clustering.isEmpty();
+        if (side < -EDGE || side > EDGE || isEdgeWithClustering) {
             throw new IllegalArgumentException("invalid side for clustering " + clustering + ": " + side);
         }
     }
@@ -45,6 +47,11 @@ public record Position(Bytes clustering, int side) {
         return new Position(clustering, 1);
     }
 
+    /** Returns whether this is the position of a row, as opposed to a position between rows. */
+    boolean isAtRow() {
+        return side == 0;
+    }
+
     /** {@return whether this position is {@link #BOTTOM} or {@link #TOP}} */
     public boolean isEdge() {
         return Math.abs(side) == EDGE;
@@ -60,7 +67,7 @@ public record Position(Bytes clustering, int side) {
         if (isEdge() || other.isEdge()) {
             return Integer.compare(isEdge() ? side : 0, other.isEdge() ? other.side : 0);
         }
-        int byName = comparator.compare(clustering, other.clustering);
-        return byName != 0 ? byName : Integer.compare(side, other.side);
+        int byClustering = comparator.compare(clustering, other.clustering);
+        return byClustering != 0 ? byClustering : Integer.compare(side, other.side);
     }
 }

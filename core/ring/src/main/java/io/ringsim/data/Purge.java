@@ -22,6 +22,11 @@ public record Purge(long nowSeconds, long gcBefore, long maxPurgeableTimestamp) 
         return !deletion.isLive() && shouldPurge(deletion.markedForDeleteAt(), deletion.localDeletionTime());
     }
 
+    /** Returns the deletion, or {@link Deletion#LIVE} if it is purged. */
+    Deletion apply(Deletion deletion) {
+        return shouldPurge(deletion) ? Deletion.LIVE : deletion;
+    }
+
     boolean shouldPurge(Liveness liveness) {
         return !liveness.isEmpty()
                 && !liveness.isLive(nowSeconds)
@@ -39,6 +44,6 @@ public record Purge(long nowSeconds, long gcBefore, long maxPurgeableTimestamp) 
         if (shouldPurge(cell.timestamp(), cell.localDeletionTime())) {
             return Optional.empty();
         }
-        return cell.isExpiring() ? apply(cell.expired()) : Optional.of(cell);
+        return cell.isExpiring() ? apply(cell.toTombstone()) : Optional.of(cell);
     }
 }

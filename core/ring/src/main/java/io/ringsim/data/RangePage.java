@@ -17,7 +17,7 @@ public record RangePage(List<Partition> partitions, int rows, int rowsOfLast, Op
     /** The size in bytes at which a page ends, even if it has fewer rows than the query's limit. */
     public static final int MAX_BYTES = 4 << 20;
 
-    private static final List<Slice> WHOLE = List.of(Slice.ALL);
+    private static final List<Slice> ALL_ROWS = List.of(Slice.ALL);
 
     /** Creates the page with an immutable copy of the list. */
     public RangePage {
@@ -35,65 +35,78 @@ public record RangePage(List<Partition> partitions, int rows, int rowsOfLast, Op
             Iterator<UnfilteredRows> source, RangeQuery query, TableMetadata table, long nowSeconds) {
         var partitions = new ArrayList<Partition>();
         int rows = 0;
-        int ofLast = 0;
+        int rowsOfLast = 0;
         long bytes = 0;
         while (source.hasNext()) {
-            var next = source.next();
-            int before = query.rowsBefore(next.key());
-            int wanted = query.perPartition() - before;
-            if (wanted <= 0) {
+            var content = source.next();
+            var key = content.key();
+            int rowsInEarlierPages = query.rowsBefore(key);
+            int partitionLimit = query.perPartition() - rowsInEarlierPages;
+            if (partitionLimit <= 0) {
                 continue;
             }
-            int rowLimit = Math.min(wanted, query.limit() - rows);
-            var slices = query.slicesOf(next.key(), table);
-            var taken = LimitedPartition.of(
-                    rowsIn(slices, next, table), query.columns(), rowLimit, MAX_BYTES - bytes, nowSeconds);
-            var partition = within(slices, taken.partition(), table);
+
+            int rowLimit = Math.min(partitionLimit, query.limit() - rows);
+            var slices = query.slicesOf(key, table);
+            var limited = LimitedPartition.of(
+                    rowsIn(slices, content, table), query.columns(), rowLimit, MAX_BYTES - bytes, nowSeconds);
+            var partition = clipTombstones(slices, limited.partition(), table);
             if (!partition.isEmpty()) {
-                bytes += taken.bytes();
+                bytes += limited.bytes();
                 partitions.add(partition);
-                boolean onlyStatic = taken.liveRows() == 0 && before == 0 && selectsAllRows(query);
-                ofLast = onlyStatic && partition.staticRow().isLive(nowSeconds) ? 1 : taken.liveRows();
-                rows += ofLast;
+                boolean hasNoLiveRows = limited.liveRows() == 0 && rowsInEarlierPages == 0;
+                rowsOfLast = hasNoLiveRows && staticRowCounts(partition, query, nowSeconds) ? 1 : limited.liveRows();
+                rows += rowsOfLast;
             }
-            if (rows == query.limit() || bytes >= MAX_BYTES) {
-                boolean isTruncated = taken.isCut() || (taken.liveRows() == rowLimit && rowLimit < wanted);
-                var end = isTruncated
-                        ? new RangeQuery.PagingPosition(
-                                next.key(), Optional.of(last(partition)), before + taken.liveRows())
-                        : RangeQuery.PagingPosition.after(next.key());
-                return new RangePage(partitions, rows, ofLast, Optional.of(end));
+
+            boolean isPageFull = rows == query.limit() || bytes >= MAX_BYTES;
+            if (isPageFull) {
+                // The next page resumes within this partition if a limit of the page ended it. A partition that has
+                // reached the per-partition limit is finished.
+                boolean isCutByPageRowLimit = limited.liveRows() == rowLimit && rowLimit < partitionLimit;
+                var end = limited.isCut() || isCutByPageRowLimit
+                        ? afterLastRow(key, partition, rowsInEarlierPages + limited.liveRows())
+                        : RangeQuery.PagingPosition.after(key);
+                return new RangePage(partitions, rows, rowsOfLast, Optional.of(end));
             }
         }
-        return new RangePage(partitions, rows, ofLast, Optional.empty());
+        return new RangePage(partitions, rows, rowsOfLast, Optional.empty());
     }
 
-    /** Skips the rows outside the slices while the partition is read, because it may be larger than the heap. */
+    /**
+     * Returns the partition without the rows outside the slices. The rows are skipped during iteration, because the
+     * whole partition may be larger than the heap.
+     */
     private static UnfilteredRows rowsIn(List<Slice> slices, UnfilteredRows partition, TableMetadata table) {
-        if (slices.equals(WHOLE)) {
+        if (slices.equals(ALL_ROWS)) {
             return partition;
         }
-        return partition.only(clustering ->
+        return partition.filterRows(clustering ->
                 slices.stream().anyMatch(slice -> slice.contains(Row.empty(clustering), table.comparator())));
     }
 
     /** Restricts the range tombstones to the slices. */
-    private static Partition within(List<Slice> slices, Partition partition, TableMetadata table) {
-        if (slices.equals(WHOLE) || partition.rangeTombstones().isEmpty()) {
+    private static Partition clipTombstones(List<Slice> slices, Partition partition, TableMetadata table) {
+        if (slices.equals(ALL_ROWS) || partition.rangeTombstones().isEmpty()) {
             return partition;
         }
         return slices.isEmpty()
                 ? Partition.of(partition.key(), partition.deletion(), partition.staticRow(), List.of(), List.of())
                 : Partition.of(UnfilteredRows.concat(slices.stream()
-                        .map(slice -> partition.read(slice, false, table))
+                        .map(slice -> partition.read(slice, /* reversed= */ false, table))
                         .toList()));
     }
 
-    private static boolean selectsAllRows(RangeQuery query) {
-        return query.slices().equals(WHOLE);
+    /**
+     * Returns whether a partition without live rows counts as one row of the page. It does if its static row is live
+     * and the query does not restrict the clustering.
+     */
+    private static boolean staticRowCounts(Partition partition, RangeQuery query, long nowSeconds) {
+        return query.slices().equals(ALL_ROWS) && partition.staticRow().isLive(nowSeconds);
     }
 
-    private static Bytes last(Partition partition) {
-        return partition.row(partition.rowCount() - 1).clustering();
+    private static RangeQuery.PagingPosition afterLastRow(Key key, Partition partition, int liveRowsRead) {
+        var lastRow = partition.row(partition.rowCount() - 1);
+        return new RangeQuery.PagingPosition(key, Optional.of(lastRow.clustering()), liveRowsRead);
     }
 }

@@ -39,7 +39,7 @@ public record RangeQuery(
     public record PagingPosition(Key key, Optional<Bytes> clustering, int rows) {
         /** {@return the position at the end of a partition} */
         public static PagingPosition after(Key key) {
-            return new PagingPosition(key, Optional.empty(), 0);
+            return new PagingPosition(key, Optional.empty(), /* rows= */ 0);
         }
 
         /**
@@ -90,9 +90,9 @@ public record RangeQuery(
     }
 
     /** {@return a copy that needs to read only the given partitions} */
-    public RangeQuery among(Candidates wanted) {
+    public RangeQuery withCandidates(Candidates partitions) {
         return new RangeQuery(
-                table, range, after, slices, columns, perPartition, limit, Optional.of(wanted), nowSeconds);
+                table, range, after, slices, columns, perPartition, limit, Optional.of(partitions), nowSeconds);
     }
 
     /**
@@ -100,7 +100,7 @@ public record RangeQuery(
      *
      * @param seconds the time by which TTLs expire, in seconds since the epoch
      */
-    public RangeQuery at(long seconds) {
+    public RangeQuery withNowSeconds(long seconds) {
         return new RangeQuery(
                 table, range, after, slices, columns, perPartition, limit, candidates, Optional.of(seconds));
     }
@@ -116,7 +116,7 @@ public record RangeQuery(
     }
 
     /** {@return a copy that resumes after the given position} */
-    public RangeQuery from(PagingPosition position) {
+    public RangeQuery resumeAfter(PagingPosition position) {
         return new RangeQuery(
                 table, range, Optional.of(position), slices, columns, perPartition, limit, candidates, nowSeconds);
     }
@@ -131,13 +131,13 @@ public record RangeQuery(
     }
 
     /** {@return a copy restricted to a subrange} The paging position is kept only if it lies in the subrange. */
-    public RangeQuery within(TokenRange part) {
-        var within = after.filter(position -> part.contains(position.key().token()));
-        return new RangeQuery(table, part, within, slices, columns, perPartition, limit, candidates, nowSeconds);
+    public RangeQuery restrictTo(TokenRange part) {
+        var resumeAfter = after.filter(position -> part.contains(position.key().token()));
+        return new RangeQuery(table, part, resumeAfter, slices, columns, perPartition, limit, candidates, nowSeconds);
     }
 
     /** {@return a copy without the per-partition limit} */
-    public RangeQuery wholePartitions() {
+    public RangeQuery withoutPartitionLimit() {
         return new RangeQuery(table, range, after, slices, columns, Integer.MAX_VALUE, limit, candidates, nowSeconds);
     }
 

@@ -12,7 +12,7 @@ import org.apiguardian.api.API;
 @API(status = API.Status.INTERNAL)
 public record RangeTombstoneMarker(Position position, Deletion before, Deletion after) implements Unfiltered {
     public RangeTombstoneMarker {
-        if (position.side() == 0 || before.equals(after)) {
+        if (position.isAtRow() || before.equals(after)) {
             throw new IllegalArgumentException(
                     "a range tombstone marker must be between rows and change the deletion: at " + position + " from "
                             + before + " to " + after);

@@ -3,6 +3,7 @@ package io.ringsim.data;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** The range tombstones of a partition, sorted and non-overlapping. */
 record RangeTombstones(List<RangeTombstone> ranges) {
@@ -22,36 +23,55 @@ record RangeTombstones(List<RangeTombstone> ranges) {
             return isEmpty() ? other : this;
         }
         var merged = new ArrayList<RangeTombstone>();
-        int i = 0;
-        int j = 0;
-        var reached = Position.BOTTOM;
-        while (i < ranges.size() || j < other.ranges.size()) {
-            var left = i < ranges.size() ? ranges.get(i) : null;
-            var right = j < other.ranges.size() ? other.ranges.get(j) : null;
-            var from = Position.TOP;
-            var to = Position.TOP;
-            var deletion = Deletion.LIVE;
-            for (var tombstone : new RangeTombstone[] {left, right}) {
-                if (tombstone != null) {
-                    from = min(from, max(tombstone.slice().from(), reached, order), order);
-                }
+        int leftIndex = 0;
+        int rightIndex = 0;
+        var mergedUpTo = Position.BOTTOM;
+        while (leftIndex < ranges.size() || rightIndex < other.ranges.size()) {
+            var left = leftIndex < ranges.size() ? ranges.get(leftIndex) : null;
+            var right = rightIndex < other.ranges.size() ? other.ranges.get(rightIndex) : null;
+            var segment = nextSegment(mergedUpTo, order, left, right);
+            append(merged, segment, order);
+            mergedUpTo = segment.slice().to();
+            if (left != null && left.slice().to().compareTo(mergedUpTo, order) <= 0) {
+                leftIndex++;
             }
-            for (var tombstone : new RangeTombstone[] {left, right}) {
-                if (tombstone != null && tombstone.slice().from().compareTo(from, order) <= 0) {
-                    deletion = deletion.max(tombstone.deletion());
-                    to = min(to, tombstone.slice().to(), order);
-                } else if (tombstone != null) {
-                    to = min(to, tombstone.slice().from(), order);
-                }
+            if (right != null && right.slice().to().compareTo(mergedUpTo, order) <= 0) {
+                rightIndex++;
             }
-            append(merged, new RangeTombstone(new Slice(from, to), deletion), order);
-            reached = to;
-            i += left != null && left.slice().to().compareTo(to, order) <= 0 ? 1 : 0;
-            j += right != null && right.slice().to().compareTo(to, order) <= 0 ? 1 : 0;
         }
         return new RangeTombstones(merged);
     }
 
+    /**
+     * Returns the next piece of the merged result: the first slice at or after {@code mergedUpTo} that one of the
+     * tombstones covers, with the newest deletion that covers it. The slice ends at the next position where one of the
+     * tombstones starts or ends.
+     *
+     * @param heads the first tombstone of each list that has not been merged completely; null for an exhausted list
+     */
+    private static RangeTombstone nextSegment(
+            Position mergedUpTo, Comparator<Bytes> order, @Nullable RangeTombstone... heads) {
+        var from = Position.TOP;
+        for (var tombstone : heads) {
+            if (tombstone != null) {
+                from = min(from, max(tombstone.slice().from(), mergedUpTo, order), order);
+            }
+        }
+
+        var to = Position.TOP;
+        var deletion = Deletion.LIVE;
+        for (var tombstone : heads) {
+            if (tombstone != null && tombstone.slice().from().compareTo(from, order) <= 0) {
+                deletion = deletion.max(tombstone.deletion());
+                to = min(to, tombstone.slice().to(), order);
+            } else if (tombstone != null) {
+                to = min(to, tombstone.slice().from(), order);
+            }
+        }
+        return new RangeTombstone(new Slice(from, to), deletion);
+    }
+
+    /** Appends a tombstone, or extends the last one if the two are adjacent and have the same deletion. */
     private static void append(List<RangeTombstone> list, RangeTombstone next, Comparator<Bytes> order) {
         if (!list.isEmpty()) {
             var last = list.get(list.size() - 1);
@@ -68,7 +88,7 @@ record RangeTombstones(List<RangeTombstone> ranges) {
     }
 
     /** Returns the deletion that covers a position, or {@link Deletion#LIVE} if there is none. */
-    Deletion at(Position position, Comparator<Bytes> order) {
+    Deletion deletionAt(Position position, Comparator<Bytes> order) {
         int low = 0;
         int high = ranges.size();
         while (low < high) {
@@ -91,19 +111,24 @@ record RangeTombstones(List<RangeTombstone> ranges) {
             var from = max(range.slice().from(), slice.from(), order);
             var to = min(range.slice().to(), slice.to(), order);
             if (from.compareTo(to, order) < 0) {
-                var last = markers.isEmpty() ? null : markers.get(markers.size() - 1);
-                boolean isNext = last != null && last.position().compareTo(from, order) == 0;
-                if (last != null && isNext && last.before().equals(range.deletion())) {
-                    markers.remove(markers.size() - 1); // merge adjacent ranges with the same deletion
-                } else if (last != null && isNext) {
-                    markers.set(markers.size() - 1, new RangeTombstoneMarker(from, last.before(), range.deletion()));
-                } else {
-                    markers.add(new RangeTombstoneMarker(from, Deletion.LIVE, range.deletion()));
-                }
+                openRange(markers, from, range.deletion(), order);
                 markers.add(new RangeTombstoneMarker(to, range.deletion(), Deletion.LIVE));
             }
         }
         return markers;
+    }
+
+    /** Adds the start of a range, combined with the end marker of the previous range if the two are adjacent. */
+    private static void openRange(
+            List<RangeTombstoneMarker> markers, Position from, Deletion deletion, Comparator<Bytes> order) {
+        var last = markers.isEmpty() ? null : markers.get(markers.size() - 1);
+        if (last == null || last.position().compareTo(from, order) != 0) {
+            markers.add(new RangeTombstoneMarker(from, Deletion.LIVE, deletion));
+        } else if (last.before().equals(deletion)) {
+            markers.remove(markers.size() - 1); // The previous range continues.
+        } else {
+            markers.set(markers.size() - 1, new RangeTombstoneMarker(from, last.before(), deletion));
+        }
     }
 
     private static Position min(Position a, Position b, Comparator<Bytes> order) {

@@ -55,6 +55,7 @@ public final class Row implements RowData {
                 distinct.add(cell);
             }
         }
+        // Merging into the row without cells drops the shadowed cells.
         return row.merge(of(clustering, Liveness.NONE, Deletion.LIVE, distinct));
     }
 
@@ -176,11 +177,12 @@ public final class Row implements RowData {
 
     /** {@return the union of two versions of a row} Cells are reconciled, and shadowed cells are dropped. */
     public Row merge(Row other) {
-        var newest = deletion.max(other.deletion);
-        var alive = liveness.supersedes(other.liveness) ? liveness : other.liveness;
+        var mergedDeletion = deletion.max(other.deletion);
+        var mergedLiveness = liveness.supersedes(other.liveness) ? liveness : other.liveness;
         var merged = new ArrayList<Cell>(Math.max(cells.length, other.cells.length));
         int i = 0;
         int j = 0;
+        // The latest cell for a whole column, which may be the tombstone of the collection elements that follow it.
         Cell columnCell = null;
         while (i < cells.length || j < other.cells.length) {
             int order = compareCells(i, other, j);
@@ -193,11 +195,15 @@ public final class Row implements RowData {
                 cell = cells[i++].reconcile(other.cells[j++]);
             }
             columnCell = cell.isElement() ? columnCell : cell;
-            if (!newest.deletes(cell.timestamp()) && (columnCell == null || !columnCell.covers(cell))) {
+            if (!cell.isShadowedBy(mergedDeletion, columnCell)) {
                 merged.add(cell);
             }
         }
-        return of(clustering, newest.deletes(alive.timestamp()) ? Liveness.NONE : alive, newest, merged);
+        return of(
+                clustering,
+                mergedDeletion.deletes(mergedLiveness.timestamp()) ? Liveness.NONE : mergedLiveness,
+                mergedDeletion,
+                merged);
     }
 
     /** Compares a cell of this row with a cell of another row by name. The end of a row sorts after every cell. */
@@ -209,21 +215,21 @@ public final class Row implements RowData {
     }
 
     /** {@return a copy that has only the cells of the given columns} */
-    public Row only(List<Bytes> columns) {
-        var kept = new ArrayList<Cell>(size());
-        int previous = 0;
+    public Row selectColumns(List<Bytes> columns) {
+        var selected = new ArrayList<Cell>(size());
+        int previousMatch = 0;
         for (int i = 0; i < size(); i++) {
             // Searching from the previous match takes linear time if the columns are in the order of the cells.
             for (int step = 0; step < columns.size(); step++) {
-                int index = (previous + step) % columns.size();
+                int index = (previousMatch + step) % columns.size();
                 if (columns.get(index).equals(cell(i).column())) {
-                    kept.add(cell(i));
-                    previous = index;
+                    selected.add(cell(i));
+                    previousMatch = index;
                     break;
                 }
             }
         }
-        return kept.size() == size() ? this : of(clustering, liveness, deletion, kept);
+        return selected.size() == size() ? this : of(clustering, liveness, deletion, selected);
     }
 
     /**
@@ -232,12 +238,12 @@ public final class Row implements RowData {
      * @param outer the partition or range deletion that covers the row
      */
     @Override
-    public Row without(Deletion outer) {
+    public Row dropShadowedBy(Deletion outer) {
         if (outer.isLive()) {
             return this;
         }
         boolean deletionStays = deletion.supersedes(outer);
-        if (deletionStays && noneDeletedBy(outer)) {
+        if (deletionStays && isUnaffectedBy(outer)) {
             return this;
         }
         var retained = new ArrayList<Cell>(cells.length);
@@ -253,7 +259,8 @@ public final class Row implements RowData {
                 retained);
     }
 
-    private boolean noneDeletedBy(Deletion outer) {
+    /** Returns whether a deletion shadows neither the primary key liveness nor any cell of this row. */
+    private boolean isUnaffectedBy(Deletion outer) {
         if (outer.deletes(liveness.timestamp()) && !liveness.isEmpty()) {
             return false;
         }
@@ -271,22 +278,20 @@ public final class Row implements RowData {
      */
     @Override
     public Row purge(Purge purge) {
-        if (allLive(purge)) {
+        if (isAllLive(purge)) {
             return this;
         }
         var retained = new ArrayList<Cell>(cells.length);
         for (var cell : cells) {
             purge.apply(cell).ifPresent(retained::add);
         }
-        return of(
-                clustering,
-                purge.shouldPurge(liveness) ? Liveness.NONE : liveness,
-                purge.shouldPurge(deletion) ? Deletion.LIVE : deletion,
-                retained);
+        return of(clustering, purge.shouldPurge(liveness) ? Liveness.NONE : liveness, purge.apply(deletion), retained);
     }
 
-    private boolean allLive(Purge purge) {
-        if (!deletion.isLive() || !(liveness.isEmpty() || liveness.isLive(purge.nowSeconds()))) {
+    /** Returns whether the row has no tombstone and no expired data, so that a purge would not change it. */
+    private boolean isAllLive(Purge purge) {
+        boolean isExpired = !liveness.isEmpty() && !liveness.isLive(purge.nowSeconds());
+        if (!deletion.isLive() || isExpired) {
             return false;
         }
         for (var cell : cells) {

@@ -21,7 +21,7 @@ public sealed interface RowData extends Unfiltered permits Row, LazyRow {
     boolean isEmpty();
 
     /** {@return this row without the data that a deletion shadows} */
-    RowData without(Deletion outer);
+    RowData dropShadowedBy(Deletion outer);
 
     /** {@return this row with expired cells converted to tombstones and purgeable tombstones dropped} */
     RowData purge(Purge purge);

@@ -27,7 +27,7 @@ abstract sealed class RowTree {
     abstract Row first();
 
     /** Returns a tree with the row added, or merged into the existing row with the same clustering. */
-    RowTree with(Row row, Comparator<Bytes> order, BinaryOperator<Row> merge) {
+    RowTree upsert(Row row, Comparator<Bytes> order, BinaryOperator<Row> merge) {
         var nodes = insert(row, order, merge);
         return nodes.length == 1 ? nodes[0] : new Branch(nodes);
     }
@@ -42,12 +42,12 @@ abstract sealed class RowTree {
             level[i] = new Leaf(Arrays.copyOfRange(sorted, i * FAN_OUT, Math.min(sorted.length, (i + 1) * FAN_OUT)));
         }
         while (level.length > 1) {
-            var above = new RowTree[(level.length + FAN_OUT - 1) / FAN_OUT];
-            for (int i = 0; i < above.length; i++) {
-                above[i] =
+            var parents = new RowTree[(level.length + FAN_OUT - 1) / FAN_OUT];
+            for (int i = 0; i < parents.length; i++) {
+                parents[i] =
                         new Branch(Arrays.copyOfRange(level, i * FAN_OUT, Math.min(level.length, (i + 1) * FAN_OUT)));
             }
-            level = above;
+            level = parents;
         }
         return level[0];
     }
@@ -104,16 +104,18 @@ abstract sealed class RowTree {
             if (grown.length <= FAN_OUT) {
                 return new RowTree[] {new Leaf(grown)};
             }
-            int half = splitPoint(grown.length, index);
+            int splitIndex = splitPoint(grown.length, index);
             return new RowTree[] {
-                new Leaf(Arrays.copyOfRange(grown, 0, half)), new Leaf(Arrays.copyOfRange(grown, half, grown.length))
+                new Leaf(Arrays.copyOfRange(grown, 0, splitIndex)),
+                new Leaf(Arrays.copyOfRange(grown, splitIndex, grown.length))
             };
         }
     }
 
     private static final class Branch extends RowTree {
         private final RowTree[] children;
-        /** The cumulative row count at the end of each child. */
+
+        /** For each child, the number of rows in that child and in all children before it. */
         private final int[] ends;
 
         private Branch(RowTree[] children) {
@@ -133,9 +135,10 @@ abstract sealed class RowTree {
 
         @Override
         Row get(int index) {
-            int child = Arrays.binarySearch(ends, index + 1);
-            child = child < 0 ? -child - 1 : child;
-            return children[child].get(index - start(child));
+            // The row is in the first child whose cumulative count exceeds the index.
+            int match = Arrays.binarySearch(ends, index + 1);
+            int childIndex = match < 0 ? -match - 1 : match;
+            return children[childIndex].get(index - firstRowIndexOf(childIndex));
         }
 
         @Override
@@ -143,10 +146,11 @@ abstract sealed class RowTree {
             return children[0].first();
         }
 
-        private int start(int child) {
-            return child == 0 ? 0 : ends[child - 1];
+        private int firstRowIndexOf(int childIndex) {
+            return childIndex == 0 ? 0 : ends[childIndex - 1];
         }
 
+        /** Returns the last child that starts at or before the position, or the first child if there is none. */
         private int childFor(Position position, Comparator<Bytes> order) {
             int low = 0;
             int high = children.length - 1;
@@ -163,37 +167,40 @@ abstract sealed class RowTree {
 
         @Override
         int indexOf(Position position, Comparator<Bytes> order) {
-            int child = childFor(position, order);
-            return start(child) + children[child].indexOf(position, order);
+            int childIndex = childFor(position, order);
+            return firstRowIndexOf(childIndex) + children[childIndex].indexOf(position, order);
         }
 
         @Override
         RowTree[] insert(Row row, Comparator<Bytes> order, BinaryOperator<Row> merge) {
-            int child = childFor(row.position(), order);
-            var replaced = children[child].insert(row, order, merge);
+            int childIndex = childFor(row.position(), order);
+            var replaced = children[childIndex].insert(row, order, merge);
             if (replaced.length == 1) {
                 var changed = children.clone();
-                changed[child] = replaced[0];
+                changed[childIndex] = replaced[0];
                 return new RowTree[] {new Branch(changed)};
             }
             var grown = new RowTree[children.length + 1];
-            System.arraycopy(children, 0, grown, 0, child);
-            grown[child] = replaced[0];
-            grown[child + 1] = replaced[1];
-            System.arraycopy(children, child + 1, grown, child + 2, children.length - child - 1);
+            System.arraycopy(children, 0, grown, 0, childIndex);
+            grown[childIndex] = replaced[0];
+            grown[childIndex + 1] = replaced[1];
+            System.arraycopy(children, childIndex + 1, grown, childIndex + 2, children.length - childIndex - 1);
             if (grown.length <= FAN_OUT) {
                 return new RowTree[] {new Branch(grown)};
             }
-            int half = splitPoint(grown.length, child);
+            int splitIndex = splitPoint(grown.length, childIndex);
             return new RowTree[] {
-                new Branch(Arrays.copyOfRange(grown, 0, half)),
-                new Branch(Arrays.copyOfRange(grown, half, grown.length))
+                new Branch(Arrays.copyOfRange(grown, 0, splitIndex)),
+                new Branch(Arrays.copyOfRange(grown, splitIndex, grown.length))
             };
         }
     }
 
-    /** Splits near the end for appends, so that inserting rows in order leaves full nodes. */
-    private static int splitPoint(int length, int inserted) {
-        return inserted >= length - 2 ? length - 1 : length / 2;
+    /**
+     * Returns the index at which an overfull node is split. If the insertion was at the end of the node, only the last
+     * element is split off, so that inserting rows in order leaves full nodes. Otherwise the node is halved.
+     */
+    private static int splitPoint(int length, int insertedIndex) {
+        return insertedIndex >= length - 2 ? length - 1 : length / 2;
     }
 }

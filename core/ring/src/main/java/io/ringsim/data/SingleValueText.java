@@ -14,11 +14,13 @@ import java.time.LocalTime;
 import java.util.UUID;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
-import java.util.stream.IntStream;
 
-/** Converts non-empty serialized values to and from text. */
+/** Converts non-empty serialized values to and from text, and checks the encoding of text values. */
 final class SingleValueText {
+    /** The serialized day number of 1970-01-01. */
     private static final long EPOCH_DAY = 1L << 31;
+
+    private static final int IPV4_BYTES = 4;
     private static final Pattern IPV4 = Pattern.compile("(?=.{1,15}$)\\d+(\\.\\d+){0,3}");
     private static final Pattern IPV6 = Pattern.compile("[0-9a-fA-F]*+:[0-9a-fA-F]*+:[0-9a-fA-F:.]*+");
 
@@ -42,36 +44,37 @@ final class SingleValueText {
         }
     }
 
-    static String number(Bytes value) {
-        return Long.toString(ValueComparators.number(value));
+    static String printNumber(Bytes value) {
+        return Long.toString(ValueComparators.decodeLong(value));
     }
 
-    static Bytes number(String text, int size) {
+    static Bytes parseNumber(String text, int size) {
         long number = Long.parseLong(text);
-        int unused = Long.SIZE - size * Byte.SIZE;
-        if (number << unused >> unused != number) {
+        int unusedBits = Long.SIZE - size * Byte.SIZE;
+        // The number fits if sign-extending its lowest bytes restores it.
+        if (number << unusedBits >> unusedBits != number) {
             throw new IllegalArgumentException(text + " does not fit in " + size + " bytes");
         }
-        return sized(number, size);
+        return toBytes(number, size);
     }
 
-    private static Bytes sized(long number, int size) {
+    private static Bytes toBytes(long number, int size) {
         return Bytes.ofLong(number).slice(Long.BYTES - size, size);
     }
 
-    static String integer(Bytes value) {
-        return ValueComparators.integer(value).toString();
+    static String printInteger(Bytes value) {
+        return ValueComparators.decodeVarint(value).toString();
     }
 
-    static Bytes integer(String text) {
+    static Bytes parseInteger(String text) {
         return Bytes.wrap(new BigInteger(text).toByteArray());
     }
 
-    static String decimal(Bytes value) {
-        return ValueComparators.decimal(value).toString();
+    static String printDecimal(Bytes value) {
+        return ValueComparators.decodeDecimal(value).toString();
     }
 
-    static Bytes decimal(String text) {
+    static Bytes parseDecimal(String text) {
         var decimal = new BigDecimal(text);
         var digits = decimal.unscaledValue().toByteArray();
         return Bytes.wrap(ByteBuffer.allocate(Integer.BYTES + digits.length)
@@ -80,24 +83,24 @@ final class SingleValueText {
                 .array());
     }
 
-    static String floating(Bytes value) {
-        long bits = ValueComparators.number(value);
+    static String printFloating(Bytes value) {
+        long bits = ValueComparators.decodeLong(value);
         return value.size() == Float.BYTES
                 ? Float.toString(Float.intBitsToFloat((int) bits))
                 : Double.toString(Double.longBitsToDouble(bits));
     }
 
-    static Bytes floating(String text, int size) {
+    static Bytes parseFloating(String text, int size) {
         return size == Float.BYTES
-                ? sized(Float.floatToIntBits(Float.parseFloat(text)), size)
+                ? toBytes(Float.floatToIntBits(Float.parseFloat(text)), size)
                 : Bytes.ofLong(Double.doubleToLongBits(Double.parseDouble(text)));
     }
 
-    static String bool(Bytes value) {
+    static String printBoolean(Bytes value) {
         return Boolean.toString(value.at(0) != 0);
     }
 
-    static Bytes bool(String text) {
+    static Bytes parseBoolean(String text) {
         return switch (text) {
             case "true" -> Bytes.of((byte) 1);
             case "false" -> Bytes.of((byte) 0);
@@ -105,44 +108,44 @@ final class SingleValueText {
         };
     }
 
-    static String timestamp(Bytes value) {
-        return Instant.ofEpochMilli(ValueComparators.number(value)).toString();
+    static String printTimestamp(Bytes value) {
+        return Instant.ofEpochMilli(ValueComparators.decodeLong(value)).toString();
     }
 
-    static Bytes timestamp(String text) {
+    static Bytes parseTimestamp(String text) {
         return Bytes.ofLong(parseTemporal(() -> Instant.parse(text).toEpochMilli()));
     }
 
-    static String date(Bytes value) {
-        return LocalDate.ofEpochDay((ValueComparators.number(value) & 0xFFFF_FFFFL) - EPOCH_DAY)
+    static String printDate(Bytes value) {
+        return LocalDate.ofEpochDay((ValueComparators.decodeLong(value) & 0xFFFF_FFFFL) - EPOCH_DAY)
                 .toString();
     }
 
-    static Bytes date(String text) {
-        return sized(parseTemporal(() -> LocalDate.parse(text).toEpochDay()) + EPOCH_DAY, Integer.BYTES);
+    static Bytes parseDate(String text) {
+        return toBytes(parseTemporal(() -> LocalDate.parse(text).toEpochDay()) + EPOCH_DAY, Integer.BYTES);
     }
 
-    static String time(Bytes value) {
-        return LocalTime.ofNanoOfDay(ValueComparators.number(value)).toString();
+    static String printTime(Bytes value) {
+        return LocalTime.ofNanoOfDay(ValueComparators.decodeLong(value)).toString();
     }
 
-    static Bytes time(String text) {
+    static Bytes parseTime(String text) {
         return Bytes.ofLong(parseTemporal(() -> LocalTime.parse(text).toNanoOfDay()));
     }
 
-    private static long parseTemporal(Supplier<Long> read) {
+    private static long parseTemporal(Supplier<Long> parser) {
         try {
-            return read.get();
+            return parser.get();
         } catch (DateTimeException | ArithmeticException e) {
             throw new IllegalArgumentException(e);
         }
     }
 
-    static String uuid(Bytes value) {
+    static String printUuid(Bytes value) {
         return new UUID(value.longAt(0), value.longAt(Long.BYTES)).toString();
     }
 
-    static Bytes uuid(String text) {
+    static Bytes parseUuid(String text) {
         var uuid = UUID.fromString(text);
         return Bytes.wrap(ByteBuffer.allocate(2 * Long.BYTES)
                 .putLong(uuid.getMostSignificantBits())
@@ -150,7 +153,7 @@ final class SingleValueText {
                 .array());
     }
 
-    static String address(Bytes value) {
+    static String printAddress(Bytes value) {
         try {
             return InetAddress.getByAddress(value.toArray()).getHostAddress();
         } catch (UnknownHostException e) {
@@ -159,7 +162,7 @@ final class SingleValueText {
     }
 
     /** Parses a numeric IP address. Host names are rejected, to avoid a DNS lookup. */
-    static Bytes address(String text) {
+    static Bytes parseAddress(String text) {
         if (!IPV6.matcher(text).matches() && !isIpv4(text)) {
             throw new IllegalArgumentException(text + " is not a numeric IP address");
         }
@@ -179,8 +182,12 @@ final class SingleValueText {
             return false;
         }
         var parts = text.split("\\.", -1);
-        return IntStream.range(0, parts.length)
-                .allMatch(i ->
-                        Long.parseLong(parts[i]) < 1L << (i == parts.length - 1 ? Byte.SIZE * (4 - i) : Byte.SIZE));
+        for (int i = 0; i < parts.length; i++) {
+            int bytes = i == parts.length - 1 ? IPV4_BYTES - i : 1;
+            if (Long.parseLong(parts[i]) >= 1L << (bytes * Byte.SIZE)) {
+                return false;
+            }
+        }
+        return true;
     }
 }

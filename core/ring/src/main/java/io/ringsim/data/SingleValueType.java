@@ -16,99 +16,121 @@ enum SingleValueType implements ComparatorType {
     LONG(
             "LongType",
             ValueComparators.SIGNED,
-            sized(8),
-            SingleValueText::number,
-            text -> SingleValueText.number(text, 8)),
+            hasSize(8),
+            SingleValueText::printNumber,
+            text -> SingleValueText.parseNumber(text, 8)),
     INT32(
             "Int32Type",
             ValueComparators.SIGNED,
-            sized(4),
-            SingleValueText::number,
-            text -> SingleValueText.number(text, 4)),
+            hasSize(4),
+            SingleValueText::printNumber,
+            text -> SingleValueText.parseNumber(text, 4)),
     SHORT(
             "ShortType",
             ValueComparators.SIGNED,
-            sized(2),
-            SingleValueText::number,
-            text -> SingleValueText.number(text, 2)),
+            hasSize(2),
+            SingleValueText::printNumber,
+            text -> SingleValueText.parseNumber(text, 2)),
     BYTE(
             "ByteType",
             ValueComparators.SIGNED,
-            sized(1),
-            SingleValueText::number,
-            text -> SingleValueText.number(text, 1)),
-    INTEGER("IntegerType", ValueComparators.BY_VARINT, any -> true, SingleValueText::integer, SingleValueText::integer),
+            hasSize(1),
+            SingleValueText::printNumber,
+            text -> SingleValueText.parseNumber(text, 1)),
+    INTEGER(
+            "IntegerType",
+            ValueComparators.BY_VARINT,
+            any -> true,
+            SingleValueText::printInteger,
+            SingleValueText::parseInteger),
     DECIMAL(
             "DecimalType",
             ValueComparators.BY_DECIMAL,
             value -> value.size() != 4,
-            SingleValueText::decimal,
-            SingleValueText::decimal),
+            SingleValueText::printDecimal,
+            SingleValueText::parseDecimal),
     FLOAT(
             "FloatType",
             ValueComparators.BY_FLOAT,
-            sized(4),
-            SingleValueText::floating,
-            text -> SingleValueText.floating(text, 4)),
+            hasSize(4),
+            SingleValueText::printFloating,
+            text -> SingleValueText.parseFloating(text, 4)),
     DOUBLE(
             "DoubleType",
             ValueComparators.BY_DOUBLE,
-            sized(8),
-            SingleValueText::floating,
-            text -> SingleValueText.floating(text, 8)),
-    BOOLEAN("BooleanType", ValueComparators.BY_BOOLEAN, sized(1), SingleValueText::bool, SingleValueText::bool),
+            hasSize(8),
+            SingleValueText::printFloating,
+            text -> SingleValueText.parseFloating(text, 8)),
+    BOOLEAN(
+            "BooleanType",
+            ValueComparators.BY_BOOLEAN,
+            hasSize(1),
+            SingleValueText::printBoolean,
+            SingleValueText::parseBoolean),
     TIMESTAMP(
-            "TimestampType", ValueComparators.SIGNED, sized(8), SingleValueText::timestamp, SingleValueText::timestamp),
-    DATE("SimpleDateType", ValueComparators.UNSIGNED, sized(4), SingleValueText::date, SingleValueText::date),
-    TIME("TimeType", ValueComparators.UNSIGNED, sized(8), SingleValueText::time, SingleValueText::time),
+            "TimestampType",
+            ValueComparators.SIGNED,
+            hasSize(8),
+            SingleValueText::printTimestamp,
+            SingleValueText::parseTimestamp),
+    DATE(
+            "SimpleDateType",
+            ValueComparators.UNSIGNED,
+            hasSize(4),
+            SingleValueText::printDate,
+            SingleValueText::parseDate),
+    TIME("TimeType", ValueComparators.UNSIGNED, hasSize(8), SingleValueText::printTime, SingleValueText::parseTime),
     LEXICAL_UUID(
             "LexicalUUIDType",
             ValueComparators.BY_LEXICAL_UUID,
-            sized(16),
-            SingleValueText::uuid,
-            SingleValueText::uuid),
+            hasSize(16),
+            SingleValueText::printUuid,
+            SingleValueText::parseUuid),
     TIME_UUID(
             "TimeUUIDType",
             ValueComparators.BY_TIME,
             SingleValueType::isTimeUuid,
-            SingleValueText::uuid,
-            SingleValueText::uuid),
-    UUID("UUIDType", ValueComparators.BY_VERSION, sized(16), SingleValueText::uuid, SingleValueText::uuid),
+            SingleValueText::printUuid,
+            SingleValueText::parseUuid),
+    UUID("UUIDType", ValueComparators.BY_VERSION, hasSize(16), SingleValueText::printUuid, SingleValueText::parseUuid),
     INET(
             "InetAddressType",
             ValueComparators.UNSIGNED,
-            sized(4).or(sized(16)),
-            SingleValueText::address,
-            SingleValueText::address),
+            hasSize(4).or(hasSize(16)),
+            SingleValueText::printAddress,
+            SingleValueText::parseAddress),
     DURATION("DurationType", ValueComparators.UNSIGNED, any -> true, Bytes::toHex, Bytes::hex);
 
     private final String className;
     private final Comparator<Bytes> order;
+
+    /** Whether values sort as unsigned bytes, so that embedded values can be compared without a copy. */
     private final boolean isUnsigned;
+
     private final Predicate<Bytes> isValid;
-    private final Function<Bytes, String> print;
-    private final Function<String, Bytes> read;
+    private final Function<Bytes, String> printer;
+    private final Function<String, Bytes> parser;
 
     SingleValueType(
             String className,
             Comparator<Bytes> order,
             Predicate<Bytes> isValid,
-            Function<Bytes, String> print,
-            Function<String, Bytes> read) {
+            Function<Bytes, String> printer,
+            Function<String, Bytes> parser) {
         this.className = className;
         this.order = order;
         this.isUnsigned = order.equals(ValueComparators.UNSIGNED);
         this.isValid = isValid;
-        this.print = print;
-        this.read = read;
+        this.printer = printer;
+        this.parser = parser;
     }
 
-    private static Predicate<Bytes> sized(int size) {
+    private static Predicate<Bytes> hasSize(int size) {
         return value -> value.size() == size || value.isEmpty();
     }
 
     private static boolean isTimeUuid(Bytes value) {
-        return value.isEmpty() || (value.size() == 16 && (value.at(6) & 0xF0) == 0x10);
+        return value.isEmpty() || (value.size() == 16 && ValueComparators.uuidVersion(value) == 1);
     }
 
     static Optional<ComparatorType> ofClass(String simpleName) {
@@ -141,13 +163,13 @@ enum SingleValueType implements ComparatorType {
 
     @Override
     public String print(Bytes value) {
-        return value.isEmpty() ? "" : print.apply(value);
+        return value.isEmpty() ? "" : printer.apply(value);
     }
 
     @Override
     public Bytes parse(String text) {
         try {
-            var value = text.isEmpty() ? Bytes.EMPTY : read.apply(text);
+            var value = text.isEmpty() ? Bytes.EMPTY : parser.apply(text);
             validate(value);
             return value;
         } catch (IllegalArgumentException e) {

@@ -19,7 +19,7 @@ public record Slice(Position from, Position to) {
      * @throws IllegalArgumentException if a bound is at a row rather than before or after it
      */
     public Slice {
-        if (from.side() == 0 || to.side() == 0) {
+        if (from.isAtRow() || to.isAtRow()) {
             throw new IllegalArgumentException("the bounds of a slice must be positions between rows");
         }
     }
@@ -48,6 +48,11 @@ public record Slice(Position from, Position to) {
             }
         }
         return remaining;
+    }
+
+    /** Returns whether the slice starts just before a clustering and ends just after the same clustering. */
+    boolean isSingleRow() {
+        return from.side() == -1 && to.side() == 1 && from.clustering().equals(to.clustering());
     }
 
     boolean contains(Row row, ComparatorType order) {

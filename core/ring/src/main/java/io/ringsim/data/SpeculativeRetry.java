@@ -2,6 +2,8 @@ package io.ringsim.data;
 
 import java.math.BigDecimal;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.DoubleFunction;
@@ -9,14 +11,14 @@ import java.util.regex.Pattern;
 
 /**
  * The table option {@code speculative_retry}: how long a read waits for the replicas that it chose before it asks one
- * more. Immutable. [service/reads/SpeculativeRetryPolicy]
+ * more. Immutable. Follows Cassandra's {@code SpeculativeRetryPolicy}.
  */
 public final class SpeculativeRetry {
     /** Never asks another replica. Also spelled {@code NONE}. */
-    public static final SpeculativeRetry NEVER = new SpeculativeRetry(Kind.NEVER, 0, 0);
+    public static final SpeculativeRetry NEVER = new SpeculativeRetry(Kind.NEVER, /* percentile= */ 0, /* millis= */ 0);
 
     /** Cassandra's default, {@code 99p}. */
-    public static final SpeculativeRetry DEFAULT = new SpeculativeRetry(Kind.PERCENTILE, 99, 0);
+    public static final SpeculativeRetry DEFAULT = new SpeculativeRetry(Kind.PERCENTILE, 99, /* millis= */ 0);
 
     private static final Pattern SINGLE = Pattern.compile("(?i)(\\d+(?:\\.\\d*)?|\\.\\d+)(ms|p|percentile)");
     private static final Pattern HYBRID = Pattern.compile("(?i)(min|max)\\(([\\w.]+)\\s*,\\s*([\\w.]+)\\)");
@@ -31,7 +33,10 @@ public final class SpeculativeRetry {
     }
 
     private final Kind kind;
+    /** The latency percentile of PERCENTILE, MIN and MAX; otherwise 0. */
     private final double percentile;
+
+    /** The fixed delay of FIXED, MIN and MAX; otherwise 0. */
     private final int millis;
 
     private SpeculativeRetry(Kind kind, double percentile, int millis) {
@@ -47,39 +52,46 @@ public final class SpeculativeRetry {
      */
     public static SpeculativeRetry parse(String text) {
         if (text.matches("(?i)none|never|always")) {
-            return text.equalsIgnoreCase("always") ? new SpeculativeRetry(Kind.ALWAYS, 0, 0) : NEVER;
+            return text.equalsIgnoreCase("always")
+                    ? new SpeculativeRetry(Kind.ALWAYS, /* percentile= */ 0, /* millis= */ 0)
+                    : NEVER;
         }
-        var invalid = "Invalid value " + text + " for option 'speculative_retry'";
+        var invalidMessage = "Invalid value " + text + " for option 'speculative_retry'";
         var hybrid = HYBRID.matcher(text);
         if (!hybrid.matches()) {
+            // A well-formed single value is only rejected if it is a percentile that is out of range.
             var message = SINGLE.matcher(text).matches()
                     ? "Invalid value " + text
                             + " for PERCENTILE option 'speculative_retry': must be between (0.0 and 100.0)"
-                    : invalid;
-            return single(text).orElseThrow(() -> new IllegalArgumentException(message));
+                    : invalidMessage;
+            return parseSingle(text).orElseThrow(() -> new IllegalArgumentException(message));
         }
-        var first = single(hybrid.group(2)).orElseThrow(() -> new IllegalArgumentException(invalid));
-        var second = single(hybrid.group(3)).orElseThrow(() -> new IllegalArgumentException(invalid));
+        var first = parseSingle(hybrid.group(2)).orElseThrow(() -> new IllegalArgumentException(invalidMessage));
+        var second = parseSingle(hybrid.group(3)).orElseThrow(() -> new IllegalArgumentException(invalidMessage));
         if (first.kind == second.kind) {
-            throw new IllegalArgumentException(invalid
+            throw new IllegalArgumentException(invalidMessage
                     + ": MIN()/MAX() arguments should be of different types, but both are of type " + first.kind);
         }
+        // One argument has the percentile and the other has the delay. The unused field of each is 0.
         return new SpeculativeRetry(
                 Kind.valueOf(hybrid.group(1).toUpperCase(Locale.ROOT)),
                 Math.max(first.percentile, second.percentile),
                 Math.max(first.millis, second.millis));
     }
 
-    private static Optional<SpeculativeRetry> single(String text) {
+    private static Optional<SpeculativeRetry> parseSingle(String text) {
         var parts = SINGLE.matcher(text);
         if (!parts.matches()) {
             return Optional.empty();
         }
         double value = Double.parseDouble(parts.group(1));
         if (parts.group(2).equalsIgnoreCase("ms")) {
-            return Optional.of(new SpeculativeRetry(Kind.FIXED, 0, (int) value));
+            return Optional.of(new SpeculativeRetry(Kind.FIXED, /* percentile= */ 0, (int) value));
         }
-        return Optional.of(new SpeculativeRetry(Kind.PERCENTILE, value, 0)).filter(any -> value > 0 && value < 100);
+        boolean isInRange = value > 0 && value < 100;
+        return isInRange
+                ? Optional.of(new SpeculativeRetry(Kind.PERCENTILE, value, /* millis= */ 0))
+                : Optional.empty();
     }
 
     /**
@@ -93,11 +105,8 @@ public final class SpeculativeRetry {
             case NEVER -> Optional.empty();
             case ALWAYS, FIXED -> Optional.of(fixed);
             case PERCENTILE -> Optional.of(latencyAt.apply(percentile));
-            case MIN, MAX -> {
-                var measured = latencyAt.apply(percentile);
-                boolean isShorter = measured.compareTo(fixed) < 0;
-                yield Optional.of(isShorter == (kind == Kind.MIN) ? measured : fixed);
-            }
+            case MIN -> Optional.of(Collections.min(List.of(fixed, latencyAt.apply(percentile))));
+            case MAX -> Optional.of(Collections.max(List.of(fixed, latencyAt.apply(percentile))));
         };
     }
 
@@ -114,12 +123,12 @@ public final class SpeculativeRetry {
     /** {@return the form that the schema stores, such as {@code MAX(99.5p,5ms)}} */
     @Override
     public String toString() {
-        var measured = BigDecimal.valueOf(percentile).stripTrailingZeros().toPlainString() + "p";
+        var percentileText = BigDecimal.valueOf(percentile).stripTrailingZeros().toPlainString() + "p";
         return switch (kind) {
             case NEVER, ALWAYS -> kind.name();
             case FIXED -> millis + "ms";
-            case PERCENTILE -> measured;
-            case MIN, MAX -> kind + "(" + measured + "," + millis + "ms)";
+            case PERCENTILE -> percentileText;
+            case MIN, MAX -> kind + "(" + percentileText + "," + millis + "ms)";
         };
     }
 }

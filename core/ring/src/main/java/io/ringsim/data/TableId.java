@@ -4,25 +4,26 @@ package io.ringsim.data;
  * The identity of a table's data: its qualified name and its incarnation. Ordered by keyspace, table name and
  * incarnation. Immutable.
  *
- * <p>A client only needs the name. The coordinator of a request replaces it with the id of the table's current
- * incarnation. Everything that is stored or sent from there on carries that id, so it never reaches a table that was
- * recreated or truncated in the meantime.
+ * <p>A client only needs the name. The coordinator of a request replaces the name with the id of the table's current
+ * incarnation. Everything that is stored or sent from then on carries that id, so the request never reaches a table
+ * that was recreated or truncated in the meantime.
  *
  * @param incarnation the incarnation, which the schema assigns
  */
 public record TableId(String keyspace, String table, Incarnation incarnation) implements Comparable<TableId> {
     /**
      * The period from a table's creation or truncation to its next truncation or drop. A later incarnation of the same
-     * name is greater. Immutable.
+     * name sorts after an earlier one. Immutable.
      *
-     * @param created the version of the schema entry that created the table; 0 for a configured table
+     * @param created the version of the schema entry that created the table; 0 for a table from the configuration
      * @param truncations the number of times that the table has been truncated
-     * @param tag a positive number from the hash of the metadata entry that began the incarnation, so that two histories
-     *     of a ring never share an id; 0 until that entry is proposed, and for {@link #INITIAL}
+     * @param tag a positive number derived from the hash of the metadata log entry that began the incarnation. It keeps
+     *     the ids distinct if the metadata log of a ring has diverged into two histories. The tag is 0 until that entry
+     *     is proposed, and for {@link #INITIAL}
      */
     public record Incarnation(int created, int truncations, int tag) implements Comparable<Incarnation> {
         /** The incarnation of a configured table that was never truncated, and of an id that is only a name. */
-        public static final Incarnation INITIAL = new Incarnation(0, 0);
+        public static final Incarnation INITIAL = new Incarnation(/* created= */ 0, /* truncations= */ 0);
 
         /**
          * Creates an incarnation without a tag.
@@ -31,7 +32,7 @@ public record TableId(String keyspace, String table, Incarnation incarnation) im
          * @param truncations the number of times that the table has been truncated
          */
         public Incarnation(int created, int truncations) {
-            this(created, truncations, 0);
+            this(created, truncations, /* tag= */ 0);
         }
 
         @Override
@@ -63,13 +64,13 @@ public record TableId(String keyspace, String table, Incarnation incarnation) im
     }
 
     /** {@return the id of another incarnation of the same name} */
-    public TableId with(Incarnation other) {
+    public TableId withIncarnation(Incarnation other) {
         return new TableId(keyspace, table, other);
     }
 
     /** {@return the id that has only the name of this table} */
-    public TableId named() {
-        return with(Incarnation.INITIAL);
+    public TableId withoutIncarnation() {
+        return withIncarnation(Incarnation.INITIAL);
     }
 
     /** {@return whether the incarnation is {@link Incarnation#INITIAL}} */

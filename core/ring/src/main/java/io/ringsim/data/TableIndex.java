@@ -19,7 +19,10 @@ import java.util.function.LongConsumer;
  * @param types the type of the indexed values; for {@link Source#ENTRY}, the key type and the value type
  */
 public record TableIndex(String name, Source source, Bytes column, int position, List<ComparatorType> types) {
+    /** The factor with which several hashes are combined into one: 2^64 divided by the golden ratio. */
     private static final long MULTIPLIER = 0x9E37_79B9_7F4A_7C15L;
+
+    private static final long MERSENNE_PRIME = (1L << 61) - 1;
 
     /** The part of the data that an index covers. */
     public enum Source {
@@ -60,19 +63,22 @@ public record TableIndex(String name, Source source, Bytes column, int position,
      * @param row a row of the partition, or its static row
      * @param terms the consumer, which may receive a term more than once
      */
-    public void termsOf(Key key, Row row, LongConsumer terms) {
+    public void forEachTerm(Key key, Row row, LongConsumer terms) {
         if (source == Source.PARTITION_KEY || source == Source.CLUSTERING) {
             var components = CompositeType.split(source == Source.CLUSTERING ? row.clustering() : key.bytes());
-            if (position < components.size() && row.isLive(Long.MIN_VALUE)) {
+            // At the earliest possible time nothing has expired, so only tombstones make the row dead.
+            if (position < components.size() && row.isLive(/* nowSeconds= */ Long.MIN_VALUE)) {
                 terms.accept(term(List.of(components.get(position))));
             }
             return;
         }
         for (var cell : row.cells(column)) {
             // A dropped column of the same name may have left cells of another shape.
-            if (!cell.isTombstone() && (source == Source.VALUE || cell.isElement())) {
-                terms.accept(
-                        term(source == Source.VALUE ? List.of(cell.value()) : List.of(cell.element(), cell.value())));
+            boolean hasIndexedShape = source == Source.VALUE || cell.isElement();
+            if (!cell.isTombstone() && hasIndexedShape) {
+                // An index on the path has one type, so its term ignores the second value.
+                var values = source == Source.VALUE ? List.of(cell.value()) : List.of(cell.element(), cell.value());
+                terms.accept(term(values));
             }
         }
     }
@@ -91,7 +97,10 @@ public record TableIndex(String name, Source source, Bytes column, int position,
         }
     }
 
-    /** Ignores null fields, and fields that were added to a user-defined type after the index was defined. */
+    /**
+     * Hashes the elements of a frozen collection or tuple. Ignores null fields, and fields that were added to a
+     * user-defined type after the index was defined.
+     */
     private static long hashElements(FrozenType type, Bytes value) {
         var elements = type.elements(value);
         int count = type.kind() == FrozenType.Kind.TUPLE
@@ -113,19 +122,22 @@ public record TableIndex(String name, Source source, Bytes column, int position,
             return hash(value);
         }
         return switch (single) {
-            case INTEGER -> hash(ValueComparators.integer(value));
+            case INTEGER -> hash(ValueComparators.decodeVarint(value));
             case DECIMAL -> value.size() <= Integer.BYTES ? hash(value) : hashDecimal(value);
             case BOOLEAN -> value.at(0) == 0 ? 0 : 1;
-            case FLOAT -> Float.floatToIntBits(Float.intBitsToFloat((int) ValueComparators.number(value)));
-            case DOUBLE -> Double.doubleToLongBits(Double.longBitsToDouble(ValueComparators.number(value)));
+            case FLOAT -> Float.floatToIntBits(Float.intBitsToFloat((int) ValueComparators.decodeLong(value)));
+            case DOUBLE -> Double.doubleToLongBits(Double.longBitsToDouble(ValueComparators.decodeLong(value)));
             default -> hash(value);
         };
     }
 
-    /** Hashes the value modulo a prime, which ignores trailing zeros and takes linear time for any scale. */
+    /**
+     * Returns the numeric value of a decimal modulo a prime. The result does not depend on trailing zeros, so 1.0 and
+     * 1.00 have the same hash, and a huge scale does not make it expensive to compute.
+     */
     private static long hashDecimal(Bytes value) {
-        var decimal = ValueComparators.decimal(value);
-        var prime = BigInteger.valueOf((1L << 61) - 1);
+        var decimal = ValueComparators.decodeDecimal(value);
+        var prime = BigInteger.valueOf(MERSENNE_PRIME);
         var power = BigInteger.TEN.modPow(BigInteger.valueOf(-(long) decimal.scale()), prime);
         return decimal.unscaledValue().multiply(power).mod(prime).longValue();
     }

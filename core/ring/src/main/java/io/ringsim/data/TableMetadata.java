@@ -54,17 +54,17 @@ public record TableMetadata(
      * @param subcomparator the order of subcolumns
      */
     public static TableMetadata superFamily(TableId id, ComparatorType comparator, ComparatorType subcomparator) {
-        var both = new CompositeType(List.of(comparator, subcomparator));
-        return new TableMetadata(id, both, Optional.of(subcomparator), List.of(), TableOptions.defaults());
+        var composite = new CompositeType(List.of(comparator, subcomparator));
+        return new TableMetadata(id, composite, Optional.of(subcomparator), List.of(), TableOptions.defaults());
     }
 
     /** {@return a copy with the given options} */
-    public TableMetadata with(TableOptions changed) {
-        return new TableMetadata(id, comparator, subcomparator, indexed, changed);
+    public TableMetadata withOptions(TableOptions newOptions) {
+        return new TableMetadata(id, comparator, subcomparator, indexed, newOptions);
     }
 
     /** {@return a copy with exactly the given secondary indexes} */
-    public TableMetadata indexing(List<TableIndex> indexes) {
+    public TableMetadata withIndexes(List<TableIndex> indexes) {
         return new TableMetadata(id, comparator, subcomparator, indexes, options);
     }
 

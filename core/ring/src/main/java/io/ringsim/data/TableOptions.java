@@ -46,7 +46,9 @@ public record TableOptions(
             throw new IllegalArgumentException(
                     "bloom_filter_fp_chance must be above 0 and at most 1, not " + bloomFilterChance);
         }
-        if (gcGrace.isNegative() || defaultTtl < 0 || columnIndexSize < 1 || keysCached < 0 || rowsCached < 0) {
+        boolean hasNegativeTime = gcGrace.isNegative() || defaultTtl < 0;
+        boolean hasNegativeCacheSize = keysCached < 0 || rowsCached < 0;
+        if (hasNegativeTime || hasNegativeCacheSize || columnIndexSize < 1) {
             throw new IllegalArgumentException(
                     "gc_grace_seconds, default_time_to_live and cache sizes must not be negative,"
                             + " and column_index_size must be positive");
@@ -58,17 +60,32 @@ public record TableOptions(
      * KiB chunks, a false-positive rate of 1%, a column index size of 64 KiB, 200,000 cached keys and no row cache.
      */
     public static TableOptions defaults() {
-        return new TableOptions(Duration.ofDays(10), 0, Compression.LZ4, 16 << 10, 0.01, 64 << 10, 200_000, 0);
+        return new TableOptions(
+                Duration.ofDays(10),
+                /* defaultTtl= */ 0,
+                Compression.LZ4,
+                /* chunkLength= */ 16 << 10,
+                /* bloomFilterChance= */ 0.01,
+                /* columnIndexSize= */ 64 << 10,
+                /* keysCached= */ 200_000,
+                /* rowsCached= */ 0);
     }
 
     /**
      * {@return a copy with the given tombstone grace period}
      *
-     * @param time the grace period; not negative
+     * @param newGcGrace the grace period; not negative
      */
-    public TableOptions withGcGrace(Duration time) {
+    public TableOptions withGcGrace(Duration newGcGrace) {
         return new TableOptions(
-                time, defaultTtl, compression, chunkLength, bloomFilterChance, columnIndexSize, keysCached, rowsCached);
+                newGcGrace,
+                defaultTtl,
+                compression,
+                chunkLength,
+                bloomFilterChance,
+                columnIndexSize,
+                keysCached,
+                rowsCached);
     }
 
     /**
@@ -76,19 +93,19 @@ public record TableOptions(
      *
      * @param length the chunk size in bytes; a power of two, at least 1024
      */
-    public TableOptions withCompression(Compression changed, int length) {
+    public TableOptions withCompression(Compression algorithm, int length) {
         return new TableOptions(
-                gcGrace, defaultTtl, changed, length, bloomFilterChance, columnIndexSize, keysCached, rowsCached);
+                gcGrace, defaultTtl, algorithm, length, bloomFilterChance, columnIndexSize, keysCached, rowsCached);
     }
 
     /**
      * {@return a copy with the given column index size}
      *
-     * @param changed the bytes of partition data per index entry; positive
+     * @param bytes the bytes of partition data per index entry; positive
      */
-    public TableOptions withColumnIndexSize(int changed) {
+    public TableOptions withColumnIndexSize(int bytes) {
         return new TableOptions(
-                gcGrace, defaultTtl, compression, chunkLength, bloomFilterChance, changed, keysCached, rowsCached);
+                gcGrace, defaultTtl, compression, chunkLength, bloomFilterChance, bytes, keysCached, rowsCached);
     }
 
     /**

@@ -1,7 +1,6 @@
 package io.ringsim.data;
 
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 
 /**
@@ -14,8 +13,9 @@ public record TypeClassName(String name, List<String> parameters) {
     public static final String PACKAGE = "org.apache.cassandra.db.marshal.";
 
     /**
-     * The maximum nesting of a comparator's name. An SSTable stores the name, so the limit must admit every schema that
-     * hosts can exchange: 64 levels, of which a frozen type needs two pairs of parentheses each.
+     * The maximum nesting of parentheses in a comparator's name. An SSTable stores the name, so the limit must admit
+     * every schema that hosts can exchange. Such a schema nests types up to 64 levels deep, and a frozen type needs two
+     * pairs of parentheses per level, as in {@code FrozenType(ListType(...))}.
      */
     static final int COMPARATOR_DEPTH_MAX = 2 * 64;
 
@@ -30,17 +30,20 @@ public record TypeClassName(String name, List<String> parameters) {
      * @throws IllegalArgumentException if the parentheses are unbalanced or nested too deeply
      */
     public static TypeClassName parse(String text, int depthMax) {
-        var type = text.strip().startsWith(PACKAGE) ? text.strip().substring(PACKAGE.length()) : text.strip();
-        int open = type.indexOf('(');
-        return open < 0
+        var stripped = text.strip();
+        var type = stripped.startsWith(PACKAGE) ? stripped.substring(PACKAGE.length()) : stripped;
+        int parenthesisIndex = type.indexOf('(');
+        return parenthesisIndex < 0
                 ? new TypeClassName(type, List.of())
-                : new TypeClassName(type.substring(0, open).strip(), parameters(type, open, depthMax));
+                : new TypeClassName(
+                        type.substring(0, parenthesisIndex).strip(), splitParameters(type, parenthesisIndex, depthMax));
     }
 
-    private static List<String> parameters(String type, int open, int depthMax) {
+    private static List<String> splitParameters(String type, int parenthesisIndex, int depthMax) {
         var parameters = new ArrayList<String>();
+        // The depth is 0 between the outermost parentheses, and negative once they have been closed.
         int depth = 0;
-        int start = open + 1;
+        int start = parenthesisIndex + 1;
         for (int i = start; i < type.length(); i++) {
             char next = type.charAt(i);
             if (depth == 0 && (next == ',' || next == ')')) {
@@ -67,7 +70,7 @@ public record TypeClassName(String name, List<String> parameters) {
 
     /** Returns the comparator with this name, or throws {@link IllegalArgumentException} if there is none. */
     ComparatorType comparator() {
-        var types = parameters.stream().map(ComparatorType::named).toList();
+        var types = parameters.stream().map(ComparatorType::forClassName).toList();
         if (name.equals("CompositeType")) {
             return new CompositeType(types);
         } else if (types.size() == 1 && name.equals("ReversedType")) {
@@ -75,11 +78,13 @@ public record TypeClassName(String name, List<String> parameters) {
         } else if (types.size() == 1 && name.equals("FrozenType")) {
             return types.get(0);
         }
-        return Arrays.stream(FrozenType.Kind.values())
-                .filter(kind -> kind.className().equals(name))
-                .findFirst()
-                .<ComparatorType>map(kind -> new FrozenType(kind, types))
-                .or(() -> SingleValueType.ofClass(name).filter(single -> types.isEmpty()))
+        for (var kind : FrozenType.Kind.values()) {
+            if (kind.className().equals(name)) {
+                return new FrozenType(kind, types);
+            }
+        }
+        return SingleValueType.ofClass(name)
+                .filter(any -> types.isEmpty())
                 .orElseThrow(() -> new IllegalArgumentException("unknown comparator " + name
                         + (types.isEmpty() ? "" : " with parameters") + "; expected one of "
                         + String.join(", ", SingleValueType.names())));

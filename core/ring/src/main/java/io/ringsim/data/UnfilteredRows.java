@@ -45,9 +45,9 @@ public final class UnfilteredRows implements Iterator<Unfiltered> {
     }
 
     /**
-     * Returns the static row, which is empty if the partition has no static data.
+     * Returns the static row, which is empty if the partition has no static data. Loads its cells on first use.
      *
-     * @throws LazyRow.TooLarge if it does not fit on the heap
+     * @throws LazyRow.TooLarge if the row does not fit on the heap
      */
     public Row staticRow() {
         var loaded = staticRow instanceof Row row ? row : LazyRow.load(staticRow, key);
@@ -55,7 +55,10 @@ public final class UnfilteredRows implements Iterator<Unfiltered> {
         return loaded;
     }
 
-    /** Returns the static row, whatever its size. */
+    /**
+     * Returns the static row like {@link #staticRow()}, but returns a row that may not fit on the heap as a {@link
+     * LazyRow} instead of failing.
+     */
     public RowData staticRowData() {
         staticRow = LazyRow.loadIfSmall(staticRow);
         return staticRow;
@@ -82,7 +85,10 @@ public final class UnfilteredRows implements Iterator<Unfiltered> {
         return next instanceof LazyRow row ? LazyRow.load(row, key) : next;
     }
 
-    /** Returns the next row or marker, whatever its size. A row that may not fit on the heap is a {@link LazyRow}. */
+    /**
+     * Returns the next row or marker like {@link #next()}, but returns a row that may not fit on the heap as a {@link
+     * LazyRow} instead of failing.
+     */
     public Unfiltered nextData() {
         var next = content.next();
         return next instanceof LazyRow row ? LazyRow.loadIfSmall(row) : next;
@@ -113,30 +119,30 @@ public final class UnfilteredRows implements Iterator<Unfiltered> {
         return new UnfilteredRows(
                 first.key,
                 deletion,
-                staticRow.without(deletion),
+                staticRow.dropShadowedBy(deletion),
                 first.reversed,
                 new Merge(sources, table, deletion, first.reversed));
     }
 
     /** Returns an iterator in which expired cells become tombstones and purgeable tombstones are dropped. */
     public UnfilteredRows purge(Purge purge) {
-        var retained = purge.shouldPurge(deletion) ? Deletion.LIVE : deletion;
-        return new UnfilteredRows(key, retained, staticRow.purge(purge), reversed, new Purged(this, purge));
+        return new UnfilteredRows(
+                key, purge.apply(deletion), staticRow.purge(purge), reversed, new Purged(this, purge));
     }
 
     /** Returns an iterator without the rows whose clustering fails a test. Those rows are not loaded. */
-    UnfilteredRows only(Predicate<Bytes> isWanted) {
+    UnfilteredRows filterRows(Predicate<Bytes> isWanted) {
         return new UnfilteredRows(key, deletion, staticRow, reversed, new LookAhead() {
             @Override
-            boolean advance() {
+            @Nullable
+            Unfiltered computeNext() {
                 while (content.hasNext()) {
                     var next = content.next();
                     if (!(next instanceof RowData row) || isWanted.test(row.clustering())) {
-                        offer(next);
-                        return true;
+                        return next;
                     }
                 }
-                return false;
+                return null;
             }
         });
     }
@@ -152,91 +158,111 @@ public final class UnfilteredRows implements Iterator<Unfiltered> {
             private UnfilteredRows current = iterator.next();
 
             @Override
-            boolean advance() {
+            @Nullable
+            Unfiltered computeNext() {
                 while (!current.hasNext()) {
                     if (!iterator.hasNext()) {
-                        return false;
+                        return null;
                     }
                     current = iterator.next();
                 }
-                offer(current.content.next());
-                return true;
+                return current.content.next();
             }
         });
     }
 
     /** An iterator that computes its next element in {@code hasNext}. */
     abstract static class LookAhead implements Iterator<Unfiltered> {
-        private static final Unfiltered NOTHING = Row.empty(Bytes.EMPTY);
+        /** The element that has been computed but not yet returned, or null if there is none. */
+        private @Nullable Unfiltered pending;
 
-        private Unfiltered next = NOTHING;
-
-        /** Passes the next element to {@link #offer} and returns true, or returns false at the end. */
-        abstract boolean advance();
-
-        final void offer(Unfiltered unfiltered) {
-            next = unfiltered;
-        }
+        /** Consumes input until it yields an element, and returns that element. Returns null at the end. */
+        abstract @Nullable Unfiltered computeNext();
 
         @Override
         public final boolean hasNext() {
-            return next != NOTHING || advance();
+            if (pending == null) {
+                pending = computeNext();
+            }
+            return pending != null;
         }
 
         @Override
         public final Unfiltered next() {
-            if (!hasNext()) {
+            var unfiltered = pending != null ? pending : computeNext();
+            if (unfiltered == null) {
                 throw new NoSuchElementException();
             }
-            var unfiltered = next;
-            next = NOTHING;
+            pending = null;
             return unfiltered;
         }
     }
 
+    /** The position of a merge in one of its sources. */
+    private static final class Cursor {
+        private final Iterator<? extends Unfiltered> content;
+        private Unfiltered head;
+        private boolean isExhausted;
+
+        /** The deletion of the range tombstone that this source has opened and not yet closed, or {@code LIVE}. */
+        private Deletion openDeletion = Deletion.LIVE;
+
+        private Cursor(Iterator<? extends Unfiltered> nonEmptyContent) {
+            content = nonEmptyContent;
+            head = content.next();
+        }
+
+        private void advance() {
+            if (content.hasNext()) {
+                head = content.next();
+            } else {
+                isExhausted = true;
+            }
+        }
+    }
+
+    /** A k-way merge of sorted sources. Its loops use indices, to avoid allocating an iterator for each element. */
     private static final class Merge extends LookAhead {
         private final TableMetadata table;
-        private final Deletion outer;
+        private final Deletion partitionDeletion;
         private final boolean reversed;
-        private final List<UnfilteredRows> sources;
-        private final List<Unfiltered> heads;
-        private final List<Deletion> open;
-        private Deletion active = Deletion.LIVE;
+        private final List<Cursor> cursors = new ArrayList<>();
 
-        private Merge(List<UnfilteredRows> sources, TableMetadata table, Deletion outer, boolean reversed) {
+        /**
+         * The deletion of the range tombstone that the merged output has opened and not yet closed, or {@code LIVE}.
+         */
+        private Deletion activeDeletion = Deletion.LIVE;
+
+        private Merge(List<UnfilteredRows> sources, TableMetadata table, Deletion partitionDeletion, boolean reversed) {
             this.table = table;
-            this.outer = outer;
+            this.partitionDeletion = partitionDeletion;
             this.reversed = reversed;
-            this.sources = new ArrayList<>();
-            this.heads = new ArrayList<>();
-            this.open = new ArrayList<>();
             for (var source : sources) {
                 if (source.hasNext()) {
-                    this.sources.add(source);
-                    heads.add(source.content.next());
-                    open.add(Deletion.LIVE);
+                    cursors.add(new Cursor(source.content));
                 }
             }
         }
 
         @Override
-        boolean advance() {
-            while (!heads.isEmpty()) {
-                var position = lowest();
-                var merged = position.side() == 0 ? mergeRows(position) : mergeMarkers(position);
+        @Nullable
+        Unfiltered computeNext() {
+            while (!cursors.isEmpty()) {
+                var position = lowestPosition();
+                var merged = position.isAtRow() ? mergeRows(position) : mergeMarkers(position);
                 if (merged != null) {
-                    offer(merged);
-                    return true;
+                    return merged;
                 }
             }
-            return false;
+            return null;
         }
 
-        private Position lowest() {
-            var lowest = heads.get(0).position();
-            for (int i = 1; i < heads.size(); i++) {
-                if (compare(heads.get(i).position(), lowest) < 0) {
-                    lowest = heads.get(i).position();
+        private Position lowestPosition() {
+            var lowest = cursors.get(0).head.position();
+            for (int i = 1; i < cursors.size(); i++) {
+                var position = cursors.get(i).head.position();
+                if (compare(position, lowest) < 0) {
+                    lowest = position;
                 }
             }
             return lowest;
@@ -247,60 +273,60 @@ public final class UnfilteredRows implements Iterator<Unfiltered> {
             return reversed ? -order : order;
         }
 
+        /**
+         * Consumes the row at a position from every source that has one, and returns the merged row. Returns null if a
+         * partition or range deletion shadows all of the row.
+         */
         private @Nullable Unfiltered mergeRows(Position position) {
             RowData merged = null;
-            for (int i = 0; i < heads.size(); ) {
-                if (heads.get(i) instanceof RowData row && compare(row.position(), position) == 0) {
+            for (int i = 0; i < cursors.size(); i++) {
+                var cursor = cursors.get(i);
+                if (cursor.head instanceof RowData row && compare(row.position(), position) == 0) {
                     merged = merged == null ? row : LazyRow.merge(merged, row);
-                    i += pull(i);
-                } else {
-                    i++;
+                    cursor.advance();
                 }
             }
-            RowData left = merged == null ? Row.empty(Bytes.EMPTY) : merged.without(outer.max(active));
-            return left.isEmpty() ? null : left;
-        }
+            cursors.removeIf(cursor -> cursor.isExhausted);
 
-        private @Nullable Unfiltered mergeMarkers(Position position) {
-            for (int i = 0; i < heads.size(); ) {
-                if (heads.get(i) instanceof RangeTombstoneMarker marker && compare(marker.position(), position) == 0) {
-                    open.set(i, reversed ? marker.before() : marker.after());
-                    i += pull(i);
-                } else {
-                    i++;
-                }
-            }
-            var next = Deletion.LIVE;
-            for (var deletion : open) {
-                next = next.max(deletion);
-            }
-            next = next.supersedes(outer) ? next : Deletion.LIVE;
-            if (next.equals(active)) {
-                return null;
-            }
-            var marker = reversed
-                    ? new RangeTombstoneMarker(position, next, active)
-                    : new RangeTombstoneMarker(position, active, next);
-            active = next;
-            return marker;
+            RowData surviving = merged == null
+                    ? Row.empty(Bytes.EMPTY)
+                    : merged.dropShadowedBy(partitionDeletion.max(activeDeletion));
+            return surviving.isEmpty() ? null : surviving;
         }
 
         /**
-         * Advances source {@code i}. Returns the increment for the caller's index: 1, or 0 if the source was exhausted
-         * and removed.
+         * Consumes the marker at a position from every source that has one, and returns the marker for the merged
+         * output. Returns null if the newest open range deletion does not change at this position.
          */
-        private int pull(int i) {
-            if (sources.get(i).hasNext()) {
-                heads.set(i, sources.get(i).content.next());
-                return 1;
+        private @Nullable Unfiltered mergeMarkers(Position position) {
+            for (int i = 0; i < cursors.size(); i++) {
+                var cursor = cursors.get(i);
+                if (cursor.head instanceof RangeTombstoneMarker marker && compare(marker.position(), position) == 0) {
+                    cursor.openDeletion = reversed ? marker.before() : marker.after();
+                    cursor.advance();
+                }
             }
-            sources.remove(i);
-            heads.remove(i);
-            open.remove(i);
-            return 0;
+            cursors.removeIf(cursor -> cursor.isExhausted);
+
+            var nextDeletion = Deletion.LIVE;
+            for (var cursor : cursors) {
+                nextDeletion = nextDeletion.max(cursor.openDeletion);
+            }
+            if (!nextDeletion.supersedes(partitionDeletion)) {
+                nextDeletion = Deletion.LIVE;
+            }
+            if (nextDeletion.equals(activeDeletion)) {
+                return null;
+            }
+            var marker = reversed
+                    ? new RangeTombstoneMarker(position, nextDeletion, activeDeletion)
+                    : new RangeTombstoneMarker(position, activeDeletion, nextDeletion);
+            activeDeletion = nextDeletion;
+            return marker;
         }
     }
 
+    /** Purges each element of a source, and skips the elements of which nothing remains. */
     private static final class Purged extends LookAhead {
         private final UnfilteredRows source;
         private final Purge purge;
@@ -311,29 +337,24 @@ public final class UnfilteredRows implements Iterator<Unfiltered> {
         }
 
         @Override
-        boolean advance() {
+        @Nullable
+        Unfiltered computeNext() {
             while (source.hasNext()) {
                 var next = source.nextData();
                 if (next instanceof RowData row) {
-                    var left = row.purge(purge);
-                    if (!left.isEmpty()) {
-                        offer(left);
-                        return true;
+                    var purged = row.purge(purge);
+                    if (!purged.isEmpty()) {
+                        return purged;
                     }
                 } else if (next instanceof RangeTombstoneMarker marker) {
-                    var before = retained(marker.before());
-                    var after = retained(marker.after());
+                    var before = purge.apply(marker.before());
+                    var after = purge.apply(marker.after());
                     if (!before.equals(after)) {
-                        offer(new RangeTombstoneMarker(marker.position(), before, after));
-                        return true;
+                        return new RangeTombstoneMarker(marker.position(), before, after);
                     }
                 }
             }
-            return false;
-        }
-
-        private Deletion retained(Deletion deletion) {
-            return purge.shouldPurge(deletion) ? Deletion.LIVE : deletion;
+            return null;
         }
     }
 }

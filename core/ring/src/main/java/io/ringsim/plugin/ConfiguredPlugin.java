@@ -20,17 +20,17 @@ public final class ConfiguredPlugin<T extends Plugin> implements Supplier<T> {
     private final PluginKind<T> kind;
     private final InstalledPlugin plugin;
     private final SortedMap<String, String> options;
-    private final Function<String, Duration> durations;
+    private final Function<String, Duration> durationParser;
 
     ConfiguredPlugin(
             PluginKind<T> kind,
             InstalledPlugin plugin,
             SortedMap<String, String> options,
-            Function<String, Duration> durations) {
+            Function<String, Duration> durationParser) {
         this.kind = kind;
         this.plugin = plugin;
         this.options = Collections.unmodifiableSortedMap(new TreeMap<>(options));
-        this.durations = durations;
+        this.durationParser = durationParser;
     }
 
     public String name() {
@@ -41,27 +41,33 @@ public final class ConfiguredPlugin<T extends Plugin> implements Supplier<T> {
         return options;
     }
 
-    /** Returns a new instance. A method that throws or returns null ends in a {@link PluginException}. */
+    /**
+     * Returns a new, configured instance. If a method of the plug-in throws an exception or returns null, the caller of
+     * that method gets a {@link PluginException}.
+     */
     @Override
     public T get() {
-        var instance = guarded();
-        instance.configure(new PluginOptions(options, durations));
+        var instance = newGuardedInstance();
+        instance.configure(new PluginOptions(options, durationParser));
         return instance;
     }
 
+    /**
+     * Checks the options by configuring a temporary instance.
+     *
+     * @throws InvalidPluginOptionsException if the plug-in rejects an option, does not read one, or fails
+     */
     void validate() {
-        var pluginOptions = new PluginOptions(options, durations);
+        var pluginOptions = new PluginOptions(options, durationParser);
         var errors = new TreeMap<String, String>();
         try {
-            guarded().configure(pluginOptions);
+            newGuardedInstance().configure(pluginOptions);
             pluginOptions.rejectUnknown();
         } catch (PluginException failure) {
-            if (pluginOptions.errors().isEmpty()) { // otherwise the fallback of an invalid option is the likely cause
-                errors.put(
-                        "",
-                        failure.getCause() instanceof IllegalArgumentException rejection
-                                ? this + ": " + rejection.getMessage()
-                                : String.valueOf(failure.getMessage()));
+            // If an option was invalid, the plug-in probably failed on its fallback value, so only the option is
+            // reported. The empty key stands for the plug-in as a whole.
+            if (pluginOptions.errors().isEmpty()) {
+                errors.put("", describeFailure(failure));
             }
         }
         pluginOptions.errors().forEach((key, problem) -> errors.put(key, key + " of " + this + ": " + problem));
@@ -70,7 +76,14 @@ public final class ConfiguredPlugin<T extends Plugin> implements Supplier<T> {
         }
     }
 
-    private T guarded() {
+    private String describeFailure(PluginException failure) {
+        return failure.getCause() instanceof IllegalArgumentException rejection
+                ? this + ": " + rejection.getMessage()
+                : String.valueOf(failure.getMessage());
+    }
+
+    /** Creates an instance behind a proxy that turns its exceptions and null results into {@link PluginException}s. */
+    private T newGuardedInstance() {
         var target = plugin.factory().get();
         var type = kind.type();
         return type.cast(Proxy.newProxyInstance(
@@ -91,8 +104,8 @@ public final class ConfiguredPlugin<T extends Plugin> implements Supplier<T> {
             }
             return result;
         } catch (InvocationTargetException thrown) {
-            if (thrown.getTargetException() instanceof OutOfMemoryError exhausted) {
-                throw exhausted;
+            if (thrown.getTargetException() instanceof OutOfMemoryError outOfMemory) {
+                throw outOfMemory;
             }
             throw PluginException.thrownBy(toString(), plugin.type(), thrown.getTargetException());
         }

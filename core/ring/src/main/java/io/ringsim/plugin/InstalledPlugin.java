@@ -15,8 +15,11 @@ public record InstalledPlugin(String name, Class<?> type, Supplier<? extends Plu
     /** The resource that lists the plug-ins of a jar. */
     public static final String SERVICE_FILE = "META-INF/services/" + Plugin.class.getName();
 
-    /** The values are soft, because their classes refer to the key. */
-    private static final Map<ClassLoader, SoftReference<List<InstalledPlugin>>> FOUND = new WeakHashMap<>();
+    /**
+     * The plug-ins of each class loader. The lists are held by soft references, because the plug-in classes refer to
+     * their loader, and a strong reference would keep the weak key from ever being collected.
+     */
+    private static final Map<ClassLoader, SoftReference<List<InstalledPlugin>>> BY_CLASS_LOADER = new WeakHashMap<>();
 
     /**
      * Returns the plug-ins that the thread's context class loader provides.
@@ -25,11 +28,11 @@ public record InstalledPlugin(String name, Class<?> type, Supplier<? extends Plu
      */
     public static synchronized List<InstalledPlugin> all() {
         var loader = Thread.currentThread().getContextClassLoader();
-        var cached = FOUND.get(loader);
+        var cached = BY_CLASS_LOADER.get(loader);
         var plugins = cached == null ? null : cached.get();
         if (plugins == null) {
             plugins = load(loader);
-            FOUND.put(loader, new SoftReference<>(plugins));
+            BY_CLASS_LOADER.put(loader, new SoftReference<>(plugins));
         }
         return plugins;
     }
@@ -39,16 +42,16 @@ public record InstalledPlugin(String name, Class<?> type, Supplier<? extends Plu
             return ServiceLoader.load(Plugin.class, loader).stream()
                     .map(provider -> new InstalledPlugin(nameOf(provider.get()), provider.type(), provider))
                     .toList();
-        } catch (ServiceConfigurationError | LinkageError broken) {
-            var problem = broken instanceof LinkageError
-                    ? broken.toString()
-                    : String.valueOf(broken.getMessage()).replace(Plugin.class.getName() + ": ", "");
+        } catch (ServiceConfigurationError | LinkageError error) {
+            var problem = error instanceof LinkageError
+                    ? error.toString()
+                    : String.valueOf(error.getMessage()).replace(Plugin.class.getName() + ": ", "");
             throw new PluginException(
                     "cannot load a plug-in: " + problem
-                            + (broken.getCause() == null ? "" : " (" + broken.getCause() + ")")
+                            + (error.getCause() == null ? "" : " (" + error.getCause() + ")")
                             + "; each class in " + SERVICE_FILE
                             + " needs a public constructor without parameters, and the libraries that it uses",
-                    broken);
+                    error);
         }
     }
 
@@ -64,7 +67,7 @@ public record InstalledPlugin(String name, Class<?> type, Supplier<? extends Plu
             throw new PluginException(
                     title + " has the invalid name '" + name
                             + "'; use a letter, then letters, digits, '.', '_' and '-'",
-                    null);
+                    /* cause= */ null);
         }
         return name;
     }

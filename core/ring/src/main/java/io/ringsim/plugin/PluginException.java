@@ -15,16 +15,17 @@ public final class PluginException extends RuntimeException {
 
     /** Describes an exception of a plug-in, with the topmost stack frame in the plug-in's class. */
     static PluginException thrownBy(String plugin, Class<?> type, Throwable thrown) {
-        var place = Stream.of(thrown.getStackTrace())
+        var sourceLocation = Stream.of(thrown.getStackTrace())
                 .filter(frame -> frame.getClassName().startsWith(type.getName()))
                 .findFirst()
                 .map(frame -> " at " + frame.getFileName() + ":" + frame.getLineNumber())
                 .orElse("");
-        return in(thrown).orElseGet(() -> new PluginException(plugin + " threw " + thrown + place, thrown));
+        return findInCauses(thrown)
+                .orElseGet(() -> new PluginException(plugin + " threw " + thrown + sourceLocation, thrown));
     }
 
     /** Returns the failure of a plug-in that is, or has caused, the given exception. */
-    public static Optional<PluginException> in(Throwable failure) {
+    public static Optional<PluginException> findInCauses(Throwable failure) {
         return Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
                 .filter(PluginException.class::isInstance)
                 .map(PluginException.class::cast)

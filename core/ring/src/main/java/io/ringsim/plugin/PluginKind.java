@@ -9,11 +9,12 @@ import java.util.stream.Stream;
 import org.apiguardian.api.API;
 
 /**
- * One kind of plug-in, which resolves the names in scenario files.
+ * One kind of plug-in, such as failure detectors. It resolves the names in scenario files to implementations.
  *
- * @param title the kind in messages, such as {@code failure detector}
+ * @param title the name of the kind in messages, such as {@code failure detector}
  * @param builtIn the built-in implementations that have neither state nor options
- * @param reserved the names of the other built-in implementations, which the caller resolves
+ * @param reserved the names of the other built-in implementations. The caller resolves these names itself, and no
+ *     plug-in may use them
  */
 @API(status = API.Status.INTERNAL)
 public record PluginKind<T extends Plugin>(String title, Class<T> type, List<T> builtIn, List<String> reserved) {
@@ -26,26 +27,26 @@ public record PluginKind<T extends Plugin>(String title, Class<T> type, List<T> 
         return Stream.concat(reserved.stream(), installed().keySet().stream()).toList();
     }
 
-    /** Returns the remedy for an unknown name. */
+    /** Returns the part of an error message that tells the user how to correct an unknown name. */
     public String remedy() {
         return (names().isEmpty() ? "none is installed" : "expected one of " + String.join(", ", names()))
                 + "; add a plug-in with --plugin FILE.jar, or to the class path";
     }
 
     /**
-     * Returns the plug-in with a name that is not reserved.
+     * Looks up a plug-in by name, and validates its options. A reserved name counts as unknown.
      *
-     * @param durations the parser for options that are durations
+     * @param durationParser the parser for options that are durations
      * @throws IllegalArgumentException if the name is unknown
      * @throws InvalidPluginOptionsException if the plug-in rejects the options
      */
     public ConfiguredPlugin<T> configure(
-            String name, SortedMap<String, String> options, Function<String, Duration> durations) {
+            String name, SortedMap<String, String> options, Function<String, Duration> durationParser) {
         var plugin = installed().get(name);
         if (plugin == null) {
             throw new IllegalArgumentException("unknown " + title + " '" + name + "'; " + remedy());
         }
-        var configured = new ConfiguredPlugin<>(this, plugin, options, durations);
+        var configured = new ConfiguredPlugin<>(this, plugin, options, durationParser);
         configured.validate();
         return configured;
     }
@@ -56,13 +57,14 @@ public record PluginKind<T extends Plugin>(String title, Class<T> type, List<T> 
                 byName.put(plugin.name(), new InstalledPlugin(plugin.name(), plugin.getClass(), () -> plugin)));
         for (var plugin : InstalledPlugin.all()) {
             if (type.isAssignableFrom(plugin.type())) {
-                var other = byName.put(plugin.name(), plugin);
-                if (other != null || reserved.contains(plugin.name())) {
+                var duplicate = byName.put(plugin.name(), plugin);
+                if (duplicate != null || reserved.contains(plugin.name())) {
+                    var firstDefiner =
+                            duplicate == null ? "RingSim" : duplicate.type().getName();
                     throw new PluginException(
-                            describe(plugin.name()) + " is defined twice, by "
-                                    + (other == null ? "RingSim" : other.type().getName()) + " and by "
+                            describe(plugin.name()) + " is defined twice, by " + firstDefiner + " and by "
                                     + plugin.type().getName() + "; rename or remove one plug-in",
-                            null);
+                            /* cause= */ null);
                 }
             }
         }
@@ -75,6 +77,6 @@ public record PluginKind<T extends Plugin>(String title, Class<T> type, List<T> 
 
     /** Returns the exception for a plug-in whose result breaks the contract of its interface. */
     public PluginException invalidResult(String name, String problem) {
-        return new PluginException(describe(name) + " " + problem, null);
+        return new PluginException(describe(name) + " " + problem, /* cause= */ null);
     }
 }

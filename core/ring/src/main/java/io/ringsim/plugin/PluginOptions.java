@@ -9,18 +9,21 @@ import java.util.TreeSet;
 import java.util.function.Function;
 
 /**
- * The options of one plug-in in a scenario file. A method that finds an invalid value records an error and returns its
- * fallback, so that all errors are reported together, each with its line and column. Not thread-safe.
+ * The options of one plug-in in a scenario file. Not thread-safe.
+ *
+ * <p>Reading an option marks its key as known, and the keys that the plug-in never reads are reported as unknown. A
+ * method that finds an invalid value records an error and returns its fallback, so that all errors are reported
+ * together, each with its line and column.
  */
 public final class PluginOptions {
     private final SortedMap<String, String> values;
-    private final Function<String, Duration> durations;
-    private final Set<String> requested = new TreeSet<>();
+    private final Function<String, Duration> durationParser;
+    private final Set<String> requestedKeys = new TreeSet<>();
     private final SortedMap<String, String> errors = new TreeMap<>();
 
-    PluginOptions(SortedMap<String, String> values, Function<String, Duration> durations) {
+    PluginOptions(SortedMap<String, String> values, Function<String, Duration> durationParser) {
         this.values = values;
-        this.durations = durations;
+        this.durationParser = durationParser;
     }
 
     /**
@@ -65,7 +68,7 @@ public final class PluginOptions {
      * @param fallback the value if the option is absent
      */
     public Duration duration(String key, Duration fallback) {
-        return get(key, durations, fallback);
+        return get(key, durationParser, fallback);
     }
 
     /**
@@ -75,7 +78,7 @@ public final class PluginOptions {
      * @param fallback the value if the option is absent
      */
     public <T> T get(String key, Function<String, T> parser, T fallback) {
-        requested.add(key);
+        requestedKeys.add(key);
         var text = values.get(key);
         try {
             return text == null ? fallback : parser.apply(text);
@@ -103,12 +106,16 @@ public final class PluginOptions {
         errors.putIfAbsent(key, problem);
     }
 
+    /** Records an error for each option that has not been read. Call this after the plug-in has read its options. */
     void rejectUnknown() {
-        var remedy =
-                requested.isEmpty() ? "the plug-in has no options" : "expected one of " + String.join(", ", requested);
-        values.keySet().stream()
-                .filter(key -> !requested.contains(key))
-                .forEach(key -> reject(key, "unknown option; " + remedy));
+        var remedy = requestedKeys.isEmpty()
+                ? "the plug-in has no options"
+                : "expected one of " + String.join(", ", requestedKeys);
+        for (var key : values.keySet()) {
+            if (!requestedKeys.contains(key)) {
+                reject(key, "unknown option; " + remedy);
+            }
+        }
     }
 
     SortedMap<String, String> errors() {

@@ -17,8 +17,13 @@ public final class CassandraTokenAllocator implements TokenAllocator {
     /** The value of {@code allocate_tokens_for_local_replication_factor} in the cassandra.yaml that Cassandra ships. */
     public static final int DEFAULT_REPLICATION_FACTOR = 3;
 
-    private final Function<String, Integer> replicasIn;
+    /** Returns the number of replicas in a datacenter. */
+    private final Function<String, Integer> replicationFactorOf;
+
+    /** Whether all nodes of the ring share data, as with {@link SimpleStrategy}. */
     private final boolean ignoresLocations;
+
+    /** Whether to fall back to a simpler method where Cassandra fails; see {@link #lenient}. */
     private final boolean isLenient;
 
     /** A ring or keyspace for which Cassandra's allocator fails, so that the new node does not start. */
@@ -30,8 +35,9 @@ public final class CassandraTokenAllocator implements TokenAllocator {
         }
     }
 
-    private CassandraTokenAllocator(Function<String, Integer> replicasIn, boolean ignoresLocations, boolean isLenient) {
-        this.replicasIn = replicasIn;
+    private CassandraTokenAllocator(
+            Function<String, Integer> replicationFactorOf, boolean ignoresLocations, boolean isLenient) {
+        this.replicationFactorOf = replicationFactorOf;
         this.ignoresLocations = ignoresLocations;
         this.isLenient = isLenient;
     }
@@ -46,7 +52,8 @@ public final class CassandraTokenAllocator implements TokenAllocator {
         if (replicas < 1) {
             throw new IllegalArgumentException("the replication factor must be at least 1, but is " + replicas);
         }
-        return new CassandraTokenAllocator(datacenter -> replicas, false, false);
+        return new CassandraTokenAllocator(
+                datacenter -> replicas, /* ignoresLocations= */ false, /* isLenient= */ false);
     }
 
     /**
@@ -59,7 +66,7 @@ public final class CassandraTokenAllocator implements TokenAllocator {
             throw new Rejected("Token allocation does not support replication strategy " + replication.name());
         }
         return new CassandraTokenAllocator(
-                replication::replicationFactor, replication instanceof SimpleStrategy, false);
+                replication::replicationFactor, replication instanceof SimpleStrategy, /* isLenient= */ false);
     }
 
     /**
@@ -80,7 +87,7 @@ public final class CassandraTokenAllocator implements TokenAllocator {
      * datacenter had one rack.
      */
     public CassandraTokenAllocator lenient() {
-        return new CassandraTokenAllocator(replicasIn, ignoresLocations, true);
+        return new CassandraTokenAllocator(replicationFactorOf, ignoresLocations, /* isLenient= */ true);
     }
 
     @Override
@@ -126,9 +133,11 @@ public final class CassandraTokenAllocator implements TokenAllocator {
             }
             return List.copyOf(tokens);
         }
-        for (var ideal : choose(scope(ring, location), count, random)) {
+        for (var ideal : chooseIdealTokens(selectScope(ring, location), count, random)) {
             var token = ideal;
-            while (!isFree.test(token)) { // TokenAllocation.StrategyAdapter#adjustForCrossDatacenterClashes
+            // A token that is taken moves to the next free one, as in Cassandra's
+            // TokenAllocation.StrategyAdapter#adjustForCrossDatacenterClashes.
+            while (!isFree.test(token)) {
                 token = TokenArithmetic.next(token);
             }
             tokens.add(token);
@@ -136,16 +145,20 @@ public final class CassandraTokenAllocator implements TokenAllocator {
         return List.copyOf(tokens);
     }
 
-    /** Selects the nodes that share data with the new node, as {@code TokenAllocation#createStrategy} does. */
-    private AllocationRing scope(GrowingRing ring, Location location) {
-        int replicas = Math.max(1, replicasIn.apply(location.datacenter()));
+    /**
+     * Selects the nodes that share data with the new node, as {@code TokenAllocation#createStrategy} does. With as many
+     * racks as replicas, each rack holds exactly one replica, so the node's rack is balanced on its own.
+     */
+    private AllocationRing selectScope(GrowingRing ring, Location location) {
+        int replicas = Math.max(1, replicationFactorOf.apply(location.datacenter()));
         if (ignoresLocations) {
             return ring.select(GrowingRing.Scope.RING, location, replicas);
         }
         var racks = ring.racksIn(location.datacenter());
-        if (replicas > 1 && racks.size() > 1 && racks.contains(location)) {
+        boolean joinsOneOfSeveralRacks = racks.size() > 1 && racks.contains(location);
+        if (replicas > 1 && joinsOneOfSeveralRacks) {
             if (racks.size() == replicas) {
-                return ring.select(GrowingRing.Scope.RACK, location, 1);
+                return ring.select(GrowingRing.Scope.RACK, location, /* replicas= */ 1);
             } else if (racks.size() > replicas) {
                 return ring.select(GrowingRing.Scope.DATACENTER_BY_RACK, location, replicas);
             } else if (!isLenient) {
@@ -156,7 +169,11 @@ public final class CassandraTokenAllocator implements TokenAllocator {
         return ring.select(GrowingRing.Scope.DATACENTER, location, replicas);
     }
 
-    private List<Token> choose(AllocationRing ring, int count, RandomGenerator random) {
+    /**
+     * Returns the tokens that balance the selected nodes best. They may collide with tokens outside the selection. A
+     * ring with too few nodes or tokens to balance has its largest ranges split instead.
+     */
+    private List<Token> chooseIdealTokens(AllocationRing ring, int count, RandomGenerator random) {
         if (ring.nodes().size() < ring.replicas() || ring.vnodes().size() < count) {
             return RangeSplits.ofLargestRanges(ring, count, random);
         } else if (ring.replicas() > 1) {

@@ -5,53 +5,66 @@ import java.util.TreeMap;
 
 /**
  * Chooses the replicas in one datacenter: the next nodes on the ring that are in distinct racks. A rack is reused only
- * as often as the replication factor exceeds the number of racks; further nodes in used racks are skipped.
+ * as often as the replication factor exceeds the number of racks; further nodes in used racks are skipped. Nodes and
+ * tokens are identified by index and position, as defined in {@link TokenRing}.
  */
 final class DatacenterPlacement {
+    private static final int OTHER_DATACENTER = -1;
+
     private final TokenRing ring;
+
+    /** The ring positions of this datacenter's tokens, ascending. */
     private final int[] positions;
-    private final int[] firsts;
-    private final int[] racks;
+
+    /** For each ring position, the index in {@link #positions} of the first token at or after it. */
+    private final int[] firstIndexByPosition;
+
+    /** The rack number of each node, or {@link #OTHER_DATACENTER}. */
+    private final int[] rackByNode;
+
     private final int replicas;
-    private final int repeats;
+
+    /** The number of replicas that may go to a rack that already has one. */
+    private final int allowedRackRepeats;
 
     DatacenterPlacement(TokenRing ring, String datacenter, int factor) {
         this.ring = ring;
-        racks = new int[ring.nodes().size()];
+        rackByNode = new int[ring.nodes().size()];
         var rackNumbers = new TreeMap<String, Integer>();
-        int nodes = 0;
-        for (int index = 0; index < racks.length; index++) {
+        int nodeCount = 0;
+        for (int index = 0; index < rackByNode.length; index++) {
             var location = ring.locationAt(index);
-            racks[index] = -1;
+            rackByNode[index] = OTHER_DATACENTER;
             if (location.datacenter().equals(datacenter)) {
-                racks[index] = rackNumbers.computeIfAbsent(location.rack(), any -> rackNumbers.size());
-                nodes++;
+                rackByNode[index] = rackNumbers.computeIfAbsent(location.rack(), any -> rackNumbers.size());
+                nodeCount++;
             }
         }
-        replicas = Math.min(factor, nodes);
-        repeats = factor - rackNumbers.size();
-        positions = positions();
-        firsts = firsts();
+        replicas = Math.min(factor, nodeCount);
+        allowedRackRepeats = factor - rackNumbers.size();
+        positions = findPositions();
+        firstIndexByPosition = findFirstIndices();
     }
 
-    private int[] positions() {
+    private int[] findPositions() {
         var ringPositions = new int[ring.size()];
         int count = 0;
         for (int position = 0; position < ringPositions.length; position++) {
-            if (racks[ring.ownerAt(position)] >= 0) {
+            if (rackByNode[ring.ownerAt(position)] != OTHER_DATACENTER) {
                 ringPositions[count++] = position;
             }
         }
         return Arrays.copyOf(ringPositions, count);
     }
 
-    /** Maps each ring position to the index of this datacenter's first token at or after it. */
-    private int[] firsts() {
+    private int[] findFirstIndices() {
         var byPosition = new int[ring.size()];
         int next = 0;
         for (int position = 0; position < byPosition.length; position++) {
             byPosition[position] = next;
-            next += next < positions.length && positions[next] == position ? 1 : 0;
+            if (next < positions.length && positions[next] == position) {
+                next++;
+            }
         }
         return byPosition;
     }
@@ -61,32 +74,38 @@ final class DatacenterPlacement {
         return replicas;
     }
 
-    Walk from(int position) {
+    /** Walks the ring clockwise from a position, and returns the replicas that this datacenter has for it. */
+    Walk walkFrom(int position) {
         var walk = new Walk();
-        int repeatsLeft = repeats;
-        for (int at = firsts[position]; walk.chosen.count() < replicas; at++) {
-            at = at < positions.length ? at : 0;
-            int next = positions[at];
+        int repeatsLeft = allowedRackRepeats;
+        for (int index = firstIndexByPosition[position]; walk.chosen.count() < replicas; index++) {
+            index = index < positions.length ? index : 0;
+            int next = positions[index];
             int owner = ring.ownerAt(next);
-            boolean repeated = walk.hasRack(racks[owner]);
-            if (repeated && (repeatsLeft <= 0 || walk.chosen.contains(owner))) {
-                continue;
+            boolean isRackUsed = walk.hasRack(rackByNode[owner]);
+            if (isRackUsed) {
+                if (repeatsLeft <= 0 || walk.chosen.contains(owner)) {
+                    continue;
+                }
+                repeatsLeft--;
             }
-            repeatsLeft -= repeated ? 1 : 0;
             walk.add(owner, next >= position ? next - position : next - position + ring.size());
         }
         return walk;
     }
 
-    /** The chosen nodes in ring order, each with its distance from the start, counted in tokens. */
+    /**
+     * The chosen nodes in ring order, each with its distance from the start of the walk, counted in tokens. {@link
+     * TopologyPlacement} merges the walks of several datacenters by taking the nearest node each time.
+     */
     final class Walk {
         private final NodeIndexSet chosen = new NodeIndexSet(replicas);
         private final int[] distances = new int[replicas];
-        private int taken;
+        private int takenCount;
 
         private boolean hasRack(int rack) {
             for (int i = 0; i < chosen.count(); i++) {
-                if (racks[chosen.get(i)] == rack) {
+                if (rackByNode[chosen.get(i)] == rack) {
                     return true;
                 }
             }
@@ -98,12 +117,16 @@ final class DatacenterPlacement {
             chosen.add(owner);
         }
 
+        /**
+         * Returns the distance of the node that {@link #take} returns next, or {@link Integer#MAX_VALUE} if no node is
+         * left.
+         */
         int distance() {
-            return taken < distances.length ? distances[taken] : Integer.MAX_VALUE;
+            return takenCount < distances.length ? distances[takenCount] : Integer.MAX_VALUE;
         }
 
         int take() {
-            return chosen.get(taken++);
+            return chosen.get(takenCount++);
         }
 
         int[] toArray() {

@@ -9,42 +9,44 @@ final class Digits {
     private Digits() {}
 
     /** Returns the clockwise midpoint. The result has one extra digit if the distance is odd. */
-    static int[] midpoint(int[] left, int[] right, int bits) {
+    static int[] midpoint(int[] left, int[] right, int bitsPerDigit) {
         int length = Math.max(left.length, right.length);
-        var l = number(left, length, bits);
-        var r = number(right, length, bits);
-        var sum = l.add(r);
-        if (l.compareTo(r) >= 0) {
-            sum = sum.add(BigInteger.ONE.shiftLeft(length * bits));
+        var start = toNumber(left, length, bitsPerDigit);
+        var end = toNumber(right, length, bitsPerDigit);
+        var sum = start.add(end);
+        if (start.compareTo(end) >= 0) {
+            sum = sum.add(BigInteger.ONE.shiftLeft(length * bitsPerDigit));
         }
-        boolean odd = sum.testBit(0);
+        boolean isOdd = sum.testBit(0);
         var middle = sum.shiftRight(1);
-        var digits = new int[odd ? length + 1 : length];
-        var mask = BigInteger.ONE.shiftLeft(bits).subtract(BigInteger.ONE);
+        var digits = new int[isOdd ? length + 1 : length];
+        var mask = BigInteger.ONE.shiftLeft(bitsPerDigit).subtract(BigInteger.ONE);
         for (int i = 0; i < length; i++) {
-            digits[i] = middle.shiftRight((length - 1 - i) * bits).and(mask).intValue();
+            digits[i] =
+                    middle.shiftRight((length - 1 - i) * bitsPerDigit).and(mask).intValue();
         }
-        if (odd) {
-            digits[length] = 1 << (bits - 1);
+        if (isOdd) {
+            digits[length] = 1 << (bitsPerDigit - 1);
         }
         return digits;
     }
 
     /** Returns the fraction of the token space from {@code left} clockwise to {@code right}. */
-    static double fraction(int[] left, int[] right, int bits) {
+    static double fraction(int[] left, int[] right, int bitsPerDigit) {
         int length = Math.max(Math.max(left.length, right.length), 1);
-        var ring = BigInteger.ONE.shiftLeft(length * bits);
-        var distance = number(right, length, bits).subtract(number(left, length, bits));
-        var share = distance.signum() > 0 ? distance : distance.add(ring);
-        return new BigDecimal(share)
-                .divide(new BigDecimal(ring), MathContext.DECIMAL64)
+        var ringSize = BigInteger.ONE.shiftLeft(length * bitsPerDigit);
+        var distance = toNumber(right, length, bitsPerDigit).subtract(toNumber(left, length, bitsPerDigit));
+        var width = distance.signum() > 0 ? distance : distance.add(ringSize);
+        return new BigDecimal(width)
+                .divide(new BigDecimal(ringSize), MathContext.DECIMAL64)
                 .doubleValue();
     }
 
-    private static BigInteger number(int[] digits, int length, int bits) {
+    /** Pads the digits with zeros to a length, and reads them as an integer. Each digit has {@code bitsPerDigit} bits. */
+    private static BigInteger toNumber(int[] digits, int length, int bitsPerDigit) {
         var number = BigInteger.ZERO;
         for (int i = 0; i < length; i++) {
-            number = number.shiftLeft(bits);
+            number = number.shiftLeft(bitsPerDigit);
             if (i < digits.length) {
                 number = number.add(BigInteger.valueOf(digits[i]));
             }

@@ -117,7 +117,7 @@ public record Endpoint(
      * @param newStatus the new status; not BOOT_REPLACE or REMOVING
      * @param newMovingTo the target token if the status is MOVING; otherwise empty
      */
-    public Endpoint with(int laterVersion, Status newStatus, List<Token> newTokens, List<Token> newMovingTo) {
+    public Endpoint withStatus(int laterVersion, Status newStatus, List<Token> newTokens, List<Token> newMovingTo) {
         return new Endpoint(node, location, generation, laterVersion, newStatus, newTokens, newMovingTo, schema, load);
     }
 
@@ -126,7 +126,7 @@ public record Endpoint(
      *
      * @param laterVersion the version of the new state
      */
-    public Endpoint replacing(int laterVersion, NodeId replaced, List<Token> replacedTokens) {
+    public Endpoint asReplacementOf(int laterVersion, NodeId replaced, List<Token> replacedTokens) {
         return new Endpoint(
                 node,
                 location,
@@ -146,7 +146,7 @@ public record Endpoint(
      * @param laterVersion the version of the new state
      * @param newLoad the size of the node's live data, in bytes
      */
-    public Endpoint with(int laterVersion, long newLoad) {
+    public Endpoint withLoad(int laterVersion, long newLoad) {
         return new Endpoint(
                 node, location, generation, laterVersion, status, tokens, movingTo, replaces, remover, schema, newLoad);
     }
@@ -162,8 +162,9 @@ public record Endpoint(
     }
 
     /** {@return a copy in a higher generation} */
-    public Endpoint withGeneration(int higher) {
-        return new Endpoint(node, location, higher, version, status, tokens, movingTo, replaces, remover, schema, load);
+    public Endpoint withGeneration(int newGeneration) {
+        return new Endpoint(
+                node, location, newGeneration, version, status, tokens, movingTo, replaces, remover, schema, load);
     }
 
     /**
@@ -172,19 +173,19 @@ public record Endpoint(
      * @param newGeneration a generation that the node itself has not used yet
      * @param removalStatus REMOVING or REMOVED
      */
-    public Endpoint removedBy(int newGeneration, Status removalStatus, NodeId by) {
+    public Endpoint removedBy(int newGeneration, Status removalStatus, NodeId removingNode) {
+        // Concurrent removers must announce different versions.
+        int removalVersion = MIN_REMOVAL_VERSION | (removingNode.value().hashCode() & (MIN_REMOVAL_VERSION - 1));
         return new Endpoint(
                 node,
                 location,
                 newGeneration,
-                MIN_REMOVAL_VERSION
-                        | (by.value().hashCode()
-                                & (MIN_REMOVAL_VERSION - 1)), // concurrent removers must announce different versions
+                removalVersion,
                 removalStatus,
                 tokens,
                 List.of(),
                 List.of(),
-                removalStatus == Status.REMOVING ? List.of(by) : List.of(),
+                removalStatus == Status.REMOVING ? List.of(removingNode) : List.of(),
                 schema,
                 load);
     }
@@ -204,7 +205,7 @@ public record Endpoint(
      * @param metadataEpoch the newest entry of the metadata log that the node serves
      * @param metadataHash the hash of that entry
      */
-    public static String announced(String schemaVersion, long metadataEpoch, long metadataHash) {
+    public static String encodeSchema(String schemaVersion, long metadataEpoch, long metadataHash) {
         return metadataEpoch > 0
                 ? schemaVersion + EPOCH_MARK + metadataEpoch + HASH_MARK + Long.toHexString(metadataHash)
                 : schemaVersion;

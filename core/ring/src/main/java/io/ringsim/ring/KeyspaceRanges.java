@@ -12,7 +12,7 @@ public record KeyspaceRanges(String keyspace, List<TokenRange> ranges) {
     }
 
     /** {@return the ranges that a node replicates, with one element per keyspace in the given order} */
-    public static List<KeyspaceRanges> owned(List<Keyspace> keyspaces, TokenRing ring, NodeId node) {
+    public static List<KeyspaceRanges> replicatedBy(List<Keyspace> keyspaces, TokenRing ring, NodeId node) {
         return keyspaces.stream()
                 .map(keyspace -> new KeyspaceRanges(
                         keyspace.name(), List.copyOf(keyspace.replication().rangesOf(ring, node))))

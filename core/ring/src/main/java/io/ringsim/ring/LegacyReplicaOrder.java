@@ -17,23 +17,23 @@ import org.apiguardian.api.API;
 public final class LegacyReplicaOrder {
     /** The progress of replica selection in one datacenter. */
     private static final class Datacenter {
-        private final int required;
-        private final int racks;
-        private final Set<String> seen = new TreeSet<>();
+        private final int requiredReplicas;
+        private final int rackCount;
+        private final Set<String> seenRacks = new TreeSet<>();
         private final Set<NodeId> skippedNodes = new LinkedHashSet<>();
         private final Set<NodeId> chosen = new LinkedHashSet<>();
 
         Datacenter(TokenRing ring, String name, int factor) {
             var locations = ring.nodes().stream()
                     .map(ring::location)
-                    .filter(place -> place.datacenter().equals(name))
+                    .filter(location -> location.datacenter().equals(name))
                     .toList();
-            required = Math.min(factor, locations.size());
-            racks = (int) locations.stream().map(Location::rack).distinct().count();
+            requiredReplicas = Math.min(factor, locations.size());
+            rackCount = (int) locations.stream().map(Location::rack).distinct().count();
         }
 
         private boolean isDone() {
-            return chosen.size() >= required;
+            return chosen.size() >= requiredReplicas;
         }
 
         private void add(NodeId node, Set<NodeId> replicas) {
@@ -43,15 +43,19 @@ public final class LegacyReplicaOrder {
             }
         }
 
+        /**
+         * Handles the next node of the walk. A node whose rack already has a replica is postponed until every rack has
+         * one. Chosen nodes are appended to {@code replicas}, which all datacenters share.
+         */
         void visit(NodeId node, String rack, Set<NodeId> replicas) {
-            if (seen.size() == racks) {
+            if (seenRacks.size() == rackCount) {
                 add(node, replicas);
-            } else if (seen.contains(rack)) {
+            } else if (seenRacks.contains(rack)) {
                 skippedNodes.add(node);
             } else {
                 add(node, replicas);
-                seen.add(rack);
-                if (seen.size() == racks) {
+                seenRacks.add(rack);
+                if (seenRacks.size() == rackCount) {
                     skippedNodes.forEach(skipped -> add(skipped, replicas));
                 }
             }
@@ -72,10 +76,10 @@ public final class LegacyReplicaOrder {
         }
         for (int i = 0; i < tokens.size(); i++) {
             var node = ring.nodes().get(ring.ownerAt((first + i) % tokens.size()));
-            var place = ring.location(node);
-            var datacenter = datacenters.get(place.datacenter());
+            var location = ring.location(node);
+            var datacenter = datacenters.get(location.datacenter());
             if (datacenter != null) {
-                datacenter.visit(node, place.rack(), replicas);
+                datacenter.visit(node, location.rack(), replicas);
             }
         }
         return List.copyOf(replicas);

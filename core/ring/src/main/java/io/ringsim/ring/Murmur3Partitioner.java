@@ -8,7 +8,7 @@ import java.util.random.RandomGenerator;
 /** The partitioner whose tokens are the first 64 bits of the key's MurmurHash3, as Cassandra computes it. */
 record Murmur3Partitioner() implements Partitioner {
     private static final LongToken MINIMUM = new LongToken(Long.MIN_VALUE);
-    private static final BigInteger RING = BigInteger.ONE.shiftLeft(Long.SIZE);
+    private static final BigInteger RING_SIZE = BigInteger.ONE.shiftLeft(Long.SIZE);
 
     @Override
     public String name() {
@@ -53,20 +53,22 @@ record Murmur3Partitioner() implements Partitioner {
 
     @Override
     public Token midpoint(Token left, Token right) {
-        long l = value(left);
-        long r = value(right);
-        if (l < r) {
-            return new LongToken(l + ((r - l) >>> 1));
+        long start = value(left);
+        long end = value(right);
+        if (start < end) {
+            return new LongToken(start + ((end - start) >>> 1));
         }
-        var sum = BigInteger.valueOf(l)
-                .add(BigInteger.valueOf(r))
-                .add(RING.subtract(BigInteger.ONE))
+
+        // The range wraps around. Like Cassandra, this takes the ring to be 2^64 - 1 tokens long.
+        var middle = BigInteger.valueOf(start)
+                .add(BigInteger.valueOf(end))
+                .add(RING_SIZE.subtract(BigInteger.ONE))
                 .shiftRight(1);
         var largest = BigInteger.valueOf(Long.MAX_VALUE);
         return new LongToken(
-                sum.compareTo(largest) <= 0
-                        ? sum.longValue()
-                        : Long.MIN_VALUE + sum.subtract(largest).longValue());
+                middle.compareTo(largest) <= 0
+                        ? middle.longValue()
+                        : Long.MIN_VALUE + middle.subtract(largest).longValue());
     }
 
     @Override
@@ -88,7 +90,7 @@ record Murmur3Partitioner() implements Partitioner {
     @Override
     public BigInteger width(TokenRange range) {
         var distance = BigInteger.valueOf(value(range.right())).subtract(BigInteger.valueOf(value(range.left())));
-        return distance.signum() > 0 ? distance : distance.add(RING);
+        return distance.signum() > 0 ? distance : distance.add(RING_SIZE);
     }
 
     private static long value(Token token) {

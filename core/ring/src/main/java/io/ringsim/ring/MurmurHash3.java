@@ -14,33 +14,33 @@ final class MurmurHash3 {
             MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
     private static final long C1 = 0x87c37b91114253d5L;
     private static final long C2 = 0x4cf5ad432745937fL;
-    private static final int BLOCK = 2 * Long.BYTES;
+    private static final int BLOCK_BYTES = 2 * Long.BYTES;
 
     private MurmurHash3() {}
 
     static long first64Bits(byte[] key) {
         long h1 = 0;
         long h2 = 0;
-        int tail = key.length / BLOCK * BLOCK;
-        for (int at = 0; at < tail; at += BLOCK) {
-            h1 ^= mixFirst((long) LITTLE_ENDIAN.get(key, at));
+        int tail = key.length / BLOCK_BYTES * BLOCK_BYTES;
+        for (int offset = 0; offset < tail; offset += BLOCK_BYTES) {
+            h1 ^= mixFirst((long) LITTLE_ENDIAN.get(key, offset));
             h1 = (Long.rotateLeft(h1, 27) + h2) * 5 + 0x52dce729;
-            h2 ^= mixSecond((long) LITTLE_ENDIAN.get(key, at + Long.BYTES));
+            h2 ^= mixSecond((long) LITTLE_ENDIAN.get(key, offset + Long.BYTES));
             h2 = (Long.rotateLeft(h2, 31) + h1) * 5 + 0x38495ab5;
         }
-        h2 ^= mixSecond(signExtended(key, tail + Long.BYTES, key.length));
-        h1 ^= mixFirst(signExtended(key, tail, Math.min(tail + Long.BYTES, key.length)));
+        h2 ^= mixSecond(readSignExtended(key, tail + Long.BYTES, key.length));
+        h1 ^= mixFirst(readSignExtended(key, tail, Math.min(tail + Long.BYTES, key.length)));
         h1 ^= key.length;
         h2 ^= key.length;
         h1 += h2;
         h2 += h1;
-        return finish(h1) + finish(h2);
+        return finalMix(h1) + finalMix(h2);
     }
 
-    private static long signExtended(byte[] key, int from, int to) {
+    private static long readSignExtended(byte[] key, int from, int to) {
         long bits = 0;
-        for (int at = from; at < to; at++) {
-            bits ^= (long) key[at] << ((at - from) * Byte.SIZE);
+        for (int offset = from; offset < to; offset++) {
+            bits ^= (long) key[offset] << ((offset - from) * Byte.SIZE);
         }
         return bits;
     }
@@ -53,7 +53,7 @@ final class MurmurHash3 {
         return Long.rotateLeft(k * C2, 33) * C1;
     }
 
-    private static long finish(long k) {
+    private static long finalMix(long k) {
         long mixed = (k ^ (k >>> 33)) * 0xff51afd7ed558ccdL;
         mixed = (mixed ^ (mixed >>> 33)) * 0xc4ceb9fe1a85ec53L;
         return mixed ^ (mixed >>> 33);
@@ -64,18 +64,18 @@ final class MurmurHash3 {
      * final state set to 0.
      */
     static byte[] keyOf(long first64Bits) {
-        long h1 = unfinish(first64Bits);
-        long h2 = -h1 ^ BLOCK;
-        h1 = (h1 + h1) ^ BLOCK;
+        long h1 = invertFinalMix(first64Bits);
+        long h2 = -h1 ^ BLOCK_BYTES;
+        h1 = (h1 + h1) ^ BLOCK_BYTES;
         long second = Long.rotateRight((h2 - 0x38495ab5) * inverse(5) - h1, 31);
         long first = Long.rotateRight((h1 - 0x52dce729) * inverse(5), 27);
-        var key = new byte[BLOCK];
+        var key = new byte[BLOCK_BYTES];
         LITTLE_ENDIAN.set(key, 0, Long.rotateRight(first * inverse(C2), 31) * inverse(C1));
         LITTLE_ENDIAN.set(key, Long.BYTES, Long.rotateRight(second * inverse(C1), 33) * inverse(C2));
         return key;
     }
 
-    private static long unfinish(long mixed) {
+    private static long invertFinalMix(long mixed) {
         long k = (mixed ^ (mixed >>> 33)) * inverse(0xc4ceb9fe1a85ec53L);
         k = (k ^ (k >>> 33)) * inverse(0xff51afd7ed558ccdL);
         return k ^ (k >>> 33);

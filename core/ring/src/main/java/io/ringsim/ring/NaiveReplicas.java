@@ -13,7 +13,8 @@ import org.apiguardian.api.API;
 
 /**
  * A reference implementation of replica placement, used to verify the replication strategies. It walks the ring in the
- * simplest possible way, and shares no code with them.
+ * simplest possible way, and shares no code with them. It also computes the ring that results from the pending changes
+ * of a view, so that the future replicas can be verified too.
  */
 @API(status = API.Status.INTERNAL)
 public final class NaiveReplicas {
@@ -21,31 +22,37 @@ public final class NaiveReplicas {
     private final List<Location> locations;
     private final List<Token> tokens = new ArrayList<>();
 
-    /** The owners of the tokens for two turns of the ring, so that each walk is a part of this list. */
+    /** The owners of the sorted tokens, listed twice in a row, so that a walk that wraps around is a sublist. */
     private final List<NodeId> ownersTwice = new ArrayList<>();
 
     private NaiveReplicas(TokenRing ring) {
         this.ring = ring;
         this.locations = ring.nodes().stream().map(ring::location).toList();
         var sorted = new ArrayList<Map.Entry<Token, NodeId>>();
-        ring.members().forEach(member -> member.tokens().forEach(owned -> sorted.add(Map.entry(owned, member.node()))));
+        for (var member : ring.members()) {
+            for (var token : member.tokens()) {
+                sorted.add(Map.entry(token, member.node()));
+            }
+        }
         sorted.sort(Map.Entry.comparingByKey());
-        sorted.forEach(owned -> tokens.add(owned.getKey()));
-        sorted.forEach(owned -> ownersTwice.add(owned.getValue()));
+        for (var entry : sorted) {
+            tokens.add(entry.getKey());
+            ownersTwice.add(entry.getValue());
+        }
         ownersTwice.addAll(List.copyOf(ownersTwice));
     }
 
     /** Prepares replica lookups for a ring. */
-    public static NaiveReplicas in(TokenRing ring) {
+    public static NaiveReplicas forRing(TokenRing ring) {
         return new NaiveReplicas(ring);
     }
 
     /** Returns the replicas of a token. */
-    public static List<NodeId> of(ReplicationStrategy strategy, TokenRing ring, Token token) {
-        return in(ring).of(strategy, token);
+    public static List<NodeId> replicas(ReplicationStrategy strategy, TokenRing ring, Token token) {
+        return forRing(ring).replicas(strategy, token);
     }
 
-    public List<NodeId> of(ReplicationStrategy strategy, Token token) {
+    public List<NodeId> replicas(ReplicationStrategy strategy, Token token) {
         if (strategy instanceof CustomStrategy) {
             return strategy.replicas(ring, token); // a plug-in is its own specification
         }
@@ -54,25 +61,26 @@ public final class NaiveReplicas {
             return walk.stream().distinct().limit(strategy.replicationFactor()).toList();
         }
         if (strategy instanceof OldNetworkTopologyStrategy) {
-            return rackAware(walk, strategy.replicationFactor());
+            return placeRackAware(walk, strategy.replicationFactor());
         }
         if (strategy instanceof NetworkTopologyStrategy topology) {
-            return topology(walk, topology.datacenters());
+            return placeByTopology(walk, topology.datacenters());
         }
         if (strategy instanceof DatacenterShardStrategy shard) {
-            return shard(walk, shard.datacenters());
+            return placeByShard(walk, shard.datacenters());
         }
         return strategy instanceof EverywhereStrategy ? ring.nodes() : List.of();
     }
 
     /**
-     * Returns the ring after the view's pending changes complete. Returns empty unless there is exactly one change, or
-     * all changes are leaving nodes.
+     * Returns the ring after the view's pending changes complete. Returns empty if no change is pending, or if several
+     * are pending and not all of them are leaving nodes, because the outcome then depends on their order.
      */
-    public static Optional<TokenRing> after(RingView view) {
-        int changes =
+    public static Optional<TokenRing> ringAfterChanges(RingView view) {
+        int changeCount =
                 view.joining().size() + view.leaving().size() + view.moving().size();
-        if (changes == 0 || (changes > 1 && changes > view.leaving().size())) {
+        boolean dependsOnOrder = changeCount > 1 && changeCount > view.leaving().size();
+        if (changeCount == 0 || dependsOnOrder) {
             return Optional.empty();
         }
         if (!view.leaving().isEmpty()) {
@@ -96,9 +104,9 @@ public final class NaiveReplicas {
         var ranges = new TreeMap<NodeId, List<TokenRange>>();
         for (int i = 0; i < tokens.size(); i++) {
             var range = new TokenRange(tokens.get(i == 0 ? tokens.size() - 1 : i - 1), tokens.get(i));
-            of(strategy, range.right())
-                    .forEach(node -> ranges.computeIfAbsent(node, any -> new ArrayList<>())
-                            .add(range));
+            for (var node : replicas(strategy, range.right())) {
+                ranges.computeIfAbsent(node, any -> new ArrayList<>()).add(range);
+            }
         }
         return ranges;
     }
@@ -110,14 +118,15 @@ public final class NaiveReplicas {
         return ownersTwice.subList(start, start + tokens.size());
     }
 
-    private List<NodeId> rackAware(List<NodeId> walk, int count) {
+    /** Applies the rules of {@link OldNetworkTopologyStrategy}. */
+    private List<NodeId> placeRackAware(List<NodeId> walk, int count) {
         if (walk.isEmpty()) {
             return List.of();
         }
         var primaryLocation = ring.location(walk.get(0));
         var preferred = new LinkedHashSet<NodeId>();
         preferred.add(walk.get(0));
-        var elsewhere = walk.stream()
+        var otherDatacenter = walk.stream()
                 .filter(node -> !ring.location(node).datacenter().equals(primaryLocation.datacenter()))
                 .findFirst();
         var otherRack = walk.stream()
@@ -125,7 +134,7 @@ public final class NaiveReplicas {
                 .filter(node -> !ring.location(node).rack().equals(primaryLocation.rack()))
                 .findFirst();
         for (var node : walk) {
-            if (elsewhere.filter(node::equals).isPresent()
+            if (otherDatacenter.filter(node::equals).isPresent()
                     || otherRack.filter(node::equals).isPresent()) {
                 preferred.add(node);
             }
@@ -134,56 +143,62 @@ public final class NaiveReplicas {
         return preferred.stream().limit(Math.max(1, count)).toList();
     }
 
-    private List<NodeId> topology(List<NodeId> walk, Map<String, Integer> factors) {
+    /** Applies the rules of {@link NetworkTopologyStrategy}. */
+    private List<NodeId> placeByTopology(List<NodeId> walk, Map<String, Integer> factors) {
         var replicas = new LinkedHashSet<NodeId>();
         var seenRacks = new LinkedHashSet<Location>();
-        var left = new LinkedHashMap<String, Integer>();
-        var repeats = new LinkedHashMap<String, Integer>();
-        factors.forEach((datacenter, factor) -> {
+        var vacanciesByDatacenter = new LinkedHashMap<String, Integer>();
+        var rackRepeatsLeft = new LinkedHashMap<String, Integer>();
+        for (var entry : factors.entrySet()) {
+            var datacenter = entry.getKey();
+            int factor = entry.getValue();
             var local = locations.stream()
                     .filter(location -> location.datacenter().equals(datacenter))
                     .toList();
-            left.put(datacenter, Math.min(factor, local.size()));
-            repeats.put(datacenter, factor - new HashSet<>(local).size());
-        });
+            vacanciesByDatacenter.put(datacenter, Math.min(factor, local.size()));
+            rackRepeatsLeft.put(datacenter, factor - new HashSet<>(local).size());
+        }
+
         for (var node : walk) {
-            if (left.values().stream().allMatch(open -> open == 0)) {
+            if (vacanciesByDatacenter.values().stream().allMatch(vacancies -> vacancies == 0)) {
                 break;
             }
             var location = ring.location(node);
-            int open = left.getOrDefault(location.datacenter(), 0);
-            if (open == 0) {
+            int vacancies = vacanciesByDatacenter.getOrDefault(location.datacenter(), 0);
+            if (vacancies == 0) {
                 continue;
             }
             if (!seenRacks.add(location)) {
-                int allowed = repeats.getOrDefault(location.datacenter(), 0);
+                int allowed = rackRepeatsLeft.getOrDefault(location.datacenter(), 0);
                 if (allowed <= 0 || replicas.contains(node)) {
                     continue;
                 }
-                repeats.put(location.datacenter(), allowed - 1);
+                rackRepeatsLeft.put(location.datacenter(), allowed - 1);
             }
             replicas.add(node);
-            left.put(location.datacenter(), open - 1);
+            vacanciesByDatacenter.put(location.datacenter(), vacancies - 1);
         }
         return List.copyOf(replicas);
     }
 
-    private List<NodeId> shard(List<NodeId> walk, Map<String, Integer> factors) {
+    /** Applies the rules of {@link DatacenterShardStrategy}. */
+    private List<NodeId> placeByShard(List<NodeId> walk, Map<String, Integer> factors) {
         var replicas = new LinkedHashSet<NodeId>();
-        var left = new LinkedHashMap<>(factors);
+        var vacanciesByDatacenter = new LinkedHashMap<>(factors);
         var seenRacks = new LinkedHashSet<Location>();
         for (var node : walk) {
             var location = ring.location(node);
-            int open = left.getOrDefault(location.datacenter(), 0);
-            if (open > 0 && seenRacks.add(location) && replicas.add(node)) {
-                left.put(location.datacenter(), open - 1);
+            int vacancies = vacanciesByDatacenter.getOrDefault(location.datacenter(), 0);
+            if (vacancies > 0 && seenRacks.add(location)) {
+                replicas.add(node);
+                vacanciesByDatacenter.put(location.datacenter(), vacancies - 1);
             }
         }
         for (var node : walk) {
             var datacenter = ring.location(node).datacenter();
-            int open = left.getOrDefault(datacenter, 0);
-            if (open > 0 && replicas.add(node)) {
-                left.put(datacenter, open - 1);
+            int vacancies = vacanciesByDatacenter.getOrDefault(datacenter, 0);
+            if (vacancies > 0 && replicas.add(node)) {
+                vacanciesByDatacenter.put(datacenter, vacancies - 1);
             }
         }
         return List.copyOf(replicas);

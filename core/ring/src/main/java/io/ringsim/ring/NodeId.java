@@ -19,7 +19,7 @@ public record NodeId(String value) implements Comparable<NodeId> {
         }
     }
 
-    /** Avoids a stream, because every message between hosts creates two names. */
+    /** Uses a loop instead of a stream, because two ids are created for every message between hosts. */
     private static boolean hasWhitespace(String value) {
         for (int i = 0; i < value.length(); i++) {
             if (Character.isWhitespace(value.charAt(i))) {

@@ -9,7 +9,10 @@ final class NodeIndexSet {
     private static final int MAX_LINEAR_SEARCH = 16;
 
     private final int[] nodes;
+
+    /** An index for {@link #contains}; null if the set is small enough for a linear search. */
     private final @Nullable BitSet members;
+
     private int count;
 
     NodeIndexSet(int capacity) {

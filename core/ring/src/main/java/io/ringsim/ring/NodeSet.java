@@ -13,13 +13,14 @@ import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An immutable set of nodes that stores only its differences from a shared list. Each node of a large ring marks almost
- * all peers up, and separate sets would need an entry for each pair of nodes. Thread-safe.
+ * An immutable set of nodes that stores only its differences from a sorted list, which it shares with other sets. Each
+ * node of a large ring marks almost all of its peers up, so independent sets would together need an entry for each pair
+ * of nodes. Thread-safe.
  */
 @API(status = API.Status.INTERNAL)
 @SuppressWarnings("JdkObsolete") // RingKnowledge#up is a SortedSet
 public final class NodeSet extends AbstractSet<NodeId> implements SortedSet<NodeId> {
-    public static final NodeSet EMPTY = new NodeSet(List.of(), new TreeSet<>(), 0);
+    public static final NodeSet EMPTY = new NodeSet(List.of(), new TreeSet<>(), /* size= */ 0);
 
     private final List<NodeId> shared;
 
@@ -34,7 +35,10 @@ public final class NodeSet extends AbstractSet<NodeId> implements SortedSet<Node
         this.size = size;
     }
 
-    /** Returns a set whose storage all sets that derive from it share. Returns the argument if it is such a set. */
+    /**
+     * Returns a set of the given nodes, or the argument itself if it is a {@code NodeSet}. The sets that {@link #plus}
+     * and {@link #minus} derive from the result share its list of nodes.
+     */
     public static NodeSet of(Collection<NodeId> nodes) {
         if (nodes instanceof NodeSet set) {
             return set;
@@ -43,25 +47,31 @@ public final class NodeSet extends AbstractSet<NodeId> implements SortedSet<Node
         return new NodeSet(sorted, EMPTY.exceptions, sorted.size());
     }
 
-    public NodeSet with(Collection<NodeId> nodes) {
-        return size == 0 && nodes instanceof NodeSet set ? set : changed(nodes, true);
+    public NodeSet plus(Collection<NodeId> nodes) {
+        return size == 0 && nodes instanceof NodeSet set ? set : withMembership(nodes, /* isPresent= */ true);
     }
 
-    public NodeSet without(Collection<NodeId> nodes) {
-        return changed(nodes, false);
+    public NodeSet minus(Collection<NodeId> nodes) {
+        return withMembership(nodes, /* isPresent= */ false);
     }
 
-    private NodeSet changed(Collection<NodeId> nodes, boolean isPresent) {
-        var next = new TreeSet<>(exceptions);
-        int changes = 0;
+    private NodeSet withMembership(Collection<NodeId> nodes, boolean isPresent) {
+        var newExceptions = new TreeSet<>(exceptions);
+        int changeCount = 0;
         for (var node : nodes) {
-            boolean hasChanged = isShared(node) == isPresent ? next.remove(node) : next.add(node);
-            changes += hasChanged ? 1 : 0;
+            // A node is an exception exactly if its membership differs from what the shared list says.
+            boolean hasChanged = isShared(node) == isPresent ? newExceptions.remove(node) : newExceptions.add(node);
+            if (hasChanged) {
+                changeCount++;
+            }
         }
-        return new NodeSet(shared, next, size + (isPresent ? changes : -changes));
+        return new NodeSet(shared, newExceptions, size + (isPresent ? changeCount : -changeCount));
     }
 
-    /** Returns the members of a ring that this set lacks, in any order. Does not visit the other members. */
+    /**
+     * Returns the members of a ring that are not in this set, in any order. Once the ring has cached its difference
+     * from the shared list, the cost does not depend on the number of members that are in the set.
+     */
     public Stream<NodeId> absentMembers(TokenRing ring) {
         return Stream.concat(
                 ring.membersNotIn(shared).stream().filter(node -> !exceptions.contains(node)),
@@ -82,16 +92,20 @@ public final class NodeSet extends AbstractSet<NodeId> implements SortedSet<Node
         return size;
     }
 
-    private SortedSet<NodeId> expanded() {
+    private SortedSet<NodeId> toSortedSet() {
         var members = new TreeSet<>(shared);
         members.addAll(exceptions);
-        exceptions.stream().filter(this::isShared).forEach(members::remove);
+        for (var node : exceptions) {
+            if (isShared(node)) {
+                members.remove(node);
+            }
+        }
         return Collections.unmodifiableSortedSet(members);
     }
 
     @Override
     public Iterator<NodeId> iterator() {
-        return expanded().iterator();
+        return toSortedSet().iterator();
     }
 
     @Override
@@ -101,26 +115,26 @@ public final class NodeSet extends AbstractSet<NodeId> implements SortedSet<Node
 
     @Override
     public SortedSet<NodeId> subSet(NodeId from, NodeId to) {
-        return expanded().subSet(from, to);
+        return toSortedSet().subSet(from, to);
     }
 
     @Override
     public SortedSet<NodeId> headSet(NodeId to) {
-        return expanded().headSet(to);
+        return toSortedSet().headSet(to);
     }
 
     @Override
     public SortedSet<NodeId> tailSet(NodeId from) {
-        return expanded().tailSet(from);
+        return toSortedSet().tailSet(from);
     }
 
     @Override
     public NodeId first() {
-        return expanded().first();
+        return toSortedSet().first();
     }
 
     @Override
     public NodeId last() {
-        return expanded().last();
+        return toSortedSet().last();
     }
 }

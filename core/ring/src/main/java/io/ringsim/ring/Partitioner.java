@@ -96,7 +96,7 @@ public sealed interface Partitioner
      * @param sorted all tokens of the ring, ascending
      */
     @API(status = API.Status.INTERNAL)
-    default double[] owned(List<Token> sorted) {
+    default double[] ownedFractions(List<Token> sorted) {
         var shares = new double[sorted.size()];
         for (int i = 0; i < shares.length; i++) {
             var previous = sorted.get(i == 0 ? shares.length - 1 : i - 1);
@@ -112,8 +112,8 @@ public sealed interface Partitioner
      * @throws IllegalArgumentException if the name is unknown; the message lists the known names
      */
     @API(status = API.Status.INTERNAL)
-    static Partitioner named(String name) {
-        return Partitioners.named(name);
+    static Partitioner forName(String name) {
+        return Partitioners.forName(name);
     }
 
     /** {@return the partitioner that produces tokens of the given token's type} */
@@ -132,7 +132,7 @@ public sealed interface Partitioner
      *     for other integers, {@link #BYTE_ORDERED} for hexadecimal strings, and otherwise {@link #ORDER_PRESERVING}
      */
     @API(status = API.Status.INTERNAL)
-    static Partitioner inferredFrom(Collection<String> tokens) {
-        return Partitioners.inferredFrom(tokens);
+    static Partitioner inferFrom(Collection<String> tokens) {
+        return Partitioners.inferFrom(tokens);
     }
 }

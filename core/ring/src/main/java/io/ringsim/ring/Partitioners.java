@@ -16,11 +16,11 @@ final class Partitioners {
 
     private Partitioners() {}
 
-    static Partitioner named(String name) {
+    static Partitioner forName(String name) {
         var stripped = name.strip();
-        var simple = stripped.startsWith(PACKAGE) ? stripped.substring(PACKAGE.length()) : stripped;
+        var simpleName = stripped.startsWith(PACKAGE) ? stripped.substring(PACKAGE.length()) : stripped;
         for (var partitioner : ALL) {
-            if (partitioner.name().equalsIgnoreCase(simple)) {
+            if (partitioner.name().equalsIgnoreCase(simpleName)) {
                 return partitioner;
             }
         }
@@ -28,15 +28,15 @@ final class Partitioners {
                 + String.join(", ", ALL.stream().map(Partitioner::name).toList()));
     }
 
-    static Partitioner inferredFrom(Collection<String> tokens) {
+    static Partitioner inferFrom(Collection<String> tokens) {
         if (tokens.stream().allMatch(token -> WHOLE_NUMBER.matcher(token).matches())) {
             var numbers = tokens.stream().map(BigInteger::new).toList();
-            boolean signed = numbers.stream().anyMatch(number -> number.signum() < 0);
-            boolean large = numbers.stream().anyMatch(number -> number.compareTo(LARGEST_LONG) > 0);
-            return large && !signed ? Partitioner.RANDOM : Partitioner.MURMUR3;
+            boolean hasNegative = numbers.stream().anyMatch(number -> number.signum() < 0);
+            boolean exceedsLong = numbers.stream().anyMatch(number -> number.compareTo(LARGEST_LONG) > 0);
+            return exceedsLong && !hasNegative ? Partitioner.RANDOM : Partitioner.MURMUR3;
         }
-        boolean hexadecimal =
+        boolean isHexadecimal =
                 tokens.stream().allMatch(token -> HEXADECIMAL.matcher(token).matches());
-        return hexadecimal ? Partitioner.BYTE_ORDERED : Partitioner.ORDER_PRESERVING;
+        return isHexadecimal ? Partitioner.BYTE_ORDERED : Partitioner.ORDER_PRESERVING;
     }
 }

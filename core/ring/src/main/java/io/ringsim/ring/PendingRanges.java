@@ -28,6 +28,8 @@ public final class PendingRanges {
     private static final int MAX_INDEPENDENT_MOVES = 4;
 
     private final SortedMap<TokenRange, List<NodeId>> byRange;
+
+    /** The index for lookups by token, built on first use. Threads may race to build it, with equal results. */
     private volatile @Nullable RangeSegments segments;
 
     private PendingRanges(SortedMap<TokenRange, SortedSet<NodeId>> gained) {
@@ -38,11 +40,11 @@ public final class PendingRanges {
 
     /** {@return the pending ranges of a view, which are computed once per view and strategy} */
     public static PendingRanges of(RingView view, ReplicationStrategy strategy) {
-        return view.cached(strategy);
+        return view.cachedPendingRanges(strategy);
     }
 
     /** {@return an immutable, sorted list of the pending replicas of a token} */
-    public List<NodeId> pending(Token token) {
+    public List<NodeId> pendingReplicas(Token token) {
         if (byRange.isEmpty()) {
             return List.of();
         }
@@ -51,7 +53,7 @@ public final class PendingRanges {
             cached = RangeSegments.of(byRange);
             segments = cached;
         }
-        return cached.at(token);
+        return cached.nodesAt(token);
     }
 
     /** {@return an immutable list of the ranges that are pending for a node} */
@@ -69,52 +71,57 @@ public final class PendingRanges {
 
     static PendingRanges compute(RingView view, ReplicationStrategy strategy) {
         var gained = new TreeMap<TokenRange, SortedSet<NodeId>>();
-        if (!view.leaving().isEmpty()
-                || !view.joining().isEmpty()
-                || !view.moving().isEmpty()) {
-            var remaining = view.ringAfterAllLeft();
-            addLeaving(view, strategy, remaining, gained);
-            addJoining(view, strategy, remaining, gained);
-            addMoving(view, strategy, remaining, gained);
-            addMovingTogether(view, strategy, remaining, gained);
+        boolean isSettled = view.leaving().isEmpty()
+                && view.joining().isEmpty()
+                && view.moving().isEmpty();
+        if (!isSettled) {
+            var ringWithoutLeavers = view.ringAfterAllLeft();
+            addLeaving(view, strategy, ringWithoutLeavers, gained);
+            addJoining(view, strategy, ringWithoutLeavers, gained);
+            addMoving(view, strategy, ringWithoutLeavers, gained);
+            addMovingTogether(view, strategy, ringWithoutLeavers, gained);
         }
         return new PendingRanges(gained);
     }
 
+    /** Adds the ranges that other nodes take over from the leaving nodes. */
     private static void addLeaving(
             RingView view,
             ReplicationStrategy strategy,
-            TokenRing remaining,
+            TokenRing ringWithoutLeavers,
             SortedMap<TokenRange, SortedSet<NodeId>> gained) {
         for (var leaver : view.leaving()) {
             for (var range : strategy.rangesOf(view.ring(), leaver)) {
-                var gaining = new ArrayList<>(strategy.replicas(remaining, range.right()));
+                var gaining = new ArrayList<>(strategy.replicas(ringWithoutLeavers, range.right()));
                 gaining.removeAll(strategy.replicas(view.ring(), range.right()));
                 gaining.forEach(node -> add(gained, range, node));
             }
         }
     }
 
+    /** Adds the ranges that each joining node would replicate if it were the only node to join. */
     private static void addJoining(
             RingView view,
             ReplicationStrategy strategy,
-            TokenRing remaining,
+            TokenRing ringWithoutLeavers,
             SortedMap<TokenRange, SortedSet<NodeId>> gained) {
-        view.joining().forEach((joiner, tokens) -> {
-            var joined = remaining.takenOverBy(joiner, view.location(joiner), tokens);
+        for (var entry : view.joining().entrySet()) {
+            var joiner = entry.getKey();
+            var joined = ringWithoutLeavers.withTakeover(joiner, view.location(joiner), entry.getValue());
             strategy.rangesOf(joined, joiner).forEach(range -> add(gained, range, joiner));
-        });
+        }
     }
 
     /**
-     * Adds the ranges that any node gains from each move. A processed node is removed from the ring for later moves.
+     * Adds the ranges that any node gains from each move. A move to the token of another node is ignored. Each move is
+     * evaluated in a ring that lacks the moving nodes that were evaluated before it.
      */
     private static void addMoving(
             RingView view,
             ReplicationStrategy strategy,
-            TokenRing remaining,
+            TokenRing ringWithoutLeavers,
             SortedMap<TokenRange, SortedSet<NodeId>> gained) {
-        var before = remaining;
+        var before = ringWithoutLeavers;
         for (var mover : view.moving().entrySet()) {
             var node = mover.getKey();
             var owner = before.holder(mover.getValue());
@@ -133,23 +140,31 @@ public final class PendingRanges {
     private static void addMovingTogether(
             RingView view,
             ReplicationStrategy strategy,
-            TokenRing remaining,
+            TokenRing ringWithoutLeavers,
             SortedMap<TokenRange, SortedSet<NodeId>> gained) {
-        var movers = view.moving().keySet().stream().filter(remaining::isMember).toList();
-        int allArrived = (1 << Math.min(movers.size(), MAX_INDEPENDENT_MOVES)) - 1;
-        for (int arrived = 1; arrived <= allArrived && movers.size() > 1; arrived++) {
-            var after = remaining;
+        var movers = view.moving().keySet().stream()
+                .filter(ringWithoutLeavers::isMember)
+                .toList();
+        if (movers.size() <= 1) {
+            return;
+        }
+
+        // Each bit mask is one subset of the movers that have arrived at their new tokens. If there are more movers
+        // than bits, the highest bit stands for all the remaining movers.
+        int allArrivedMask = (1 << Math.min(movers.size(), MAX_INDEPENDENT_MOVES)) - 1;
+        for (int arrivedMask = 1; arrivedMask <= allArrivedMask; arrivedMask++) {
+            var after = ringWithoutLeavers;
             var arrivedNodes = new ArrayList<NodeId>();
             for (int i = 0; i < movers.size(); i++) {
                 var node = movers.get(i);
                 var token = view.moving().get(node);
-                boolean hasArrived = (arrived & (1 << Math.min(i, MAX_INDEPENDENT_MOVES - 1))) != 0;
+                boolean hasArrived = (arrivedMask & (1 << Math.min(i, MAX_INDEPENDENT_MOVES - 1))) != 0;
                 if (hasArrived && token != null && after.holder(token) == null) {
                     after = after.with(node, view.location(node), List.of(token));
                     arrivedNodes.add(node);
                 }
             }
-            addGains(view, strategy, remaining, after, arrivedNodes, gained);
+            addGains(view, strategy, ringWithoutLeavers, after, arrivedNodes, gained);
         }
     }
 
@@ -173,9 +188,9 @@ public final class PendingRanges {
             gaining.addAll(added);
         }
         for (var gainer : gaining) {
-            var held = strategy.rangesOf(view.ring(), gainer);
+            var currentRanges = strategy.rangesOf(view.ring(), gainer);
             for (var range : strategy.rangesOf(after, gainer)) {
-                range.subtract(held).forEach(part -> add(gained, part, gainer));
+                range.subtract(currentRanges).forEach(part -> add(gained, part, gainer));
             }
         }
     }

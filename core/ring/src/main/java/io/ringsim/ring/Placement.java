@@ -2,13 +2,17 @@ package io.ringsim.ring;
 
 import java.util.stream.IntStream;
 
-/** Computes a strategy's replicas for each position of one ring, as node indices. */
+/**
+ * Computes a strategy's replicas in one ring. Tokens are identified by position and nodes by index, as defined in
+ * {@link TokenRing}.
+ */
 interface Placement {
-    int[] at(int position);
+    /** Returns the replicas of the range that ends at a position, primary replica first. */
+    int[] replicasAt(int position);
 
     /**
-     * Returns whether a node's ranges are contiguous backwards from each of its tokens: if the node is skipped at one
-     * position, it is also skipped at all earlier positions back to its previous token.
+     * Returns whether the ranges that a node replicates form an unbroken run before each of its tokens. If so, a search
+     * that walks backwards from one of the node's tokens can stop at the first range that the node does not replicate.
      */
     default boolean hasContiguousRanges() {
         return false;
@@ -30,20 +34,22 @@ interface Placement {
         if (strategy instanceof CustomStrategy custom) {
             return custom.placement(ring);
         }
-        var same = strategy instanceof EverywhereStrategy
+        var fixedReplicas = strategy instanceof EverywhereStrategy
                 ? IntStream.range(0, ring.nodes().size()).toArray()
                 : new int[0];
-        return position -> same;
+        return position -> fixedReplicas;
     }
 
     /** Chooses the next distinct nodes on the ring. */
     record SimplePlacement(TokenRing ring, int replicationFactor) implements Placement {
         @Override
-        public int[] at(int position) {
-            int wanted = Math.min(replicationFactor, ring.nodes().size());
-            var chosen = new NodeIndexSet(wanted);
-            for (int at = position; chosen.count() < wanted; at = at + 1 == ring.size() ? 0 : at + 1) {
-                chosen.add(ring.ownerAt(at));
+        public int[] replicasAt(int position) {
+            int replicaCount = Math.min(replicationFactor, ring.nodes().size());
+            var chosen = new NodeIndexSet(replicaCount);
+            int next = position;
+            while (chosen.count() < replicaCount) {
+                chosen.add(ring.ownerAt(next));
+                next = next + 1 == ring.size() ? 0 : next + 1;
             }
             return chosen.toArray();
         }
@@ -60,16 +66,18 @@ interface Placement {
      */
     record RackAwarePlacement(TokenRing ring, int replicationFactor) implements Placement {
         @Override
-        public int[] at(int position) {
-            int wanted = Math.max(1, Math.min(replicationFactor, ring.nodes().size()));
-            var chosen = new NodeIndexSet(wanted);
+        public int[] replicasAt(int position) {
+            int replicaCount =
+                    Math.max(1, Math.min(replicationFactor, ring.nodes().size()));
+            var chosen = new NodeIndexSet(replicaCount);
             chosen.add(ring.ownerAt(position));
             var primaryLocation = ring.locationAt(ring.ownerAt(position));
             boolean hasOtherDatacenter = false;
             boolean hasOtherRack = false;
-            for (int step = 1;
-                    step < ring.size() && chosen.count() < wanted && !(hasOtherDatacenter && hasOtherRack);
-                    step++) {
+            for (int step = 1; step < ring.size() && chosen.count() < replicaCount; step++) {
+                if (hasOtherDatacenter && hasOtherRack) {
+                    break;
+                }
                 int owner = ring.ownerAt((position + step) % ring.size());
                 var ownerLocation = ring.locationAt(owner);
                 if (!ownerLocation.datacenter().equals(primaryLocation.datacenter())) {
@@ -82,7 +90,7 @@ interface Placement {
                     chosen.add(owner);
                 }
             }
-            for (int step = 1; step < ring.size() && chosen.count() < wanted; step++) {
+            for (int step = 1; step < ring.size() && chosen.count() < replicaCount; step++) {
                 chosen.add(ring.ownerAt((position + step) % ring.size()));
             }
             return chosen.toArray();

@@ -12,8 +12,8 @@ import java.util.random.RandomGenerator;
 /** The partitioner whose tokens are the absolute value of the key's MD5 hash as a signed integer: 0 to 2^127. */
 record RandomPartitioner() implements Partitioner {
     private static final BigIntegerToken MINIMUM = new BigIntegerToken(BigInteger.ONE.negate());
-    private static final BigInteger RING = BigInteger.ONE.shiftLeft(127);
-    private static final BigDecimal RING_SIZE = new BigDecimal(RING);
+    private static final BigInteger RING_SIZE = BigInteger.ONE.shiftLeft(127);
+    private static final BigDecimal RING_SIZE_DECIMAL = new BigDecimal(RING_SIZE);
 
     @Override
     public String name() {
@@ -48,7 +48,7 @@ record RandomPartitioner() implements Partitioner {
             throw new IllegalArgumentException(
                     "'" + text + "' is not a valid RandomPartitioner token: expected an integer", e);
         }
-        if (value.compareTo(MINIMUM.value()) < 0 || value.compareTo(RING) > 0) {
+        if (value.compareTo(MINIMUM.value()) < 0 || value.compareTo(RING_SIZE) > 0) {
             throw new IllegalArgumentException(
                     "token " + text + " is out of the range of RandomPartitioner: -1 to 2^127");
         }
@@ -62,12 +62,13 @@ record RandomPartitioner() implements Partitioner {
 
     @Override
     public Token midpoint(Token left, Token right) {
-        var l = position(left);
-        var r = position(right);
-        if (l.compareTo(r) < 0) {
-            return new BigIntegerToken(l.add(r).shiftRight(1));
+        var start = position(left);
+        var end = position(right);
+        if (start.compareTo(end) < 0) {
+            return new BigIntegerToken(start.add(end).shiftRight(1));
         }
-        return new BigIntegerToken(l.add(RING.add(r).subtract(l).shiftRight(1)).mod(RING));
+        return new BigIntegerToken(
+                start.add(RING_SIZE.add(end).subtract(start).shiftRight(1)).mod(RING_SIZE));
     }
 
     @Override
@@ -80,7 +81,7 @@ record RandomPartitioner() implements Partitioner {
     @Override
     public double fraction(TokenRange range) {
         return new BigDecimal(width(range))
-                .divide(RING_SIZE, MathContext.DECIMAL64)
+                .divide(RING_SIZE_DECIMAL, MathContext.DECIMAL64)
                 .doubleValue();
     }
 
@@ -88,7 +89,7 @@ record RandomPartitioner() implements Partitioner {
     @Override
     public BigInteger width(TokenRange range) {
         var distance = position(range.right()).subtract(position(range.left()));
-        return range.isWrapAround() ? distance.add(RING) : distance;
+        return range.isWrapAround() ? distance.add(RING_SIZE) : distance;
     }
 
     private static BigInteger position(Token token) {

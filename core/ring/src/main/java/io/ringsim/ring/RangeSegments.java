@@ -15,28 +15,29 @@ import java.util.TreeSet;
  */
 record RangeSegments(List<Token> ends, List<List<NodeId>> nodes) {
     static RangeSegments of(SortedMap<TokenRange, List<NodeId>> byRange) {
-        var cuts = new TreeSet<Token>();
-        byRange.keySet().forEach(range -> {
-            cuts.add(range.left());
-            cuts.add(range.right());
-        });
-        var ends = cuts.toArray(new Token[0]);
+        var bounds = new TreeSet<Token>();
+        for (var range : byRange.keySet()) {
+            bounds.add(range.left());
+            bounds.add(range.right());
+        }
+        var ends = bounds.toArray(new Token[0]);
         var nodes = new ArrayList<TreeSet<NodeId>>();
-        cuts.forEach(cut -> nodes.add(new TreeSet<>()));
-        byRange.forEach((range, gaining) -> {
-            int last = Arrays.binarySearch(ends, range.right());
-            int at = Arrays.binarySearch(ends, range.left());
+        bounds.forEach(any -> nodes.add(new TreeSet<>()));
+
+        for (var entry : byRange.entrySet()) {
+            int lastSegment = Arrays.binarySearch(ends, entry.getKey().right());
+            int segment = Arrays.binarySearch(ends, entry.getKey().left());
             do {
-                at = (at + 1) % ends.length;
-                nodes.get(at).addAll(gaining);
-            } while (at != last);
-        });
+                segment = (segment + 1) % ends.length;
+                nodes.get(segment).addAll(entry.getValue());
+            } while (segment != lastSegment);
+        }
         return new RangeSegments(List.of(ends), nodes.stream().map(List::copyOf).toList());
     }
 
-    List<NodeId> at(Token token) {
+    List<NodeId> nodesAt(Token token) {
         int index = Collections.binarySearch(ends, token);
-        int at = index >= 0 ? index : -index - 1;
-        return nodes.get(at == ends.size() ? 0 : at);
+        int segment = index >= 0 ? index : -index - 1;
+        return nodes.get(segment == ends.size() ? 0 : segment);
     }
 }

@@ -25,22 +25,23 @@ public record ReplicaChange(TokenRange range, List<NodeId> before, List<NodeId> 
         }
         var changes = new ArrayList<ReplicaChange>();
         for (var end : ends) {
-            var old = strategy.replicas(before, end);
-            var next = strategy.replicas(after, end);
-            if (old.size() != next.size() || !old.containsAll(next)) {
+            var oldReplicas = strategy.replicas(before, end);
+            var newReplicas = strategy.replicas(after, end);
+            if (oldReplicas.size() != newReplicas.size() || !oldReplicas.containsAll(newReplicas)) {
+                // The range starts at the closest preceding token of either ring.
                 var range = new TokenRange(before.primaryRange(end).left(), end);
                 var split = after.primaryRange(end).left();
                 boolean isSplit = !split.equals(end) && range.contains(split);
-                changes.add(new ReplicaChange(isSplit ? new TokenRange(split, end) : range, old, next));
+                changes.add(new ReplicaChange(isSplit ? new TokenRange(split, end) : range, oldReplicas, newReplicas));
             }
         }
         return changes;
     }
 
     /** Returns the nodes that are members of only one of the rings, or have other tokens in each. */
-    public static List<NodeId> differingNodes(TokenRing one, TokenRing other) {
-        return Stream.concat(one.nodes().stream(), other.membersNotIn(one.nodes()).stream())
-                .filter(node -> !one.tokensOf(node).equals(other.tokensOf(node)))
+    public static List<NodeId> differingNodes(TokenRing first, TokenRing second) {
+        return Stream.concat(first.nodes().stream(), second.membersNotIn(first.nodes()).stream())
+                .filter(node -> !first.tokensOf(node).equals(second.tokensOf(node)))
                 .toList();
     }
 

@@ -25,10 +25,10 @@ final class ReplicasByPosition {
         return strategy == other;
     }
 
-    List<NodeId> at(int position) {
+    List<NodeId> replicasAt(int position) {
         var replicas = cache.getPlain(position);
         if (replicas == null) {
-            replicas = IntStream.of(placement.at(position))
+            replicas = IntStream.of(placement.replicasAt(position))
                     .mapToObj(ring.nodes()::get)
                     .toList();
             cache.set(position, replicas);
@@ -38,17 +38,17 @@ final class ReplicasByPosition {
 
     /** Returns the positions of the ranges that the node replicates, ascending. */
     int[] positionsOf(NodeId node) {
-        int index = ring.indexOf(node);
-        if (index < 0) {
+        int nodeIndex = ring.indexOf(node);
+        if (nodeIndex < 0) {
             return new int[0];
         }
         if (!placement.hasContiguousRanges()) {
             return IntStream.range(0, ring.size())
-                    .filter(position -> holds(index, position))
+                    .filter(position -> isReplicaAt(nodeIndex, position))
                     .toArray();
         }
-        return Arrays.stream(ring.positionsOf(index))
-                .flatMap(ownedPosition -> backFrom(ownedPosition, index))
+        return Arrays.stream(ring.positionsOf(nodeIndex))
+                .flatMap(ownedPosition -> walkBackFrom(ownedPosition, nodeIndex))
                 .sorted()
                 .toArray();
     }
@@ -57,16 +57,22 @@ final class ReplicasByPosition {
      * Returns the positions that the node replicates, going backwards from one of its tokens to its previous token
      * (exclusive).
      */
-    private IntStream backFrom(int ownedPosition, int index) {
-        return IntStream.iterate(ownedPosition, position -> position >= 0 && holds(index, position), position -> {
-            int previous = position == 0 ? ring.size() - 1 : position - 1;
-            return ring.ownerAt(previous) == index ? -1 : previous;
-        });
+    private IntStream walkBackFrom(int ownedPosition, int nodeIndex) {
+        var positions = IntStream.builder();
+        int position = ownedPosition;
+        while (isReplicaAt(nodeIndex, position)) {
+            positions.add(position);
+            position = position == 0 ? ring.size() - 1 : position - 1;
+            if (ring.ownerAt(position) == nodeIndex) {
+                break;
+            }
+        }
+        return positions.build();
     }
 
-    private boolean holds(int index, int position) {
-        for (int holder : placement.at(position)) {
-            if (holder == index) {
+    private boolean isReplicaAt(int nodeIndex, int position) {
+        for (int replica : placement.replicasAt(position)) {
+            if (replica == nodeIndex) {
                 return true;
             }
         }

@@ -9,7 +9,7 @@ import java.util.TreeSet;
 /** Creates replication strategies from the class names and options in schemas and configuration files. */
 final class ReplicationStrategies {
     private static final String FACTOR = "replication_factor";
-    static final List<String> KNOWN = List.of(
+    static final List<String> BUILT_IN_NAMES = List.of(
             "SimpleStrategy",
             "NetworkTopologyStrategy",
             "OldNetworkTopologyStrategy",
@@ -19,34 +19,35 @@ final class ReplicationStrategies {
             "RackAwareStrategy",
             "DatacenterShardStrategy");
 
+    /** The strategies with a factor per datacenter. Cassandra 0.6 misspells one of them as "DatacenterShardStategy". */
     private static final List<String> PER_DATACENTER =
             List.of("NetworkTopologyStrategy", "DatacenterShardStrategy", "DatacenterShardStategy");
 
     private ReplicationStrategies() {}
 
     static ReplicationStrategy of(String className, SortedMap<String, String> options) {
-        String name = simple(className);
+        String name = simpleName(className);
         return switch (name) {
-            case "SimpleStrategy", "RackUnawareStrategy" -> new SimpleStrategy(onlyFactor(name, options));
+            case "SimpleStrategy", "RackUnawareStrategy" -> new SimpleStrategy(parseSingleFactor(name, options));
             case "OldNetworkTopologyStrategy", "RackAwareStrategy" ->
-                new OldNetworkTopologyStrategy(onlyFactor(name, options));
-            case "NetworkTopologyStrategy" -> new NetworkTopologyStrategy(factors(name, options));
+                new OldNetworkTopologyStrategy(parseSingleFactor(name, options));
+            case "NetworkTopologyStrategy" -> new NetworkTopologyStrategy(parseFactors(name, options));
             case "DatacenterShardStrategy", "DatacenterShardStategy" ->
-                new DatacenterShardStrategy(factors(name, options));
+                new DatacenterShardStrategy(parseFactors(name, options));
             case "LocalStrategy" -> new LocalStrategy();
             case "EverywhereStrategy" -> new EverywhereStrategy();
-            default -> CustomStrategy.named(name, options);
+            default -> CustomStrategy.load(name, options);
         };
     }
 
     static ReplicationStrategy of(String className, SortedMap<String, String> options, Collection<String> datacenters) {
-        if (!PER_DATACENTER.contains(simple(className))) {
+        if (!PER_DATACENTER.contains(simpleName(className))) {
             return of(className, options);
         }
         var expanded = new TreeMap<>(options);
-        var everywhere = expanded.remove(FACTOR);
-        if (everywhere != null) {
-            datacenters.forEach(datacenter -> expanded.putIfAbsent(datacenter, everywhere));
+        var defaultFactor = expanded.remove(FACTOR);
+        if (defaultFactor != null) {
+            datacenters.forEach(datacenter -> expanded.putIfAbsent(datacenter, defaultFactor));
         }
         for (var datacenter : expanded.keySet()) {
             if (!datacenters.contains(datacenter)) {
@@ -69,11 +70,11 @@ final class ReplicationStrategies {
         return options;
     }
 
-    private static String simple(String className) {
+    private static String simpleName(String className) {
         return className.strip().replaceFirst("^org\\.apache\\.cassandra\\.locator\\.", "");
     }
 
-    private static int onlyFactor(String name, SortedMap<String, String> options) {
+    private static int parseSingleFactor(String name, SortedMap<String, String> options) {
         for (var option : options.keySet()) {
             if (!option.equals(FACTOR)) {
                 throw new IllegalArgumentException(
@@ -84,10 +85,10 @@ final class ReplicationStrategies {
         if (factor == null) {
             throw new IllegalArgumentException(name + " requires the option " + FACTOR);
         }
-        return factor(FACTOR, factor);
+        return parseFactor(FACTOR, factor);
     }
 
-    private static SortedMap<String, Integer> factors(String name, SortedMap<String, String> options) {
+    private static SortedMap<String, Integer> parseFactors(String name, SortedMap<String, String> options) {
         if (options.isEmpty()) {
             throw new IllegalArgumentException(name + " requires a replication factor for at least one datacenter");
         }
@@ -96,11 +97,11 @@ final class ReplicationStrategies {
                     + FACTOR + " cannot be expanded, because the datacenters are not known here");
         }
         var factors = new TreeMap<String, Integer>();
-        options.forEach((datacenter, factor) -> factors.put(datacenter, factor(datacenter, factor)));
+        options.forEach((datacenter, factor) -> factors.put(datacenter, parseFactor(datacenter, factor)));
         return factors;
     }
 
-    private static int factor(String option, String text) {
+    private static int parseFactor(String option, String text) {
         if (text.contains("/")) {
             throw new IllegalArgumentException("transient replicas are not modelled: " + option + " is '" + text
                     + "'; expected an integer number of full replicas");

@@ -60,7 +60,7 @@ public sealed interface ReplicationStrategy extends ReplicaPlacement
      */
     @Override
     default List<NodeId> replicas(TokenRing ring, Token token) {
-        return ring.size() == 0 ? List.of() : ring.replicas(this).at(ring.position(token));
+        return ring.size() == 0 ? List.of() : ring.replicas(this).replicasAt(ring.position(token));
     }
 
     /** {@return an unmodifiable map from each primary range to its replicas, sorted by the right bound of the range} */
@@ -68,7 +68,7 @@ public sealed interface ReplicationStrategy extends ReplicaPlacement
     default SortedMap<TokenRange, List<NodeId>> replicas(TokenRing ring) {
         var byRange = new TreeMap<TokenRange, List<NodeId>>(Comparator.comparing(TokenRange::right));
         for (int position = 0; position < ring.size(); position++) {
-            byRange.put(ring.range(position), ring.replicas(this).at(position));
+            byRange.put(ring.range(position), ring.replicas(this).replicasAt(position));
         }
         return Collections.unmodifiableSortedMap(byRange);
     }

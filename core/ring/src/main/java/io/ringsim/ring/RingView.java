@@ -20,8 +20,10 @@ import org.jspecify.annotations.Nullable;
  * One node's view of the ring: its members, and the nodes that are joining, leaving or moving. Corresponds to
  * Cassandra's {@code TokenMetadata}. Immutable and thread-safe.
  *
- * <p>Equal views that derive from the same first view are one instance, and so are their rings. Recent transitions are
- * cached, and derived values are computed once per instance, so the nodes of a simulation share that work.
+ * <p>The nodes of a simulation mostly apply the same updates to equal views, so this class lets them share that work.
+ * All views that derive from one call of {@link #of} or {@link #empty} are interned, and so are their rings: equal
+ * values are the same instance. Each instance caches the views that recent updates led to, and the values that are
+ * derived from it, such as its pending ranges.
  */
 @API(status = API.Status.INTERNAL)
 public final class RingView {
@@ -31,33 +33,45 @@ public final class RingView {
      */
     private static final int MAX_CACHED_TRANSITIONS = 64;
 
+    /**
+     * A list of updates and the view that results from it. The list is compared by identity, because the nodes of a
+     * simulation pass the same instance.
+     */
     private record Transition(List<Endpoint> updates, RingView to) {}
 
     private final TokenRing ring;
     private final SortedMap<NodeId, List<Token>> joining;
     private final SortedSet<NodeId> leaving;
     private final SortedMap<NodeId, Token> moving;
-    private final SortedMap<NodeId, Location> joiners;
+    private final SortedMap<NodeId, Location> joinerLocations;
     private final SortedMap<NodeId, NodeId> replacing;
     private final SortedMap<NodeId, Integer> generations;
-    private final ConcurrentHashMap<ReplicationStrategy, PendingRanges> pending = new ConcurrentHashMap<>();
+
+    // The remaining fields are caches, and are no part of the view's value.
+    private final ConcurrentHashMap<ReplicationStrategy, PendingRanges> pendingByStrategy = new ConcurrentHashMap<>();
     private final ConcurrentHashMap<Object, RingView> transitions = new ConcurrentHashMap<>();
 
-    /** The views and rings in use that derive from the same first view. */
+    /**
+     * The canonical instances of the views and rings that derive from the same first view. All those views share this
+     * map, and synchronize on it.
+     */
     private final Map<Object, WeakReference<Object>> interned;
 
-    private final ConcurrentHashMap<ReplicationStrategy, Map<NodeId, List<TokenRange>>> gains =
+    private final ConcurrentHashMap<ReplicationStrategy, Map<NodeId, List<TokenRange>>> gainsByStrategy =
             new ConcurrentHashMap<>();
 
-    private volatile @Nullable Transition last;
+    private volatile @Nullable Transition lastTransition;
 
-    /** The last update of each node that changed nothing. The nodes of a simulation share a view and its updates. */
-    private final Map<NodeId, Endpoint> unchanged = new ConcurrentHashMap<>();
+    /**
+     * For each node, the last update that was found to leave this view unchanged. The nodes of a simulation pass the
+     * same instance to the same view, so only the first of them has to compare the tokens.
+     */
+    private final Map<NodeId, Endpoint> noOpUpdates = new ConcurrentHashMap<>();
 
-    private volatile @Nullable Transition lastGenerations;
+    private volatile @Nullable Transition lastGenerationsTransition;
     private volatile @Nullable SortedMap<NodeId, TokenRing> futureRings;
     private volatile @Nullable List<Endpoint> members;
-    private volatile @Nullable TokenRing remaining;
+    private volatile @Nullable TokenRing ringAfterAllLeft;
     private int hash;
 
     private RingView(RingViewBuilder builder, Map<Object, WeakReference<Object>> interned) {
@@ -66,7 +80,7 @@ public final class RingView {
         joining = Collections.unmodifiableSortedMap(builder.joining);
         leaving = Collections.unmodifiableSortedSet(builder.leaving);
         moving = Collections.unmodifiableSortedMap(builder.moving);
-        joiners = Collections.unmodifiableSortedMap(builder.joiners);
+        joinerLocations = Collections.unmodifiableSortedMap(builder.joinerLocations);
         replacing = Collections.unmodifiableSortedMap(builder.replacing);
         generations = Collections.unmodifiableSortedMap(builder.generations);
     }
@@ -90,46 +104,56 @@ public final class RingView {
      * unless it replaces the member with exactly those tokens. In that case the view contains both nodes, and the
      * replacement gets the tokens when it becomes NORMAL, regardless of generations.
      */
-    public RingView with(Endpoint endpoint) {
+    public RingView withEndpoint(Endpoint endpoint) {
         return withAll(List.of(endpoint));
     }
 
     /**
-     * {@return the view after applying endpoint states in order, as by {@link #with(Endpoint)}}
+     * {@return the view after applying endpoint states in order, as by {@link #withEndpoint(Endpoint)}}
      *
      * @param endpoints the new states; the caller must not modify the list afterwards
      */
     @SuppressWarnings("ReferenceEquality")
     public RingView withAll(List<Endpoint> endpoints) {
-        var transition = last;
+        var transition = lastTransition;
         if (transition != null && transition.updates() == endpoints) {
             return transition.to();
         }
-        if (endpoints.stream().allMatch(this::isUnchanged)) {
+        if (endpoints.stream().allMatch(this::isNoOp)) {
             return this;
         }
         var changes = endpoints.stream().map(RingChange::of).toList();
-        var next = changed(changes, builder -> builder.applyAll(changes));
-        last = new Transition(endpoints, next);
+        var next = applyChange(changes, builder -> builder.applyAll(changes));
+        lastTransition = new Transition(endpoints, next);
         return next;
     }
 
-    /** A fast path for the most common updates, load reports and repeats, which leave a member unchanged. */
+    /**
+     * Returns whether an update only repeats what this view knows about a NORMAL member, as the frequent load reports
+     * do. A positive result is cached in {@link #noOpUpdates}.
+     */
     @SuppressWarnings("ReferenceEquality")
-    private boolean isUnchanged(Endpoint endpoint) {
+    private boolean isNoOp(Endpoint endpoint) {
         var node = endpoint.node();
-        if (unchanged.get(node) == endpoint) {
+        if (noOpUpdates.get(node) == endpoint) {
             return true;
         }
-        boolean isUnchanged = endpoint.status() == Status.NORMAL
-                && Integer.valueOf(endpoint.generation()).equals(generations.get(node))
-                && !leaving.contains(node)
-                && !moving.containsKey(node)
-                && ring.has(node, endpoint.location(), endpoint.tokens());
-        if (isUnchanged) {
-            unchanged.put(node, endpoint);
+        boolean isNoOp = isNormalInKnownGeneration(endpoint)
+                && !isLeavingOrMoving(node)
+                && ring.hasMember(node, endpoint.location(), endpoint.tokens());
+        if (isNoOp) {
+            noOpUpdates.put(node, endpoint);
         }
-        return isUnchanged;
+        return isNoOp;
+    }
+
+    private boolean isNormalInKnownGeneration(Endpoint endpoint) {
+        return endpoint.status() == Status.NORMAL
+                && Integer.valueOf(endpoint.generation()).equals(generations.get(endpoint.node()));
+    }
+
+    private boolean isLeavingOrMoving(NodeId node) {
+        return leaving.contains(node) || moving.containsKey(node);
     }
 
     /**
@@ -154,47 +178,57 @@ public final class RingView {
 
     /** {@return a view without any state of the given node} */
     public RingView without(NodeId node) {
-        return changed(node, builder -> builder.forget(node));
+        return applyChange(node, builder -> builder.forget(node));
     }
 
     /** Returns a view that forgets some nodes, and then applies the given states in order. */
     public RingView withReplaced(List<NodeId> forgotten, List<Endpoint> states) {
         var changes = states.stream().map(RingChange::of).toList();
-        return changed(List.of(forgotten, changes), builder -> {
+        return applyChange(List.of(forgotten, changes), builder -> {
             forgotten.forEach(builder::forget);
             builder.applyAll(changes);
         });
     }
 
-    /** Returns a view that takes only the generations of its nodes from the states, unless they are lower. */
+    /**
+     * Returns a view in which each known node has the higher of its current generation and its generation in the given
+     * states. All other fields of the states are ignored.
+     */
     @SuppressWarnings("ReferenceEquality")
     public RingView withGenerations(List<Endpoint> endpoints) {
-        var transition = lastGenerations;
+        var transition = lastGenerationsTransition;
         if (transition != null && transition.updates() == endpoints) {
             return transition.to();
         }
-        var raised = new TreeMap<NodeId, Integer>();
+        var raisedGenerations = new TreeMap<NodeId, Integer>();
         for (var endpoint : endpoints) {
             if (endpoint.generation() > generation(endpoint.node()) && knows(endpoint.node())) {
-                raised.merge(endpoint.node(), endpoint.generation(), Math::max);
+                raisedGenerations.merge(endpoint.node(), endpoint.generation(), Math::max);
             }
         }
-        var next = raised.isEmpty() ? this : changed(raised, builder -> builder.generations.putAll(raised));
-        lastGenerations = new Transition(endpoints, next);
+        var next = raisedGenerations.isEmpty()
+                ? this
+                : applyChange(raisedGenerations, builder -> builder.generations.putAll(raisedGenerations));
+        lastGenerationsTransition = new Transition(endpoints, next);
         return next;
     }
 
-    /** Returns a view that takes the generations of its nodes from another view, unless they are lower. */
+    /** Returns a view in which each known node has the higher of its generations in this view and in the other view. */
     public RingView withGenerationsOf(RingView other) {
-        return changed(
+        return applyChange(
                 other,
                 builder -> builder.generations.replaceAll(
                         (node, generation) -> Math.max(generation, other.generation(node))));
     }
 
-    /** Returns the result of a change, which is cached under the key. */
-    private RingView changed(Object key, Consumer<RingViewBuilder> change) {
-        var next = transitions.get(key);
+    /**
+     * Returns the interned view that results from a change, and computes it only if it is not cached.
+     *
+     * @param cacheKey a value that identifies the change. Each kind of change uses a key of a different shape, so that
+     *     the keys of different kinds do not collide
+     */
+    private RingView applyChange(Object cacheKey, Consumer<RingViewBuilder> change) {
+        var next = transitions.get(cacheKey);
         if (next == null) {
             var builder = new RingViewBuilder(this);
             change.accept(builder);
@@ -204,7 +238,7 @@ public final class RingView {
             if (transitions.size() >= MAX_CACHED_TRANSITIONS) {
                 transitions.clear();
             }
-            transitions.put(key, next);
+            transitions.put(cacheKey, next);
         }
         return next;
     }
@@ -230,7 +264,8 @@ public final class RingView {
     public List<Endpoint> members() {
         var cached = members;
         if (cached == null) {
-            // Every node copies the list into its record, which costs nothing only for a result of List.copyOf.
+            // Every node passes this list to List.copyOf when it saves its state. That call would copy the result of
+            // Stream.toList each time, but returns a result of List.copyOf as it is.
             cached = List.copyOf(
                     ring.members().stream().map(this::toSavedEndpoint).toList());
             members = cached;
@@ -243,12 +278,12 @@ public final class RingView {
                 member.node(),
                 member.location(),
                 generation(member.node()),
-                0,
+                /* version= */ 0,
                 Status.NORMAL,
                 member.tokens(),
-                List.of(),
-                "",
-                0);
+                /* movingTo= */ List.of(),
+                /* schema= */ "",
+                /* load= */ 0);
     }
 
     /** {@return an unmodifiable map from each bootstrapping node to its future tokens} */
@@ -278,7 +313,7 @@ public final class RingView {
 
     /** {@return whether a node is a member or is joining} */
     public boolean knows(NodeId node) {
-        return joiners.containsKey(node) || ring.isMember(node);
+        return joinerLocations.containsKey(node) || ring.isMember(node);
     }
 
     /**
@@ -287,7 +322,7 @@ public final class RingView {
      * @throws IllegalArgumentException if the node is neither a member nor joining
      */
     public Location location(NodeId node) {
-        var location = joiners.get(node);
+        var location = joinerLocations.get(node);
         return location != null ? location : ring.location(node);
     }
 
@@ -301,7 +336,7 @@ public final class RingView {
      */
     public List<NodeId> writeTargets(ReplicationStrategy strategy, Token token) {
         var natural = strategy.replicas(ring, token);
-        var gaining = pendingRanges(strategy).pending(token);
+        var gaining = pendingRanges(strategy).pendingReplicas(token);
         if (gaining.isEmpty()) {
             return natural;
         }
@@ -315,8 +350,8 @@ public final class RingView {
         var cached = futureRings;
         if (cached == null) {
             var rings = new TreeMap<NodeId, TokenRing>();
-            joining.forEach((node, tokens) -> rings.put(node, ring.takenOverBy(node, location(node), tokens)));
-            moving.forEach((node, token) -> rings.put(node, ring.takenOverBy(node, location(node), List.of(token))));
+            joining.forEach((node, tokens) -> rings.put(node, ring.withTakeover(node, location(node), tokens)));
+            moving.forEach((node, token) -> rings.put(node, ring.withTakeover(node, location(node), List.of(token))));
             leaving.forEach(node -> rings.put(node, ring.without(node)));
             cached = Collections.unmodifiableSortedMap(rings);
             futureRings = cached;
@@ -326,16 +361,16 @@ public final class RingView {
 
     /** Returns the ranges that a node replicates in one of the {@link #futureRings}, but not in the current ring. */
     public List<TokenRange> futureRangesOf(NodeId node, ReplicationStrategy strategy) {
-        return gains.computeIfAbsent(strategy, this::computeGains).getOrDefault(node, List.of());
+        return gainsByStrategy.computeIfAbsent(strategy, this::computeGains).getOrDefault(node, List.of());
     }
 
     private Map<NodeId, List<TokenRange>> computeGains(ReplicationStrategy strategy) {
         var byNode = new TreeMap<NodeId, List<TokenRange>>();
         for (var future : futureRings().values()) {
             for (var change : ReplicaChange.between(ring, future, strategy)) {
-                change.gaining()
-                        .forEach(node -> byNode.computeIfAbsent(node, any -> new ArrayList<>())
-                                .add(change.range()));
+                for (var node : change.gaining()) {
+                    byNode.computeIfAbsent(node, any -> new ArrayList<>()).add(change.range());
+                }
             }
         }
         return byNode;
@@ -343,28 +378,28 @@ public final class RingView {
 
     /** {@return the ring without the leaving members} */
     public TokenRing ringAfterAllLeft() {
-        var cached = remaining;
+        var cached = ringAfterAllLeft;
         if (cached == null) {
             cached = ring.without(leaving);
-            remaining = cached;
+            ringAfterAllLeft = cached;
         }
         return cached;
     }
 
     /** {@return an unmodifiable map from each bootstrapping node to its location} */
-    public SortedMap<NodeId, Location> joiners() {
-        return joiners;
+    public SortedMap<NodeId, Location> joinerLocations() {
+        return joinerLocations;
     }
 
     SortedMap<NodeId, Integer> generations() {
         return generations;
     }
 
-    PendingRanges cached(ReplicationStrategy strategy) {
-        var cached = pending.get(strategy);
+    PendingRanges cachedPendingRanges(ReplicationStrategy strategy) {
+        var cached = pendingByStrategy.get(strategy);
         return cached != null
                 ? cached
-                : pending.computeIfAbsent(strategy, replication -> PendingRanges.compute(this, replication));
+                : pendingByStrategy.computeIfAbsent(strategy, replication -> PendingRanges.compute(this, replication));
     }
 
     @Override
@@ -375,7 +410,7 @@ public final class RingView {
                         && joining.equals(view.joining)
                         && leaving.equals(view.leaving)
                         && moving.equals(view.moving)
-                        && joiners.equals(view.joiners)
+                        && joinerLocations.equals(view.joinerLocations)
                         && replacing.equals(view.replacing)
                         && generations.equals(view.generations)
                         && ring.equals(view.ring));

@@ -7,6 +7,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /** A mutable copy of a {@link RingView}, to which endpoint updates are applied. */
 final class RingViewBuilder {
@@ -14,7 +15,7 @@ final class RingViewBuilder {
     final SortedMap<NodeId, List<Token>> joining;
     final SortedSet<NodeId> leaving;
     final SortedMap<NodeId, Token> moving;
-    final SortedMap<NodeId, Location> joiners;
+    final SortedMap<NodeId, Location> joinerLocations;
     final SortedMap<NodeId, NodeId> replacing;
     final SortedMap<NodeId, Integer> generations;
 
@@ -23,7 +24,7 @@ final class RingViewBuilder {
         joining = new TreeMap<>();
         leaving = new TreeSet<>();
         moving = new TreeMap<>();
-        joiners = new TreeMap<>();
+        joinerLocations = new TreeMap<>();
         replacing = new TreeMap<>();
         generations = new TreeMap<>();
     }
@@ -33,43 +34,54 @@ final class RingViewBuilder {
         joining = new TreeMap<>(view.joining());
         leaving = new TreeSet<>(view.leaving());
         moving = new TreeMap<>(view.moving());
-        joiners = new TreeMap<>(view.joiners());
+        joinerLocations = new TreeMap<>(view.joinerLocations());
         replacing = new TreeMap<>(view.replacing());
         generations = new TreeMap<>(view.generations());
     }
 
-    /** Applies the updates in order. Consecutive updates for previously unknown members are added in one batch. */
+    /**
+     * Applies the updates in order. Each change of the ring copies all of its tokens, so consecutive updates that only
+     * add new members are collected and added in one batch.
+     */
     void applyAll(List<RingChange> changes) {
         var newMembers = new TreeMap<NodeId, TokenRing.Member>();
-        var claimed = new TreeSet<Token>();
+        var newMemberTokens = new TreeSet<Token>();
         for (var change : changes) {
-            if (isNewMember(change) && change.tokens().stream().noneMatch(claimed::contains)) {
+            if (isNewMember(change) && change.tokens().stream().noneMatch(newMemberTokens::contains)) {
                 var tokens = new TreeSet<>(change.tokens());
-                claimed.addAll(tokens);
+                newMemberTokens.addAll(tokens);
                 newMembers.put(
                         change.node(), new TokenRing.Member(change.node(), change.location(), List.copyOf(tokens)));
                 generations.put(change.node(), change.generation());
             } else {
                 addMembers(newMembers.values());
                 newMembers.clear();
-                claimed.clear();
+                newMemberTokens.clear();
                 apply(change);
             }
         }
         addMembers(newMembers.values());
     }
 
+    /** Returns whether the update adds an unknown node at free tokens, and so affects no other node. */
     private boolean isNewMember(RingChange change) {
-        boolean member = change.status() == Status.NORMAL
-                || change.status() == Status.SHUTDOWN
-                || change.status() == Status.HIBERNATE;
-        return member
-                && change.generation() >= 0
-                && !change.tokens().isEmpty()
-                && !ring.isMember(change.node())
-                && !joining.containsKey(change.node())
-                && !generations.containsKey(change.node())
-                && change.tokens().stream().allMatch(token -> ring.holder(token) == null);
+        if (!announcesMembership(change.status()) || change.generation() < 0) {
+            return false;
+        }
+        return !isKnown(change.node()) && areFree(change.tokens());
+    }
+
+    private static boolean announcesMembership(Status status) {
+        return status == Status.NORMAL || status == Status.SHUTDOWN || status == Status.HIBERNATE;
+    }
+
+    private boolean isKnown(NodeId node) {
+        return ring.isMember(node) || joining.containsKey(node) || generations.containsKey(node);
+    }
+
+    /** Returns whether the list is not empty, and no member holds any of its tokens. */
+    private boolean areFree(List<Token> tokens) {
+        return !tokens.isEmpty() && tokens.stream().allMatch(token -> ring.holder(token) == null);
     }
 
     private void addMembers(Collection<TokenRing.Member> newMembers) {
@@ -87,10 +99,10 @@ final class RingViewBuilder {
             return;
         }
         switch (change.status()) {
-            case BOOT, BOOT_REPLACE -> bootstrapping(change);
-            case NORMAL, SHUTDOWN, HIBERNATE -> normal(change);
-            case LEAVING, REMOVING -> leaving(change);
-            case MOVING -> moving(change);
+            case BOOT, BOOT_REPLACE -> applyBootstrapping(change);
+            case NORMAL, SHUTDOWN, HIBERNATE -> applyNormal(change);
+            case LEAVING, REMOVING -> applyLeaving(change);
+            case MOVING -> applyMoving(change);
             case LEFT, REMOVED -> forget(change.node());
         }
         if (ring.isMember(change.node()) || joining.containsKey(change.node())) {
@@ -104,27 +116,28 @@ final class RingViewBuilder {
         return generations.getOrDefault(node, 0);
     }
 
-    private void bootstrapping(RingChange change) {
+    private void applyBootstrapping(RingChange change) {
         var node = change.node();
         ring = ring.without(node);
         leaving.remove(node);
         moving.remove(node);
         if (!change.tokens().isEmpty() && mayJoin(change)) {
             joining.put(node, change.tokens());
-            joiners.put(node, change.location());
+            joinerLocations.put(node, change.location());
             replacing.remove(node);
             change.replaces().forEach(replaced -> replacing.put(node, replaced));
         }
     }
 
     /**
-     * Returns whether the tokens are unclaimed. A replacement may claim the replaced member's tokens only if it claims
-     * all of them.
+     * Returns whether no member and no other joining node has any of the tokens of a bootstrapping node. A replacement
+     * may claim the tokens of the member that it replaces, but only if it claims all of them.
      */
     private boolean mayJoin(RingChange change) {
         for (var token : change.tokens()) {
             var owner = ring.holder(token);
-            if ((owner != null && !change.replaces().contains(owner)) || isJoined(token, change.node())) {
+            boolean isOwnedByOther = owner != null && !change.replaces().contains(owner);
+            if (isOwnedByOther || isClaimedByOtherJoiner(token, change.node())) {
                 return false;
             }
         }
@@ -133,46 +146,57 @@ final class RingViewBuilder {
                 .allMatch(replaced -> change.tokens().containsAll(ring.tokensOf(replaced)));
     }
 
-    private boolean isJoined(Token token, NodeId by) {
+    private boolean isClaimedByOtherJoiner(Token token, NodeId node) {
         return joining.entrySet().stream()
                 .anyMatch(joiner ->
-                        !joiner.getKey().equals(by) && joiner.getValue().contains(token));
+                        !joiner.getKey().equals(node) && joiner.getValue().contains(token));
     }
 
-    private void normal(RingChange change) {
+    /**
+     * Makes the node a member with those of its tokens that are free or that it wins from their owners. A node that
+     * gets no token stays as it was, except that its move ends.
+     */
+    private void applyNormal(RingChange change) {
         var node = change.node();
         var replaced = replacing.get(node);
-        var won = new TreeSet<Token>();
+        var wonTokens = new TreeSet<Token>();
         for (var token : change.tokens()) {
             var owner = ring.holder(token);
-            if (owner == null
-                    || owner.equals(node)
-                    || owner.equals(replaced)
-                    || change.generation() > generationOf(owner)) {
-                won.add(token);
+            if (owner == null || winsAgainst(owner, change, replaced)) {
+                wonTokens.add(token);
             }
         }
         moving.remove(node);
-        if (won.isEmpty()) {
+        if (wonTokens.isEmpty()) {
             return;
         }
+
         joining.remove(node);
-        joiners.remove(node);
+        joinerLocations.remove(node);
         replacing.remove(node);
         leaving.remove(node);
         if (replaced != null) {
             forget(replaced);
         }
-        for (var token : won) {
+        for (var token : wonTokens) {
             var owner = ring.holder(token);
             if (owner != null && !owner.equals(node)) {
-                takeFrom(owner, token);
+                takeToken(owner, token);
             }
         }
-        ring = ring.with(node, change.location(), won);
+        ring = ring.with(node, change.location(), wonTokens);
     }
 
-    private void takeFrom(NodeId owner, Token token) {
+    /**
+     * Returns whether the updated node gets a token that already has an owner. It does if it is the owner, replaces the
+     * owner, or has a higher generation than the owner.
+     */
+    private boolean winsAgainst(NodeId owner, RingChange change, @Nullable NodeId replaced) {
+        return owner.equals(change.node()) || owner.equals(replaced) || change.generation() > generationOf(owner);
+    }
+
+    /** Removes a token from its owner, and forgets the owner if it has no other token. */
+    private void takeToken(NodeId owner, Token token) {
         var remaining = new TreeSet<>(ring.tokensOf(owner));
         remaining.remove(token);
         if (remaining.isEmpty()) {
@@ -182,18 +206,20 @@ final class RingViewBuilder {
         }
     }
 
-    private void leaving(RingChange change) {
+    /** Marks a member as leaving. If its NORMAL state with these tokens was skipped, that state is applied first. */
+    private void applyLeaving(RingChange change) {
         if (!ring.isMember(change.node()) || !ring.tokensOf(change.node()).containsAll(change.tokens())) {
-            normal(change);
+            applyNormal(change);
         }
         if (ring.isMember(change.node())) {
             leaving.add(change.node());
         }
     }
 
-    private void moving(RingChange change) {
+    /** Marks a member as moving. If its NORMAL state was skipped, that state is applied first. */
+    private void applyMoving(RingChange change) {
         if (!ring.isMember(change.node())) {
-            normal(change);
+            applyNormal(change);
         }
         if (ring.isMember(change.node()) && !change.movingTo().isEmpty()) {
             moving.put(change.node(), change.movingTo().get(0));
@@ -203,7 +229,7 @@ final class RingViewBuilder {
     void forget(NodeId node) {
         ring = ring.without(node);
         joining.remove(node);
-        joiners.remove(node);
+        joinerLocations.remove(node);
         replacing.remove(node);
         leaving.remove(node);
         moving.remove(node);

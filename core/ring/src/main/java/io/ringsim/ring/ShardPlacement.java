@@ -1,9 +1,12 @@
 package io.ringsim.ring;
 
 import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.TreeSet;
+import java.util.function.Predicate;
 
 /**
  * The placement of {@link DatacenterShardStrategy}. Walks the ring twice: first for nodes in distinct racks, then for
@@ -11,26 +14,29 @@ import java.util.TreeSet;
  */
 record ShardPlacement(TokenRing ring, SortedMap<String, Integer> datacenters) implements Placement {
     @Override
-    public int[] at(int position) {
-        var left = new TreeMap<>(datacenters);
-        var racks = new TreeMap<String, TreeSet<String>>();
+    public int[] replicasAt(int position) {
+        var vacancies = new TreeMap<>(datacenters);
         var chosen = new ArrayList<Integer>();
-        for (boolean ownRack = true; ; ownRack = false) {
-            for (int step = 0; step < ring.size(); step++) {
-                int owner = ring.ownerAt((position + step) % ring.size());
-                var ownerLocation = ring.locationAt(owner);
-                if (left.getOrDefault(ownerLocation.datacenter(), 0) == 0 || chosen.contains(owner)) {
-                    continue;
-                }
-                if (!ownRack
-                        || racks.computeIfAbsent(ownerLocation.datacenter(), any -> new TreeSet<>())
-                                .add(ownerLocation.rack())) {
-                    chosen.add(owner);
-                    left.merge(ownerLocation.datacenter(), -1, Integer::sum);
-                }
-            }
-            if (!ownRack) {
-                return chosen.stream().mapToInt(Integer::intValue).toArray();
+        var usedRacks = new HashSet<Location>();
+        fillVacancies(position, vacancies, chosen, usedRacks::add);
+        fillVacancies(position, vacancies, chosen, any -> true);
+        return chosen.stream().mapToInt(Integer::intValue).toArray();
+    }
+
+    /**
+     * Walks the ring once, and chooses nodes for the datacenters that still lack replicas.
+     *
+     * @param claimRack called with the location of a node that is about to be chosen; returns false to skip the node
+     */
+    private void fillVacancies(
+            int position, Map<String, Integer> vacancies, List<Integer> chosen, Predicate<Location> claimRack) {
+        for (int step = 0; step < ring.size(); step++) {
+            int owner = ring.ownerAt((position + step) % ring.size());
+            var location = ring.locationAt(owner);
+            boolean isCandidate = vacancies.getOrDefault(location.datacenter(), 0) > 0 && !chosen.contains(owner);
+            if (isCandidate && claimRack.test(location)) {
+                chosen.add(owner);
+                vacancies.merge(location.datacenter(), -1, Integer::sum);
             }
         }
     }

@@ -9,21 +9,23 @@ import java.util.List;
 /** A sorted token array for binary search. Murmur3Partitioner tokens are searched as primitive longs. */
 final class SortedTokens {
     private final Token[] tokens;
-    private final boolean numbers;
+    private final boolean isMurmur3;
+
+    /** The values of the tokens if {@link #isMurmur3}, otherwise empty. */
     private final long[] longs;
 
-    private SortedTokens(Token[] tokens, boolean numbers) {
+    private SortedTokens(Token[] tokens, boolean isMurmur3) {
         this.tokens = tokens;
-        this.numbers = numbers;
-        this.longs = numbers ? longs(tokens) : new long[0];
+        this.isMurmur3 = isMurmur3;
+        this.longs = isMurmur3 ? toLongs(tokens) : new long[0];
     }
 
     /** Sorts the tokens, keeping duplicates. */
     static SortedTokens of(Partitioner partitioner, Collection<Token> unsorted) {
         var tokens = unsorted.toArray(new Token[0]);
-        boolean numbers = partitioner.equals(Partitioner.MURMUR3);
-        if (numbers) {
-            var longs = longs(tokens);
+        boolean isMurmur3 = partitioner.equals(Partitioner.MURMUR3);
+        if (isMurmur3) {
+            var longs = toLongs(tokens);
             Arrays.sort(longs);
             for (int i = 0; i < longs.length; i++) {
                 tokens[i] = new LongToken(longs[i]);
@@ -31,10 +33,10 @@ final class SortedTokens {
         } else {
             Arrays.sort(tokens);
         }
-        return new SortedTokens(tokens, numbers);
+        return new SortedTokens(tokens, isMurmur3);
     }
 
-    private static long[] longs(Token[] tokens) {
+    private static long[] toLongs(Token[] tokens) {
         var longs = new long[tokens.length];
         for (int i = 0; i < longs.length; i++) {
             longs[i] = ((LongToken) tokens[i]).value();
@@ -42,31 +44,36 @@ final class SortedTokens {
         return longs;
     }
 
-    /** Returns a copy with new tokens inserted. {@code at} holds the insertion point of each added token. */
-    SortedTokens with(Token[] added, int[] at) {
+    /**
+     * Returns a copy with new tokens inserted.
+     *
+     * @param added the new tokens, ascending
+     * @param insertionPoints for each new token, the position of the existing token before which it is inserted
+     */
+    SortedTokens insert(Token[] added, int[] insertionPoints) {
         var merged = new Token[tokens.length + added.length];
         int from = 0;
         for (int i = 0; i < added.length; i++) {
-            System.arraycopy(tokens, from, merged, from + i, at[i] - from);
-            merged[at[i] + i] = added[i];
-            from = at[i];
+            System.arraycopy(tokens, from, merged, from + i, insertionPoints[i] - from);
+            merged[insertionPoints[i] + i] = added[i];
+            from = insertionPoints[i];
         }
         System.arraycopy(tokens, from, merged, from + added.length, tokens.length - from);
-        return new SortedTokens(merged, numbers);
+        return new SortedTokens(merged, isMurmur3);
     }
 
     /** Returns a copy with only the tokens at the given ascending positions. */
-    SortedTokens only(int[] positions) {
-        var kept = new Token[positions.length];
-        for (int i = 0; i < kept.length; i++) {
-            kept[i] = tokens[positions[i]];
+    SortedTokens select(int[] positions) {
+        var selected = new Token[positions.length];
+        for (int i = 0; i < selected.length; i++) {
+            selected[i] = tokens[positions[i]];
         }
-        return new SortedTokens(kept, numbers);
+        return new SortedTokens(selected, isMurmur3);
     }
 
     /** Returns the position of the token, or {@code -(insertion point) - 1} if it is absent. */
     int find(Token token) {
-        return numbers ? Arrays.binarySearch(longs, ((LongToken) token).value()) : Arrays.binarySearch(tokens, token);
+        return isMurmur3 ? Arrays.binarySearch(longs, ((LongToken) token).value()) : Arrays.binarySearch(tokens, token);
     }
 
     Token get(int position) {

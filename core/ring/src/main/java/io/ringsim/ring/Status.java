@@ -48,7 +48,7 @@ public enum Status {
     }
 
     /** {@return whether a node with this status can be marked up} */
-    public boolean isTakingPart() {
+    public boolean canBeMarkedUp() {
         return !isDead() && this != SHUTDOWN;
     }
 

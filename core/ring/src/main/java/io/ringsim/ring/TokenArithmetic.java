@@ -42,12 +42,14 @@ final class TokenArithmetic {
 
     /** Returns the next token clockwise. */
     static Token next(Token token) {
-        return token instanceof LongToken small
-                ? new LongToken(small.value() + 1)
+        return token instanceof LongToken longToken
+                ? new LongToken(longToken.value() + 1)
                 : new BigIntegerToken(value(token).add(BigInteger.ONE).mod(RANDOM_WIDTH));
     }
 
     private static BigInteger value(Token token) {
-        return token instanceof LongToken small ? BigInteger.valueOf(small.value()) : ((BigIntegerToken) token).value();
+        return token instanceof LongToken longToken
+                ? BigInteger.valueOf(longToken.value())
+                : ((BigIntegerToken) token).value();
     }
 }

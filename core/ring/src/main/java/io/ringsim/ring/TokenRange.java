@@ -35,13 +35,15 @@ public record TokenRange(Token left, Token right) implements Comparable<TokenRan
 
     /** {@return whether this range contains all of another range} */
     @API(status = API.Status.INTERNAL)
-    public boolean contains(TokenRange that) {
+    public boolean contains(TokenRange other) {
         if (isWholeRing()) {
             return true;
         }
-        boolean startsIn = left.compareTo(that.left) <= 0;
-        boolean endsIn = that.right.compareTo(right) <= 0;
-        if (isWrapAround() == that.isWrapAround()) {
+        // If only this range wraps around, the other range must lie entirely in its part before or after the minimum
+        // token, for which one bound suffices. A range that does not wrap around never contains one that does.
+        boolean startsIn = left.compareTo(other.left) <= 0;
+        boolean endsIn = other.right.compareTo(right) <= 0;
+        if (isWrapAround() == other.isWrapAround()) {
             return startsIn && endsIn;
         }
         return isWrapAround() && (startsIn || endsIn);
@@ -60,8 +62,8 @@ public record TokenRange(Token left, Token right) implements Comparable<TokenRan
      * {@return the overlap of two ranges, as zero, one or two ranges} There are two if the ranges overlap at both ends.
      */
     @API(status = API.Status.INTERNAL)
-    public List<TokenRange> intersection(TokenRange that) {
-        return isWholeRing() && !that.isWholeRing() ? List.of(that) : shared(that);
+    public List<TokenRange> intersection(TokenRange other) {
+        return isWholeRing() && !other.isWholeRing() ? List.of(other) : overlapWith(other);
     }
 
     /**
@@ -69,22 +71,22 @@ public record TokenRange(Token left, Token right) implements Comparable<TokenRan
      * one range.
      */
     @API(status = API.Status.INTERNAL)
-    public List<TokenRange> subtract(TokenRange that) {
-        if (isWholeRing() && !that.isWholeRing()) {
-            return List.of(new TokenRange(/* left= */ that.right, /* right= */ that.left));
+    public List<TokenRange> subtract(TokenRange other) {
+        if (isWholeRing() && !other.isWholeRing()) {
+            return List.of(new TokenRange(/* left= */ other.right, /* right= */ other.left));
         }
         var rest = new ArrayList<TokenRange>(2);
-        var reached = left;
-        for (var part : shared(that)) {
-            if (!reached.equals(part.left)) {
-                rest.add(new TokenRange(reached, part.left));
+        var start = left;
+        for (var part : overlapWith(other)) {
+            if (!start.equals(part.left)) {
+                rest.add(new TokenRange(start, part.left));
             }
-            reached = part.right;
-            if (reached.equals(right)) {
+            start = part.right;
+            if (start.equals(right)) {
                 return rest;
             }
         }
-        rest.add(new TokenRange(reached, right));
+        rest.add(new TokenRange(start, right));
         return rest;
     }
 
@@ -92,26 +94,51 @@ public record TokenRange(Token left, Token right) implements Comparable<TokenRan
     @API(status = API.Status.INTERNAL)
     public List<TokenRange> subtract(Collection<TokenRange> others) {
         var rest = List.of(this);
-        for (var that : others) {
-            rest = rest.stream().flatMap(range -> range.subtract(that).stream()).toList();
+        for (var other : others) {
+            rest = rest.stream()
+                    .flatMap(range -> range.subtract(other).stream())
+                    .toList();
         }
         return rest;
     }
 
     /** Returns the overlap with another range, in clockwise order from this range's left bound. */
-    private List<TokenRange> shared(TokenRange that) {
-        if (that.isWholeRing()) {
+    private List<TokenRange> overlapWith(TokenRange other) {
+        if (other.isWholeRing()) {
             return List.of(this);
         }
         var parts = new ArrayList<TokenRange>(2);
-        if (that.left.equals(left) || (that.contains(left) && !that.right.equals(left))) {
-            parts.add(new TokenRange(left, contains(that.right) ? that.right : right));
+        if (other.coversStartOf(this)) {
+            parts.add(new TokenRange(left, contains(other.right) ? other.right : right));
         }
-        if (contains(that.left) && !that.left.equals(left) && !that.left.equals(right)) {
-            var rest = new TokenRange(that.left, right);
-            parts.add(rest.contains(that.right) ? that : rest);
+        if (containsStrictly(other.left)) {
+            var rest = new TokenRange(other.left, right);
+            parts.add(rest.contains(other.right) ? other : rest);
         }
         return parts;
+    }
+
+    /** Returns whether this range contains the tokens just after the left bound of another range. */
+    private boolean coversStartOf(TokenRange other) {
+        return left.equals(other.left) || (contains(other.left) && !right.equals(other.left));
+    }
+
+    /** Returns whether a token is in this range, and is neither of its bounds. */
+    private boolean containsStrictly(Token token) {
+        return contains(token) && !token.equals(left) && !token.equals(right);
+    }
+
+    /**
+     * Returns whether this range, which must not extend past the minimum token, ends before a token. A right bound that
+     * is the minimum token stands for the end of the ring.
+     */
+    private boolean endsBefore(Token token) {
+        return !right.isMinimum() && right.compareTo(token) < 0;
+    }
+
+    /** Returns whether this range ends before another one does. Neither range may extend past the minimum token. */
+    private boolean endsBeforeEndOf(TokenRange other) {
+        return other.right.isMinimum() ? !right.isMinimum() : endsBefore(other.right);
     }
 
     /**
@@ -125,13 +152,13 @@ public record TokenRange(Token left, Token right) implements Comparable<TokenRan
         for (var range : ranges) {
             sorted.addAll(range.unwrap());
         }
-        sorted.sort((one, other) -> one.left.compareTo(other.left));
+        sorted.sort((first, second) -> first.left.compareTo(second.left));
         var merged = new ArrayList<TokenRange>();
         for (var next : sorted) {
             var last = merged.isEmpty() ? null : merged.get(merged.size() - 1);
-            if (last == null || (!last.right.isMinimum() && last.right.compareTo(next.left) < 0)) {
+            if (last == null || last.endsBefore(next.left)) {
                 merged.add(next);
-            } else if (!last.right.isMinimum() && (next.right.isMinimum() || last.right.compareTo(next.right) < 0)) {
+            } else if (last.endsBeforeEndOf(next)) {
                 merged.set(merged.size() - 1, new TokenRange(last.left, next.right));
             }
         }

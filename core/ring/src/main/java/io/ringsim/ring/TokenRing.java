@@ -23,6 +23,9 @@ import org.jspecify.annotations.Nullable;
  * the sorted nodes. Replicas are computed on first use and cached.
  */
 public final class TokenRing {
+    /** Stands for no node in an array of indices. */
+    private static final int NO_INDEX = -1;
+
     /**
      * A ring member with its location and tokens.
      *
@@ -39,10 +42,14 @@ public final class TokenRing {
     private final List<NodeId> nodes;
     private final List<Location> locations;
     private final SortedTokens tokens;
+
+    /** The index of the owner of each position. */
     private final int[] owners;
+
+    // The remaining fields are caches, and are no part of the ring's value.
     private final ConcurrentHashMap<ReplicationStrategy, ReplicasByPosition> replicas = new ConcurrentHashMap<>();
-    private volatile @Nullable ReplicasByPosition lastUsed;
-    private final IdentityHashMap<List<NodeId>, List<NodeId>> differences = new IdentityHashMap<>(2);
+    private volatile @Nullable ReplicasByPosition lastUsedReplicas;
+    private final IdentityHashMap<List<NodeId>, List<NodeId>> absentMembersByList = new IdentityHashMap<>(2);
     private volatile int @Nullable [][] positionsByOwner;
     private int hash;
 
@@ -79,26 +86,29 @@ public final class TokenRing {
             allTokens.addAll(member.tokens());
         }
         var tokens = SortedTokens.of(partitioner, allTokens);
-        var owners = new int[tokens.size()];
-        Arrays.fill(owners, -1);
-        for (int index = 0; index < sorted.size(); index++) {
-            for (var token : sorted.get(index).tokens()) {
-                int position = tokens.find(token);
-                if (owners[position] >= 0) {
-                    throw claimedTwice(
-                            token,
-                            sorted.get(owners[position]).node(),
-                            sorted.get(index).node());
-                }
-                owners[position] = index;
-            }
-        }
         return new TokenRing(
                 partitioner,
                 sorted.stream().map(Member::node).toList(),
                 sorted.stream().map(Member::location).toList(),
                 tokens,
-                owners);
+                findOwners(sorted, tokens));
+    }
+
+    /** Returns the index of the member that owns each position, and rejects tokens that are claimed twice. */
+    private static int[] findOwners(List<Member> members, SortedTokens tokens) {
+        var owners = new int[tokens.size()];
+        Arrays.fill(owners, NO_INDEX);
+        for (int index = 0; index < members.size(); index++) {
+            var member = members.get(index);
+            for (var token : member.tokens()) {
+                int position = tokens.find(token);
+                if (owners[position] != NO_INDEX) {
+                    throw claimedTwice(token, members.get(owners[position]).node(), member.node());
+                }
+                owners[position] = index;
+            }
+        }
+        return owners;
     }
 
     private static void requireTokens(Partitioner partitioner, NodeId node, Collection<Token> tokens) {
@@ -113,11 +123,11 @@ public final class TokenRing {
         }
     }
 
-    private static IllegalArgumentException claimedTwice(Token token, NodeId one, NodeId other) {
+    private static IllegalArgumentException claimedTwice(Token token, NodeId first, NodeId second) {
         return new IllegalArgumentException(
-                one.equals(other)
-                        ? one + " claims token " + token + " twice"
-                        : "token " + token + " is claimed by both " + one + " and " + other);
+                first.equals(second)
+                        ? first + " claims token " + token + " twice"
+                        : "token " + token + " is claimed by both " + first + " and " + second);
     }
 
     /**
@@ -126,57 +136,72 @@ public final class TokenRing {
      * @param node the node to add or update
      * @throws IllegalArgumentException if there are no tokens, or a token belongs to another node or partitioner
      */
-    public TokenRing with(NodeId node, Location location, Collection<Token> owned) {
-        requireTokens(partitioner, node, owned);
-        var added = new TreeSet<>(owned).toArray(new Token[0]);
+    public TokenRing with(NodeId node, Location location, Collection<Token> ownedTokens) {
+        requireTokens(partitioner, node, ownedTokens);
+        var added = new TreeSet<>(ownedTokens).toArray(new Token[0]);
         if (isMember(node)) {
-            return has(node, location, Arrays.asList(added))
+            return hasMember(node, location, Arrays.asList(added))
                     ? this
-                    : without(node).with(node, location, owned);
+                    : without(node).with(node, location, ownedTokens);
         }
+
         int index = -indexOf(node) - 1;
-        var at = new int[added.length];
-        for (int i = 0; i < at.length; i++) {
+        var insertionPoints = new int[added.length];
+        for (int i = 0; i < insertionPoints.length; i++) {
             int position = tokens.find(added[i]);
             if (position >= 0) {
                 throw claimedTwice(added[i], nodes.get(owners[position]), node);
             }
-            at[i] = -position - 1;
+            insertionPoints[i] = -position - 1;
         }
+
         var allNodes = new ArrayList<>(nodes);
         allNodes.add(index, node);
         var allLocations = new ArrayList<>(locations);
         allLocations.add(index, location);
-        return new TokenRing(partitioner, allNodes, allLocations, tokens.with(added, at), ownersWith(index, at));
+        return new TokenRing(
+                partitioner,
+                allNodes,
+                allLocations,
+                tokens.insert(added, insertionPoints),
+                ownersWith(index, insertionPoints));
     }
 
-    private int[] ownersWith(int index, int[] at) {
-        var merged = new int[owners.length + at.length];
-        int next = 0;
+    /**
+     * Returns the owner of each position after a node has been inserted.
+     *
+     * @param nodeIndex the index of the new node. The indices of the later nodes increase by one
+     * @param insertionPoints for each token of the new node, the current position before which it is inserted;
+     *     ascending
+     */
+    private int[] ownersWith(int nodeIndex, int[] insertionPoints) {
+        var merged = new int[owners.length + insertionPoints.length];
+        int insertedCount = 0;
         for (int position = 0; position < owners.length; position++) {
-            while (next < at.length && at[next] == position) {
-                merged[position + next++] = index;
+            while (insertedCount < insertionPoints.length && insertionPoints[insertedCount] == position) {
+                merged[position + insertedCount] = nodeIndex;
+                insertedCount++;
             }
-            merged[position + next] = owners[position] >= index ? owners[position] + 1 : owners[position];
+            merged[position + insertedCount] = owners[position] >= nodeIndex ? owners[position] + 1 : owners[position];
         }
-        Arrays.fill(merged, owners.length + next, merged.length, index);
+        Arrays.fill(merged, owners.length + insertedCount, merged.length, nodeIndex);
         return merged;
     }
 
     /**
      * Returns a ring in which the node has taken the tokens from their owners. An owner left without tokens is removed.
      */
-    TokenRing takenOverBy(NodeId node, Location location, Collection<Token> taken) {
+    TokenRing withTakeover(NodeId node, Location location, Collection<Token> takenTokens) {
         var ring = this;
-        for (var token : taken) {
+        for (var token : takenTokens) {
             var owner = ring.holder(token);
             if (owner != null && !owner.equals(node)) {
-                var kept = new TreeSet<>(ring.tokensOf(owner));
-                kept.removeAll(taken);
-                ring = kept.isEmpty() ? ring.without(owner) : ring.with(owner, ring.location(owner), kept);
+                var remaining = new TreeSet<>(ring.tokensOf(owner));
+                remaining.removeAll(takenTokens);
+                ring = remaining.isEmpty() ? ring.without(owner) : ring.with(owner, ring.location(owner), remaining);
             }
         }
-        return ring.with(node, location, taken);
+        return ring.with(node, location, takenTokens);
     }
 
     /**
@@ -198,24 +223,32 @@ public final class TokenRing {
         if (leavers.stream().noneMatch(this::isMember)) {
             return this;
         }
-        var newIndex = new int[nodes.size()];
-        leavers.stream().mapToInt(this::indexOf).filter(index -> index >= 0).forEach(index -> newIndex[index] = -1);
+        // Maps the index of each node to its index in the new ring, or to NO_INDEX if the node leaves.
+        var newIndices = new int[nodes.size()];
+        for (var leaver : leavers) {
+            int index = indexOf(leaver);
+            if (index >= 0) {
+                newIndices[index] = NO_INDEX;
+            }
+        }
+
         var keptNodes = new ArrayList<NodeId>();
         var keptLocations = new ArrayList<Location>();
-        for (int index = 0; index < newIndex.length; index++) {
-            if (newIndex[index] >= 0) {
-                newIndex[index] = keptNodes.size();
+        for (int index = 0; index < newIndices.length; index++) {
+            if (newIndices[index] != NO_INDEX) {
+                newIndices[index] = keptNodes.size();
                 keptNodes.add(nodes.get(index));
                 keptLocations.add(locations.get(index));
             }
         }
 
-        int[] kept = IntStream.range(0, owners.length)
-                .filter(position -> newIndex[owners[position]] >= 0)
+        int[] keptPositions = IntStream.range(0, owners.length)
+                .filter(position -> newIndices[owners[position]] != NO_INDEX)
                 .toArray();
-        int[] keptOwners =
-                IntStream.of(kept).map(position -> newIndex[owners[position]]).toArray();
-        return new TokenRing(partitioner, keptNodes, keptLocations, tokens.only(kept), keptOwners);
+        int[] keptOwners = IntStream.of(keptPositions)
+                .map(position -> newIndices[owners[position]])
+                .toArray();
+        return new TokenRing(partitioner, keptNodes, keptLocations, tokens.select(keptPositions), keptOwners);
     }
 
     /** {@return the partitioner of the ring} */
@@ -230,14 +263,14 @@ public final class TokenRing {
 
     /** {@return a new list of the members with their tokens, sorted by node name} */
     public List<Member> members() {
-        var owned = new ArrayList<List<Token>>();
-        nodes.forEach(node -> owned.add(new ArrayList<>()));
+        var ownedTokens = new ArrayList<List<Token>>();
+        nodes.forEach(node -> ownedTokens.add(new ArrayList<>()));
         for (int position = 0; position < owners.length; position++) {
-            owned.get(owners[position]).add(tokens.get(position));
+            ownedTokens.get(owners[position]).add(tokens.get(position));
         }
         var members = new ArrayList<Member>();
         for (int index = 0; index < nodes.size(); index++) {
-            members.add(new Member(nodes.get(index), locations.get(index), owned.get(index)));
+            members.add(new Member(nodes.get(index), locations.get(index), ownedTokens.get(index)));
         }
         return members;
     }
@@ -248,12 +281,13 @@ public final class TokenRing {
     }
 
     /** Returns whether the node is a member with exactly this location and these tokens. */
-    boolean has(NodeId node, Location location, List<Token> owned) {
+    boolean hasMember(NodeId node, Location location, List<Token> ownedTokens) {
         var currentTokens = tokensOf(node);
-        return !currentTokens.isEmpty()
-                && location(node).equals(location)
-                && (currentTokens.equals(owned)
-                        || currentTokens.equals(owned.stream().sorted().toList()));
+        if (currentTokens.isEmpty() || !location(node).equals(location)) {
+            return false;
+        }
+        return currentTokens.equals(ownedTokens)
+                || currentTokens.equals(ownedTokens.stream().sorted().toList());
     }
 
     /**
@@ -326,10 +360,10 @@ public final class TokenRing {
     /** Returns each node's fraction of the ring under the given placement. */
     private SortedMap<NodeId, Double> shares(Placement placement) {
         var shares = new double[nodes.size()];
-        var owned = partitioner.owned(tokens());
-        for (int position = 0; position < owned.length; position++) {
-            for (int index : placement.at(position)) {
-                shares[index] += owned[position];
+        var rangeFractions = partitioner.ownedFractions(tokens());
+        for (int position = 0; position < rangeFractions.length; position++) {
+            for (int index : placement.replicasAt(position)) {
+                shares[index] += rangeFractions[position];
             }
         }
         var byNode = new TreeMap<NodeId, Double>();
@@ -344,11 +378,12 @@ public final class TokenRing {
         if (owners.length == 0) {
             throw new IllegalStateException("the ring is empty");
         }
-        int index = tokens.find(token);
-        int position = index >= 0 ? index : -index - 1;
+        int searchResult = tokens.find(token);
+        int position = searchResult >= 0 ? searchResult : -searchResult - 1;
         return position == owners.length ? 0 : position;
     }
 
+    /** Returns the primary range that ends at the token at a position. */
     TokenRange range(int position) {
         return new TokenRange(tokens.get(position == 0 ? owners.length - 1 : position - 1), tokens.get(position));
     }
@@ -367,6 +402,7 @@ public final class TokenRing {
         return owners.length;
     }
 
+    /** Returns the index of the node that owns the token at a position. */
     int ownerAt(int position) {
         return owners[position];
     }
@@ -375,7 +411,7 @@ public final class TokenRing {
         return locations.get(index);
     }
 
-    /** Returns the node's index, or a negative number if the node is not in the ring. */
+    /** Returns the node's index, or {@code -(insertion point) - 1} if the node is not in the ring. */
     int indexOf(NodeId node) {
         return Collections.binarySearch(nodes, node);
     }
@@ -384,31 +420,44 @@ public final class TokenRing {
     int[] positionsOf(int index) {
         var cached = positionsByOwner;
         if (cached == null) {
-            var counts = new int[nodes.size()];
-            Arrays.stream(owners).forEach(owner -> counts[owner]++);
-            cached = Arrays.stream(counts).mapToObj(int[]::new).toArray(int[][]::new);
-            for (int position = owners.length - 1; position >= 0; position--) {
-                cached[owners[position]][--counts[owners[position]]] = position;
-            }
+            cached = groupPositionsByOwner();
             positionsByOwner = cached;
         }
         return index < 0 ? new int[0] : cached[index];
     }
 
-    /** Returns the members that a sorted list lacks. Computed once per instance of the list, which many nodes share. */
+    private int[][] groupPositionsByOwner() {
+        var counts = new int[nodes.size()];
+        for (int owner : owners) {
+            counts[owner]++;
+        }
+        int[][] byOwner = Arrays.stream(counts).mapToObj(int[]::new).toArray(int[][]::new);
+        for (int position = owners.length - 1; position >= 0; position--) {
+            int owner = owners[position];
+            counts[owner]--;
+            byOwner[owner][counts[owner]] = position;
+        }
+        return byOwner;
+    }
+
+    /**
+     * Returns the members that are not in a sorted list of nodes. The result is cached by the identity of the list,
+     * because the nodes of a simulation pass the same instance.
+     */
     synchronized List<NodeId> membersNotIn(List<NodeId> sorted) {
-        return differences.computeIfAbsent(
+        return absentMembersByList.computeIfAbsent(
                 sorted,
                 any -> nodes.stream()
                         .filter(node -> Collections.binarySearch(sorted, node) < 0)
                         .toList());
     }
 
+    /** Returns the replica cache of a strategy. Repeated calls with the same strategy instance skip the hash lookup. */
     ReplicasByPosition replicas(ReplicationStrategy strategy) {
-        var last = lastUsed;
+        var last = lastUsedReplicas;
         if (last == null || !last.isOf(strategy)) {
             last = replicas.computeIfAbsent(strategy, replication -> new ReplicasByPosition(this, replication));
-            lastUsed = last;
+            lastUsedReplicas = last;
         }
         return last;
     }

@@ -20,12 +20,12 @@ final class TopologyPlacement implements Placement {
     }
 
     @Override
-    public int[] at(int position) {
+    public int[] replicasAt(int position) {
         if (datacenters.size() == 1) {
-            return datacenters.get(0).from(position).toArray();
+            return datacenters.get(0).walkFrom(position).toArray();
         }
         var walks = datacenters.stream()
-                .map(datacenter -> datacenter.from(position))
+                .map(datacenter -> datacenter.walkFrom(position))
                 .toList();
         var merged = new int[replicas];
         for (int i = 0; i < replicas; i++) {

@@ -60,12 +60,13 @@ public enum TopologyRules {
     }
 
     /**
-     * {@return whether consistent range movement streams a range from the replica that loses it} Cassandra uses any source
-     * if the range lacks replicas, even if they are missing in another datacenter
-     * ({@code RangeStreamer#calculateRangesToFetchWithPreferredEndpoints}).
+     * Returns whether consistent range movement streams a range from the replica that loses it. Cassandra uses any
+     * source instead if the range has fewer replicas than the replication factor, even if the missing replicas belong
+     * to another datacenter ({@code RangeStreamer#calculateRangesToFetchWithPreferredEndpoints}).
      *
      * @param replicas the number of replicas that the range has
-     * @param factor the total replication factor of its keyspace
+     * @param factor the total replication factor of the range's keyspace
+     * @return true if the source must be the replica that loses the range
      */
     public boolean findsDisplacedReplica(int replicas, int factor) {
         return has(Improvement.ALWAYS_STRICT_SOURCES) || replicas == factor;

@@ -24,11 +24,12 @@ public record Described(String kind, String keyspace, String title, SortedMap<St
     /** {@return a description in which the password hash of a role is reduced to its hash code, to keep it out of logs} */
     @Override
     public String toString() {
-        var shown = new TreeMap<>(properties);
+        var redacted = new TreeMap<>(properties);
         if (kind.equals("role")) {
-            shown.computeIfPresent("hash", (key, hash) -> "#" + hash.hashCode());
+            redacted.computeIfPresent("hash", (key, hash) -> "#" + hash.hashCode());
         }
-        return "Described[kind=" + kind + ", keyspace=" + keyspace + ", title=" + title + ", properties=" + shown + "]";
+        return "Described[kind=" + kind + ", keyspace=" + keyspace + ", title=" + title + ", properties=" + redacted
+                + "]";
     }
 
     @Override

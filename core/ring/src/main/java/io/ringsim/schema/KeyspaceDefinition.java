@@ -35,17 +35,17 @@ public record KeyspaceDefinition(Keyspace keyspace, boolean durableWrites, Sorte
     }
 
     /** {@return a copy with a different replication strategy} */
-    public KeyspaceDefinition with(ReplicationStrategy other) {
-        var changed = of(new Keyspace(keyspace.name(), other));
+    public KeyspaceDefinition withReplication(ReplicationStrategy strategy) {
+        var changed = of(new Keyspace(keyspace.name(), strategy));
         return new KeyspaceDefinition(changed.keyspace(), durableWrites, changed.replication());
     }
 
-    static Name named(String keyspace) {
+    static Name nameOf(String keyspace) {
         return new Name(keyspace, KIND, "");
     }
 
     @Override
     public Name name() {
-        return named(keyspace.name());
+        return nameOf(keyspace.name());
     }
 }

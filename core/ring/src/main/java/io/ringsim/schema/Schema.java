@@ -45,16 +45,16 @@ public record Schema(String configured, List<Entry> entries) {
     public static Schema configured(String name, List<Keyspace> keyspaces, List<TableMetadata> tables) {
         var entries = new ArrayList<Entry>();
         for (var keyspace : keyspaces) {
-            entries.add(first(KeyspaceDefinition.of(keyspace)));
+            entries.add(initialEntry(KeyspaceDefinition.of(keyspace)));
         }
         for (var table : tables) {
-            entries.add(first(TableDefinition.of(table, List.of(), List.of(), new TreeMap<>())
-                    .createdBy(0)));
+            entries.add(initialEntry(TableDefinition.of(table, List.of(), List.of(), new TreeMap<>())
+                    .withIdsForVersion(0)));
         }
-        return new Schema(name, List.of()).with(entries);
+        return new Schema(name, List.of()).withEntries(entries);
     }
 
-    private static Entry first(Definition definition) {
+    private static Entry initialEntry(Definition definition) {
         return new Entry(definition.name(), 0, Optional.of(definition));
     }
 
@@ -67,7 +67,10 @@ public record Schema(String configured, List<Entry> entries) {
         return changes.isEmpty() ? configured : uuid(configured + changes).toString();
     }
 
-    /** Leaves out the content, whose text differs between releases that must agree on the version during an upgrade. */
+    /**
+     * Returns the text with which an entry contributes to the schema version. It leaves out the content of the
+     * definition, because releases print that content differently but must agree on the version during an upgrade.
+     */
     private static String identityOf(Entry entry) {
         var name = entry.name();
         var id = entry.definition().orElse(null) instanceof TableDefinition table
@@ -90,34 +93,41 @@ public record Schema(String configured, List<Entry> entries) {
         return entries.stream().filter(entry -> entry.version() > 0).toList();
     }
 
-    private Schema with(Collection<Entry> others) {
+    private Schema withEntries(Collection<Entry> replacements) {
         var merged = new TreeMap<Definition.Name, Entry>();
         entries.forEach(entry -> merged.put(entry.name(), entry));
-        others.forEach(entry -> merged.put(entry.name(), entry));
+        replacements.forEach(entry -> merged.put(entry.name(), entry));
         return new Schema(configured, List.copyOf(merged.values()));
     }
 
     /** {@return a schema in which a definition is added, or replaces the definition of the same name} */
-    public Schema with(Definition definition) {
-        var last = entry(definition.name());
-        int version = last.map(Entry::version).orElse(0) + 1;
-        var previous = last.flatMap(Entry::definition);
-        var next = definition instanceof TableDefinition table
-                ? previous.<Definition>map(before -> table.replacing((TableDefinition) before))
-                        .orElse(table.createdBy(version))
-                : definition;
-        return with(List.of(new Entry(next.name(), version, Optional.of(next))));
+    public Schema withDefinition(Definition definition) {
+        var existing = entry(definition.name());
+        int version = existing.map(Entry::version).orElse(0) + 1;
+        var stored = definition;
+        if (definition instanceof TableDefinition table) {
+            var previous = existing.flatMap(Entry::definition);
+            stored = previous.isPresent()
+                    ? table.withIdsOf((TableDefinition) previous.get())
+                    : table.withIdsForVersion(version);
+        }
+        return withEntries(List.of(new Entry(stored.name(), version, Optional.of(stored))));
     }
 
     /** {@return a schema in which a definition is dropped} Dropping a keyspace drops everything in it. */
-    public Schema without(Definition dropped) {
-        return with(entries.stream()
-                .filter(entry -> entry.name().equals(dropped.name())
-                        || (dropped instanceof KeyspaceDefinition
-                                && entry.name().keyspace().equals(dropped.name().keyspace())))
-                .filter(entry -> entry.definition().isPresent())
+    public Schema drop(Definition dropped) {
+        return withEntries(entries.stream()
+                .filter(entry ->
+                        isPartOf(entry.name(), dropped) && entry.definition().isPresent())
                 .map(entry -> new Entry(entry.name(), entry.version() + 1, Optional.empty()))
                 .toList());
+    }
+
+    /** Returns whether a name is that of the definition, or is within the keyspace that it defines. */
+    private static boolean isPartOf(Definition.Name name, Definition definition) {
+        return definition instanceof KeyspaceDefinition
+                ? name.keyspace().equals(definition.name().keyspace())
+                : name.equals(definition.name());
     }
 
     /**
@@ -126,26 +136,28 @@ public record Schema(String configured, List<Entry> entries) {
      * @param id the keyspace and table name
      * @throws java.util.NoSuchElementException if the table does not exist
      */
-    public Schema truncated(TableId id) {
+    public Schema truncate(TableId id) {
         var table = table(id).orElseThrow();
         int version = entry(table.name()).orElseThrow().version() + 1;
-        return with(List.of(new Entry(table.name(), version, Optional.of(table.truncated()))));
+        return withEntries(List.of(new Entry(table.name(), version, Optional.of(table.truncate()))));
     }
 
     /**
      * {@return a schema in which the tables that were just created or truncated have their final ids} The metadata log
-     * calls this for each entry.
+     * calls this for each of its entries.
      *
-     * @param hash the hash of the entry
+     * @param hash the hash of the metadata log entry, from which the tag in the new ids is derived
      */
-    public Schema tagged(long hash) {
+    public Schema tagNewIncarnations(long hash) {
         int tag = 1 + Math.floorMod(hash, Integer.MAX_VALUE);
-        var tagged = entries.stream()
-                .map(entry -> entry.definition().orElse(null) instanceof TableDefinition table
-                        ? new Entry(entry.name(), entry.version(), Optional.of(table.tagged(tag)))
-                        : entry)
-                .toList();
-        return tagged.equals(entries) ? this : new Schema(configured, tagged);
+        var taggedEntries = entries.stream().map(entry -> applyTag(entry, tag)).toList();
+        return taggedEntries.equals(entries) ? this : new Schema(configured, taggedEntries);
+    }
+
+    private static Entry applyTag(Entry entry, int tag) {
+        return entry.definition().orElse(null) instanceof TableDefinition table
+                ? new Entry(entry.name(), entry.version(), Optional.of(table.withTag(tag)))
+                : entry;
     }
 
     /** {@return whether an incarnation of a table has been dropped or truncated} */
@@ -158,14 +170,16 @@ public record Schema(String configured, List<Entry> entries) {
         return compareWithCurrent(id) > 0;
     }
 
+    /** Returns a negative number, zero or a positive number if the incarnation is older, current or newer. */
     private int compareWithCurrent(TableId id) {
-        var entry = entry(TableDefinition.named(id));
+        var entry = entry(TableDefinition.nameOf(id));
         if (entry.isEmpty()) {
             return id.isInitial() ? 0 : 1;
         }
         if (entry.get().definition().orElse(null) instanceof TableDefinition table) {
             return id.incarnation().compareTo(table.incarnation());
         }
+        // The table was dropped, so only an incarnation that was created after the drop is newer.
         return id.incarnation().created() > entry.get().version() ? 1 : -1;
     }
 
@@ -178,30 +192,35 @@ public record Schema(String configured, List<Entry> entries) {
             if (order == 0) {
                 return Optional.of(entries.get(middle));
             }
-            low = order < 0 ? middle + 1 : low;
-            high = order < 0 ? high : middle - 1;
+            if (order < 0) {
+                low = middle + 1;
+            } else {
+                high = middle - 1;
+            }
         }
         return Optional.empty();
     }
 
     /** {@return the keyspace with the given name, or empty if it does not exist} */
     public Optional<KeyspaceDefinition> keyspace(String name) {
-        return entry(KeyspaceDefinition.named(name)).flatMap(Entry::definition).map(KeyspaceDefinition.class::cast);
+        return entry(KeyspaceDefinition.nameOf(name)).flatMap(Entry::definition).map(KeyspaceDefinition.class::cast);
     }
 
     /** {@return an immutable list of the keyspaces, sorted by name} */
     public List<KeyspaceDefinition> keyspaces() {
-        return all(KeyspaceDefinition.class);
+        return definitionsOf(KeyspaceDefinition.class);
     }
 
     /** {@return the tables of this schema that a later schema has dropped, recreated or truncated} */
     public List<TableId> droppedIn(Schema next) {
         return tables().stream()
                 .map(table -> table.metadata().id())
-                .filter(id -> next.table(id)
-                        .filter(later -> later.metadata().id().equals(id))
-                        .isEmpty())
+                .filter(id -> !next.hasIncarnation(id))
                 .toList();
+    }
+
+    private boolean hasIncarnation(TableId id) {
+        return table(id).filter(table -> table.metadata().id().equals(id)).isPresent();
     }
 
     /** {@return an immutable list of the storage metadata of all tables} */
@@ -215,7 +234,7 @@ public record Schema(String configured, List<Entry> entries) {
      * @param id the keyspace and table name; the incarnation is ignored
      */
     public Optional<TableDefinition> table(TableId id) {
-        return entry(TableDefinition.named(id))
+        return entry(TableDefinition.nameOf(id))
                 .flatMap(Entry::definition)
                 .map(TableDefinition.class::cast)
                 .filter(table -> keyspace(id.keyspace()).isPresent());
@@ -223,7 +242,7 @@ public record Schema(String configured, List<Entry> entries) {
 
     /** {@return an immutable list of all tables, sorted by keyspace and name} */
     public List<TableDefinition> tables() {
-        return all(TableDefinition.class).stream()
+        return definitionsOf(TableDefinition.class).stream()
                 .filter(table -> keyspace(table.name().keyspace()).isPresent())
                 .toList();
     }
@@ -236,19 +255,22 @@ public record Schema(String configured, List<Entry> entries) {
     }
 
     /** {@return a schema with only the selected tables, their keyspaces, and the user-defined types of those keyspaces} */
-    public Schema restrictedTo(Predicate<TableId> isSelected) {
-        var kept = new TreeSet<Definition.Name>();
+    public Schema restrictTo(Predicate<TableId> isSelected) {
+        var selectedNames = new TreeSet<Definition.Name>();
         for (var table : tables()) {
             if (isSelected.test(table.metadata().id())) {
-                kept.add(table.name());
-                if (kept.add(KeyspaceDefinition.named(table.name().keyspace()))) {
-                    described(Described.TYPE, table.name().keyspace()).forEach(type -> kept.add(type.name()));
+                selectedNames.add(table.name());
+                if (selectedNames.add(KeyspaceDefinition.nameOf(table.name().keyspace()))) {
+                    describedObjects(Described.TYPE, table.name().keyspace())
+                            .forEach(type -> selectedNames.add(type.name()));
                 }
             }
         }
         return new Schema(
                 configured,
-                entries.stream().filter(entry -> kept.contains(entry.name())).toList());
+                entries.stream()
+                        .filter(entry -> selectedNames.contains(entry.name()))
+                        .toList());
     }
 
     /**
@@ -256,13 +278,13 @@ public record Schema(String configured, List<Entry> entries) {
      *
      * @param kind the {@link Described#kind()} to select
      */
-    public List<Described> described(String kind, String keyspace) {
-        return all(Described.class).stream()
+    public List<Described> describedObjects(String kind, String keyspace) {
+        return definitionsOf(Described.class).stream()
                 .filter(entry -> entry.kind().equals(kind) && entry.keyspace().equals(keyspace))
                 .toList();
     }
 
-    private <D extends Definition> List<D> all(Class<D> type) {
+    private <D extends Definition> List<D> definitionsOf(Class<D> type) {
         return entries.stream()
                 .flatMap(entry -> entry.definition().stream())
                 .filter(type::isInstance)

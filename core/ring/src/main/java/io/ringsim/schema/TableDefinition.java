@@ -26,7 +26,7 @@ public record TableDefinition(
     public static final String DROPPED_COLUMNS = "dropped";
 
     private static final String KIND = "table";
-    private static final UUID NONE = new UUID(0, 0);
+    private static final UUID UNASSIGNED_ID = new UUID(0, 0);
 
     /** Creates the definition with immutable copies of the collections. */
     public TableDefinition {
@@ -45,37 +45,42 @@ public record TableDefinition(
             List<ColumnDefinition> columns,
             List<IndexDefinition> indexes,
             SortedMap<String, String> properties) {
-        return new TableDefinition(NONE, metadata, columns, indexes, properties);
+        return new TableDefinition(UNASSIGNED_ID, metadata, columns, indexes, properties);
     }
 
-    static Name named(TableId table) {
+    static Name nameOf(TableId table) {
         return new Name(table.keyspace(), KIND, table.table());
     }
 
     @Override
     public Name name() {
-        return named(metadata.id());
+        return nameOf(metadata.id());
     }
 
     /** Returns a copy whose ids are derived from the table name and the definition version that created the table. */
-    TableDefinition createdBy(int version) {
+    TableDefinition withIdsForVersion(int version) {
         var text = metadata.id() + " " + version;
-        return identifiedBy(
-                UUID.nameUUIDFromBytes(text.getBytes(StandardCharsets.UTF_8)), new TableId.Incarnation(version, 0));
+        return withIds(
+                UUID.nameUUIDFromBytes(text.getBytes(StandardCharsets.UTF_8)),
+                new TableId.Incarnation(version, /* truncations= */ 0));
     }
 
     /** Returns a copy with the ids of the definition that it replaces. */
-    TableDefinition replacing(TableDefinition before) {
-        return identifiedBy(before.id, before.incarnation());
+    TableDefinition withIdsOf(TableDefinition before) {
+        return withIds(before.id, before.incarnation());
     }
 
-    TableDefinition truncated() {
-        var last = incarnation();
-        return identifiedBy(id, new TableId.Incarnation(last.created(), last.truncations() + 1));
+    TableDefinition truncate() {
+        var current = incarnation();
+        return withIds(id, new TableId.Incarnation(current.created(), current.truncations() + 1));
     }
 
-    /** Returns a copy whose ids include the tag, if the incarnation is new. A truncated table keeps its CQL id. */
-    TableDefinition tagged(int tag) {
+    /**
+     * Returns a copy whose ids include the tag, which identifies the metadata log entry that created or truncated the
+     * table. Returns this definition if it already has a tag (0 means none) or comes from the configuration. A
+     * truncated table keeps its CQL id.
+     */
+    TableDefinition withTag(int tag) {
         var current = incarnation();
         if (current.tag() != 0 || metadata.id().isInitial()) {
             return this;
@@ -83,20 +88,20 @@ public record TableDefinition(
         var uuid = current.truncations() > 0
                 ? id
                 : UUID.nameUUIDFromBytes((id + " " + tag).getBytes(StandardCharsets.UTF_8));
-        return identifiedBy(uuid, new TableId.Incarnation(current.created(), current.truncations(), tag));
+        return withIds(uuid, new TableId.Incarnation(current.created(), current.truncations(), tag));
     }
 
     TableId.Incarnation incarnation() {
         return metadata.id().incarnation();
     }
 
-    private TableDefinition identifiedBy(UUID uuid, TableId.Incarnation incarnation) {
-        var stored = new TableMetadata(
-                metadata.id().with(incarnation),
+    private TableDefinition withIds(UUID uuid, TableId.Incarnation incarnation) {
+        var newMetadata = new TableMetadata(
+                metadata.id().withIncarnation(incarnation),
                 metadata.comparator(),
                 metadata.subcomparator(),
                 metadata.indexed(),
                 metadata.options());
-        return new TableDefinition(uuid, stored, columns, indexes, properties);
+        return new TableDefinition(uuid, newMetadata, columns, indexes, properties);
     }
 }

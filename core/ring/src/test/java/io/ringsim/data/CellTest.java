@@ -74,6 +74,6 @@ class CellTest {
                 .hasMessageContaining("UTF8Type");
         assertThatThrownBy(() -> ComparatorType.TIME_UUID.parse("00000000-0000-4000-8000-000000000000"))
                 .hasMessageContaining("TimeUUIDType");
-        assertThatThrownBy(() -> ComparatorType.named("UTFType")).hasMessageContaining("UTF8Type");
+        assertThatThrownBy(() -> ComparatorType.forClassName("UTFType")).hasMessageContaining("UTF8Type");
     }
 }

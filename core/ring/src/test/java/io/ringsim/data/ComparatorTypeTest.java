@@ -32,7 +32,7 @@ class ComparatorTypeTest {
         InetAddressType   | 10.0.0.1 | 127.0.0.1 | 192.168.0.1 | 255.255.255.255
         """)
     void valuesSortByTypeAndRoundTripThroughText(String name, String a, String b, String c, String d) {
-        var type = ComparatorType.named(name);
+        var type = ComparatorType.forClassName(name);
         var sorted = List.of(a, b, c, d);
 
         for (int i = 0; i < sorted.size(); i++) {
@@ -62,13 +62,15 @@ class ComparatorTypeTest {
                 ComparatorType.map(ComparatorType.UTF8, ComparatorType.set(ComparatorType.UUID)));
 
         for (var type : types) {
-            assertThat(ComparatorType.named(type.className())).isEqualTo(type);
+            assertThat(ComparatorType.forClassName(type.className())).isEqualTo(type);
         }
-        assertThatThrownBy(() -> ComparatorType.named("CompositeType(Int32Type"))
+        assertThatThrownBy(() -> ComparatorType.forClassName("CompositeType(Int32Type"))
                 .hasMessageContaining("unclosed parenthesis");
-        assertThatThrownBy(() -> ComparatorType.named("BagType(Int32Type)")).hasMessageContaining("BagType");
-        assertThatThrownBy(() -> ComparatorType.named("ListType(Int32Type))")).hasMessageContaining("is unexpected");
-        assertThatThrownBy(() -> ComparatorType.named("ListType(".repeat(10_000)))
+        assertThatThrownBy(() -> ComparatorType.forClassName("BagType(Int32Type)"))
+                .hasMessageContaining("BagType");
+        assertThatThrownBy(() -> ComparatorType.forClassName("ListType(Int32Type))"))
+                .hasMessageContaining("is unexpected");
+        assertThatThrownBy(() -> ComparatorType.forClassName("ListType(".repeat(10_000)))
                 .hasMessageContaining("nested too deeply");
     }
 
@@ -80,7 +82,8 @@ class ComparatorTypeTest {
         }
         var comparator = new CompositeType(List.of(nested.descending()));
 
-        assertThat(ComparatorType.named(comparator.className()).className()).isEqualTo(comparator.className());
+        assertThat(ComparatorType.forClassName(comparator.className()).className())
+                .isEqualTo(comparator.className());
     }
 
     @Test

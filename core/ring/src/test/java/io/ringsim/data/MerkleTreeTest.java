@@ -25,8 +25,8 @@ class MerkleTreeTest {
                 keys.add(Key.of(partitioner, Bytes.ofLong(random.nextLong())));
             }
             var changed = random.pick(keys);
-            var mine = MerkleTree.over(whole, partitioner, 10);
-            var theirs = MerkleTree.over(whole, partitioner, 10);
+            var mine = MerkleTree.create(whole, partitioner, 10);
+            var theirs = MerkleTree.create(whole, partitioner, 10);
 
             keys.stream().sorted().forEach(key -> mine.add(key.token(), hash(key, 0)));
             random.shuffle(keys);
@@ -43,8 +43,8 @@ class MerkleTreeTest {
     @Test
     void aMissingKeyAndAnExtraKeyAreDifferences() {
         var whole = new TokenRange(Partitioner.MURMUR3.minimum(), Partitioner.MURMUR3.minimum());
-        var mine = MerkleTree.over(whole, Partitioner.MURMUR3, 6);
-        var theirs = MerkleTree.over(whole, Partitioner.MURMUR3, 6);
+        var mine = MerkleTree.create(whole, Partitioner.MURMUR3, 6);
+        var theirs = MerkleTree.create(whole, Partitioner.MURMUR3, 6);
         var a = Key.of(Partitioner.MURMUR3, Bytes.utf8("a"));
         var b = Key.of(Partitioner.MURMUR3, Bytes.utf8("b"));
         mine.add(a.token(), hash(a, 0));
@@ -59,16 +59,16 @@ class MerkleTreeTest {
     void aRangeTooSmallToHalveMakesAShallowTree() {
         var range = new TokenRange(Partitioner.MURMUR3.parse("10"), Partitioner.MURMUR3.parse("12"));
 
-        assertThat(MerkleTree.over(range, Partitioner.MURMUR3, 10).depth()).isEqualTo(1);
+        assertThat(MerkleTree.create(range, Partitioner.MURMUR3, 10).depth()).isEqualTo(1);
     }
 
     @Test
     void treesOverDifferentRangesCannotBeCompared() {
-        var a = MerkleTree.over(
+        var a = MerkleTree.create(
                 new TokenRange(Partitioner.MURMUR3.parse("0"), Partitioner.MURMUR3.parse("100")),
                 Partitioner.MURMUR3,
                 2);
-        var b = MerkleTree.over(
+        var b = MerkleTree.create(
                 new TokenRange(Partitioner.MURMUR3.parse("0"), Partitioner.MURMUR3.parse("200")),
                 Partitioner.MURMUR3,
                 2);

@@ -75,8 +75,8 @@ class PartitionTest {
                         && position.compareTo(slice.to(), TABLE.comparator()) < 0;
                 assertThat(sliced.row(clustering, TABLE.comparator()))
                         .isEqualTo(inside ? whole.row(clustering, TABLE.comparator()) : Optional.empty());
-                assertThat(sliced.covering(clustering, TABLE.comparator()))
-                        .isEqualTo(inside ? whole.covering(clustering, TABLE.comparator()) : whole.deletion());
+                assertThat(sliced.coveringDeletion(clustering, TABLE.comparator()))
+                        .isEqualTo(inside ? whole.coveringDeletion(clustering, TABLE.comparator()) : whole.deletion());
             }
         }
     }

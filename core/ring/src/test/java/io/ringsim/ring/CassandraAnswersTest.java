@@ -44,7 +44,7 @@ class CassandraAnswersTest {
         var tokens = List.<Token>of();
         for (var line : lines()) {
             switch (line.get(0)) {
-                case "ring" -> ring = TokenRing.empty(Partitioner.named(line.get(1)));
+                case "ring" -> ring = TokenRing.empty(Partitioner.forName(line.get(1)));
                 case "node" -> {
                     var partitioner = ring.partitioner();
                     var at = line.get(2).split(":", -1);

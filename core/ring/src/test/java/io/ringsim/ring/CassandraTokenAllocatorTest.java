@@ -58,7 +58,9 @@ class CassandraTokenAllocatorTest {
         }
         var tokens = allocator.allocate(ring, location, count, new Random(1));
         if (fields[0].equals("sizes")) {
-            assertThat(Arrays.stream(ring.partitioner().owned(tokens)).sorted().toArray())
+            assertThat(Arrays.stream(ring.partitioner().ownedFractions(tokens))
+                            .sorted()
+                            .toArray())
                     .containsExactly(
                             values.stream().mapToDouble(Double::parseDouble).toArray(), within(1e-9));
         } else {

@@ -144,7 +144,7 @@ class PartitionerTest {
         "ByteOrderedPartitioner, xy, hexadecimal",
     })
     void rejectsInvalidTokens(String partitioner, String text, String reason) {
-        assertThatThrownBy(() -> Partitioner.named(partitioner).parse(text))
+        assertThatThrownBy(() -> Partitioner.forName(partitioner).parse(text))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining(reason)
                 .hasMessageContaining(text);
@@ -230,7 +230,7 @@ class PartitionerTest {
         for (int tokens = 1; tokens < 200; tokens += 7) {
             var sorted =
                     Rings.tokens(partitioner, tokens, random).stream().sorted().toList();
-            double sum = Arrays.stream(partitioner.owned(sorted)).sum();
+            double sum = Arrays.stream(partitioner.ownedFractions(sorted)).sum();
             assertThat(sum).isCloseTo(1, within(1e-9));
         }
     }
@@ -243,12 +243,12 @@ class PartitionerTest {
         "ByteOrderedPartitioner, ByteOrderedPartitioner",
     })
     void isKnownByItsClassName(String name, String expected) {
-        assertThat(Partitioner.named(name).name()).isEqualTo(expected);
+        assertThat(Partitioner.forName(name).name()).isEqualTo(expected);
     }
 
     @Test
     void anUnknownNameListsTheKnownPartitioners() {
-        assertThatThrownBy(() -> Partitioner.named("Murmur2Partitioner"))
+        assertThatThrownBy(() -> Partitioner.forName("Murmur2Partitioner"))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessage("unknown partitioner 'Murmur2Partitioner'; expected one of Murmur3Partitioner,"
                         + " RandomPartitioner, OrderPreservingPartitioner, ByteOrderedPartitioner");
@@ -256,13 +256,11 @@ class PartitionerTest {
 
     @Test
     void isRecognisedByItsTokens() {
-        assertThat(Partitioner.inferredFrom(List.of("-12", "5"))).isEqualTo(Partitioner.MURMUR3);
-        assertThat(Partitioner.inferredFrom(List.of("0", "9223372036854775807")))
-                .isEqualTo(Partitioner.MURMUR3);
-        assertThat(Partitioner.inferredFrom(List.of("0", "9223372036854775808")))
-                .isEqualTo(Partitioner.RANDOM);
-        assertThat(Partitioner.inferredFrom(List.of("0a", "ff"))).isEqualTo(Partitioner.BYTE_ORDERED);
-        assertThat(Partitioner.inferredFrom(List.of("Token(bytes[0a])"))).isEqualTo(Partitioner.BYTE_ORDERED);
-        assertThat(Partitioner.inferredFrom(List.of("apple", "ff"))).isEqualTo(Partitioner.ORDER_PRESERVING);
+        assertThat(Partitioner.inferFrom(List.of("-12", "5"))).isEqualTo(Partitioner.MURMUR3);
+        assertThat(Partitioner.inferFrom(List.of("0", "9223372036854775807"))).isEqualTo(Partitioner.MURMUR3);
+        assertThat(Partitioner.inferFrom(List.of("0", "9223372036854775808"))).isEqualTo(Partitioner.RANDOM);
+        assertThat(Partitioner.inferFrom(List.of("0a", "ff"))).isEqualTo(Partitioner.BYTE_ORDERED);
+        assertThat(Partitioner.inferFrom(List.of("Token(bytes[0a])"))).isEqualTo(Partitioner.BYTE_ORDERED);
+        assertThat(Partitioner.inferFrom(List.of("apple", "ff"))).isEqualTo(Partitioner.ORDER_PRESERVING);
     }
 }

@@ -22,12 +22,12 @@ class PendingRangesTest {
     }
 
     private static Endpoint replacement(TokenRing ring, NodeId dead, Location location) {
-        return endpoint(NEW, location, Status.BOOT, List.of()).replacing(1, dead, ring.tokensOf(dead));
+        return endpoint(NEW, location, Status.BOOT, List.of()).asReplacementOf(1, dead, ring.tokensOf(dead));
     }
 
     private static List<NodeId> gaining(ReplicationStrategy strategy, TokenRing before, TokenRing after, Token token) {
-        var gaining = new TreeSet<>(NaiveReplicas.of(strategy, after, token));
-        gaining.removeAll(NaiveReplicas.of(strategy, before, token));
+        var gaining = new TreeSet<>(NaiveReplicas.replicas(strategy, after, token));
+        gaining.removeAll(NaiveReplicas.replicas(strategy, before, token));
         return List.copyOf(gaining);
     }
 
@@ -47,7 +47,7 @@ class PendingRangesTest {
     private static void assertGains(
             String what, RingView view, ReplicationStrategy strategy, TokenRing before, TokenRing after) {
         for (var token : samples(before, after)) {
-            assertThat(view.pendingRanges(strategy).pending(token))
+            assertThat(view.pendingRanges(strategy).pendingReplicas(token))
                     .as("%s, %s, token %s", what, strategy, token)
                     .isEqualTo(gaining(strategy, before, after, token));
         }
@@ -61,16 +61,17 @@ class PendingRangesTest {
             var joiner = new NodeId("joiner");
             var location = Rings.location(3, 4, random);
             var tokens = Rings.tokens(ring.partitioner(), 1 + random.nextInt(4), random);
-            var view = RingView.of(ring).with(endpoint(joiner, location, Status.BOOT, tokens));
+            var view = RingView.of(ring).withEndpoint(endpoint(joiner, location, Status.BOOT, tokens));
             var after = ring.with(joiner, location, tokens);
             for (var strategy : Rings.strategies(random)) {
                 assertThat(view.pendingRanges(strategy).rangesOf(joiner))
                         .containsExactlyInAnyOrderElementsOf(strategy.rangesOf(after, joiner));
                 for (var token : samples(ring, after)) {
-                    var expected = NaiveReplicas.of(strategy, after, token).contains(joiner)
-                            ? List.of(joiner)
-                            : List.<NodeId>of();
-                    assertThat(view.pendingRanges(strategy).pending(token))
+                    var expected =
+                            NaiveReplicas.replicas(strategy, after, token).contains(joiner)
+                                    ? List.of(joiner)
+                                    : List.<NodeId>of();
+                    assertThat(view.pendingRanges(strategy).pendingReplicas(token))
                             .as("seed %s, %s, token %s", seed, strategy, token)
                             .isEqualTo(expected);
                 }
@@ -87,7 +88,7 @@ class PendingRangesTest {
             var after = ring;
             for (var node : Rings.shuffled(ring.nodes(), random)
                     .subList(0, (ring.nodes().size() + 2) / 3)) {
-                view = view.with(leaving(ring, node));
+                view = view.withEndpoint(leaving(ring, node));
                 after = after.without(node);
             }
             if (after.nodes().isEmpty()) {
@@ -108,7 +109,8 @@ class PendingRangesTest {
             var token = Rings.tokens(ring.partitioner(), 1, random);
             var location = ring.location(node);
             var view = RingView.of(ring)
-                    .with(new Endpoint(node, location, 1, 1, Status.MOVING, ring.tokensOf(node), token, "schema", 0));
+                    .withEndpoint(
+                            new Endpoint(node, location, 1, 1, Status.MOVING, ring.tokensOf(node), token, "schema", 0));
             for (var strategy : List.of(Rings.simple(random), Rings.topology(random))) {
                 assertGains("seed " + seed, view, strategy, ring, ring.with(node, location, token));
             }
@@ -127,7 +129,7 @@ class PendingRangesTest {
             for (int i = 0; i < movers.size(); i++) {
                 var node = movers.get(i);
                 var to = List.of(tokens.get(i));
-                view = view.with(new Endpoint(
+                view = view.withEndpoint(new Endpoint(
                         node, ring.location(node), 1, 1, Status.MOVING, ring.tokensOf(node), to, "schema", 0));
             }
             for (int arrived = 1; arrived < 1 << movers.size(); arrived++) {
@@ -139,7 +141,7 @@ class PendingRangesTest {
                 }
                 for (var strategy : List.of(Rings.simple(random), Rings.topology(random))) {
                     for (var token : samples(ring, after)) {
-                        assertThat(view.pendingRanges(strategy).pending(token))
+                        assertThat(view.pendingRanges(strategy).pendingReplicas(token))
                                 .as("seed %s, %s of %s arrived, token %s", seed, arrived, movers, token)
                                 .containsAll(gaining(strategy, ring, after, token));
                     }
@@ -157,8 +159,8 @@ class PendingRangesTest {
             var location = Rings.location(3, 4, random);
             var first = Rings.tokens(ring.partitioner(), 2, random);
             var second = Rings.tokens(ring.partitioner(), 2, random);
-            var one = RingView.of(ring).with(endpoint(new NodeId("j1"), location, Status.BOOT, first));
-            var both = one.with(endpoint(new NodeId("j2"), location, Status.BOOT, second));
+            var one = RingView.of(ring).withEndpoint(endpoint(new NodeId("j1"), location, Status.BOOT, first));
+            var both = one.withEndpoint(endpoint(new NodeId("j2"), location, Status.BOOT, second));
 
             assertThat(both.pendingRanges(strategy).rangesOf(new NodeId("j1")))
                     .isEqualTo(one.pendingRanges(strategy).rangesOf(new NodeId("j1")));
@@ -172,8 +174,8 @@ class PendingRangesTest {
             var ring = Rings.any(random);
             var dead = Rings.oneOf(ring.nodes(), random);
             var place = replacement(ring, dead, ring.location(dead));
-            var view = RingView.of(ring).with(place);
-            var done = view.with(place.with(2, Status.NORMAL, place.tokens(), List.of()));
+            var view = RingView.of(ring).withEndpoint(place);
+            var done = view.withEndpoint(place.withStatus(2, Status.NORMAL, place.tokens(), List.of()));
 
             assertThat(view.ring()).isEqualTo(ring);
             assertThat(view.replacing()).containsEntry(NEW, dead);
@@ -188,13 +190,14 @@ class PendingRangesTest {
                 assertThat(strategy.rangesOf(done.ring(), NEW)).isEqualTo(held);
                 assertThat(done.pendingRanges(strategy).asMap()).isEmpty();
                 for (var token : samples(ring, ring)) {
-                    var natural = NaiveReplicas.of(strategy, ring, token);
+                    var natural = NaiveReplicas.replicas(strategy, ring, token);
                     var renamed = natural.stream()
                             .map(node -> node.equals(dead) ? NEW : node)
                             .toList();
                     var pending = natural.contains(dead) ? List.of(NEW) : List.<NodeId>of();
                     assertThat(strategy.replicas(view.ring(), token)).isEqualTo(natural);
-                    assertThat(view.pendingRanges(strategy).pending(token)).isEqualTo(pending);
+                    assertThat(view.pendingRanges(strategy).pendingReplicas(token))
+                            .isEqualTo(pending);
                     assertThat(strategy.replicas(done.ring(), token)).containsExactlyInAnyOrderElementsOf(renamed);
                 }
             }
@@ -209,7 +212,7 @@ class PendingRangesTest {
             var ring = Rings.any(random);
             var dead = Rings.oneOf(ring.nodes(), random);
             var place = replacement(ring, dead, Rings.location(3, 4, random));
-            var view = RingView.of(ring).with(place);
+            var view = RingView.of(ring).withEndpoint(place);
             var after = ring.without(dead).with(NEW, place.location(), place.tokens());
             for (var strategy : Rings.strategies(random)) {
                 var pending = view.pendingRanges(strategy);
@@ -242,11 +245,11 @@ class PendingRangesTest {
                     for (var joiner : changes.subList(1, changes.size())) {
                         var after = joiner.node().equals(NEW) ? remaining.without(nodes.get(1)) : remaining;
                         after = after.with(joiner.node(), joiner.location(), joiner.tokens());
-                        if (NaiveReplicas.of(strategy, after, token).contains(joiner.node())) {
+                        if (NaiveReplicas.replicas(strategy, after, token).contains(joiner.node())) {
                             expected.add(joiner.node());
                         }
                     }
-                    assertThat(view.pendingRanges(strategy).pending(token))
+                    assertThat(view.pendingRanges(strategy).pendingReplicas(token))
                             .as("seed %s, %s, token %s", seed, strategy, token)
                             .containsExactlyElementsOf(expected);
                 }
@@ -262,8 +265,8 @@ class PendingRangesTest {
         var token = Rings.tokens(Partitioner.MURMUR3, 1, random);
         var location = ring.location(ring.nodes().get(0));
         var view = RingView.of(ring)
-                .with(endpoint(NEW, location, Status.BOOT, token))
-                .with(endpoint(new NodeId("other"), location, Status.NORMAL, token));
+                .withEndpoint(endpoint(NEW, location, Status.BOOT, token))
+                .withEndpoint(endpoint(new NodeId("other"), location, Status.NORMAL, token));
 
         assertThat(view.writeTargets(new SimpleStrategy(1), token.get(0))).containsExactly(new NodeId("other"), NEW);
     }
@@ -274,7 +277,7 @@ class PendingRangesTest {
         var pending = RingView.of(Rings.any(random)).pendingRanges(Rings.simple(random));
 
         assertThat(pending.asMap()).isEmpty();
-        assertThat(pending.pending(new Token.LongToken(5))).isEmpty();
+        assertThat(pending.pendingReplicas(new Token.LongToken(5))).isEmpty();
     }
 
     @Test

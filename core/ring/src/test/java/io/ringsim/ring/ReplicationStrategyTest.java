@@ -57,7 +57,7 @@ class ReplicationStrategyTest {
                 for (var token : tokens) {
                     assertThat(strategy.replicas(ring, token))
                             .as("seed %s, %s, token %s", seed, strategy, token)
-                            .isEqualTo(NaiveReplicas.of(strategy, ring, token));
+                            .isEqualTo(NaiveReplicas.replicas(strategy, ring, token));
                 }
             }
         }

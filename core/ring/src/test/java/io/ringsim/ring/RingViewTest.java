@@ -32,13 +32,13 @@ class RingViewTest {
     }
 
     private static Endpoint replacing(NodeId node, int generation, NodeId replaced, long... tokens) {
-        return endpoint(node, generation, Status.BOOT).replacing(1, replaced, tokens(tokens));
+        return endpoint(node, generation, Status.BOOT).asReplacementOf(1, replaced, tokens(tokens));
     }
 
     private static RingView view(Endpoint... endpoints) {
         var view = RingView.empty(Partitioner.MURMUR3);
         for (var endpoint : endpoints) {
-            view = view.with(endpoint);
+            view = view.withEndpoint(endpoint);
         }
         return view;
     }
@@ -51,23 +51,23 @@ class RingViewTest {
         assertThat(joining.knows(N2)).isTrue();
         assertThat(joining.location(N2)).isEqualTo(HERE);
 
-        var normal = joining.with(endpoint(N2, 1, Status.NORMAL, 20));
+        var normal = joining.withEndpoint(endpoint(N2, 1, Status.NORMAL, 20));
         assertThat(normal.joining()).isEmpty();
         assertThat(normal.ring().nodes()).containsExactly(N1, N2);
 
-        var moving = normal.with(moving(N2, 1, 20, 30));
+        var moving = normal.withEndpoint(moving(N2, 1, 20, 30));
         assertThat(moving.moving()).containsEntry(N2, tokens(30).get(0));
         assertThat(moving.ring().tokensOf(N2)).isEqualTo(tokens(20));
 
-        var moved = moving.with(endpoint(N2, 1, Status.NORMAL, 30));
+        var moved = moving.withEndpoint(endpoint(N2, 1, Status.NORMAL, 30));
         assertThat(moved.moving()).isEmpty();
         assertThat(moved.ring().tokensOf(N2)).isEqualTo(tokens(30));
 
-        var leaving = moved.with(endpoint(N2, 1, Status.LEAVING, 30));
+        var leaving = moved.withEndpoint(endpoint(N2, 1, Status.LEAVING, 30));
         assertThat(leaving.leaving()).containsExactly(N2);
         assertThat(leaving.ring().isMember(N2)).isTrue();
 
-        var left = leaving.with(endpoint(N2, 1, Status.LEFT, 30));
+        var left = leaving.withEndpoint(endpoint(N2, 1, Status.LEFT, 30));
         assertThat(left).isEqualTo(view(endpoint(N1, 1, Status.NORMAL, 10)));
         assertThat(left.knows(N2)).isFalse();
     }
@@ -77,7 +77,8 @@ class RingViewTest {
         var first = view(endpoint(N1, 1, Status.NORMAL, 10));
         var joined = endpoint(N2, 1, Status.NORMAL, 20);
 
-        assertThat(first.with(endpoint(N2, 1, Status.BOOT, 20)).with(joined)).isSameAs(first.with(joined));
+        assertThat(first.withEndpoint(endpoint(N2, 1, Status.BOOT, 20)).withEndpoint(joined))
+                .isSameAs(first.withEndpoint(joined));
     }
 
     @Test
@@ -89,7 +90,7 @@ class RingViewTest {
         var random = new Random(1);
         for (int i = 0; i < 100; i++) {
             var nodes = List.of(new NodeId("n" + random.nextInt(5)), new NodeId("n" + random.nextInt(5)));
-            set = i % 2 == 0 ? set.with(nodes) : set.without(nodes);
+            set = i % 2 == 0 ? set.plus(nodes) : set.minus(nodes);
             nodes.forEach(i % 2 == 0 ? expected::add : expected::remove);
 
             assertThat(set.containsAll(expected)).isTrue();
@@ -105,17 +106,18 @@ class RingViewTest {
     void acceptsStatesThatWereSkipped() {
         var one = view(endpoint(N1, 1, Status.NORMAL, 10));
 
-        assertThat(one.with(endpoint(N2, 1, Status.LEAVING, 20)).leaving()).containsExactly(N2);
-        assertThat(one.with(endpoint(N2, 1, Status.LEAVING, 20)).ring().isMember(N2))
+        assertThat(one.withEndpoint(endpoint(N2, 1, Status.LEAVING, 20)).leaving())
+                .containsExactly(N2);
+        assertThat(one.withEndpoint(endpoint(N2, 1, Status.LEAVING, 20)).ring().isMember(N2))
                 .isTrue();
-        assertThat(one.with(moving(N2, 1, 20, 30)).ring().tokensOf(N2)).isEqualTo(tokens(20));
-        assertThat(one.with(endpoint(N2, 1, Status.LEFT, 20))).isSameAs(one);
-        assertThat(one.with(endpoint(N2, 1, Status.SHUTDOWN, 20)).ring().isMember(N2))
+        assertThat(one.withEndpoint(moving(N2, 1, 20, 30)).ring().tokensOf(N2)).isEqualTo(tokens(20));
+        assertThat(one.withEndpoint(endpoint(N2, 1, Status.LEFT, 20))).isSameAs(one);
+        assertThat(one.withEndpoint(endpoint(N2, 1, Status.SHUTDOWN, 20)).ring().isMember(N2))
                 .isTrue();
-        var again = one.with(endpoint(N1, 2, Status.BOOT, 40));
+        var again = one.withEndpoint(endpoint(N1, 2, Status.BOOT, 40));
         assertThat(again.ring().nodes()).isEmpty();
         assertThat(again.joining()).containsEntry(N1, tokens(40));
-        var back = view(endpoint(N1, 1, Status.LEAVING, 10)).with(endpoint(N1, 1, Status.NORMAL, 10));
+        var back = view(endpoint(N1, 1, Status.LEAVING, 10)).withEndpoint(endpoint(N1, 1, Status.NORMAL, 10));
         assertThat(back.leaving()).isEmpty();
         var other = view(endpoint(N1, 1, Status.NORMAL, 10), endpoint(N1, 1, Status.LEAVING, 15));
         assertThat(other.ring().tokensOf(N1)).isEqualTo(tokens(15));
@@ -125,31 +127,39 @@ class RingViewTest {
     void givesATokenThatTwoClaimToTheLaterGeneration() {
         var older = view(endpoint(N1, 1, Status.NORMAL, 10, 20));
 
-        var shared = older.with(endpoint(N2, 2, Status.NORMAL, 20, 30));
+        var shared = older.withEndpoint(endpoint(N2, 2, Status.NORMAL, 20, 30));
         assertThat(shared.ring().tokensOf(N1)).isEqualTo(tokens(10));
         assertThat(shared.ring().tokensOf(N2)).isEqualTo(tokens(20, 30));
-        assertThat(older.with(endpoint(N2, 1, Status.NORMAL, 20, 30)).ring().tokensOf(N2))
+        assertThat(older.withEndpoint(endpoint(N2, 1, Status.NORMAL, 20, 30))
+                        .ring()
+                        .tokensOf(N2))
                 .isEqualTo(tokens(30));
-        assertThat(older.with(endpoint(N2, 2, Status.NORMAL, 10, 20)).ring().nodes())
+        assertThat(older.withEndpoint(endpoint(N2, 2, Status.NORMAL, 10, 20))
+                        .ring()
+                        .nodes())
                 .containsExactly(N2);
-        assertThat(older.with(endpoint(N2, 1, Status.NORMAL, 10, 20)).ring().nodes())
+        assertThat(older.withEndpoint(endpoint(N2, 1, Status.NORMAL, 10, 20))
+                        .ring()
+                        .nodes())
                 .containsExactly(N1);
     }
 
     @Test
     void dropsANodeThatLostAllItsTokens() {
-        var view = RingView.empty(Partitioner.MURMUR3).with(endpoint(N2, 2, Status.NORMAL, 10));
+        var view = RingView.empty(Partitioner.MURMUR3).withEndpoint(endpoint(N2, 2, Status.NORMAL, 10));
 
-        assertThat(view.with(endpoint(N1, 1, Status.NORMAL, 10))).isEqualTo(view);
+        assertThat(view.withEndpoint(endpoint(N1, 1, Status.NORMAL, 10))).isEqualTo(view);
     }
 
     @Test
     void ignoresABootstrapAtATokenInUse() {
         var one = view(endpoint(N1, 1, Status.NORMAL, 10));
 
-        assertThat(one.with(endpoint(N2, 5, Status.BOOT, 10, 20)).joining()).isEmpty();
-        var joining = one.with(endpoint(N2, 5, Status.BOOT, 20));
-        assertThat(joining.with(endpoint(new NodeId("n3"), 6, Status.BOOT, 20)).joining())
+        assertThat(one.withEndpoint(endpoint(N2, 5, Status.BOOT, 10, 20)).joining())
+                .isEmpty();
+        var joining = one.withEndpoint(endpoint(N2, 5, Status.BOOT, 20));
+        assertThat(joining.withEndpoint(endpoint(new NodeId("n3"), 6, Status.BOOT, 20))
+                        .joining())
                 .containsOnlyKeys(N2);
     }
 
@@ -157,15 +167,16 @@ class RingViewTest {
     void containsBothNodesDuringAReplacement() {
         var n3 = new NodeId("n3");
         var before = view(endpoint(N1, 9, Status.NORMAL, 10, 20), endpoint(N2, 1, Status.NORMAL, 30));
-        var replacing = before.with(replacing(n3, 1, N1, 10, 20));
+        var replacing = before.withEndpoint(replacing(n3, 1, N1, 10, 20));
 
         assertThat(replacing.ring()).isEqualTo(before.ring());
         assertThat(replacing.joining()).containsEntry(n3, tokens(10, 20));
         assertThat(replacing.replacing()).containsEntry(n3, N1);
-        assertThat(replacing.with(endpoint(N1, 9, Status.SHUTDOWN, 10, 20))).isEqualTo(replacing);
+        assertThat(replacing.withEndpoint(endpoint(N1, 9, Status.SHUTDOWN, 10, 20)))
+                .isEqualTo(replacing);
         assertThat(replacing.without(n3)).isEqualTo(before);
 
-        var done = replacing.with(endpoint(n3, 1, Status.NORMAL, 10, 20));
+        var done = replacing.withEndpoint(endpoint(n3, 1, Status.NORMAL, 10, 20));
         assertThat(done).isEqualTo(view(endpoint(N2, 1, Status.NORMAL, 30), endpoint(n3, 1, Status.NORMAL, 10, 20)));
     }
 
@@ -174,10 +185,12 @@ class RingViewTest {
         var n3 = new NodeId("n3");
         var view = view(endpoint(N1, 1, Status.NORMAL, 10, 20), endpoint(N2, 1, Status.NORMAL, 30));
 
-        assertThat(view.with(replacing(n3, 5, N1, 10)).joining()).isEmpty();
-        assertThat(view.with(replacing(n3, 5, N1, 10, 20, 30)).joining()).isEmpty();
-        var first = view.with(replacing(n3, 5, N1, 10, 20));
-        assertThat(first.with(replacing(new NodeId("n4"), 6, N1, 10, 20)).joining())
+        assertThat(view.withEndpoint(replacing(n3, 5, N1, 10)).joining()).isEmpty();
+        assertThat(view.withEndpoint(replacing(n3, 5, N1, 10, 20, 30)).joining())
+                .isEmpty();
+        var first = view.withEndpoint(replacing(n3, 5, N1, 10, 20));
+        assertThat(first.withEndpoint(replacing(new NodeId("n4"), 6, N1, 10, 20))
+                        .joining())
                 .containsOnlyKeys(n3);
         assertThatThrownBy(() -> replacing(N1, 5, N1, 10, 20)).hasMessageContaining("cannot replace itself");
     }
@@ -190,7 +203,7 @@ class RingViewTest {
         assertThat(one).isEqualTo(view(endpoint(N1, 1, Status.NORMAL, 10), replacing(n3, 1, N1, 10)));
         assertThat(view(replacing(n3, 1, N1, 10))
                         .pendingRanges(new SimpleStrategy(1))
-                        .pending(tokens(5).get(0)))
+                        .pendingReplicas(tokens(5).get(0)))
                 .containsExactly(n3);
     }
 
@@ -198,7 +211,7 @@ class RingViewTest {
     void ignoresUpdatesFromAnEarlierGeneration() {
         var view = view(endpoint(N1, 5, Status.NORMAL, 10));
 
-        assertThat(view.with(endpoint(N1, 4, Status.LEFT, 10))).isSameAs(view);
+        assertThat(view.withEndpoint(endpoint(N1, 4, Status.LEFT, 10))).isSameAs(view);
     }
 
     @Test
@@ -206,8 +219,8 @@ class RingViewTest {
         var view = view(endpoint(N1, 1, Status.NORMAL, 10));
         var later = new Endpoint(N2, HERE, 1, 9, Status.BOOT, tokens(20), List.of(), "other", 12_345);
 
-        assertThat(view.with(endpoint(N2, 1, Status.BOOT, 20))).isSameAs(view.with(later));
-        assertThat(view.with(endpoint(N1, 1, Status.NORMAL, 10))).isSameAs(view);
+        assertThat(view.withEndpoint(endpoint(N2, 1, Status.BOOT, 20))).isSameAs(view.withEndpoint(later));
+        assertThat(view.withEndpoint(endpoint(N1, 1, Status.NORMAL, 10))).isSameAs(view);
         assertThat(view.without(N2)).isSameAs(view);
     }
 
@@ -234,7 +247,7 @@ class RingViewTest {
             var start = view(endpoint(N1, 1, Status.NORMAL, 3));
             var oneByOne = start;
             for (var one : updates) {
-                oneByOne = oneByOne.with(one);
+                oneByOne = oneByOne.withEndpoint(one);
             }
             assertThat(start.withAll(updates)).as("seed %s", seed).isEqualTo(oneByOne);
         }
@@ -245,13 +258,13 @@ class RingViewTest {
         var members = view(endpoint(N1, 1, Status.NORMAL, 10), endpoint(N2, 4, Status.NORMAL, 20));
         var dead = endpoint(N2, 4, Status.NORMAL, 20);
 
-        var removing = members.with(dead.removedBy(5, Status.REMOVING, N1));
+        var removing = members.withEndpoint(dead.removedBy(5, Status.REMOVING, N1));
         assertThat(removing.ring()).isEqualTo(members.ring());
         assertThat(removing.leaving()).containsExactly(N2);
         assertThat(removing.generation(N2)).isEqualTo(5);
-        assertThat(removing.with(dead)).as("what it said itself is old").isEqualTo(removing);
+        assertThat(removing.withEndpoint(dead)).as("what it said itself is old").isEqualTo(removing);
 
-        var removed = removing.with(dead.removedBy(6, Status.REMOVED, N1));
+        var removed = removing.withEndpoint(dead.removedBy(6, Status.REMOVED, N1));
         assertThat(removed).isEqualTo(view(endpoint(N1, 1, Status.NORMAL, 10)));
     }
 
@@ -259,8 +272,10 @@ class RingViewTest {
     void withoutDropsAllStateOfANode() {
         var view = view(endpoint(N1, 1, Status.NORMAL, 10));
 
-        assertThat(view.with(endpoint(N2, 1, Status.BOOT, 20)).without(N2)).isEqualTo(view);
-        assertThat(view.with(endpoint(N2, 1, Status.LEAVING, 20)).without(N2)).isEqualTo(view);
+        assertThat(view.withEndpoint(endpoint(N2, 1, Status.BOOT, 20)).without(N2))
+                .isEqualTo(view);
+        assertThat(view.withEndpoint(endpoint(N2, 1, Status.LEAVING, 20)).without(N2))
+                .isEqualTo(view);
     }
 
     @Test

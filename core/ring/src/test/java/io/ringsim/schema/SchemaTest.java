@@ -14,20 +14,22 @@ class SchemaTest {
     void keepsTheConfiguredVersionUntilTheFirstChange() {
         assertThat(CONFIGURED.version()).isEqualTo("5ca1ab1e");
 
-        var changed = CONFIGURED.with(Definitions.table("shop", "t", ""));
+        var changed = CONFIGURED.withDefinition(Definitions.table("shop", "t", ""));
 
         assertThat(changed.version())
                 .isNotEqualTo("5ca1ab1e")
-                .isEqualTo(CONFIGURED.with(Definitions.table("shop", "t", "")).version());
+                .isEqualTo(CONFIGURED
+                        .withDefinition(Definitions.table("shop", "t", ""))
+                        .version());
         assertThat(changed.changes()).hasSize(1);
     }
 
     @Test
     void aRecreatedTableGetsANewId() {
-        var created = CONFIGURED.with(Definitions.table("shop", "t", ""));
-        var altered = created.with(Definitions.table("shop", "t", "changed"));
-        var dropped = altered.without(Definitions.table("shop", "t", ""));
-        var again = dropped.with(Definitions.table("shop", "t", ""));
+        var created = CONFIGURED.withDefinition(Definitions.table("shop", "t", ""));
+        var altered = created.withDefinition(Definitions.table("shop", "t", "changed"));
+        var dropped = altered.drop(Definitions.table("shop", "t", ""));
+        var again = dropped.withDefinition(Definitions.table("shop", "t", ""));
         var id = new TableId("shop", "t");
 
         assertThat(created.droppedIn(altered)).isEmpty();
@@ -45,25 +47,27 @@ class SchemaTest {
 
     @Test
     void aTruncatedTableKeepsItsCqlIdAndGetsANewIncarnation() {
-        var created = CONFIGURED.with(Definitions.table("shop", "t", ""));
+        var created = CONFIGURED.withDefinition(Definitions.table("shop", "t", ""));
         var before = created.table(new TableId("shop", "t")).orElseThrow();
-        var truncated = created.truncated(before.metadata().id());
+        var truncated = created.truncate(before.metadata().id());
         var after = truncated.table(before.metadata().id()).orElseThrow();
 
         assertThat(after.id()).isEqualTo(before.id());
         assertThat(created.droppedIn(truncated))
                 .containsExactly(before.metadata().id());
         assertThat(created.isBehind(after.metadata().id())).isTrue();
-        assertThat(truncated.droppedIn(truncated.with(Definitions.table("shop", "t", "changed"))))
+        assertThat(truncated.droppedIn(truncated.withDefinition(Definitions.table("shop", "t", "changed"))))
                 .isEmpty();
     }
 
     @Test
     void droppingAKeyspaceDropsItsTables() {
-        var schema = CONFIGURED.with(Definitions.table("shop", "t", "")).without(Definitions.keyspace("shop", 3));
+        var schema =
+                CONFIGURED.withDefinition(Definitions.table("shop", "t", "")).drop(Definitions.keyspace("shop", 3));
 
         assertThat(schema.keyspaces()).isEmpty();
         assertThat(schema.tables()).isEmpty();
-        assertThat(schema.with(Definitions.keyspace("shop", 1)).tables()).isEmpty();
+        assertThat(schema.withDefinition(Definitions.keyspace("shop", 1)).tables())
+                .isEmpty();
     }
 }

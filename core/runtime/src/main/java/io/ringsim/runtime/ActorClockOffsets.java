@@ -13,7 +13,10 @@ import java.util.Map;
 final class ActorClockOffsets {
     private final EventLoop loop;
 
-    /** By the identity of the root path, because the local paths of two systems with one name are equal. */
+    /**
+     * The offsets in nanoseconds by actor path, for each actor system. A system is keyed by the identity of its root
+     * path, because two systems with the same name have equal local paths.
+     */
     private final IdentityHashMap<ActorPath, Map<ActorPath, Long>> bySystem = new IdentityHashMap<>();
 
     ActorClockOffsets(EventLoop loop) {
@@ -31,11 +34,16 @@ final class ActorClockOffsets {
 
     /** Returns the offset of the running actor in nanoseconds. */
     long nanosAhead() {
-        var path = !bySystem.isEmpty() && loop.turn() instanceof VirtualMailbox mailbox ? mailbox.path() : null;
+        if (bySystem.isEmpty() || !(loop.turn() instanceof VirtualMailbox mailbox)) {
+            return 0;
+        }
+        var path = mailbox.path();
         var offsets = path == null ? null : bySystem.get(path.root());
         if (path == null || offsets == null) {
             return 0;
         }
+
+        // The offset of the nearest ancestor applies. The root path is its own parent.
         while (!offsets.containsKey(path) && !path.equals(path.parent())) {
             path = path.parent();
         }

@@ -8,7 +8,10 @@ import akka.actor.Cell;
  * order of creation. Unlike a name, it does not depend on a counter that outlives the run.
  */
 final class ActorId {
-    /** Later children share one role, because they are probably workers of a pool or of one request each. */
+    /**
+     * The number of an actor's first children that each have their own {@link #role}. All later children share one role,
+     * because they are probably the workers of a pool, or handle one request each.
+     */
     private static final int DISTINCT_ROLES = 8;
 
     final long hash;
@@ -16,7 +19,7 @@ final class ActorId {
     /** A hash that is equal for actors that probably do the same work, also in different actor systems. */
     final long role;
 
-    private long children;
+    private long childCount;
 
     ActorId(long hash, long role) {
         this.hash = hash;
@@ -29,15 +32,17 @@ final class ActorId {
      */
     static ActorId of(Cell actor) {
         if (actor instanceof VirtualActorCell virtualCell) {
-            virtualCell.id = virtualCell.id == null ? next(actor) : virtualCell.id;
+            if (virtualCell.id == null) {
+                virtualCell.id = createId(actor);
+            }
             return virtualCell.id;
         }
-        return scheduler(actor).world().stateOf(actor, () -> next(actor));
+        return scheduler(actor).world().stateOf(actor, () -> createId(actor));
     }
 
-    private static ActorId next(Cell actor) {
+    private static ActorId createId(Cell actor) {
         var parent = actor.parent() instanceof ActorRefWithCell local ? of(local.underlying()) : scheduler(actor).root;
-        long number = ++parent.children;
+        long number = ++parent.childCount;
         return new ActorId(
                 Randomness.mix(31 * parent.hash + number),
                 Randomness.mix(31 * parent.role + Math.min(number, DISTINCT_ROLES + 1)));

@@ -28,15 +28,15 @@ public final class AwaitBlockContext implements BlockContext {
 
     @Override
     public <T> T blockOn(Function0<T> awaiting, CanAwait permission) {
-        var awaited = captured(awaiting, Future.class);
+        var awaited = findCaptured(awaiting, Future.class);
         if (awaited != null) {
-            var limit = captured(awaiting, Duration.class);
+            var limit = findCaptured(awaiting, Duration.class);
             if (!await(world, awaited, limit == null ? Duration.Inf() : limit)) {
                 return new Failure<T>(new TimeoutException("Future timed out after [" + limit + "]")).get();
             }
-        } else if (world.loop.isInTurn()
-                && !Simulation.hasAgent()) { // with the agent, the blocking call inside is simulated
-            throw world.pendingErrors.violation(
+        } else if (world.loop.isInTurn() && !Simulation.hasAgent()) {
+            // With the agent, the blocking call itself is simulated.
+            throw world.pendingErrors.recordViolation(
                     "an actor made a blocking call, which would deadlock the single-threaded simulation"
                             + Simulation.missingAgentHint());
         }
@@ -56,16 +56,16 @@ public final class AwaitBlockContext implements BlockContext {
      * Extracts a captured variable from the closure that {@code Await} passes in. This is the only way to get at the
      * future and the timeout.
      */
-    private static <T> @Nullable T captured(Function0<?> awaiting, Class<T> type) {
+    private static <T> @Nullable T findCaptured(Function0<?> awaiting, Class<T> type) {
         return Arrays.stream(awaiting.getClass().getDeclaredFields())
-                .map(field -> valueOf(field, awaiting))
+                .map(field -> readField(field, awaiting))
                 .filter(type::isInstance)
                 .map(type::cast)
                 .findFirst()
                 .orElse(null);
     }
 
-    private static @Nullable Object valueOf(Field field, Object holder) {
+    private static @Nullable Object readField(Field field, Object holder) {
         try {
             return field.trySetAccessible() ? field.get(holder) : null;
         } catch (IllegalAccessException inaccessible) {

@@ -15,11 +15,14 @@ import org.jspecify.annotations.Nullable;
  *
  * <ol>
  *   <li>Time does not advance.
- *   <li>Time advances about as on a real machine, and after one second exponentially. It stays clear of pending
- *       timeouts and of the test's deadline, so that a finite burst of work causes no timeout.
- *   <li>Time also passes timeouts, in case one of them ends the work.
+ *   <li>Time advances about as fast as on a real machine, and exponentially after one second. The clock stops short of
+ *       pending timeouts and of the test's deadline, so that a finite burst of work causes no timeout.
+ *   <li>The clock also passes timeouts, in case one of them ends the work.
  *   <li>The period is reported as a livelock.
  * </ol>
+ *
+ * <p>Two totals drive the phases. The <em>work</em> determines how far the clock advances, and only grows. The
+ * <em>livelock cost</em> determines when phases 3 and 4 begin, and is reset whenever a wait of the test succeeds.
  */
 final class BusyPeriod {
     /** The number of steps between samples. It is prime, so that the samples do not follow a short cycle. */
@@ -31,35 +34,43 @@ final class BusyPeriod {
     /** The work of throwing and logging an exception, and restarting the actor. */
     static final int FAILURE = 500;
 
-    private static final int CATCH_UP_STRIDE = 7; // while timers are overdue
-    private static final long FREE_WORK = 2_000_000;
+    private static final int CATCH_UP_STRIDE = 7; // replaces STRIDE while the clock lags behind targetNanos
+    private static final long FREE_WORK = 2_000_000; // takes no virtual time (phase 1)
     private static final long NANOS_PER_UNIT = 250;
-    private static final long LINEAR_NANOS = 1_000_000_000;
-    private static final long UNITS_PER_E_FOLD = 500_000;
-    private static final long CHEAP_COST = 11_000_000;
-    private static final long LIVELOCK_COST = 12_000_000;
+    private static final long LINEAR_NANOS = 1_000_000_000; // after this time, the clock advances exponentially
+    private static final long UNITS_PER_E_FOLD = 500_000; // in exponential growth, multiplies the elapsed time by e
+    private static final long PASS_TIMEOUTS_COST = 11_000_000; // phase 3 begins at this cost
+    private static final long MAX_LIVELOCK_COST = 12_000_000; // phase 4 begins at this cost
     private static final long MAX_NANOS_WITHOUT_TIMER = Duration.ofMinutes(10).toNanos();
-    private static final String STREAMS = AkkaNames.PACKAGE + "stream.impl.fusing.";
-    private static final int NAMED_STEPS = 3_000; // more than one actor can take in a row under PRIORITIES
-    private static final int NAMES = 8;
+    private static final String STREAM_PACKAGE = AkkaNames.PACKAGE + "stream.impl.fusing.";
+    /**
+     * The number of steps that a livelock report analyzes. It exceeds the number of steps that a single actor can take in
+     * a row under {@link SchedulingPolicy#PRIORITIES}, so that the report names all actors of a cycle.
+     */
+    private static final int ATTRIBUTED_STEPS = 3_000;
+
+    private static final int MAX_REPORTED_SPINNERS = 8;
 
     /** How much a step advances the time, and how much it counts towards a livelock. */
     private enum Weight {
         TASK(1, 1),
         MESSAGE(2, 2),
-        /** Actors that start and stop one after another, unlike those of a large system that start together. */
+        /**
+         * An actor starts or stops while no other turn is ready, which suggests a loop that spawns one actor after
+         * another. When a large system starts, many actors are ready together, and each counts as a {@link #MESSAGE}.
+         */
         RESPAWN(32, 32),
         TIMER(8, 8),
         STREAM_SIGNAL(8, 1),
         /** A fused stream resumes itself after 1,000 events. */
         STREAM_BATCH(1_000, 64);
 
-        private final long work;
-        private final long cost;
+        private final long workUnits;
+        private final long livelockCost;
 
-        Weight(long work, long cost) {
-            this.work = work;
-            this.cost = cost;
+        Weight(long workUnits, long livelockCost) {
+            this.workUnits = workUnits;
+            this.livelockCost = livelockCost;
         }
 
         static Weight of(@Nullable Turn turn, boolean isAlone) {
@@ -71,45 +82,56 @@ final class BusyPeriod {
                 return isAlone ? RESPAWN : MESSAGE;
             }
             var type = envelope.message().getClass().getName();
-            if (!type.startsWith(STREAMS)) {
+            if (!type.startsWith(STREAM_PACKAGE)) {
                 return type.startsWith(AkkaNames.PACKAGE) && type.endsWith("TimerMsg") ? TIMER : MESSAGE;
             }
             return type.contains("Resume") ? STREAM_BATCH : STREAM_SIGNAL;
         }
     }
 
+    /**
+     * An actor or task that keeps the loop busy.
+     *
+     * @param message the phrase that describes its first message in the report, or an empty string if it has had none
+     * @param steps the number of steps that were attributed to it
+     */
     private record Spinner(String message, int steps) {}
 
     private final World world;
-    private final long start;
+    private final long startNanos;
     private final long firstStep;
     private final Map<String, Spinner> spinners = new LinkedHashMap<>();
-    private long work; // advances the time
-    private long cost; // counts towards a livelock
-    private long counted; // the work at the last sample
-    private long target;
-    private long ceiling;
-    private long nextScan;
+    private long workUnits; // advances the time
+    private long livelockCost; // counts towards a livelock
+    private long workAtLastSample;
+    /** The virtual time that corresponds to the work so far. The clock catches up with it one event at a time. */
+    private long targetNanos;
+
+    /** The upper limit of {@link #targetNanos}. It is cached until {@link #nextScanStep}, because it needs a scan. */
+    private long ceilingNanos;
+
+    private long nextScanStep;
     private long lastDeadline;
     private int stride = STRIDE;
-    private int named;
+    private int attributedSteps;
     private long progress;
     private volatile boolean isOverdue;
 
     BusyPeriod(World world) {
         this.world = world;
-        this.start = world.clock.nanos();
+        this.startNanos = world.clock.nanos();
         this.firstStep = world.loop.steps() - STRIDE;
     }
 
+    /** Returns whether the period has lasted so long that its work advances the clock. */
     boolean takesTime() {
-        return work > FREE_WORK;
+        return workUnits > FREE_WORK;
     }
 
     /** Adds work that the samples do not show. */
     void charge(int units) {
-        work += units;
-        cost += units;
+        workUnits += units;
+        livelockCost += units;
     }
 
     /**
@@ -121,10 +143,10 @@ final class BusyPeriod {
             return;
         }
         lastDeadline = deadline;
-        cost = 0;
-        nextScan = 0;
+        livelockCost = 0;
+        nextScanStep = 0;
         progress++;
-        forgetNames();
+        forgetSpinners();
     }
 
     /** Returns the number of the test's waits that have succeeded. Other threads may see a stale value. */
@@ -145,44 +167,51 @@ final class BusyPeriod {
      * @return the number of steps until the next sample
      */
     int sample(@Nullable Turn turn, boolean isAlone) {
-        if (cost > LIVELOCK_COST || isOverdue) {
-            name(turn);
+        if (livelockCost > MAX_LIVELOCK_COST || isOverdue) {
+            attributeStep(turn);
             stride = 1;
             return stride;
         }
         var weight = Weight.of(turn, isAlone);
-        long before = Math.max(counted, FREE_WORK);
-        work += stride * weight.work;
-        cost += stride * weight.cost;
-        counted = work;
-        if (work > before) {
-            advance(work - before);
+        long chargedWork = Math.max(workAtLastSample, FREE_WORK);
+        workUnits += stride * weight.workUnits;
+        livelockCost += stride * weight.livelockCost;
+        workAtLastSample = workUnits;
+        if (workUnits > chargedWork) {
+            advanceClock(workUnits - chargedWork);
         }
-        stride = target > world.clock.nanos() ? CATCH_UP_STRIDE : STRIDE;
+        stride = targetNanos > world.clock.nanos() ? CATCH_UP_STRIDE : STRIDE;
         return stride;
     }
 
-    private void advance(long units) {
+    private void advanceClock(long units) {
         long now = world.clock.nanos();
-        if (world.loop.steps() >= nextScan) {
-            nextScan = world.loop.steps() + Math.max(STRIDE, world.events.size());
-            ceiling = ceiling();
+        if (world.loop.steps() >= nextScanStep) {
+            nextScanStep = world.loop.steps() + Math.max(STRIDE, world.events.size());
+            ceilingNanos = computeCeiling();
         }
-        long from = Math.max(target, now);
-        double rate = from - start < LINEAR_NANOS ? NANOS_PER_UNIT : (double) (from - start) / UNITS_PER_E_FOLD;
-        target = Math.min(Math.min(ceiling, world.until()), (long) (from + rate * units));
-        world.clock.advanceTo(Math.max(now, Math.min(target, world.events.nextTime())));
+        long from = Math.max(targetNanos, now);
+        double rate =
+                from - startNanos < LINEAR_NANOS ? NANOS_PER_UNIT : (double) (from - startNanos) / UNITS_PER_E_FOLD;
+        targetNanos = Math.min(Math.min(ceilingNanos, world.waitDeadline()), (long) (from + rate * units));
+        world.clock.advanceTo(Math.max(now, Math.min(targetNanos, world.events.nextTime())));
     }
 
-    /** Returns the time up to which the work may advance the clock: the last timer that could end it, or halfway. */
-    private long ceiling() {
-        boolean isCheap = cost < CHEAP_COST;
-        long barrier = isCheap ? Math.min(world.until(), world.events.nextTimeout() - 1) : world.until();
-        long span = Math.min(MAX_NANOS_WITHOUT_TIMER, (barrier - start) / (isCheap ? 2 : 1));
-        return Math.max(start + span, world.events.lastOneShotBy(barrier));
+    /**
+     * Returns the time up to which the work may advance the clock. The limit is the test's deadline, or in phase 2 the
+     * next timeout if that is earlier. The clock may reach the last one-shot timer within the limit, because that timer
+     * could end the work. Without such a timer it advances at most ten minutes, and in phase 2 only halfway to the limit.
+     */
+    private long computeCeiling() {
+        boolean avoidsTimeouts = livelockCost < PASS_TIMEOUTS_COST;
+        long limitNanos =
+                avoidsTimeouts ? Math.min(world.waitDeadline(), world.events.nextTimeout() - 1) : world.waitDeadline();
+        long spanNanos = Math.min(MAX_NANOS_WITHOUT_TIMER, (limitNanos - startNanos) / (avoidsTimeouts ? 2 : 1));
+        return Math.max(startNanos + spanNanos, world.events.lastOneShotTimeUpTo(limitNanos));
     }
 
-    private void name(@Nullable Turn turn) {
+    /** Counts a step for its actor or task. After enough steps, reports a livelock that names the busiest ones. */
+    private void attributeStep(@Nullable Turn turn) {
         var envelope = turn == null ? null : turn.nextMessage();
         var subject = turn == null ? "a timer or event without a delay" : subject(turn);
         var spinner = spinners.getOrDefault(subject, new Spinner("", 0));
@@ -190,15 +219,19 @@ final class BusyPeriod {
                 ? spinner.message
                 : " receives " + MessageText.of(envelope.message());
         spinners.put(subject, new Spinner(message, spinner.steps + 1));
-        if (++named < NAMED_STEPS) {
+        attributedSteps++;
+        if (attributedSteps < ATTRIBUTED_STEPS) {
             return;
         }
-        if (cost > LIVELOCK_COST || spinners.size() <= NAMES) { // many slow actors are just a large simulation
+        // A period that has only used too much CPU time is no livelock if many actors share the steps: the simulation
+        // is
+        // merely large.
+        if (livelockCost > MAX_LIVELOCK_COST || spinners.size() <= MAX_REPORTED_SPINNERS) {
             world.isStuck = true;
-            world.pendingErrors.throwLater(new LimitReachedException(report()));
-            cost = 0;
+            world.pendingErrors.throwLater(new LimitReachedException(formatReport()));
+            livelockCost = 0;
         }
-        forgetNames();
+        forgetSpinners();
     }
 
     private String subject(Turn turn) {
@@ -207,23 +240,25 @@ final class BusyPeriod {
                 : turn.subject();
     }
 
-    private void forgetNames() {
-        named = 0;
+    private void forgetSpinners() {
+        attributedSteps = 0;
         isOverdue = false;
         spinners.clear();
     }
 
-    private String report() {
+    private String formatReport() {
         var busiest = spinners.entrySet().stream()
                 .sorted((first, other) -> Integer.compare(other.getValue().steps, first.getValue().steps))
-                .limit(NAMES)
+                .limit(MAX_REPORTED_SPINNERS)
                 .map(entry ->
                         "\n  " + entry.getKey() + entry.getValue().message + " (" + entry.getValue().steps + " steps)")
                 .collect(Collectors.joining());
         return "livelock: the simulation has run " + (world.loop.steps() - firstStep) + " steps since "
-                + DurationText.of(Duration.ofNanos(start)) + " of virtual time without becoming idle. In the last "
-                + NAMED_STEPS + " steps:" + busiest
-                + (spinners.size() > NAMES ? "\n  and " + (spinners.size() - NAMES) + " more" : "")
+                + DurationText.of(Duration.ofNanos(startNanos)) + " of virtual time without becoming idle. In the last "
+                + ATTRIBUTED_STEPS + " steps:" + busiest
+                + (spinners.size() > MAX_REPORTED_SPINNERS
+                        ? "\n  and " + (spinners.size() - MAX_REPORTED_SPINNERS) + " more"
+                        : "")
                 + "\nEnd the loop, or if this much work is intended, pace it with a timer or a throttle.";
     }
 }

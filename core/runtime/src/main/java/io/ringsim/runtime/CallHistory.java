@@ -94,13 +94,15 @@ public final class CallHistory<C, R extends @Nullable Object> {
     private final String name;
     private final Model<?, C, R> model;
     private final List<RecordedCall<C>> calls = new ArrayList<>();
-    private final BitSet inFlight = new BitSet(); // the calls for which a client is waiting
-    CallOverlap overlap = new CallOverlap();
+    private final BitSet inFlight = new BitSet(); // the indexes of the calls for which a client is waiting
+    CallOverlap overlap = new CallOverlap(); // how much the calls overlapped at the last search
     private int stateLimit = 200_000;
-    private int events;
-    private boolean isChecked;
-    private @Nullable Violated failure;
-    private @Nullable Violated defect; // an error that would pass unnoticed as an unknown outcome
+    private int nextEventNumber;
+    private boolean isChecked; // whether the history is unchanged since the last check
+    private @Nullable Violated failure; // the result of the last check
+
+    /** The first programming error that failed a call. It would otherwise pass unnoticed as an unknown outcome. */
+    private @Nullable Violated defect;
 
     CallHistory(World world, String name, Model<?, C, R> model) {
         this.world = world;
@@ -120,22 +122,26 @@ public final class CallHistory<C, R extends @Nullable Object> {
      */
     @SuppressWarnings("FutureReturnValueIgnored") // the callback passes every outcome to the returned stage
     public <T extends R> CompletionStage<T> record(String client, C call, Supplier<CompletionStage<T>> request) {
-        var begun = begin(client, call);
+        var startedCall = begin(client, call);
         var recorded = new CompletableFuture<T>();
         Stages.direct(request.get()).whenComplete((value, thrown) -> {
             if (thrown == null) {
-                begun.returned(value);
+                startedCall.returned(value);
                 recorded.complete(value);
             } else {
-                begun.unknown();
-                var cause = TestIdentity.rootCause(thrown);
-                if (defect == null && TestIdentity.isDefect(cause)) {
-                    defect = new Violated("a call of " + name, "failed: " + call + " threw " + cause, cause);
-                }
+                startedCall.unknown();
+                rememberIfDefect(call, thrown);
                 recorded.completeExceptionally(thrown);
             }
         });
         return recorded;
+    }
+
+    private void rememberIfDefect(C call, Throwable thrown) {
+        var cause = TestIdentity.rootCause(thrown);
+        if (defect == null && TestIdentity.isDefect(cause)) {
+            defect = new Violated("a call of " + name, "failed: " + call + " threw " + cause, cause);
+        }
     }
 
     /**
@@ -147,18 +153,18 @@ public final class CallHistory<C, R extends @Nullable Object> {
     public Call<R> begin(String client, C call) {
         Objects.requireNonNull(client, "client");
         Objects.requireNonNull(call, "call");
-        calls.add(new RecordedCall<>(client, call, nextMoment(), Moment.NEVER, Outcome.UNKNOWN, null));
+        calls.add(new RecordedCall<>(client, call, advanceMoment(), Moment.NEVER, Outcome.UNKNOWN, null));
         inFlight.set(calls.size() - 1);
         world.faults.onCallStart();
         var recorder = world.recorder;
         if (recorder != null) {
-            recorder.event(client, "calls " + recorder.text(call), Recorder.Mark.CALL);
+            recorder.addEvent(client, "calls " + recorder.format(call), Recorder.Mark.CALL);
         }
         return new Call<>(this, calls.size() - 1);
     }
 
     private void end(int index, Outcome outcome, @Nullable R result) {
-        var now = nextMoment();
+        var now = advanceMoment();
         var call = calls.get(index);
         if (call.outcome() != Outcome.UNKNOWN) {
             throw new IllegalStateException(
@@ -169,25 +175,26 @@ public final class CallHistory<C, R extends @Nullable Object> {
             world.faults.onCallEnd();
         }
         if (outcome != Outcome.UNKNOWN) {
-            calls.set(index, call.ended(now, outcome, result));
+            calls.set(index, call.withOutcome(now, outcome, result));
         }
         var recorder = world.recorder;
         if (recorder != null) {
             var ending = switch (outcome) {
-                case RETURNED -> " returns " + recorder.text(result);
+                case RETURNED -> " returns " + recorder.format(result);
                 case FAILED -> " fails without effect";
                 case UNKNOWN -> " has an unknown outcome";
             };
-            recorder.event(call.client(), recorder.text(call.call()) + ending, Recorder.Mark.CALL);
+            recorder.addEvent(call.client(), recorder.format(call.call()) + ending, Recorder.Mark.CALL);
         }
     }
 
-    private Moment nextMoment() {
+    /** Numbers the start or end of a call that is being recorded, and invalidates the result of the last check. */
+    private Moment advanceMoment() {
         if (!world.isRunningThread()) {
-            throw world.pendingErrors.externalCall("a call or result for " + name);
+            throw world.pendingErrors.recordExternalCall("a call or result for " + name);
         }
         isChecked = false;
-        return new Moment(events++, world.clock.now());
+        return new Moment(nextEventNumber++, world.clock.now());
     }
 
     /**
@@ -225,8 +232,8 @@ public final class CallHistory<C, R extends @Nullable Object> {
         if (!isChecked) {
             try {
                 failure = defect != null ? defect : search(model);
-            } catch (RuntimeException
-                    | AssertionError thrown) { // from the test's model, or for a result of the wrong type
+            } catch (RuntimeException | AssertionError thrown) {
+                // Thrown by the test's model, or for a result of the wrong type.
                 failure = new Violated(name + " cannot be checked:", thrown.toString(), thrown);
             }
             isChecked = true;
@@ -235,22 +242,23 @@ public final class CallHistory<C, R extends @Nullable Object> {
         return Optional.ofNullable(failure);
     }
 
+    /** Reports to the sweep whether any call has returned. A sweep in which none does has checked nothing, and fails. */
     private void observeCoverage() {
         world.conditions.coverage.add(
                 "no call of " + name + " returned a result that was checked",
                 calls.stream().anyMatch(call -> call.outcome() == Outcome.RETURNED));
     }
 
-    private <S> @Nullable Violated search(Model<S, C, R> typed) {
+    private <S> @Nullable Violated search(Model<S, C, R> typedModel) {
         var byKey = new LinkedHashMap<Optional<Object>, List<RecordedCall<C>>>();
         for (var call : calls) {
             var normalized = call.outcome() == Outcome.RETURNED
-                    ? call.ended(call.end(), Outcome.RETURNED, typed.normalize(call.call(), call.result()))
+                    ? call.withOutcome(call.end(), Outcome.RETURNED, typedModel.normalize(call.call(), call.result()))
                     : call;
-            byKey.computeIfAbsent(typed.keyOf(call.call()), any -> new ArrayList<>())
+            byKey.computeIfAbsent(typedModel.keyOf(call.call()), any -> new ArrayList<>())
                     .add(normalized);
         }
-        var specification = typed.specification();
+        var specification = typedModel.specification();
         overlap = new CallOverlap();
         overlap.add(name, specification, byKey.values());
         var checker = new HistoryChecker<>(specification, stateLimit, MessageText::of);

@@ -15,9 +15,13 @@ import org.jspecify.annotations.Nullable;
  * Fails a run in which a callback modifies an actor's state without synchronization. The simulation runs one thread at
  * a time, so the data race itself never shows.
  *
- * <p>A write to a field of the actor's own class is reported at once. Other {@link ActorState} may have been lent to the
- * callback, or may only collect results for the test. It is reported if two accesses are unordered, and the actor or a
- * callback also reads it. Any operation that might order two accesses is assumed to do so.
+ * <p>A write to a field of the actor's own class is reported at once. The actor may have lent other
+ * {@link ActorState} to the callback on purpose, or that state may only collect results for the test. A write to such
+ * state is therefore reported only if two accesses have no happens-before order, and the actor or a callback also reads
+ * the state. Any operation that might order two accesses is assumed to do so.
+ *
+ * <p>A <em>party</em> is an actor, a task, or the rest of the simulation. A <em>part</em> of an object is the name of a
+ * field, an array index, or an empty string for the content of a collection.
  *
  * <p>A write to a field is allowed if the field is volatile, the callback holds a lock, or the actor waits for it.
  * Static fields are not state. The check does not find:
@@ -35,26 +39,29 @@ import org.jspecify.annotations.Nullable;
 @API(status = API.Status.INTERNAL)
 public final class CallbackCheck {
     /** An object of an actor that a callback has modified, with its variables by field name or array index. */
-    private record Shared(ActorState state, Map<Object, Variable> variables) {}
+    private record SharedObject(ActorState state, Map<Object, Variable> variables) {}
 
-    /** The accesses to one variable. Times are values of {@link #now}. */
+    /** The accesses to one variable. Times are values of {@link #logicalTime}. */
     private static final class Variable {
-        private Object writer = this;
-        private @Nullable VirtualDispatcher thread; // the writer's dispatcher, if it has one thread
-        private String place = "";
-        private long writtenAt = -1;
-        private long usedByActorAt = -1;
-        private boolean isRead;
+        private Object writer = this; // the party that wrote last; initially a value that differs from every party
+        private @Nullable VirtualDispatcher serialDispatcher; // the writer's dispatcher, if it has only one thread
+        private String writeLocation = ""; // the source location of the callback that wrote last
+        private long writtenAt = NEVER;
+        private long usedByActorAt = NEVER;
+        private boolean isRead; // whether the value is used, so that a race matters
         private boolean isReadByTask;
-        private boolean hasRace;
+        private boolean hasRace; // whether two accesses were unordered
     }
 
+    private static final long NEVER = -1; // the logical time of an access that has not happened
     private static final int MAX_ENTRIES = 50_000; // the history is discarded at this size
     private static final int MAX_VARIABLES = 64; // per object
 
     private final World world;
+    /** The number of writes by each instruction: outside tasks at index 0, and in tasks at index 1. */
     private final IdentityHashMap<String, long[]> writesBySite = new IdentityHashMap<>();
-    private final IdentityHashMap<Object, Shared> shared = new IdentityHashMap<>();
+
+    private final IdentityHashMap<Object, SharedObject> shared = new IdentityHashMap<>();
     private final IdentityHashMap<Object, Object> mapsByView = new IdentityHashMap<>();
 
     /** The time before which all accesses are ordered before the next access of an actor or task. */
@@ -63,7 +70,9 @@ public final class CallbackCheck {
     /** The time at which a task last sent a message or submitted another task. */
     private final IdentityHashMap<Object, Long> releasedAt = new IdentityHashMap<>();
 
-    private long now;
+    /** Orders the accesses: incremented for each access, and for each operation that synchronizes. */
+    private long logicalTime;
+
     private boolean isTracking;
     private boolean isEnabled = true;
 
@@ -73,10 +82,10 @@ public final class CallbackCheck {
 
     void disable() {
         isEnabled = false;
-        forget();
+        forgetAccesses();
     }
 
-    private void forget() {
+    private void forgetAccesses() {
         isTracking = false;
         shared.clear();
         mapsByView.clear();
@@ -90,71 +99,97 @@ public final class CallbackCheck {
     }
 
     /**
-     * Returns whether to examine a write. The search for an owner is expensive, so an instruction that finds none is
-     * examined at exponentially growing intervals.
+     * Counts a write, and returns whether the caller should pass it to {@link #write}. The search for the actor that owns
+     * an object is expensive, so an instruction whose writes have no owner is examined at exponentially growing
+     * intervals. Writes to an object that is already tracked are always examined.
      */
-    public boolean isSampled(Object target, String site) {
+    public boolean sampleWrite(Object target, String site) {
         if (!isEnabled) {
             return false;
         }
-        var writes = writesBySite.computeIfAbsent(site, first -> new long[2]);
-        return Long.bitCount(++writes[isInTask() ? 1 : 0]) == 1 || (isTracking && shared.containsKey(backing(target)));
+        var writes = writesBySite.computeIfAbsent(site, any -> new long[2]);
+        int index = isInTask() ? 1 : 0;
+        writes[index]++;
+        boolean isPowerOfTwo = Long.bitCount(writes[index]) == 1;
+        return isPowerOfTwo || (isTracking && shared.containsKey(backingObject(target)));
     }
 
-    private Object backing(Object target) {
+    /** Returns the map behind a view such as a key set, or else the object itself. */
+    private Object backingObject(Object target) {
         return mapsByView.isEmpty() ? target : mapsByView.getOrDefault(target, target);
     }
 
+    /**
+     * Checks a write by the running code. If a callback writes to the state of an actor, starts to track that object,
+     * and fails the run once the accesses prove a race.
+     *
+     * @param part the name of a field, the index in an array, or an empty string for the content of a collection
+     * @param site identifies the instruction that writes
+     */
     public void write(Object written, Object part, String site) {
-        var target = backing(written);
+        var target = backingObject(written);
         var tracked = shared.get(target);
         if (tracked != null && tracked.state.actor() == world.loop.actor()) {
-            access(target, part, false);
+            recordAccess(target, part, /* isRead= */ false);
             return;
         }
         if (isLocked() || isThreadSafe(target, part)) {
             return;
         }
-        if (tracked != null && addsNothing(tracked, part)) {
+        if (tracked != null && isRedundantWrite(tracked, part)) {
             return;
         }
-        var callback = Callback.current()
-                .filter(code -> isInTask() || code.isRunByFuture() || (ActorState.isActor(written) && isInStream()))
-                .orElse(null);
-        if (callback == null) {
+        var callback = Callback.current().orElse(null);
+        if (callback == null || !runsOutsideActor(callback, written)) {
             return;
         }
-        var state = tracked != null
-                ? tracked.state
-                : ActorState.find(
-                                world.processes.running(),
-                                cell -> cell.dispatcher() instanceof VirtualDispatcher,
-                                target,
-                                callback)
-                        .orElse(null);
-        var thread = VirtualDispatcher.confining(world.loop);
-        if (state == null
-                || state.actor() == world.loop.actor()
-                || state.actor().dispatcher() == thread) {
+        var state = tracked != null ? tracked.state : findOwner(target, callback);
+        var serialDispatcher = VirtualDispatcher.currentIfSingleThreaded(world.loop);
+        if (state == null || isOnThreadOf(state.actor(), serialDispatcher)) {
             return;
         }
+
+        // The written object may be a view, such as a key set. The map behind the view is tracked in its place.
         if (state.object() != target) {
             target = state.object();
             mapsByView.put(written, target);
         }
-        writesBySite.remove(site);
+        writesBySite.remove(site); // this instruction has found an owner, so its sampling starts over
         isTracking = true;
-        var variable = shared.computeIfAbsent(target, first -> new Shared(state, new LinkedHashMap<>()))
-                .variables
-                .computeIfAbsent(part, first -> new Variable());
-        recordWrite(variable, thread, callback);
+        var sharedObject = shared.computeIfAbsent(target, any -> new SharedObject(state, new LinkedHashMap<>()));
+        var variable = sharedObject.variables.computeIfAbsent(part, any -> new Variable());
+        recordWrite(variable, serialDispatcher, callback);
+        // A write to a field of the actor's own class is reported without waiting for a second access.
         if (ActorState.isActor(target)) {
             variable.isRead = true;
-            // An actor in mid-turn may be waiting for this task.
-            variable.hasRace |=
-                    thread == null && !ActorState.hasSynchronizer(target) && !VirtualMailbox.isInTurn(state.actor());
+            variable.hasRace |= serialDispatcher == null && !maySynchronizeWithCallback(state, target);
         }
-        judge(state, target, part, variable);
+        failIfRaced(state, target, part, variable);
+    }
+
+    /** Returns whether a real actor system could run the callback concurrently with the owner of the written object. */
+    private boolean runsOutsideActor(Callback callback, Object written) {
+        if (isInTask() || callback.isRunByFuture()) {
+            return true;
+        }
+        return ActorState.isActor(written) && isInStream();
+    }
+
+    /** Searches the running actor systems for the actor whose state includes the object. Returns null if there is none. */
+    private @Nullable ActorState findOwner(Object target, Callback callback) {
+        var systems = world.processes.running();
+        return ActorState.find(systems, cell -> cell.dispatcher() instanceof VirtualDispatcher, target, callback)
+                .orElse(null);
+    }
+
+    /** Returns whether the running code is the actor itself, or shares a single-threaded dispatcher with the actor. */
+    private boolean isOnThreadOf(ActorCell actor, @Nullable VirtualDispatcher serialDispatcher) {
+        return actor == world.loop.actor() || actor.dispatcher() == serialDispatcher;
+    }
+
+    /** Returns whether the actor has a synchronizer, or is in mid-turn and thus may be waiting for the callback. */
+    private static boolean maySynchronizeWithCallback(ActorState state, Object actorInstance) {
+        return ActorState.hasSynchronizer(actorInstance) || VirtualMailbox.isInTurn(state.actor());
     }
 
     /** Returns whether a write is safe without a lock. An empty part stands for the content of a collection. */
@@ -165,34 +200,40 @@ public final class CallbackCheck {
     }
 
     /** Records the running code as the last writer, and notes a race if an earlier access is not ordered before it. */
-    private void recordWrite(Variable variable, @Nullable VirtualDispatcher thread, Callback callback) {
-        var writer = running();
-        long ordered = writer instanceof Turn ? acquiredAt.getOrDefault(writer, 0L) : now;
-        boolean isSameThread = variable.writer == writer || (thread != null && variable.thread == thread);
-        variable.hasRace |= variable.usedByActorAt > ordered || (!isSameThread && variable.writtenAt > ordered);
+    private void recordWrite(Variable variable, @Nullable VirtualDispatcher serialDispatcher, Callback callback) {
+        var writer = runningParty();
+        long orderedBefore = writer instanceof Turn ? acquiredAt.getOrDefault(writer, 0L) : logicalTime;
+        boolean isSameThread = variable.writer == writer
+                || (serialDispatcher != null && variable.serialDispatcher == serialDispatcher);
+        boolean racesWithActor = variable.usedByActorAt > orderedBefore;
+        boolean racesWithWriter = !isSameThread && variable.writtenAt > orderedBefore;
+        variable.hasRace |= racesWithActor || racesWithWriter;
         variable.writer = writer;
-        variable.thread = thread;
-        variable.writtenAt = ++now;
-        variable.place = callback.place();
+        variable.serialDispatcher = serialDispatcher;
+        variable.writtenAt = ++logicalTime;
+        variable.writeLocation = callback.sourceLocation();
     }
 
     /** Returns whether the running task repeats its last write, or the object has too many variables to track. */
-    private boolean addsNothing(Shared tracked, Object part) {
+    private boolean isRedundantWrite(SharedObject tracked, Object part) {
         var variable = tracked.variables.get(part);
         return variable == null ? tracked.variables.size() >= MAX_VARIABLES : variable.writer == world.loop.turn();
     }
 
+    /** Checks a read by the running code. Reading a volatile field or a concurrent collection synchronizes. */
     public void read(Object target, Object part) {
-        if (part.equals("")
+        boolean isSynchronizing = part.equals("")
                 ? target.getClass().getName().startsWith("java.util.concurrent.")
-                : ActorState.isVolatile(target, part)) {
+                : ActorState.isVolatile(target, part);
+        if (isSynchronizing) {
             synchronize();
         } else {
-            access(backing(target), part, true);
+            recordAccess(backingObject(target), part, /* isRead= */ true);
         }
     }
 
-    private void access(Object target, Object part, boolean isRead) {
+    /** Records an access to a variable that a callback has written, and fails the run if the access proves a race. */
+    private void recordAccess(Object target, Object part, boolean isRead) {
         var tracked = shared.get(target);
         var variable = tracked == null ? null : tracked.variables.get(part);
         if (tracked == null || variable == null) {
@@ -200,30 +241,32 @@ public final class CallbackCheck {
         }
         var actor = tracked.state.actor();
         if (actor == world.loop.actor()) {
-            variable.hasRace |= variable.writtenAt > acquiredAt.getOrDefault(actor, 0L)
-                    && variable.writtenAt > releasedAt.getOrDefault(variable.writer, 0L)
-                    && !isLocked();
-            variable.usedByActorAt = ++now;
+            boolean isWriteUnordered = variable.writtenAt > acquiredAt.getOrDefault(actor, 0L)
+                    && variable.writtenAt > releasedAt.getOrDefault(variable.writer, 0L);
+            variable.hasRace |= isWriteUnordered && !isLocked();
+            variable.usedByActorAt = ++logicalTime;
             variable.isRead |= isRead;
         } else {
             variable.isReadByTask |= isInTask();
         }
-        variable.isRead |= variable.isReadByTask && (tracked.state.isDirect() || variable.usedByActorAt >= 0);
-        judge(tracked.state, target, part, variable);
+        if (variable.isReadByTask) {
+            variable.isRead |= tracked.state.isDirect() || variable.usedByActorAt != NEVER;
+        }
+        failIfRaced(tracked.state, target, part, variable);
     }
 
-    private void judge(ActorState state, Object target, Object part, Variable variable) {
+    private void failIfRaced(ActorState state, Object target, Object part, Variable variable) {
         if (variable.hasRace && variable.isRead) {
             var description = state.describe(target, part);
             disable();
             if (world.recorder != null) {
-                world.recorder.event(
+                world.recorder.addEvent(
                         VirtualScheduler.nameOf(state.actor()),
-                        "a callback at " + variable.place + " modified " + description,
+                        "a callback at " + variable.writeLocation + " modified " + description,
                         Recorder.Mark.FAILURE);
             }
-            var violation =
-                    world.pendingErrors.violation("a callback at " + variable.place + " modifies the state of actor "
+            var violation = world.pendingErrors.recordViolation(
+                    "a callback at " + variable.writeLocation + " modifies the state of actor "
                             + state.actor().self().path() + ": " + description
                             + ". Callbacks of futures, streams and scheduled tasks run on other threads, concurrently with the actor and"
                             + " with each other. Send the result to the actor with pipeToSelf (classic actors: pipe), and modify"
@@ -233,51 +276,60 @@ public final class CallbackCheck {
         }
     }
 
-    /** Fails if a future's callback calls the method. Akka rejects only some such calls, and the future hides that error. */
-    public void actorOnly(String method) {
-        if (!isEnabled || !isInTask() || VirtualDispatcher.confining(world.loop) != null) {
+    /**
+     * Fails the run if a future's callback calls a method that only the actor may call. Akka itself rejects only some of
+     * these calls, and the future then swallows Akka's exception.
+     */
+    public void checkActorOnlyCall(String method) {
+        boolean isInConcurrentTask =
+                isEnabled && isInTask() && VirtualDispatcher.currentIfSingleThreaded(world.loop) == null;
+        if (!isInConcurrentTask) {
             return;
         }
-        Callback.current().filter(Callback::isRunByFuture).ifPresent(callback -> {
+        var callback = Callback.current().orElse(null);
+        if (callback != null && callback.isRunByFuture()) {
             disable();
-            var violation = world.pendingErrors.violation("a callback at " + callback.place() + " calls " + method
-                    + ", which only the actor itself may do. Callbacks of futures run on other threads. Send the result to"
-                    + " the actor with pipeToSelf (classic actors: pipe), and make the call when the message arrives.");
+            var violation = world.pendingErrors.recordViolation(
+                    "a callback at " + callback.sourceLocation() + " calls " + method
+                            + ", which only the actor itself may do. Callbacks of futures run on other threads. Send the result to"
+                            + " the actor with pipeToSelf (classic actors: pipe), and make the call when the message arrives.");
             violation.kind = "a callback that calls " + method;
-        });
+        }
     }
 
+    /** Orders the next accesses of the running code after all earlier accesses. */
     public void synchronize() {
-        acquire(running());
+        acquire(runningParty());
     }
 
     /** Orders a task after everything that happened before it became ready. */
-    void submitted(Turn turn) {
+    void onSubmitted(Turn turn) {
         if (turn.cell() == null) {
-            releasedAt.put(running(), ++now);
+            releasedAt.put(runningParty(), ++logicalTime);
             acquire(turn);
         }
     }
 
     /** Notes a message that may tell an actor that a future has completed. */
-    void sent(ActorCell recipient, Object message) {
+    void onSent(ActorCell recipient, Object message) {
         if (isInTask() || message instanceof AdaptMessage<?, ?>) {
             acquire(recipient);
         }
         if (!ActorNames.isProbe(recipient.self().path().name())) {
-            releasedAt.put(running(), ++now);
+            releasedAt.put(runningParty(), ++logicalTime);
         }
     }
 
+    /** Orders the party's next accesses after all accesses so far. Forgets all accesses if too many parties are known. */
     private void acquire(Object party) {
-        acquiredAt.put(party, ++now);
+        acquiredAt.put(party, ++logicalTime);
         if (acquiredAt.size() > MAX_ENTRIES) {
-            forget();
+            forgetAccesses();
         }
     }
 
     /** Returns the running actor or task. Events and the test are represented by the world. */
-    private Object running() {
+    private Object runningParty() {
         Object party = isInTask() ? world.loop.turn() : world.loop.actor();
         return party == null ? world : party;
     }

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
  * @param method the test method, or an empty string if tests are not methods, as in ScalaTest
  */
 record CallingTest(Class<?> type, String method, int line) {
-    private static final List<String> SKIPS = List.of(
+    private static final List<String> SKIP_EXCEPTIONS = List.of(
             "org.junit.internal.AssumptionViolatedException",
             "org.opentest4j.IncompleteExecutionException",
             "org.scalatest.exceptions.TestCanceledException",
@@ -23,9 +23,7 @@ record CallingTest(Class<?> type, String method, int line) {
     /** Returns the nearest {@code @Test} method, or else the nearest ScalaTest suite, or else the direct caller. */
     static CallingTest find() {
         var callers = StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE)
-                .walk(frames -> frames.dropWhile(frame -> frame.getDeclaringClass() == CallingTest.class
-                                || frame.getDeclaringClass() == SimulationSweep.class)
-                        .toList());
+                .walk(frames -> frames.dropWhile(CallingTest::isSweepFrame).toList());
         var test = callers.stream()
                 .filter(frame -> isSuite(frame) || isTestMethod(frame))
                 .findFirst()
@@ -36,11 +34,15 @@ record CallingTest(Class<?> type, String method, int line) {
 
     /** Returns whether a test framework uses the exception to skip a test. */
     static boolean isSkip(Throwable thrown) {
-        return SKIPS.stream().anyMatch(name -> isSubtype(thrown.getClass(), name));
+        return SKIP_EXCEPTIONS.stream().anyMatch(name -> isSubtype(thrown.getClass(), name));
     }
 
     String name() {
         return BuildTool.name(type) + "." + (method.isEmpty() ? "line" + line : method);
+    }
+
+    private static boolean isSweepFrame(StackFrame frame) {
+        return frame.getDeclaringClass() == CallingTest.class || frame.getDeclaringClass() == SimulationSweep.class;
     }
 
     private static boolean isTestMethod(StackFrame frame) {

@@ -16,7 +16,7 @@ final class CarriedExceptions {
     private CarriedExceptions() {}
 
     /** Returns the root causes of the exceptions, or an empty list if there is no message. */
-    static List<Throwable> in(@Nullable Envelope envelope) {
+    static List<Throwable> findIn(@Nullable Envelope envelope) {
         var parts = new ArrayList<@Nullable Object>();
         parts.add(envelope == null ? null : envelope.message());
         var exceptions = new ArrayList<Throwable>();
@@ -26,12 +26,17 @@ final class CarriedExceptions {
                 exceptions.add(TestIdentity.rootCause(thrown));
             } else if (part instanceof StatusReply<?> reply) {
                 parts.add(reply.isError() ? reply.getError() : reply.getValue());
-            } else if (part instanceof Status.Failure failed) {
-                parts.add(failed.cause());
-            } else if (part != null && !part.getClass().isHidden() && !(part instanceof ActorRef<?>)) {
+            } else if (part instanceof Status.Failure failure) {
+                parts.add(failure.cause());
+            } else if (part != null && hasSearchableFields(part)) {
                 parts.addAll(ActorState.fieldValues(part));
             }
         }
         return exceptions;
+    }
+
+    /** Returns false for lambdas and actor references, whose fields lead to objects that are not part of the message. */
+    private static boolean hasSearchableFields(Object part) {
+        return !part.getClass().isHidden() && !(part instanceof ActorRef<?>);
     }
 }

@@ -36,13 +36,13 @@ import java.util.function.Function;
 public final class ConcurrentClients {
     /** One client, as it is about to make a call. Not thread-safe. */
     public static final class Client {
-        private final int index;
+        private final int clientIndex;
         private final Randomness random;
         private final int keyChoice;
         private final int uniqueValue;
 
-        private Client(int index, Randomness random, int keyChoice, int uniqueValue) {
-            this.index = index;
+        private Client(int clientIndex, Randomness random, int keyChoice, int uniqueValue) {
+            this.clientIndex = clientIndex;
             this.random = random;
             this.keyChoice = keyChoice;
             this.uniqueValue = uniqueValue;
@@ -50,12 +50,12 @@ public final class ConcurrentClients {
 
         /** {@return the position of this client, from 0 to the number of clients minus 1} */
         public int index() {
-            return index;
+            return clientIndex;
         }
 
         /** {@return the name for {@link CallHistory#record}: {@code c0}, {@code c1} and so on} */
         public String name() {
-            return "c" + index;
+            return "c" + clientIndex;
         }
 
         /**
@@ -83,9 +83,10 @@ public final class ConcurrentClients {
     private static final Duration MIN_BACKOFF = Duration.ofMillis(250);
     private static final int MAX_BACKOFF_DOUBLINGS = 5;
     private static final int MAX_CALLS_IN_A_ROW = 3;
-    private static final double KEY_CHANGE_PROBABILITY = 0.2; // low, so that calls examine what a fault left behind
+    private static final double KEY_CHANGE_PROBABILITY = 0.2; // low, so that calls revisit a key after a fault
     private static final double PARTICIPATION_PROBABILITY = 0.75;
-    private static final double MIN_SPREAD = 0.05; // of the starts in a burst, in round trips
+    // The range of the time over which the calls of a burst start, in round trips.
+    private static final double MIN_SPREAD = 0.05;
     private static final double MAX_SPREAD = 4;
 
     private final World world;
@@ -96,7 +97,7 @@ public final class ConcurrentClients {
     private int callsToStart;
     private int callsToEnd;
     private int keyChoice;
-    private long fastestCallNanos = MAX_BURST_INTERVAL.toNanos();
+    private long fastestCallNanos = MAX_BURST_INTERVAL.toNanos(); // the estimate of one round trip
 
     private ConcurrentClients(World world, int clients, int calls, Function<Client, CompletionStage<?>> call) {
         this.world = world;
@@ -129,62 +130,77 @@ public final class ConcurrentClients {
         simulation.runUntil(() -> workload.callsToEnd == 0, CALL_TIMEOUT.multipliedBy(2L * calls));
     }
 
-    /** The times and choices of a burst do not depend on earlier calls, so that shrinking can leave out a fault. */
+    /**
+     * Schedules the next burst. Its time and random choices do not depend on earlier calls, so that they stay the same
+     * when shrinking reruns the seed without some of its faults.
+     */
     private void scheduleBurst() {
         var choices = Randomness.of(random.nextLong());
         world.events.schedule(choices.nextLong(MAX_BURST_INTERVAL.toNanos()), () -> {
             if (callsToStart > 0) {
-                burst(choices);
+                startBurst(choices);
                 scheduleBurst();
             }
         });
     }
 
-    private void burst(Randomness choices) {
+    private void startBurst(Randomness choices) {
         if (choices.withProbability(KEY_CHANGE_PROBABILITY)) {
             keyChoice = choices.nextInt(Integer.MAX_VALUE);
         }
-        double spread = FaultChoices.logUniform(MIN_SPREAD, MAX_SPREAD, choices);
-        for (int index = 0; index < isBusy.length; index++) {
-            var clientChoices = choices.fork("client " + index);
-            if (!isBusy[index] && clientChoices.withProbability(PARTICIPATION_PROBABILITY)) {
-                scheduleCall(index, 1 + clientChoices.nextInt(MAX_CALLS_IN_A_ROW), spread, clientChoices);
+        double spreadInRoundTrips = FaultChoices.logUniform(MIN_SPREAD, MAX_SPREAD, choices);
+        for (int clientIndex = 0; clientIndex < isBusy.length; clientIndex++) {
+            var clientChoices = choices.fork("client " + clientIndex);
+            if (!isBusy[clientIndex] && clientChoices.withProbability(PARTICIPATION_PROBABILITY)) {
+                scheduleCallOrRest(
+                        clientIndex, 1 + clientChoices.nextInt(MAX_CALLS_IN_A_ROW), spreadInRoundTrips, clientChoices);
             }
         }
     }
 
-    private void scheduleCall(int index, int callsInARow, double spread, Randomness choices) {
-        isBusy[index] = callsInARow > 0 && callsToStart > 0;
-        if (isBusy[index]) {
+    /** Schedules the client's next call of the burst. If no call is left, frees the client for the next burst. */
+    private void scheduleCallOrRest(
+            int clientIndex, int callsLeftInBurst, double spreadInRoundTrips, Randomness choices) {
+        isBusy[clientIndex] = callsLeftInBurst > 0 && callsToStart > 0;
+        if (isBusy[clientIndex]) {
             callsToStart--;
-            long delay = (long) (choices.nextDouble() * spread * fastestCallNanos);
-            world.events.schedule(delay, () -> startCall(index, callsInARow, spread, choices));
+            long delay = (long) (choices.nextDouble() * spreadInRoundTrips * fastestCallNanos);
+            world.events.schedule(delay, () -> startCall(clientIndex, callsLeftInBurst, spreadInRoundTrips, choices));
         }
     }
 
     @SuppressWarnings("FutureReturnValueIgnored") // the callback handles every outcome
-    private void startCall(int index, int callsInARow, double spread, Randomness choices) {
+    private void startCall(int clientIndex, int callsLeftInBurst, double spreadInRoundTrips, Randomness choices) {
         long start = world.clock.nanos();
-        var client = new Client(index, Randomness.of(choices.nextLong()), keyChoice, ++world.clientCalls);
+        var client = new Client(clientIndex, Randomness.of(choices.nextLong()), keyChoice, ++world.clientCalls);
         var completion = Stages.direct(call.apply(client)).toCompletableFuture();
         var timeout = world.events.schedule(CALL_TIMEOUT.toNanos(), () -> completion.cancel(false));
         completion.whenComplete((result, failure) -> {
             timeout.cancel();
             callsToEnd--;
             if (failure == null) {
-                failuresInARow[index] = 0;
-                long elapsed = world.clock.nanos() - start;
-                if (elapsed > 0) { // a call that completes at once, as from a cache, has made no round trip
-                    fastestCallNanos = Math.min(fastestCallNanos, elapsed);
-                }
-                scheduleCall(index, callsInARow - 1, spread, choices);
+                recordSuccess(clientIndex, world.clock.nanos() - start);
+                scheduleCallOrRest(clientIndex, callsLeftInBurst - 1, spreadInRoundTrips, choices);
             } else if (TestIdentity.isDefect(failure)) {
                 world.pendingErrors.throwLater(new AssertionError(
                         "a call of " + client.name() + " threw " + TestIdentity.rootCause(failure), failure));
             } else {
-                int doublings = Math.min(failuresInARow[index]++, MAX_BACKOFF_DOUBLINGS);
-                world.events.schedule(MIN_BACKOFF.toNanos() << doublings, () -> isBusy[index] = false);
+                backOff(clientIndex);
             }
         });
+    }
+
+    private void recordSuccess(int clientIndex, long elapsedNanos) {
+        failuresInARow[clientIndex] = 0;
+        if (elapsedNanos > 0) { // a call that completes at once, as from a cache, has made no round trip
+            fastestCallNanos = Math.min(fastestCallNanos, elapsedNanos);
+        }
+    }
+
+    /** Keeps a client out of the bursts for a time that doubles with each consecutive failure. */
+    private void backOff(int clientIndex) {
+        int doublings = Math.min(failuresInARow[clientIndex], MAX_BACKOFF_DOUBLINGS);
+        failuresInARow[clientIndex]++;
+        world.events.schedule(MIN_BACKOFF.toNanos() << doublings, () -> isBusy[clientIndex] = false);
     }
 }

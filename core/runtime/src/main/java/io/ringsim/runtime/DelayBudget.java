@@ -8,16 +8,19 @@ import java.util.List;
  * A pause that simply outlasts the test's own timeout would tell nothing about the program.
  */
 final class DelayBudget {
+    /** The share that delays may take of a wait in which the test only lets time pass. */
     private static final double RUN_SHARE = 0.4;
+
+    // The share that delays may take of a timeout grows with the length of the timeout, up to a maximum.
     private static final double MAX_WAIT_SHARE = 0.2;
     private static final double WAIT_SHARE_PER_NANO = 0.005 / 1e9; // 45 ms of 3 s, 0.5 s of 10 s, 4.5 s of 30 s
 
     private final VirtualClock clock;
     private final List<PendingTimers.Timer> timeouts = new ArrayList<>();
     private long deadline;
-    private long left; // the time that may still be delayed once the delays in effect have ended
+    private long remainingNanos; // the time that may still be delayed once the delays in effect have ended
     private long delayedUntil;
-    private long waits;
+    private long waitNumber;
 
     DelayBudget(VirtualClock clock) {
         this.clock = clock;
@@ -25,23 +28,27 @@ final class DelayBudget {
 
     /** Begins a wait of the test. {@code isTimeout} is false if the test only lets time pass, as with {@code runFor}. */
     void begin(long end, boolean isTimeout) {
-        long fresh = share(end, isTimeout) - inEffect();
+        long newBudget = delayableNanos(end, isTimeout) - activeDelayNanos();
         if (end == deadline) { // calls such as fishForMessage wait repeatedly for one deadline
-            left = Math.min(left, fresh);
+            remainingNanos = Math.min(remainingNanos, newBudget);
         } else {
-            left = fresh;
+            remainingNanos = newBudget;
             deadline = end;
-            waits++;
+            waitNumber++;
         }
     }
 
-    /** The share grows with a timeout: a short one means that the test expects no pause. */
-    private long share(long end, boolean isTimeout) {
+    /**
+     * Returns the part of the time until {@code end} that delays may take. The share grows with the length of a timeout,
+     * because a short timeout means that the test expects no pause.
+     */
+    private long delayableNanos(long end, boolean isTimeout) {
         long nanos = end - clock.nanos();
-        return (long) (nanos * (isTimeout ? Math.min(MAX_WAIT_SHARE, nanos * WAIT_SHARE_PER_NANO) : RUN_SHARE));
+        double share = isTimeout ? Math.min(MAX_WAIT_SHARE, nanos * WAIT_SHARE_PER_NANO) : RUN_SHARE;
+        return (long) (nanos * share);
     }
 
-    private long inEffect() {
+    private long activeDelayNanos() {
         return Math.max(0, delayedUntil - clock.nanos());
     }
 
@@ -50,33 +57,36 @@ final class DelayBudget {
         timeouts.add(timeout);
     }
 
-    /** Returns the longest delay that may begin now. Half of the wait is left for its consequences, such as a retry. */
-    long room() {
+    /**
+     * Returns the longest delay that may begin now. A delay takes at most half of the rest of the test's wait, which
+     * leaves the program time to react to the delay, for example with a retry.
+     */
+    long maxDelayNanos() {
         timeouts.removeIf(timeout -> !timeout.event.isPending());
-        long room = Math.min(left + inEffect(), (deadline - clock.nanos()) / 2);
+        long maxNanos = Math.min(remainingNanos + activeDelayNanos(), (deadline - clock.nanos()) / 2);
         for (var timeout : timeouts) {
-            room = Math.min(room, share(timeout.due, timeout.owner.kind() == Party.Kind.TEST));
+            maxNanos = Math.min(maxNanos, delayableNanos(timeout.dueNanos, timeout.owner.kind() == Party.Kind.TEST));
         }
-        return Math.max(0, room);
+        return Math.max(0, maxNanos);
     }
 
     /** Charges a delay that begins now. Overlapping delays count once. */
     void spend(long nanos) {
-        setEffect(Math.max(inEffect(), nanos));
+        setActiveDelay(Math.max(activeDelayNanos(), nanos));
     }
 
-    /** Refunds the delays in effect, as far as they last longer than the given time. */
-    void limit(long nanos) {
-        setEffect(Math.min(inEffect(), nanos));
+    /** Notes that all delays in effect now end within the given time, and returns the time saved to the budget. */
+    void shortenActiveDelays(long nanos) {
+        setActiveDelay(Math.min(activeDelayNanos(), nanos));
     }
 
-    private void setEffect(long nanos) {
-        left -= nanos - inEffect();
+    private void setActiveDelay(long nanos) {
+        remainingNanos -= nanos - activeDelayNanos();
         delayedUntil = clock.nanos() + nanos;
     }
 
     /** Returns the number of the current wait. */
-    long waits() {
-        return waits;
+    long waitNumber() {
+        return waitNumber;
     }
 }

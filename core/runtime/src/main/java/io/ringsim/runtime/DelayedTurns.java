@@ -18,39 +18,49 @@ import org.jspecify.annotations.Nullable;
  * to its messages, tasks and timers. A turn is delayed when it is about to run, so the choice sees the message, the
  * pending timers and the test's current wait. A delayed actor's messages accumulate in its mailbox in order.
  *
- * <p>A recipient runs before its sender's next statement only if it is idle and has the default mailbox, and only for
- * that one message.
+ * <p>Each turn has a <em>kind of work</em>: a hash of the type of its message, by which {@link Jitter} recognizes
+ * similar turns. A task inherits the kind of work of the turn that submitted it.
+ *
+ * <p>The seed may also run a turn <em>at once</em>, that is, before the next statement of the code that submitted it.
+ * An actor runs at once only if it is idle and has the default mailbox, and it then processes only the new message.
  */
 final class DelayedTurns implements ReadyTurns {
+    /** A busy loop is spinning if the clock advances less than this between two samples. */
     private static final long SPIN_NANOS = 10_000_000;
-    private static final int COMMAND_LENGTH = 16;
+
+    /** A longer string message is data rather than a command. */
+    private static final int MAX_COMMAND_LENGTH = 16;
+
+    /** The kind of work of a turn that handles only system messages, such as a stop. See {@link Jitter#START}. */
+    private static final long SYSTEM_MESSAGE = 2;
+
     private static final String GUARDIAN_START = AkkaNames.PACKAGE + "actor.typed.internal.adapter.GuardianStartup";
 
     /** A turn in the run queue. */
     private static final class Queued implements Turn {
         private final Turn turn;
         private final Party party;
-        private final long work;
-        private final Cause origin;
+        private final long workKind; // of the code that made the turn ready
+        private final Cause origin; // the cause of that code
         private Jitter.@Nullable Delay delay;
         private long delayedAt;
-        private EventQueue.@Nullable Event resumption;
+        private EventQueue.@Nullable Event resumption; // ends the delay; null if the turn has never been delayed
 
-        private Queued(Turn turn, Party party, Cause origin, long work) {
+        private Queued(Turn turn, Party party, Cause origin, long workKind) {
             this.turn = turn;
             this.party = party;
             this.origin = origin;
-            this.work = work;
+            this.workKind = workKind;
         }
 
         @Override
-        public void take() {
-            turn.take();
+        public void execute() {
+            turn.execute();
         }
 
         @Override
-        public long actor() {
-            return turn.actor();
+        public long actorId() {
+            return turn.actorId();
         }
     }
 
@@ -58,19 +68,22 @@ final class DelayedTurns implements ReadyTurns {
     private final EventQueue events;
     private final ReadyTurns ready;
     private final PendingTimers timers = new PendingTimers();
-    private final Party test = new Party(ActorNames.TEST, new ActorId(1, 1), Party.Kind.TEST);
+    private final Party test = new Party(ActorNames.TEST, new ActorId(/* hash= */ 1, /* role= */ 1), Party.Kind.TEST);
     private final DelayBudget budget;
     private final Jitter jitter;
     private final IdentityHashMap<ActorCell, Party> otherActors = new IdentityHashMap<>(); // guardians and routers
-    /** The owners of turns that others will make ready: blocked threads, and the turns of a paused process. */
-    private final IdentityHashMap<Turn, Party> parked = new IdentityHashMap<>();
+    /**
+     * The owners of the continuations of blocked threads, and of the turns of a paused process. Unrelated code adds these
+     * turns to the run queue later, so their owner cannot be derived from the running code.
+     */
+    private final IdentityHashMap<Turn, Party> ownersOfParkedTurns = new IdentityHashMap<>();
 
     private final Set<Queued> delayed = new LinkedHashSet<>();
-    private long work; // the kind of the last message, which the tasks that it causes inherit
-    private long sampledAt = -SPIN_NANOS;
+    private long workKind; // of the turn that is running or about to run; 0 during an event
+    private long lastSampleNanos = -SPIN_NANOS;
     private boolean followsTimer;
     private boolean isWaiting;
-    private boolean suspended;
+    private boolean isSuspended;
 
     DelayedTurns(World world, ReadyTurns ready) {
         this.world = world;
@@ -78,12 +91,12 @@ final class DelayedTurns implements ReadyTurns {
         this.ready = ready;
         this.budget = new DelayBudget(world.clock);
         this.jitter = new Jitter(world, timers, budget);
-        events.setCause(new Cause(test, false, false));
+        events.setCause(Cause.of(test));
     }
 
     /** Suspends or resumes delays. They are suspended while actor systems start or terminate. */
-    void setSuspended(boolean suspended) {
-        this.suspended = suspended;
+    void setSuspended(boolean isSuspended) {
+        this.isSuspended = isSuspended;
     }
 
     // ---- turns
@@ -100,34 +113,38 @@ final class DelayedTurns implements ReadyTurns {
 
     /** Notes that the running code blocks, and will continue as the given turn. */
     void onBlocked(Turn continuation) {
-        parked.put(continuation, events.cause().party());
+        ownersOfParkedTurns.put(continuation, events.cause().party());
     }
 
     @Override
     public void add(Turn turn) {
-        var owner = parked.isEmpty() ? null : parked.remove(turn);
-        ready.add(new Queued(turn, owner == null ? partyOf(turn) : owner, events.cause(), work));
+        var owner = ownersOfParkedTurns.isEmpty() ? null : ownersOfParkedTurns.remove(turn);
+        ready.add(new Queued(turn, owner == null ? partyOf(turn) : owner, events.cause(), workKind));
     }
 
+    /**
+     * Removes ready turns until one is not delayed, makes its cause the current one, and returns it. A turn of a paused
+     * or crashed process is returned without a delay, for the event loop to defer or drop.
+     */
     @Override
     public @Nullable Turn next() {
         while (ready.next() instanceof Queued next) {
             var process = next.turn.process();
             if (process != null && !process.isRunning()) {
                 if (!process.hasCrashed()) {
-                    parked.put(next.turn, next.party);
+                    ownersOfParkedTurns.put(next.turn, next.party);
                 }
                 return next.turn;
             }
             var envelope = next.turn.nextMessage();
-            var sent = next.party.causeOf(envelope);
-            var cause = sent == null ? next.origin : sent;
-            work = envelope != null ? kindOf(envelope.message()) : kindWithoutMessage(next);
-            if (!delay(next, envelope, cause)) {
-                if (sent != null) {
+            var messageCause = next.party.causeOf(envelope);
+            var cause = messageCause == null ? next.origin : messageCause;
+            workKind = envelope != null ? kindOf(envelope.message()) : kindWithoutMessage(next);
+            if (!tryDelay(next, envelope, cause)) {
+                if (messageCause != null) {
                     next.party.onReceived();
                 }
-                begin(next.turn, next.party, cause);
+                updateCauseForTurn(next.turn, next.party, cause);
                 return next.turn;
             }
         }
@@ -152,32 +169,30 @@ final class DelayedTurns implements ReadyTurns {
         return followsTimer;
     }
 
-    /** Derives the cause of a turn that is about to run from the cause of its message or task. */
-    private void begin(Turn turn, Party party, Cause sender) {
-        followsTimer = sender.isTimer()
-                || (sender.handlesTimer()
-                        && !CarriedExceptions.in(turn.nextMessage()).isEmpty());
+    /** Sets the current cause and {@link #followsTimer} for a turn that is about to run, given the sender's cause. */
+    private void updateCauseForTurn(Turn turn, Party party, Cause sender) {
+        followsTimer = sender.isTimer() || (sender.handlesTimer() && carriesException(turn));
         boolean isTask = turn.origin().cell() == null;
         events.setCause(new Cause(party, isTask && sender.isTimer(), isTask ? sender.handlesTimer() : followsTimer));
     }
 
+    private static boolean carriesException(Turn turn) {
+        return !CarriedExceptions.findIn(turn.nextMessage()).isEmpty();
+    }
+
     /** Delays the turn and returns true, or returns false if the turn is to run now. */
-    private boolean delay(Queued next, @Nullable Envelope envelope, Cause sender) {
-        boolean isSpinning = next.party.lastWork == work && isSaturated();
-        if (next.resumption != null && envelope != null && next.party.lastWork != work) {
-            jitter.countTurn(next.party, work); // the message arrived during the delay
+    private boolean tryDelay(Queued next, @Nullable Envelope envelope, Cause sender) {
+        boolean isSpinning = next.party.lastWork == workKind && isSaturated();
+        boolean hasNewMessage = envelope != null && next.party.lastWork != workKind;
+        if (next.resumption != null && hasNewMessage) {
+            jitter.countTurn(next.party, workKind); // the message arrived during the delay
         }
-        next.party.lastWork = work;
-        if (suspended
-                || isSpinning
-                || next.resumption != null
-                || next.party.kind() == Party.Kind.TEST
-                || next.party.isHidden
-                || (envelope != null && envelope.message().getClass().getName().startsWith(GUARDIAN_START))) {
+        next.party.lastWork = workKind;
+        if (isSuspended || isSpinning || isExemptFromDelay(next, envelope)) {
             return false;
         }
         var cell = next.turn.cell();
-        var delay = jitter.turnDelay(next.party, sender.party(), work, cell != null && cell.actor() == null);
+        var delay = jitter.turnDelay(next.party, sender.party(), workKind, cell != null && cell.actor() == null);
         if (delay == null) {
             return false;
         }
@@ -189,11 +204,23 @@ final class DelayedTurns implements ReadyTurns {
         return true;
     }
 
-    /** An event that is scheduled without a delay runs when no turn is ready, so each round lets the others finish. */
+    private static boolean isExemptFromDelay(Queued next, @Nullable Envelope envelope) {
+        boolean wasDelayed = next.resumption != null;
+        boolean isExemptParty = next.party.kind() == Party.Kind.TEST || next.party.isHidden;
+        if (wasDelayed || isExemptParty) {
+            return true;
+        }
+        return envelope != null && envelope.message().getClass().getName().startsWith(GUARDIAN_START);
+    }
+
+    /**
+     * Makes a delayed turn ready again after the given time, and after the given number of further rounds. Each round
+     * is an event without a delay. Such an event runs only when no turn is ready, so it lets all other turns go first.
+     */
     private void resumeAfter(Queued turn, long nanos, int rounds) {
         turn.resumption = events.schedule(nanos, () -> {
             if (rounds > 0) {
-                resumeAfter(turn, 0, rounds - 1);
+                resumeAfter(turn, /* nanos= */ 0, rounds - 1);
             } else {
                 delayed.remove(turn);
                 ready.add(turn);
@@ -203,51 +230,60 @@ final class DelayedTurns implements ReadyTurns {
 
     /** Runs a new task before its submitter continues, if the seed says so. Returns whether it did. */
     boolean startAtOnce(Turn task) {
-        return runAtOnce(Injection.Kind.IMMEDIATE_START, task, work);
+        return tryRunAtOnce(Injection.Kind.IMMEDIATE_START, task, workKind);
     }
 
     /**
      * Lets an idle actor process a message before the sender continues, if the seed says so. Returns whether it did.
-     * Akka's own messages are left out, and so is a sender whose dispatcher has only one thread.
+     * This never happens for Akka's own messages, or if the sender's dispatcher has only one thread.
      */
     boolean deliverAtOnce(Turn recipient, Object message) {
-        return partyOf(recipient).kind() == Party.Kind.APPLICATION
-                && !isSaturated()
-                && !message.getClass().getName().startsWith(AkkaNames.PACKAGE)
-                && VirtualDispatcher.confining(world.loop) == null
-                && runAtOnce(Injection.Kind.IMMEDIATE_DELIVERY, recipient, 31 * work + kindOf(message));
+        if (partyOf(recipient).kind() != Party.Kind.APPLICATION || isSaturated()) {
+            return false;
+        }
+        boolean isAkkaMessage = message.getClass().getName().startsWith(AkkaNames.PACKAGE);
+        if (isAkkaMessage || VirtualDispatcher.currentIfSingleThreaded(world.loop) != null) {
+            return false;
+        }
+        return tryRunAtOnce(Injection.Kind.IMMEDIATE_DELIVERY, recipient, 31 * workKind + kindOf(message));
     }
 
-    private boolean runAtOnce(Injection.Kind kind, Turn turn, long site) {
+    private boolean tryRunAtOnce(Injection.Kind kind, Turn turn, long site) {
         var cause = events.cause();
-        var process = turn.process();
-        boolean mayStart = world.loop.isInTurn()
-                ? world.loop.turn() != null && cause.party().kind() != Party.Kind.INTERNAL
-                : cause.party() == test;
-        // A turn that uses a class whose initializer is suspended would block in the JVM.
-        if (suspended
-                || !mayStart
-                || world.isClosed()
-                || world.initializers.running() != null
-                || (process != null && !process.isRunning())
-                || !jitter.startsAtOnce(kind, cause.party(), site)) {
+        if (!canRunNested(turn, cause.party()) || !jitter.startsAtOnce(kind, cause.party(), site)) {
             return false;
         }
         var party = partyOf(turn);
         if (party.causeOf(turn.nextMessage()) != null) {
             party.onReceived();
         }
-        boolean followedTimer = followsTimer;
-        begin(turn, party, cause);
+        boolean outerFollowsTimer = followsTimer;
+        updateCauseForTurn(turn, party, cause);
         try {
-            return world.change(() -> {
-                world.loop.runNested(turn);
-                return true;
-            });
+            world.runFromTestOrTurn(() -> world.loop.runNested(turn));
+            return true;
         } finally {
-            followsTimer = followedTimer;
+            followsTimer = outerFollowsTimer;
             events.setCause(cause);
         }
+    }
+
+    /** Returns whether the running code, which belongs to the submitter, can be suspended while the turn runs. */
+    private boolean canRunNested(Turn turn, Party submitter) {
+        if (isSuspended || world.isClosed()) {
+            return false;
+        }
+        if (world.initializers.current() != null) {
+            return false; // a turn that uses a class whose initializer is suspended would block in the JVM
+        }
+        var process = turn.process();
+        if (process != null && !process.isRunning()) {
+            return false;
+        }
+        if (!world.loop.isInTurn()) {
+            return submitter == test;
+        }
+        return world.loop.turn() != null && submitter.kind() != Party.Kind.INTERNAL;
     }
 
     private Party partyOf(Turn turn) {
@@ -269,13 +305,13 @@ final class DelayedTurns implements ReadyTurns {
         return virtualCell.party;
     }
 
-    /** Tells a task, the start of an actor, and other system messages such as a stop, apart. */
+    /** Returns the kind of work of a turn without a message: a task, the start of an actor, or other system messages. */
     private static long kindWithoutMessage(Queued next) {
         var cell = next.turn.cell();
         if (cell == null) {
-            return next.work;
+            return next.workKind;
         }
-        return cell.actor() == null ? Jitter.START : 2;
+        return cell.actor() == null ? Jitter.START : SYSTEM_MESSAGE;
     }
 
     /** Returns a hash of the message's class, or of its name if it is an enum constant or a word. */
@@ -286,7 +322,7 @@ final class DelayedTurns implements ReadyTurns {
         if (message instanceof Enum<?> constant) {
             return constant.name().hashCode();
         }
-        if (message instanceof String text && text.length() <= COMMAND_LENGTH) {
+        if (message instanceof String text && text.length() <= MAX_COMMAND_LENGTH) {
             long hash = 0;
             for (int i = 0; i < text.length() && Character.isLetter(text.charAt(i)); i++) {
                 hash = 31 * hash + text.charAt(i);
@@ -301,12 +337,15 @@ final class DelayedTurns implements ReadyTurns {
     /** Tracks a timer that the running code has set, unless it is one of Akka's internal timers. */
     void onTimerSet(EventQueue.Event event, long nanos) {
         var owner = events.cause().party();
-        event.cause = new Cause(owner, event.interval() == 0, false);
-        if (owner.kind() == Party.Kind.INTERNAL || (suspended && owner == test)) {
+        event.cause =
+                new Cause(owner, /* isTimer= */ event.interval() == EventQueue.ONE_SHOT, /* handlesTimer= */ false);
+        boolean isSetByStartupOrShutdown = isSuspended && owner == test;
+        if (owner.kind() == Party.Kind.INTERNAL || isSetByStartupOrShutdown) {
             return;
         }
         event.timer = timers.add(event, owner, world.deadlineAfter(nanos));
-        if (event.isTimeout() && (owner == test || owner.kind() == Party.Kind.PLUGIN)) {
+        boolean isProtectedOwner = owner == test || owner.kind() == Party.Kind.PLUGIN;
+        if (event.isTimeout() && isProtectedOwner) {
             budget.protect(event.timer);
         }
     }
@@ -317,19 +356,18 @@ final class DelayedTurns implements ReadyTurns {
         var timer = event.timer;
         if (timer != null) {
             world.clock.advanceTo(events.nextTime());
-            var delay = timer.wasDue || suspended || !timer.owner.mayPause()
-                    ? null
-                    : jitter.timerDelay(timer.owner, event.interval() > 0);
-            timer.wasDue = true;
-            timer.due = world.deadlineAfter(delay == null ? event.interval() : delay.nanos());
+            boolean mayDelay = !timer.hasBeenDue && !isSuspended && timer.owner.mayPause();
+            var delay = mayDelay ? jitter.timerDelay(timer.owner, event.interval() > 0) : null;
+            timer.hasBeenDue = true;
+            timer.dueNanos = world.deadlineAfter(delay == null ? event.interval() : delay.nanos());
             if (delay != null) {
                 budget.spend(delay.nanos());
-                events.postponeFirst(timer.due);
+                events.postponeFirst(timer.dueNanos);
                 return;
             }
         }
         events.setCause(Objects.requireNonNull(event.cause));
-        work = 0;
+        workKind = 0;
         events.runNext();
     }
 
@@ -337,17 +375,17 @@ final class DelayedTurns implements ReadyTurns {
 
     /** Runs a wait of the test with a new budget. */
     boolean await(long deadline, boolean hasCondition, Supplier<Boolean> body) {
-        if (isWaiting) { // in the condition of another wait, whose budget stays
+        if (isWaiting) { // this wait is nested in the condition of another wait, and shares its budget
             return body.get();
         }
         isWaiting = true;
         budget.begin(deadline, hasCondition);
-        endDelaysWithin(budget.room());
+        endDelaysWithin(budget.maxDelayNanos());
         try {
             return body.get();
         } finally {
             isWaiting = false;
-            events.setCause(new Cause(test, false, false));
+            events.setCause(Cause.of(test));
         }
     }
 
@@ -356,8 +394,8 @@ final class DelayedTurns implements ReadyTurns {
      * busy actors may be retrying until a delayed one responds, and the delay must not turn that into a livelock.
      */
     boolean endDelaysIfSpinning() {
-        boolean isSpinning = isDelaying() && now() - sampledAt < SPIN_NANOS;
-        sampledAt = now();
+        boolean isSpinning = isDelaying() && now() - lastSampleNanos < SPIN_NANOS;
+        lastSampleNanos = now();
         if (isSpinning) {
             endDelaysWithin(0);
         }
@@ -365,16 +403,16 @@ final class DelayedTurns implements ReadyTurns {
     }
 
     /** Shortens the delays in effect, for example those from an earlier wait that exceed the budget of this one. */
-    private void endDelaysWithin(long room) {
-        budget.limit(room);
+    private void endDelaysWithin(long maxNanos) {
+        budget.shortenActiveDelays(maxNanos);
         for (var turn : delayed) {
             var delay = Objects.requireNonNull(turn.delay);
-            long nanos = now() + room - turn.delayedAt;
-            if (delay.nanos() > nanos || room == 0) {
+            long nanos = now() + maxNanos - turn.delayedAt;
+            if (delay.nanos() > nanos || maxNanos == 0) {
                 Objects.requireNonNull(turn.resumption).cancel();
-                resumeAfter(turn, room, 0);
-                turn.delay = new Jitter.Delay(delay.pause(), nanos, 0);
-                world.injections.shorten(delay.pause(), nanos);
+                resumeAfter(turn, maxNanos, /* rounds= */ 0);
+                turn.delay = new Jitter.Delay(delay.pauseNumber(), nanos, /* rounds= */ 0);
+                world.injections.shorten(delay.pauseNumber(), nanos);
             }
         }
     }

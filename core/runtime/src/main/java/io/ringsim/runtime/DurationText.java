@@ -11,6 +11,12 @@ import org.apiguardian.api.API;
  */
 @API(status = API.Status.INTERNAL)
 public final class DurationText {
+    /** The units below a minute. Each is a thousand times the previous one. */
+    private static final List<String> SMALL_UNITS = List.of("ns", "us", "ms", "s");
+
+    private static final int DIGITS_PER_UNIT = 3;
+    private static final int SECONDS_SCALE = 9;
+
     private DurationText() {}
 
     /**
@@ -22,31 +28,32 @@ public final class DurationText {
             return "-" + of(duration.negated());
         }
         long nanos = duration.toSecondsPart() * 1_000_000_000L + duration.toNanosPart();
-        var large = duration.toDays() > 0 ? duration.toDays() + "d" : "";
+        var largeUnits = duration.toDays() > 0 ? duration.toDays() + "d" : "";
         boolean needsMinutes = nanos > 0 || duration.toMinutesPart() > 0;
-        if (duration.toHours() > 0 && (needsMinutes || duration.toHoursPart() > 0)) {
-            large += duration.toHoursPart() + "h";
+        boolean needsHours = needsMinutes || duration.toHoursPart() > 0;
+        if (duration.toHours() > 0 && needsHours) {
+            largeUnits += duration.toHoursPart() + "h";
         }
         if (duration.toMinutes() > 0 && needsMinutes) {
-            large += duration.toMinutesPart() + "m";
+            largeUnits += duration.toMinutesPart() + "m";
         }
         if (nanos == 0) {
-            return large.isEmpty() ? "0s" : large;
+            return largeUnits.isEmpty() ? "0s" : largeUnits;
         }
-        int scale = large.isEmpty() ? scaleOf(nanos) : 9;
-        return large
+        int scale = largeUnits.isEmpty() ? scaleOf(nanos) : SECONDS_SCALE;
+        return largeUnits
                 + BigDecimal.valueOf(nanos, scale).stripTrailingZeros().toPlainString()
-                + List.of("ns", "us", "ms", "s").get(scale / 3);
+                + SMALL_UNITS.get(scale / DIGITS_PER_UNIT);
     }
 
     /** Returns the power of ten of the largest unit, up to seconds, that the nanoseconds fill. */
     private static int scaleOf(long nanos) {
         if (nanos >= 1_000_000_000) {
-            return 9;
+            return SECONDS_SCALE;
         }
         if (nanos >= 1_000_000) {
-            return 6;
+            return 2 * DIGITS_PER_UNIT;
         }
-        return nanos >= 1_000 ? 3 : 0;
+        return nanos >= 1_000 ? DIGITS_PER_UNIT : 0;
     }
 }

@@ -19,16 +19,21 @@ final class EventLoop {
     private final ReadyTurns ready;
     private final TaskThreads threads;
     private final PendingErrors pendingErrors;
-    private @Nullable Turn turn;
+    private @Nullable Turn turn; // of the current or last step; null if that step is an event
     private @Nullable StepAssertions conditions;
     private boolean hasBlockedThreads;
     private @Nullable Runnable afterTurn;
     private boolean inTurn;
-    private long mark;
+    /**
+     * Due events that were scheduled before this {@linkplain EventQueue#mark mark} run ahead of ready turns. Later ones
+     * wait until no turn is ready, so that a chain of events without delays cannot starve the actors.
+     */
+    private long eventMark;
+
     private long steps;
-    private long nextSample = BusyPeriod.STRIDE; // the step at which to sample, unless the loop becomes idle first
-    private @Nullable BusyPeriod busy;
-    private volatile boolean stopped;
+    private long nextSampleStep = BusyPeriod.STRIDE; // the step at which to sample, unless the loop becomes idle first
+    private @Nullable BusyPeriod busyPeriod;
+    private volatile boolean isStopRequested;
 
     EventLoop(World world, ReadyTurns ready) {
         this.world = world;
@@ -40,13 +45,14 @@ final class EventLoop {
         this.ready = ready;
     }
 
-    void ready(Turn turn) {
+    /** Adds a turn to the run queue. */
+    void enqueue(Turn turn) {
         world.observe(turn);
         ready.add(turn);
     }
 
     /** Runs an action between the current turn or event and the next. Replaces an action that has not run yet. */
-    void afterTurn(Runnable action) {
+    void runAfterTurn(Runnable action) {
         afterTurn = action;
     }
 
@@ -92,37 +98,45 @@ final class EventLoop {
      * {@link Long#MAX_VALUE}, returns false if only background events remain.
      */
     boolean step(long deadline) {
-        if (stopped) {
-            stopped = false;
+        if (isStopRequested) {
+            isStopRequested = false;
             throw new LimitReachedException(
                     "stopped at " + DurationText.of(Duration.ofNanos(clock.nanos())) + " of virtual time");
         }
         if (hasBlockedThreads) {
             hasBlockedThreads = threads.wakeWaiters();
         }
-        if (!events.isDue(mark)) {
+
+        // Events that are already due go first. Otherwise a ready turn runs, and only then the next event.
+        if (!events.isDue(eventMark)) {
             Turn next = ready.next();
             if (next != null) {
                 runOrDefer(next);
                 return true;
             }
             long nextTime = events.nextTime();
-            if (nextTime > clock.nanos() && (delays == null || !delays.isDelaying())) {
+            if (nextTime > clock.nanos() && !hasDelayedTurns()) {
                 endBusyPeriod();
             }
-            if (deadline == Long.MAX_VALUE ? !events.hasWork() : nextTime > deadline) {
+            boolean isFinished = deadline == Long.MAX_VALUE ? !events.hasWork() : nextTime > deadline;
+            if (isFinished) {
                 return false;
             }
-            mark = events.mark();
+            eventMark = events.mark();
         }
-        runTurnOrEvent(null);
+        runTurnOrEvent(/* next= */ null);
         return true;
     }
 
+    private boolean hasDelayedTurns() {
+        return delays != null && delays.isDelaying();
+    }
+
+    /** Runs a turn, unless its process is paused or has crashed. */
     private void runOrDefer(Turn next) {
         var process = next.process();
         if (process != null && !process.isRunning()) {
-            process.defer(next, () -> ready(next));
+            process.defer(next, () -> enqueue(next));
             return;
         }
         runTurnOrEvent(next);
@@ -130,15 +144,16 @@ final class EventLoop {
 
     /** Runs the given turn, or the next event if {@code next} is null. */
     private void runTurnOrEvent(@Nullable Turn next) {
-        if (steps >= nextSample) {
-            sample(next);
+        if (steps >= nextSampleStep) {
+            sampleBusyPeriod(next);
         }
+
         turn = next;
         inTurn = true;
         try {
             if (next != null) {
                 recordStart(next);
-                next.take();
+                next.execute();
             } else if (delays == null) {
                 events.runNext();
             } else {
@@ -155,6 +170,7 @@ final class EventLoop {
         } finally {
             inTurn = false;
         }
+
         steps++;
         pendingErrors.throwFirst();
         if (conditions != null) {
@@ -170,53 +186,54 @@ final class EventLoop {
     void runNested(Turn task) {
         world.observe(task);
         recordStart(task);
-        var outer = turn;
+        var outerTurn = turn;
         boolean wasInTurn = inTurn;
         turn = task;
         inTurn = true;
         try {
-            threads.runNested(task::take);
+            threads.runNested(task::execute);
         } finally {
-            turn = outer;
+            turn = outerTurn;
             inTurn = wasInTurn;
         }
         steps++;
     }
 
     private void recordStart(Turn next) {
-        if (world.recording != null) {
-            world.recording.started(next);
+        if (world.observer != null) {
+            world.observer.onStarted(next);
         }
     }
 
-    private void sample(@Nullable Turn next) {
-        if (busy == null) {
-            busy = new BusyPeriod(world);
+    /** Lets the {@link BusyPeriod} sample the next step, and gives due events priority if the busy actors need them. */
+    private void sampleBusyPeriod(@Nullable Turn next) {
+        if (busyPeriod == null) {
+            busyPeriod = new BusyPeriod(world);
         }
-        nextSample = steps + busy.sample(next, ready.isEmpty());
+        nextSampleStep = steps + busyPeriod.sample(next, ready.isEmpty());
         if (delays != null && delays.endDelaysIfSpinning()) {
-            mark = events.mark();
+            eventMark = events.mark();
         }
-        if (busy.takesTime()) {
-            mark = events.mark(); // due events no longer wait until the loop is idle
+        if (busyPeriod.takesTime()) {
+            eventMark = events.mark(); // due events no longer wait until the loop is idle
         }
     }
 
     private void endBusyPeriod() {
-        nextSample = steps + BusyPeriod.STRIDE;
-        busy = null;
+        nextSampleStep = steps + BusyPeriod.STRIDE;
+        busyPeriod = null;
     }
 
     /** Returns the current busy period, or null if the loop was idle recently. Other threads may see a stale value. */
     @Nullable
     BusyPeriod busyPeriod() {
-        return busy;
+        return busyPeriod;
     }
 
     /** Adds expensive work to the current busy period, if there is one. */
     void charge(int units) {
-        if (busy != null) {
-            busy.charge(units);
+        if (busyPeriod != null) {
+            busyPeriod.charge(units);
         }
     }
 
@@ -224,14 +241,14 @@ final class EventLoop {
     void onProgress(long deadline) {
         if (ready.isEmpty()) {
             endBusyPeriod();
-        } else if (busy != null) {
-            busy.onProgress(deadline);
+        } else if (busyPeriod != null) {
+            busyPeriod.onProgress(deadline);
         }
     }
 
     /** Makes the next step throw {@link LimitReachedException}. Thread-safe. */
     void stop() {
-        stopped = true;
+        isStopRequested = true;
     }
 
     long steps() {

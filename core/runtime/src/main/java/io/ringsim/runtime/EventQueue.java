@@ -26,13 +26,17 @@ public final class EventQueue {
     private static final int ARITY = 4;
     private static final int MIN_CAPACITY = 64;
 
+    /** The interval of an event that runs once. */
+    static final long ONE_SHOT = 0;
+
     private final VirtualClock clock;
-    private long[] keys =
-            new long[2 * MIN_CAPACITY]; // the time of event i is at 2 * i, its sequence number at 2 * i + 1
+    /** The time of event i is at index 2 * i, and its sequence number at 2 * i + 1. */
+    private long[] keys = new long[2 * MIN_CAPACITY];
+
     private @Nullable Event[] events = new Event[MIN_CAPACITY];
     private int size;
-    private int cancelled;
-    private int background; // the number of pending background events
+    private int cancelledCount; // the cancelled events that are still in the heap
+    private int backgroundCount; // the number of pending background events
     private @Nullable VirtualProcess currentOwner;
     private @Nullable Cause cause;
     private long sequence;
@@ -53,7 +57,7 @@ public final class EventQueue {
      * @return the event, which can be cancelled
      */
     public Event schedule(long delayNanos, Runnable task) {
-        return schedule(delayNanos, 0, task, null, null, false);
+        return schedule(delayNanos, ONE_SHOT, task, /* executor= */ null, /* owner= */ null, /* isBackground= */ false);
     }
 
     /**
@@ -65,11 +69,32 @@ public final class EventQueue {
      * @throws IllegalArgumentException if the interval is not positive
      */
     public Event scheduleEvery(long delayNanos, long intervalNanos, Runnable task) {
-        return schedule(delayNanos, interval(intervalNanos), task, null, null, false);
+        return schedule(
+                delayNanos,
+                checkInterval(intervalNanos),
+                task,
+                /* executor= */ null,
+                /* owner= */ null,
+                /* isBackground= */ false);
+    }
+
+    /** Schedules a one-shot task that is deferred while its process is paused, and cancelled if the process dies. */
+    Event scheduleFor(VirtualProcess owner, long delayNanos, Runnable task) {
+        return schedule(delayNanos, ONE_SHOT, task, /* executor= */ null, owner, /* isBackground= */ false);
+    }
+
+    /** Schedules a one-shot task that does not count for {@link #hasWork}. */
+    Event scheduleInBackground(long delayNanos, Runnable task) {
+        return schedule(delayNanos, ONE_SHOT, task, /* executor= */ null, /* owner= */ null, /* isBackground= */ true);
+    }
+
+    /** Combines {@link #scheduleFor} and {@link #scheduleInBackground}. */
+    Event scheduleInBackgroundFor(VirtualProcess owner, long delayNanos, Runnable task) {
+        return schedule(delayNanos, ONE_SHOT, task, /* executor= */ null, owner, /* isBackground= */ true);
     }
 
     /** Returns the interval after checking that it is positive. */
-    static long interval(long nanos) {
+    static long checkInterval(long nanos) {
         if (nanos <= 0) {
             throw new IllegalArgumentException(
                     "the interval must be positive: " + DurationText.of(Duration.ofNanos(nanos)));
@@ -89,11 +114,11 @@ public final class EventQueue {
             @Nullable VirtualProcess owner,
             boolean isBackground) {
         var event = new Event(this, task, intervalNanos, executor, owner, isBackground);
-        background += isBackground ? 1 : 0;
+        backgroundCount += isBackground ? 1 : 0;
         if (size == events.length) {
             grow();
         }
-        siftUp(event, after(delayNanos), sequence++, size++);
+        siftUp(event, timeAfter(delayNanos), sequence++, size++);
         return event;
     }
 
@@ -108,11 +133,11 @@ public final class EventQueue {
             return false;
         }
         clock.advanceTo(keys[0]);
-        if (event.interval == 0) {
+        if (event.interval == ONE_SHOT) {
             event.end();
             removeFirst();
         } else {
-            siftDown(event, after(event.interval), sequence++, 0);
+            siftDown(event, timeAfter(event.interval), sequence++, 0);
         }
         currentOwner = event.owner;
         event.fire();
@@ -144,12 +169,12 @@ public final class EventQueue {
 
     /** {@return the number of pending events} */
     public int size() {
-        return size - cancelled;
+        return size - cancelledCount;
     }
 
     /** Returns whether any event other than a background event is pending. */
     boolean hasWork() {
-        return size() > background;
+        return size() > backgroundCount;
     }
 
     /** Cancels all events of a process, and passes each cancelled task to the callback. */
@@ -158,7 +183,7 @@ public final class EventQueue {
             var event = Objects.requireNonNull(events[i]);
             if (event.pending && event.owner == owner) {
                 event.end();
-                cancelled++;
+                cancelledCount++;
                 onCancelled.accept(event.task);
             }
         }
@@ -166,8 +191,8 @@ public final class EventQueue {
     }
 
     /** Sets the cause of the running code, which new events inherit. Only runs with delays have causes. */
-    void setCause(Cause running) {
-        cause = running;
+    void setCause(Cause runningCause) {
+        cause = runningCause;
     }
 
     Cause cause() {
@@ -180,42 +205,43 @@ public final class EventQueue {
     }
 
     /** Returns the time of the last event up to the limit, or the current time if there is none. */
-    long lastBy(long limit) {
-        return lastBy(limit, 0);
+    long lastEventTimeUpTo(long limit) {
+        return lastEventTimeUpTo(limit, 0);
     }
 
-    private long lastBy(long limit, int index) {
+    /** Searches the subtree of the heap at the index. A subtree whose root is past the limit has no earlier event. */
+    private long lastEventTimeUpTo(long limit, int index) {
         if (index >= size || keys[2 * index] > limit) {
             return clock.nanos();
         }
         long last = Objects.requireNonNull(events[index]).pending ? keys[2 * index] : 0;
         for (int child = ARITY * index + 1; child <= ARITY * (index + 1); child++) {
-            last = Math.max(last, lastBy(limit, child));
+            last = Math.max(last, lastEventTimeUpTo(limit, child));
         }
         return last;
     }
 
     /** Returns the time of the earliest timeout, or {@link Long#MAX_VALUE}. Takes linear time. */
     long nextTimeout() {
-        return times(Event::isTimeout).min().orElse(Long.MAX_VALUE);
+        return pendingTimes(Event::isTimeout).min().orElse(Long.MAX_VALUE);
     }
 
     /** Returns the time of the last event up to the limit that is not periodic, or 0. Takes linear time. */
-    long lastOneShotBy(long limit) {
-        return times(event -> event.interval == 0)
+    long lastOneShotTimeUpTo(long limit) {
+        return pendingTimes(event -> event.interval == ONE_SHOT)
                 .filter(time -> time <= limit)
                 .max()
                 .orElse(0);
     }
 
-    private LongStream times(Predicate<Event> filter) {
+    private LongStream pendingTimes(Predicate<Event> filter) {
         var selected = filter.and(Event::isPending);
         return IntStream.range(0, size)
                 .filter(i -> selected.test(Objects.requireNonNull(events[i])))
                 .mapToLong(i -> keys[2 * i]);
     }
 
-    /** Returns the earliest event, or null if there is none. */
+    /** Returns the earliest pending event, or null. Discards cancelled events until that event is the heap's root. */
     @Nullable
     Event first() {
         while (size > 0) {
@@ -223,15 +249,15 @@ public final class EventQueue {
             if (event.pending) {
                 return event;
             }
-            cancelled--;
+            cancelledCount--;
             removeFirst();
         }
         return null;
     }
 
-    private void cancelledOne() {
-        cancelled++;
-        if (cancelled > MIN_CAPACITY && cancelled > size / 2) {
+    private void onEventCancelled() {
+        cancelledCount++;
+        if (cancelledCount > MIN_CAPACITY && cancelledCount > size / 2) {
             purgeCancelled();
         }
     }
@@ -247,7 +273,7 @@ public final class EventQueue {
         }
         Arrays.fill(events, retained, size, null);
         size = retained;
-        cancelled = 0;
+        cancelledCount = 0;
         for (int i = (size - 2) / ARITY; i >= 0 && size > 1; i--) {
             siftDown(Objects.requireNonNull(events[i]), keys[2 * i], keys[2 * i + 1], i);
         }
@@ -258,9 +284,10 @@ public final class EventQueue {
         keys = Arrays.copyOf(keys, 4 * size);
     }
 
-    private long after(long delayNanos) {
-        long at = clock.nanos() + Math.max(0, delayNanos);
-        return at < 0 ? Long.MAX_VALUE : at;
+    /** Returns the time after a delay, saturating at {@link Long#MAX_VALUE}. */
+    private long timeAfter(long delayNanos) {
+        long time = clock.nanos() + Math.max(0, delayNanos);
+        return time < 0 ? Long.MAX_VALUE : time;
     }
 
     private void removeFirst() {
@@ -272,49 +299,50 @@ public final class EventQueue {
         }
     }
 
-    private void siftUp(Event event, long at, long order, int start) {
+    private void siftUp(Event event, long time, long order, int start) {
         int hole = start;
         while (hole > 0) {
             int parent = (hole - 1) / ARITY;
-            if (!isBefore(at, order, parent)) {
+            if (!isBefore(time, order, parent)) {
                 break;
             }
             move(parent, hole);
             hole = parent;
         }
-        put(event, at, order, hole);
+        put(event, time, order, hole);
     }
 
-    private void siftDown(Event event, long at, long order, int start) {
+    private void siftDown(Event event, long time, long order, int start) {
         int hole = start;
         for (int child = ARITY * hole + 1; child < size; child = ARITY * hole + 1) {
             int earliest = child;
-            for (int other = child + 1, end = Math.min(child + ARITY, size); other < end; other++) {
+            int end = Math.min(child + ARITY, size);
+            for (int other = child + 1; other < end; other++) {
                 if (isBefore(keys[2 * other], keys[2 * other + 1], earliest)) {
                     earliest = other;
                 }
             }
-            if (isBefore(at, order, earliest)) {
+            if (isBefore(time, order, earliest)) {
                 break;
             }
             move(earliest, hole);
             hole = earliest;
         }
-        put(event, at, order, hole);
+        put(event, time, order, hole);
     }
 
-    private boolean isBefore(long at, long order, int other) {
-        long otherAt = keys[2 * other];
-        return at != otherAt ? at < otherAt : order < keys[2 * other + 1];
+    private boolean isBefore(long time, long order, int other) {
+        long otherTime = keys[2 * other];
+        return time != otherTime ? time < otherTime : order < keys[2 * other + 1];
     }
 
     private void move(int from, int to) {
         put(Objects.requireNonNull(events[from]), keys[2 * from], keys[2 * from + 1], to);
     }
 
-    private void put(Event event, long at, long order, int index) {
+    private void put(Event event, long time, long order, int index) {
         events[index] = event;
-        keys[2 * index] = at;
+        keys[2 * index] = time;
         keys[2 * index + 1] = order;
     }
 
@@ -330,9 +358,11 @@ public final class EventQueue {
         private boolean wasCancelled;
         private boolean isTimeout;
 
+        /** The origin of the event. Null in a run without delays. */
         @Nullable
         Cause cause;
 
+        /** Set if the event is a timer that {@link DelayedTurns} tracks. */
         PendingTimers.@Nullable Timer timer;
 
         private Event(
@@ -351,7 +381,7 @@ public final class EventQueue {
             this.cause = queue.cause;
         }
 
-        /** Returns the period in nanoseconds, or 0 for an event that runs once. */
+        /** Returns the period in nanoseconds, or {@link EventQueue#ONE_SHOT}. */
         long interval() {
             return interval;
         }
@@ -367,7 +397,7 @@ public final class EventQueue {
 
         private void end() {
             pending = false;
-            queue.background -= isBackground ? 1 : 0;
+            queue.backgroundCount -= isBackground ? 1 : 0;
         }
 
         /**
@@ -382,11 +412,11 @@ public final class EventQueue {
             } else if (executor instanceof VirtualDispatcher dispatcher) {
                 try {
                     run();
-                } catch (Exception logged) {
-                    dispatcher.reportFailure(logged);
+                } catch (Exception failure) {
+                    dispatcher.reportFailure(failure);
                 }
             } else {
-                executor.execute(interval == 0 ? task : this::run);
+                executor.execute(interval == ONE_SHOT ? task : this::run);
             }
         }
 
@@ -410,7 +440,7 @@ public final class EventQueue {
             }
             end();
             wasCancelled = true;
-            queue.cancelledOne();
+            queue.onEventCancelled();
             return true;
         }
 

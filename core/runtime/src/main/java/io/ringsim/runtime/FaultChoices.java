@@ -10,6 +10,10 @@ public final class FaultChoices {
     /** The two sides of a partition. A one-way partition drops only packets from {@code some} to {@code others}. */
     public record Split<T>(List<T> some, List<T> others, boolean isOneWay) {}
 
+    private static final double ISOLATION_PROBABILITY = 0.5; // that the first host is alone on its side
+    private static final double PARTIAL_PROBABILITY = 0.3; // that the other side is one host, and the rest reach both
+    private static final double ONE_WAY_PROBABILITY = 0.3;
+
     private FaultChoices() {}
 
     /** Returns a random, non-empty subset that contains about half of the kinds (swarm testing). */
@@ -30,8 +34,9 @@ public final class FaultChoices {
 
     /** Splits at least two hosts. The first host is often alone, and some hosts may still reach both sides. */
     public static <T> Split<T> split(List<T> hosts, Randomness random) {
-        int cut = random.withProbability(0.5) ? 1 : 1 + random.nextInt(hosts.size() - 1);
-        int end = random.withProbability(0.3) ? cut + 1 : hosts.size();
-        return new Split<>(hosts.subList(0, cut), hosts.subList(cut, end), random.withProbability(0.3));
+        int cut = random.withProbability(ISOLATION_PROBABILITY) ? 1 : 1 + random.nextInt(hosts.size() - 1);
+        int end = random.withProbability(PARTIAL_PROBABILITY) ? cut + 1 : hosts.size();
+        boolean isOneWay = random.withProbability(ONE_WAY_PROBABILITY);
+        return new Split<>(hosts.subList(0, cut), hosts.subList(cut, end), isOneWay);
     }
 }

@@ -33,22 +33,53 @@ import org.jspecify.annotations.Nullable;
 final class FaultSchedule {
     private static final Pattern RUNTIME_CLASS = Pattern.compile("io\\.ringsim\\.runtime\\.(filesystem\\.)?[^.]+");
 
-    private static final Duration SHORTEST = Duration.ofMillis(100);
-    private static final Duration LONGEST = Duration.ofMinutes(1);
-    private static final Duration LONGEST_CRASH = Duration.ofSeconds(30);
+    /** Whether a message class belongs to Akka, Scala or the runtime. Cached, because every message is checked. */
+    private static final ClassValue<Boolean> IS_INTERNAL_MESSAGE = new ClassValue<>() {
+        @Override
+        protected Boolean computeValue(Class<?> type) {
+            var name = type.getName();
+            return name.startsWith(AkkaNames.PACKAGE)
+                    || name.startsWith("scala.")
+                    || RUNTIME_CLASS.matcher(StableNames.withoutLayer(name)).matches();
+        }
+    };
+
+    private static final Duration MIN_DURATION = Duration.ofMillis(100);
+    private static final Duration MAX_DURATION = Duration.ofMinutes(1);
+    private static final Duration MAX_CRASH_DURATION = Duration.ofSeconds(30);
     private static final Duration MAX_RECOVERY = Duration.ofMinutes(3);
-    private static final Duration DETECTION = Duration.ofSeconds(5);
+    private static final Duration FAILURE_DETECTION_TIME = Duration.ofSeconds(5);
     private static final Duration TICK = Duration.ofSeconds(1);
     private static final double MIN_INTENSITY = 0.15;
     private static final double MAX_INTENSITY = 0.9;
+    private static final int RECOVERY_DIVISOR = 3; // the last third of a wait is free of faults
+    private static final int TICK_DIVISOR = 50; // ticks are up to this fraction of the elapsed time apart
+
+    /** The factor by which each active fault lowers the probability of a further fault. */
     private static final double OVERLAP_PROBABILITY = 0.25;
+
+    /** The probability that a fault targets a random process instead of the process that was active. */
     private static final double BYSTANDER_PROBABILITY = 0.25;
-    private static final double OUTAGE_PROBABILITY = 0.5; // of a power loss, that it hits all hosts with a disk
-    private static final Duration SHORTEST_BRIEF = Duration.ofMillis(1);
-    private static final Duration LONGEST_BRIEF = Duration.ofSeconds(1);
+
+    /** The probability that a crash is a power loss. Otherwise only the process is killed. */
+    private static final double POWER_LOSS_PROBABILITY = 0.5;
+
+    /** The probability that a power loss hits all hosts that have a disk. */
+    private static final double OUTAGE_PROBABILITY = 0.5;
+
+    private static final Duration MIN_BRIEF_DURATION = Duration.ofMillis(1);
+    private static final Duration MAX_BRIEF_DURATION = Duration.ofSeconds(1);
+
+    // Brief faults are armed up to 10 s apart, or up to a tenth of the elapsed time if that is longer.
     private static final Duration MAX_BRIEF_INTERVAL = Duration.ofSeconds(10);
-    private static final int MAX_COUNTDOWN = 200; // activities; several calls of a typical protocol
-    private static final double BRIEF_CRASH_PROBABILITY = 0.8; // of a run, and then of each fault in it
+    private static final int BRIEF_INTERVAL_DIVISOR = 10;
+
+    /** The most activities between arming a brief fault and injecting it; typically enough for several calls. */
+    private static final int MAX_COUNTDOWN = 200;
+
+    /** The probability that a run prefers brief crashes, and also that a brief fault in such a run is a crash. */
+    private static final double BRIEF_CRASH_PROBABILITY = 0.8;
+
     private static final List<RandomFault> HOST_FAULTS = List.of(
             RandomFault.CRASH,
             RandomFault.PARTITION,
@@ -59,7 +90,9 @@ final class FaultSchedule {
     private static final String JOURNAL_FAILURE = "akka.persistence.typed.internal.JournalFailureException";
 
     private enum Mode {
+        /** Faults begin and end within each call that runs the simulation. */
         WITHIN_CALLS,
+        /** Faults may outlast such a call, from {@link RandomFaults#start} until {@link RandomFaults#heal}. */
         CONTINUOUS,
         OFF
     }
@@ -75,7 +108,7 @@ final class FaultSchedule {
         }
 
         /** Counts an occurrence and returns its weight, which is also high after a long silence. */
-        double occur(long now) {
+        double countOccurrence(long now) {
             double silence = (now - lastNanos) / (now + 1.0);
             lastNanos = now;
             return Math.max(1.0 / ++count, silence);
@@ -84,35 +117,35 @@ final class FaultSchedule {
 
     private final World world;
     private final Randomness random;
-    private final List<RandomFault> requested;
-    private final List<RandomFault> enabled;
+    private final List<RandomFault> requestedKinds;
+    private final List<RandomFault> enabledKinds; // the random subset of the requested kinds that this run uses
     private final double intensity;
     private final Randomness briefRandom;
     private final boolean hasBriefCrashes;
-    private final Set<RandomFault> possible = EnumSet.noneOf(RandomFault.class);
+    private final Set<RandomFault> injectableKinds = EnumSet.noneOf(RandomFault.class);
     private final Map<String, Activity> activities = new LinkedHashMap<>();
     private final List<VirtualProcess> excluded = new ArrayList<>();
-    private final List<VirtualProcess> paused = new ArrayList<>();
-    private final List<Runnable> repairs = new ArrayList<>();
+    private final List<VirtualProcess> everPaused = new ArrayList<>();
+    private final List<Runnable> repairs = new ArrayList<>(); // one action for each active fault, which ends it
     private Mode mode = Mode.WITHIN_CALLS;
     private boolean isTicking;
     private boolean hasInjected;
     private int callsInFlight;
     private long nextArmingNanos;
-    private @Nullable Randomness armed; // the choices of the next brief fault
-    private int countdown; // the activities during calls until that fault
-    private long unstableUntilNanos;
-    private long quietFromNanos = Long.MAX_VALUE;
+    private @Nullable Randomness briefFaultChoices; // null unless a brief fault is armed
+    private int activitiesUntilBriefFault; // counts down only while a call is in flight
+    private long unstableUntilNanos; // until this time, a cluster may still be recovering from earlier faults
+    private long quietFromNanos = Long.MAX_VALUE; // in the mode WITHIN_CALLS, all faults must end by this time
 
     FaultSchedule(World world) {
         this.world = world;
         this.random = world.randomness.fork("random faults");
-        this.requested = world.settings.faults();
-        this.enabled = requested.isEmpty() ? requested : FaultChoices.subset(requested, random);
+        this.requestedKinds = world.settings.faults();
+        this.enabledKinds = requestedKinds.isEmpty() ? requestedKinds : FaultChoices.subset(requestedKinds, random);
         this.intensity = FaultChoices.logUniform(MIN_INTENSITY, MAX_INTENSITY, random);
         this.briefRandom = random.fork("brief faults");
         this.hasBriefCrashes =
-                requested.contains(RandomFault.CRASH) && briefRandom.withProbability(BRIEF_CRASH_PROBABILITY);
+                requestedKinds.contains(RandomFault.CRASH) && briefRandom.withProbability(BRIEF_CRASH_PROBABILITY);
     }
 
     // ---- called by the test
@@ -137,9 +170,10 @@ final class FaultSchedule {
 
     /** Records for each requested kind whether this run had an opportunity to inject it. */
     void addCoverageTo(SweepCoverage<String> coverage) {
-        for (var kind : requested) {
+        for (var kind : requestedKinds) {
             coverage.add(
-                    "the fault " + kind + " could never be injected: " + requirement(kind), possible.contains(kind));
+                    "the fault " + kind + " could never be injected: " + requirement(kind),
+                    injectableKinds.contains(kind));
         }
     }
 
@@ -161,11 +195,12 @@ final class FaultSchedule {
 
     /** Reserves the end of the test's current wait for recovery. */
     void onWait(long deadline) {
-        quietFromNanos = deadline - Math.min(MAX_RECOVERY.toNanos(), (deadline - world.clock.nanos()) / 3);
+        quietFromNanos =
+                deadline - Math.min(MAX_RECOVERY.toNanos(), (deadline - world.clock.nanos()) / RECOVERY_DIVISOR);
     }
 
     void onStarted(ActorSystem<?> system) {
-        if (requested.isEmpty()) {
+        if (requestedKinds.isEmpty()) {
             return;
         }
         if (world.processes.isRestartable(world.processes.process(system))) {
@@ -179,24 +214,25 @@ final class FaultSchedule {
 
     /** Ticks slow down as the run gets longer, so that idle time stays cheap. */
     private void scheduleTick() {
-        long nanos = random.nextLong(Math.max(TICK.toNanos(), world.clock.nanos() / 50));
+        long nanos = random.nextLong(Math.max(TICK.toNanos(), world.clock.nanos() / TICK_DIVISOR));
         Runnable tick = () -> {
-            onActivity("tick", null);
+            onActivity("tick", /* process= */ null);
             scheduleTick();
         };
-        world.events.schedule(nanos, 0, tick, null, null, true);
+        world.events.scheduleInBackground(nanos, tick);
     }
 
     /**
-     * Arms a brief fault if one is due. The times do not depend on the calls, so that a fault keeps its identity when
-     * shrinking leaves out an earlier one. Like ticks, they slow down as the run gets longer.
+     * Notes that a client has started a call, and arms a brief fault if one is due. An armed fault is injected after a
+     * random number of activities. The arming times do not depend on the calls, so that a fault keeps its identity when
+     * shrinking leaves out an earlier fault. The intervals grow as the run gets longer.
      */
     void onCallStart() {
         callsInFlight++;
-        while (!requested.isEmpty() && nextArmingNanos <= world.clock.nanos()) {
-            armed = Randomness.of(briefRandom.nextLong());
-            countdown = 1 + armed.nextInt(MAX_COUNTDOWN);
-            long interval = Math.max(MAX_BRIEF_INTERVAL.toNanos(), nextArmingNanos / 10);
+        while (!requestedKinds.isEmpty() && nextArmingNanos <= world.clock.nanos()) {
+            briefFaultChoices = Randomness.of(briefRandom.nextLong());
+            activitiesUntilBriefFault = 1 + briefFaultChoices.nextInt(MAX_COUNTDOWN);
+            long interval = Math.max(MAX_BRIEF_INTERVAL.toNanos(), nextArmingNanos / BRIEF_INTERVAL_DIVISOR);
             nextArmingNanos += briefRandom.nextLong(interval);
         }
     }
@@ -205,14 +241,12 @@ final class FaultSchedule {
         callsInFlight--;
     }
 
+    /** Treats a message as an activity if the application defines its class or receives it. */
     void onMessage(Cell receiver, Object message) {
         if (mode == Mode.OFF || message instanceof SystemMessage) {
             return;
         }
-        var type = message.getClass().getName();
-        boolean isInternal = type.startsWith(AkkaNames.PACKAGE)
-                || type.startsWith("scala.")
-                || RUNTIME_CLASS.matcher(StableNames.withoutLayer(type)).matches();
+        boolean isInternal = IS_INTERNAL_MESSAGE.get(message.getClass());
         if (!isInternal || receiver.self().path().elements().head().equals("user")) {
             onActivity(StableNames.of(message.getClass()), world.process());
         }
@@ -220,34 +254,44 @@ final class FaultSchedule {
 
     /** May inject a crash, partition, pause or disk fault after the current turn, usually into the given process. */
     void onActivity(String type, @Nullable VirtualProcess process) {
-        if (!isOn()) {
+        if (!canInject()) {
             return;
         }
-        for (var kind : HOST_FAULTS) {
-            if (requested.contains(kind)
-                    && !possible.contains(kind)
-                    && !targets(kind).isEmpty()) {
-                possible.add(kind);
-            }
-        }
-        var choices = hit(type);
+        updateInjectableKinds();
+
+        var choices = countAndRollFault(type);
         if (choices != null) {
-            world.loop.afterTurn(() -> inject(process, choices, false));
-        } else if (armed != null && callsInFlight > 0 && --countdown == 0) {
-            var briefChoices = armed;
-            armed = null;
-            world.loop.afterTurn(() -> inject(process, briefChoices, true));
+            world.loop.runAfterTurn(() -> injectFault(process, choices));
+        } else if (briefFaultChoices != null && callsInFlight > 0) {
+            activitiesUntilBriefFault--;
+            if (activitiesUntilBriefFault == 0) {
+                var briefChoices = briefFaultChoices;
+                briefFaultChoices = null;
+                world.loop.runAfterTurn(() -> injectBriefFault(process, briefChoices));
+            }
         }
     }
 
-    /** Returns whether to inject the failure into the current journal operation. */
+    private void updateInjectableKinds() {
+        for (var kind : HOST_FAULTS) {
+            boolean isUnconfirmed = requestedKinds.contains(kind) && !injectableKinds.contains(kind);
+            if (isUnconfirmed && !targets(kind).isEmpty()) {
+                injectableKinds.add(kind);
+            }
+        }
+    }
+
+    /** Counts a journal operation, and returns whether the caller must fail it. If so, logs the injection. */
     boolean failsJournal(VirtualProcess client, Failure failure, String operation) {
         var kind = failure == Failure.REJECTION ? RandomFault.JOURNAL_REJECTION : RandomFault.JOURNAL_FAILURE;
-        if (!requested.contains(kind) || !isOn() || client.hasCrashed() || isExcluded(client)) {
+        if (!requestedKinds.contains(kind) || !canInject()) {
             return false;
         }
-        possible.add(kind);
-        var choices = enabled.contains(kind) ? hit("failed " + failure) : null;
+        if (client.hasCrashed() || isExcluded(client)) {
+            return false;
+        }
+        injectableKinds.add(kind);
+        var choices = enabledKinds.contains(kind) ? countAndRollFault("failed " + failure) : null;
         if (choices == null || !admit(Injection.Kind.JOURNAL_FAILURE, operation, choices, Duration.ZERO)) {
             return false;
         }
@@ -260,12 +304,15 @@ final class FaultSchedule {
      * its persistent actors compete with their successors, which no application can prevent.
      */
     boolean isStaleWriter(VirtualProcess process) {
-        return paused.contains(process) && world.supervisor.isUnknownToAMember(process);
+        return everPaused.contains(process) && world.supervisor.isUnknownToAMember(process);
     }
 
-    /** Like {@link #excuses(Throwable)}, and also excuses the watchers that fail because such an actor has stopped. */
+    /**
+     * Returns whether an injection explains an actor's failure, and if so remembers the actor. In addition to the cases
+     * of {@link #excuses(Throwable)}, this excuses a watcher that fails because a remembered actor has stopped.
+     */
     boolean excuses(ActorRef actor, Throwable thrown) {
-        boolean isExcused = excuses(thrown) || isExcusedDeathPact(PendingErrors.cause(thrown));
+        boolean isExcused = excuses(thrown) || isExcusedDeathPact(PendingErrors.unwrap(thrown));
         if (isExcused) {
             world.process().excusedActors.add(actor.path());
         }
@@ -289,12 +336,12 @@ final class FaultSchedule {
     }
 
     /**
-     * Returns whether an actor's failure is the expected reaction to an injection. An actor may stop with the error of
-     * a disk. A persistent actor stops when its journal fails or times out. A shard restarts by throwing when its store
-     * of remembered entities does.
+     * Returns whether an actor's failure is the expected reaction to an injection. An actor may stop with an injected
+     * disk error. A persistent actor stops when its journal fails or times out. A shard throws in order to be restarted
+     * when its store of remembered entities fails or times out.
      */
     boolean excuses(Throwable thrown) {
-        var failure = PendingErrors.cause(thrown);
+        var failure = PendingErrors.unwrap(thrown);
         var cause = failure.getCause();
         if (TestIdentity.rootCause(failure) instanceof VirtualDisk.InjectedError) {
             return true;
@@ -310,9 +357,10 @@ final class FaultSchedule {
     }
 
     private boolean isRecentOutage(Injection injection) {
-        return (injection.kind() == Injection.Kind.JOURNAL_FAILURE
-                        || !injection.duration().isZero())
-                && injection.at().plus(injection.duration()).plus(LONGEST).toNanos() > world.clock.nanos();
+        boolean isOutage = injection.kind() == Injection.Kind.JOURNAL_FAILURE
+                || !injection.duration().isZero();
+        var recoveredAt = injection.at().plus(injection.duration()).plus(MAX_DURATION);
+        return isOutage && recoveredAt.toNanos() > world.clock.nanos();
     }
 
     private static boolean isShardingRestart(Throwable failure) {
@@ -324,26 +372,26 @@ final class FaultSchedule {
 
     // ---- choosing faults
 
-    private boolean isOn() {
-        return !requested.isEmpty()
-                && mode != Mode.OFF
-                && world.loop.isInTurn()
-                && !world.isStartingSystem()
-                && timeLeft().compareTo(SHORTEST) >= 0;
+    private boolean canInject() {
+        if (requestedKinds.isEmpty() || mode == Mode.OFF) {
+            return false;
+        }
+        boolean isRunningWorkload = world.loop.isInTurn() && !world.isStartingSystem();
+        return isRunningWorkload && timeLeft().compareTo(MIN_DURATION) >= 0;
     }
 
     /** Returns the maximum duration of a fault that begins now. */
     private Duration timeLeft() {
         if (mode == Mode.CONTINUOUS) {
-            return LONGEST;
+            return MAX_DURATION;
         }
-        return Duration.ofNanos(Math.min(LONGEST.toNanos(), quietFromNanos - world.clock.nanos()));
+        return Duration.ofNanos(Math.min(MAX_DURATION.toNanos(), quietFromNanos - world.clock.nanos()));
     }
 
     /** Counts an activity. Returns the random numbers for the fault that follows it, or null for no fault. */
-    private @Nullable Randomness hit(String type) {
+    private @Nullable Randomness countAndRollFault(String type) {
         var activity = activities.computeIfAbsent(type, name -> new Activity(random.fork(name)));
-        double probability = intensity * activity.occur(world.clock.nanos()) / Math.sqrt(activities.size());
+        double probability = intensity * activity.countOccurrence(world.clock.nanos()) / Math.sqrt(activities.size());
         return activity.random.withProbability(probability) ? activity.random.fork("fault " + activity.count) : null;
     }
 
@@ -360,11 +408,7 @@ final class FaultSchedule {
                 .filter(ProcessSupervisor::isInService)
                 .map(world.processes::process);
         if (kind != RandomFault.PARTITION) {
-            return candidates
-                    .filter(process ->
-                            process.isRunning() && !isExcluded(process) && world.processes.isRestartable(process))
-                    .filter(process -> !VirtualDisks.FAULTS.contains(kind) || hasDisk(process))
-                    .toList();
+            return candidates.filter(process -> isTarget(process, kind)).toList();
         }
         var spared = hosts(excluded);
         var targets =
@@ -372,9 +416,18 @@ final class FaultSchedule {
         return hosts(targets).size() < 2 ? List.of() : targets;
     }
 
+    private boolean isTarget(VirtualProcess process, RandomFault kind) {
+        if (!process.isRunning() || isExcluded(process)) {
+            return false;
+        }
+        boolean needsDisk = VirtualDisks.FAULTS.contains(kind);
+        return world.processes.isRestartable(process) && (!needsDisk || hasDisk(process));
+    }
+
     /**
-     * A node that is cut off while it has a stale view of reachability can defeat the split brain resolver. That would
-     * fail any application, so partitions and pauses wait until a cluster has recovered from earlier faults.
+     * Returns whether the cluster, if there is one, has recovered from earlier faults. Until then, the only fault
+     * injected into a host is an ordinary crash. A node that is cut off while it has a stale view of reachability can
+     * defeat the split brain resolver, which would fail any application.
      */
     private boolean isClusterStable() {
         return !world.supervisor.hasCluster()
@@ -389,81 +442,128 @@ final class FaultSchedule {
         return processes.stream().map(VirtualProcess::host).distinct().toList();
     }
 
-    private void inject(@Nullable VirtualProcess busy, Randomness choices, boolean isBrief) {
-        var kinds = enabled.stream().filter(HOST_FAULTS::contains).toList();
-        if (kinds.isEmpty() || !isOn()) {
+    /** Injects a fault of a random kind. Each fault that is still active makes another one less likely. */
+    private void injectFault(@Nullable VirtualProcess activeProcess, Randomness choices) {
+        var kinds = enabledHostFaults();
+        if (kinds.isEmpty() || !canInject()) {
             return;
         }
-        boolean isAllowed = isBrief
-                ? isClusterStable()
-                : choices.withProbability(StrictMath.pow(OVERLAP_PROBABILITY, repairs.size()));
-        if (!isAllowed) {
+        if (!choices.withProbability(StrictMath.pow(OVERLAP_PROBABILITY, repairs.size()))) {
             return;
         }
-        boolean prefersCrash = isBrief && hasBriefCrashes && choices.withProbability(BRIEF_CRASH_PROBABILITY);
+
+        var kind = choices.pick(kinds);
+        var duration = chooseDuration(kind, choices);
+        var targets = chooseTargets(kind, activeProcess, choices);
+        if (!targets.isEmpty()) {
+            inject(kind, targets, duration, choices);
+        }
+    }
+
+    private void injectBriefFault(@Nullable VirtualProcess activeProcess, Randomness choices) {
+        var kinds = enabledHostFaults();
+        if (kinds.isEmpty() || !canInject()) {
+            return;
+        }
+        if (!isClusterStable()) {
+            return;
+        }
+
+        boolean prefersCrash = hasBriefCrashes && choices.withProbability(BRIEF_CRASH_PROBABILITY);
         var kind = prefersCrash ? RandomFault.CRASH : choices.pick(kinds);
-        var duration = isBrief ? briefDuration(choices) : duration(kind, choices);
-        var targets = new ArrayList<>(targets(kind));
+        var duration = chooseBriefDuration(choices);
+        var targets = chooseTargets(kind, activeProcess, choices);
         if (targets.isEmpty()) {
             return;
         }
+        if (kind == RandomFault.CRASH) {
+            crashBriefly(targets, duration, choices);
+        } else {
+            inject(kind, targets, duration, choices);
+        }
+    }
+
+    private List<RandomFault> enabledHostFaults() {
+        return enabledKinds.stream().filter(HOST_FAULTS::contains).toList();
+    }
+
+    /** Returns the possible targets in random order, but usually with the process of the last activity first. */
+    private List<VirtualProcess> chooseTargets(
+            RandomFault kind, @Nullable VirtualProcess activeProcess, Randomness choices) {
+        var targets = new ArrayList<>(targets(kind));
+        if (targets.isEmpty()) {
+            return targets;
+        }
         choices.fork("targets").shuffle(targets);
-        if (!choices.withProbability(BYSTANDER_PROBABILITY) && busy != null && targets.remove(busy)) {
-            targets.add(0, busy);
+        if (choices.withProbability(BYSTANDER_PROBABILITY)) {
+            return targets;
         }
-        switch (kind) {
-            case CRASH -> {
-                if (isBrief) {
-                    crashBriefly(targets, duration, choices);
-                } else {
-                    crash(targets, duration, choices);
-                }
-            }
-            case PAUSE -> pause(targets.get(0), duration, choices);
-            case PARTITION -> partition(hosts(targets), duration, choices);
-            default -> diskFault(kind, targets.get(0), duration, choices);
+        if (activeProcess != null && targets.remove(activeProcess)) {
+            targets.add(0, activeProcess);
         }
+        return targets;
     }
 
-    /** A third of the faults last at least half as long as they may, so that failure detectors and downing react. */
-    private Duration duration(RandomFault kind, Randomness choices) {
-        var left = timeLeft();
-        var longest = kind == RandomFault.CRASH && left.compareTo(LONGEST_CRASH) > 0 ? LONGEST_CRASH : left;
-        return FaultChoices.duration(choices.nextInt(3) == 0 ? longest.dividedBy(2) : SHORTEST, longest, choices);
+    /**
+     * Chooses the duration of a fault. A third of the faults last at least half of the maximum, so that failure
+     * detectors and downing have time to react.
+     */
+    private Duration chooseDuration(RandomFault kind, Randomness choices) {
+        var remaining = timeLeft();
+        var longest = kind == RandomFault.CRASH && remaining.compareTo(MAX_CRASH_DURATION) > 0
+                ? MAX_CRASH_DURATION
+                : remaining;
+        var shortest = choices.nextInt(3) == 0 ? longest.dividedBy(2) : MIN_DURATION;
+        return FaultChoices.duration(shortest, longest, choices);
     }
 
-    private Duration briefDuration(Randomness choices) {
-        var left = timeLeft();
-        return FaultChoices.duration(SHORTEST_BRIEF, left.compareTo(LONGEST_BRIEF) < 0 ? left : LONGEST_BRIEF, choices);
+    private Duration chooseBriefDuration(Randomness choices) {
+        var remaining = timeLeft();
+        var longest = remaining.compareTo(MAX_BRIEF_DURATION) < 0 ? remaining : MAX_BRIEF_DURATION;
+        return FaultChoices.duration(MIN_BRIEF_DURATION, longest, choices);
     }
 
     // ---- injecting faults
 
+    private void inject(RandomFault kind, List<VirtualProcess> targets, Duration duration, Randomness choices) {
+        switch (kind) {
+            case CRASH -> crash(targets, duration, choices);
+            case PAUSE -> pause(targets.get(0), duration, choices);
+            case PARTITION -> partition(hosts(targets), duration, choices);
+            default -> injectDiskFault(kind, targets.get(0), duration, choices);
+        }
+    }
+
     /**
-     * Crashes the first target, all others, or all. A survivor keeps acting on replies that the others may have forgotten.
-     * Several systems crash together only if they have disks, because the state of a quorum is otherwise lost.
+     * Crashes the first target, all targets but the first, or all targets. Sparing the first is interesting because it
+     * keeps acting on replies that the crashed targets may have forgotten. Several systems crash together only if they
+     * have disks, because a quorum would otherwise lose its state.
      */
     private void crashBriefly(List<VirtualProcess> targets, Duration duration, Randomness choices) {
-        boolean isPowerLoss = choices.withProbability(0.5);
+        boolean isPowerLoss = choices.withProbability(POWER_LOSS_PROBABILITY);
         var first = targets.subList(0, 1);
         var withDisk = targets.stream().filter(this::hasDisk).toList();
         var others = withDisk.stream().filter(target -> !first.contains(target)).toList();
-        var victims = choices.pick(List.of(first, others, others, withDisk));
+        var victims = choices.pick(List.of(first, others, others, withDisk)); // the others are twice as likely
         for (var victim : victims.isEmpty() ? first : victims) {
             crash(victim, isPowerLoss, duration, choices.fork(victim.name()));
         }
     }
 
-    /** Crashes the first target. Replication hides a missing fsync, unless the other replicas lose power too. */
+    /**
+     * Crashes the first target. A power loss sometimes also hits all other targets that have a disk, because replication
+     * hides a missing fsync unless the other replicas lose power too.
+     */
     private void crash(List<VirtualProcess> targets, Duration duration, Randomness choices) {
         var first = targets.get(0);
-        boolean isPowerLoss = choices.withProbability(0.5);
+        boolean isPowerLoss = choices.withProbability(POWER_LOSS_PROBABILITY);
         crash(first, isPowerLoss, duration, choices);
-        if (isPowerLoss && hasDisk(first) && choices.withProbability(OUTAGE_PROBABILITY)) {
+        boolean mayBeOutage = isPowerLoss && hasDisk(first);
+        if (mayBeOutage && choices.withProbability(OUTAGE_PROBABILITY)) {
             for (var other : targets) {
                 if (other != first && hasDisk(other)) {
                     var processChoices = choices.fork(other.name());
-                    crash(other, true, duration(RandomFault.CRASH, processChoices), processChoices);
+                    crash(other, isPowerLoss, chooseDuration(RandomFault.CRASH, processChoices), processChoices);
                 }
             }
         }
@@ -486,7 +586,7 @@ final class FaultSchedule {
     private void pause(VirtualProcess process, Duration duration, Randomness choices) {
         if (admit(Injection.Kind.PROCESS_PAUSE, process.name(), choices, duration)) {
             process.pause();
-            paused.add(process);
+            everPaused.add(process);
             repairAfter(duration, () -> {
                 if (world.journal.isUsedBy(process)) {
                     world.supervisor.onStorageFault(process); // a recovery may have timed out
@@ -496,7 +596,7 @@ final class FaultSchedule {
         }
     }
 
-    private void diskFault(RandomFault kind, VirtualProcess process, Duration duration, Randomness choices) {
+    private void injectDiskFault(RandomFault kind, VirtualProcess process, Duration duration, Randomness choices) {
         var disk = choices.pick(world.disks.of(process));
         if (admit(Injection.Kind.valueOf(kind.name()), disk.name, choices, duration)) {
             repairAfter(duration, disk.inject(kind, duration.toNanos()));
@@ -514,6 +614,7 @@ final class FaultSchedule {
         }
     }
 
+    /** Logs the fault and returns true, unless the filter of a rerun leaves it out. */
     private boolean admit(Injection.Kind kind, String target, Randomness choices, Duration duration) {
         long number = choices.fork("number").nextInt(Integer.MAX_VALUE); // the same when earlier faults are left out
         boolean isAdmitted = world.injections.admit(kind, target, number, duration.toNanos());
@@ -521,8 +622,9 @@ final class FaultSchedule {
         return isAdmitted;
     }
 
+    /** Schedules the end of a fault, and marks the cluster as unstable until it has had time to recover. */
     private void repairAfter(Duration duration, Runnable repair) {
-        var recovery = duration.multipliedBy(2).plus(DETECTION); // TCP's backoff can double an outage
+        var recovery = duration.multipliedBy(2).plus(FAILURE_DETECTION_TIME); // TCP's backoff can double an outage
         unstableUntilNanos = Math.max(unstableUntilNanos, world.deadlineAfter(recovery.toNanos()));
         repairs.add(repair);
         world.events.schedule(duration.toNanos(), () -> repair(repair));

@@ -20,26 +20,26 @@ public final class HeldLocks {
      */
     private static final long TIMEOUT_SECONDS = 10;
 
-    private final ArrayList<Lock> held = new ArrayList<>(); // one entry per hold
+    private final ArrayList<Lock> heldLocks = new ArrayList<>(); // one entry per hold
 
     /** Acquires the lock. Returns false if a thread of this simulation holds it. */
     public boolean acquire(Lock lock) {
-        boolean isTaken = lock.tryLock() || (isHeldOutside(lock) && awaitExternalHolder(lock));
-        if (isTaken) {
-            held.add(lock);
+        boolean isAcquired = lock.tryLock() || (isHeldOutside(lock) && awaitExternalHolder(lock));
+        if (isAcquired) {
+            heldLocks.add(lock);
         }
-        return isTaken;
+        return isAcquired;
     }
 
     boolean isAnyHeld() {
-        return !held.isEmpty();
+        return !heldLocks.isEmpty();
     }
 
     public void release(Lock lock) {
         lock.unlock();
-        int last = held.lastIndexOf(lock);
+        int last = heldLocks.lastIndexOf(lock);
         if (last >= 0) {
-            held.remove(last);
+            heldLocks.remove(last);
         }
     }
 
@@ -49,15 +49,15 @@ public final class HeldLocks {
      */
     private boolean isHeldOutside(Lock lock) {
         return lock instanceof ReentrantLock
-                ? !held.contains(lock)
-                : held.stream().allMatch(ReentrantLock.class::isInstance);
+                ? !heldLocks.contains(lock)
+                : heldLocks.stream().allMatch(ReentrantLock.class::isInstance);
     }
 
     private static boolean awaitExternalHolder(Lock lock) {
         boolean wasInterrupted = Thread.interrupted();
         try {
             return lock.tryLock(TIMEOUT_SECONDS, TimeUnit.SECONDS);
-        } catch (InterruptedException byTheWatchdog) {
+        } catch (InterruptedException watchdogInterrupt) {
             wasInterrupted = true;
             return false;
         } finally {

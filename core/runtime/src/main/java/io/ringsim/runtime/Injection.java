@@ -48,7 +48,10 @@ public record Injection(Kind kind, String target, long number, Duration at, Dura
         DISK_FAILURE;
 
         boolean isFault() {
-            return this != PAUSE && this != SHORT_DELAYS && this != IMMEDIATE_START && this != IMMEDIATE_DELIVERY;
+            return switch (this) {
+                case PAUSE, SHORT_DELAYS, IMMEDIATE_START, IMMEDIATE_DELIVERY -> false;
+                case CRASH, PROCESS_PAUSE, PARTITION, JOURNAL_FAILURE, DISK_FULL, DISK_SLOW, DISK_FAILURE -> true;
+            };
         }
     }
 

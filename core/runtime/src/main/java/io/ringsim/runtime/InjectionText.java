@@ -18,7 +18,7 @@ final class InjectionText {
     private InjectionText() {}
 
     /** Returns the first sentence of a report. If the run is shrunk, the failure needs each of the injections. */
-    static String summary(List<Injection> injections, boolean isShrunk, ActorNames names) {
+    static String summarize(List<Injection> injections, boolean isShrunk, ActorNames names) {
         if (injections.isEmpty()) {
             return "It fails with no delay or fault from the seed: the order of events alone is enough.";
         }
@@ -28,67 +28,71 @@ final class InjectionText {
                     .filter(injection -> injection.kind() == kind)
                     .toList();
             if (!group.isEmpty()) {
-                groups.add(count(kind, group.size()) + ": "
-                        + group.stream()
-                                .limit(MAX_LISTED)
-                                .map(injection -> item(injection, names))
-                                .collect(joining("; "))
-                        + (group.size() > MAX_LISTED ? "; and " + (group.size() - MAX_LISTED) + " more" : ""));
+                groups.add(describeGroup(kind, group, names));
             }
         }
         return "It fails with " + String.join(",\nand ", groups) + "."
                 + (isShrunk ? "" : "\nThis list is not shrunk, so fewer may be enough.");
     }
 
+    private static String describeGroup(Kind kind, List<Injection> group, ActorNames names) {
+        var targets = group.stream()
+                .limit(MAX_LISTED)
+                .map(injection -> describeTarget(injection, names))
+                .collect(joining("; "));
+        var omitted = group.size() > MAX_LISTED ? "; and " + (group.size() - MAX_LISTED) + " more" : "";
+        return formatCount(kind, group.size()) + ": " + targets + omitted;
+    }
+
     /** Describes the lengths of the pauses among the injections, of which there is at least one. */
-    static String pauses(List<Injection> injections) {
+    static String describePauses(List<Injection> injections) {
         var lengths = injections.stream()
                 .filter(injection -> injection.kind() == Kind.PAUSE)
                 .map(Injection::duration)
                 .sorted()
-                .map(InjectionText::length)
+                .map(InjectionText::formatDuration)
                 .toList();
         return lengths.size() == 1
                 ? "a pause of " + lengths.get(0)
                 : lengths.size() + " pauses of " + lengths.get(0) + " to " + lengths.get(lengths.size() - 1);
     }
 
-    private static String count(Kind kind, int count) {
+    private static String formatCount(Kind kind, int count) {
         return switch (kind) {
             case SHORT_DELAYS -> "short delays";
-            case PAUSE -> count(count, "pause", "pauses");
+            case PAUSE -> formatCount(count, "pause", "pauses");
             case IMMEDIATE_START ->
-                count(
+                formatCount(
                         count,
                         "task that starts before its submitter continues",
                         "tasks that start before their submitters continue");
             case IMMEDIATE_DELIVERY ->
-                count(
+                formatCount(
                         count,
                         "message that is processed before its sender continues",
                         "messages that are processed before their senders continue");
-            case CRASH -> count(count, "crash", "crashes");
-            case PROCESS_PAUSE -> count(count, "process pause", "process pauses");
-            case PARTITION -> count(count, "partition", "partitions");
-            case JOURNAL_FAILURE -> count(count, "journal failure", "journal failures");
-            case DISK_FULL -> count(count, "full disk", "full disks");
-            case DISK_SLOW -> count(count, "slow disk", "slow disks");
-            case DISK_FAILURE -> count(count, "failing disk", "failing disks");
+            case CRASH -> formatCount(count, "crash", "crashes");
+            case PROCESS_PAUSE -> formatCount(count, "process pause", "process pauses");
+            case PARTITION -> formatCount(count, "partition", "partitions");
+            case JOURNAL_FAILURE -> formatCount(count, "journal failure", "journal failures");
+            case DISK_FULL -> formatCount(count, "full disk", "full disks");
+            case DISK_SLOW -> formatCount(count, "slow disk", "slow disks");
+            case DISK_FAILURE -> formatCount(count, "failing disk", "failing disks");
         };
     }
 
-    private static String count(int count, String singular, String plural) {
+    private static String formatCount(int count, String singular, String plural) {
         return count == 1 ? "one " + singular : count + " " + plural;
     }
 
-    private static String item(Injection injection, ActorNames names) {
+    private static String describeTarget(Injection injection, ActorNames names) {
         return names.display(injection.target())
-                + (injection.duration().isZero() ? "" : ", " + length(injection.duration()));
+                + (injection.duration().isZero() ? "" : ", " + formatDuration(injection.duration()));
     }
 
     /** Returns what happens to the target of an injection. */
-    static String event(Injection injection) {
-        var length = injection.duration().isZero() ? "" : " for " + length(injection.duration());
+    static String describeEvent(Injection injection) {
+        var length = injection.duration().isZero() ? "" : " for " + formatDuration(injection.duration());
         return switch (injection.kind()) {
             case PAUSE, PROCESS_PAUSE -> "PAUSED" + length;
             case SHORT_DELAYS -> "delayed";
@@ -104,7 +108,7 @@ final class InjectionText {
     }
 
     /** Formats a duration, rounded to four significant digits. */
-    static String length(Duration duration) {
+    static String formatDuration(Duration duration) {
         return DurationText.of(Duration.ofNanos(
                 BigDecimal.valueOf(duration.toNanos()).round(DIGITS).longValue()));
     }

@@ -12,7 +12,7 @@ final class Injections {
     private final VirtualClock clock;
     private final Predicate<Injection> filter;
     private final @Nullable Recorder recorder;
-    private final Map<String, Injection> admitted = new LinkedHashMap<>();
+    private final Map<String, Injection> admittedById = new LinkedHashMap<>();
     private final Map<Long, Long> pauses = new LinkedHashMap<>();
     private Map<Long, Long> originalPauses = new LinkedHashMap<>();
 
@@ -34,8 +34,8 @@ final class Injections {
         if (kind == Injection.Kind.PAUSE) {
             pauses.put(number, nanos);
         }
-        if (admitted.putIfAbsent(injection.id(), injection) == null && recorder != null) {
-            recorder.injected(injection);
+        if (admittedById.putIfAbsent(injection.id(), injection) == null && recorder != null) {
+            recorder.onInjected(injection);
         }
         return true;
     }
@@ -43,12 +43,12 @@ final class Injections {
     /** Corrects the log for a pause that ends earlier than planned. */
     void shorten(long number, long nanos) {
         var id = new Injection(Injection.Kind.PAUSE, "", number, Duration.ZERO, Duration.ZERO).id();
-        var corrected = admitted.computeIfPresent(
+        var corrected = admittedById.computeIfPresent(
                 id,
-                (same, planned) ->
+                (any, planned) ->
                         new Injection(planned.kind(), planned.target(), number, planned.at(), Duration.ofNanos(nanos)));
         if (corrected != null && recorder != null) {
-            recorder.injected(corrected);
+            recorder.onInjected(corrected);
         }
     }
 
@@ -58,7 +58,7 @@ final class Injections {
     }
 
     /** Makes this a rerun, which offers the {@link #pauses} of the original run to the filter again. */
-    void repeat(Map<Long, Long> original) {
+    void repeatPauses(Map<Long, Long> original) {
         originalPauses = original;
     }
 
@@ -68,6 +68,6 @@ final class Injections {
     }
 
     List<Injection> list() {
-        return List.copyOf(admitted.values());
+        return List.copyOf(admittedById.values());
     }
 }

@@ -14,47 +14,58 @@ import org.jspecify.annotations.Nullable;
  * explored equally well at any point of a run. Each visit has its own random stream, so leaving out one injection does
  * not shift the others.
  *
- * <p>A short delay only reorders: it ends with the last event that it passes, and takes no time if it passes none. So
- * it does not shift the timers of a program whose events are further apart, and tick counts stay exact.
+ * <p>A short delay only reorders events. It is cut off at the last scheduled event within its length, and takes no time
+ * if there is no such event. It therefore does not shift the timers of a program whose events are further apart.
  *
- * <p>A turn's site still depends on what ran before it. So a pause is identified by its turn, and a rerun repeats it
- * there, whatever the site has become.
+ * <p>The site of a turn depends on what ran before, and may change when a rerun leaves out other injections. A pause is
+ * therefore identified by the {@linkplain #countTurn number of its turn}, and a rerun repeats the pause at that turn.
  */
 final class Jitter {
     /** The kind of work of a turn that only starts an actor. */
     static final long START = 1;
 
     private static final int MIN_MAGNITUDE = 10; // the shortest delay: 2^10 ns, about 1 microsecond
-    private static final int SHORTEST_PAUSE = 24; // 2^24 ns, about 17 ms
-    private static final long TIMER_STEP = 10_000_000; // the tick duration of Akka's default scheduler
+    private static final int MIN_PAUSE_MAGNITUDE = 24; // 2^24 ns, about 17 ms
+    private static final long TICK_NANOS = 10_000_000; // the tick duration of Akka's default scheduler
     private static final int SHORT_DELAYS_PER_BUDGET = 16; // so that short delays leave room for pauses
     private static final int REPEATS_PER_BUDGET = 4; // so that pauses at known sites leave room for new sites
     private static final int DELAYED_VISITS = 32; // the visits to a site after which short delays become rarer
-    private static final int IMMEDIATE_VISITS = 4; // the same for tasks that start at once
-    private static final double FIRST_VISIT = 0.7; // the probability of a pause at a site that the seed has chosen
-    private static final double LATER_VISITS = 0.4; // divided by the number of the visit
+    private static final int IMMEDIATE_VISITS = 4; // the visits after which starting at once becomes rarer
+    private static final double FIRST_VISIT_PROBABILITY = 0.7; // of a pause at a site that the seed has chosen
+    private static final double LATER_VISIT_PROBABILITY = 0.4; // divided by the number of the visit
     private static final int MAX_ROUNDS = 4;
     private static final int MAX_SITES = 100_000;
+    private static final int UNTARGETED_ONE_IN = 8; // pauses that ignore the pending timers
+    private static final int UNTARGETED_PAUSES_PER_BUDGET = 4;
+    private static final int ENDS_EARLY_ONE_IN = 6; // pauses that end just before their timer is due
+    private static final int MAX_EXTRA_PERIODS = 4; // of a periodic timer, which a pause may also outlast
+
+    // The states of the newest pending timer, which are part of a site's identity.
+    private static final int NO_TIMER = 0;
+    private static final int RACING_TIMER = 1;
+    private static final int UNRELATED_TIMER = 2;
 
     /**
      * A delay of a turn.
      *
-     * @param pause the number of a pause in the injection log, or 0 for a short delay
-     * @param rounds how often the turn then lets all other work of that instant go first
+     * @param pauseNumber the number of a pause in the injection log, or 0 for a short delay
+     * @param rounds how often the turn, after the time has passed, lets all other work of that instant go first
      */
-    record Delay(long pause, long nanos, int rounds) {}
+    record Delay(long pauseNumber, long nanos, int rounds) {}
 
+    /** The visits to one site, in total and during the test's current wait. */
     private static final class Site {
         private final long key;
         private long visits;
-        private long wait;
+        private long waitNumber;
         private long visitsInWait;
 
         private Site(long key) {
             this.key = key;
         }
 
-        private long visit() {
+        /** Returns a number that identifies the current visit, and seeds its random choices. */
+        private long visitId() {
             return Randomness.mix(key + visits) >>> 1;
         }
     }
@@ -63,13 +74,13 @@ final class Jitter {
     private final PendingTimers timers;
     private final DelayBudget budget;
     private final Map<Long, Site> sites = new LinkedHashMap<>();
-    private final Map<Long, Long> turns = new LinkedHashMap<>();
+    private final Map<Long, Long> turnCounts = new LinkedHashMap<>();
     private final long seed;
-    private final long maxPause;
-    private final int magnitude;
-    private final double delayedShare;
-    private final double pausedShare;
-    private final double immediateShare;
+    private final long maxPauseNanos;
+    private final int maxDelayMagnitude; // the base-2 logarithm of this run's longest short delay in nanoseconds
+    private final double delayedShare; // the share of turns and timers that get a short delay
+    private final double pausedShare; // the share of sites at which turns may be paused
+    private final double immediateShare; // the share of tasks and messages that run before their sender continues
     private long epoch; // keeps the numbers of turns unique after their counts are discarded
 
     Jitter(World world, PendingTimers timers, DelayBudget budget) {
@@ -78,8 +89,8 @@ final class Jitter {
         this.world = world;
         this.timers = timers;
         this.budget = budget;
-        this.maxPause = delays.maxPauseNanos();
-        this.magnitude = MIN_MAGNITUDE + 1 + random.nextInt(delays.magnitude() - MIN_MAGNITUDE);
+        this.maxPauseNanos = delays.maxPauseNanos();
+        this.maxDelayMagnitude = MIN_MAGNITUDE + 1 + random.nextInt(delays.magnitude() - MIN_MAGNITUDE);
         this.delayedShare = random.pick(List.of(0.0, 1 / 16.0, 1 / 4.0, 1.0));
         this.pausedShare = delays.pauseFrequency() * random.pick(List.of(0.0, 1 / 16.0, 1 / 6.0, 1 / 3.0));
         this.immediateShare = random.pick(List.of(0.0, 0.0, 1 / 4.0, 3 / 4.0));
@@ -89,102 +100,119 @@ final class Jitter {
     /**
      * Returns the delay of a turn that is about to run, or null for none.
      *
-     * @param work a hash of the kind of message or task
+     * @param workKind a hash of the kind of message or task
      * @param isStart whether the turn starts an actor, which may process its first message in the same turn
      */
     @Nullable
-    Delay turnDelay(Party party, Party sender, long work, boolean isStart) {
+    Delay turnDelay(Party party, Party sender, long workKind, boolean isStart) {
         var timer = timers.newest();
         // The request of an ask races with its sender's timer, and the reply with its recipient's.
         boolean racesTimer = timer != null && (timer.owner == sender || timer.owner == party);
-        int pending = 0;
+        int timerState = NO_TIMER;
         if (timer != null) {
-            pending = racesTimer ? 1 : 2;
+            timerState = racesTimer ? RACING_TIMER : UNRELATED_TIMER;
         }
-        var site = visit(party, 31 * (31 * sender.id.role + work) + pending);
-        var random = Randomness.of(site.visit());
-        long brief = isDelayed(site, random) ? logUniform(random, MIN_MAGNITUDE, magnitude) : 0;
+        var site = countVisit(party, 31 * (31 * sender.id.role + workKind) + timerState);
+
+        var random = Randomness.of(site.visitId());
+        long shortDelayNanos = rollShortDelay(site, random) ? logUniform(random, MIN_MAGNITUDE, maxDelayMagnitude) : 0;
         if (party.mayPause()) {
-            long chosen = choosePause(site, random, racesTimer);
-            var ofStart = isStart && work != START ? admitPause(party, countTurn(party, START), 0) : null;
-            long number = countTurn(party, work);
-            var pause = ofStart != null ? ofStart : admitPause(party, number, chosen);
+            long chosenNanos = choosePause(site, random, racesTimer);
+            // A turn that both starts an actor and processes its first message counts as two turns, because another run
+            // of the seed may do the two separately. The start only repeats a pause of the original run.
+            var startPause = isStart && workKind != START
+                    ? admitPause(party, countTurn(party, START), /* chosenNanos= */ 0)
+                    : null;
+            long number = countTurn(party, workKind);
+            var pause = startPause != null ? startPause : admitPause(party, number, chosenNanos);
             if (pause != null) {
                 return pause;
             }
         }
-        return brief == 0 ? null : shortDelay(party, brief);
+        return shortDelayNanos == 0 ? null : admitShortDelay(party, shortDelayNanos);
     }
 
     /** Returns the length of a random pause at this visit of the site in nanoseconds, or 0 for no pause. */
     private long choosePause(Site site, Randomness random, boolean racesTimer) {
         boolean isFirstVisit = site.visitsInWait == 1;
-        boolean isChosen = random.withProbability(isFirstVisit ? FIRST_VISIT : LATER_VISITS / site.visitsInWait)
-                && Randomness.of(site.key).withProbability(racesTimer ? 2 * pausedShare : pausedShare);
+        double visitProbability = isFirstVisit ? FIRST_VISIT_PROBABILITY : LATER_VISIT_PROBABILITY / site.visitsInWait;
+        double siteProbability = racesTimer ? 2 * pausedShare : pausedShare;
+        boolean isChosen = random.withProbability(visitProbability)
+                && Randomness.of(site.key).withProbability(siteProbability);
         if (!isChosen) {
             return 0;
         }
-        return pause(random, budget.room() / (isFirstVisit ? 1 : REPEATS_PER_BUDGET));
+        return choosePauseLength(random, budget.maxDelayNanos() / (isFirstVisit ? 1 : REPEATS_PER_BUDGET));
     }
 
     /** Counts a turn, and returns a number that identifies it as this party's nth turn with this kind of work. */
-    long countTurn(Party party, long work) {
-        if (turns.size() > MAX_SITES) {
-            turns.clear();
+    long countTurn(Party party, long workKind) {
+        if (turnCounts.size() > MAX_SITES) {
+            turnCounts.clear();
             epoch++;
         }
-        long key = Randomness.mix(Randomness.mix(party.id.hash + epoch) + work);
-        return (key >>> 2) + turns.merge(key, 1L, Long::sum);
+        long key = Randomness.mix(Randomness.mix(party.id.hash + epoch) + workKind);
+        return (key >>> 2) + turnCounts.merge(key, 1L, Long::sum);
     }
 
-    private @Nullable Delay admitPause(Party party, long number, long chosen) {
-        long original = world.injections.originalPause(number);
-        long nanos = original > chosen ? Math.min(original, budget.room()) : chosen;
+    /** Returns the chosen pause, or the longer pause that the original run had at this turn, or null for no pause. */
+    private @Nullable Delay admitPause(Party party, long number, long chosenNanos) {
+        long originalNanos = world.injections.originalPause(number);
+        long nanos = originalNanos > chosenNanos ? Math.min(originalNanos, budget.maxDelayNanos()) : chosenNanos;
         return nanos > 0 && world.injections.admit(Injection.Kind.PAUSE, party.name, number, nanos)
-                ? new Delay(number, nanos, 0)
+                ? new Delay(number, nanos, /* rounds= */ 0)
                 : null;
     }
 
     /** Returns the delay of a timer's first firing, or null. A periodic timer only yields to events of the same instant. */
     @Nullable
     Delay timerDelay(Party owner, boolean isPeriodic) {
-        var site = visit(owner, 0);
-        var random = Randomness.of(site.visit());
-        if (!isDelayed(site, random)) {
+        var site = countVisit(owner, /* detail= */ 0);
+        var random = Randomness.of(site.visitId());
+        if (!rollShortDelay(site, random)) {
             return null;
         }
-        return shortDelay(owner, isPeriodic ? 0 : random.nextLong(TIMER_STEP));
+        return admitShortDelay(owner, isPeriodic ? 0 : random.nextLong(TICK_NANOS));
     }
 
     /** Returns whether a new task starts, or a message is processed, before the running code continues. */
-    boolean startsAtOnce(Injection.Kind kind, Party submitter, long work) {
-        var site = visit(submitter, ~work);
+    boolean startsAtOnce(Injection.Kind kind, Party submitter, long workKind) {
+        var site = countVisit(submitter, ~workKind); // inverted, to keep these sites apart from those of delays
         double probability = immediateShare * Math.min(1, (double) IMMEDIATE_VISITS / site.visitsInWait);
-        return Randomness.of(site.visit()).withProbability(probability)
-                && world.threads.current().canStartTask()
-                && world.injections.admit(kind, submitter.name, site.visit(), 0);
+        boolean isChosen = Randomness.of(site.visitId()).withProbability(probability);
+        if (!isChosen || !world.threads.current().canStartTask()) {
+            return false;
+        }
+        return world.injections.admit(kind, submitter.name, site.visitId(), /* nanos= */ 0);
     }
 
-    private Site visit(Party party, long detail) {
+    /** Counts a visit to the site that the party's role and the detail identify, and returns that site. */
+    private Site countVisit(Party party, long detail) {
         if (sites.size() > MAX_SITES) {
             sites.clear();
         }
         var site = sites.computeIfAbsent(Randomness.mix(Randomness.mix(seed + party.id.role) + detail), Site::new);
         site.visits++;
-        site.visitsInWait = site.wait == budget.waits() ? site.visitsInWait + 1 : 1;
-        site.wait = budget.waits();
+        site.visitsInWait = site.waitNumber == budget.waitNumber() ? site.visitsInWait + 1 : 1;
+        site.waitNumber = budget.waitNumber();
         return site;
     }
 
-    private boolean isDelayed(Site site, Randomness random) {
+    private boolean rollShortDelay(Site site, Randomness random) {
         return random.withProbability(delayedShare * Math.min(1, (double) DELAYED_VISITS / site.visitsInWait));
     }
 
-    private @Nullable Delay shortDelay(Party party, long wanted) {
+    /**
+     * Returns a delay that ends with the last event within the wanted time, or null if a rerun leaves out the party's
+     * short delays. The low bits of the wanted time serve as the random number of rounds.
+     */
+    private @Nullable Delay admitShortDelay(Party party, long wantedNanos) {
         long now = world.clock.nanos();
-        long nanos = world.events.lastBy(now + Math.min(wanted, budget.room() / SHORT_DELAYS_PER_BUDGET)) - now;
-        return world.injections.admit(Injection.Kind.SHORT_DELAYS, party.name, party.id.hash >>> 1, 0)
-                ? new Delay(0, nanos, (int) (wanted % MAX_ROUNDS))
+        long nanos = world.events.lastEventTimeUpTo(
+                        now + Math.min(wantedNanos, budget.maxDelayNanos() / SHORT_DELAYS_PER_BUDGET))
+                - now;
+        return world.injections.admit(Injection.Kind.SHORT_DELAYS, party.name, party.id.hash >>> 1, /* nanos= */ 0)
+                ? new Delay(/* pauseNumber= */ 0, nanos, (int) (wantedNanos % MAX_ROUNDS))
                 : null;
     }
 
@@ -192,30 +220,36 @@ final class Jitter {
      * Returns the length of a pause. Most pauses end near the time when a timer is due, because that is where a slow
      * actor changes the outcome. The newest timer is preferred, since it most likely waits for this turn.
      */
-    private long pause(Randomness random, long room) {
+    private long choosePauseLength(Randomness random, long budgetNanos) {
         long now = world.clock.nanos();
-        long most = Math.min(room, maxPause);
-        long off = logUniform(random, MIN_MAGNITUDE, magnitude);
-        long untargeted = logUniform(random, SHORTEST_PAUSE, Long.SIZE - Long.numberOfLeadingZeros(maxPause));
-        var reachable = timers.all().stream()
-                .filter(timer -> timer.due > now && timer.due - now <= most)
+        long longestPauseNanos = Math.min(budgetNanos, maxPauseNanos);
+        long offsetNanos = logUniform(random, MIN_MAGNITUDE, maxDelayMagnitude);
+        long untargetedNanos =
+                logUniform(random, MIN_PAUSE_MAGNITUDE, Long.SIZE - Long.numberOfLeadingZeros(maxPauseNanos));
+        var reachableTimers = timers.pruneAndList().stream()
+                .filter(timer -> timer.dueNanos > now && timer.dueNanos - now <= longestPauseNanos)
                 .toList();
-        if (reachable.isEmpty() || random.nextInt(8) == 0) {
-            return Math.min(untargeted, Math.min(maxPause, room / 4));
+        if (reachableTimers.isEmpty() || random.nextInt(UNTARGETED_ONE_IN) == 0) {
+            return Math.min(untargetedNanos, Math.min(maxPauseNanos, budgetNanos / UNTARGETED_PAUSES_PER_BUDGET));
         }
-        boolean endsAfter = random.nextInt(6) > 0;
-        int rounds = random.nextInt(5);
-        var timer = random.nextBoolean() ? reachable.get(reachable.size() - 1) : random.pick(reachable);
-        long due = Math.min(most, timer.due - now + rounds * Math.min(most, timer.event.interval()));
+
+        boolean endsAfter = random.nextInt(ENDS_EARLY_ONE_IN) > 0;
+        int extraPeriods = random.nextInt(MAX_EXTRA_PERIODS + 1);
+        var timer =
+                random.nextBoolean() ? reachableTimers.get(reachableTimers.size() - 1) : random.pick(reachableTimers);
+        long dueInNanos = Math.min(
+                longestPauseNanos,
+                timer.dueNanos - now + extraPeriods * Math.min(longestPauseNanos, timer.event.interval()));
         if (!endsAfter) {
-            return due - off;
+            return dueInNanos - offsetNanos;
         }
-        return Math.min(room, due + off + (delayedShare > 0 ? TIMER_STEP : 0));
+        // In a run with short delays the timer may fire up to a tick late, and the pause must still outlast it.
+        return Math.min(budgetNanos, dueInNanos + offsetNanos + (delayedShare > 0 ? TICK_NANOS : 0));
     }
 
-    /** Returns a random value between 2^least and 2^most, with each power of two equally likely. */
-    private static long logUniform(Randomness random, int least, int most) {
-        long scale = 1L << (least + random.nextInt(most - least));
+    /** Returns a random value between 2^minExponent and 2^maxExponent, with each power of two equally likely. */
+    private static long logUniform(Randomness random, int minExponent, int maxExponent) {
+        long scale = 1L << (minExponent + random.nextInt(maxExponent - minExponent));
         return scale + (random.nextLong() & (scale - 1));
     }
 }

@@ -48,7 +48,7 @@ public final class KeyValueCall {
 
     /** {@return a call that sets the value of a key} */
     public static KeyValueCall put(Object key, @Nullable Object value) {
-        return new KeyValueCall(Kind.WRITE, "put", key, List.of(state(value)));
+        return new KeyValueCall(Kind.WRITE, "put", key, List.of(toState(value)));
     }
 
     /** {@return a call that removes the value of a key} Reports show it as {@code put(key, null)}. */
@@ -58,12 +58,13 @@ public final class KeyValueCall {
 
     /** {@return a call that sets the value of a key if the key has the expected value} */
     public static KeyValueCall compareAndSet(Object key, @Nullable Object expected, @Nullable Object value) {
-        return new KeyValueCall(Kind.COMPARE_AND_SET, "compareAndSet", key, List.of(state(expected), state(value)));
+        return new KeyValueCall(Kind.COMPARE_AND_SET, "compareAndSet", key, List.of(toState(expected), toState(value)));
     }
 
     /** {@return a call that sets the register if the register has the expected value} */
     public static KeyValueCall compareAndSet(@Nullable Object expected, @Nullable Object value) {
-        return new KeyValueCall(Kind.COMPARE_AND_SET, "compareAndSet", null, List.of(state(expected), state(value)));
+        return new KeyValueCall(
+                Kind.COMPARE_AND_SET, "compareAndSet", null, List.of(toState(expected), toState(value)));
     }
 
     /** {@return a call that reads the register} */
@@ -73,10 +74,10 @@ public final class KeyValueCall {
 
     /** {@return a call that sets the register} */
     public static KeyValueCall write(@Nullable Object value) {
-        return new KeyValueCall(Kind.WRITE, "write", null, List.of(state(value)));
+        return new KeyValueCall(Kind.WRITE, "write", null, List.of(toState(value)));
     }
 
-    static Optional<Object> state(@Nullable Object value) {
+    static Optional<Object> toState(@Nullable Object value) {
         if (value instanceof Optional) {
             throw new IllegalArgumentException("pass the value itself, or null for no value, instead of " + value);
         }
@@ -98,7 +99,8 @@ public final class KeyValueCall {
         return null;
     }
 
-    Optional<Object> next(Optional<Object> state) {
+    /** Returns the value after this call, given the value before it. */
+    Optional<Object> nextState(Optional<Object> state) {
         return switch (kind) {
             case READ -> state;
             case WRITE -> values.get(0);
@@ -114,6 +116,7 @@ public final class KeyValueCall {
         };
     }
 
+    /** Returns a recorded result in the form that {@link #result} uses. Throws if it has the wrong type. */
     Object normalize(@Nullable Object result) {
         var normalized = kind == Kind.WRITE && result == null ? Done.getInstance() : result;
         var type = result(Optional.empty()).getClass();
@@ -127,6 +130,7 @@ public final class KeyValueCall {
         return normalized;
     }
 
+    /** Returns whether a call with this result has left the value unchanged: a read, or a failed compare-and-set. */
     boolean onlyReads(@Nullable Object result) {
         return kind == Kind.READ || Boolean.FALSE.equals(result);
     }

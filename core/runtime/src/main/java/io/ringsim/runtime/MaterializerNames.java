@@ -14,13 +14,13 @@ final class MaterializerNames {
     /** Empty if Akka Streams is not on the class path. */
     static final Optional<AtomicLong> COUNTER = findCounter();
 
-    private static final long FIRST = 1_000_000_000;
+    private static final long FIRST_TEN_DIGIT_NUMBER = 1_000_000_000;
 
     private MaterializerNames() {}
 
     /** Advances the counter, so that all later names have the same length and sort in the order of their creation. */
     static void equalizeLengths() {
-        COUNTER.ifPresent(counter -> counter.accumulateAndGet(FIRST, Math::max));
+        COUNTER.ifPresent(counter -> counter.accumulateAndGet(FIRST_TEN_DIGIT_NUMBER, Math::max));
     }
 
     private static Optional<AtomicLong> findCounter() {
@@ -28,15 +28,15 @@ final class MaterializerNames {
             var supervisor = Class.forName(AkkaNames.PACKAGE + "stream.impl.StreamSupervisor$")
                     .getField("MODULE$")
                     .get(null);
-            return Optional.of((AtomicLong) field(field(supervisor, "actorName"), "counter"));
+            return Optional.of((AtomicLong) readField(readField(supervisor, "actorName"), "counter"));
         } catch (ClassNotFoundException noStreams) {
             return Optional.empty();
-        } catch (ReflectiveOperationException changed) {
-            throw new LinkageError("this version of Akka Streams is not supported", changed);
+        } catch (ReflectiveOperationException incompatibility) {
+            throw new LinkageError("this version of Akka Streams is not supported", incompatibility);
         }
     }
 
-    private static Object field(Object owner, String name) throws ReflectiveOperationException {
+    private static Object readField(Object owner, String name) throws ReflectiveOperationException {
         var field = owner.getClass().getDeclaredField(name);
         field.setAccessible(true);
         return field.get(owner);

@@ -16,40 +16,46 @@ import org.jspecify.annotations.Nullable;
  * The first point at which an actor received a different message in a failed run than in a passing run.
  *
  * @param index the position of the message in the failed run
- * @param instead the message that the actor received in the passing run; null if it received no more messages
+ * @param expected the message that the actor received in the passing run; null if it received no more messages
  */
 record MessageDivergence(
-        int index, Message message, @Nullable Message instead) {
+        int index, Message message, @Nullable Message expected) {
     /**
      * Finds the first divergence. Message types are compared first, because differences in content may be merely
      * random.
      */
-    static Optional<MessageDivergence> between(List<Message> run, List<Message> other) {
-        return first(run, other, message -> sender(message) + " " + message.kind() + isReceived(message))
-                .or(() -> first(run, other, message -> message.from() + " " + message.content()));
+    static Optional<MessageDivergence> between(List<Message> failedRun, List<Message> passingRun) {
+        return findFirst(failedRun, passingRun, message -> sender(message) + " " + message.kind() + isReceived(message))
+                .or(() -> findFirst(failedRun, passingRun, message -> message.from() + " " + message.content()));
     }
 
-    private static Optional<MessageDivergence> first(
-            List<Message> run, List<Message> other, Function<Message, String> comparisonKey) {
-        Map<String, Queue<Message>> others = new HashMap<>(); // never iterated, so its order does not matter
-        other.stream()
-                .filter(message -> !message.isEvent())
-                .forEach(message -> others.computeIfAbsent(message.to(), any -> new ArrayDeque<>())
-                        .add(message));
-        for (int i = 0; i < run.size(); i++) {
-            var message = run.get(i);
+    private static Optional<MessageDivergence> findFirst(
+            List<Message> failedRun, List<Message> passingRun, Function<Message, String> comparisonKey) {
+        Map<String, Queue<Message>> expectedByRecipient =
+                new HashMap<>(); // never iterated, so its order does not matter
+        for (var message : passingRun) {
+            if (!message.isEvent()) {
+                expectedByRecipient
+                        .computeIfAbsent(message.to(), any -> new ArrayDeque<>())
+                        .add(message);
+            }
+        }
+        for (int i = 0; i < failedRun.size(); i++) {
+            var message = failedRun.get(i);
             if (message.isEvent() || message.mark() == Mark.INTERNAL) {
                 continue;
             }
-            var instead = others.getOrDefault(message.to(), new ArrayDeque<>()).poll();
-            if (instead == null || !comparisonKey.apply(instead).equals(comparisonKey.apply(message))) {
-                return Optional.of(new MessageDivergence(i, message, instead));
+            var expected = expectedByRecipient
+                    .getOrDefault(message.to(), new ArrayDeque<>())
+                    .poll();
+            if (expected == null || !comparisonKey.apply(expected).equals(comparisonKey.apply(message))) {
+                return Optional.of(new MessageDivergence(i, message, expected));
             }
         }
         return Optional.empty();
     }
 
-    /** Returns the sender, unless it is a stream as a whole: which stream completes a shared future does not matter. */
+    /** Returns the sender's name without the number of a stream. Any of several streams may complete a shared future. */
     private static String sender(Message message) {
         return message.from().replaceFirst("flow-\\d+$", "");
     }
@@ -59,12 +65,13 @@ record MessageDivergence(
     }
 
     /** Describes the divergence from the named passing run. */
-    String describe(String passing) {
-        return "Diverges from " + passing + " here: " + message.to() + " " + receipt(message) + "; in the passing run "
-                + (instead == null ? "there is no such message" : "it " + receipt(instead)) + ".";
+    String describe(String passingRunName) {
+        return "Diverges from " + passingRunName + " here: " + message.to() + " " + describeReceipt(message)
+                + "; in the passing run "
+                + (expected == null ? "there is no such message" : "it " + describeReceipt(expected)) + ".";
     }
 
-    private static String receipt(Message message) {
+    private static String describeReceipt(Message message) {
         return (isReceived(message) || message.to().equals(ActorNames.NOBODY) ? "receives " : "misses ")
                 + message.content() + " from " + message.from();
     }

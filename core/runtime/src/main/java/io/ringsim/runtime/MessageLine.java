@@ -12,7 +12,9 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.StringJoiner;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * One line of a failure report: a message and the repeats that {@link RepeatedMessages} has folded into it, or a gap.
@@ -32,73 +34,94 @@ record MessageLine(
         boolean isDivergence,
         boolean isPinned,
         String omitted) {
-    private static final int LAST = 60;
-    private static final int UNABRIDGED = 80; // a folded timeline with no more lines is shown in full
-    private static final int NOTABLE = 8; // the first and the last this many lines of each notable category are shown
-    private static final int AROUND = 6;
+    private static final String NO_GAP = "";
+    private static final int LAST_LINES = 60;
+    private static final int MAX_UNABRIDGED_LINES = 80; // a folded timeline with no more lines is shown in full
+    /** The number of lines that are shown from the start, and again from the end, of each notable category. */
+    private static final int NOTABLE_LINES = 8;
+
+    private static final int CONTEXT_LINES = 6;
     private static final int LABEL_MAX = 40;
     private static final Duration MIN_REPORTED_DELAY = Duration.ofMillis(1);
 
     static MessageLine of(Message message, boolean isDivergence, boolean isPinned) {
-        return new MessageLine(message, 1, message.received(), false, isDivergence, isPinned, "");
+        return new MessageLine(
+                message, /* times= */ 1, message.received(), /* varies= */ false, isDivergence, isPinned, NO_GAP);
     }
 
     MessageLine withRepeat(Message repeat) {
         return new MessageLine(
-                message, times + 1, repeat.received(), varies || !isLike(message, repeat), isDivergence, isPinned, "");
+                message,
+                times + 1,
+                repeat.received(),
+                varies || !isLike(message, repeat),
+                isDivergence,
+                isPinned,
+                NO_GAP);
     }
 
     /** Returns the last, notable and pinned lines, and those around the divergence, with gaps for the others. */
-    static List<MessageLine> abridged(List<MessageLine> lines) {
-        if (lines.size() <= UNABRIDGED) {
+    static List<MessageLine> abridge(List<MessageLine> lines) {
+        if (lines.size() <= MAX_UNABRIDGED_LINES) {
             return lines;
         }
-        var shown = notable(lines);
-        shown.set(lines.size() - LAST, lines.size());
+        var selected = selectNotable(lines);
+        selected.set(lines.size() - LAST_LINES, lines.size());
         for (int i = 0; i < lines.size(); i++) {
             if (lines.get(i).isPinned) {
-                shown.set(i);
+                selected.set(i);
             }
             if (lines.get(i).isDivergence) {
-                shown.set(Math.max(0, i - AROUND), Math.min(lines.size(), i + AROUND + 1));
+                selected.set(Math.max(0, i - CONTEXT_LINES), Math.min(lines.size(), i + CONTEXT_LINES + 1));
             }
         }
-        var chosen = new ArrayList<MessageLine>();
-        for (int i = 0, end; i < lines.size(); i = end) {
-            end = shown.get(i) ? i + 1 : shown.nextSetBit(i);
-            chosen.add(end == i + 1 ? lines.get(i) : gap(lines.subList(i, end)));
+        var abridgedLines = new ArrayList<MessageLine>();
+        int start = 0;
+        while (start < lines.size()) {
+            int end = selected.get(start) ? start + 1 : selected.nextSetBit(start);
+            // A gap takes a line too, so a single unselected line is shown.
+            abridgedLines.add(end == start + 1 ? lines.get(start) : gap(lines.subList(start, end)));
+            start = end;
         }
-        return chosen;
+        return abridgedLines;
     }
 
     /** Selects the notable lines, and the line before each exception, which is usually its cause. */
-    private static BitSet notable(List<MessageLine> lines) {
-        var shown = new BitSet();
+    private static BitSet selectNotable(List<MessageLine> lines) {
+        var selected = new BitSet();
         for (var mark : Mark.values()) {
             var markedIndexes = IntStream.range(0, lines.size())
                     .filter(i -> mark.isNotable() && lines.get(i).message.mark() == mark)
                     .toArray();
             int before = mark.isException() ? 1 : 0;
             for (int i = 0; i < markedIndexes.length; i++) {
-                if (i < NOTABLE || i >= markedIndexes.length - NOTABLE) {
-                    shown.set(Math.max(0, markedIndexes[i] - before), markedIndexes[i] + 1);
+                if (i < NOTABLE_LINES || i >= markedIndexes.length - NOTABLE_LINES) {
+                    selected.set(Math.max(0, markedIndexes[i] - before), markedIndexes[i] + 1);
                 }
             }
         }
-        return shown;
+        return selected;
     }
 
     private static MessageLine gap(List<MessageLine> lines) {
         int total = lines.stream().mapToInt(MessageLine::times).sum();
         var notable = new EnumMap<Mark, Integer>(Mark.class);
-        lines.stream()
-                .filter(line -> line.message.mark().isNotable())
-                .forEach(line -> notable.merge(line.message.mark(), line.times, Integer::sum));
+        for (var line : lines) {
+            if (line.message.mark().isNotable()) {
+                notable.merge(line.message.mark(), line.times, Integer::sum);
+            }
+        }
         var counts = new StringJoiner(", ", " (", ")").setEmptyValue("");
         notable.forEach((mark, count) -> counts.add(mark.name().replace('_', ' ') + ": " + count));
         var first = lines.get(0);
         return new MessageLine(
-                first.message, total, first.until, false, false, false, "... " + total + " omitted" + counts);
+                first.message,
+                total,
+                first.until,
+                /* varies= */ false,
+                /* isDivergence= */ false,
+                /* isPinned= */ false,
+                "... " + total + " omitted" + counts);
     }
 
     boolean isGap() {
@@ -113,19 +136,20 @@ record MessageLine(
 
     /** Returns the virtual time of receipt in seconds. */
     String time() {
-        return seconds(message.received());
+        return formatSeconds(message.received());
     }
 
-    private static String seconds(Duration time) {
+    private static String formatSeconds(Duration time) {
         return String.format(Locale.ROOT, "%.6f", time.toNanos() / 1e9);
     }
 
+    /** Returns the details that follow the message: its category, its delay and its repeats. May be empty. */
     String remark() {
-        var late = message.received().minus(message.sent());
+        var delay = message.received().minus(message.sent());
         boolean isTask = message.mark() == Mark.TASK;
-        boolean isLate = late.compareTo(isTask ? Duration.ZERO : MIN_REPORTED_DELAY) > 0;
+        boolean isLate = delay.compareTo(isTask ? Duration.ZERO : MIN_REPORTED_DELAY) > 0;
         var verb = isTask ? "submitted " : "sent ";
-        var waited = isLate ? verb + InjectionText.length(late) + " earlier" : "";
+        var delayRemark = isLate ? verb + InjectionText.formatDuration(delay) + " earlier" : "";
         var mark = switch (message.mark()) {
             case NONE, END, FAULT, TASK, CALL, NOTE, INTERNAL -> "";
             case SUPERVISED, DROPPED, UNHANDLED -> message.mark().name();
@@ -136,12 +160,10 @@ record MessageLine(
             case FAILURE -> "FAILED";
         };
         var repetition = varies ? " similar" : " times";
-        var several = times > 1 ? times + repetition + " until " + seconds(until) : "";
-        return String.join(
-                ", ",
-                List.of(mark, message.remark(), waited, several).stream()
-                        .filter(text -> !text.isEmpty())
-                        .toList());
+        var repeatRemark = times > 1 ? times + repetition + " until " + formatSeconds(until) : "";
+        return Stream.of(mark, message.remark(), delayRemark, repeatRemark)
+                .filter(text -> !text.isEmpty())
+                .collect(Collectors.joining(", "));
     }
 
     Row toRow() {

@@ -51,7 +51,7 @@ public final class Model<S extends @Nullable Object, C, R extends @Nullable Obje
      */
     public static <S extends @Nullable Object, C, R extends @Nullable Object> Model<S, C, R> of(
             S initial, BiFunction<S, C, S> nextState, BiFunction<S, C, R> result) {
-        return new Model<>(initial, nextState, result, null, false);
+        return new Model<>(initial, nextState, result, /* key= */ null, /* isBuiltIn= */ false);
     }
 
     /**
@@ -60,7 +60,7 @@ public final class Model<S extends @Nullable Object, C, R extends @Nullable Obje
      * @param initial the value before the first write, or null for none
      */
     public static Model<?, KeyValueCall, Object> register(@Nullable Object initial) {
-        return builtIn(KeyValueCall.state(initial), KeyValueCall::registerKey);
+        return builtIn(KeyValueCall.toState(initial), KeyValueCall::registerKey);
     }
 
     /**
@@ -72,7 +72,12 @@ public final class Model<S extends @Nullable Object, C, R extends @Nullable Obje
     }
 
     private static Model<?, KeyValueCall, Object> builtIn(Optional<Object> initial, Function<KeyValueCall, ?> key) {
-        return new Model<>(initial, (state, call) -> call.next(state), (state, call) -> call.result(state), key, true);
+        return new Model<>(
+                initial,
+                (state, call) -> call.nextState(state),
+                (state, call) -> call.result(state),
+                key,
+                /* isBuiltIn= */ true);
     }
 
     /**
@@ -86,7 +91,7 @@ public final class Model<S extends @Nullable Object, C, R extends @Nullable Obje
         if (this.key != null) {
             throw new IllegalStateException("only a model from Model.of can be partitioned, and only once");
         }
-        return new Model<>(initial, nextState, result, Objects.requireNonNull(key, "key"), false);
+        return new Model<>(initial, nextState, result, Objects.requireNonNull(key, "key"), /* isBuiltIn= */ false);
     }
 
     /** Returns the key of the call's partition, or empty if the model has only one partition. */

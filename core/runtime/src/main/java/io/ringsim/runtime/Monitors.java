@@ -12,8 +12,8 @@ import org.jspecify.annotations.Nullable;
 @API(status = API.Status.INTERNAL)
 public final class Monitors {
     private final World world;
-    private final IdentityHashMap<Object, SimulatedThread> held = new IdentityHashMap<>();
-    private final IdentityHashMap<Object, WaitSet> awaited = new IdentityHashMap<>();
+    private final IdentityHashMap<Object, SimulatedThread> holders = new IdentityHashMap<>();
+    private final IdentityHashMap<Object, WaitSet> waitSets = new IdentityHashMap<>();
 
     Monitors(World world) {
         this.world = world;
@@ -22,37 +22,36 @@ public final class Monitors {
     /** Yields to the event loop until no other thread of the simulation holds the monitor. */
     public void enter(Object monitor) {
         var current = world.threads.current();
-        if (!held.isEmpty() && !isFreeFor(current, monitor)) {
+        if (!holders.isEmpty() && !isFreeFor(current, monitor)) {
             world.await(() -> isFreeFor(current, monitor), "synchronized");
         }
-        current.enters(monitor);
+        current.onMonitorEnter(monitor);
     }
 
     private boolean isFreeFor(SimulatedThread thread, Object monitor) {
-        var holder = held.get(monitor);
+        var holder = holders.get(monitor);
         return holder == null || holder == thread;
     }
 
     void hold(Object monitor, SimulatedThread holder) {
-        held.put(monitor, holder);
+        holders.put(monitor, holder);
     }
 
     void release(Object monitor) {
-        held.remove(monitor);
+        holders.remove(monitor);
     }
 
     /** Implements {@code Object.wait}: releases the monitor until it is notified or the timeout elapses. */
     public void await(Object monitor, long nanos) throws InterruptedException {
-        var signal = waitSet(monitor).expect();
+        var signal = waitSet(monitor).addWaiter();
         var current = world.threads.current();
-        var waiting = Thread.currentThread();
+        var waitingThread = Thread.currentThread();
         long deadline = world.deadlineAfter(nanos);
-        EventQueue.@Nullable Event timer = deadline == Long.MAX_VALUE ? null : world.timeout(nanos, () -> {});
+        EventQueue.@Nullable Event timer = deadline == Long.MAX_VALUE ? null : world.scheduleTimeout(nanos, () -> {});
         try {
             current.setWaitMonitor(monitor);
             world.await(
-                    () -> isFreeFor(current, monitor)
-                            && (signal.isGiven() || waiting.isInterrupted() || hasElapsed(timer, deadline)),
+                    () -> isFreeFor(current, monitor) && shouldWake(signal, waitingThread, timer, deadline),
                     "Object.wait");
         } finally {
             current.setWaitMonitor(null);
@@ -66,7 +65,11 @@ public final class Monitors {
         }
     }
 
-    /** Returns whether a wait has timed out. Delays may postpone its timer beyond the deadline. */
+    private boolean shouldWake(WaitSet.Signal signal, Thread thread, EventQueue.@Nullable Event timer, long deadline) {
+        return signal.isSignalled() || thread.isInterrupted() || hasElapsed(timer, deadline);
+    }
+
+    /** Returns whether a wait has timed out. In a run with delays the timer decides, because it may fire late. */
     private boolean hasElapsed(EventQueue.@Nullable Event timer, long deadline) {
         return world.delays == null ? world.clock.nanos() >= deadline : timer != null && !timer.isPending();
     }
@@ -76,6 +79,6 @@ public final class Monitors {
         if (!Thread.holdsLock(monitor)) {
             throw new IllegalMonitorStateException("current thread is not owner");
         }
-        return awaited.computeIfAbsent(monitor, first -> new WaitSet());
+        return waitSets.computeIfAbsent(monitor, any -> new WaitSet());
     }
 }

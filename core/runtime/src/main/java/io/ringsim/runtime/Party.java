@@ -27,13 +27,13 @@ final class Party {
 
     private record Sent(Envelope envelope, Cause cause) {}
 
-    /** Whether the party is an embedded ring that the test has not asked about. It gets no delays. */
+    /** Whether the party belongs to an embedded ring, and gets no delays. See {@link Simulation#includeRingActors}. */
     boolean isHidden;
 
     final String name;
     final ActorId id;
-    long lastWork; // the kind of its last turn
-    private final ArrayDeque<Sent> queued = new ArrayDeque<>(1);
+    long lastWork; // the kind of work of the party's last turn, as DelayedTurns defines it
+    private final ArrayDeque<Sent> queuedMessages = new ArrayDeque<>(1);
     private Kind kind;
     private @Nullable Party tasks;
 
@@ -70,22 +70,22 @@ final class Party {
             kind = Kind.TEST;
         }
         if (isMailboxEmpty) {
-            queued.clear();
+            queuedMessages.clear();
         }
-        queued.add(new Sent(envelope, cause));
+        queuedMessages.add(new Sent(envelope, cause));
     }
 
     /** Returns the cause of the next message, or null if the mailbox was reordered. */
     @Nullable
     @SuppressWarnings("ReferenceEquality") // equal messages have different causes
     Cause causeOf(@Nullable Envelope next) {
-        var first = queued.peek();
+        var first = queuedMessages.peek();
         return first != null && first.envelope == next ? first.cause : null;
     }
 
     /** Forgets the message for which {@link #causeOf} has returned a cause. */
     void onReceived() {
-        queued.remove();
+        queuedMessages.remove();
     }
 
     Kind kind() {

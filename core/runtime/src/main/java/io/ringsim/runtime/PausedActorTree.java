@@ -10,15 +10,16 @@ import scala.jdk.javaapi.CollectionConverters;
  * Pauses an actor and its descendants by moving their mailboxes to a separate, paused process. Messages sent to them
  * are queued.
  */
-final class PausedActorTree implements Runnable {
-    private record PausedMailbox(VirtualMailbox mailbox, VirtualProcess before) {}
+final class PausedActorTree {
+    private record PausedMailbox(VirtualMailbox mailbox, VirtualProcess originalProcess) {}
 
-    private final VirtualProcess paused;
+    private final VirtualProcess pausedProcess;
     private final List<PausedMailbox> mailboxes = new ArrayList<>();
 
     PausedActorTree(ActorRef actor) {
-        paused = new VirtualProcess(VirtualNetwork.LOCALHOST, actor.path().name(), 0);
-        paused.pause();
+        pausedProcess =
+                new VirtualProcess(VirtualNetwork.LOCALHOST, actor.path().name(), /* generation= */ 0);
+        pausedProcess.pause();
         pauseSubtree(actor);
     }
 
@@ -29,16 +30,15 @@ final class PausedActorTree implements Runnable {
         var cell = local.underlying();
         if (cell instanceof VirtualActorCell virtualCell
                 && virtualCell.mailbox().messageQueue() instanceof VirtualMailbox mailbox) {
-            mailboxes.add(new PausedMailbox(mailbox, mailbox.belongsTo(paused)));
+            mailboxes.add(new PausedMailbox(mailbox, mailbox.moveTo(pausedProcess)));
         }
         CollectionConverters.asJava(cell.childrenRefs().children()).forEach(this::pauseSubtree);
     }
 
     /** Resumes the actors. Further calls have no effect. */
-    @Override
-    public void run() {
-        mailboxes.forEach(paused -> paused.mailbox().belongsTo(paused.before()));
+    void resume() {
+        mailboxes.forEach(entry -> entry.mailbox().moveTo(entry.originalProcess()));
         mailboxes.clear();
-        paused.resume();
+        pausedProcess.resume();
     }
 }

@@ -16,30 +16,33 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Collects errors that cannot be thrown to the driver thread where they occur, and throws them after the current step.
+ * It also keeps the unsupervised failures of actors, and decides which of them fails the test.
+ *
+ * <p>An actor's failure is a <em>defect</em> if a random pause cannot excuse it. A timeout, for example, is no defect.
  */
 final class PendingErrors {
-    private record ExternalCall(String what, String thread, WorldViolationException where) {}
+    private record ExternalCall(String description, String thread, WorldViolationException callSite) {}
 
-    private static final int MAX_STORED =
-            1_000; // the limit on stored failures and external calls; the first ones matter most
+    /** The limit on stored failures and external calls. The first ones matter most. */
+    private static final int MAX_STORED = 1_000;
 
-    /** A name, because Akka Cluster is optional. */
+    /** The class is named in a string, because Akka Cluster may be missing from the class path. */
     private static final String SINGLETON_IS_STUCK =
             AkkaNames.PACKAGE + "cluster.singleton.ClusterSingletonManagerIsStuck";
 
     private final World world;
-    private final List<Throwable> violations = new ArrayList<>();
+    private final List<Throwable> deferredErrors = new ArrayList<>();
     private final ConcurrentLinkedQueue<ExternalCall> externalCalls = new ConcurrentLinkedQueue<>();
     private final List<Simulation.Failure> failures = new ArrayList<>();
-    private final List<Class<? extends Throwable>> allowed = new ArrayList<>();
-    private Simulation.@Nullable Failure unexpected;
-    private boolean isDefect; // whether the unexpected failure is one that no pause excuses
-    private String firstHandled = "";
+    private final List<Class<? extends Throwable>> allowedTypes = new ArrayList<>();
+    private Simulation.@Nullable Failure unexpectedFailure;
+    private boolean hasDefect; // whether unexpectedFailure is a defect
+    private String firstHandledType = "";
     private @Nullable ActorRef stoppedBySupervisor;
     private final Object timeoutLock = new Object();
-    private @Nullable WorldViolationException turnTimedOut; // guarded by timeoutLock
-    private @Nullable ActorFailedException failure;
-    private volatile boolean hasErrors;
+    private @Nullable WorldViolationException turnTimeout; // guarded by timeoutLock
+    private @Nullable ActorFailedException guardianFailure;
+    private volatile boolean hasErrors; // lets throwFirst, which runs after every step, return after one read
 
     PendingErrors(World world) {
         this.world = world;
@@ -49,57 +52,64 @@ final class PendingErrors {
      * Records a call from a thread outside the simulation. Returns an exception with that thread's stack trace, which
      * becomes the cause of the violation thrown to the driver thread.
      */
-    WorldViolationException externalCall(String description) {
-        var where = new WorldViolationException(description + " was sent here, on thread \""
+    WorldViolationException recordExternalCall(String description) {
+        var callSite = new WorldViolationException(description + " was sent here, on thread \""
                 + Thread.currentThread().getName() + "\"");
         if (externalCalls.size() < MAX_STORED) {
             externalCalls.add(
-                    new ExternalCall(description, Thread.currentThread().getName(), where));
+                    new ExternalCall(description, Thread.currentThread().getName(), callSite));
         }
         hasErrors = true;
-        return where;
+        return callSite;
     }
 
     /**
      * Records a violation on a simulation thread, and returns it for the caller to throw. It is thrown again to the
      * driver thread, because Akka may swallow it.
      */
-    WorldViolationException violation(String message) {
+    WorldViolationException recordViolation(String message) {
         var violation = new WorldViolationException(message);
-        violations.add(violation);
+        deferredErrors.add(violation);
         hasErrors = true;
         return violation;
     }
 
     /** Records an error to throw to the driver thread after the current step. */
     void throwLater(Throwable error) {
-        violations.add(error);
+        deferredErrors.add(error);
         hasErrors = true;
     }
 
     /** Records an unsupervised actor failure. A guardian's unexpected failure is also thrown to the driver thread. */
-    void failed(ActorRef actor, Throwable thrown, boolean isGuardian) {
-        var cause = cause(thrown);
+    void onActorFailed(ActorRef actor, Throwable thrown, boolean isGuardian) {
+        var cause = unwrap(thrown);
         if (cause instanceof SimulatedThread.Unwind || isRestartRequest(cause)) {
             return;
         }
-        var failed = new Simulation.Failure(world.clock.now(), actor.path().toString(), cause);
+        var failure = new Simulation.Failure(world.clock.now(), actor.path().toString(), cause);
         if (failures.size() < MAX_STORED) {
-            failures.add(failed);
+            failures.add(failure);
         }
-        if (allowed.stream().anyMatch(type -> type.isInstance(cause) || type.isInstance(original(cause)))) {
+        if (isAllowed(cause)) {
             onHandled(cause);
             return;
         }
-        if (unexpected == null || (!isDefect && isDefect(cause))) {
-            isDefect = isDefect(cause);
-            unexpected = failed;
+
+        // The first defect replaces an earlier failure that a pause could excuse.
+        if (unexpectedFailure == null || (!hasDefect && isDefect(cause))) {
+            hasDefect = isDefect(cause);
+            unexpectedFailure = failure;
         }
-        if (isGuardian && failure == null) {
-            failure = new ActorFailedException(
+        if (isGuardian && guardianFailure == null) {
+            guardianFailure = new ActorFailedException(
                     actor.path() + " failed: " + cause + (world.run != null ? remedy(cause) : ""), cause);
             hasErrors = true;
         }
+    }
+
+    private boolean isAllowed(Throwable cause) {
+        return allowedTypes.stream()
+                .anyMatch(type -> type.isInstance(cause) || type.isInstance(unwrapInitializationFailure(cause)));
     }
 
     /** Returns whether an actor of Akka throws this exception on purpose, to be restarted with a clean state. */
@@ -108,7 +118,7 @@ final class PendingErrors {
     }
 
     void allow(Class<? extends Throwable> type) {
-        allowed.add(type);
+        allowedTypes.add(type);
     }
 
     /**
@@ -117,52 +127,60 @@ final class PendingErrors {
      */
     private boolean isDefect(Throwable cause) {
         var root = TestIdentity.rootCause(cause);
-        if (root instanceof AssertionError
-                || Timeouts.isTimeout(root)
-                || (unexpected != null
-                        && (root instanceof DeathPactException
-                                || root.equals(TestIdentity.rootCause(unexpected.cause()))))) {
+        if (root instanceof AssertionError || Timeouts.isTimeout(root)) {
+            return false;
+        }
+        if (isConsequenceOfEarlierFailure(root)) {
             return false;
         }
         return TestIdentity.isProgrammingError(root) || !isHandlingTimeout();
     }
 
-    private boolean isHandlingTimeout() {
-        var actor = world.loop.actor();
-        return (world.delays != null && world.delays.followsTimer())
-                || (actor != null
-                        && CarriedExceptions.in(actor.currentMessage()).stream().anyMatch(Timeouts::isTimeout));
+    private boolean isConsequenceOfEarlierFailure(Throwable root) {
+        if (unexpectedFailure == null) {
+            return false;
+        }
+        return root instanceof DeathPactException || root.equals(TestIdentity.rootCause(unexpectedFailure.cause()));
     }
 
-    /** Returns whether the {@link #unexpected} failure fails a test even if it needs a pause. */
+    private boolean isHandlingTimeout() {
+        if (world.delays != null && world.delays.followsTimer()) {
+            return true;
+        }
+        var actor = world.loop.actor();
+        return actor != null
+                && CarriedExceptions.findIn(actor.currentMessage()).stream().anyMatch(Timeouts::isTimeout);
+    }
+
+    /** Returns whether the {@link #unexpectedFailure} fails the test even if it occurs only with a pause. */
     boolean hasDefect() {
-        return isDefect;
+        return hasDefect;
     }
 
     /** Notes an exception that a supervisor has handled or the test has allowed, unless an injected fault explains it. */
     void onHandled(Throwable cause) {
-        if (firstHandled.isEmpty() && !world.faults.excuses(cause)) {
-            firstHandled = TestIdentity.rootCause(cause).getClass().getName();
+        if (firstHandledType.isEmpty() && !world.faults.excuses(cause)) {
+            firstHandledType = TestIdentity.rootCause(cause).getClass().getName();
         }
     }
 
-    /** Returns the class name of the first such exception, or an empty string. */
-    String firstHandled() {
-        return firstHandled;
+    /** Returns the class name of the first exception that {@link #onHandled} has noted, or an empty string. */
+    String firstHandledType() {
+        return firstHandledType;
     }
 
-    /** Returns the first failure that the test has not allowed. A timeout gives way to a later exception of another kind. */
-    Optional<Simulation.Failure> unexpected() {
-        return Optional.ofNullable(unexpected);
+    /** Returns the first defect that the test has not allowed, or else the first other failure that it has not allowed. */
+    Optional<Simulation.Failure> unexpectedFailure() {
+        return Optional.ofNullable(unexpectedFailure);
     }
 
     /** Returns a line that says how to allow the failure. */
     static String remedy(Throwable cause) {
         return "\nIf the test expects this, first call simulation.allowFailures("
-                + original(cause).getClass().getSimpleName() + ".class).";
+                + unwrapInitializationFailure(cause).getClass().getSimpleName() + ".class).";
     }
 
-    private static Throwable original(Throwable cause) {
+    private static Throwable unwrapInitializationFailure(Throwable cause) {
         return cause instanceof ActorInitializationException && cause.getCause() != null ? cause.getCause() : cause;
     }
 
@@ -182,7 +200,7 @@ final class PendingErrors {
     }
 
     /** Unwraps the exception that an actor threw from Akka's wrapper exception. */
-    static Throwable cause(Throwable thrown) {
+    static Throwable unwrap(Throwable thrown) {
         return thrown instanceof TypedActorFailedException wrapped ? wrapped.cause() : thrown;
     }
 
@@ -191,10 +209,12 @@ final class PendingErrors {
     }
 
     /** Records the watchdog's violation and interrupts the stuck turn, if that turn is still running. */
-    void turnTimedOut(WorldViolationException violation, BooleanSupplier isRunning, Thread thread) {
+    void onTurnTimedOut(WorldViolationException violation, BooleanSupplier isRunning, Thread thread) {
         synchronized (timeoutLock) {
             if (isRunning.getAsBoolean()) {
-                turnTimedOut = turnTimedOut == null ? violation : turnTimedOut;
+                if (turnTimeout == null) {
+                    turnTimeout = violation;
+                }
                 hasErrors = true;
                 thread.interrupt(); // last, because the turn may end immediately
             }
@@ -207,24 +227,25 @@ final class PendingErrors {
             return;
         }
         hasErrors = false;
-        throwIfTimedOut(null);
+        throwIfTimedOut(/* thrown= */ null);
         var call = externalCalls.poll();
         hasErrors |= !externalCalls.isEmpty();
         if (call != null) {
             throw new WorldViolationException(
-                    call.what + " came from thread \"" + call.thread
+                    call.description + " came from thread \"" + call.thread
                             + "\", which is outside the simulation: "
                             + "its timing is nondeterministic" + Simulation.missingAgentHint(),
-                    call.where);
+                    call.callSite);
         }
-        var bug = failure;
-        failure = null;
-        if (!violations.isEmpty()) {
-            hasErrors |= violations.size() > 1;
-            rethrow(violations.remove(0)); // the actor failure that it caused is not reported separately
+
+        var actorFailure = guardianFailure;
+        guardianFailure = null;
+        if (!deferredErrors.isEmpty()) {
+            hasErrors |= deferredErrors.size() > 1;
+            rethrow(deferredErrors.remove(0)); // the actor failure that it caused is not reported separately
         }
-        if (bug != null) {
-            throw bug;
+        if (actorFailure != null) {
+            throw actorFailure;
         }
     }
 
@@ -240,8 +261,8 @@ final class PendingErrors {
     void throwIfTimedOut(@Nullable Throwable thrown) {
         WorldViolationException violation;
         synchronized (timeoutLock) {
-            violation = turnTimedOut;
-            turnTimedOut = null;
+            violation = turnTimeout;
+            turnTimeout = null;
             if (violation == null) {
                 return;
             }
@@ -250,8 +271,8 @@ final class PendingErrors {
         if (thrown != null) {
             violation.addSuppressed(thrown);
         }
-        failure = null; // the actor failure that the interrupt caused is not reported separately
-        hasErrors = !violations.isEmpty() || !externalCalls.isEmpty();
+        guardianFailure = null; // the actor failure that the interrupt caused is not reported separately
+        hasErrors = !deferredErrors.isEmpty() || !externalCalls.isEmpty();
         throw violation;
     }
 }

@@ -32,27 +32,42 @@ final class PersistenceConfig {
         return ConfigFactory.parseMap(settings);
     }
 
-    /** Adds the plugins to a complete configuration, and selects them in the overrides if no others are selected. */
-    static Config withPlugins(Config whole, Map<String, Object> overrides) {
-        if (!whole.hasPath(IN_MEMORY + ".class")) {
-            return whole;
+    /** Returns a complete configuration with the settings of the simulated plugins, if Akka Persistence is present. */
+    static Config withPlugins(Config config) {
+        return hasPersistence(config) ? config.withFallback(PLUGINS) : config;
+    }
+
+    private static boolean hasPersistence(Config config) {
+        return config.hasPath(IN_MEMORY + ".class");
+    }
+
+    /**
+     * Adds overrides that select a journal and a snapshot store, unless the complete configuration selects its own. The
+     * default journal is Akka's in-memory plugin, whose class {@link #maybeReplacePlugin} replaces.
+     */
+    static void selectDefaultPlugins(Config config, Map<String, Object> overrides) {
+        if (!hasPersistence(config)) {
+            return;
         }
-        var journal = whole.getString(JOURNAL_PLUGIN);
+        var journal = config.getString(JOURNAL_PLUGIN);
         if (journal.isEmpty()) {
             overrides.put(JOURNAL_PLUGIN, IN_MEMORY);
         }
-        boolean isLenient = journal.isEmpty() || journal.equals(IN_MEMORY);
-        if (whole.getString(SNAPSHOT_PLUGIN).isEmpty() && (isLenient || journal.equals(SimulatedJournal.JOURNAL))) {
+        boolean usesInMemoryJournal = journal.isEmpty() || journal.equals(IN_MEMORY);
+        boolean usesSimulatedJournal = usesInMemoryJournal || journal.equals(SimulatedJournal.JOURNAL);
+        if (config.getString(SNAPSHOT_PLUGIN).isEmpty() && usesSimulatedJournal) {
             overrides.put(SNAPSHOT_PLUGIN, SimulatedJournal.SNAPSHOT_STORE);
-            if (isLenient) {
+            if (usesInMemoryJournal) { // that journal needs no serializers, so the snapshot store must not need any
                 overrides.put(SimulatedJournal.SNAPSHOT_STORE + ".test-serialization", false);
             }
         }
-        return whole.withFallback(PLUGINS);
     }
 
-    /** Replaces a plugin whose data would not survive a crash, or would leak into the next seed through real files. */
-    static void replace(String plugin, Object className, Map<String, Object> overrides) {
+    /**
+     * Adds overrides that replace the plugin with a simulated one, if its class is one whose data would not survive a
+     * crash, or would leak into the next seed through real files.
+     */
+    static void maybeReplacePlugin(String plugin, Object className, Map<String, Object> overrides) {
         if (IN_MEMORY_CLASS.equals(className)) {
             define(plugin, JOURNAL_CLASS, overrides);
         } else if (LOCAL_CLASS.equals(className)) {

@@ -46,10 +46,8 @@ public final class Probes {
         var probes = current();
         if (probes != null && !probes.isMuted) {
             var actor = probes.loop.actor();
-            probes.observer.accept(
-                    probe,
-                    Optional.ofNullable(
-                            actor == null ? probes.taskOwner : actor.self().path()));
+            var path = actor == null ? probes.taskOwner : actor.self().path();
+            probes.observer.accept(probe, Optional.ofNullable(path));
         }
     }
 

@@ -23,16 +23,24 @@ final class ProcessSupervisor {
     private static final Duration JOIN_INTERVAL = Duration.ofSeconds(3);
     private static final int JOIN_ATTEMPTS = 20;
 
-    /** Outlasts Artery's stop-quarantined-after-idle (3 s), which discards the messages for a removed node. */
+    /**
+     * The number of checks, a second apart, that a restart waits after the node's removal. The wait outlasts Artery's
+     * {@code stop-quarantined-after-idle} of 3 s, after which the messages queued for the removed node are discarded.
+     */
     private static final int QUARANTINE_CHECKS = 5;
 
-    /** A first seed node that restarts during a partition would form a second cluster, and fail any application. */
+    /**
+     * Keeps a restarted node from joining by itself; {@link #join} does that. A first seed node that restarts during a
+     * partition would otherwise form a second cluster, which would fail any application.
+     */
     private static final Config NO_SEED_NODES = ConfigFactory.parseString("akka.cluster.seed-nodes = []");
 
     private final World world;
     private final Set<VirtualProcess> awaitingRestart = new LinkedHashSet<>();
     private final Set<VirtualProcess> joining = new LinkedHashSet<>();
-    private final Map<VirtualProcess, Long> restartDeadlines = new LinkedHashMap<>();
+    /** For each process, the time until which its termination is attributed to its last storage fault. */
+    private final Map<VirtualProcess, Long> storageFaultDeadlines = new LinkedHashMap<>();
+
     private boolean isClosed;
 
     ProcessSupervisor(World world) {
@@ -47,9 +55,13 @@ final class ProcessSupervisor {
                 .onComplete(terminated -> onTerminated(process, shutdown), ExecutionContext.parasitic$.MODULE$);
     }
 
+    /** Schedules a restart if random faults explain the termination. Returns a value only because Scala's API needs one. */
     private boolean onTerminated(VirtualProcess process, CoordinatedShutdown shutdown) {
         boolean isDowned = shutdown.getShutdownReason().equals(Optional.of(CoordinatedShutdown.clusterDowningReason()));
-        if (isClosed || !world.faults.hasInjected() || !(isDowned || hasRecentStorageFault(process))) {
+        if (isClosed || !world.faults.hasInjected()) {
+            return false;
+        }
+        if (!isDowned && !hasRecentStorageFault(process)) {
             return false;
         }
         restartSoon(process, isDowned ? "downed by the cluster" : "terminated after a storage failure");
@@ -65,19 +77,23 @@ final class ProcessSupervisor {
 
     /** Notes that the process may soon terminate, because its guardian stops when the journal or a disk fails. */
     void onStorageFault(VirtualProcess process) {
-        restartDeadlines.put(process, world.deadlineAfter(REACTION_TIME.toNanos()));
+        storageFaultDeadlines.put(process, world.deadlineAfter(REACTION_TIME.toNanos()));
     }
 
     boolean hasRecentStorageFault(VirtualProcess process) {
-        return world.clock.nanos() < restartDeadlines.getOrDefault(process, 0L);
+        return world.clock.nanos() < storageFaultDeadlines.getOrDefault(process, 0L);
     }
 
     /** Returns whether the process is a running cluster node that is missing from the view of a member. */
     boolean isUnknownToAMember(VirtualProcess process) {
         return world.processes.running().stream()
                 .filter(system -> isClusterNode(system) && world.processes.process(system) == process)
-                .anyMatch(system -> clusterOf(system).stream()
-                        .anyMatch(node -> ClusterNodes.isMember(node) && !ClusterNodes.lists(node, system.address())));
+                .anyMatch(this::isMissingFromAView);
+    }
+
+    private boolean isMissingFromAView(ActorSystem<?> system) {
+        return clusterOf(system).stream()
+                .anyMatch(node -> ClusterNodes.isMember(node) && !ClusterNodes.hasMember(node, system.address()));
     }
 
     void expectRestart(VirtualProcess process) {
@@ -86,30 +102,36 @@ final class ProcessSupervisor {
 
     /** Leaves a process down that the test itself has stopped. */
     void cancelRestart(VirtualProcess process) {
-        restartDeadlines.remove(process);
+        storageFaultDeadlines.remove(process);
         joining.remove(process);
         awaitingRestart.remove(process);
     }
 
     /** Restarts a process, unless the test has stopped or restarted it in the meantime. */
     void restart(VirtualProcess process) {
-        restart(process, 0);
+        restart(process, /* checksSinceRemoval= */ 0);
     }
 
+    /** Restarts a process. For a cluster node, first repeats itself until the node has been removed for long enough. */
     private void restart(VirtualProcess process, int checksSinceRemoval) {
-        if (!isClosed && awaitingRestart.contains(process) && process.current() == process) {
-            var stopped = world.processes.system(process);
-            if (isClusterNode(stopped) && checksSinceRemoval < QUARANTINE_CHECKS) {
-                int checks = removeFromCluster(stopped) ? checksSinceRemoval + 1 : 0;
-                world.events.schedule(REMOVAL_INTERVAL.toNanos(), 0, () -> restart(process, checks), null, null, true);
-                return;
-            }
-            var system = world.processes.restart(stopped, NO_SEED_NODES);
-            if (isClusterNode(system)) {
-                var restarted = process.current();
-                joining.add(restarted);
-                world.events.schedule(0, 0, () -> join(system, restarted, 0), null, restarted, false);
-            }
+        boolean isStillDown = awaitingRestart.contains(process) && process.current() == process;
+        if (isClosed || !isStillDown) {
+            awaitingRestart.remove(process);
+            return;
+        }
+
+        var stoppedSystem = world.processes.system(process);
+        if (isClusterNode(stoppedSystem) && checksSinceRemoval < QUARANTINE_CHECKS) {
+            int checks = downAndCheckRemoved(stoppedSystem) ? checksSinceRemoval + 1 : 0;
+            world.events.scheduleInBackground(REMOVAL_INTERVAL.toNanos(), () -> restart(process, checks));
+            return;
+        }
+
+        var system = world.processes.restart(stoppedSystem, NO_SEED_NODES);
+        if (isClusterNode(system)) {
+            var restarted = process.current();
+            joining.add(restarted);
+            world.events.scheduleFor(restarted, /* delayNanos= */ 0, () -> join(system, restarted, /* attempt= */ 0));
         }
         awaitingRestart.remove(process);
     }
@@ -117,40 +139,48 @@ final class ProcessSupervisor {
     /**
      * Downs a stopped node, and returns whether all members have removed it. Its address must not be reused earlier:
      * the removal resets the sequence numbers of system messages (Association#quarantine), even if the new incarnation
-     * has received some. It then drops the next ones as duplicates, and a lost Watch can leave shards unavailable.
+     * has received some. The new node then drops the next ones as duplicates, and a lost Watch can leave shards unavailable.
      */
-    private boolean removeFromCluster(ActorSystem<?> stopped) {
-        var remaining = clusterOf(stopped).stream()
-                .filter(node -> ClusterNodes.isMember(node) && ClusterNodes.lists(node, stopped.address()))
+    private boolean downAndCheckRemoved(ActorSystem<?> stoppedSystem) {
+        var membersThatListNode = clusterOf(stoppedSystem).stream()
+                .filter(node -> ClusterNodes.isMember(node) && ClusterNodes.hasMember(node, stoppedSystem.address()))
                 .toList();
-        remaining.forEach(node -> ClusterNodes.down(node, stopped.address()));
-        return remaining.isEmpty();
+        membersThatListNode.forEach(node -> ClusterNodes.down(node, stoppedSystem.address()));
+        return membersThatListNode.isEmpty();
     }
 
     /**
-     * Repeats until the node is up. If its contact dies before it has gossiped the join, the other members ignore the
-     * node for ever (ClusterCoreDaemon#receiveGossip). Such a node is restarted, as by a failed startup probe.
+     * Makes a restarted node join its cluster, and retries until the node is up. If the contact node dies before it has
+     * gossiped the join, the other members ignore the joining node for ever (ClusterCoreDaemon#receiveGossip). Such a node
+     * is killed and restarted, as an orchestrator would do after a failed startup probe.
      */
     private void join(ActorSystem<?> system, VirtualProcess process, int attempt) {
-        if (isStopping(system) || (ClusterNodes.isMember(system) && !ClusterNodes.isJoining(system))) {
+        if (isStopping(system) || hasJoined(system)) {
             joining.remove(process);
             return;
         }
         if (!ClusterNodes.isMember(system)) {
-            ClusterNodes.join(system, contact(system, attempt));
+            ClusterNodes.join(system, chooseContactNode(system, attempt));
         } else if (attempt >= JOIN_ATTEMPTS && isUnknownToAMember(process)) {
-            world.loop.afterTurn(() -> {
+            world.loop.runAfterTurn(() -> {
                 world.processes.kill(system);
                 restartSoon(process, "stuck while joining the cluster");
             });
             return;
         }
-        world.events.schedule(
-                JOIN_INTERVAL.toNanos(), 0, () -> join(system, process, attempt + 1), null, process, true);
+        world.events.scheduleInBackgroundFor(
+                process, JOIN_INTERVAL.toNanos(), () -> join(system, process, attempt + 1));
     }
 
-    /** As with Cluster Bootstrap, a new cluster forms only if there is no member, and all agree on its first node. */
-    private ActorSystem<?> contact(ActorSystem<?> system, int attempt) {
+    private static boolean hasJoined(ActorSystem<?> system) {
+        return ClusterNodes.isMember(system) && !ClusterNodes.isJoining(system);
+    }
+
+    /**
+     * Returns the node to join, which is a different member at each attempt. If the cluster has no member, all joining
+     * nodes choose the same one among themselves to form a new cluster, as with Cluster Bootstrap.
+     */
+    private ActorSystem<?> chooseContactNode(ActorSystem<?> system, int attempt) {
         var nodes = clusterOf(system);
         var members = nodes.stream().filter(ClusterNodes::isMember).toList();
         if (!members.isEmpty()) {
@@ -170,7 +200,7 @@ final class ProcessSupervisor {
             if (isStopping(system)) {
                 problems.add(system.address() + " is shutting down");
             } else if (isClusterNode(system)) {
-                ClusterNodes.problem(system, clusterOf(system)).ifPresent(problems::add);
+                ClusterNodes.findConvergenceProblem(system, clusterOf(system)).ifPresent(problems::add);
             }
         }
         return problems;

@@ -25,6 +25,8 @@ public final class Processes {
     /**
      * A started actor system, with the arguments needed to restart it. Typed systems with the same name are equal, so
      * they are compared by identity.
+     *
+     * @param guardian null if application code created the system, which then cannot be restarted
      */
     private record Started<T>(
             ActorSystem<T> system,
@@ -37,12 +39,22 @@ public final class Processes {
         }
     }
 
+    /** The ways in which a process dies. */
+    private enum Death {
+        /** Only the process dies. Its peers see their connections reset. */
+        KILL,
+        /** Like {@link #KILL}, but its disks also lose unsynced data. Local systems share an address, but not disks. */
+        CRASH_ON_SHARED_HOST,
+        /** The disks lose unsynced data, and the host no longer responds. */
+        POWER_LOSS
+    }
+
     private final World world;
     private final List<Started<?>> systems = new ArrayList<>();
     private final Map<String, Integer> generations = new LinkedHashMap<>();
     private final List<VirtualProcess> processes = new ArrayList<>();
     private final Map<String, VirtualDevice> devices = new LinkedHashMap<>();
-    private int hosts;
+    private int assignedHosts;
 
     Processes(World world) {
         this.world = world;
@@ -58,7 +70,7 @@ public final class Processes {
         var setup = overrides.isEmpty()
                 ? placement.setup
                 : placement.setup.withConfig(overrides.withFallback(placement.config));
-        var system = world.starting(placement.process, () -> ActorSystem.create(guardian, name, setup));
+        var system = world.startSystem(placement.process, () -> ActorSystem.create(guardian, name, setup));
         systems.add(new Started<>(system, placement.process, name, guardian, placement.config));
         world.faults.onStarted(system);
         return system;
@@ -70,9 +82,10 @@ public final class Processes {
         private final Config config;
         private final BootstrapSetup setup;
 
+        /** Registers the process under the next number, which the configuration passes on to the system's scheduler. */
         private Placement(VirtualProcess process, Config config, BootstrapSetup setup) {
             this.process = process;
-            this.config = WorldConfig.in(world, processes.size(), config);
+            this.config = WorldConfig.bindToWorld(world, processes.size(), config);
             this.setup = setup.withConfig(this.config);
             processes.add(process);
         }
@@ -87,31 +100,38 @@ public final class Processes {
 
         /** Starts an actor system that application code created inside the simulation. */
         public ActorSystemImpl start(ActorSystemImpl system, Supplier<ActorSystemImpl> start) {
-            world.starting(process, start);
-            systems.add(new Started<>(Adapter.toTyped(system), process, system.name(), null, config));
+            world.startSystem(process, start);
+            systems.add(new Started<>(Adapter.toTyped(system), process, system.name(), /* guardian= */ null, config));
             world.faults.onStarted(Adapter.toTyped(system));
             return system;
         }
     }
 
+    /** Creates the process for a system that is about to start, and assigns a host and a port if it uses remoting. */
     Placement placementFor(String name, Config config) {
         var provider = WorldConfig.provider(config);
         if (provider.isEmpty()) {
             var host = WorldConfig.host(config);
             return new Placement(
-                    new VirtualProcess(host.isEmpty() ? VirtualNetwork.LOCALHOST : host, name, 0),
+                    new VirtualProcess(host.isEmpty() ? VirtualNetwork.LOCALHOST : host, name, /* generation= */ 0),
                     WorldConfig.local(config),
                     BootstrapSetup.create());
         }
         Simulation.requireAgent("a simulated cluster or remoting");
-        var named = WorldConfig.host(config);
-        var host = named.isEmpty() ? "10.0.0." + ++hosts : named;
+        var configuredHost = WorldConfig.host(config);
+        var host = configuredHost.isEmpty() ? assignHost() : configuredHost;
         int port = WorldConfig.port(config) == 0 ? world.network.ephemeralPort(host) : WorldConfig.port(config);
         var address = name + "@" + host + ":" + port;
+        int generation = generations.merge(address, 1, Integer::sum) - 1;
         return new Placement(
-                new VirtualProcess(host, address, generations.merge(address, 1, Integer::sum) - 1),
+                new VirtualProcess(host, address, generation),
                 WorldConfig.remote(config, host, port),
                 BootstrapSetup.create().withActorRefProvider(provider.get()));
+    }
+
+    private String assignHost() {
+        assignedHosts++;
+        return "10.0.0." + assignedHosts;
     }
 
     List<VirtualSocketChannel> socketsOn(String host) {
@@ -122,7 +142,7 @@ public final class Processes {
     }
 
     /** Returns the process with the given number, which is stored in the configuration of its actor system. */
-    VirtualProcess withNumber(int number) {
+    VirtualProcess processByNumber(int number) {
         return processes.get(number);
     }
 
@@ -140,7 +160,7 @@ public final class Processes {
         clearThreadLocals(started);
         world.recordFault(started.process.name(), "RESTARTS");
         var restarted = start(started.name, started.guardian, started.config, overrides);
-        started.process.restartedAs(process(restarted));
+        started.process.setSuccessor(process(restarted));
         systems.remove(started);
         return restarted;
     }
@@ -179,50 +199,54 @@ public final class Processes {
         return find(system).process.host();
     }
 
-    boolean crash(ActorSystem<?> system) {
+    void crash(ActorSystem<?> system) {
         var process = find(system).process;
-        boolean isShared = systems.stream()
-                .anyMatch(other -> other.isRunning()
-                        && other.process != process
-                        && other.process.host().equals(process.host()));
-        return end(process, !isShared, true);
+        end(process, sharesHost(process) ? Death.CRASH_ON_SHARED_HOST : Death.POWER_LOSS);
     }
 
-    boolean kill(ActorSystem<?> system) {
-        return end(find(system).process, false, false);
+    private boolean sharesHost(VirtualProcess process) {
+        return systems.stream()
+                .filter(other -> other.isRunning() && other.process != process)
+                .anyMatch(other -> other.process.host().equals(process.host()));
     }
 
-    /** Local systems share a host's address, but each stands for a machine with its own disks. */
-    private boolean end(VirtualProcess process, boolean isPowerLoss, boolean losesUnsynced) {
+    void kill(ActorSystem<?> system) {
+        end(find(system).process, Death.KILL);
+    }
+
+    /** Stops a process at once, and applies the effects of its death to its disks, timers, devices and connections. */
+    private void end(VirtualProcess process, Death death) {
+        boolean isPowerLoss = death == Death.POWER_LOSS;
+        boolean losesUnsynced = death != Death.KILL;
         var disks = world.disks.of(process);
-        world.recordFault(process.name(), isPowerLoss || (losesUnsynced && !disks.isEmpty()) ? "CRASHES" : "KILLED");
-        disks.forEach(disk -> disk.ownerDied(process, losesUnsynced));
+        boolean mayLoseFiles = losesUnsynced && !disks.isEmpty();
+        world.recordFault(process.name(), isPowerLoss || mayLoseFiles ? "CRASHES" : "KILLED");
+        disks.forEach(disk -> disk.onOwnerDied(process, losesUnsynced));
         if (losesUnsynced) {
             process.warnOfRealWrite();
         }
+
         process.crash();
         world.supervisor.cancelRestart(process);
-        world.events.cancelAllOf(process, never -> {});
+        world.events.cancelAllOf(process, any -> {});
         world.network.closePortsOf(process);
-        process.devices().forEach(device -> device.processDied(isPowerLoss));
+        process.devices().forEach(device -> device.onProcessDied(isPowerLoss));
         process.devices().clear();
         try {
             for (var socket : List.copyOf(process.sockets())) {
-                socket.abort(!isPowerLoss);
+                socket.abort(!isPowerLoss); // a host without power cannot reset its connections
             }
-        } catch (IOException failed) {
-            throw new UncheckedIOException(failed);
+        } catch (IOException failure) {
+            throw new UncheckedIOException(failure);
         }
         if (isPowerLoss) {
-            world.network.down(process.host());
+            world.network.powerOff(process.host());
         }
-        return true;
     }
 
-    boolean pause(ActorSystem<?> system) {
+    void pause(ActorSystem<?> system) {
         world.recordFault(process(system).name(), "PAUSED");
         find(system).process.pause();
-        return true;
     }
 
     void resume(ActorSystem<?> system) {

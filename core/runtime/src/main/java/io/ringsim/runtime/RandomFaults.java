@@ -65,21 +65,18 @@ public final class RandomFaults {
      * @throws LimitReachedException if a cluster has not converged after ten minutes of virtual time
      */
     public void heal() {
-        world.inside(() -> {
-            world.faults.endAll();
-            return null;
-        });
+        world.runFromTest(world.faults::endAll);
         long deadline = world.deadlineAfter(HEAL_TIMEOUT.toNanos());
         while (true) {
             world.runTo(world.deadlineAfter(HEAL_CHECK_INTERVAL.toNanos()));
-            var waiting = world.supervisor.problems();
-            if (waiting.isEmpty()) {
+            var problems = world.supervisor.problems();
+            if (problems.isEmpty()) {
                 return;
             }
             if (world.clock.nanos() >= deadline) {
                 throw new LimitReachedException(
                         "the cluster did not converge within " + DurationText.of(HEAL_TIMEOUT) + ": "
-                                + String.join("; ", waiting)
+                                + String.join("; ", problems)
                                 + ". Check its seed nodes and its downing provider, and end the faults that the test injected");
             }
         }

@@ -16,7 +16,11 @@ import java.util.random.RandomGenerator;
  * }</pre>
  */
 public final class Randomness implements RandomGenerator {
-    private static final long GOLDEN = 0x9E3779B97F4A7C15L;
+    private static final long GOLDEN_GAMMA = 0x9E3779B97F4A7C15L;
+
+    // The parameters of the 64-bit FNV-1a hash, which turns the name of a stream into a number.
+    private static final long FNV_OFFSET_BASIS = 0xCBF29CE484222325L;
+    private static final long FNV_PRIME = 0x100000001B3L;
 
     private final long origin;
     private long state;
@@ -52,8 +56,10 @@ public final class Randomness implements RandomGenerator {
         }
         var process = scheduler.process();
         var processRandomness = scheduler.world().randomness.fork(process.name());
-        return (process.generation() == 0 ? processRandomness : processRandomness.fork("life " + process.generation()))
-                .fork(name);
+        if (process.generation() == 0) {
+            return processRandomness.fork(name);
+        }
+        return processRandomness.fork("life " + process.generation()).fork(name);
     }
 
     /**
@@ -63,16 +69,16 @@ public final class Randomness implements RandomGenerator {
      * @return a new generator
      */
     public Randomness fork(String name) {
-        long hash = 0xCBF29CE484222325L;
+        long hash = FNV_OFFSET_BASIS;
         for (byte b : name.getBytes(StandardCharsets.UTF_8)) {
-            hash = (hash ^ (b & 0xFF)) * 0x100000001B3L;
+            hash = (hash ^ (b & 0xFF)) * FNV_PRIME;
         }
         return new Randomness(mix(origin ^ mix(hash)));
     }
 
     @Override
     public long nextLong() {
-        state += GOLDEN;
+        state += GOLDEN_GAMMA;
         return mix(state);
     }
 
@@ -132,6 +138,7 @@ public final class Randomness implements RandomGenerator {
         list.set(j, previous);
     }
 
+    /** Scrambles the bits of a value with the finalizer of SplitMix64. */
     static long mix(long value) {
         long z = (value ^ (value >>> 30)) * 0xBF58476D1CE4E5B9L;
         z = (z ^ (z >>> 27)) * 0x94D049BB133111EBL;

@@ -47,7 +47,8 @@ sealed interface ReadyTurns permits ReadyTurns.RandomOrder, ReadyTurns.FifoOrder
             }
             int index = size == 1 ? 0 : randomIndex(size);
             Turn turn = turns[index];
-            turns[index] = turns[--size];
+            size--;
+            turns[index] = turns[size];
             turns[size] = null;
             return turn;
         }

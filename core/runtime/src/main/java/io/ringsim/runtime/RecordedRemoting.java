@@ -33,38 +33,41 @@ public final class RecordedRemoting {
 
     private static final int MAX_SERIAL = 0xFF_FFFF;
 
-    private final MessageObserver recording;
+    private final MessageObserver observer;
     private final Recorder recorder;
-    private final IdentityHashMap<Object, List<InFlight>> queued = new IdentityHashMap<>(); // by message, until encoded
-    private final Map<Integer, InFlight> encoded = new LinkedHashMap<>(); // by serial number
+    private final IdentityHashMap<Object, List<InFlight>> queuedByMessage = new IdentityHashMap<>(); // until encoded
+    private final Map<Integer, InFlight> encodedBySerial = new LinkedHashMap<>();
     private final RecentMap<InboundEnvelope, Integer> decodedSerials = new RecentMap<>();
     private int lastSerial;
 
-    RecordedRemoting(MessageObserver recording, Recorder recorder) {
-        this.recording = recording;
+    RecordedRemoting(MessageObserver observer, Recorder recorder) {
+        this.observer = observer;
         this.recorder = recorder;
     }
 
-    public void outbound(ActorRef recipient, Object message) {
-        var sent = recording.originOf(message);
+    /** Records a message to another host as lost. The entry is withdrawn when the message arrives. */
+    public void onOutbound(ActorRef recipient, Object message) {
+        var sent = observer.originOf(message);
         var to = ActorNames.of(recipient, "");
-        if (recording.isShown(sent.from(), to, message) && recipient instanceof RemoteActorRef) {
-            var shown = message instanceof ActorSelectionMessage selected
+        if (observer.isShown(sent.from(), to, message) && recipient instanceof RemoteActorRef) {
+            var displayedRecipient = message instanceof ActorSelectionMessage selected
                     ? to + selected.elements().mkString("/")
                     : to.replaceFirst("/temp/.*", "/" + ActorNames.ASK);
-            var entry = new Message(sent.at(), recorder.now(), sent.from(), shown, recorder.text(message), Mark.LOST);
-            queued.computeIfAbsent(message, first -> new ArrayList<>())
+            var entry = new Message(
+                    sent.at(), recorder.now(), sent.from(), displayedRecipient, recorder.format(message), Mark.LOST);
+            queuedByMessage
+                    .computeIfAbsent(message, any -> new ArrayList<>())
                     .add(new InFlight(recipient, sent, recorder.add(entry)));
         }
     }
 
     /** Writes the serial number into a frame whose header is complete. */
-    public void encoded(Object frame, Object outbound) {
+    public void onEncoded(Object frame, Object outbound) {
         var envelope = (OutboundEnvelope) outbound;
         var inFlight = dequeue(envelope.recipient(), envelope.message());
         if (inFlight != null) {
             lastSerial = lastSerial % MAX_SERIAL + 1; // frames without a serial number have 0
-            encoded.put(lastSerial, inFlight);
+            encodedBySerial.put(lastSerial, inFlight);
             for (int i = 0; i < SERIAL_OFFSETS.length; i++) {
                 ((EnvelopeBuffer) frame).byteBuffer().put(SERIAL_OFFSETS[i], (byte) (lastSerial >> (i * Byte.SIZE)));
             }
@@ -72,7 +75,7 @@ public final class RecordedRemoting {
     }
 
     /** Reads the serial number before Artery releases the frame. */
-    public void decoded(Object inbound) {
+    public void onDecoded(Object inbound) {
         var envelope = (InboundEnvelope) inbound;
         var frame = envelope.envelopeBuffer();
         if (frame != null) {
@@ -84,21 +87,22 @@ public final class RecordedRemoting {
         }
     }
 
-    public void inbound(Object inbound) {
+    /** Attributes a message that has arrived to its sender, or else to the sending host. */
+    public void onInbound(Object inbound) {
         var envelope = (InboundEnvelope) inbound;
-        var inFlight = encoded.remove(decodedSerials.get(envelope));
+        var inFlight = encodedBySerial.remove(decodedSerials.get(envelope));
         if (inFlight != null) {
-            recording.actAs(withdraw(inFlight));
+            observer.actAs(withdraw(inFlight));
         } else if (envelope.association() != null) {
             var from = envelope.association().remoteAddress().hostPort();
             var sender = envelope.sender() == null ? from + "/system" : ActorNames.of(envelope.sender(), from);
-            recording.actAs(new Sent(recorder.now(), sender, Mark.NONE));
+            observer.actAs(new Sent(recorder.now(), sender, Mark.NONE));
         }
     }
 
     /** Removes a message that the sending process has dropped, and returns its origin if it was in flight. */
     @Nullable
-    Sent dropped(ActorRef recipient, Object message) {
+    Sent withdrawDropped(ActorRef recipient, Object message) {
         var inFlight = dequeue(recipient, message);
         return inFlight == null ? null : withdraw(inFlight);
     }
@@ -108,14 +112,17 @@ public final class RecordedRemoting {
         return inFlight.sent;
     }
 
-    /** Each system has its own instances of remote references, so their identity also identifies the sending process. */
+    /**
+     * Removes and returns the oldest queued send of the message to the recipient, or null. Recipients are compared by
+     * identity: each system has its own instances of remote references, so that also identifies the sending process.
+     */
     @SuppressWarnings("ReferenceEquality")
     private @Nullable InFlight dequeue(@Nullable ActorRef recipient, Object message) {
-        var sends = queued.getOrDefault(message, List.of());
+        var sends = queuedByMessage.getOrDefault(message, List.of());
         for (int i = 0; i < sends.size(); i++) {
             if (sends.get(i).recipient == recipient) {
                 if (sends.size() == 1) {
-                    queued.remove(message);
+                    queuedByMessage.remove(message);
                 }
                 return sends.remove(i);
             }

@@ -17,62 +17,64 @@ public final class RecordedStreams {
     private static final String BOUNDARY = "async";
     private static final int MAX_NAMES = 3;
 
-    private final MessageObserver recording;
+    private final MessageObserver observer;
     private final Recorder recorder;
     private final RecentMap<GraphStageLogic, String> names = new RecentMap<>();
     private final Map<String, Integer> countsByName = new LinkedHashMap<>();
-    private @Nullable Message last;
+    private @Nullable Message lastSignal;
 
-    RecordedStreams(MessageObserver recording, Recorder recorder) {
-        this.recording = recording;
+    RecordedStreams(MessageObserver observer, Recorder recorder) {
+        this.observer = observer;
         this.recorder = recorder;
     }
 
-    public void push(Object link) {
+    public void onPush(Object link) {
         var connection = (Connection) link;
-        if (isOpen(connection)) { // otherwise close has recorded the element
-            signal(
+        if (isOpen(connection)) { // otherwise onClose has already recorded the element
+            recordSignal(
                     connection.outOwner(),
                     connection.inOwner(),
-                    "push(" + recorder.text(connection.slot()) + ")",
+                    "push(" + recorder.format(connection.slot()) + ")",
                     Mark.NONE);
         }
     }
 
-    public void upstream(Object link, String signal) {
+    /** Records a signal that travels against the flow of elements, such as a cancellation. */
+    public void onUpstreamSignal(Object link, String signal) {
         var connection = (Connection) link;
         if (isOpen(connection)) {
-            signal(connection.inOwner(), connection.outOwner(), signal, Mark.NONE);
+            recordSignal(connection.inOwner(), connection.outOwner(), signal, Mark.NONE);
         }
     }
 
     /** Records a failure, or a completion if the cause is null. */
-    public void close(Object link, @Nullable Object cause) {
+    public void onClose(Object link, @Nullable Object cause) {
         var connection = (Connection) link;
         if (isOpen(connection)) {
             if ((connection.portState() & GraphInterpreter.Pushing()) != 0) {
-                push(connection);
+                onPush(connection);
             }
-            signal(
+            recordSignal(
                     connection.outOwner(),
                     connection.inOwner(),
-                    cause == null ? "complete" : "fail(" + recorder.text(cause) + ")",
+                    cause == null ? "complete" : "fail(" + recorder.format(cause) + ")",
                     cause == null ? Mark.END : Mark.FAILURE);
         }
     }
 
-    public void asyncInput(Object stage, @Nullable Object event) {
-        var sent = recording.carrierOf(event);
+    /** Records an event that reaches a stage from outside the stream, such as the result of a future. */
+    public void onAsyncInput(Object stage, @Nullable Object event) {
+        var sent = observer.carrierOf(event);
         var to = name((GraphStageLogic) stage);
-        recorder.add(new Message(sent.at(), recorder.now(), sent.from(), to, recorder.text(event), sent.mark()));
-        recording.actAs(new MessageObserver.Sent(recorder.now(), to, Mark.NONE));
+        recorder.add(new Message(sent.at(), recorder.now(), sent.from(), to, recorder.format(event), sent.mark()));
+        observer.actAs(new MessageObserver.Sent(recorder.now(), to, Mark.NONE));
     }
 
     /** Records the end of a source, which is when it releases its resources. */
-    public void stopped(Object logic) {
+    public void onStopped(Object logic) {
         var stage = (GraphStageLogic) logic;
-        if (stage.inCount() == 0 && !ownName(stage).equals(BOUNDARY)) {
-            recorder.event(name(stage), "stops", Mark.END);
+        if (stage.inCount() == 0 && !stageName(stage).equals(BOUNDARY)) {
+            recorder.addEvent(name(stage), "stops", Mark.END);
         }
     }
 
@@ -81,23 +83,27 @@ public final class RecordedStreams {
     }
 
     /** Records a signal. One that passes through several stages unchanged is recorded once. */
-    private void signal(GraphStageLogic sender, GraphStageLogic receiver, String content, Mark mark) {
+    private void recordSignal(GraphStageLogic sender, GraphStageLogic receiver, String content, Mark mark) {
         var from = name(sender);
         var to = name(receiver);
         var now = recorder.now();
         var remark = "";
-        if (last != null
-                && recorder.isLast(last)
-                && last.to().equals(from)
-                && last.content().equals(content)
-                && last.received().equals(now)) {
-            recorder.replace(last, null);
-            remark = (last.remark().isEmpty() ? "via " : last.remark() + ", ")
+        if (lastSignal != null && isPassedOn(lastSignal, from, content)) {
+            recorder.replace(lastSignal, null);
+            remark = (lastSignal.remark().isEmpty() ? "via " : lastSignal.remark() + ", ")
                     + from.substring(from.lastIndexOf('/') + 1);
-            from = last.from();
+            from = lastSignal.from();
         }
-        last = recorder.add(new Message(now, now, from, to, content, mark, remark));
-        recording.actAs(new MessageObserver.Sent(now, to, Mark.NONE));
+        lastSignal = recorder.add(new Message(now, now, from, to, content, mark, remark));
+        observer.actAs(new MessageObserver.Sent(now, to, Mark.NONE));
+    }
+
+    /** Returns whether the sender has just received the same signal, with no other entry in between. */
+    private boolean isPassedOn(Message previous, String sender, String content) {
+        boolean isImmediate = recorder.isLast(previous) && previous.received().equals(recorder.now());
+        boolean isSameSignal =
+                previous.to().equals(sender) && previous.content().equals(content);
+        return isImmediate && isSameSignal;
     }
 
     /** Returns the name of a stage. Stages of one stream that share a name are numbered. */
@@ -105,22 +111,23 @@ public final class RecordedStreams {
         if (names.get(stage) == null) {
             for (var logic : stage.interpreter().logics()) {
                 if (logic != null) {
-                    names.put(logic, numbered(logic));
+                    names.put(logic, assignNumberedName(logic));
                 }
             }
         }
         var name = names.get(stage);
-        return name == null ? numbered(stage) : name;
+        return name == null ? assignNumberedName(stage) : name;
     }
 
-    private String numbered(GraphStageLogic stage) {
-        var name = recording.actor() + "/" + ownName(stage);
+    private String assignNumberedName(GraphStageLogic stage) {
+        var name = observer.runningActorName() + "/" + stageName(stage);
         int number = countsByName.merge(name, 1, Integer::sum);
         return number == 1 ? name : name + "#" + number;
     }
 
     /** Returns the stage's name or class, after the names of the graphs that contain the stage. */
-    private static String ownName(GraphStageLogic stage) {
+    private static String stageName(GraphStageLogic stage) {
+        // Strips the suffixes of anonymous and logic classes, then the package and the enclosing classes.
         var type = stage.getClass()
                 .getName()
                 .replaceFirst("\\$[$\\d].*", "")

@@ -65,7 +65,10 @@ public final class Recorder implements Consumer<Trace.Event> {
 
         /** Returns whether a report shows such entries even if they are not among the last. */
         boolean isNotable() {
-            return this != NONE && this != TIMER && this != END && this != TASK && this != CALL && this != INTERNAL;
+            return switch (this) {
+                case NONE, TIMER, END, TASK, CALL, INTERNAL -> false;
+                case TIMEOUT, DEAD_LETTER, FAILURE, SUPERVISED, DROPPED, UNHANDLED, LOST, FAULT, NOTE -> true;
+            };
         }
 
         boolean isException() {
@@ -103,16 +106,17 @@ public final class Recorder implements Consumer<Trace.Event> {
 
         /** {@return the content up to its first bracket or parenthesis, which for a record is the name of its class} */
         public String kind() {
-            int details = content.indexOf('[');
-            int others = content.indexOf('(');
-            boolean hasBoth = details >= 0 && others >= 0;
-            int end = hasBoth ? Math.min(details, others) : Math.max(details, others);
+            int bracket = content.indexOf('[');
+            int parenthesis = content.indexOf('(');
+            boolean hasBoth = bracket >= 0 && parenthesis >= 0;
+            int end = hasBoth ? Math.min(bracket, parenthesis) : Math.max(bracket, parenthesis);
             return end <= 0 ? content : content.substring(0, end);
         }
     }
 
-    private static final class Count {
-        private int kept;
+    /** The numbers of entries of one category that are still stored, and that were discarded to limit memory. */
+    private static final class EntryCount {
+        private int retained;
         private long discarded;
     }
 
@@ -123,14 +127,20 @@ public final class Recorder implements Consumer<Trace.Event> {
 
     private final List<Message> messages = new ArrayList<>();
     private final Map<String, Injection> injections = new LinkedHashMap<>();
-    private final Map<Long, String> actors = new LinkedHashMap<>(); // their names by ActorId
-    private final Count application = new Count();
-    private final Count internal = new Count(); // counted separately, so that they displace no other entries
+    private final Map<Long, String> actorNamesById = new LinkedHashMap<>(); // by ActorId.hash
+    private final EntryCount applicationCount = new EntryCount();
+    private final EntryCount internalCount =
+            new EntryCount(); // counted separately, so that they displace no other entries
     private final boolean isForReport;
-    private long firstListedInternal = Long.MAX_VALUE; // counts the internal messages, including discarded ones
+    /**
+     * The number of the first internal message that {@link #messages} lists, or {@link Long#MAX_VALUE} if it lists none.
+     * Internal messages are numbered from 0, including those that were discarded.
+     */
+    private long firstListedInternal = Long.MAX_VALUE;
+
     private @Nullable World world;
     private @Nullable ConflictSpan conflict;
-    private Duration at = Duration.ZERO;
+    private Duration endTime = Duration.ZERO;
     private boolean isFormatting;
 
     /** Creates a recorder. One for a report also keeps Akka's own messages, for {@link #allMessages}. */
@@ -144,7 +154,7 @@ public final class Recorder implements Consumer<Trace.Event> {
      * separately to {@linkplain Mark#INTERNAL internal} messages.
      */
     public static Recorder ofMessages() {
-        return new Recorder(false);
+        return new Recorder(/* isForReport= */ false);
     }
 
     /** Exempts the application's first 10,000 messages in the span from discarding. */
@@ -152,8 +162,9 @@ public final class Recorder implements Consumer<Trace.Event> {
         conflict = span;
     }
 
+    /** Makes {@link #messages} list the internal messages that are recorded from now on. */
     void listInternal() {
-        firstListedInternal = Math.min(firstListedInternal, internal.discarded + internal.kept);
+        firstListedInternal = Math.min(firstListedInternal, internalCount.discarded + internalCount.retained);
     }
 
     boolean keepsInternal() {
@@ -165,48 +176,59 @@ public final class Recorder implements Consumer<Trace.Event> {
      * there is only one.
      */
     public List<Message> messages() {
-        return renamed(listed(), names()::display, content -> content);
+        return renameActors(listedMessages(), names()::display, content -> content);
     }
 
     /** Returns the messages including the internal ones that are not listed. */
     List<Message> allMessages() {
-        return renamed(messages, names(messages)::display, content -> content);
+        return renameActors(messages, names(messages)::display, content -> content);
     }
 
-    private List<Message> listed() {
+    private List<Message> listedMessages() {
         var listed = new ArrayList<Message>();
-        long number = internal.discarded;
+        long internalNumber = internalCount.discarded;
         for (var message : messages) {
-            if (message.mark != Mark.INTERNAL || number++ >= firstListedInternal) {
+            boolean isInternal = message.mark == Mark.INTERNAL;
+            if (!isInternal || internalNumber >= firstListedInternal) {
                 listed.add(message);
+            }
+            if (isInternal) {
+                internalNumber++;
             }
         }
         return listed;
     }
 
-    /** Returns the messages with the names that another run gives to the same actors, which a counter may have changed. */
-    List<Message> messagesAsIn(Recorder other) {
-        var renamed = new LinkedHashMap<String, String>();
-        var otherActorNames = new LinkedHashSet<>(other.actors.values());
-        actors.forEach((id, name) ->
-                renamed.put(name, otherActorNames.contains(name) ? name : other.actors.getOrDefault(id, name)));
-        var elements = new LinkedHashMap<String, String>(); // for the references inside messages
-        renamed.forEach((name, newName) -> elements.put(lastElement(name), lastElement(newName)));
+    /**
+     * Returns the messages with each actor renamed to its name in another run, so that the runs can be compared. The names
+     * of one actor can differ between runs if they contain a counter.
+     */
+    List<Message> messagesWithNamesOf(Recorder other) {
+        var newNames = new LinkedHashMap<String, String>();
+        var otherActorNames = new LinkedHashSet<>(other.actorNamesById.values());
+        actorNamesById.forEach((id, name) -> newNames.put(
+                name, otherActorNames.contains(name) ? name : other.actorNamesById.getOrDefault(id, name)));
+        var newElements = new LinkedHashMap<String, String>(); // for the references inside messages
+        newNames.forEach((name, newName) -> newElements.put(lastElement(name), lastElement(newName)));
+
         var names = other.names();
-        return renamed(
-                listed(),
-                name -> names.display(renamed.getOrDefault(name, name)),
-                content -> PATH_ELEMENT
-                        .matcher(content)
-                        .replaceAll(match ->
-                                Matcher.quoteReplacement(elements.getOrDefault(match.group(), match.group()))));
+        return renameActors(
+                listedMessages(),
+                name -> names.display(newNames.getOrDefault(name, name)),
+                content -> replacePathElements(content, newElements));
+    }
+
+    private static String replacePathElements(String content, Map<String, String> replacements) {
+        return PATH_ELEMENT
+                .matcher(content)
+                .replaceAll(match -> Matcher.quoteReplacement(replacements.getOrDefault(match.group(), match.group())));
     }
 
     private static String lastElement(String name) {
         return name.substring(name.lastIndexOf('/') + 1);
     }
 
-    private static List<Message> renamed(
+    private static List<Message> renameActors(
             List<Message> messages, UnaryOperator<String> display, UnaryOperator<String> content) {
         var names = new LinkedHashMap<String, String>();
         return messages.stream()
@@ -223,18 +245,18 @@ public final class Recorder implements Consumer<Trace.Event> {
 
     /** Adds a line of text to the recorded messages, at the current virtual time. */
     public void note(String remark) {
-        event(ActorNames.TEST, remark, Mark.NOTE);
+        addEvent(ActorNames.TEST, remark, Mark.NOTE);
     }
 
     /** Records a custom event that was added with {@link Trace#add(String, String)}. */
     @Override
     public void accept(Trace.Event event) {
-        var at = Duration.ofNanos(event.nanos());
-        add(new Message(at, at, event.subject(), event.subject(), event.what(), Mark.NOTE));
+        var time = Duration.ofNanos(event.nanos());
+        add(new Message(time, time, event.subject(), event.subject(), event.what(), Mark.NOTE));
     }
 
     ActorNames names() {
-        return names(listed());
+        return names(listedMessages());
     }
 
     private static ActorNames names(List<Message> messages) {
@@ -246,34 +268,34 @@ public final class Recorder implements Consumer<Trace.Event> {
     }
 
     /** Returns the number of entries that were discarded from {@link #messages} to limit memory. */
-    long discarded() {
-        return application.discarded + Math.max(0, internal.discarded - firstListedInternal);
+    long discardedCount() {
+        return applicationCount.discarded + Math.max(0, internalCount.discarded - firstListedInternal);
     }
 
-    long allDiscarded() {
-        return application.discarded + internal.discarded;
+    long totalDiscardedCount() {
+        return applicationCount.discarded + internalCount.discarded;
     }
 
     // ---- callbacks from the simulation
 
     /** Attaches to a new simulation. Returns the observer of its messages. */
-    MessageObserver begin(World in) {
-        world = in;
+    MessageObserver begin(World newWorld) {
+        world = newWorld;
         MessageObserver.ACTIVE.incrementAndGet();
-        return new MessageObserver(in, this);
+        return new MessageObserver(newWorld, this);
     }
 
     /** Detaches from a closed simulation. The recorded messages are kept. */
     void end(World endedWorld) {
         MessageObserver.ACTIVE.decrementAndGet();
         if (endedWorld == world) {
-            at = now();
+            endTime = now();
             world = null;
         }
     }
 
     /** Records an injection, or corrects the duration of one that is already recorded. */
-    void injected(Injection injection) {
+    void onInjected(Injection injection) {
         var planned = injections.put(injection.id(), injection);
         if (planned != null) {
             Collections.replaceAll(messages, entry(planned), entry(injection));
@@ -288,22 +310,22 @@ public final class Recorder implements Consumer<Trace.Event> {
                 injection.at(),
                 injection.target(),
                 injection.target(),
-                InjectionText.event(injection),
+                InjectionText.describeEvent(injection),
                 Mark.FAULT);
     }
 
-    void named(ActorId actor, String name) {
-        if (actors.size() < MAX_MESSAGES) {
-            actors.put(actor.hash, name);
+    void registerActor(ActorId actor, String name) {
+        if (actorNamesById.size() < MAX_MESSAGES) {
+            actorNamesById.put(actor.hash, name);
         }
     }
 
-    Message event(String subject, String description, Mark mark) {
+    Message addEvent(String subject, String description, Mark mark) {
         return add(new Message(now(), now(), subject, subject, description, mark));
     }
 
-    /** Formats a message. The accesses of its {@code toString} method are not part of the run. */
-    String text(@Nullable Object message) {
+    /** Formats a message. Meanwhile {@link CallbackCheck} ignores accesses to state, which only recording causes. */
+    String format(@Nullable Object message) {
         isFormatting = true;
         try {
             return MessageText.of(message);
@@ -317,46 +339,58 @@ public final class Recorder implements Consumer<Trace.Event> {
     }
 
     Duration now() {
-        return world == null ? at : world.clock.now();
+        return world == null ? endTime : world.clock.now();
     }
 
     /** Appends an entry, and returns it. */
     Message add(Message message) {
         var count = countOf(message);
-        if (count.kept == MAX_MESSAGES) {
+        if (count.retained == MAX_MESSAGES) {
             discardOlderHalf(count);
         }
-        count.kept++;
+        count.retained++;
         messages.add(message);
         return message;
     }
 
-    private Count countOf(Message message) {
-        return message.mark == Mark.INTERNAL ? internal : application;
+    private EntryCount countOf(Message message) {
+        return message.mark == Mark.INTERNAL ? internalCount : applicationCount;
     }
 
-    private void discardOlderHalf(Count count) {
-        var retained = new EnumMap<Mark, Integer>(Mark.class);
+    /** Discards the older half of one category, except for the conflict and the first notable entries of each mark. */
+    private void discardOlderHalf(EntryCount count) {
+        var notableCounts = new EnumMap<Mark, Integer>(Mark.class);
         var recorded = List.copyOf(messages);
         messages.clear();
-        int older = MAX_MESSAGES / 2;
-        int exemptions = MAX_MESSAGES / 2;
+        int olderLeft = MAX_MESSAGES / 2;
+        int exemptionsLeft = MAX_MESSAGES / 2;
         for (var message : recorded) {
-            boolean isExempt = conflict != null
-                    && countOf(message) == application
-                    && conflict.contains(message)
-                    && exemptions-- > 0;
-            boolean isOlder = !isExempt && countOf(message) == count && older-- > 0;
-            if (!isOlder
-                    || (message.mark.isNotable() && retained.merge(message.mark, 1, Integer::sum) <= MAX_RETAINED)) {
+            boolean isRetained = true;
+            if (exemptionsLeft > 0 && isInConflict(message)) {
+                exemptionsLeft--;
+            } else if (olderLeft > 0 && countOf(message) == count) {
+                olderLeft--;
+                int notableCount = notableCounts.merge(message.mark, 1, Integer::sum);
+                isRetained = message.mark.isNotable() && notableCount <= MAX_RETAINED;
+            }
+
+            if (isRetained) {
                 messages.add(message);
             } else {
-                count.kept--;
+                count.retained--;
                 count.discarded++;
             }
         }
     }
 
+    private boolean isInConflict(Message message) {
+        if (conflict == null || countOf(message) != applicationCount) {
+            return false;
+        }
+        return conflict.contains(message);
+    }
+
+    /** Returns whether the entry is the latest one, apart from internal messages. */
     boolean isLast(Message entry) {
         int last = messages.size() - 1;
         while (last > 0 && messages.get(last).mark == Mark.INTERNAL) {
@@ -371,7 +405,7 @@ public final class Recorder implements Consumer<Trace.Event> {
         for (int i = messages.size() - 1; i >= 0; i--) {
             if (messages.get(i) == entry) {
                 if (replacement == null) {
-                    countOf(messages.remove(i)).kept--;
+                    countOf(messages.remove(i)).retained--;
                 } else {
                     messages.set(i, replacement);
                 }

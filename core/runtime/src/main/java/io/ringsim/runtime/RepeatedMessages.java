@@ -22,12 +22,17 @@ final class RepeatedMessages {
     /** The part of a message that its repeats have in common. */
     private record Shape(String from, String to, String content, Mark mark, boolean isLate) {}
 
-    private static final int UNFOLDED = 45; // a run with no more messages is shown in full
-    private static final int MAX_BREAKS = 3; // per series; more silences than this belong to its rhythm
+    private static final int MAX_UNFOLDED_MESSAGES = 45; // a run with no more messages is shown in full
+    private static final int MAX_BREAKS = 3; // per series; if it has more long silences, they count as usual
     private static final int BREAK_FACTOR = 3; // a break is this many times longer than the usual interval
-    private static final int LAST_ROUND = 12;
-    private static final int DISTINCT_ACTORS = 8; // more actors with one numbered name are taken as one per request
-    private static final int COMPARED_LENGTH = 100; // a longer number moves the end of an abbreviated message
+    private static final int MAX_LAST_ROUND = 12; // the most messages at the end of the timeline that stay unfolded
+
+    /** If more actors than this differ only in a number, they probably handle one request each, and count as one. */
+    private static final int DISTINCT_ACTORS = 8;
+
+    /** Only this prefix of a message is compared, because the point at which it is abbreviated depends on its numbers. */
+    private static final int COMPARED_LENGTH = 100;
+
     private static final Duration SHORT_DELAY = Duration.ofMillis(10);
     private static final Pattern NUMBERS =
             Pattern.compile("\\p{XDigit}{8}-[-\\p{XDigit}]{27}|-?\\d[-\\d., ]*|\\$[\\w+~]+");
@@ -35,64 +40,73 @@ final class RepeatedMessages {
     private RepeatedMessages() {}
 
     /**
-     * Returns lines that together stand for each message once. The message at the divergence has its own line. So has
-     * each pinned message, and no later message is folded into it or into an earlier line.
+     * Folds a timeline into lines, so that each message belongs to exactly one line.
+     *
+     * @param divergenceIndex the position of the {@link MessageDivergence}, which gets its own line; -1 for none
+     * @param pinned the positions of further messages that get their own line. Folding never crosses a pinned message.
      */
-    static List<MessageLine> fold(List<Message> messages, int divergence, BitSet pinned) {
+    static List<MessageLine> fold(List<Message> messages, int divergenceIndex, BitSet pinned) {
         var shapes = shapes(messages);
-        var shown = shown(messages, shapes, divergence);
+        var unfolded = selectUnfolded(messages, shapes, divergenceIndex);
         var lines = new ArrayList<MessageLine>();
         var latestLines = new LinkedHashMap<Shape, Integer>();
         for (int i = 0; i < messages.size(); i++) {
-            var latest = latestLines.get(shapes.get(i));
+            var latestLine = latestLines.get(shapes.get(i));
             if (pinned.get(i)) {
                 latestLines.clear();
-                lines.add(MessageLine.of(messages.get(i), i == divergence, true));
-            } else if (latest == null || shown.get(i)) {
+                lines.add(MessageLine.of(messages.get(i), i == divergenceIndex, /* isPinned= */ true));
+            } else if (latestLine == null || unfolded.get(i)) {
                 latestLines.put(shapes.get(i), lines.size());
-                lines.add(MessageLine.of(messages.get(i), i == divergence, false));
+                lines.add(MessageLine.of(messages.get(i), i == divergenceIndex, /* isPinned= */ false));
             } else {
-                lines.set(latest, lines.get(latest).withRepeat(messages.get(i)));
+                lines.set(latestLine, lines.get(latestLine).withRepeat(messages.get(i)));
             }
         }
         return lines;
     }
 
-    private static BitSet shown(List<Message> messages, List<Shape> shapes, int divergence) {
-        var shown = new BitSet();
+    /** Returns the positions of the messages that get a line of their own. */
+    private static BitSet selectUnfolded(List<Message> messages, List<Shape> shapes, int divergenceIndex) {
+        var unfolded = new BitSet();
         var series = new LinkedHashMap<Shape, List<Integer>>();
         for (int i = 0; i < messages.size(); i++) {
             var mark = messages.get(i).mark();
-            if (messages.size() <= UNFOLDED || mark == Mark.FAULT || mark == Mark.NOTE) {
-                shown.set(i);
+            boolean isNeverFolded = mark == Mark.FAULT || mark == Mark.NOTE;
+            if (messages.size() <= MAX_UNFOLDED_MESSAGES || isNeverFolded) {
+                unfolded.set(i);
             } else {
-                series.computeIfAbsent(shapes.get(i), first -> new ArrayList<>())
-                        .add(i);
+                series.computeIfAbsent(shapes.get(i), any -> new ArrayList<>()).add(i);
             }
         }
-        series.values().forEach(positions -> showEnds(messages, positions, shown));
-        var lastRound = new LinkedHashSet<Shape>();
-        for (int i = messages.size() - 1;
-                i >= 0 && lastRound.size() < LAST_ROUND && lastRound.add(shapes.get(i));
-                i--) {
-            shown.set(i);
-        }
+        series.values().forEach(positions -> selectEnds(messages, positions, unfolded));
+        selectLastRound(shapes, unfolded);
         for (int i = 1; i < messages.size(); i++) {
-            if (shown.get(i) && messages.get(i).mark().isException()) {
-                shown.set(i - 1); // usually the cause of the exception
+            if (unfolded.get(i) && messages.get(i).mark().isException()) {
+                unfolded.set(i - 1); // usually the cause of the exception
             }
         }
-        if (divergence >= 0) {
-            shown.set(divergence);
+        if (divergenceIndex >= 0) {
+            unfolded.set(divergenceIndex);
         }
-        return shown;
+        return unfolded;
+    }
+
+    /** Selects the messages at the end of the timeline, back to the first repeat. */
+    private static void selectLastRound(List<Shape> shapes, BitSet unfolded) {
+        var lastRound = new LinkedHashSet<Shape>();
+        for (int i = shapes.size() - 1; i >= 0 && lastRound.size() < MAX_LAST_ROUND; i--) {
+            if (!lastRound.add(shapes.get(i))) {
+                return;
+            }
+            unfolded.set(i);
+        }
     }
 
     /** Selects the first message of a series, and those before and after each break. A short series is shown in full. */
-    private static void showEnds(List<Message> messages, List<Integer> positions, BitSet shown) {
+    private static void selectEnds(List<Message> messages, List<Integer> positions, BitSet unfolded) {
         int last = positions.size() - 1;
         if (last <= MAX_BREAKS) {
-            positions.forEach(shown::set);
+            positions.forEach(unfolded::set);
             return;
         }
         var silences = new long[positions.size()]; // after each message; the last one ends with the timeline
@@ -106,8 +120,10 @@ final class RepeatedMessages {
         Arrays.sort(intervals);
         long longestUsual = BREAK_FACTOR * Math.max(intervals[last - 1 - MAX_BREAKS], SHORT_DELAY.toNanos());
         for (int i = 0; i <= last; i++) {
-            if (i == 0 || silences[i - 1] > longestUsual || silences[i] > longestUsual) {
-                shown.set(positions.get(i));
+            boolean startsSeries = i == 0 || silences[i - 1] > longestUsual;
+            boolean precedesBreak = silences[i] > longestUsual;
+            if (startsSeries || precedesBreak) {
+                unfolded.set(positions.get(i));
             }
         }
     }
@@ -133,10 +149,10 @@ final class RepeatedMessages {
         messages.forEach(message -> names.addAll(List.of(message.from(), message.to())));
         var families = new LinkedHashMap<String, List<String>>();
         for (var name : names) {
-            int path = name.contains("@") ? ActorNames.process(name).length() : 0; // hosts stay distinct
-            var role = name.substring(0, path)
-                    + NUMBERS.matcher(name.substring(path)).replaceAll("#");
-            families.computeIfAbsent(role, first -> new ArrayList<>()).add(name);
+            int pathStart = name.contains("@") ? ActorNames.process(name).length() : 0; // hosts stay distinct
+            var role = name.substring(0, pathStart)
+                    + NUMBERS.matcher(name.substring(pathStart)).replaceAll("#");
+            families.computeIfAbsent(role, any -> new ArrayList<>()).add(name);
         }
         var roles = new LinkedHashMap<String, String>();
         families.forEach((role, members) -> {

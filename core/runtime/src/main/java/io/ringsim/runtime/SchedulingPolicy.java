@@ -15,7 +15,7 @@ public enum SchedulingPolicy {
     /** Uses one of the other policies, chosen from the seed. */
     MIXED;
 
-    /** Resolves {@link #MIXED} to the policy of one run. */
+    /** Resolves {@link #MIXED} to the policy of one run. Of eight runs, one is FIFO, three use priorities, and four are seeded. */
     SchedulingPolicy resolve(Randomness random) {
         if (this != MIXED) {
             return this;

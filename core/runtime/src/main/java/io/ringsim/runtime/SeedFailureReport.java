@@ -17,12 +17,13 @@ import org.jspecify.annotations.Nullable;
  * Builds the report of a failed run: the injected delays and faults, its messages, and where it diverges from a passing run. The report is added
  * to the test failure as text. A sequence diagram and the whole timeline are written to files.
  *
- * @param counts the sentence that says how many seeds failed, after the test's exception if another one caused it
- * @param passing the seed of the most similar passing run
- * @param other the recorder of that run, which has no messages if there is no such run
- * @param waiting who was still waiting when the test failed
+ * @param heading the sentence that says how many seeds failed, after the test's exception if another one caused it
+ * @param passingSeed the seed of the most similar passing run
+ * @param passingRecorder the recorder of that run, which has no messages if there is no such run
+ * @param pendingWork the actors, timeouts and messages that were pending when the test failed
  */
-record SeedFailureReport(String test, long seed, String counts, long passing, Recorder other, List<String> waiting) {
+record SeedFailureReport(
+        String test, long seed, String heading, long passingSeed, Recorder passingRecorder, List<String> pendingWork) {
     private static final int MAX_LISTED = 8;
 
     /**
@@ -30,67 +31,73 @@ record SeedFailureReport(String test, long seed, String counts, long passing, Re
      *
      * @param conflict the calls with which the printed timeline ends, or null if it ends with the run
      */
-    String text(Recorder recorder, @Nullable ConflictSpan conflict, boolean isShrunk, Path directory) {
+    String write(Recorder recorder, @Nullable ConflictSpan conflict, boolean isShrunk, Path directory) {
         var recorded = recorder.messages();
         var messages = recorded.stream()
                 .takeWhile(message -> conflict == null || message.received().compareTo(conflict.end()) <= 0)
                 .toList();
-        var passed = other.messagesAsIn(recorder);
-        long faults = recorder.injections().stream()
-                .filter(injection -> injection.kind().isFault())
-                .count();
-        var divergence = passed.isEmpty() || faults > 1 // it would only mark the first fault
-                ? null
-                : MessageDivergence.between(messages, passed).orElse(null);
+        var divergence = findDivergence(recorder, messages);
         var pinned = conflict == null ? new BitSet() : conflict.select(messages);
         var folded = RepeatedMessages.fold(messages, divergence == null ? -1 : divergence.index(), pinned);
-        var lines = MessageLine.abridged(folded);
-        var text = new StringBuilder(counts)
+        var lines = MessageLine.abridge(folded);
+        var text = new StringBuilder(heading)
                 .append('\n')
-                .append(InjectionText.summary(recorder.injections(), isShrunk, recorder.names()))
+                .append(InjectionText.summarize(recorder.injections(), isShrunk, recorder.names()))
                 .append("\n\n")
-                .append(section(
-                        "Exceptions that supervisors handled",
-                        messages.stream()
-                                .filter(message -> message.mark() == Mark.SUPERVISED)
-                                .map(message -> message.from() + " " + message.content())
-                                .distinct()
-                                .toList()))
-                .append(section("Still waiting", waiting));
+                .append(formatSection("Exceptions that supervisors handled", supervisedExceptions(messages)))
+                .append(formatSection("Still waiting", pendingWork));
         if (lines.isEmpty()) {
             text.append("No application actor received a message.");
         } else {
-            var remarks = counted(messages.size() - folded.size(), "repeats are folded into earlier lines")
-                    + counted(recorder.discarded(), "early messages were discarded")
-                    + counted(recorded.size() - messages.size(), "lines after the violation are omitted");
+            var remarks = formatCount(messages.size() - folded.size(), "repeats are folded into earlier lines")
+                    + formatCount(recorder.discardedCount(), "early messages were discarded")
+                    + formatCount(recorded.size() - messages.size(), "lines after the violation are omitted");
             text.append("Timeline (virtual time in seconds" + remarks + "):\n\n")
                     .append(table(lines));
             if (divergence != null) {
-                text.append("\n> ")
-                        .append(divergence.describe(
-                                passing == seed ? "a passing run of the same seed" : "passing seed " + passing))
-                        .append('\n');
+                var passingRun = passingSeed == seed ? "a passing run of the same seed" : "passing seed " + passingSeed;
+                text.append("\n> ").append(divergence.describe(passingRun)).append('\n');
             }
             text.append("\nDiagram: ").append(save(diagram(lines).toSvg(), directory, ".svg"));
         }
-        return text + "\nWhole timeline: " + save(wholeTimeline(recorder), directory, ".txt");
+        return text + "\nWhole timeline: " + save(formatWholeTimeline(recorder), directory, ".txt");
     }
 
-    private String wholeTimeline(Recorder recorder) {
+    /** Returns null if there is no passing run, or if the divergence would only mark the first of several faults. */
+    private @Nullable MessageDivergence findDivergence(Recorder recorder, List<Message> messages) {
+        var passingMessages = passingRecorder.messagesWithNamesOf(recorder);
+        long faults = recorder.injections().stream()
+                .filter(injection -> injection.kind().isFault())
+                .count();
+        if (passingMessages.isEmpty() || faults > 1) {
+            return null;
+        }
+        return MessageDivergence.between(messages, passingMessages).orElse(null);
+    }
+
+    private static List<String> supervisedExceptions(List<Message> messages) {
+        return messages.stream()
+                .filter(message -> message.mark() == Mark.SUPERVISED)
+                .map(message -> message.from() + " " + message.content())
+                .distinct()
+                .toList();
+    }
+
+    private String formatWholeTimeline(Recorder recorder) {
         var lines = recorder.allMessages().stream()
-                .map(message -> MessageLine.of(message, false, false))
+                .map(message -> MessageLine.of(message, /* isDivergence= */ false, /* isPinned= */ false))
                 .toList();
         return test + ", seed " + seed + " (virtual time in seconds"
-                + counted(recorder.allDiscarded(), "early messages were discarded") + ").\n"
+                + formatCount(recorder.totalDiscardedCount(), "early messages were discarded") + ").\n"
                 + "Akka's own messages are included, except those of cluster membership, remoting, logging and start-up.\n\n"
                 + table(lines);
     }
 
-    private static String counted(long count, String remark) {
+    private static String formatCount(long count, String remark) {
         return count == 0 ? "" : "; " + count + " " + remark;
     }
 
-    private static String section(String title, List<String> lines) {
+    private static String formatSection(String title, List<String> lines) {
         var omittedSuffix = lines.size() > MAX_LISTED ? "\n  and " + (lines.size() - MAX_LISTED) + " more" : "";
         return lines.isEmpty()
                 ? ""
@@ -100,13 +107,13 @@ record SeedFailureReport(String test, long seed, String counts, long passing, Re
     }
 
     private static String table(List<MessageLine> lines) {
-        int times = widest(lines.stream().map(MessageLine::time).toList());
+        int timeWidth = maxLength(lines.stream().map(MessageLine::time).toList());
         var arrows = lines.stream()
                 .filter(line -> !line.isGap() && !line.message().isEvent())
                 .map(MessageLine::message)
                 .toList();
-        int senders = widest(arrows.stream().map(Message::from).toList());
-        int receivers = widest(arrows.stream().map(Message::to).toList());
+        int senderWidth = maxLength(arrows.stream().map(Message::from).toList());
+        int receiverWidth = maxLength(arrows.stream().map(Message::to).toList());
         var table = new StringBuilder();
         for (var line : lines) {
             table.append(line.isDivergence() ? "> " : "  ");
@@ -116,13 +123,13 @@ record SeedFailureReport(String test, long seed, String counts, long passing, Re
             }
             var message = line.message();
             var remark = line.remark();
-            table.append(" ".repeat(times - line.time().length()))
+            var parties = message.isEvent()
+                    ? message.from() + ": "
+                    : padRight(message.from(), senderWidth) + " -> " + padRight(message.to(), receiverWidth) + "  ";
+            table.append(" ".repeat(timeWidth - line.time().length()))
                     .append(line.time())
                     .append("  ")
-                    .append(
-                            message.isEvent()
-                                    ? message.from() + ": "
-                                    : padded(message.from(), senders) + " -> " + padded(message.to(), receivers) + "  ")
+                    .append(parties)
                     .append(message.content())
                     .append(remark.isEmpty() ? "" : "  (" + remark + ")")
                     .append('\n');
@@ -130,7 +137,7 @@ record SeedFailureReport(String test, long seed, String counts, long passing, Re
         return table.toString();
     }
 
-    private static String padded(String text, int width) {
+    private static String padRight(String text, int width) {
         return text + " ".repeat(width - text.length());
     }
 
@@ -144,7 +151,7 @@ record SeedFailureReport(String test, long seed, String counts, long passing, Re
         return new SequenceDiagram(test + ", seed " + seed, actors, rows);
     }
 
-    private static int widest(List<String> texts) {
+    private static int maxLength(List<String> texts) {
         return texts.stream().mapToInt(String::length).max().orElse(0);
     }
 
@@ -155,8 +162,8 @@ record SeedFailureReport(String test, long seed, String counts, long passing, Re
             Files.createDirectories(file.getParent());
             Files.write(file, content.getBytes(StandardCharsets.UTF_8)); // an abbreviation may split a surrogate pair
             return file.toString();
-        } catch (IOException failed) {
-            return "none, because " + file + " could not be written: " + failed.getMessage();
+        } catch (IOException failure) {
+            return "none, because " + file + " could not be written: " + failure.getMessage();
         }
     }
 }

@@ -102,6 +102,6 @@ public final class SimulatedJournal {
             throw new IllegalArgumentException("the journal's latency must not be negative, but is "
                     + DurationText.of(minimum) + " plus " + DurationText.of(meanExtra));
         }
-        database.latency(minimum, meanExtra);
+        database.setLatency(minimum, meanExtra);
     }
 }

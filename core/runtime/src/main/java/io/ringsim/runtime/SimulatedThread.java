@@ -20,6 +20,7 @@ final class SimulatedThread {
     private static final int PRUNE_THRESHOLD = 64; // the number of tracked monitors at which exited ones are pruned
     private static final int MAX_UNWIND_ATTEMPTS = 10; // attempts to unwind the thread after the simulation closes
 
+    /** The operations that are meant to wait until their deadline, which is therefore not a timeout. */
     private static final List<String> SLEEPS =
             List.of("Thread.sleep", "Thread.yield", "LockSupport.parkNanos", VirtualDisk.WAIT);
 
@@ -27,12 +28,16 @@ final class SimulatedThread {
     private final Thread thread;
     private final Semaphore runPermit = new Semaphore(0);
     private @Nullable Wait wait;
-    private @Nullable Throwable thrown;
-    private final ArrayList<Object> entered = new ArrayList<>(); // may include monitors that were already exited
+    private @Nullable Throwable exceptionOnResume;
+    /** The monitors that this thread has entered. Exits are not reported, so the thread may no longer hold them. */
+    private final ArrayList<Object> enteredMonitors = new ArrayList<>();
+
     private @Nullable Object waitMonitor;
-    private boolean suspended;
+    private boolean isSuspended;
     private boolean hasDeferredInterrupt;
-    private boolean isPolling; // the task has continued after a timeout, so its timeouts are no failures
+    /** Whether the current task has continued after a timeout. Such a task polls, so later timeouts are no failures. */
+    private boolean hasTimedOutBefore;
+
     private int unwindAttempts;
 
     SimulatedThread(World world, Thread thread) {
@@ -42,21 +47,22 @@ final class SimulatedThread {
 
     /** A blocking call in mid-turn. It is scheduled as a new turn when its condition holds or its timeout elapses. */
     private final class Wait implements Turn {
-        private final BooleanSupplier done;
+        private final BooleanSupplier condition;
         private final String operation;
-        private final @Nullable Turn waiting = world.loop.turn();
+        private final @Nullable Turn blockedTurn = world.loop.turn();
         private final VirtualProcess process = world.process();
-        private final Turn origin = waiting == null ? this : waiting.origin();
+        private final Turn origin = blockedTurn == null ? this : blockedTurn.origin();
         private boolean hasFailed;
 
-        private Wait(BooleanSupplier done, String operation) {
-            this.done = done;
+        private Wait(BooleanSupplier condition, String operation) {
+            this.condition = condition;
             this.operation = operation;
         }
 
         @Override
-        public void take() {
-            if (waitMonitor == null || hasFailed || isOver()) {
+        public void execute() {
+            boolean mustRecheck = waitMonitor != null && !hasFailed;
+            if (!mustRecheck || isOver()) {
                 world.threads.handOverTo(SimulatedThread.this);
             } else { // another thread entered the monitor first
                 wait = this;
@@ -75,17 +81,17 @@ final class SimulatedThread {
         }
 
         private boolean isOver() {
-            return process.hasCrashed() || done.getAsBoolean();
+            return process.hasCrashed() || condition.getAsBoolean();
         }
 
         @Override
         public boolean mayWaitForever() {
-            return waiting != null && waiting.mayWaitForever();
+            return blockedTurn != null && blockedTurn.mayWaitForever();
         }
 
         @Override
         public String subject() {
-            return waiting == null ? "an event" : waiting.subject();
+            return blockedTurn == null ? "an event" : blockedTurn.subject();
         }
     }
 
@@ -109,19 +115,19 @@ final class SimulatedThread {
      * Hands control to another thread and suspends this one. On resuming, throws any exception passed to {@link #throwOnResume}.
      */
     void switchTo(SimulatedThread other) {
-        suspended = true;
+        isSuspended = true;
         hasDeferredInterrupt |= thread instanceof TaskThread && Thread.interrupted();
-        entered.removeIf(monitor -> !Thread.holdsLock(monitor));
-        entered.forEach(monitor -> {
+        enteredMonitors.removeIf(monitor -> !Thread.holdsLock(monitor));
+        for (var monitor : enteredMonitors) {
             if (monitor != waitMonitor) {
                 world.monitors.hold(monitor, this);
             }
-        });
+        }
         other.resume();
         suspend();
-        entered.forEach(world.monitors::release);
-        var failure = thrown;
-        thrown = null;
+        enteredMonitors.forEach(world.monitors::release);
+        var failure = exceptionOnResume;
+        exceptionOnResume = null;
         if (failure != null) {
             PendingErrors.rethrow(failure);
         }
@@ -137,30 +143,37 @@ final class SimulatedThread {
         if (!Simulation.hasAgent() || world.threads.isInNestedTask()) {
             return false;
         }
-        var info = ManagementFactory.getThreadMXBean().getThreadInfo(new long[] {thread.getId()}, true, false)[0];
+        var info = ManagementFactory.getThreadMXBean()
+                .getThreadInfo(
+                        new long[] {thread.getId()}, /* lockedMonitors= */ true, /* lockedSynchronizers= */ false)[0];
         if (info == null) { // a virtual thread
             return false;
         }
         var frames = Arrays.stream(info.getStackTrace())
                 .takeWhile(frame -> !frame.getClassName().equals(EventLoop.class.getName()))
                 .toList();
-        return frames.stream().noneMatch(frame -> frame.getMethodName().equals("<clinit>"))
-                && Arrays.stream(info.getLockedMonitors())
-                        .filter(held -> held.getLockedStackDepth() < frames.size())
-                        .allMatch(this::isTracked);
+        if (frames.stream().anyMatch(frame -> frame.getMethodName().equals("<clinit>"))) {
+            return false;
+        }
+        return Arrays.stream(info.getLockedMonitors())
+                .filter(lockedMonitor -> lockedMonitor.getLockedStackDepth() < frames.size())
+                .allMatch(this::isTracked);
     }
 
-    /** Identity hash codes alone do not identify a monitor, because {@code -XX:hashCode=2} makes them all equal. */
-    private boolean isTracked(MonitorInfo held) {
-        return entered.stream()
+    /**
+     * Returns whether the agent has reported the entry into a monitor that the JVM lists as locked. The class is compared
+     * too, because {@code -XX:hashCode=2} makes all identity hash codes equal.
+     */
+    private boolean isTracked(MonitorInfo lockedMonitor) {
+        return enteredMonitors.stream()
                 .anyMatch(enteredMonitor -> Thread.holdsLock(enteredMonitor)
-                        && enteredMonitor.getClass().getName().equals(held.getClassName())
-                        && System.identityHashCode(enteredMonitor) == held.getIdentityHashCode());
+                        && enteredMonitor.getClass().getName().equals(lockedMonitor.getClassName())
+                        && System.identityHashCode(enteredMonitor) == lockedMonitor.getIdentityHashCode());
     }
 
     /** Suspends this thread until control is handed to it. */
     void suspend() {
-        suspended = true;
+        isSuspended = true;
         if (waitMonitor == null) {
             while (!runPermit.tryAcquire()) {
                 LockSupport.park(this); // unlike acquire, this lets the event loop see that the test is interrupted
@@ -168,7 +181,7 @@ final class SimulatedThread {
         } else {
             suspendOnMonitor(waitMonitor);
         }
-        suspended = false;
+        isSuspended = false;
         world.setRunningThread(thread);
         if (hasDeferredInterrupt) {
             hasDeferredInterrupt = false;
@@ -181,7 +194,7 @@ final class SimulatedThread {
         while (!runPermit.tryAcquire()) {
             try {
                 monitor.wait();
-            } catch (InterruptedException later) {
+            } catch (InterruptedException interrupt) {
                 hasDeferredInterrupt = true;
             }
         }
@@ -210,15 +223,15 @@ final class SimulatedThread {
     }
 
     boolean holdsMonitor() {
-        return entered.stream().anyMatch(Thread::holdsLock);
+        return enteredMonitors.stream().anyMatch(Thread::holdsLock);
     }
 
-    void enters(Object monitor) {
-        if (entered.size() >= PRUNE_THRESHOLD) {
-            entered.removeIf(enteredMonitor -> !Thread.holdsLock(enteredMonitor));
+    void onMonitorEnter(Object monitor) {
+        if (enteredMonitors.size() >= PRUNE_THRESHOLD) {
+            enteredMonitors.removeIf(enteredMonitor -> !Thread.holdsLock(enteredMonitor));
         }
-        if (entered.isEmpty() || entered.get(entered.size() - 1) != monitor) {
-            entered.add(monitor);
+        if (enteredMonitors.isEmpty() || enteredMonitors.get(enteredMonitors.size() - 1) != monitor) {
+            enteredMonitors.add(monitor);
         }
     }
 
@@ -226,33 +239,35 @@ final class SimulatedThread {
      * Blocks in mid-turn while other turns run. Returns true when the condition holds, or false at the deadline or when
      * the simulation has no more work.
      */
-    boolean await(BooleanSupplier done, long deadline, String operation) {
+    boolean await(BooleanSupplier condition, long deadline, String operation) {
         boolean isTimeout = !SLEEPS.contains(operation);
-        while (!done.getAsBoolean()) {
-            if (world.clock.nanos() >= deadline
-                    || !awaitTurn(new Wait(done, operation), deadline, isTimeout && !isPolling)) {
-                isPolling |= isTimeout;
+        while (!condition.getAsBoolean()) {
+            boolean wasWoken = world.clock.nanos() < deadline
+                    && awaitTurn(new Wait(condition, operation), deadline, isTimeout && !hasTimedOutBefore);
+            if (!wasWoken) {
+                hasTimedOutBefore |= isTimeout;
                 return false;
             }
         }
         return true;
     }
 
-    private boolean awaitTurn(Wait awaited, long deadline, boolean isTimeout) {
+    /** Suspends this thread until the wait is scheduled as a turn. Returns false if the wait was failed as a deadlock. */
+    private boolean awaitTurn(Wait newWait, long deadline, boolean isTimeout) {
         if (world.threads.isClosed()) {
             throw unwind();
         }
         var timer = deadline == Long.MAX_VALUE
                 ? null
-                : world.events.schedule(
-                        deadline - world.clock.nanos(), 0, () -> wake(awaited), null, awaited.process, false);
-        if (timer != null && !awaited.operation.equals(VirtualDisk.WAIT)) { // pauses are not aimed at each fsync
+                : world.events.scheduleFor(newWait.process, deadline - world.clock.nanos(), () -> wake(newWait));
+        if (timer != null
+                && !newWait.operation.equals(VirtualDisk.WAIT)) { // tracking would make Jitter aim pauses at each fsync
             world.track(timer, deadline - world.clock.nanos(), isTimeout);
         }
         if (world.delays != null) {
-            world.delays.onBlocked(awaited);
+            world.delays.onBlocked(newWait);
         }
-        wait = awaited;
+        wait = newWait;
         try {
             world.threads.suspendBlocked(this);
         } finally {
@@ -260,10 +275,10 @@ final class SimulatedThread {
                 timer.cancel();
             }
         }
-        if (world.threads.isClosed() || awaited.process.hasCrashed()) {
+        if (world.threads.isClosed() || newWait.process.hasCrashed()) {
             throw unwind();
         }
-        return !awaited.hasFailed;
+        return !newWait.hasFailed;
     }
 
     /**
@@ -271,16 +286,17 @@ final class SimulatedThread {
      * suspended permanently.
      */
     private Unwind unwind() {
-        while (++unwindAttempts > MAX_UNWIND_ATTEMPTS) {
+        unwindAttempts++;
+        while (unwindAttempts > MAX_UNWIND_ATTEMPTS) {
             world.threads.suspendBlocked(this);
         }
         return new Unwind();
     }
 
     /** Notes that the thread's task has ended. The thread is reused, and its next task may have to be unwound too. */
-    void taskEnded() {
+    void onTaskEnded() {
         unwindAttempts = 0;
-        isPolling = false;
+        hasTimedOutBefore = false;
     }
 
     // ---- called on other threads while this thread is suspended
@@ -293,10 +309,10 @@ final class SimulatedThread {
         return wait == null;
     }
 
-    private void wake(Wait awaited) {
-        if (wait == awaited) {
+    private void wake(Wait expected) {
+        if (wait == expected) {
             wait = null;
-            world.loop.ready(awaited);
+            world.loop.enqueue(expected);
         }
     }
 
@@ -319,13 +335,13 @@ final class SimulatedThread {
     /** Describes the wait, unless the thread is not waiting or is allowed to wait forever. */
     Optional<String> describeWait() {
         return Optional.ofNullable(wait)
-                .filter(open -> !open.mayWaitForever())
-                .map(open -> open.subject() + " is blocked in " + open.operation);
+                .filter(currentWait -> !currentWait.mayWaitForever())
+                .map(currentWait -> currentWait.subject() + " is blocked in " + currentWait.operation);
     }
 
     /** Sets the exception that this thread throws when it resumes. */
     void throwOnResume(@Nullable Throwable failure) {
-        thrown = failure;
+        exceptionOnResume = failure;
     }
 
     /**
@@ -333,8 +349,8 @@ final class SimulatedThread {
      * thread cannot park.
      */
     boolean deferInterrupt() {
-        hasDeferredInterrupt |= suspended;
-        return suspended;
+        hasDeferredInterrupt |= isSuspended;
+        return isSuspended;
     }
 
     boolean hasDeferredInterrupt() {
@@ -346,7 +362,11 @@ final class SimulatedThread {
         private static final long serialVersionUID = 1L;
 
         Unwind() {
-            super("the simulation is closed, or the process has crashed", null, false, false);
+            super(
+                    "the simulation is closed, or the process has crashed",
+                    null,
+                    /* enableSuppression= */ false,
+                    /* writableStackTrace= */ false);
         }
     }
 }

@@ -63,12 +63,12 @@ public record SimulationSettings(
      */
     public static SimulationSettings defaults() {
         return new SimulationSettings(
-                42,
+                /* seed= */ 42,
                 SchedulingPolicy.SEEDED,
                 Delays.NONE,
-                false,
-                10_000_000_000L,
-                Duration.ofSeconds(30),
+                /* strict= */ false,
+                /* stepLimit= */ 10_000_000_000L,
+                /* turnTimeout= */ Duration.ofSeconds(30),
                 NO_RECORDER,
                 injection -> true,
                 List.of());

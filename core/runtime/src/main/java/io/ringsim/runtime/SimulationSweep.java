@@ -61,14 +61,11 @@ public final class SimulationSweep {
         if (count < 1) {
             throw new IllegalArgumentException("the number of seeds must be at least 1, not " + count);
         }
-        return new SimulationSweep(
-                count,
-                SimulationSettings.defaults()
-                        .policy(SchedulingPolicy.MIXED)
-                        .delays(Delays.MILD)
-                        .strict(true),
-                "",
-                false);
+        var settings = SimulationSettings.defaults()
+                .policy(SchedulingPolicy.MIXED)
+                .delays(Delays.MILD)
+                .strict(true);
+        return new SimulationSweep(count, settings, "", /* failOnFindings= */ false);
     }
 
     /**
@@ -139,7 +136,8 @@ public final class SimulationSweep {
     public void run(Body body) {
         var caller = CallingTest.find();
         var test = new TestIdentity(name.isEmpty() ? caller.name() : name, caller.type());
-        var sweep = new Sweep(test, settings, count, failOnFindings, SweepProperties.system(), false);
+        var sweep = new Sweep(
+                test, settings, count, failOnFindings, SweepProperties.system(), /* recordsMessages= */ false);
         var errors = new ArrayList<AssertionError>();
         RuntimeException skip = null;
         boolean hasConcluded = false;
@@ -150,12 +148,13 @@ public final class SimulationSweep {
                     skip = assumption;
                 } else {
                     hasConcluded = true;
-                    errorOf(run.conclude(thrown), caller, run.settings().seed()).ifPresent(errors::add);
+                    handleVerdict(run.conclude(thrown), caller, run.settings().seed())
+                            .ifPresent(errors::add);
                 }
             }
         }
         if (!errors.isEmpty()) {
-            throw combined(errors);
+            throw combineErrors(errors);
         }
         if (skip != null && !hasConcluded) {
             throw skip;
@@ -174,8 +173,9 @@ public final class SimulationSweep {
         }
     }
 
-    private static Optional<AssertionError> errorOf(Verdict verdict, CallingTest caller, long seed) {
-        var replay = BuildTool.current().replay(caller.type(), caller.method(), seed);
+    /** Prints a finding. Returns the error to throw if the verdict fails the test. */
+    private static Optional<AssertionError> handleVerdict(Verdict verdict, CallingTest caller, long seed) {
+        var replay = BuildTool.current().replayCommand(caller.type(), caller.method(), seed);
         if (verdict instanceof Verdict.Finding finding) {
             finding.print(caller.name(), replay);
         }
@@ -187,7 +187,7 @@ public final class SimulationSweep {
     }
 
     /** Joins the messages, because some test runners do not print suppressed exceptions. */
-    private static AssertionError combined(List<AssertionError> errors) {
+    private static AssertionError combineErrors(List<AssertionError> errors) {
         return errors.size() == 1
                 ? errors.get(0)
                 : new AssertionError(

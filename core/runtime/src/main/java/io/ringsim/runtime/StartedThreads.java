@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 public final class StartedThreads {
     private final World world;
     private final IdentityHashMap<Thread, Work> workByThread = new IdentityHashMap<>();
-    private final IdentityHashMap<Thread, Thread> byWorker = new IdentityHashMap<>();
+    private final IdentityHashMap<Thread, Thread> threadsByWorker = new IdentityHashMap<>();
 
     StartedThreads(World world) {
         this.world = world;
@@ -23,6 +23,8 @@ public final class StartedThreads {
     /** The execution state of one application thread. */
     private static final class Work {
         private @Nullable Thread worker;
+        // An interrupt or unpark that arrives before a worker runs the thread is kept here, and passed on to the
+        // worker.
         private boolean isInterrupted;
         private boolean hasPermit;
         private boolean hasEnded;
@@ -38,10 +40,10 @@ public final class StartedThreads {
 
     private void run(Thread thread, Work work) {
         var worker = Thread.currentThread();
-        var name = worker.getName();
+        var workerName = worker.getName();
         worker.setName(thread.getName());
         work.worker = worker;
-        byWorker.put(worker, thread);
+        threadsByWorker.put(worker, thread);
         if (work.hasPermit) {
             world.threads.givePermit(worker);
         }
@@ -57,9 +59,9 @@ public final class StartedThreads {
             }
             handler.uncaughtException(thread, uncaught);
         } finally {
-            worker.setName(name);
+            worker.setName(workerName);
             work.worker = null;
-            byWorker.remove(worker);
+            threadsByWorker.remove(worker);
             work.hasEnded = true;
         }
     }
@@ -76,16 +78,19 @@ public final class StartedThreads {
     public void interrupt(Thread thread) {
         thread.interrupt(); // sets the interrupt status on the application's Thread object too
         var work = workByThread.get(thread);
-        if (work != null && work.worker != null) {
+        if (work == null) {
+            return;
+        }
+        if (work.worker != null) {
             work.worker.interrupt();
-        } else if (work != null) {
+        } else {
             work.isInterrupted = true;
         }
     }
 
     /** Returns the application's thread that a worker is running, or else the worker. */
-    public Thread runBy(Thread worker) {
-        return byWorker.getOrDefault(worker, worker);
+    public Thread applicationThreadOf(Thread worker) {
+        return threadsByWorker.getOrDefault(worker, worker);
     }
 
     /** Returns the worker that is running an application's thread, or else that thread. */

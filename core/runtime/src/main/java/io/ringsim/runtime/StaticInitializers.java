@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Tracks the static initializers that run in a simulation. A class is initialized once per JVM, in whichever seed uses
- * it first. So that this seed runs like any other, an initializer has its own random numbers, which depend only on the
+ * it first. To keep that seed's run independent of this accident, an initializer has its own random numbers, which depend only on the
  * name of its class, and a clock that starts at zero.
  */
 @API(status = API.Status.INTERNAL)
@@ -38,7 +38,7 @@ public final class StaticInitializers {
 
     /** Returns the innermost initializer that the calling code is part of, or null if there is none. */
     @Nullable
-    Running running() {
+    Running current() {
         for (int i = running.size() - 1; i >= 0; i--) {
             var initializer = running.get(i);
             if (initializer.thread == Thread.currentThread() && initializer.isInTurn == world.loop.isInTurn()) {
@@ -50,12 +50,12 @@ public final class StaticInitializers {
 
     /** Returns whether the calling code is part of an initializer. */
     public boolean isRunning() {
-        return running() != null;
+        return current() != null;
     }
 
     /** Returns the virtual time that the calling code sees as zero. */
     public long startNanos() {
-        var initializer = running();
+        var initializer = current();
         return initializer == null ? 0 : initializer.startNanos;
     }
 }

@@ -23,9 +23,9 @@ public final class StaticWork {
      * simulation fails if the class is the application's. Libraries, which users cannot change, mostly start
      * housekeeping that no test depends on.
      */
-    public static boolean starts(String work) {
+    public static boolean reportIfInInitializer(String work) {
         var world = World.current();
-        if (world != null && world.initializers.running() == null) {
+        if (world != null && world.initializers.current() == null) {
             return false;
         }
         // The threads of a real actor system have their own error message.
@@ -33,15 +33,18 @@ public final class StaticWork {
                 frames -> frames.takeWhile(frame -> !frame.getClassName().startsWith(AkkaNames.PACKAGE))
                         .filter(frame -> frame.getMethodName().equals("<clinit>"))
                         .findFirst());
-        initializer.ifPresent(frame -> {
-            var text = "the static initializer of " + frame.getClassName() + " started " + work;
-            if (world != null && !isInJar(frame.getDeclaringClass())) {
-                world.pendingErrors.violation(text + ADVICE); // not thrown here, which would make the class unusable
-            } else {
-                STARTED.add(text);
-            }
-        });
-        return initializer.isPresent();
+        if (initializer.isEmpty()) {
+            return false;
+        }
+
+        var initializerFrame = initializer.get();
+        var text = "the static initializer of " + initializerFrame.getClassName() + " started " + work;
+        if (world != null && !isInJar(initializerFrame.getDeclaringClass())) {
+            world.pendingErrors.recordViolation(text + ADVICE); // not thrown here, which would make the class unusable
+        } else {
+            STARTED.add(text);
+        }
+        return true;
     }
 
     private static boolean isInJar(Class<?> type) {

@@ -14,7 +14,7 @@ final class StepAssertions {
         private static final long serialVersionUID = 1;
 
         final String assertion;
-        boolean isUndecided; // such a run shows no bug, so it is not shrunk
+        boolean isUndecided; // the linearizability search hit its limit; that shows no bug, so it is not shrunk
 
         /** The calls that cannot be ordered, if a history is not linearizable. */
         transient @Nullable ConflictSpan conflict;
@@ -25,31 +25,35 @@ final class StepAssertions {
         }
     }
 
-    private record Watched(String assertion, BooleanSupplier condition) {}
+    /** An assertion that is evaluated after each step, with its name in reports. */
+    private record Condition(String name, BooleanSupplier predicate) {}
 
     /** The {@code sometimes} assertions, each as the sentence that reports it as not reached. */
     final SweepCoverage<String> coverage = new SweepCoverage<>();
 
     private final World world;
-    private final List<Watched> invariants = new ArrayList<>();
-    private final List<Watched> goals = new ArrayList<>();
+    private final List<Condition> invariants = new ArrayList<>(); // from always
+    private final List<Condition> goals = new ArrayList<>(); // from sometimes, until they have held once
     private final List<CallHistory<?, ?>> histories = new ArrayList<>();
     private @Nullable Violated violation;
     private boolean isEvaluating;
-    private boolean hasEnded;
+    private boolean hasEnded; // whether checking has stopped, because the test has ended or a violation was thrown
 
     StepAssertions(World world) {
         this.world = world;
     }
 
     void always(String name, BooleanSupplier condition) {
-        watch(invariants, new Watched(text("always", name), condition));
+        watch(invariants, new Condition(formatAssertion("always", name), condition));
     }
 
-    /** Inside a turn the failure is thrown after the step, so that no supervisor can handle it. */
+    /**
+     * Fails the run unless the value is true. The test gets the violation at once. Inside a turn, the violation is thrown
+     * after the step, so that no supervisor can handle it.
+     */
     void always(String name, boolean holds) {
         if (!holds && violation == null) {
-            violation = violated(text("always", name), "was false", null);
+            violation = createViolation(formatAssertion("always", name), "was false", null);
             if (world.loop.isInTurn()) {
                 world.loop.checkAfterEachStep(this);
             } else {
@@ -60,12 +64,12 @@ final class StepAssertions {
     }
 
     void sometimes(String name, BooleanSupplier condition) {
-        sometimes(name, false);
-        watch(goals, new Watched(text("sometimes", name), condition));
+        sometimes(name, /* holds= */ false); // registers the assertion as not reached yet
+        watch(goals, new Condition(formatAssertion("sometimes", name), condition));
     }
 
     void sometimes(String name, boolean holds) {
-        observe(text("sometimes", name), holds);
+        recordCoverage(formatAssertion("sometimes", name), holds);
     }
 
     <C, R extends @Nullable Object> CallHistory<C, R> history(Model<?, C, R> model) {
@@ -77,7 +81,9 @@ final class StepAssertions {
 
     /** Notes a failure that the caller throws. Inside a turn, the first failure is also thrown after the step. */
     Violated fail(Violated failure) {
-        violation = violation == null ? failure : violation;
+        if (violation == null) {
+            violation = failure;
+        }
         if (world.loop.isInTurn()) {
             world.loop.checkAfterEachStep(this);
         } else {
@@ -94,17 +100,20 @@ final class StepAssertions {
     }
 
     private void checkHistories() {
-        for (int i = 0; i < histories.size() && violation == null && !hasEnded; i++) {
+        if (hasEnded) {
+            return;
+        }
+        for (int i = 0; i < histories.size() && violation == null; i++) {
             violation = histories.get(i).check().orElse(null);
         }
     }
 
-    private void observe(String assertion, boolean holds) {
+    private void recordCoverage(String assertion, boolean holds) {
         coverage.add(assertion + " was never true", holds);
     }
 
-    private void watch(List<Watched> list, Watched watched) {
-        list.add(watched);
+    private void watch(List<Condition> conditions, Condition condition) {
+        conditions.add(condition);
         world.loop.checkAfterEachStep(this);
     }
 
@@ -118,13 +127,13 @@ final class StepAssertions {
                     "a condition must only read state, but this one waits or runs the simulation");
         }
         for (int i = 0; i < invariants.size() && violation == null; i++) {
-            if (!holds(invariants.get(i)) && violation == null) {
-                violation = violated(invariants.get(i).assertion, "was false", null);
+            if (!evaluate(invariants.get(i)) && violation == null) {
+                violation = createViolation(invariants.get(i).name, "was false", null);
             }
         }
         for (int i = goals.size() - 1; i >= 0 && violation == null; i--) {
-            if (holds(goals.get(i))) {
-                observe(goals.remove(i).assertion, true);
+            if (evaluate(goals.get(i))) {
+                recordCoverage(goals.remove(i).name, /* holds= */ true);
             }
         }
         if (violation != null) {
@@ -142,7 +151,7 @@ final class StepAssertions {
 
     /**
      * Returns the first violation, which the test may have caught, for example in {@code awaitAssert}. Checks the histories
-     * of a test that ended early, because its own exception may be only a finding.
+     * of a test that ended early, because the test's own exception may be only a {@linkplain SeedRun finding}.
      */
     Optional<Violated> violation() {
         checkHistories();
@@ -154,24 +163,25 @@ final class StepAssertions {
         System.err.println("RingSim: not checked: " + uncovered + ", but " + reason);
     }
 
-    private boolean holds(Watched watched) {
+    /** Returns whether the condition holds. If it throws, records a violation and returns false. */
+    private boolean evaluate(Condition condition) {
         isEvaluating = true;
         try {
-            return watched.condition.getAsBoolean();
+            return condition.predicate.getAsBoolean();
         } catch (RuntimeException | AssertionError thrown) {
-            violation = violated(watched.assertion, "threw " + thrown, thrown);
+            violation = createViolation(condition.name, "threw " + thrown, thrown);
             return false;
         } finally {
             isEvaluating = false;
         }
     }
 
-    private Violated violated(String assertion, String problem, @Nullable Throwable cause) {
+    private Violated createViolation(String assertion, String problem, @Nullable Throwable cause) {
         return new Violated(
                 assertion, problem + " at " + DurationText.of(world.clock.now()) + " of virtual time", cause);
     }
 
-    private static String text(String kind, String name) {
+    private static String formatAssertion(String kind, String name) {
         return kind + "(\"" + name + "\")";
     }
 }

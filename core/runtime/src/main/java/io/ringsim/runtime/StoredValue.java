@@ -36,16 +36,18 @@ public record StoredValue(Object original, boolean isReference, Function<Seriali
             byte[] bytes = serialization.serialize(value).get().clone(); // a byte array is its own serialized form
             return new StoredValue(
                     value,
-                    false,
-                    reading -> reading.deserialize(bytes.clone(), id, manifest).get());
-        } catch (NotSerializableException missing) {
+                    /* isReference= */ false,
+                    readerSerialization -> readerSerialization
+                            .deserialize(bytes.clone(), id, manifest)
+                            .get());
+        } catch (NotSerializableException noSerializer) {
             if (requiresSerializer) {
                 throw new IllegalArgumentException(
                         "cannot serialize " + value.getClass().getName()
                                 + "; bind a serializer in akka.actor.serialization-bindings",
-                        missing);
+                        noSerializer);
             }
-            return new StoredValue(value, true, reading -> value);
+            return new StoredValue(value, /* isReference= */ true, any -> value);
         }
     }
 
@@ -57,18 +59,21 @@ public record StoredValue(Object original, boolean isReference, Function<Seriali
         }
         var bytes = Try.apply(() -> JavaSerializer.currentSystem()
                 .withValue(serialization.system(), (Callable<byte[]>) () -> toBytes(state)));
-        return bytes.isFailure()
-                ? stored
-                : new StoredValue(
-                        state,
-                        false,
-                        reading -> JavaSerializer.currentSystem()
-                                .withValue(reading.system(), (Callable<Object>) () -> fromBytes(
-                                        bytes.get(),
-                                        reading.system().dynamicAccess().classLoader())));
+        if (bytes.isFailure()) {
+            return stored;
+        }
+        return new StoredValue(state, /* isReference= */ false, reader -> readCopy(bytes.get(), reader));
     }
 
-    /** Akka's {@link JavaSerializer} cannot be created while Java serialization is disabled. */
+    /** Deserializes a copy, with the current system set so that Akka can resolve the actor references inside it. */
+    private static Object readCopy(byte[] bytes, Serialization serialization) {
+        var system = serialization.system();
+        Callable<Object> deserialize =
+                () -> fromBytes(bytes, system.dynamicAccess().classLoader());
+        return JavaSerializer.currentSystem().withValue(system, deserialize);
+    }
+
+    /** Serializes with the JDK, because Akka's {@link JavaSerializer} cannot be created while it is disabled. */
     private static byte[] toBytes(Object state) throws IOException {
         var bytes = new ByteArrayOutputStream();
         try (var out = new ObjectOutputStream(bytes)) {

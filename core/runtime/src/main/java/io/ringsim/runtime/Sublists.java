@@ -16,12 +16,17 @@ public final class Sublists {
      */
     public static <T> List<List<T>> of(List<T> items) {
         var candidates = new ArrayList<List<T>>();
-        for (int size = items.size(); size > 0; size = size == 1 ? 0 : (size + 1) / 2) {
+        for (int size = items.size(); size > 0; size = nextChunkSize(size)) {
             for (int end = items.size(); end > 0; end -= size) {
                 candidates.add(without(items, Math.max(0, end - size), end));
             }
         }
         return candidates;
+    }
+
+    /** Halves the size, rounding up. Returns 0 after the size 1. */
+    private static int nextChunkSize(int size) {
+        return size == 1 ? 0 : (size + 1) / 2;
     }
 
     /** Returns every list that omits exactly one item. Earlier items are omitted first. */

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  */
 @API(status = API.Status.INTERNAL)
 public final class Sweep {
-    private static final int MAX_REPORTS = 3; // kinds of failure that get a report, and likewise of finding
+    private static final int MAX_REPORTS = 3; // applies separately to the kinds of failure and the kinds of finding
 
     private final TestIdentity test;
     private final SimulationSettings settings;
@@ -34,14 +34,16 @@ public final class Sweep {
     private final PrimitiveIterator.OfLong seeds;
     private final Map<String, FailureReruns> failures = new LinkedHashMap<>();
     private final Map<String, FailureReruns> findings = new LinkedHashMap<>();
-    private @Nullable FailureReruns undecided; // the last seed, until its rerun without pauses has concluded
-    private boolean isDeciding;
+    /** The reruns of the last seed if it may be a finding, until its rerun without pauses has concluded. */
+    private @Nullable FailureReruns possibleFinding;
+
+    private boolean hasStartedPauseFreeRerun; // whether next() has already returned that rerun
     private SweepCoverage<String> coverage = new SweepCoverage<>();
     private final CallOverlap overlap = new CallOverlap();
-    private long concluded;
-    private long lastPassed;
+    private long concludedSeeds;
+    private long lastPassedSeed;
     private boolean isStopped;
-    private boolean isPartial;
+    private boolean isPartial; // whether the test framework has skipped a run
 
     /**
      * Creates a sweep over the seeds 1 to {@code count}, unless the properties select others.
@@ -58,12 +60,12 @@ public final class Sweep {
         if (settings.strict()) {
             Simulation.requireAgent(test.name());
         }
-        var selected = properties.seeds();
+        var selectedSeeds = properties.seeds();
         this.test = test;
         this.settings = settings;
         this.recordsMessages = recordsMessages;
-        this.range = selected.orElseGet(() -> new SeedRange(1, count));
-        this.isReplay = selected.isPresent() && range.count() == 1;
+        this.range = selectedSeeds.orElseGet(() -> new SeedRange(1, count));
+        this.isReplay = selectedSeeds.isPresent() && range.count() == 1;
         this.rerunsMax = properties.reruns();
         this.failsOnFindings = failOnFindings || properties.failOnFindings();
         this.seeds = range.stream().iterator();
@@ -75,45 +77,56 @@ public final class Sweep {
      * @throws AssertionError at the end, if the test framework has skipped the run that reports a failure
      */
     public Optional<SeedRun> next() {
-        if (undecided != null && !isDeciding) {
-            isDeciding = true;
-            return Optional.of(undecided.withoutPauses(recorder(), this::onSeedWithoutPauses));
+        if (possibleFinding != null && !hasStartedPauseFreeRerun) {
+            hasStartedPauseFreeRerun = true;
+            return Optional.of(possibleFinding.createRerunWithoutPauses(createRecorder(), this::onSeedWithoutPauses));
         }
-        if (undecided != null) { // the test framework has skipped that rerun
-            count(undecided, failures);
+        if (possibleFinding != null) { // the test framework has skipped that rerun
+            addToGroup(possibleFinding, failures);
         }
-        undecided = null;
-        isDeciding = false;
+        possibleFinding = null;
+        hasStartedPauseFreeRerun = false;
+
         if (!isStopped && seeds.hasNext()) {
             long seed = seeds.nextLong();
-            return Optional.of(new SeedRun("seed " + seed, settings.seed(seed), recorder(), this::onSeed));
+            return Optional.of(new SeedRun("seed " + seed, settings.seed(seed), createRecorder(), this::onSeed));
         }
+
+        // All seeds have run. A kind of failure that also occurred without pauses is no finding.
         findings.keySet().removeAll(failures.keySet());
-        var explained = Stream.of(findings, failures)
+        var kindsToReport = Stream.of(findings, failures)
                 .flatMap(kinds -> kinds.values().stream().limit(MAX_REPORTS))
                 .toList();
-        for (var failure : explained) {
+        for (var failure : kindsToReport) {
             var rerun = failure.next(title(failure), hint(failure));
             if (rerun.isPresent()) {
                 return rerun;
             }
         }
-        for (var failure : explained) {
-            failure.unreported().ifPresent(thrown -> {
-                throw new AssertionError(
-                        title(failure) + ": " + thrown + "\nFor the report, run the whole test method with -D"
-                                + SweepProperties.SEED + "=" + failure.seed(),
-                        thrown);
-            });
+        kindsToReport.forEach(this::throwIfUnreported);
+        return finish();
+    }
+
+    private void throwIfUnreported(FailureReruns failure) {
+        var thrown = failure.unreportedFailure().orElse(null);
+        if (thrown != null) {
+            throw new AssertionError(
+                    title(failure) + ": " + thrown + "\nFor the report, run the whole test method with -D"
+                            + SweepProperties.SEED + "=" + failure.seed(),
+                    thrown);
         }
-        if (isPartial && concluded == 0) {
+    }
+
+    /** Checks the sweep as a whole. Returns a last run if the sweep fails for lack of coverage. */
+    private Optional<SeedRun> finish() {
+        if (isPartial && concludedSeeds == 0) {
             throw new AssertionError(
                     "no seed was run: select the whole test method, and choose a seed with -D" + SweepProperties.SEED);
         }
         if (failures.isEmpty()) {
-            overlap.warn(test.name());
+            overlap.warnAndReset(test.name());
         }
-        return checkCoverage();
+        return reportCoverageOnce();
     }
 
     /** Skips the remaining seeds, after a failure that has already been reported. */
@@ -122,42 +135,43 @@ public final class Sweep {
     }
 
     /** Notes that the test framework did not execute a run. */
-    public void skipped() {
+    public void onSkipped() {
         isPartial = true;
     }
 
-    private @Nullable Recorder recorder() {
+    private @Nullable Recorder createRecorder() {
         return recordsMessages ? Recorder.ofMessages() : null;
     }
 
     private Verdict onSeed(SeedRun run) {
-        concluded++;
+        concludedSeeds++;
         run.addCoverageTo(coverage);
         run.addOverlapTo(overlap);
         if (run.failure().isEmpty()) {
-            lastPassed = run.settings().seed();
+            lastPassedSeed = run.settings().seed();
             return new Verdict.Passed();
         }
         if (!failsOnFindings && run.mayBeFinding()) {
-            undecided = new FailureReruns(test, run, run.isStuck() ? 0 : rerunsMax);
+            possibleFinding = new FailureReruns(test, run, /* rerunsMax= */ run.isStuck() ? 0 : rerunsMax);
             return new Verdict.Passed();
         }
         return onFailure(run);
     }
 
     private Verdict onSeedWithoutPauses(SeedRun run) {
-        var seed = Objects.requireNonNull(undecided);
-        undecided = null;
+        var reruns = Objects.requireNonNull(possibleFinding);
+        possibleFinding = null;
         if (run.failure().isPresent()) {
             return onFailure(run);
         }
-        seed.markAsFinding(this::onFailure);
-        count(seed, findings);
+        reruns.markAsFinding(this::onFailure);
+        addToGroup(reruns, findings);
         return new Verdict.Passed();
     }
 
-    private static void count(FailureReruns seed, Map<String, FailureReruns> kinds) {
-        kinds.merge(seed.cause(), seed, FailureReruns::orSimpler).countSeed();
+    /** Counts a failed seed for its kind of failure. Each kind keeps the reruns of one seed. */
+    private static void addToGroup(FailureReruns reruns, Map<String, FailureReruns> kinds) {
+        kinds.merge(reruns.cause(), reruns, FailureReruns::chooseSimpler).countSeed();
     }
 
     private Verdict onFailure(SeedRun run) {
@@ -173,50 +187,54 @@ public final class Sweep {
                     "Seed " + run.settings().seed() + " did not finish."
                             + (seeds.hasNext() ? " The remaining seeds were not run." : ""));
         }
-        count(new FailureReruns(test, run, rerunsMax), failures);
+        addToGroup(new FailureReruns(test, run, rerunsMax), failures);
         return new Verdict.Deferred(
                 "seed " + run.settings().seed() + " failed; see the last invocation for details: " + thrown);
     }
 
     /** Returns a paragraph about static state, if the pattern of failing seeds suggests it, or an empty string. */
     private String hint(FailureReruns failure) {
-        if (concluded > 2
-                && failure.seeds() == concluded - 1
-                && lastPassed == range.stream().findFirst().orElseThrow()) {
+        boolean hasOnePassingSeed = concludedSeeds > 2 && failure.seedCount() == concludedSeeds - 1;
+        if (hasOnePassingSeed && lastPassedSeed == range.stream().findFirst().orElseThrow()) {
             return "\n\nOnly the first seed passed. Check for state in static fields: threads and scheduled tasks end with"
                     + " the seed that started them, so create the objects that own them in the test."
                     + StaticWork.hint();
         }
-        return failure.seeds() == concluded ? StaticWork.hint() : "";
+        return failure.seedCount() == concludedSeeds ? StaticWork.hint() : "";
     }
 
     private String title(FailureReruns failure) {
         boolean isFinding = findings.containsValue(failure);
-        var failed = isFinding ? " failed under pauses" : " failed";
+        var outcome = isFinding ? " failed under pauses" : " failed";
         if (range.count() == 1) {
-            return "Seed " + failure.seed() + failed;
+            return "Seed " + failure.seed() + outcome;
         }
         int kinds = (isFinding ? findings : failures).size();
-        return failure.seeds() + " of " + concluded + " seeds" + failed + (kinds == 1 ? "" : " this way")
+        return failure.seedCount() + " of " + concludedSeeds + " seeds" + outcome + (kinds == 1 ? "" : " this way")
                 + (failure.isFirst() ? ", first" : ", simplest") + " with seed " + failure.seed()
                 + (kinds > MAX_REPORTS ? "; there are " + (kinds - MAX_REPORTS) + " more kinds of failure" : "");
     }
 
-    /** Returns a run that fails if a situation was never reached, because test frameworks report failures by run. */
-    private Optional<SeedRun> checkCoverage() {
+    /**
+     * Reports the situations that no seed has reached, and clears them so that the next call of {@link #next} ends the
+     * sweep. If all seeds ran, returns an extra run that fails, because test frameworks report failures only by run.
+     * Otherwise only prints a warning.
+     */
+    private Optional<SeedRun> reportCoverageOnce() {
         var uncovered = String.join("; ", coverage.uncovered());
         coverage = new SweepCoverage<>();
         if (uncovered.isEmpty()) {
             return Optional.empty();
         }
-        if (isReplay || isPartial || isStopped || !failures.isEmpty()) {
+        boolean isIncomplete = isPartial || isStopped || !failures.isEmpty();
+        if (isReplay || isIncomplete) {
             StepAssertions.printNotChecked(
                     uncovered, test.name() + (isReplay ? " replayed only one seed" : " did not complete all seeds"));
             return Optional.empty();
         }
-        var title = "not reached by any of " + concluded + " seeds";
+        var title = "not reached by any of " + concludedSeeds + " seeds";
         var reason = new AssertionError(title + ": " + uncovered + ". Change the test, or run more seeds");
-        return Optional.of(
-                new SeedRun(title, settings.seed(lastPassed), recorder(), any -> new Verdict.Rejected(reason)));
+        return Optional.of(new SeedRun(
+                title, settings.seed(lastPassedSeed), createRecorder(), any -> new Verdict.Rejected(reason)));
     }
 }

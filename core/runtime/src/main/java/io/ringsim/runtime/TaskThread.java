@@ -51,9 +51,9 @@ public final class TaskThread extends Thread {
                     thrown = failure;
                 }
                 task = null;
-                simulatedThread.taskEnded();
+                simulatedThread.onTaskEnded();
                 interrupted(); // clears any interrupt that was aimed at the finished task
-                world.threads.ended(this, thrown);
+                world.threads.onTaskEnded(this, thrown);
             }
         });
     }

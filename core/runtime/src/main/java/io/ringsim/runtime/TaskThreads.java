@@ -17,22 +17,23 @@ import org.slf4j.LoggerFactory;
  * Schedules the real threads of a simulation so that exactly one runs at a time, which keeps the run deterministic.
  *
  * <p>While the test waits, one thread runs the event loop. It hands each task that may block to a separate thread, until
- * the task finishes or blocks. An actor that blocks in mid-turn keeps the loop's thread, and another takes the loop over.
+ * the task finishes or blocks. An actor that blocks in mid-turn keeps the thread on which it runs, and another thread
+ * takes over the event loop.
  */
 @API(status = API.Status.INTERNAL)
 public final class TaskThreads {
     private static final Logger LOG = LoggerFactory.getLogger(Simulation.class);
 
     /** The work of the loop's thread: it calls {@code step} until that returns false, and then resumes the waiter. */
-    private record Steps(SimulatedThread waiter, BooleanSupplier step) {}
+    private record LoopJob(SimulatedThread waiter, BooleanSupplier step) {}
 
     private final World world;
     private final SimulatedThread driver;
-    private Steps steps;
+    private LoopJob loopJob;
     private SimulatedThread loopThread; // the thread that runs the event loop
     private final List<TaskThread> taskThreads = new ArrayList<>();
-    private final ArrayDeque<TaskThread> idle = new ArrayDeque<>();
-    private final List<SimulatedThread> waiting = new ArrayList<>(); // in the order in which they blocked
+    private final ArrayDeque<TaskThread> idleThreads = new ArrayDeque<>();
+    private final List<SimulatedThread> blockedThreads = new ArrayList<>(); // in the order in which they blocked
     private final Set<Thread> permits = new LinkedHashSet<>();
     private @Nullable SimulatedThread submitter; // suspended while a nested task runs
     private volatile boolean closed;
@@ -41,7 +42,7 @@ public final class TaskThreads {
         this.world = world;
         this.driver = new SimulatedThread(world, driver);
         this.loopThread = this.driver;
-        this.steps = new Steps(this.driver, this::stepForBlockedDriver);
+        this.loopJob = new LoopJob(this.driver, this::stepForBlockedDriver);
     }
 
     /** Returns the scheduling state of the calling thread. */
@@ -58,7 +59,7 @@ public final class TaskThreads {
     Turn turnOf(VirtualProcess process, Runnable task) {
         return new Turn() {
             @Override
-            public void take() {
+            public void execute() {
                 run(task);
             }
 
@@ -82,7 +83,7 @@ public final class TaskThreads {
     /** Runs a task on a separate thread until it finishes or blocks, and rethrows its exception. */
     public void run(Runnable task) {
         if (submitter == null) {
-            handOverTo(ready(task).simulatedThread());
+            handOverTo(assignToThread(task).simulatedThread());
         } else {
             task.run(); // a nested task already has its own thread
         }
@@ -96,7 +97,7 @@ public final class TaskThreads {
         var caller = current();
         submitter = caller;
         try {
-            caller.switchTo(ready(task).simulatedThread());
+            caller.switchTo(assignToThread(task).simulatedThread());
         } finally {
             submitter = null;
         }
@@ -106,13 +107,14 @@ public final class TaskThreads {
         return submitter != null;
     }
 
-    private TaskThread ready(Runnable task) {
-        var thread = idle.isEmpty() ? start() : idle.pop();
+    /** Gives the task to an idle or new thread, which stays suspended until control is handed to it. */
+    private TaskThread assignToThread(Runnable task) {
+        var thread = idleThreads.isEmpty() ? startThread() : idleThreads.pop();
         thread.assign(task);
         return thread;
     }
 
-    private TaskThread start() {
+    private TaskThread startThread() {
         var thread = TaskThread.start(world, taskThreads.size() + 1);
         taskThreads.add(thread);
         return thread;
@@ -126,14 +128,15 @@ public final class TaskThreads {
 
     // ---- called on the running thread
 
-    void ended(TaskThread thread, @Nullable Throwable thrown) {
+    /** Suspends a thread whose task has ended, and passes the task's exception to the thread that continues. */
+    void onTaskEnded(TaskThread thread, @Nullable Throwable thrown) {
         var failure = thrown instanceof SimulatedThread.Unwind ? null : thrown;
         if (submitter == null) {
             loopThread.throwOnResume(failure);
         } else if (failure != null) { // the failure ends the run, and the submitter must not see it
             world.pendingErrors.throwLater(failure);
         }
-        idle.push(thread);
+        idleThreads.push(thread);
         thread.simulatedThread().switchTo(submitter == null ? loopThread : submitter);
     }
 
@@ -143,14 +146,14 @@ public final class TaskThreads {
     void suspendBlocked(SimulatedThread waiter) {
         addWaiter(waiter);
         if (waiter == loopThread) {
-            loopThread = ready(this::runEventLoop).simulatedThread();
+            loopThread = assignToThread(this::runEventLoop).simulatedThread();
         }
         waiter.switchTo(submitter == null ? loopThread : submitter);
     }
 
     void addWaiter(SimulatedThread waiter) {
-        waiting.remove(waiter);
-        waiting.add(waiter);
+        blockedThreads.remove(waiter);
+        blockedThreads.add(waiter);
         world.loop.noteBlockedThread();
     }
 
@@ -163,10 +166,10 @@ public final class TaskThreads {
             throw new IllegalStateException("this simulation has stalled, and cannot continue");
         }
         var test = current();
-        var outerSteps = steps;
+        var outerJob = loopJob;
         var outerThread = loopThread;
-        steps = new Steps(test, step);
-        loopThread = ready(this::runEventLoop).simulatedThread();
+        loopJob = new LoopJob(test, step);
+        loopThread = assignToThread(this::runEventLoop).simulatedThread();
         try {
             test.switchTo(loopThread);
         } catch (RuntimeException | Error thrown) { // add the place at which the test was waiting
@@ -175,7 +178,7 @@ public final class TaskThreads {
                     .toArray(StackTraceElement[]::new));
             throw thrown;
         } finally {
-            steps = outerSteps;
+            loopJob = outerJob;
             loopThread = outerThread;
         }
     }
@@ -185,10 +188,10 @@ public final class TaskThreads {
         var self = current();
         world.loop.leaveTurn();
         try {
-            while (loopThread == self && steps.step.getAsBoolean()) {}
+            while (loopThread == self && loopJob.step.getAsBoolean()) {}
         } finally {
             if (loopThread == self) {
-                loopThread = steps.waiter;
+                loopThread = loopJob.waiter;
                 loopThread.clearWait();
             }
         }
@@ -230,13 +233,14 @@ public final class TaskThreads {
      * checks are needed.
      */
     boolean wakeWaiters() {
+        // The driver thread gets here while another thread owns the loop if it has just finished a turn that blocked.
         if (loopThread != driver && Thread.currentThread() == driver.thread()) {
             reclaimEventLoop();
         }
-        if (!waiting.isEmpty()) {
-            waiting.removeIf(SimulatedThread::wakeIfDone);
+        if (!blockedThreads.isEmpty()) {
+            blockedThreads.removeIf(SimulatedThread::wakeIfDone);
         }
-        return !waiting.isEmpty() || loopThread != driver;
+        return !blockedThreads.isEmpty() || loopThread != driver;
     }
 
     /** Returns the event loop to the driver thread, which has finished the turn in which it blocked. */
@@ -251,7 +255,7 @@ public final class TaskThreads {
      * actor.
      */
     boolean failOneWait() {
-        for (var waiter : waiting) {
+        for (var waiter : blockedThreads) {
             if (waiter.failWait()) {
                 return true;
             }
@@ -260,8 +264,8 @@ public final class TaskThreads {
     }
 
     /** Describes the actors and tasks that are blocked in mid-turn, except for the tasks of thread pools. */
-    List<String> blocked() {
-        return waiting.stream()
+    List<String> describeBlockedThreads() {
+        return blockedThreads.stream()
                 .flatMap(thread -> thread.describeWait().stream())
                 .toList();
     }
@@ -287,13 +291,13 @@ public final class TaskThreads {
         }
         wakeWaiters();
         closed = true;
-        var busy = new ArrayList<>(taskThreads);
-        busy.removeAll(idle);
-        busy.remove(Thread.currentThread());
-        busy.sort(Comparator.comparing(thread ->
-                thread.simulatedThread().isWaitingOnMonitor())); // last, because other threads may hold their monitor
-        busy.forEach(this::end);
-        idle.forEach(TaskThread::end);
+        var busyThreads = new ArrayList<>(taskThreads);
+        busyThreads.removeAll(idleThreads);
+        busyThreads.remove(Thread.currentThread());
+        // Threads in Object.wait end last, because other threads may hold their monitors.
+        busyThreads.sort(Comparator.comparing(thread -> thread.simulatedThread().isWaitingOnMonitor()));
+        busyThreads.forEach(this::end);
+        idleThreads.forEach(TaskThread::end);
         world.setRunningThread(driver.thread());
     }
 

@@ -29,9 +29,9 @@ public record TestIdentity(String name, Class<?> source) {
         var frames = Stream.of(root.getStackTrace())
                 .takeWhile(frame -> !frame.getClassName().equals(EventLoop.class.getName()))
                 .toList();
-        var outermost = source.getNestHost().getName() + "$";
+        var testClassPrefix = source.getNestHost().getName() + "$";
         var testFrames = frames.stream()
-                .filter(frame -> (frame.getClassName() + "$").startsWith(outermost))
+                .filter(frame -> (frame.getClassName() + "$").startsWith(testClassPrefix))
                 .toList();
         var place = testFrames.isEmpty() ? frames.stream().limit(1).toList() : testFrames;
         return root.getClass().getName() + " " + (place.isEmpty() ? "" : place);
@@ -49,9 +49,9 @@ public record TestIdentity(String name, Class<?> source) {
 
     /** Returns the last exception in the chain of causes, which may be circular. */
     public static Throwable rootCause(Throwable thrown) {
-        var seen = Collections.<Throwable>newSetFromMap(new IdentityHashMap<>());
+        var visited = Collections.<Throwable>newSetFromMap(new IdentityHashMap<>());
         var last = thrown;
-        for (var cause = thrown; cause != null && seen.add(cause); cause = cause.getCause()) {
+        for (var cause = thrown; cause != null && visited.add(cause); cause = cause.getCause()) {
             last = cause;
         }
         return last;

@@ -14,9 +14,9 @@ final class TestWait {
     private final @Nullable BooleanSupplier condition;
     private final long deadline;
     private final long firstStep;
-    private final Duration began;
+    private final Duration startTime;
     private boolean hasStepped;
-    private boolean holds;
+    private boolean isConditionMet;
 
     /** Creates a wait. Without a condition, the test only lets time pass, as with {@code runFor}. */
     TestWait(World world, @Nullable BooleanSupplier condition, long deadline) {
@@ -24,53 +24,62 @@ final class TestWait {
         this.condition = condition;
         this.deadline = deadline;
         this.firstStep = world.loop.steps();
-        this.began = world.clock.now();
+        this.startTime = world.clock.now();
     }
 
     /** Returns whether the condition holds at the end. */
     boolean run() {
-        if (!evaluate()) {
+        if (!evaluateCondition()) {
             world.runSteps(this::step);
         }
-        return holds;
+        return isConditionMet;
     }
 
-    private boolean evaluate() {
-        holds = condition != null && condition.getAsBoolean();
-        return holds;
+    private boolean evaluateCondition() {
+        isConditionMet = condition != null && condition.getAsBoolean();
+        return isConditionMet;
     }
 
-    /** Runs a step, or returns false. Nothing follows the step, because a turn that blocks may outlast this wait. */
+    /**
+     * Runs one step and returns true, or returns false if the wait is over. The limits and the condition are checked at
+     * the start of the next call instead of after the step, because a step whose turn blocks may return only after this
+     * wait has ended.
+     */
     private boolean step() {
         if (hasStepped) {
             checkLimits(world.loop.steps() - firstStep);
-            if (evaluate()) {
+            if (evaluateCondition()) {
                 return false;
             }
         }
         hasStepped = true;
+        if (world.loop.step(deadline)) {
+            return true;
+        }
+
         // A blocked actor is a deadlock only if the test cannot continue either.
-        if (world.loop.step(deadline)
-                || (deadline == Long.MAX_VALUE && condition != null && world.threads.failOneWait())) {
+        boolean isTestBlocked = deadline == Long.MAX_VALUE && condition != null;
+        if (isTestBlocked && world.threads.failOneWait()) {
             return true;
         }
         if (deadline != Long.MAX_VALUE && deadline > world.clock.nanos()) {
             world.clock.advanceTo(deadline);
         }
-        evaluate();
+        evaluateCondition();
         return false;
     }
 
     private void checkLimits(long steps) {
-        if (world.run != null
-                && world.loop.steps() % INTERRUPT_CHECK_STEPS == 0
-                && world.driver().isInterrupted()) {
+        boolean isSeededTest = world.run != null;
+        boolean isInterruptCheckDue = isSeededTest && world.loop.steps() % INTERRUPT_CHECK_STEPS == 0;
+        if (isInterruptCheckDue && world.driver().isInterrupted()) {
             world.isStuck = true;
             throw new LimitReachedException(
                     "the test was interrupted at " + DurationText.of(world.clock.now()) + " of virtual time");
         }
-        if (steps > ENDLESS_STEPS && world.run != null && deadline == Long.MAX_VALUE) {
-            failIfEndless(world.clock.now().minus(began), steps - ENDLESS_STEPS);
+        boolean mayBeEndless = steps > ENDLESS_STEPS && deadline == Long.MAX_VALUE;
+        if (isSeededTest && mayBeEndless) {
+            failIfEndless(world.clock.now().minus(startTime), steps - ENDLESS_STEPS);
         }
         if (steps > world.settings.stepLimit()) {
             throw new LimitReachedException("the step limit was reached after " + world.settings.stepLimit()
@@ -78,15 +87,19 @@ final class TestWait {
         }
     }
 
-    /** Fails a wait without a timeout that timers keep going, preferably after a turn that it can name. */
+    /**
+     * Fails a wait that has no timeout, if timers have kept it going for an hour. If the last step was an event, allows
+     * some extra steps first, so that the error can name an actor or task that keeps running.
+     */
     private void failIfEndless(Duration waited, long extraSteps) {
-        var last = world.loop.lastTurn();
-        if (waited.compareTo(ENDLESS_TIME) >= 0 && (last != null || extraSteps > BusyPeriod.STRIDE)) {
+        var lastTurn = world.loop.lastTurn();
+        boolean canReportNow = lastTurn != null || extraSteps > BusyPeriod.STRIDE;
+        if (waited.compareTo(ENDLESS_TIME) >= 0 && canReportNow) {
             world.isStuck = true;
             world.hasWaitedEndlessly = true;
             throw new LimitReachedException("the test has waited without a timeout for " + DurationText.of(waited)
                     + " of virtual time, and timers keep the simulation running"
-                    + (last == null ? "" : ", most recently " + last.subject())
+                    + (lastTurn == null ? "" : ", most recently " + lastTurn.subject())
                     + ". What it waits for may never happen. To wait longer, use runFor, or await with a timeout.");
         }
     }

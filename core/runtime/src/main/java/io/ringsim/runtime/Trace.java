@@ -24,7 +24,7 @@ public final class Trace {
 
     private final VirtualClock clock;
     private final SimulationSettings settings;
-    private final boolean recording;
+    private final boolean isRecording;
     private final boolean recordsMessages; // false for a Recorder, which gets messages through its own callbacks
     private final @Nullable FaultSchedule faults;
     private long hash;
@@ -35,8 +35,8 @@ public final class Trace {
         this.faults = faults;
         this.clock = clock;
         this.settings = settings;
-        this.recording = settings.recorder() != SimulationSettings.NO_RECORDER;
-        this.recordsMessages = recording && !(settings.recorder() instanceof Recorder);
+        this.isRecording = settings.recorder() != SimulationSettings.NO_RECORDER;
+        this.recordsMessages = isRecording && !(settings.recorder() instanceof Recorder);
     }
 
     /**
@@ -48,7 +48,7 @@ public final class Trace {
     @API(status = API.Status.INTERNAL)
     public void add(String subject, String description) {
         add(StableNames.hash(subject), StableNames.hash(description));
-        if (recording) {
+        if (isRecording) {
             record(subject, description);
         }
     }
@@ -56,11 +56,11 @@ public final class Trace {
     /**
      * Passes every later message to the observer when it is sent. Replaces the previous observer.
      *
-     * @param other receives the path of the recipient and the message; must not change the simulation
+     * @param newObserver receives the path of the recipient and the message; must not change the simulation
      */
     @API(status = API.Status.INTERNAL)
-    public void observe(BiConsumer<ActorPath, Object> other) {
-        observer = other;
+    public void observe(BiConsumer<ActorPath, Object> newObserver) {
+        observer = newObserver;
     }
 
     /** {@return the hash of all events so far} */
@@ -77,12 +77,12 @@ public final class Trace {
     /**
      * Adds a message sent to an actor. The actor's name is passed as a hash, because only a recorder needs the text.
      */
-    void sent(long name, Cell receiver, Object message) {
-        sent(name, receiver, message, StableNames.hash(message.getClass()));
+    void addMessage(long name, Cell receiver, Object message) {
+        addMessage(name, receiver, message, StableNames.hash(message.getClass()));
     }
 
     /** Adds a message sent to an actor, with a precomputed hash of the message's class. */
-    void sent(long name, Cell receiver, Object message, long type) {
+    void addMessage(long name, Cell receiver, Object message, long type) {
         add(name, type);
         if (faults != null) {
             faults.onMessage(receiver, message);
@@ -99,6 +99,7 @@ public final class Trace {
         settings.recorder().accept(new Event(count, clock.nanos(), subject, description));
     }
 
+    /** Mixes an event into the hash. The factors are arbitrary odd numbers; changing them changes every hash. */
     private void add(long subject, long description) {
         long event =
                 clock.nanos() * 0x9E3779B97F4A7C15L + subject * 0xD6E8FEB86659FD93L + description * 0xCA5A826395121157L;

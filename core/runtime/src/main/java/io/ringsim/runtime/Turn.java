@@ -8,16 +8,20 @@ import org.jspecify.annotations.Nullable;
 /** A unit of work that the event loop schedules: an actor processing one message, or a task. */
 @API(status = API.Status.INTERNAL)
 public interface Turn {
-    void take();
+    /** The {@link #actorId} of a task. */
+    long NO_ACTOR = 0;
+
+    /** Does the work. Called by the event loop. */
+    void execute();
 
     /** Returns the process that the work belongs to, or null if there is none. */
     default @Nullable VirtualProcess process() {
         return null;
     }
 
-    /** Returns the hash of the {@link ActorId}, or 0 for a task. */
-    default long actor() {
-        return 0;
+    /** Returns the hash of the {@link ActorId}, or {@link #NO_ACTOR} for a task. */
+    default long actorId() {
+        return NO_ACTOR;
     }
 
     /** Returns the actor, or null for a task. */

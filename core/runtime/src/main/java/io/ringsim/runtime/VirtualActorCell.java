@@ -24,9 +24,9 @@ import scala.runtime.BoxedUnit;
  */
 @API(status = API.Status.INTERNAL)
 public final class VirtualActorCell extends ActorCell {
-    private @Nullable Map<String, FunctionRef> seeded;
+    private @Nullable Map<String, FunctionRef> seededRefs;
     private @Nullable VirtualMailbox queue;
-    private long name;
+    private long nameHash; // 0 until it is first needed
 
     @Nullable
     Party party; // only in a run with delays
@@ -49,21 +49,21 @@ public final class VirtualActorCell extends ActorCell {
     }
 
     /** Returns the hash of the actor's name that is used in the trace. */
-    static long nameOf(Cell actor) {
+    static long nameHashOf(Cell actor) {
         if (!(actor instanceof VirtualActorCell virtualCell)) {
             return StableNames.hash(VirtualScheduler.nameOf(actor));
         }
-        if (virtualCell.name == 0) {
-            virtualCell.name = virtualCell.hashName();
+        if (virtualCell.nameHash == 0) {
+            virtualCell.nameHash = virtualCell.hashName();
         }
-        return virtualCell.name;
+        return virtualCell.nameHash;
     }
 
     /** Continues the parent's hash if possible, because building the whole path is costly for a short-lived actor. */
     private long hashName() {
         var path = self().path();
         return parent() instanceof VirtualLocalRef parent && parent.path().equals(path.parent())
-                ? StableNames.append(nameOf(parent.underlying()), "/" + StableNames.of(path.name()))
+                ? StableNames.append(nameHashOf(parent.underlying()), "/" + StableNames.of(path.name()))
                 : StableNames.hash(VirtualScheduler.nameOf(this));
     }
 
@@ -81,8 +81,8 @@ public final class VirtualActorCell extends ActorCell {
         super.currentMessage_$eq(envelope);
         if (queue == null && envelope != null) {
             var world = ((VirtualScheduler) system().scheduler()).world();
-            if (world.recording != null && world.isRunningThread()) {
-                world.recording.received(this, envelope, envelope);
+            if (world.observer != null && world.isRunningThread()) {
+                world.observer.onReceived(this, envelope, envelope);
             }
         }
     }
@@ -90,29 +90,29 @@ public final class VirtualActorCell extends ActorCell {
     /** Lets Akka name and register the reference, then returns a copy with a seeded UID. */
     @Override
     public FunctionRef addFunctionRef(Function2<ActorRef, Object, BoxedUnit> receive, String name) {
-        var named = super.addFunctionRef(receive, name);
+        var unseededRef = super.addFunctionRef(receive, name);
         var scheduler = (VirtualScheduler) system().scheduler();
-        var path = named.path().withUid(scheduler.world().nextUid());
+        var path = unseededRef.path().withUid(scheduler.world().nextUid());
         var ref = new FunctionRef(path, provider(), system(), receive);
-        if (seeded == null) {
-            seeded = new LinkedHashMap<>();
+        if (seededRefs == null) {
+            seededRefs = new LinkedHashMap<>();
         }
-        seeded.put(path.name(), ref);
+        seededRefs.put(path.name(), ref);
         return ref;
     }
 
     @Override
     public boolean removeFunctionRef(FunctionRef ref) {
-        if (seeded != null) {
-            seeded.remove(ref.path().name());
+        if (seededRefs != null) {
+            seededRefs.remove(ref.path().name());
         }
         return super.removeFunctionRef(ref);
     }
 
     @Override
     public InternalActorRef getFunctionRefOrNobody(String name, int uid) {
-        var ref = seeded == null ? null : seeded.get(name);
-        if (ref != null && (uid == 0 || uid == ref.path().uid())) {
+        var ref = seededRefs == null ? null : seededRefs.get(name);
+        if (ref != null && (uid == undefinedUid() || uid == ref.path().uid())) {
             return ref;
         }
         return super.getFunctionRefOrNobody(name, uid);
@@ -121,9 +121,9 @@ public final class VirtualActorCell extends ActorCell {
     @Override
     public void stopFunctionRefs() {
         super.stopFunctionRefs();
-        if (seeded != null) {
-            seeded.values().forEach(FunctionRef::stop);
-            seeded = null;
+        if (seededRefs != null) {
+            seededRefs.values().forEach(FunctionRef::stop);
+            seededRefs = null;
         }
     }
 }

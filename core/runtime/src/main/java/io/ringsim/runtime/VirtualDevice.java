@@ -13,7 +13,7 @@ public interface VirtualDevice {
      *
      * @param isPowerLoss whether the whole host lost power
      */
-    void processDied(boolean isPowerLoss);
+    void onProcessDied(boolean isPowerLoss);
 
     /**
      * Returns the named device of the host on which an actor system runs, or empty if the system is not simulated.

@@ -49,7 +49,7 @@ final class VirtualDisk implements Disk {
     private final VirtualFileSystem fileSystem;
     private final Path directory;
     private final List<Fault> faults = new ArrayList<>();
-    private FileNames names = new FileNames(false);
+    private FileNames names = new FileNames(/* losesAllUnsynced= */ false);
     private @Nullable VirtualProcess owner;
     private long freeBytes; // while the disk is full
     private boolean failsOnlyFsync; // while the disk is failing
@@ -70,7 +70,7 @@ final class VirtualDisk implements Disk {
 
     @Override
     public FileNames names() {
-        caller();
+        claimForCaller(); // rejects an external thread, and makes the calling process the owner
         return names;
     }
 
@@ -79,44 +79,44 @@ final class VirtualDisk implements Disk {
     /** Shuffles a listing. The test's listings stay sorted, so that inspecting a disk does not change the run. */
     @Override
     public void shuffle(List<Path> entries) {
-        if (caller() != null) {
+        if (claimForCaller() != null) {
             random.shuffle(entries);
         }
     }
 
     @Override
     public FileContents create(String path) throws IOException {
-        changeEntry(path, true, () -> names.create(path, Optional.empty()));
+        changeEntry(path, /* needsSpace= */ true, () -> names.create(path, Optional.empty()));
         return names.find(path).orElseThrow();
     }
 
     @Override
     public void createDirectory(String path) throws IOException {
-        changeEntry(path, true, () -> names.createDirectory(path));
+        changeEntry(path, /* needsSpace= */ true, () -> names.createDirectory(path));
     }
 
     @Override
     public void rename(String from, String to, FileContents file) throws IOException {
-        changeEntry(to, false, () -> names.rename(from, to, file));
+        changeEntry(to, /* needsSpace= */ false, () -> names.rename(from, to, file));
     }
 
     @Override
     public void delete(String path) throws IOException {
         var file = names.find(path);
-        changeEntry(
-                path,
-                false,
-                () -> file.ifPresentOrElse(
-                        existingFile -> names.delete(path, existingFile), () -> names.deleteDirectory(path)));
+        Runnable deletion = file.isPresent() ? () -> names.delete(path, file.get()) : () -> names.deleteDirectory(path);
+        changeEntry(path, /* needsSpace= */ false, deletion);
     }
 
-    /** Never blocks, so that the caller's checks of the entries still hold. */
+    /**
+     * Changes a directory entry, unless a fault fails the operation. This never blocks, so no other turn can invalidate
+     * what the caller has checked about the entries.
+     */
     private void changeEntry(String path, boolean needsSpace, Runnable change) throws IOException {
-        var process = writer();
+        var process = claimForWriter();
         if (process != null) {
-            failAtRandom(process, path);
-            if (needsSpace && has(RandomFault.DISK_FULL)) {
-                throw noSpace(process, path);
+            maybeFail(process, path);
+            if (needsSpace && hasFault(RandomFault.DISK_FULL)) {
+                throw reportNoSpace(process, path);
             }
         }
         change.run();
@@ -127,34 +127,36 @@ final class VirtualDisk implements Disk {
 
     @Override
     public void beginTransfer(String path, boolean isWrite) throws IOException {
-        var process = isWrite ? writer() : caller();
+        var process = isWrite ? claimForWriter() : claimForCaller();
         if (process != null) {
             world.faults.onActivity("disk I/O", process);
             block(process, slowNanos());
-            failAtRandom(process, path);
+            maybeFail(process, path);
         }
     }
 
     @Override
     public int write(String path, FileContents file, long position, ByteBuffer from) throws IOException {
-        var process = writer();
+        var process = claimForWriter();
         int length = from.remaining();
-        if (process != null && has(RandomFault.DISK_FULL) && length > 0) {
+        if (length == 0) {
+            return 0;
+        }
+        if (process != null && hasFault(RandomFault.DISK_FULL)) {
             long overwritten = Math.max(0, file.size() - position);
             length = (int) Math.min(length, overwritten + freeBytes);
             freeBytes -= Math.max(0, length - overwritten);
             if (length == 0) {
-                throw noSpace(process, path);
+                throw reportNoSpace(process, path);
             }
             if (length < from.remaining()) {
-                record(process, "/" + path + ": SHORT WRITE of " + length + " of " + from.remaining() + " bytes");
+                recordFault(process, "/" + path + ": SHORT WRITE of " + length + " of " + from.remaining() + " bytes");
             }
         }
-        if (length > 0) {
-            var bytes = new byte[length];
-            from.get(bytes);
-            modify(file, () -> file.write(position, bytes));
-        }
+
+        var bytes = new byte[length];
+        from.get(bytes);
+        modify(file, () -> file.write(position, bytes));
         return length;
     }
 
@@ -164,34 +166,37 @@ final class VirtualDisk implements Disk {
     }
 
     private void modify(FileContents file, Runnable modification) {
-        boolean isTest = writer() == null;
+        boolean isTest = claimForWriter() == null;
         names.modify(file, modification);
         if (isTest) {
             file.force();
         }
     }
 
-    /** The fsync takes effect halfway, so a crash can come before it, and a concurrent write after it. */
+    /**
+     * Fsyncs a file, or the directory at the path if the file is null. The fsync takes effect halfway through its latency.
+     * A crash in the first half thus loses the data, and a concurrent write in the second half is not made durable.
+     */
     @Override
     public void force(String path, @Nullable FileContents file) throws IOException {
-        var process = writer();
-        long half = process == null ? 0 : (randomNanos(MIN_FSYNC, MAX_FSYNC) + slowNanos()) / 2;
+        var process = claimForWriter();
+        long halfNanos = process == null ? 0 : (randomNanos(MIN_FSYNC, MAX_FSYNC) + slowNanos()) / 2;
         if (process != null) {
-            world.events.schedule(half, () -> world.faults.onActivity("fsync", process));
-            block(process, half);
+            world.events.schedule(halfNanos, () -> world.faults.onActivity("fsync", process));
+            block(process, halfNanos);
         }
-        if (process != null && has(RandomFault.DISK_FAILURE)) {
+        if (process != null && hasFault(RandomFault.DISK_FAILURE)) {
             if (file != null) {
                 file.failForce();
             }
-            throw error(process, path, "Input/output error in fsync");
+            throw reportError(process, path, "Input/output error in fsync");
         }
         if (file == null) {
             names.sync(path);
         } else {
             file.force();
         }
-        block(process, half);
+        block(process, halfNanos);
     }
 
     private void block(@Nullable VirtualProcess process, long nanos) {
@@ -209,13 +214,16 @@ final class VirtualDisk implements Disk {
 
     // ---- the owner
 
-    /** Returns the process of the running code, which becomes the owner, or null for the test. */
-    private @Nullable VirtualProcess caller() {
+    /**
+     * Makes the process of the running code the owner of the disk, and returns it. Returns null for the test, whose
+     * operations take no time and never fail. Throws if the caller is an external thread or its process has crashed.
+     */
+    private @Nullable VirtualProcess claimForCaller() {
         if (world.isClosed()) {
             return null;
         }
         if (!world.isRunningThread()) {
-            throw world.pendingErrors.externalCall("an operation on the simulated directory " + directory);
+            throw world.pendingErrors.recordExternalCall("an operation on the simulated directory " + directory);
         }
         unwindIfCrashed();
         if (world.isInDriverProcess()) {
@@ -229,12 +237,14 @@ final class VirtualDisk implements Disk {
     }
 
     /**
-     * Like {@link #caller}, for a change. The callback of a future, or a thread that the test has started, belongs to no
-     * process. Its changes must not count as the test's, which are durable, so it acts for the owner.
+     * Like {@link #claimForCaller}, for an operation that modifies the disk. The callback of a future, or a thread that
+     * the test has started, belongs to no process. Its changes are attributed to the disk's owner, because as changes of
+     * the test they would be durable at once. If the disk has no owner, the only running system becomes the owner.
      */
-    private @Nullable VirtualProcess writer() {
-        var process = caller();
-        if (process != null || world.isClosed() || !world.loop.isInTurn()) {
+    private @Nullable VirtualProcess claimForWriter() {
+        var process = claimForCaller();
+        boolean isTest = world.isClosed() || !world.loop.isInTurn();
+        if (process != null || isTest) {
             return process;
         }
         if (owner == null) {
@@ -282,41 +292,43 @@ final class VirtualDisk implements Disk {
     }
 
     /** Closes the files of the owner, which has died. A power loss also discards a part of the unsynced changes. */
-    void ownerDied(VirtualProcess process, boolean isPowerLoss) {
+    void onOwnerDied(VirtualProcess process, boolean isPowerLoss) {
         fileSystem.closeChannels();
         if (!isPowerLoss) {
             return;
         }
-        var before = names;
-        names = before.afterCrash(random);
+        var namesBeforeCrash = names;
+        names = namesBeforeCrash.afterCrash(random);
         if (world.recorder != null) {
-            var paths = new TreeSet<>(before.paths());
+            var paths = new TreeSet<>(namesBeforeCrash.paths());
             paths.addAll(names.paths());
-            paths.forEach(path -> loss(before, path).ifPresent(loss -> record(process, loss)));
+            for (var path : paths) {
+                describeLoss(namesBeforeCrash, path).ifPresent(loss -> recordFault(process, loss));
+            }
         }
     }
 
     /** Describes what the last power loss has done to a path, and why. */
-    private Optional<String> loss(FileNames before, String path) {
-        var written = before.find(path).orElse(null);
-        var left = names.find(path).orElse(null);
-        if (written == null || left == null) {
-            var effect = left == null ? "LOSES the file /" : "RESTORES the old file /";
+    private Optional<String> describeLoss(FileNames namesBeforeCrash, String path) {
+        var writtenFile = namesBeforeCrash.find(path).orElse(null);
+        var survivingFile = names.find(path).orElse(null);
+        if (writtenFile == null || survivingFile == null) {
+            var effect = survivingFile == null ? "LOSES the file /" : "RESTORES the old file /";
             return Optional.of(effect + path + ": a directory was not fsynced");
         }
-        if (left.hasSameBytes(written)) {
+        if (survivingFile.hasSameBytes(writtenFile)) {
             return Optional.empty();
         }
         var causes = new ArrayList<String>();
-        if (written.isUnsynced(Long.MAX_VALUE)) {
+        if (writtenFile.isUnsynced(Long.MAX_VALUE)) {
             causes.add("the file was not fsynced");
         }
-        if (before.isEntryUnsynced(path)) {
+        if (namesBeforeCrash.isEntryUnsynced(path)) {
             causes.add("its directory was not fsynced after a rename or creation");
         }
-        var size = left.size() == written.size()
+        var size = survivingFile.size() == writtenFile.size()
                 ? ""
-                : ", which has " + left.size() + " bytes instead of " + written.size();
+                : ", which has " + survivingFile.size() + " bytes instead of " + writtenFile.size();
         return Optional.of("LOSES writes to /" + path + size + ": "
                 + (causes.isEmpty() ? "an earlier fsync had failed" : String.join(", and ", causes)));
     }
@@ -338,41 +350,43 @@ final class VirtualDisk implements Disk {
 
     /** Returns the nanoseconds until all faults of this kind have ended, or 0 if there is none. */
     long nanosLeft(RandomFault kind) {
-        long left = 0;
+        long nanos = 0;
         for (var fault : faults) {
             if (fault.kind == kind) {
-                left = Math.max(left, fault.endNanos - world.clock.nanos());
+                nanos = Math.max(nanos, fault.endNanos - world.clock.nanos());
             }
         }
-        return left;
+        return nanos;
     }
 
-    private boolean has(RandomFault kind) {
+    private boolean hasFault(RandomFault kind) {
         return nanosLeft(kind) > 0;
     }
 
     private long slowNanos() {
-        long left = nanosLeft(RandomFault.DISK_SLOW);
-        return left == 0 ? 0 : Math.min(left, randomNanos(MIN_SLOW, MAX_SLOW));
+        long faultNanos = nanosLeft(RandomFault.DISK_SLOW);
+        return faultNanos == 0 ? 0 : Math.min(faultNanos, randomNanos(MIN_SLOW, MAX_SLOW));
     }
 
-    private void failAtRandom(VirtualProcess process, String path) throws IOException {
-        if (has(RandomFault.DISK_FAILURE) && !failsOnlyFsync && random.withProbability(FAILURE_PROBABILITY)) {
-            throw error(process, path, "Input/output error");
+    private void maybeFail(VirtualProcess process, String path) throws IOException {
+        boolean mayFail = hasFault(RandomFault.DISK_FAILURE) && !failsOnlyFsync;
+        if (mayFail && random.withProbability(FAILURE_PROBABILITY)) {
+            throw reportError(process, path, "Input/output error");
         }
     }
 
-    private IOException noSpace(VirtualProcess process, String path) {
-        return error(process, path, "No space left on device");
+    private IOException reportNoSpace(VirtualProcess process, String path) {
+        return reportError(process, path, "No space left on device");
     }
 
-    private IOException error(VirtualProcess process, String path, String problem) {
-        record(process, "/" + path + ": " + problem);
+    /** Records an injected error, and returns the exception for the caller to throw. */
+    private IOException reportError(VirtualProcess process, String path, String problem) {
+        recordFault(process, "/" + path + ": " + problem);
         world.supervisor.onStorageFault(process);
         return new InjectedError(path, problem);
     }
 
-    private void record(VirtualProcess process, String description) {
+    private void recordFault(VirtualProcess process, String description) {
         world.recordFault(process.name(), description);
     }
 }

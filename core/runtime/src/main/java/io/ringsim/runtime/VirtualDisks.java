@@ -41,9 +41,9 @@ final class VirtualDisks {
         for (var disk : disks.values()) {
             if (disk.directory().getFileSystem().equals(path.getFileSystem())) {
                 var now = world.clock.now();
-                var injection =
-                        new Injection(Injection.Kind.valueOf(kind.name()), disk.name, 0, now, Duration.ofNanos(nanos));
-                world.recordFault(disk.name, InjectionText.event(injection));
+                var injection = new Injection(
+                        Injection.Kind.valueOf(kind.name()), disk.name, /* number= */ 0, now, Duration.ofNanos(nanos));
+                world.recordFault(disk.name, InjectionText.describeEvent(injection));
                 return disk.inject(kind, nanos);
             }
         }

@@ -44,6 +44,7 @@ public final class VirtualNetwork {
     static final String LOCALHOST = "127.0.0.1";
     private static final Duration DEFAULT_MINIMUM = Duration.ofNanos(200_000);
     private static final Duration DEFAULT_MEAN_EXTRA = Duration.ofNanos(300_000);
+    private static final long LOOPBACK_NANOS = 1_000;
     private static final int FIRST_PORT = 32_768; // the start of Linux's ephemeral port range
     // Tests and static initializers look for free ports on behalf of other hosts, so they have separate ranges.
     private static final int FIRST_STATIC_PORT = 50_000;
@@ -114,17 +115,17 @@ public final class VirtualNetwork {
     private final Randomness random;
     private final Map<Link, State> linkStates = new LinkedHashMap<>();
     private final Map<InetSocketAddress, VirtualServerSocketChannel> listeners = new LinkedHashMap<>();
-    private final Map<String, Integer> names = new LinkedHashMap<>();
-    private final Map<String, Integer> ports = new LinkedHashMap<>();
-    private final Set<String> down = new LinkedHashSet<>();
+    private final Map<String, Integer> numbersByHostName = new LinkedHashMap<>();
+    private final Map<String, Integer> lastPortByHost = new LinkedHashMap<>();
+    private final Set<String> poweredOffHosts = new LinkedHashSet<>();
     private final Map<InetSocketAddress, Long> bytesBeforeCorruption = new LinkedHashMap<>();
     private final List<Link> randomCuts = new ArrayList<>(); // with duplicates, because partitions can overlap
-    private final List<Runnable> held = new ArrayList<>();
-    private long minimum = DEFAULT_MINIMUM.toNanos();
-    private long meanExtra = DEFAULT_MEAN_EXTRA.toNanos();
-    private double loss;
-    private @Nullable Links links;
-    private long bytes;
+    private final List<Runnable> heldTransmissions = new ArrayList<>();
+    private long minimumNanos = DEFAULT_MINIMUM.toNanos();
+    private long meanExtraNanos = DEFAULT_MEAN_EXTRA.toNanos();
+    private double lossProbability;
+    private @Nullable Links links; // null unless a custom model is installed
+    private long deliveredBytes;
 
     VirtualNetwork(World world) {
         this.world = world;
@@ -138,8 +139,8 @@ public final class VirtualNetwork {
      * @param meanExtra the mean of the additional delay; 0.3 ms by default
      */
     public void latency(Duration minimum, Duration meanExtra) {
-        this.minimum = minimum.toNanos();
-        this.meanExtra = meanExtra.toNanos();
+        minimumNanos = minimum.toNanos();
+        meanExtraNanos = meanExtra.toNanos();
     }
 
     /**
@@ -153,7 +154,7 @@ public final class VirtualNetwork {
             throw new IllegalArgumentException(
                     "the packet loss rate must be at least 0 and less than 1, but is " + probability);
         }
-        this.loss = probability;
+        lossProbability = probability;
     }
 
     /**
@@ -279,27 +280,27 @@ public final class VirtualNetwork {
     /** Sends the data that was held back on links that no longer {@linkplain Links#isHeld hold} it. */
     @API(status = API.Status.INTERNAL)
     public void resumeHeld() {
-        var waiting = List.copyOf(held);
-        held.clear();
-        waiting.forEach(Runnable::run);
+        var transmissions = List.copyOf(heldTransmissions);
+        heldTransmissions.clear();
+        transmissions.forEach(Runnable::run);
     }
 
     /** {@return the number of payload bytes delivered so far} */
     public long bytes() {
-        return bytes;
+        return deliveredBytes;
     }
 
     // ---- hosts and ports
 
     /** Powers a host on. */
-    void up(String host) {
-        down.remove(host);
+    void powerOn(String host) {
+        poweredOffHosts.remove(host);
         resumeHeld();
     }
 
     /** Powers a host off. It sends no replies, not even connection resets. */
-    void down(String host) {
-        down.add(host);
+    void powerOff(String host) {
+        poweredOffHosts.add(host);
     }
 
     void closePortsOf(VirtualProcess process) {
@@ -308,11 +309,12 @@ public final class VirtualNetwork {
 
     /** Allocates an unused ephemeral port on the host. */
     int ephemeralPort(String host) {
-        var initializer = world.initializers.running();
+        var initializer = world.initializers.current();
         if (initializer != null) {
             return initializer.random().nextInt(FIRST_STATIC_PORT, FIRST_TEST_PORT);
         }
-        return ports.merge(host, host.equals(LOCALHOST) ? FIRST_TEST_PORT : FIRST_PORT, (last, first) -> last + 1);
+        return lastPortByHost.merge(
+                host, host.equals(LOCALHOST) ? FIRST_TEST_PORT : FIRST_PORT, (last, first) -> last + 1);
     }
 
     /** Resolves a host name. An unknown name is assigned a new address, so lookups do not fail. */
@@ -323,7 +325,7 @@ public final class VirtualNetwork {
         if (IP.matcher(name).matches()) {
             return InetAddress.getAllByName(name)[0];
         }
-        int number = names.computeIfAbsent(name, unknown -> names.size() + 1);
+        int number = numbersByHostName.computeIfAbsent(name, any -> numbersByHostName.size() + 1);
         return InetAddress.getByAddress(name, new byte[] {10, 1, (byte) (number >> 8), (byte) number});
     }
 
@@ -340,13 +342,13 @@ public final class VirtualNetwork {
         }
 
         @Override
-        public void await(BooleanSupplier done, String operation) {
-            world.await(done, operation);
+        public void await(BooleanSupplier condition, String operation) {
+            world.await(condition, operation);
         }
 
         @Override
-        public boolean await(BooleanSupplier done, long nanos, String operation) {
-            return world.await(done, nanos, operation);
+        public boolean await(BooleanSupplier condition, long nanos, String operation) {
+            return world.await(condition, nanos, operation);
         }
 
         @Override
@@ -357,18 +359,21 @@ public final class VirtualNetwork {
         /** Applies {@link VirtualNetwork#corrupt} and {@link Links#corrupts} to a segment that is about to be sent. */
         @Override
         public void corruptIfDue(String from, VirtualSocketChannel reader, byte[] segment) {
-            if ((bytesBeforeCorruption.isEmpty() && links == null)
-                    || !(reader.getLocalAddress() instanceof InetSocketAddress to)) {
+            boolean mayCorrupt = !bytesBeforeCorruption.isEmpty() || links != null;
+            if (!mayCorrupt || !(reader.getLocalAddress() instanceof InetSocketAddress to)) {
                 return;
             }
             if (links != null && links.corrupts(from, reader.host(), to.getPort())) {
                 bytesBeforeCorruption.put(to, random.nextLong(segment.length));
             }
-            var intact = bytesBeforeCorruption.remove(to);
-            if (intact != null && intact < segment.length) {
-                segment[intact.intValue()] ^= (byte) (1 << random.nextInt(Byte.SIZE));
-            } else if (intact != null) {
-                bytesBeforeCorruption.put(to, intact - segment.length);
+            var intactBytes = bytesBeforeCorruption.remove(to);
+            if (intactBytes == null) {
+                return;
+            }
+            if (intactBytes < segment.length) {
+                segment[intactBytes.intValue()] ^= (byte) (1 << random.nextInt(Byte.SIZE));
+            } else {
+                bytesBeforeCorruption.put(to, intactBytes - segment.length);
             }
         }
 
@@ -383,18 +388,23 @@ public final class VirtualNetwork {
         }
 
         @Override
-        public void arrived(int size) {
-            bytes += size;
+        public void onBytesArrived(int size) {
+            deliveredBytes += size;
         }
 
         @Override
         public boolean isCut(String from, String to) {
-            return down.contains(from)
-                    || down.contains(to)
-                    || (!from.equals(to)
-                            && (linkStates.get(new Link(from, to)) == State.CUT
-                                    || (!randomCuts.isEmpty() && randomCuts.contains(new Link(from, to)))
-                                    || (links != null && links.isCut(from, to))));
+            if (poweredOffHosts.contains(from) || poweredOffHosts.contains(to)) {
+                return true;
+            }
+            if (from.equals(to)) {
+                return false;
+            }
+            var link = new Link(from, to);
+            if (linkStates.get(link) == State.CUT || randomCuts.contains(link)) {
+                return true;
+            }
+            return links != null && links.isCut(from, to);
         }
 
         @Override
@@ -403,29 +413,33 @@ public final class VirtualNetwork {
         }
 
         @Override
-        public void hold(Runnable resume) {
-            held.add(resume);
+        public void runOnRelease(Runnable resume) {
+            heldTransmissions.add(resume);
         }
 
         @Override
-        public long transit(String from, String to, int bytes) {
+        public long transitNanos(String from, String to, int bytes) {
             if (from.equals(to)) {
-                return 1_000; // loopback
+                return LOOPBACK_NANOS;
             }
             if (links != null) {
                 return links.transit(from, to, bytes);
             }
-            long nanos = minimum + (long) (meanExtra * random.nextExponential());
-            for (long timeout = 0;
-                    loss > 0 && random.withProbability(loss) && timeout < Pipe.MAX_RETRANSMISSION_TIMEOUT; ) {
-                timeout = Pipe.nextTimeout(timeout);
+            long nanos = minimumNanos + (long) (meanExtraNanos * random.nextExponential());
+            long timeout = 0;
+            while (rollPacketLoss() && timeout < Pipe.MAX_RETRANSMISSION_TIMEOUT_NANOS) {
+                timeout = Pipe.nextRetransmissionTimeoutNanos(timeout);
                 nanos += timeout;
             }
             return nanos;
         }
 
+        private boolean rollPacketLoss() {
+            return lossProbability > 0 && random.withProbability(lossProbability);
+        }
+
         @Override
-        public InetSocketAddress resolved(InetSocketAddress address) {
+        public InetSocketAddress resolveAddress(InetSocketAddress address) {
             var name = address.getHostString();
             try {
                 return new InetSocketAddress(

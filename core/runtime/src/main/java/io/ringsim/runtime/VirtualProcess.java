@@ -27,7 +27,7 @@ public final class VirtualProcess implements SocketOwner {
     /** The first write of a process to a real file, with the code that made it. */
     private record RealWrite(String file, String code) {}
 
-    /** The code that has had its warning. Otherwise every seed would repeat it. */
+    /** The code locations for which a warning was printed. Without this set, every seed would repeat the warning. */
     private static final Set<String> WARNED = ConcurrentHashMap.newKeySet();
 
     final Set<ActorPath> excusedActors = new LinkedHashSet<>(); // those that an injected fault has stopped
@@ -35,7 +35,7 @@ public final class VirtualProcess implements SocketOwner {
     private final String host;
     private final String name;
     private final int generation;
-    private final Map<Object, Runnable> defer = new LinkedHashMap<>();
+    private final Map<Object, Runnable> deferredActions = new LinkedHashMap<>();
     private final Set<VirtualSocketChannel> sockets = new LinkedHashSet<>();
     private final Set<VirtualDevice> devices = new LinkedHashSet<>();
     private @Nullable VirtualProcess successor;
@@ -77,7 +77,7 @@ public final class VirtualProcess implements SocketOwner {
         return latest;
     }
 
-    void restartedAs(VirtualProcess next) {
+    void setSuccessor(VirtualProcess next) {
         successor = next;
     }
 
@@ -96,7 +96,7 @@ public final class VirtualProcess implements SocketOwner {
      */
     void defer(Object key, Runnable action) {
         if (state == State.PAUSED) {
-            defer.putIfAbsent(key, action);
+            deferredActions.putIfAbsent(key, action);
         }
     }
 
@@ -113,15 +113,15 @@ public final class VirtualProcess implements SocketOwner {
     void resume() {
         if (state == State.PAUSED) {
             state = State.RUNNING;
-            var actions = List.copyOf(defer.values());
-            defer.clear();
+            var actions = List.copyOf(deferredActions.values());
+            deferredActions.clear();
             actions.forEach(Runnable::run);
         }
     }
 
     void crash() {
         state = State.CRASHED;
-        defer.clear();
+        deferredActions.clear();
     }
 
     public boolean hasWrittenRealFile() {

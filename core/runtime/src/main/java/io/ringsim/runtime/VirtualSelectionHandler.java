@@ -33,12 +33,18 @@ public final class VirtualSelectionHandler extends AbstractActor implements Chan
     @Override
     public Receive createReceive() {
         return receiveBuilder()
-                .match(SelectionHandler.WorkerForCommand.class, worker -> {
-                    var child = worker.childProps().apply(this).withDeploy(Deploy.local());
-                    getContext()
-                            .actorOf(child.withDispatcher(getContext().props().dispatcher()), "" + children++);
-                })
+                .match(SelectionHandler.WorkerForCommand.class, this::spawnWorker)
                 .build();
+    }
+
+    private void spawnWorker(SelectionHandler.WorkerForCommand command) {
+        var props = command.childProps()
+                .apply(this)
+                .withDeploy(Deploy.local())
+                .withDispatcher(getContext().props().dispatcher());
+        var name = String.valueOf(children);
+        children++;
+        getContext().actorOf(props, name);
     }
 
     @Override
@@ -47,12 +53,11 @@ public final class VirtualSelectionHandler extends AbstractActor implements Chan
     }
 
     @Override
-    public void register(SelectableChannel channel, int wanted, ActorRef actor) {
+    public void register(SelectableChannel channel, int interestOps, ActorRef actor) {
         if (!(channel instanceof VirtualChannel simulated)) {
-            throw ((VirtualScheduler) getContext().getSystem().scheduler())
-                    .world()
-                    .violation(NO_AGENT);
+            var scheduler = (VirtualScheduler) getContext().getSystem().scheduler();
+            throw scheduler.world().violation(NO_AGENT);
         }
-        simulated.interest().register(actor, wanted);
+        simulated.interest().register(actor, interestOps);
     }
 }

@@ -6,40 +6,41 @@ import org.apiguardian.api.API;
 /** The wait set of one condition or monitor. Threads are notified in FIFO order. */
 @API(status = API.Status.INTERNAL)
 public final class WaitSet {
-    private final ArrayDeque<Signal> expected = new ArrayDeque<>();
+    private final ArrayDeque<Signal> waiters = new ArrayDeque<>();
 
     /** A flag for one waiting thread, set when that thread is notified. */
     public static final class Signal {
         private boolean isSignalled;
 
-        public boolean isGiven() {
+        public boolean isSignalled() {
             return isSignalled;
         }
     }
 
-    public Signal expect() {
+    /** Adds a waiting thread at the end of the queue. Returns the flag that tells when the thread is notified. */
+    public Signal addWaiter() {
         var signal = new Signal();
-        expected.add(signal);
+        waiters.add(signal);
         return signal;
     }
 
     public void remove(Signal signal) {
-        expected.remove(signal);
+        waiters.remove(signal);
     }
 
     public void signalOne() {
-        var first = expected.poll();
+        var first = waiters.poll();
         if (first != null) {
             first.isSignalled = true;
         }
     }
 
     public void signalAll() {
-        expected.forEach(signal -> signal.isSignalled = true);
-        expected.clear();
+        waiters.forEach(signal -> signal.isSignalled = true);
+        waiters.clear();
     }
 
     public int size() {
-        return expected.size();
+        return waiters.size();
     }
 }

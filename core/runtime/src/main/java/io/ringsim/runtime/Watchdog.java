@@ -23,10 +23,10 @@ final class Watchdog {
     private final World world;
     private final Duration timeout;
     private final Thread thread = new Thread(this::watch, "ringsim-watchdog");
-    private @Nullable BusyPeriod busy;
-    private long progress;
-    private @Nullable Thread busyThread;
-    private long busySince; // in CPU time of that thread
+    private @Nullable BusyPeriod observedPeriod;
+    private long observedProgress;
+    private @Nullable Thread observedThread;
+    private long busySinceCpuNanos; // the CPU time of observedThread when progress was last seen
     private boolean stopped;
 
     private Watchdog(World world, Duration timeout) {
@@ -42,18 +42,19 @@ final class Watchdog {
     }
 
     private synchronized void watch() {
-        long interval = Math.max(1, timeout.toMillis() / POLLS_PER_TIMEOUT);
-        long seen = EventLoop.NO_TURN;
+        long intervalMillis = Math.max(1, timeout.toMillis() / POLLS_PER_TIMEOUT);
+        long previousStep = EventLoop.NO_TURN;
         int polls = 0;
         try {
             while (!stopped) {
-                wait(interval);
-                long turn = world.loop.currentStep();
-                polls = turn != EventLoop.NO_TURN && turn == seen ? polls + 1 : 0;
+                wait(intervalMillis);
+                long step = world.loop.currentStep();
+                boolean isSameTurn = step != EventLoop.NO_TURN && step == previousStep;
+                polls = isSameTurn ? polls + 1 : 0;
                 checkBusyPeriod();
-                seen = turn;
+                previousStep = step;
                 if (polls > 0 && polls % POLLS_PER_TIMEOUT == 0) {
-                    reportStuckTurn(turn, timeout.multipliedBy(polls / POLLS_PER_TIMEOUT));
+                    reportStuckTurn(step, timeout.multipliedBy(polls / POLLS_PER_TIMEOUT));
                 }
             }
         } catch (InterruptedException interrupted) {
@@ -62,39 +63,42 @@ final class Watchdog {
     }
 
     /**
-     * Catches a loop whose turns are too slow to reach the limit on work soon. It measures CPU time, so that an
-     * overloaded machine does not turn a finite burst into a livelock.
+     * Marks the current {@link BusyPeriod} as overdue if it has used more CPU time than the timeout without progress.
+     * This detects a livelock whose turns are so slow that counting steps would take too long. CPU time is measured
+     * instead of real time, so that an overloaded machine does not turn a finite burst of work into a livelock.
      */
     @SuppressWarnings("deprecation") // Thread.threadId needs JDK 19
     private void checkBusyPeriod() {
-        var current = world.loop.busyPeriod();
-        if (current == null) {
+        var period = world.loop.busyPeriod();
+        if (period == null) {
             return;
         }
         var loopThread = world.threads.loopThread();
-        long cpu = ManagementFactory.getThreadMXBean().getThreadCpuTime(loopThread.getId());
-        if (current != busy || current.progress() != progress || loopThread != busyThread) {
-            busyThread = loopThread;
-            busy = current;
-            progress = current.progress();
-            busySince = cpu;
-        } else if (Duration.ofNanos(cpu - busySince).compareTo(timeout) > 0) {
-            current.onOverdue();
-            busySince = cpu;
+        long cpuNanos = ManagementFactory.getThreadMXBean().getThreadCpuTime(loopThread.getId());
+        boolean hasProgressed = period != observedPeriod || period.progress() != observedProgress;
+        if (hasProgressed || loopThread != observedThread) {
+            observedThread = loopThread;
+            observedPeriod = period;
+            observedProgress = period.progress();
+            busySinceCpuNanos = cpuNanos;
+        } else if (Duration.ofNanos(cpuNanos - busySinceCpuNanos).compareTo(timeout) > 0) {
+            period.onOverdue();
+            busySinceCpuNanos = cpuNanos;
         }
     }
 
     /**
      * Logs a stuck turn and interrupts its thread. If the turn then ends, the violation is thrown to the driver thread.
-     * So it is if the turn waits for a monitor inside the JDK, which a suspended thread may hold.
+     * A thread that waits for a monitor inside the JDK, which a suspended thread may hold, cannot be interrupted. Such a
+     * thread is abandoned, and the violation is thrown at once.
      */
-    private void reportStuckTurn(long number, Duration soFar) {
-        var stuck = world.loop.turn();
-        var thread = world.running();
+    private void reportStuckTurn(long step, Duration elapsed) {
+        var stuckTurn = world.loop.turn();
+        var thread = world.runningThread();
         var stack = thread.getStackTrace();
-        var violation = new WorldViolationException((stuck == null ? "an event" : stuck.subject())
+        var violation = new WorldViolationException((stuckTurn == null ? "an event" : stuckTurn.subject())
                 + " has not finished its turn after "
-                + DurationText.of(Duration.ofMillis(soFar.toMillis()))
+                + DurationText.of(Duration.ofMillis(elapsed.toMillis()))
                 + " of real time: it is looping or blocked, which stalls the whole simulation."
                 + " To allow more time, set SimulationSettings.turnTimeout(Duration)" + Simulation.missingAgentHint());
         violation.setStackTrace(stack);
@@ -112,7 +116,7 @@ final class Watchdog {
         if (thread.getState() == Thread.State.BLOCKED) {
             world.threads.abandon(thread, violation);
         }
-        world.pendingErrors.turnTimedOut(violation, () -> world.loop.currentStep() == number, thread);
+        world.pendingErrors.onTurnTimedOut(violation, () -> world.loop.currentStep() == step, thread);
     }
 
     /** Stops the watchdog thread and waits for it to exit. */

@@ -49,12 +49,12 @@ public final class WorldConfig {
     }
 
     /** Returns the simulated cluster or remote provider that matches the configuration, or empty for a local system. */
-    static Optional<ProviderSelection> provider(Config user) {
-        return switch (user.hasPath(PROVIDER) ? user.getString(PROVIDER) : "local") {
+    static Optional<ProviderSelection> provider(Config userConfig) {
+        return switch (userConfig.hasPath(PROVIDER) ? userConfig.getString(PROVIDER) : "local") {
             case "cluster", "akka.cluster.ClusterActorRefProvider" ->
-                Optional.of(new Selection(PACKAGE + "VirtualClusterActorRefProvider", true));
+                Optional.of(new Selection(PACKAGE + "VirtualClusterActorRefProvider", /* hasCluster= */ true));
             case "remote", "akka.remote.RemoteActorRefProvider" ->
-                Optional.of(new Selection(PACKAGE + "VirtualRemoteActorRefProvider", false));
+                Optional.of(new Selection(PACKAGE + "VirtualRemoteActorRefProvider", /* hasCluster= */ false));
             default -> Optional.empty();
         };
     }
@@ -63,28 +63,28 @@ public final class WorldConfig {
      * Returns the configured Artery host name, or an empty string if it is unset or a placeholder such as
      * {@code <getHostAddress>}.
      */
-    static String host(Config user) {
-        var name = user.hasPath(HOSTNAME) ? user.getString(HOSTNAME) : "";
+    static String host(Config userConfig) {
+        var name = userConfig.hasPath(HOSTNAME) ? userConfig.getString(HOSTNAME) : "";
         return name.startsWith("<") ? "" : name;
     }
 
     /** Returns the configured Artery port; 0 means an ephemeral port. */
-    static int port(Config user) {
-        return (user.hasPath(PORT) ? user : ConfigFactory.defaultReference()).getInt(PORT);
+    static int port(Config userConfig) {
+        return (userConfig.hasPath(PORT) ? userConfig : ConfigFactory.defaultReference()).getInt(PORT);
     }
 
     /** Returns the configuration for a system without remoting. */
-    static Config local(Config user) {
-        return user.withValue(PROVIDER, ConfigValueFactory.fromAnyRef(PACKAGE + "VirtualActorRefProvider"));
+    static Config local(Config userConfig) {
+        return userConfig.withValue(PROVIDER, ConfigValueFactory.fromAnyRef(PACKAGE + "VirtualActorRefProvider"));
     }
 
     /**
      * Returns the configuration for a system that listens on the given address. {@code akka.actor.provider} is left
      * unchanged, because applications read it.
      */
-    static Config remote(Config user, String host, int port) {
+    static Config remote(Config userConfig, String host, int port) {
         var transport = ARTERY + "transport";
-        if (user.hasPath(transport) && user.getString(transport).equals("aeron-udp")) {
+        if (userConfig.hasPath(transport) && userConfig.getString(transport).equals("aeron-udp")) {
             throw new IllegalArgumentException(
                     "a simulated cluster supports only TCP: remove " + transport + ", or set it to tcp or tls-tcp");
         }
@@ -94,18 +94,21 @@ public final class WorldConfig {
         overrides.put(ARTERY + "bind.hostname", "");
         overrides.put(ARTERY + "bind.port", "");
         overrides.put("akka.cluster.jmx.enabled", false); // the MBean name would clash within one JVM
-        if (hasOnlyAkkaCheckers(user)) {
-            overrides.put(JOIN_CHECK + "sensitive-config-paths.ringsim", neverCompared(user));
+        if (hasOnlyAkkaCheckers(userConfig)) {
+            overrides.put(JOIN_CHECK + "sensitive-config-paths.ringsim", sectionsExcludedFromJoinCheck(userConfig));
         }
-        return ConfigFactory.parseMap(overrides).withFallback(user);
+        return ConfigFactory.parseMap(overrides).withFallback(userConfig);
     }
 
-    private static boolean hasOnlyAkkaCheckers(Config user) {
+    private static boolean hasOnlyAkkaCheckers(Config userConfig) {
         var checkers = JOIN_CHECK + "checkers";
-        return !user.hasPath(checkers)
-                || user.getObject(checkers).values().stream()
-                        .allMatch(checker -> String.valueOf(checker.unwrapped())
-                                .matches("|" + Pattern.quote(AkkaNames.PACKAGE + "cluster.") + ".*"));
+        if (!userConfig.hasPath(checkers)) {
+            return true;
+        }
+        // An empty class name disables a checker.
+        var emptyOrAkkaClass = "|" + Pattern.quote(AkkaNames.PACKAGE + "cluster.") + ".*";
+        return userConfig.getObject(checkers).values().stream()
+                .allMatch(checker -> String.valueOf(checker.unwrapped()).matches(emptyOrAkkaClass));
     }
 
     /**
@@ -113,15 +116,15 @@ public final class WorldConfig {
      * some keys under {@code akka.cluster}. Scanning all other keys on every join attempt took a fifth of the run time
      * of a cluster under faults.
      */
-    private static List<String> neverCompared(Config user) {
+    private static List<String> sectionsExcludedFromJoinCheck(Config userConfig) {
         var sections = new ArrayList<String>();
-        for (var name : new TreeSet<>(user.root().keySet())) {
+        for (var name : new TreeSet<>(userConfig.root().keySet())) {
             if (!name.equals("akka")) {
                 sections.add(name + ".");
             }
         }
-        if (user.hasPath("akka")) {
-            for (var name : new TreeSet<>(user.getObject("akka").keySet())) {
+        if (userConfig.hasPath("akka")) {
+            for (var name : new TreeSet<>(userConfig.getObject("akka").keySet())) {
                 if (!name.equals("cluster") && !name.equals("version")) {
                     sections.add("akka." + name);
                 }
@@ -131,7 +134,7 @@ public final class WorldConfig {
     }
 
     /** Returns the configuration that binds a system to the given world and process number. */
-    static Config in(World world, int process, Config user) {
+    static Config bindToWorld(World world, int process, Config userConfig) {
         var overrides = new LinkedHashMap<String, Object>();
         overrides.put(World.CONFIG_KEY, world.id);
         overrides.put(PROCESS, process);
@@ -142,10 +145,12 @@ public final class WorldConfig {
         overrides.put("akka.coordinated-shutdown.run-by-jvm-shutdown-hook", false);
         overrides.put("akka.coordinated-shutdown.exit-jvm", false);
         overrides.put("akka.log-dead-letters", "off"); // the dead letter listener measures real time
-        var whole = PersistenceConfig.withPlugins(user.withFallback(ConfigFactory.defaultReference()), overrides);
-        replaceComponents("", whole.root(), overrides);
-        return inFixedOrder(ConfigFactory.parseMap(overrides, "the simulated world")
-                .withFallback(whole)
+        var completeConfig = userConfig.withFallback(ConfigFactory.defaultReference());
+        PersistenceConfig.selectDefaultPlugins(completeConfig, overrides);
+        var config = PersistenceConfig.withPlugins(completeConfig);
+        replaceComponents("", config.root(), overrides);
+        return sortLibraryExtensions(ConfigFactory.parseMap(overrides, "the simulated world")
+                .withFallback(config)
                 .resolve());
     }
 
@@ -153,11 +158,11 @@ public final class WorldConfig {
      * Sorts the library extensions by name. Their default order follows the class path, which differs between a
      * packaged jar and class directories, and would give the same seed a different trace.
      */
-    private static Config inFixedOrder(Config whole) {
-        var ordered = whole;
+    private static Config sortLibraryExtensions(Config config) {
+        var ordered = config;
         for (var extensions : LIBRARY_EXTENSIONS) {
-            if (whole.hasPath(extensions)) {
-                var names = new TreeSet<>(whole.getStringList(extensions));
+            if (config.hasPath(extensions)) {
+                var names = new TreeSet<>(config.getStringList(extensions));
                 ordered = ordered.withValue(extensions, ConfigValueFactory.fromIterable(names));
             }
         }
@@ -171,16 +176,16 @@ public final class WorldConfig {
     private static void replaceComponents(String path, ConfigObject section, Map<String, Object> overrides) {
         for (var key : section.keySet()) { // not entrySet(), which hashes every nested value
             var value = section.get(key);
-            var inner = path.isEmpty() ? ConfigUtil.quoteString(key) : path + "." + ConfigUtil.quoteString(key);
-            if (value instanceof ConfigObject deeper) {
-                replaceComponents(inner, deeper, overrides);
+            var keyPath = path.isEmpty() ? ConfigUtil.quoteString(key) : path + "." + ConfigUtil.quoteString(key);
+            if (value instanceof ConfigObject subsection) {
+                replaceComponents(keyPath, subsection, overrides);
             } else if (key.equals("type") && STOCK_TYPES.contains(String.valueOf(value.unwrapped()))) {
-                overrides.put(inner, PACKAGE + "VirtualDispatcherConfigurator");
+                overrides.put(keyPath, PACKAGE + "VirtualDispatcherConfigurator");
                 if ("PinnedDispatcher".equals(value.unwrapped()) && !path.isEmpty()) {
                     overrides.put(path + "." + PINNED, true);
                 }
             } else if (key.equals("class") || key.equals("store-actor-class")) {
-                PersistenceConfig.replace(path, value.unwrapped(), overrides);
+                PersistenceConfig.maybeReplacePlugin(path, value.unwrapped(), overrides);
             }
         }
     }

@@ -21,8 +21,8 @@ public final class WorldViolationException extends IllegalStateException {
         super(message);
     }
 
-    WorldViolationException(String message, @Nullable Throwable where) {
-        super(message, where);
+    WorldViolationException(String message, @Nullable Throwable callSite) {
+        super(message, callSite);
     }
 
     static WorldViolationException deadlock(String operation) {

@@ -24,7 +24,7 @@ class InjectionShrinkerTest {
         for (var next = shrinker.next(); next.isPresent(); next = shrinker.next()) {
             var ids = next.get();
             if (ids.containsAll(NEEDED)) {
-                shrinker.failedWith(
+                shrinker.onFailure(
                         ALL.stream().filter(one -> ids.contains(one.id())).toList());
             }
         }
@@ -35,7 +35,7 @@ class InjectionShrinkerTest {
     void findsTheThreeInjectionsThatMatter() {
         var shrinker = shrink(60);
 
-        assertThat(shrinker.kept()).containsExactlyElementsOf(NEEDED);
+        assertThat(shrinker.smallestFailingIds()).containsExactlyElementsOf(NEEDED);
         assertThat(shrinker.isMinimal()).isTrue();
     }
 
@@ -44,7 +44,7 @@ class InjectionShrinkerTest {
         var shrinker = shrink(10);
 
         assertThat(shrinker.reruns()).isEqualTo(10);
-        assertThat(shrinker.kept()).containsAll(NEEDED);
+        assertThat(shrinker.smallestFailingIds()).containsAll(NEEDED);
         assertThat(shrinker.isMinimal()).isFalse();
     }
 }

@@ -87,7 +87,7 @@ class SimulationSweepTest {
                     simulation.run();
                 }))
                 .hasMessageContaining("always(\"zero\") was false at 1s")
-                .hasMessageEndingWith(SeededTests.command(getClass(), "alwaysSeesEveryStep", 1));
+                .hasMessageEndingWith(SeededTests.replayCommand(getClass(), "alwaysSeesEveryStep", 1));
     }
 
     @Test

@@ -17,122 +17,139 @@ import org.jspecify.annotations.Nullable;
  */
 final class ArrivalWindows {
     /**
-     * 1 / ln 10, which converts elapsed time in mean intervals to phi, the negative decimal logarithm of its
-     * probability.
+     * The factor 1 / ln 10, which converts a peer's silence, measured in mean heartbeat intervals, to phi. Phi is the
+     * negative decimal logarithm of the probability that a live peer is silent for that long.
      */
     static final double PHI_FACTOR = 1 / StrictMath.log(10);
 
+    /** The cap on a sampled interval, about 3 days, which keeps the differences of intervals within an {@code int}. */
+    private static final int MAX_INTERVAL_MILLIS = 1 << 28;
+
     private final GossipSettings.FailureDetection settings;
-    private final int initialInterval;
-    private final int maxInterval;
+    private final int initialIntervalMillis;
+    private final int maxIntervalMillis;
+    /** The silence, in mean heartbeat intervals, at which phi reaches the threshold. */
     private final float thresholdInIntervals;
-    private final @Nullable PeerDetectors custom;
-    private int[] last;
-    private int[] sum;
-    private int[] count;
+
+    private final @Nullable PeerDetectors customDetectors;
+    // The windows, by node index. The sums are in milliseconds. A count of 0 means that no heartbeat has arrived.
+    private int[] lastArrivalMillis;
+    private int[] intervalSums;
+    private int[] intervalCounts;
 
     ArrivalWindows(GossipSettings.FailureDetection settings, int capacity) {
         this.settings = settings;
-        this.custom = settings.custom().map(PeerDetectors::new).orElse(null);
-        this.initialInterval = (int) settings.first().toMillis();
-        this.maxInterval = (int) Math.min(settings.longest().toMillis(), 1 << 28);
+        this.customDetectors = settings.custom().map(PeerDetectors::new).orElse(null);
+        this.initialIntervalMillis = (int) settings.first().toMillis();
+        this.maxIntervalMillis = (int) Math.min(settings.longest().toMillis(), MAX_INTERVAL_MILLIS);
         this.thresholdInIntervals = (float) (settings.threshold() / PHI_FACTOR);
-        this.last = new int[capacity];
-        this.sum = new int[capacity];
-        this.count = new int[capacity];
+        this.lastArrivalMillis = new int[capacity];
+        this.intervalSums = new int[capacity];
+        this.intervalCounts = new int[capacity];
     }
 
     void grow(int capacity) {
-        last = Arrays.copyOf(last, capacity);
-        sum = Arrays.copyOf(sum, capacity);
-        count = Arrays.copyOf(count, capacity);
+        lastArrivalMillis = Arrays.copyOf(lastArrivalMillis, capacity);
+        intervalSums = Arrays.copyOf(intervalSums, capacity);
+        intervalCounts = Arrays.copyOf(intervalCounts, capacity);
     }
 
     /** Records the arrival of a newer heartbeat from a peer. */
     void report(int peer, int now) {
-        if (custom != null) {
-            custom.report(peer, now);
+        if (customDetectors != null) {
+            customDetectors.report(peer, now);
         }
-        if (count[peer] == 0) {
-            sum[peer] = initialInterval;
-            count[peer] = 1;
-        } else if (now - last[peer] <= maxInterval) {
-            sum[peer] += now - last[peer];
-            count[peer]++;
-            age(peer);
+        if (intervalCounts[peer] == 0) {
+            intervalSums[peer] = initialIntervalMillis;
+            intervalCounts[peer] = 1;
+        } else if (now - lastArrivalMillis[peer] <= maxIntervalMillis) {
+            intervalSums[peer] += now - lastArrivalMillis[peer];
+            intervalCounts[peer]++;
+            trimWindow(peer);
         }
-        last[peer] = now;
+        lastArrivalMillis[peer] = now;
     }
 
-    /** Records a first heartbeat for every peer whose entry is not 0. */
-    void reportAll(int[] peers, int now) {
-        for (int peer = 0; peer < peers.length; peer++) {
-            if (peers[peer] != 0) {
+    /** Records a heartbeat for every known peer, that is, every peer whose version code is not 0. */
+    void reportAll(int[] codes, int now) {
+        for (int peer = 0; peer < codes.length; peer++) {
+            if (codes[peer] != 0) {
                 report(peer, now);
             }
         }
     }
 
     /**
-     * Adds a time in which the heartbeats of some peers arrived as usual. Their intervals are taken to be the mean over all
-     * those peers, because a new peer has few of its own.
+     * Updates the windows of the given peers as if their heartbeats had arrived regularly during {@code millis} of
+     * {@linkplain QuietRounds skipped rounds}. Each added interval is the mean of the intervals measured for all these
+     * peers, because a new peer has too few samples for a mean of its own.
      */
     void skip(List<Integer> peers, long millis) {
         long measuredSum = 0;
-        long measured = 0;
+        long measuredCount = 0;
         for (int peer : peers) {
-            measuredSum += sum[peer] - initialInterval;
-            measured += count[peer] - 1;
+            measuredSum += intervalSums[peer] - initialIntervalMillis;
+            measuredCount += intervalCounts[peer] - 1;
         }
-        double mean = measured > 0 ? (double) measuredSum / measured : initialInterval;
+        double mean = measuredCount > 0 ? (double) measuredSum / measuredCount : initialIntervalMillis;
         int intervals = (int) Math.min(settings.samples(), millis / mean);
         for (int peer : peers) {
             // The new intervals replace the oldest ones.
-            int kept = Math.min(count[peer], settings.samples() - intervals);
-            sum[peer] = (int) ((double) sum[peer] * kept / count[peer] + intervals * mean);
-            count[peer] = kept + intervals;
-            last[peer] += (int) millis;
+            int retainedCount = Math.min(intervalCounts[peer], settings.samples() - intervals);
+            intervalSums[peer] =
+                    (int) ((double) intervalSums[peer] * retainedCount / intervalCounts[peer] + intervals * mean);
+            intervalCounts[peer] = retainedCount + intervals;
+            lastArrivalMillis[peer] += (int) millis;
         }
     }
 
     /** Clears a peer's heartbeat history. */
     void remove(int peer) {
-        if (custom != null) {
-            custom.remove(peer);
+        if (customDetectors != null) {
+            customDetectors.remove(peer);
         }
-        sum[peer] = 0;
-        count[peer] = 0;
-        last[peer] = 0;
+        intervalSums[peer] = 0;
+        intervalCounts[peer] = 0;
+        lastArrivalMillis[peer] = 0;
     }
 
     /** Returns the milliseconds since the peer's last heartbeat. */
-    int silence(int peer, int now) {
-        return now - last[peer];
+    int silenceMillis(int peer, int now) {
+        return now - lastArrivalMillis[peer];
     }
 
     double phi(int peer, int now) {
-        return count[peer] == 0 ? 0 : PHI_FACTOR * (now - last[peer]) / ((double) sum[peer] / count[peer]);
+        return intervalCounts[peer] == 0
+                ? 0
+                : PHI_FACTOR * (now - lastArrivalMillis[peer]) / ((double) intervalSums[peer] / intervalCounts[peer]);
     }
 
     /**
-     * Applies one block of a delta that contains only heartbeats of live peers. The loop is branch-free, because the
-     * CPU cannot predict which side is newer.
+     * Applies one block of a delta that contains only heartbeats of live peers. For each entry that is newer than the
+     * local version code, this method stores the entry in {@code codes} and records a heartbeat. The loop is
+     * branch-free, because the CPU cannot predict which entries are newer.
+     *
+     * @param entries the received entries; see {@link Delta}
+     * @param codes the version codes of the local view, which are updated in place
+     * @param from the first node index of the block
+     * @param to the node index after the block
      */
-    void apply(int[] entries, int[] codes, int from, int to, int now) {
-        if (custom != null) {
+    void applyHeartbeats(int[] entries, int[] codes, int from, int to, int now) {
+        if (customDetectors != null) {
             for (int i = from; i < to; i++) {
                 if (entries[i] > codes[i]) {
-                    custom.report(i, now);
+                    customDetectors.report(i, now);
                 }
             }
         }
-        int[] lasts = last;
-        int[] sums = sum;
-        int[] counts = count;
+        int[] lasts = lastArrivalMillis;
+        int[] sums = intervalSums;
+        int[] counts = intervalCounts;
         for (int i = from; i < to; i++) {
+            // isNewer and isCounted are masks: -1 (all bits set) for true, and 0 for false.
             int isNewer = (codes[i] - entries[i]) >> 31;
             int interval = now - lasts[i];
-            int isCounted = isNewer & ~((maxInterval - interval) >> 31);
+            int isCounted = isNewer & ~((maxIntervalMillis - interval) >> 31);
             codes[i] = Math.max(codes[i], entries[i]);
             lasts[i] += interval & isNewer;
             sums[i] += interval & isCounted;
@@ -141,38 +158,42 @@ final class ArrivalWindows {
     }
 
     /**
-     * Reports the peers whose phi exceeds the threshold.
+     * Passes each peer whose phi exceeds the threshold to {@code convict}. Also trims the windows that
+     * {@link #applyHeartbeats} has let grow beyond the sample size.
      *
      * @param peers a bit set of the peers to check
-     * @return the milliseconds until the next of the other peers can exceed the threshold
+     * @return the shortest time in milliseconds after which a peer that was not convicted can exceed the threshold; 0
+     *     with a custom detector, whose decisions cannot be predicted
      */
-    int scan(long[] peers, int now, IntConsumer convict) {
-        if (custom != null) {
-            custom.scan(peers, now, convict);
+    int convictSilentPeers(long[] peers, int now, IntConsumer convict) {
+        if (customDetectors != null) {
+            customDetectors.convictSilentPeers(peers, now, convict);
             return 0;
         }
-        float least = Integer.MAX_VALUE;
+        float minRemainingMillis = Integer.MAX_VALUE;
         for (int block = 0; block < peers.length; block++) {
-            for (long rest = peers[block]; rest != 0; rest &= rest - 1) {
-                int peer = block * PeerVersions.BLOCK + Long.numberOfTrailingZeros(rest);
-                if (count[peer] > settings.samples()) {
-                    age(peer);
+            for (long remainingBits = peers[block]; remainingBits != 0; remainingBits &= remainingBits - 1) {
+                int peer = block * PeerVersions.BLOCK_SIZE + Long.numberOfTrailingZeros(remainingBits);
+                if (intervalCounts[peer] > settings.samples()) {
+                    trimWindow(peer);
                 }
-                float left = thresholdInIntervals * sum[peer] / count[peer] - (now - last[peer]);
-                if (left < 0 && count[peer] > 0) {
+                float remainingMillis = thresholdInIntervals * intervalSums[peer] / intervalCounts[peer]
+                        - (now - lastArrivalMillis[peer]);
+                if (remainingMillis < 0 && intervalCounts[peer] > 0) {
                     convict.accept(peer);
-                } else if (left < least) {
-                    least = left;
+                } else if (remainingMillis < minRemainingMillis) {
+                    minRemainingMillis = remainingMillis;
                 }
             }
         }
-        return (int) least;
+        return (int) minRemainingMillis;
     }
 
-    private void age(int peer) {
-        if (count[peer] > settings.samples()) {
-            sum[peer] = (int) ((long) sum[peer] * settings.samples() / count[peer]);
-            count[peer] = settings.samples();
+    /** Reduces a window to the maximum number of samples, and keeps its mean. */
+    private void trimWindow(int peer) {
+        if (intervalCounts[peer] > settings.samples()) {
+            intervalSums[peer] = (int) ((long) intervalSums[peer] * settings.samples() / intervalCounts[peer]);
+            intervalCounts[peer] = settings.samples();
         }
     }
 }

@@ -46,29 +46,32 @@ public record DecodedGossip(List<Digest> digests, List<Digest> requests, List<St
     /** Returns the content of a message, or empty if it is not a Syn, Ack or Ack2. */
     static Optional<DecodedGossip> of(WireMessage message, Directory directory, WireFormat format) {
         if (message instanceof GossipMessage.Syn syn) {
-            int[] codes = syn.digests().codes;
-            var digests = new ArrayList<Digest>();
-            for (int node = 0; node < codes.length; node++) {
-                if (codes[node] > 0) {
-                    digests.add(digest(directory, node, codes[node]));
-                }
-            }
-            return Optional.of(new DecodedGossip(digests, List.of(), List.of()));
+            return Optional.of(decodeDigests(syn.digests().codes, directory));
         } else if (message instanceof GossipMessage.Ack ack) {
-            return Optional.of(of(ack.delta().entries(), directory, format));
+            return Optional.of(decodeDelta(ack.delta().entries(), directory, format));
+        } else if (message instanceof GossipMessage.Ack2 ack2) {
+            return Optional.of(decodeDelta(ack2.delta().entries(), directory, format));
         }
-        return message instanceof GossipMessage.Ack2 ack2
-                ? Optional.of(of(ack2.delta().entries(), directory, format))
-                : Optional.empty();
+        return Optional.empty();
     }
 
-    private static DecodedGossip of(Delta.Entries entries, Directory directory, WireFormat format) {
+    private static DecodedGossip decodeDigests(int[] codes, Directory directory) {
+        var digests = new ArrayList<Digest>();
+        for (int node = 0; node < codes.length; node++) {
+            if (codes[node] > 0) {
+                digests.add(digest(directory, node, codes[node]));
+            }
+        }
+        return new DecodedGossip(digests, List.of(), List.of());
+    }
+
+    private static DecodedGossip decodeDelta(Delta.Entries entries, Directory directory, WireFormat format) {
         var requests = new ArrayList<Digest>();
         var states = new ArrayList<State>();
         for (int node = 0; node < entries.codes.length; node++) {
             int code = entries.codes[node];
             if (code > 0) {
-                states.add(state(directory.incarnation(node, code), entries.since(node), code, format));
+                states.add(state(directory.incarnation(node, code), entries.receiverCode(node), code, format));
             } else if (code < 0) {
                 requests.add(digest(directory, node, ~code));
             }
@@ -79,27 +82,34 @@ public record DecodedGossip(List<Digest> digests, List<Digest> requests, List<St
     private static Digest digest(Directory directory, int node, int code) {
         var incarnation = directory.incarnation(node, code);
         return code == 0
-                ? new Digest(incarnation.node, 0, 0)
+                ? new Digest(incarnation.node, /* generation= */ 0, /* version= */ 0)
                 : new Digest(incarnation.node, incarnation.generation, incarnation.versionOf(code));
     }
 
-    private static State state(Generation incarnation, int since, int code, WireFormat format) {
-        var state = incarnation.at(code);
+    private static State state(Generation incarnation, int receiverCode, int code, WireFormat format) {
+        var state = incarnation.stateAt(code);
         int version = incarnation.versionOf(code);
-        if (state.version() <= incarnation.versionOf(since)) { // the usual case: only the heartbeat is newer
+        int receiverVersion = incarnation.versionOf(receiverCode);
+        if (state.version() <= receiverVersion) { // the usual case: only the heartbeat is newer
             return new State(incarnation.node, incarnation.generation, version, List.of());
         }
+
         var values = new ArrayList<Value>();
-        state.states().forEach((key, value) -> {
-            if (value.version() > incarnation.versionOf(since)
-                    && !format.key(key).isEmpty()) {
-                var text = key == ApplicationState.TOKENS ? "<hidden>" : value.value();
-                values.add(new Value(format.key(key), text, value.version()));
+        for (var entry : state.states().entrySet()) {
+            String name = format.key(entry.getKey());
+            var value = entry.getValue();
+            if (value.version() > receiverVersion && !name.isEmpty()) {
+                var text = entry.getKey() == ApplicationState.TOKENS ? "<hidden>" : value.value();
+                values.add(new Value(name, text, value.version()));
             }
-        });
-        // If the latest version belongs to a state that the format lacks, the heartbeat has to carry that version.
-        boolean isCarried = values.stream().anyMatch(value -> value.version() == version);
+        }
+        // The receiver takes the highest version in the message as the version of its copy. If that version belongs to
+        // an application state that the wire format omits, it is sent as the heartbeat version instead.
+        boolean hasLatestVersion = values.stream().anyMatch(value -> value.version() == version);
         return new State(
-                incarnation.node, incarnation.generation, isCarried ? state.heartbeatAt(version) : version, values);
+                incarnation.node,
+                incarnation.generation,
+                hasLatestVersion ? state.heartbeatAt(version) : version,
+                values);
     }
 }

@@ -5,6 +5,8 @@ package io.ringsim.gossip.cassandra;
  * {@linkplain Generation version code} of the state being sent. A negative entry requests newer state, and is the
  * bitwise complement of the code that the sender has.
  *
+ * @param states the number of entries that are states
+ * @param requests the number of entries that are requests
  * @param bytes the serialized size of the states and requests
  */
 record Delta(Entries entries, int states, int requests, long bytes) {
@@ -14,21 +16,24 @@ record Delta(Entries entries, int states, int requests, long bytes) {
 
         final int[] codes;
 
-        /** The digests or requests that the entries answer. Empty if the states are complete, or were deserialized. */
-        private final int[] answered;
+        /**
+         * The digests of the Syn, or the requests of the Ack, to which this delta replies. They show which versions the
+         * receiver already has. The array is empty in the reply to a shadow round, and in a deserialized delta.
+         */
+        private final int[] answeredEntries;
 
-        Entries(int[] codes, int[] answered) {
+        Entries(int[] codes, int[] answeredEntries) {
             this.codes = codes;
-            this.answered = answered;
+            this.answeredEntries = answeredEntries;
         }
 
         /** Returns the version code that the receiver already has. Only later application states are sent. */
-        int since(int node) {
-            return node < answered.length ? code(answered[node]) : 0;
+        int receiverCode(int node) {
+            return node < answeredEntries.length ? code(answeredEntries[node]) : 0;
         }
     }
 
-    static final Delta EMPTY = new Delta(Entries.NONE, 0, 0, 0);
+    static final Delta EMPTY = new Delta(Entries.NONE, /* states= */ 0, /* requests= */ 0, /* bytes= */ 0);
 
     /** Returns the version code in an entry, whether that is a state or a request. */
     static int code(int entry) {
@@ -36,7 +41,7 @@ record Delta(Entries entries, int states, int requests, long bytes) {
     }
 
     /** Returns the entry for a node, or 0 if there is none. */
-    int of(int node) {
+    int entryOf(int node) {
         return node < entries.codes.length ? entries.codes[node] : 0;
     }
 }

@@ -16,7 +16,7 @@ final class Digests {
         this.codes = codes;
         int knownNodes = 0;
         for (int code : codes) {
-            knownNodes -= -code >> 31;
+            knownNodes -= -code >> 31; // adds 1 for a positive code, without a branch
         }
         this.count = knownNodes;
     }

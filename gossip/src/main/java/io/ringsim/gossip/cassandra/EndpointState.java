@@ -75,6 +75,7 @@ record EndpointState(
         if (!hasLeft()) {
             return Long.MAX_VALUE;
         }
+        // The value is "LEFT,<token>,<expiry>" or "removed,<host ID>,<expiry>".
         var status = states.get(ApplicationState.STATUS);
         var parts = status == null ? new String[0] : status.value().split(",", -1);
         return parts.length == 3 ? Long.parseLong(parts[2]) : Long.MAX_VALUE;

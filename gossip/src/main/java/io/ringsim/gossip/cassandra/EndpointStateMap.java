@@ -25,24 +25,27 @@ final class EndpointStateMap {
     }
 
     private static GossipState stateAt(Generation incarnation, int code, WireFormat format) {
-        var state = incarnation.at(code);
+        var state = incarnation.stateAt(code);
         var endpoint = Optional.ofNullable(state.endpoint());
         var values = new ArrayList<GossipState.Value>();
-        state.states().forEach((key, value) -> {
-            var name = format == WireFormat.V0_6 ? key.oldKey : key.name();
-            // TOKENS is binary on the wire.
-            var text = key == ApplicationState.TOKENS
-                    ? endpoint.stream()
-                            .flatMap(announced -> announced.tokens().stream())
-                            .map(Token::toString)
-                            .collect(Collectors.joining(","))
-                    : value.value();
+        for (var entry : state.states().entrySet()) {
+            String name = format.key(entry.getKey());
+            var value = entry.getValue();
             if (!name.isEmpty()) {
+                var text = entry.getKey() == ApplicationState.TOKENS ? formatTokens(state) : value.value();
                 values.add(new GossipState.Value(name, value.version(), text));
             }
-        });
+        }
         int version = incarnation.versionOf(code);
         return new GossipState(
                 incarnation.node, incarnation.generation, state.heartbeatAt(version), version, values, endpoint);
+    }
+
+    /** Formats the tokens as readable text, because the value of TOKENS is binary. */
+    private static String formatTokens(EndpointState state) {
+        var endpoint = state.endpoint();
+        return endpoint == null
+                ? ""
+                : endpoint.tokens().stream().map(Token::toString).collect(Collectors.joining(","));
     }
 }

@@ -19,47 +19,62 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A copy of the node's state is identified by one integer, its <em>version code</em>: the generation's {@code base}
  * plus the version. Later generations have higher bases, so the higher code is always the newer state.
+ *
+ * <p>Variables of this type are usually named {@code incarnation}, to distinguish them from generation numbers.
  */
 final class Generation {
     /** The versions reserved for a node that keeps running briefly after peers have marked it as shut down. */
-    private static final int AFTER_SHUTDOWN = 10_000;
+    private static final int VERSIONS_AFTER_SHUTDOWN = 10_000;
 
+    /** The node's index in the {@link Directory}. */
     final int number;
+
     final NodeId node;
 
     /** The node's start count, which the {@code Membership} interface calls its generation. */
-    final int start;
+    final int startCount;
 
     /**
      * Cassandra's generation number: the start time in epoch seconds, raised if necessary so that it always increases.
      */
     final int generation;
 
-    /** The number of earlier objects with this node and generation number. A removal can share one with a restart. */
-    final int duplicate;
+    /**
+     * The number of generations of this node that were created earlier with the same generation number. It is usually
+     * 0, but a synthetic generation and a restart of the node can have the same generation number.
+     */
+    final int duplicateIndex;
 
+    /** The version code of version 0. */
     final int base;
+
+    /** The states in the order of their versions. */
     private final List<EndpointState> history = new ArrayList<>();
+
     private int version;
     private int heartbeat;
+    /** The result of {@link #reserveShutdownCode}, or 0 until that method is called. */
     private int shutdownCode;
+
     private @Nullable EndpointState shutdownState;
     private boolean isSynthetic;
 
-    Generation(int number, NodeId node, int start, int generation, int duplicate, int base) {
+    Generation(int number, NodeId node, int startCount, int generation, int duplicateIndex, int base) {
         this.number = number;
         this.node = node;
-        this.start = start;
+        this.startCount = startCount;
         this.generation = generation;
-        this.duplicate = duplicate;
+        this.duplicateIndex = duplicateIndex;
         this.base = base;
         history.add(EndpointState.EMPTY);
     }
 
     /** Advances the heartbeat version by a number of rounds. */
-    void beat(int rounds) {
+    void advanceHeartbeat(int rounds) {
         version += rounds;
-        heartbeat = rounds > 0 ? version : heartbeat;
+        if (rounds > 0) {
+            heartbeat = version;
+        }
     }
 
     /**
@@ -67,10 +82,10 @@ final class Generation {
      *
      * @return the resulting endpoint state
      */
-    EndpointState addStates(SortedMap<ApplicationState, String> changes, EndpointFactory endpoint) {
-        var states = new TreeMap<>(latest().states());
-        changes.forEach((key, value) -> states.put(key, new VersionedValue(value, ++version)));
-        var next = new EndpointState(version, heartbeat, states, endpoint.at(version));
+    EndpointState addStates(SortedMap<ApplicationState, String> changes, EndpointFactory endpointFactory) {
+        var states = new TreeMap<>(latestState().states());
+        putWithNewVersions(states, changes);
+        var next = new EndpointState(version, heartbeat, states, endpointFactory.create(version));
         history.add(next);
         return next;
     }
@@ -86,8 +101,16 @@ final class Generation {
         version = maxVersion;
         heartbeat = copy.heartbeatAt(maxVersion);
         var states = new TreeMap<>(copy.states());
-        removalStates.forEach((key, value) -> states.put(key, new VersionedValue(value, ++version)));
-        history.add(new EndpointState(version, heartbeat, states, dead.with(code(), dead.load())));
+        putWithNewVersions(states, removalStates);
+        history.add(new EndpointState(version, heartbeat, states, dead.withLoad(code(), dead.load())));
+    }
+
+    private void putWithNewVersions(
+            SortedMap<ApplicationState, VersionedValue> states, SortedMap<ApplicationState, String> changes) {
+        for (var change : changes.entrySet()) {
+            version++;
+            states.put(change.getKey(), new VersionedValue(change.getValue(), version));
+        }
     }
 
     /** Returns whether this generation is synthetic: created by a peer to announce the node's removal. */
@@ -98,10 +121,10 @@ final class Generation {
     /** Creates the ring endpoint for a state once its version is known. */
     interface EndpointFactory {
         @Nullable
-        Endpoint at(int version);
+        Endpoint create(int version);
     }
 
-    EndpointState latest() {
+    EndpointState latestState() {
         return history.get(history.size() - 1);
     }
 
@@ -121,7 +144,7 @@ final class Generation {
 
     /** Returns the lowest version code that includes the latest application states. */
     int heartbeatOnlyFrom() {
-        return shutdownCode > 0 ? shutdownCode : base + latest().version();
+        return shutdownCode > 0 ? shutdownCode : base + latestState().version();
     }
 
     int versionOf(int code) {
@@ -129,10 +152,11 @@ final class Generation {
     }
 
     /** Returns the endpoint state at a version code. */
-    EndpointState at(int code) {
+    EndpointState stateAt(int code) {
         if (shutdownState != null && code >= shutdownCode) {
             return shutdownState;
         }
+        // Binary search for the last state whose version is not above the code's version.
         int low = 0;
         int high = history.size() - 1;
         while (low < high) {
@@ -148,29 +172,29 @@ final class Generation {
 
     /**
      * Returns the version code that peers assign to a node that announces its shutdown. It is higher than any version
-     * that the node will reach in this generation.
+     * that the node will reach in this generation. The first call reserves the code and creates its state.
      */
-    int markedAsShutdown() {
+    int reserveShutdownCode() {
         if (shutdownCode == 0) {
-            shutdownCode = base + version + AFTER_SHUTDOWN;
-            var states = new TreeMap<>(latest().states());
-            int at = versionOf(shutdownCode);
-            states.put(ApplicationState.STATUS, new VersionedValue("shutdown,true", at));
-            states.put(ApplicationState.RPC_READY, new VersionedValue("false", at));
-            var last = requireNonNull(latest().endpoint());
-            var endpoint = last.with(at, Status.SHUTDOWN, last.tokens(), last.movingTo());
-            shutdownState = new EndpointState(at, at, states, endpoint);
+            shutdownCode = base + version + VERSIONS_AFTER_SHUTDOWN;
+            var states = new TreeMap<>(latestState().states());
+            int shutdownVersion = versionOf(shutdownCode);
+            states.put(ApplicationState.STATUS, new VersionedValue("shutdown,true", shutdownVersion));
+            states.put(ApplicationState.RPC_READY, new VersionedValue("false", shutdownVersion));
+            var last = requireNonNull(latestState().endpoint());
+            var endpoint = last.withStatus(shutdownVersion, Status.SHUTDOWN, last.tokens(), last.movingTo());
+            shutdownState = new EndpointState(shutdownVersion, shutdownVersion, states, endpoint);
         }
         return shutdownCode;
     }
 
     /** Returns an exclusive upper bound on this generation's version codes. */
-    int end() {
-        return Math.max(shutdownCode, code()) + AFTER_SHUTDOWN;
+    int endCode() {
+        return Math.max(shutdownCode, code()) + VERSIONS_AFTER_SHUTDOWN;
     }
 
     /** Returns the number of version codes that this generation occupies. */
-    int span() {
-        return end() - base;
+    int codeCount() {
+        return endCode() - base;
     }
 }

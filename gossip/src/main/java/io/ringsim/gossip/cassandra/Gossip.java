@@ -45,9 +45,9 @@ public final class Gossip implements SimulatedMembershipLayer {
     private final Directory directory = new Directory();
     private final Exchange exchange;
     private final List<GossipEvent.Subscriber> subscribers = new ArrayList<>();
-    private final SortedMap<NodeId, Generation> running = new TreeMap<>();
+    private final SortedMap<NodeId, Generation> runningGenerations = new TreeMap<>();
     private final SortedMap<NodeId, PeerVersions> views = new TreeMap<>();
-    private final QuietRounds quiet;
+    private final QuietRounds quietRounds;
     private PreloadedRing preloadedRing = PreloadedRing.EMPTY;
 
     private Gossip(Simulation simulation, SimulatedNetwork network, GossipSettings settings) {
@@ -57,7 +57,7 @@ public final class Gossip implements SimulatedMembershipLayer {
         this.randomness = simulation.randomness().fork("gossip");
         this.settings = settings;
         this.exchange = new Exchange(directory, settings.rules().wire());
-        this.quiet = new QuietRounds(this, network, events, settings);
+        this.quietRounds = new QuietRounds(this, network, events, settings);
     }
 
     public static Gossip of(Simulation simulation, SimulatedNetwork network, GossipSettings settings) {
@@ -70,12 +70,12 @@ public final class Gossip implements SimulatedMembershipLayer {
         var numbers = (BitSet) preloadedRing.numbers().clone();
         var ringEndpoints = new ArrayList<>(preloadedRing.endpoints());
         for (var endpoint : endpoints) {
-            var incarnation = directory.begin(endpoint.node(), endpoint.generation(), epochSeconds());
+            var incarnation = directory.beginGeneration(endpoint.node(), endpoint.generation(), epochSeconds());
             var self = new LocalState(incarnation, endpoint, settings.rules(), settings.timeouts());
             self.addInitialStates();
             self.announce(endpoint, epochMillis());
-            incarnation.beat(1);
-            directory.stateChanged(incarnation);
+            incarnation.advanceHeartbeat(1);
+            directory.onStateChanged(incarnation);
             generations.put(endpoint.node(), endpoint.generation());
             numbers.set(incarnation.number);
             ringEndpoints.add(self.endpoint());
@@ -100,19 +100,21 @@ public final class Gossip implements SimulatedMembershipLayer {
     }
 
     /**
-     * Lets the ring skip the rounds that can only raise heartbeats, from the given delay on. Changes still spread, and
-     * faults are detected, after the same times. Call this at most once; by default, every round runs.
+     * Allows the ring to skip gossip rounds that would only advance heartbeats, once the given delay has passed.
+     * Skipping does not affect how long a change takes to spread or a fault to be detected; see {@link QuietRounds}.
+     * Call this at most once. By default, every round runs.
      */
     public void skipQuietRoundsAfter(Duration delay) {
-        quiet.allowAfter(delay);
+        quietRounds.allowAfter(delay);
     }
 
-    QuietRounds quiet() {
-        return quiet;
+    QuietRounds quietRounds() {
+        return quietRounds;
     }
 
+    /** Returns whether a generation takes part in gossip: it has finished its shadow round, and has not stopped. */
     boolean isRunning(Generation incarnation) {
-        return incarnation.equals(running.get(incarnation.node));
+        return incarnation.equals(runningGenerations.get(incarnation.node));
     }
 
     /** Subscribes to the future events of all gossipers. */
@@ -120,10 +122,11 @@ public final class Gossip implements SimulatedMembershipLayer {
         subscribers.add(subscriber);
     }
 
-    void publish(NodeId by, GossipEvent event) {
-        quiet.onChange();
+    /** Sends a gossiper's event to the subscribers. An event is a change, so it also ends the skipping of rounds. */
+    void publish(NodeId observer, GossipEvent event) {
+        quietRounds.onChange();
         for (int i = 0; i < subscribers.size(); i++) {
-            subscribers.get(i).onEvent(by, event);
+            subscribers.get(i).onEvent(observer, event);
         }
     }
 
@@ -143,12 +146,12 @@ public final class Gossip implements SimulatedMembershipLayer {
                 : EndpointStateMap.of(view, directory, settings.rules().wire());
     }
 
-    void started(Generation incarnation) {
-        running.put(incarnation.node, incarnation);
+    void onStarted(Generation incarnation) {
+        runningGenerations.put(incarnation.node, incarnation);
     }
 
-    void stopped(Generation incarnation) {
-        running.remove(incarnation.node, incarnation);
+    void onStopped(Generation incarnation) {
+        runningGenerations.remove(incarnation.node, incarnation);
     }
 
     @Override
@@ -210,17 +213,17 @@ public final class Gossip implements SimulatedMembershipLayer {
      *
      * @return the nanoseconds until the reply arrives, or {@link Route#LOST}
      */
-    long echo(NodeId from, NodeId to) {
-        int bytes = settings.rules().wire().envelope();
+    long simulateEcho(NodeId from, NodeId to) {
+        int bytes = settings.rules().wire().envelopeBytes();
         long outboundNanos = network.probe(from, to, GossipMessage.CHANNEL, new GossipMessage.Echo(bytes));
-        if (outboundNanos == Route.LOST || !running.containsKey(to)) {
+        if (outboundNanos == Route.LOST || !runningGenerations.containsKey(to)) {
             return Route.LOST;
         }
         long inboundNanos = network.probe(to, from, GossipMessage.CHANNEL, new GossipMessage.EchoReply(bytes));
         return inboundNanos == Route.LOST ? Route.LOST : outboundNanos + inboundNanos;
     }
 
-    void schedule(long nanos, Runnable task) {
-        events.schedule(nanos, task);
+    void schedule(long delayNanos, Runnable task) {
+        events.schedule(delayNanos, task);
     }
 }

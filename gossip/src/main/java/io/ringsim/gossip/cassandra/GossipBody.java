@@ -6,17 +6,18 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.IntUnaryOperator;
 
 /**
  * Serializes Syn, Ack and Ack2 in the layout of Cassandra 0.6's {@code GossipDigestSynMessage},
  * {@code GossipDigestAckMessage} and {@code GossipDigestAck2Message}.
  *
- * <p>A gossiper stores version codes into the {@link Directory} rather than copies of states. Reading therefore turns
+ * <p>A gossiper holds no copies of states, only version codes that refer to states in the {@link Directory}. Reading therefore turns
  * each generation and version back into a code, and checks the application states against the directory.
  */
 final class GossipBody {
-    /** The prefix of the header detail that holds a node's {@link Generation#duplicate}, unless that is 0. */
-    private static final String DUPLICATE = "duplicate-generation/";
+    /** The prefix of the header detail that holds a node's {@link Generation#duplicateIndex}, unless that is 0. */
+    private static final String DUPLICATE_DETAIL_PREFIX = "duplicate-generation/";
 
     private final Directory directory;
     private final PacketAddresses addresses;
@@ -36,15 +37,15 @@ final class GossipBody {
             if (!syn.partitioner().isEmpty()) {
                 out.writeUtf(syn.partitioner());
             }
-            addDuplicates(syn.digests().codes, details);
+            addDuplicateIndexes(syn.digests().codes, details);
         } else if (message instanceof GossipMessage.Ack ack) {
             writeDigests(out, content.requests());
-            out.writeByte(1);
+            out.writeByte(1); // a flag: the states follow
             writeStates(out, content.states());
-            addDuplicates(ack.delta().entries().codes, details);
+            addDuplicateIndexes(ack.delta().entries().codes, details);
         } else {
             writeStates(out, content.states());
-            addDuplicates(((GossipMessage.Ack2) message).delta().entries().codes, details);
+            addDuplicateIndexes(((GossipMessage.Ack2) message).delta().entries().codes, details);
         }
         return Bytes.wrap(out.toArray());
     }
@@ -74,17 +75,18 @@ final class GossipBody {
     }
 
     private void writeAddress(PacketOutput out, NodeId node) {
-        var address = addresses.of(node);
+        var address = addresses.getOrAssignAddress(node);
         out.writeByte(address.size());
         out.write(address);
     }
 
-    private void addDuplicates(int[] entries, Map<String, Bytes> details) {
+    private void addDuplicateIndexes(int[] entries, Map<String, Bytes> details) {
         for (int node = 0; node < Math.min(entries.length, directory.size()); node++) {
             int code = Delta.code(entries[node]);
-            int duplicate = code == 0 ? 0 : directory.incarnation(node, code).duplicate;
-            if (duplicate > 0) {
-                details.put(DUPLICATE + directory.node(node), Bytes.utf8(Integer.toString(duplicate)));
+            int duplicateIndex = code == 0 ? 0 : directory.incarnation(node, code).duplicateIndex;
+            if (duplicateIndex > 0) {
+                details.put(
+                        DUPLICATE_DETAIL_PREFIX + directory.node(node), Bytes.utf8(Integer.toString(duplicateIndex)));
             }
         }
     }
@@ -96,68 +98,105 @@ final class GossipBody {
      */
     GossipMessage read(PacketVerb verb, MessagePacket packet) throws IOException {
         var in = new PacketInput(packet.body());
-        var codes = new int[directory.capacity()];
-        long size = (long) WireFormat.V0_6.envelope() + packet.body().size();
         GossipMessage message;
         if (verb == PacketVerb.GOSSIP_DIGEST_SYN) {
-            String cluster = in.readUtf();
-            readDigests(in, packet, codes, false);
-            message = new GossipMessage.Syn(cluster, in.available() > 0 ? in.readUtf() : "", new Digests(codes), size);
+            message = readSyn(in, packet);
+        } else if (verb == PacketVerb.GOSSIP_DIGEST_ACK) {
+            message = readAck(in, packet);
         } else {
-            boolean isAck = verb == PacketVerb.GOSSIP_DIGEST_ACK;
-            int requests = isAck ? readDigests(in, packet, codes, true) : 0;
-            int states = !isAck || in.readUnsignedByte() != 0 ? readStates(in, packet, codes) : 0;
-            long framing = isAck ? WireFormat.V0_6.ack(Delta.EMPTY) : WireFormat.V0_6.ack2(Delta.EMPTY);
-            var delta = new Delta(new Delta.Entries(codes, new int[0]), states, requests, size - framing);
-            message = isAck ? new GossipMessage.Ack(delta, size) : new GossipMessage.Ack2(delta, size);
+            message = readAck2(in, packet);
         }
         MessagePacket.check(in.available() == 0, "there are trailing bytes in the gossip body");
         return message;
     }
 
-    private int readDigests(PacketInput in, MessagePacket packet, int[] codes, boolean areRequests) throws IOException {
+    private GossipMessage readSyn(PacketInput in, MessagePacket packet) throws IOException {
+        var codes = new int[directory.capacity()];
+        String cluster = in.readUtf();
+        readDigests(in, packet, codes, IntUnaryOperator.identity());
+        String partitioner = in.available() > 0 ? in.readUtf() : "";
+        return new GossipMessage.Syn(cluster, partitioner, new Digests(codes), wireBytes(packet));
+    }
+
+    private GossipMessage readAck(PacketInput in, MessagePacket packet) throws IOException {
+        var codes = new int[directory.capacity()];
+        int requests = readDigests(in, packet, codes, code -> ~code);
+        boolean hasStates = in.readUnsignedByte() != 0;
+        int states = hasStates ? readStates(in, packet, codes) : 0;
+        long deltaBytes = wireBytes(packet) - WireFormat.V0_6.ackBytes(Delta.EMPTY);
+        var delta = new Delta(new Delta.Entries(codes, new int[0]), states, requests, deltaBytes);
+        return new GossipMessage.Ack(delta, wireBytes(packet));
+    }
+
+    private GossipMessage readAck2(PacketInput in, MessagePacket packet) throws IOException {
+        var codes = new int[directory.capacity()];
+        int states = readStates(in, packet, codes);
+        long deltaBytes = wireBytes(packet) - WireFormat.V0_6.ack2Bytes(Delta.EMPTY);
+        var delta = new Delta(new Delta.Entries(codes, new int[0]), states, /* requests= */ 0, deltaBytes);
+        return new GossipMessage.Ack2(delta, wireBytes(packet));
+    }
+
+    private static long wireBytes(MessagePacket packet) {
+        return (long) WireFormat.V0_6.envelopeBytes() + packet.body().size();
+    }
+
+    /**
+     * Reads digests into {@code codes}, and returns their number.
+     *
+     * @param toEntry converts a version code to the value to store; see {@link Delta}
+     */
+    private int readDigests(PacketInput in, MessagePacket packet, int[] codes, IntUnaryOperator toEntry)
+            throws IOException {
         int count = in.readInt();
         for (int i = 0; i < count; i++) {
             int node = readNode(in);
             int generation = in.readInt();
             int version = in.readInt();
-            int code = generation == 0 && version == 0 ? 0 : generation(node, generation, packet).base + version;
-            codes[node] = areRequests ? ~code : code;
+            boolean isUnknownNode = generation == 0 && version == 0;
+            int code = isUnknownNode ? 0 : findGeneration(node, generation, packet).base + version;
+            codes[node] = toEntry.applyAsInt(code);
         }
         return count;
     }
 
+    /** Reads endpoint states, stores the version code of each in {@code codes}, and returns the number of states. */
     private int readStates(PacketInput in, MessagePacket packet, int[] codes) throws IOException {
         int count = in.readInt();
         for (int i = 0; i < count; i++) {
             int node = readNode(in);
-            var generation = generation(node, in.readInt(), packet);
+            var generation = findGeneration(node, in.readInt(), packet);
             int version = in.readInt();
-            var carried = new TreeMap<String, VersionedValue>();
-            for (int left = in.readInt(); left > 0; left--) {
+            var applicationStates = new TreeMap<String, VersionedValue>();
+            for (int remaining = in.readInt(); remaining > 0; remaining--) {
                 String key = in.readUtf();
                 var value = new VersionedValue(in.readUtf(), in.readInt());
-                carried.put(key, value);
+                applicationStates.put(key, value);
                 version = Math.max(version, value.version());
             }
             codes[node] = generation.base + version;
-            if (carried.isEmpty()) {
+            if (applicationStates.isEmpty()) {
                 continue;
             }
-            generation.at(codes[node]).states().forEach((key, value) -> carried.remove(key.oldKey, value));
-            if (!carried.isEmpty()) {
-                throw new IOException(generation.node + " never announced " + carried);
+            // Remove the received values that match the directory. Any value that remains was never announced.
+            generation
+                    .stateAt(codes[node])
+                    .states()
+                    .forEach((key, value) -> applicationStates.remove(key.oldKey, value));
+            if (!applicationStates.isEmpty()) {
+                throw new IOException(generation.node + " never announced " + applicationStates);
             }
         }
         return count;
     }
 
     private int readNode(PacketInput in) throws IOException {
-        return directory.number(addresses.node(in.read(in.readUnsignedByte())));
+        return directory.getOrAssignNumber(addresses.node(in.read(in.readUnsignedByte())));
     }
 
-    private Generation generation(int node, int generation, MessagePacket packet) throws IOException {
-        var detail = packet.details().isEmpty() ? null : packet.details().get(DUPLICATE + directory.node(node));
+    private Generation findGeneration(int node, int generation, MessagePacket packet) throws IOException {
+        var detail = packet.details().isEmpty()
+                ? null
+                : packet.details().get(DUPLICATE_DETAIL_PREFIX + directory.node(node));
         return directory
                 .find(node, generation, detail == null ? 0 : Integer.parseInt(detail.toUtf8()))
                 .orElseThrow(() -> new IOException(directory.node(node) + " has no generation " + generation));

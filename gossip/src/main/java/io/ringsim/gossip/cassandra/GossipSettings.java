@@ -36,8 +36,13 @@ public record GossipSettings(
         implements WithGossipSettings {
     private static final Duration RING_DELAY = Duration.ofSeconds(30);
     private static final Duration INTERVAL = Duration.ofSeconds(1);
+    private static final double PHI_THRESHOLD = 8;
+    private static final int SAMPLES = 1_000;
 
-    /** The lower bound of a scaled timeout. With less, peers would evict nodes whose heartbeats are merely in transit. */
+    /** The upper bound of a scaled duration, about 30 years, which still fits in a {@code long} as nanoseconds. */
+    private static final double MAX_SCALED_MILLIS = 1e12;
+
+    /** The lower bound of a scaled timeout. With a shorter one, peers would evict nodes whose heartbeats are merely in transit. */
     private static final Duration MIN_SCALED_TIMEOUT = Duration.ofSeconds(10);
 
     /**
@@ -111,8 +116,8 @@ public record GossipSettings(
      *     interval since 2.1
      * @param longest the longest heartbeat interval that is sampled; twice the gossip interval since 2.1
      * @param samples the size of the sample window; 1,000
-     * @param localPause the length of a local pause above which the node marks no peer down for the same length of
-     *     time; 5 s since 2.1
+     * @param localPause the longest gap between two status checks that is not considered a pause of the local node.
+     *     After a longer gap, the node marks no peer down until {@code localPause} has passed again; 5 s since 2.1
      * @param custom creates the detectors that replace phi accrual; empty by default
      */
     @Value.Builder
@@ -137,15 +142,18 @@ public record GossipSettings(
             }
         }
 
-        /** Also extends the local pause, because each longer round would otherwise count as a pause. */
-        private FailureDetection scaled(double factor) {
-            var pause = times(localPause, Math.max(1, factor));
+        /**
+         * Returns a copy with scaled heartbeat intervals. A factor above 1 also scales {@code localPause}, because the
+         * longer gap between two rounds would otherwise count as a local pause.
+         */
+        private FailureDetection scaledBy(double factor) {
+            var pause = scale(localPause, Math.max(1, factor));
             return new FailureDetection(
-                    threshold, times(first, factor), times(longest, factor), samples, pause, custom);
+                    threshold, scale(first, factor), scale(longest, factor), samples, pause, custom);
         }
 
-        private static Duration times(Duration duration, double factor) {
-            return Duration.ofMillis(Math.round(Math.min(duration.toMillis() * factor, 1e12)));
+        private static Duration scale(Duration duration, double factor) {
+            return Duration.ofMillis(Math.round(Math.min(duration.toMillis() * factor, MAX_SCALED_MILLIS)));
         }
     }
 
@@ -167,17 +175,30 @@ public record GossipSettings(
         return of(
                 seeds,
                 new Timeouts(
-                        RING_DELAY,
-                        RING_DELAY.dividedBy(2),
-                        RING_DELAY.dividedBy(2),
-                        Duration.ofDays(3),
-                        Duration.ofSeconds(5),
-                        RING_DELAY,
-                        Duration.ZERO,
-                        Duration.ofDays(36_500)),
-                new Rules(ShadowRound.NEVER, false, false, false, false, false, WireFormat.V0_6, "0.6.0"),
+                        /* quarantine= */ RING_DELAY,
+                        /* fatClient= */ RING_DELAY.dividedBy(2),
+                        /* failedBootstrap= */ RING_DELAY.dividedBy(2),
+                        /* leftExpiry= */ Duration.ofDays(3),
+                        /* shadowRetry= */ Duration.ofSeconds(5),
+                        /* shadowGivesUp= */ RING_DELAY,
+                        /* shutdown= */ Duration.ZERO,
+                        /* generationAhead= */ Duration.ofDays(36_500)),
+                new Rules(
+                        ShadowRound.NEVER,
+                        /* echoes= */ false,
+                        /* checksPartitioner= */ false,
+                        /* announcesShutdown= */ false,
+                        /* sparesDeadStates= */ false,
+                        /* quarantinesAll= */ false,
+                        WireFormat.V0_6,
+                        "0.6.0"),
                 new FailureDetection(
-                        8, INTERVAL.dividedBy(2), Duration.ofDays(1), 1_000, Duration.ofDays(1), Optional.empty()));
+                        PHI_THRESHOLD,
+                        /* first= */ INTERVAL.dividedBy(2),
+                        /* longest= */ Duration.ofDays(1),
+                        SAMPLES,
+                        /* localPause= */ Duration.ofDays(1),
+                        Optional.empty()));
     }
 
     /** {@return the settings of Cassandra 2.1} */
@@ -185,13 +206,13 @@ public record GossipSettings(
         return of(
                 seeds,
                 timeouts(RING_DELAY),
-                new Rules(ShadowRound.FIRST_START, true, true, true, true, true, WireFormat.V2_1, "2.1.0"),
-                modern());
+                rulesSince21(ShadowRound.FIRST_START, WireFormat.V2_1, "2.1.0"),
+                failureDetectionSince21());
     }
 
     /** {@return the settings of Cassandra 4.1} */
     public static GossipSettings profile41(List<NodeId> seeds) {
-        return ofRelease("4.1.0", WireFormat.V4_1, 2, seeds);
+        return ofRelease("4.1.0", WireFormat.V4_1, /* failedBootstrapDelays= */ 2, seeds);
     }
 
     /**
@@ -205,8 +226,8 @@ public record GossipSettings(
         return of(
                 seeds,
                 timeouts(RING_DELAY.multipliedBy(failedBootstrapDelays)),
-                new Rules(ShadowRound.EVERY_START, true, true, true, true, true, wire, release),
-                modern());
+                rulesSince21(ShadowRound.EVERY_START, wire, release),
+                failureDetectionSince21());
     }
 
     /** Returns the seeds other than the given node. */
@@ -220,32 +241,49 @@ public record GossipSettings(
 
     private static Timeouts timeouts(Duration failedBootstrap) {
         return new Timeouts(
-                RING_DELAY.multipliedBy(2),
-                RING_DELAY,
+                /* quarantine= */ RING_DELAY.multipliedBy(2),
+                /* fatClient= */ RING_DELAY,
                 failedBootstrap,
-                Duration.ofDays(3),
-                Duration.ofSeconds(5),
-                RING_DELAY,
-                Duration.ofSeconds(2),
-                Duration.ofDays(365));
+                /* leftExpiry= */ Duration.ofDays(3),
+                /* shadowRetry= */ Duration.ofSeconds(5),
+                /* shadowGivesUp= */ RING_DELAY,
+                /* shutdown= */ Duration.ofSeconds(2),
+                /* generationAhead= */ Duration.ofDays(365));
     }
 
-    private static FailureDetection modern() {
+    private static Rules rulesSince21(ShadowRound shadowRound, WireFormat wire, String release) {
+        return new Rules(
+                shadowRound,
+                /* echoes= */ true,
+                /* checksPartitioner= */ true,
+                /* announcesShutdown= */ true,
+                /* sparesDeadStates= */ true,
+                /* quarantinesAll= */ true,
+                wire,
+                release);
+    }
+
+    private static FailureDetection failureDetectionSince21() {
         return new FailureDetection(
-                8, INTERVAL.multipliedBy(2), INTERVAL.multipliedBy(2), 1_000, Duration.ofSeconds(5), Optional.empty());
+                PHI_THRESHOLD,
+                /* first= */ INTERVAL.multipliedBy(2),
+                /* longest= */ INTERVAL.multipliedBy(2),
+                SAMPLES,
+                /* localPause= */ Duration.ofSeconds(5),
+                Optional.empty());
     }
 
     /**
      * {@return a copy with the given gossip interval} The failure detector's initial and maximum intervals are scaled
      * in proportion.
      *
-     * @param other the time between gossip rounds; at least 1 ms, and 1 s by default
+     * @param newInterval the time between gossip rounds; at least 1 ms, and 1 s by default
      */
     @Override
-    public GossipSettings withInterval(Duration other) {
-        double factor = (double) other.toMillis() / interval.toMillis();
+    public GossipSettings withInterval(Duration newInterval) {
+        double factor = (double) newInterval.toMillis() / interval.toMillis();
         return new GossipSettings(
-                seeds, clusterName, partitioner, other, timeouts, rules, failureDetection.scaled(factor));
+                seeds, clusterName, partitioner, newInterval, timeouts, rules, failureDetection.scaledBy(factor));
     }
 
     /**
@@ -258,7 +296,7 @@ public record GossipSettings(
     public GossipSettings scaledToRingDelay(Duration ringDelay) {
         double factor = (double) ringDelay.toMillis() / RING_DELAY.toMillis();
         UnaryOperator<Duration> scale =
-                timeout -> Collections.max(List.of(FailureDetection.times(timeout, factor), MIN_SCALED_TIMEOUT));
+                timeout -> Collections.max(List.of(FailureDetection.scale(timeout, factor), MIN_SCALED_TIMEOUT));
         var scaled = new Timeouts(
                 scale.apply(timeouts.quarantine()),
                 scale.apply(timeouts.fatClient()),

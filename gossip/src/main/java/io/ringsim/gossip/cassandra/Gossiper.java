@@ -39,14 +39,21 @@ final class Gossiper extends AbstractBehavior<Gossiper.Message>
 
     record Received(NodeId from, GossipMessage message) implements Message {}
 
-    /** An Echo reply from a node. The code identifies the generation that was probed. */
+    /**
+     * An Echo reply from the node with the given index.
+     *
+     * @param code the {@link Generation#base} of the generation to which the Echo was sent
+     */
     record EchoReplied(int node, int code) implements Message {}
 
     enum Signal implements Message {
+        /** A gossip round is due. */
         ROUND,
-        /** The first round after {@linkplain QuietRounds skipped ones}. */
+        /** The first round after {@linkplain QuietRounds skipped rounds} is due. */
         RESTART,
+        /** The shadow round's Syns are due to be sent again. */
         SHADOW,
+        /** The delay for which a stopping node keeps gossiping has elapsed. */
         STOP
     }
 
@@ -61,18 +68,26 @@ final class Gossiper extends AbstractBehavior<Gossiper.Message>
     private final PeerStates peers;
     private final PeerVersions view;
     private final LocalState self;
-    private final QuietRounds.Member member;
+    private final QuietRounds.Member quietRoundsMember;
     private final boolean isPreloaded;
+    /** The node's membership listener; null until the Start command arrives. */
     private @Nullable ListenerState listener;
-    private @Nullable ShadowRound shadow;
+
+    /** The shadow round in progress; null if there is none, and always once the node has joined gossip. */
+    private @Nullable ShadowRound shadowRound;
+
+    /** Whether the first round has run. Before that, an Ack can only be a late reply to a shadow round. */
     private boolean hasSentSyn;
+
+    /** Whether this node has learned that a peer removed it. A removed node makes no further announcements. */
     private boolean isRemoved;
 
     static Behavior<Message> create(
             Gossip gossip, GossipSettings settings, NodeId node, Location location, int generation, String schema) {
-        var self = new Endpoint(node, location, generation, 0, Status.BOOT, List.of(), List.of(), schema, 0);
-        return Behaviors.setup(
-                context -> Behaviors.withTimers(timers -> new Gossiper(context, timers, gossip, settings, self)));
+        var initialEndpoint = new Endpoint(
+                node, location, generation, /* version= */ 0, Status.BOOT, List.of(), List.of(), schema, /* load= */ 0);
+        return Behaviors.setup(context ->
+                Behaviors.withTimers(timers -> new Gossiper(context, timers, gossip, settings, initialEndpoint)));
     }
 
     private Gossiper(
@@ -80,34 +95,36 @@ final class Gossiper extends AbstractBehavior<Gossiper.Message>
             TimerScheduler<Message> timers,
             Gossip gossip,
             GossipSettings settings,
-            Endpoint self) {
+            Endpoint initialEndpoint) {
         super(context);
+        int startCount = initialEndpoint.generation();
         this.timers = timers;
         this.gossip = gossip;
         this.settings = settings;
-        this.node = self.node();
-        this.random = gossip.forkRandom(node + " " + self.generation());
+        this.node = initialEndpoint.node();
+        this.random = gossip.forkRandom(node + " " + startCount);
         this.otherSeeds = settings.seedsExcept(node);
         this.format = settings.rules().wire();
-        this.isPreloaded = gossip.preloadedRing(node, self.generation()).isPresent();
-        gossip.quiet().onChange();
+        this.isPreloaded = gossip.preloadedRing(node, startCount).isPresent();
+
+        // Skipped rounds must be applied before this node changes the directory.
+        gossip.quietRounds().onChange();
         var directory = gossip.directory();
-        int number = directory.number(node);
+        int number = directory.getOrAssignNumber(node);
         if (isPreloaded) {
-            this.incarnation =
-                    directory.latestGeneration(number, self.generation()).orElseThrow();
-            this.self = LocalState.resumed(incarnation, self, settings);
+            this.incarnation = directory.latestGeneration(number, startCount).orElseThrow();
+            this.self = LocalState.ofPreloadedNode(incarnation, initialEndpoint, settings);
         } else {
-            this.incarnation = directory.begin(node, self.generation(), gossip.epochSeconds());
-            this.self = new LocalState(incarnation, self, settings.rules(), settings.timeouts());
+            this.incarnation = directory.beginGeneration(node, startCount, gossip.epochSeconds());
+            this.self = new LocalState(incarnation, initialEndpoint, settings.rules(), settings.timeouts());
             this.self.addInitialStates();
         }
         this.view = new PeerVersions(number, settings.failureDetection(), directory.capacity());
-        this.peers = new PeerStates(gossip, settings, node, view, this::echo);
-        this.member = new QuietRounds.Member(incarnation, view, peers);
-        gossip.quiet().add(node, member);
+        this.peers = new PeerStates(gossip, settings, node, view, this::scheduleEchoReply);
+        this.quietRoundsMember = new QuietRounds.Member(incarnation, view, peers);
+        gossip.quietRounds().add(node, quietRoundsMember);
         gossip.addView(node, view);
-        stateChanged();
+        recordStateChange();
     }
 
     @Override
@@ -116,22 +133,22 @@ final class Gossiper extends AbstractBehavior<Gossiper.Message>
                 .onMessage(LocalCommand.class, this::onCommand)
                 .onMessage(Received.class, this::onReceived)
                 .onMessage(EchoReplied.class, this::onEchoReplied)
-                .onMessageEquals(Signal.RESTART, this::onRestart)
+                .onMessageEquals(Signal.RESTART, this::onResumeRounds)
                 .onMessageEquals(Signal.ROUND, this::onRound)
-                .onMessageEquals(Signal.SHADOW, this::onShadow)
+                .onMessageEquals(Signal.SHADOW, this::continueShadowRound)
                 .onMessageEquals(Signal.STOP, this::onShutdownDelayElapsed)
                 .onSignal(PostStop.class, stopped -> onPostStop())
                 .build();
     }
 
     private Behavior<Message> onCommand(LocalCommand local) {
-        gossip.quiet().onChange();
+        gossip.quietRounds().onChange();
         return local.command().accept(this);
     }
 
     @Override
-    public Behavior<Message> onEvict(Membership.Evict forgotten) {
-        peers.evict(gossip.directory().number(forgotten.node()));
+    public Behavior<Message> onEvict(Membership.Evict command) {
+        peers.evict(gossip.directory().getOrAssignNumber(command.node()));
         return this;
     }
 
@@ -146,48 +163,51 @@ final class Gossiper extends AbstractBehavior<Gossiper.Message>
                         node,
                         GossipMessage.CHANNEL,
                         Inbox.ofDatagrams((from, message) -> actor.tell(new Received(from, message))));
-        if (!isPreloaded) {
-            peers.remember(start.savedMembers());
-        }
         if (isPreloaded) {
-            peers.preload(gossip.preloadedRing(node, incarnation.start).orElseThrow());
+            peers.preload(gossip.preloadedRing(node, incarnation.startCount).orElseThrow());
             startGossiping(Duration.ofNanos(random.nextLong(settings.interval().toNanos())));
-        } else if (!otherSeeds.isEmpty() && settings.rules().shadowRound() != GossipSettings.ShadowRound.NEVER) {
-            shadow = new ShadowRound(settings, node, start.isNewcomer(), gossip.nanos());
-            return onShadow();
-        } else {
-            startGossiping(settings.interval());
+            return this;
         }
+
+        peers.addSavedMembers(start.savedMembers());
+        if (!otherSeeds.isEmpty() && settings.rules().shadowRound() != GossipSettings.ShadowRound.NEVER) {
+            shadowRound = new ShadowRound(settings, node, start.isNewcomer(), gossip.nanos());
+            return continueShadowRound();
+        }
+        startGossiping(settings.interval());
         return this;
     }
 
     /** Joins gossip: starts the rounds, and replies to Echo requests from now on. */
-    private void startGossiping(Duration firstRound) {
-        shadow = null;
-        gossip.started(incarnation);
-        discoveryComplete();
+    private void startGossiping(Duration firstRoundDelay) {
+        shadowRound = null;
+        gossip.onStarted(incarnation);
+        publishDiscoveryComplete();
         timers.cancel(Signal.SHADOW);
-        timers.startTimerWithFixedDelay(Signal.ROUND, Signal.ROUND, firstRound, settings.interval());
+        timers.startTimerWithFixedDelay(Signal.ROUND, Signal.ROUND, firstRoundDelay, settings.interval());
     }
 
-    private Behavior<Message> onRestart() {
+    private Behavior<Message> onResumeRounds() {
         timers.startTimerWithFixedDelay(Signal.ROUND, settings.interval());
         return onRound();
     }
 
-    /** Sends the shadow round's empty Syn to the seeds, and schedules a retry. */
-    private Behavior<Message> onShadow() {
-        if (shadow == null) {
+    /**
+     * Sends the shadow round's empty Syn to the seeds, and schedules a retry. If the shadow round has timed out, a node
+     * that may start alone joins gossip instead, and any other node starts the shadow round again.
+     */
+    private Behavior<Message> continueShadowRound() {
+        if (shadowRound == null) {
             return this;
         }
-        if (shadow.hasTimedOut(gossip.nanos())) {
-            if (shadow.mayStartAlone()) {
+        if (shadowRound.hasTimedOut(gossip.nanos())) {
+            if (shadowRound.mayStartAlone()) {
                 startGossiping(settings.interval());
                 return this;
             }
             Probe.SHADOW_ROUND_REPEATED.reach();
-            getContext().getLog().warn("{}: {}; retrying", node, shadow.failure());
-            shadow.restart(gossip.nanos());
+            getContext().getLog().warn("{}: {}; retrying", node, shadowRound.failureMessage());
+            shadowRound.restart(gossip.nanos());
         }
         otherSeeds.forEach(seed -> sendSyn(seed, Digests.NONE));
         timers.startSingleTimer(Signal.SHADOW, settings.timeouts().shadowRetry());
@@ -196,17 +216,17 @@ final class Gossiper extends AbstractBehavior<Gossiper.Message>
 
     @Override
     public Behavior<Message> onAnnounce(Membership.Announce announce) {
-        var last = self.endpoint();
-        boolean isChange = !self.isAnnounced() || announce.differsFrom(last);
+        var current = self.endpoint();
+        boolean isChange = !self.isAnnounced() || announce.differsFrom(current);
         if (isChange && !isRemoved) {
-            self.announce(announce.after(last, last.version() + 1), gossip.epochMillis());
-            stateChanged();
-            publishLocal();
-            if (shadow != null && shadow.isHeldBack()) {
+            self.announce(announce.applyTo(current, current.version() + 1), gossip.epochMillis());
+            recordStateChange();
+            maybePublishLocal();
+            if (shadowRound != null && shadowRound.isHeldBack()) {
                 startGossiping(settings.interval());
             }
             if (announce.status() == Status.SHUTDOWN) {
-                sendShutdown();
+                maybeSendShutdown();
             }
         }
         return this;
@@ -216,8 +236,8 @@ final class Gossiper extends AbstractBehavior<Gossiper.Message>
     public Behavior<Message> onAnnounceLoad(Membership.AnnounceLoad report) {
         if (report.load() != self.endpoint().load() && !isRemoved) {
             self.updateLoad(report.load());
-            stateChanged();
-            publishLocal();
+            recordStateChange();
+            maybePublishLocal();
         }
         return this;
     }
@@ -226,8 +246,8 @@ final class Gossiper extends AbstractBehavior<Gossiper.Message>
     public Behavior<Message> onAnnounceSchema(Membership.AnnounceSchema announcement) {
         if (!announcement.schema().equals(self.endpoint().schema()) && !isRemoved) {
             self.updateSchema(announcement.schema());
-            stateChanged();
-            publishLocal();
+            recordStateChange();
+            maybePublishLocal();
         }
         return this;
     }
@@ -235,21 +255,25 @@ final class Gossiper extends AbstractBehavior<Gossiper.Message>
     @Override
     public Behavior<Message> onAnnounceRemoval(Membership.AnnounceRemoval removal) {
         var directory = gossip.directory();
-        int dead = directory.number(removal.dead());
-        int copy = dead < view.codes.length ? view.codes[dead] : 0;
-        var knownEndpoint = copy == 0 ? null : directory.at(dead, copy).endpoint();
-        removal.after(Optional.ofNullable(knownEndpoint), node)
+        int dead = directory.getOrAssignNumber(removal.dead());
+        int copyCode = dead < view.codes.length ? view.codes[dead] : 0;
+        var knownEndpoint =
+                copyCode == 0 ? null : directory.stateAt(dead, copyCode).endpoint();
+        removal.applyTo(Optional.ofNullable(knownEndpoint), node)
                 .flatMap(deadState -> directory.addRemovalGeneration(
-                        dead, copy, deadState, self.removalStates(deadState, gossip.epochMillis())))
+                        dead, copyCode, deadState, self.removalStates(deadState, gossip.epochMillis())))
                 .ifPresent(peers::applyRemoval);
         return this;
     }
 
-    /** Checks a delta for this node's own removal. The removal state supersedes anything that this node announces. */
-    private void checkOwnRemoval(Delta delta) {
-        int code = delta.of(view.self);
+    /**
+     * Checks whether the delta shows that a peer has removed this node. If so, reports the removal state to the
+     * listener. That state supersedes anything that this node could announce.
+     */
+    private void maybeApplyOwnRemoval(Delta delta) {
+        int code = delta.entryOf(view.self);
         if (!isRemoved && code > incarnation.code()) {
-            var endpoint = gossip.directory().at(view.self, code).endpoint();
+            var endpoint = gossip.directory().stateAt(view.self, code).endpoint();
             if (endpoint != null && endpoint.status().isRemoval() && listener != null) {
                 isRemoved = true;
                 listener.publishLocal(view.self, endpoint);
@@ -257,15 +281,15 @@ final class Gossiper extends AbstractBehavior<Gossiper.Message>
         }
     }
 
-    private void publishLocal() {
+    private void maybePublishLocal() {
         if (listener != null && self.isAnnounced()) {
             listener.publishLocal(view.self, self.endpoint());
         }
     }
 
     /** Publishes a local state change to the directory and to this node's own view. */
-    private void stateChanged() {
-        gossip.directory().stateChanged(incarnation);
+    private void recordStateChange() {
+        gossip.directory().onStateChanged(incarnation);
         view.codes[view.self] = incarnation.code();
     }
 
@@ -275,79 +299,79 @@ final class Gossiper extends AbstractBehavior<Gossiper.Message>
      */
     @Override
     public Behavior<Message> onStop() {
-        boolean isSilent = isRemoved
-                || !settings.rules().announcesShutdown()
-                || !incarnation.latest().isMember()
-                || incarnation.latest().isDeadState()
-                || incarnation.latest().isShutdown();
-        if (!isSilent) {
-            var last = self.endpoint();
+        var state = incarnation.latestState();
+        boolean isActiveMember = state.isMember() && !state.isDeadState() && !state.isShutdown();
+        if (isActiveMember && !isRemoved && settings.rules().announcesShutdown()) {
+            var current = self.endpoint();
             self.announce(
-                    last.with(last.version() + 1, Status.SHUTDOWN, last.tokens(), last.movingTo()),
+                    current.withStatus(current.version() + 1, Status.SHUTDOWN, current.tokens(), current.movingTo()),
                     gossip.epochMillis());
-            stateChanged();
-            sendShutdown();
+            recordStateChange();
+            maybeSendShutdown();
         }
         timers.startSingleTimer(Signal.STOP, settings.timeouts().shutdown());
         return this;
     }
 
-    private void sendShutdown() {
+    private void maybeSendShutdown() {
         if (settings.rules().announcesShutdown()) {
-            var message = new GossipMessage.Shutdown(format.envelope());
-            peers.live().forEach(peer -> send(gossip.directory().node(peer), message));
+            var message = new GossipMessage.Shutdown(format.envelopeBytes());
+            peers.livePeers().forEach(peer -> send(gossip.directory().node(peer), message));
         }
     }
 
+    /** Stops this actor, and replaces its inbox with one that discards gossip. */
     private Behavior<Message> onShutdownDelayElapsed() {
         gossip.network().attach(node, GossipMessage.CHANNEL, Inbox.ofDatagrams((from, message) -> {}));
-        gossip.stopped(incarnation);
+        gossip.onStopped(incarnation);
         return Behaviors.stopped();
     }
 
     private Behavior<Message> onPostStop() {
-        gossip.quiet().remove(node, member);
+        gossip.quietRounds().remove(node, quietRoundsMember);
         gossip.removeView(node, view);
-        gossip.stopped(incarnation);
+        gossip.onStopped(incarnation);
         return this;
     }
 
     /** Runs one gossip round: advances the heartbeat, sends Syns, and checks the status of peers. */
     private Behavior<Message> onRound() {
         var actor = getContext().getSelf();
-        if (gossip.quiet().skipsRound(() -> actor.tell(Signal.RESTART))) {
+        if (gossip.quietRounds().maybeSuspendRounds(() -> actor.tell(Signal.RESTART))) {
             timers.cancel(Signal.ROUND);
             return this;
         }
-        incarnation.beat(1);
+        incarnation.advanceHeartbeat(1);
         view.grow(gossip.directory().capacity());
         view.codes[view.self] = incarnation.code();
         sendSyns();
         hasSentSyn = true;
-        peers.check();
+        peers.runStatusCheck();
         return this;
     }
 
     /** Sends the Syns of one round: to a live node, and with some probability to an unreachable node and a seed. */
     private void sendSyns() {
-        Digests digests = null;
-        int live = view.liveCount();
+        Digests digests = null; // copied from the view at most once, and only if a Syn is sent
+        int liveCount = view.liveCount();
         boolean liveWasSeed = false;
-        if (live > 0) {
+        if (liveCount > 0) {
             digests = view.digests();
-            var target = gossip.directory().node(view.randomLive(random));
+            var target = gossip.directory().node(view.randomLivePeer(random));
             liveWasSeed = otherSeeds.contains(target);
             sendSyn(target, digests);
         }
-        int unreachable = peers.unreachable().size();
-        if (Targets.triesUnreachable(random, live, unreachable)) {
+
+        int unreachableCount = peers.unreachablePeers().size();
+        if (Targets.triesUnreachable(random, liveCount, unreachableCount)) {
             var candidates = peers.unreachableTargets();
             if (!candidates.isEmpty()) {
                 digests = digests == null ? view.digests() : digests;
                 sendSyn(gossip.directory().node(random.pick(candidates)), digests);
             }
         }
-        if (Targets.triesSeed(random, live, unreachable, otherSeeds.size(), liveWasSeed)) {
+
+        if (Targets.triesSeed(random, liveCount, unreachableCount, otherSeeds.size(), liveWasSeed)) {
             digests = digests == null ? view.digests() : digests;
             sendSyn(random.pick(otherSeeds), digests);
         }
@@ -355,21 +379,21 @@ final class Gossiper extends AbstractBehavior<Gossiper.Message>
 
     private void sendSyn(NodeId to, Digests digests) {
         var partitioner = settings.rules().checksPartitioner() ? settings.partitioner() : "";
-        long bytes = format.syn(settings.clusterName(), partitioner, digests.count);
+        long bytes = format.synBytes(settings.clusterName(), partitioner, digests.count);
         send(to, new GossipMessage.Syn(settings.clusterName(), partitioner, digests, bytes));
     }
 
-    /** Returns why this node rejects the Syn; empty if it accepts it. */
-    private String rejectionReason(GossipMessage.Syn syn) {
+    /** Returns the reason to ignore a Syn, or empty if the Syn is acceptable. */
+    private Optional<String> rejectionReason(GossipMessage.Syn syn) {
         if (!syn.clusterName().equals(settings.clusterName())) {
-            return "its cluster name is '" + syn.clusterName() + "', not '" + settings.clusterName() + "'";
+            return Optional.of("its cluster name is '" + syn.clusterName() + "', not '" + settings.clusterName() + "'");
         }
-        boolean checks =
+        boolean comparesPartitioners =
                 settings.rules().checksPartitioner() && !syn.partitioner().isEmpty();
-        if (checks && !syn.partitioner().equals(settings.partitioner())) {
-            return "its partitioner is " + syn.partitioner() + ", not " + settings.partitioner();
+        if (comparesPartitioners && !syn.partitioner().equals(settings.partitioner())) {
+            return Optional.of("its partitioner is " + syn.partitioner() + ", not " + settings.partitioner());
         }
-        return "";
+        return Optional.empty();
     }
 
     private Behavior<Message> onReceived(Received received) {
@@ -378,20 +402,21 @@ final class Gossiper extends AbstractBehavior<Gossiper.Message>
             onSyn(received.from(), syn);
         } else if (message instanceof GossipMessage.Ack ack) {
             onAck(received.from(), ack);
-        } else if (message instanceof GossipMessage.Ack2 ack2 && shadow == null) {
-            checkOwnRemoval(ack2.delta());
+        } else if (message instanceof GossipMessage.Ack2 ack2 && shadowRound == null) {
+            maybeApplyOwnRemoval(ack2.delta());
             peers.apply(ack2.delta());
-        } else if (message instanceof GossipMessage.Shutdown && shadow == null) {
-            peers.shutDown(gossip.directory().number(received.from()));
+        } else if (message instanceof GossipMessage.Shutdown && shadowRound == null) {
+            peers.onShutdown(gossip.directory().getOrAssignNumber(received.from()));
         }
         return this;
     }
 
     private void onSyn(NodeId from, GossipMessage.Syn syn) {
         var rejectionReason = rejectionReason(syn);
-        if (!rejectionReason.isEmpty()) {
-            getContext().getLog().warn("{} ignores gossip from {}: {}", node, from, rejectionReason);
-        } else if (shadow != null) {
+        if (rejectionReason.isPresent()) {
+            getContext().getLog().warn("{} ignores gossip from {}: {}", node, from, rejectionReason.get());
+        } else if (shadowRound != null) {
+            // An empty Ack informs a peer in its shadow round that this node is in a shadow round too.
             if (syn.digests().isEmpty()) {
                 sendAck(from, Delta.EMPTY);
             }
@@ -400,57 +425,63 @@ final class Gossiper extends AbstractBehavior<Gossiper.Message>
             sendAck(
                     from,
                     syn.digests().isEmpty()
-                            ? gossip.exchange().everything(view)
-                            : gossip.exchange().answer(view, syn.digests()));
+                            ? gossip.exchange().buildShadowAck(view)
+                            : gossip.exchange().buildAck(view, syn.digests()));
         }
     }
 
     private void sendAck(NodeId to, Delta delta) {
-        send(to, new GossipMessage.Ack(delta, format.ack(delta)));
+        send(to, new GossipMessage.Ack(delta, format.ackBytes(delta)));
     }
 
     private void onAck(NodeId from, GossipMessage.Ack ack) {
-        checkOwnRemoval(ack.delta());
-        if (shadow != null) {
-            if (!shadow.isHeldBack() && shadow.onReply(from, ack.delta().states() > 0)) {
-                onShadowReply(shadow, ack.delta());
+        maybeApplyOwnRemoval(ack.delta());
+        if (shadowRound != null) {
+            if (!shadowRound.isHeldBack()) {
+                onShadowReply(shadowRound, from, ack.delta());
             }
         } else if (hasSentSyn) {
             peers.apply(ack.delta());
-            var delta = gossip.exchange().requested(view, ack.delta());
-            send(from, new GossipMessage.Ack2(delta, format.ack2(delta)));
+            var delta = gossip.exchange().buildAck2(view, ack.delta());
+            send(from, new GossipMessage.Ack2(delta, format.ack2Bytes(delta)));
         }
     }
 
     /**
-     * Ends the shadow round. Reports the node's state from a previous generation to the listener, unless the node has
-     * already announced a status.
+     * Handles a reply to the shadow round. If the reply completes the round, the node joins gossip, unless it is
+     * {@linkplain ShadowRound#holdBackIfNeeded held back}. Before that, the listener receives the state that the ring
+     * has of an earlier generation of this node, unless the node has already announced a status.
      */
-    private void onShadowReply(ShadowRound round, Delta delta) {
-        int code = self.isAnnounced() ? 0 : delta.of(view.self);
-        var earlier =
-                code > 0 && code < incarnation.base ? gossip.directory().at(view.self, code) : EndpointState.EMPTY;
-        if (listener != null && earlier.endpoint() != null) {
-            listener.publishLocal(view.self, earlier.endpoint());
+    private void onShadowReply(ShadowRound round, NodeId from, Delta delta) {
+        boolean isComplete = round.onReply(from, /* hasStates= */ delta.states() > 0);
+        if (!isComplete) {
+            return;
         }
-        if (!round.holdsBack(earlier)) {
+        int code = self.isAnnounced() ? 0 : delta.entryOf(view.self);
+        boolean isEarlierGeneration = code > 0 && code < incarnation.base;
+        var earlierState = isEarlierGeneration ? gossip.directory().stateAt(view.self, code) : EndpointState.EMPTY;
+        if (listener != null && earlierState.endpoint() != null) {
+            listener.publishLocal(view.self, earlierState.endpoint());
+        }
+        round.holdBackIfNeeded(earlierState);
+        if (!round.isHeldBack()) {
             startGossiping(settings.interval());
             return;
         }
         timers.cancel(Signal.SHADOW);
-        discoveryComplete();
+        publishDiscoveryComplete();
     }
 
-    private void discoveryComplete() {
+    private void publishDiscoveryComplete() {
         if (listener != null) {
             listener.publishDiscoveryComplete();
         }
     }
 
     /** Schedules the delivery of an Echo reply. */
-    private void echo(int peer, int code, long after) {
+    private void scheduleEchoReply(int peer, int code, long delayNanos) {
         var actor = getContext().getSelf();
-        gossip.schedule(after, () -> actor.tell(new EchoReplied(peer, code)));
+        gossip.schedule(delayNanos, () -> actor.tell(new EchoReplied(peer, code)));
     }
 
     private Behavior<Message> onEchoReplied(EchoReplied reply) {
@@ -459,7 +490,7 @@ final class Gossiper extends AbstractBehavior<Gossiper.Message>
     }
 
     private void send(NodeId to, GossipMessage message) {
-        gossip.quiet().onSent(message);
+        gossip.quietRounds().onSent(message);
         gossip.network().send(node, to, GossipMessage.CHANNEL, message);
     }
 }

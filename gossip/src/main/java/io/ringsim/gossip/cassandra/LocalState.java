@@ -11,7 +11,7 @@ final class LocalState {
     private final GossipSettings.Rules rules;
     private final GossipSettings.Timeouts timeouts;
     private Endpoint endpoint;
-    private boolean announced;
+    private boolean isAnnounced;
 
     LocalState(
             Generation incarnation, Endpoint endpoint, GossipSettings.Rules rules, GossipSettings.Timeouts timeouts) {
@@ -29,15 +29,15 @@ final class LocalState {
      * Returns whether the node has announced a STATUS. Until then, peers know the node but it is not part of the ring.
      */
     boolean isAnnounced() {
-        return announced;
+        return isAnnounced;
     }
 
     /** Creates the local state of a preloaded node from its existing history. */
-    static LocalState resumed(Generation incarnation, Endpoint endpoint, GossipSettings settings) {
-        var latestEndpoint = incarnation.latest().endpoint();
+    static LocalState ofPreloadedNode(Generation incarnation, Endpoint endpoint, GossipSettings settings) {
+        var latestEndpoint = incarnation.latestState().endpoint();
         var state = new LocalState(
                 incarnation, latestEndpoint == null ? endpoint : latestEndpoint, settings.rules(), settings.timeouts());
-        state.announced = latestEndpoint != null;
+        state.isAnnounced = latestEndpoint != null;
         return state;
     }
 
@@ -54,6 +54,7 @@ final class LocalState {
         addStates(states);
     }
 
+    /** Returns Cassandra's {@code MessagingService.current_version} for the release. */
     private String messagingVersion() {
         if (rules.wire() == WireFormat.V4_1) {
             return "12";
@@ -62,19 +63,20 @@ final class LocalState {
     }
 
     /** Announces a new ring endpoint: TOKENS first, then STATUS. */
-    void announce(Endpoint next, long nowMillis) {
-        announced = true;
-        endpoint = next;
+    void announce(Endpoint newEndpoint, long nowMillis) {
+        isAnnounced = true;
+        endpoint = newEndpoint;
         var tokens = new TreeMap<ApplicationState, String>();
-        tokens.put(ApplicationState.TOKENS, StateText.tokens(next.tokens()));
-        if (next.load() > 0) {
-            tokens.put(ApplicationState.LOAD, StateText.load(next.load()));
+        tokens.put(ApplicationState.TOKENS, StateText.tokens(newEndpoint.tokens()));
+        if (newEndpoint.load() > 0) {
+            tokens.put(ApplicationState.LOAD, StateText.load(newEndpoint.load()));
         }
         addStates(tokens);
+
         var status = new TreeMap<ApplicationState, String>();
-        long expires = nowMillis + timeouts.leftExpiry().toMillis();
-        status.put(ApplicationState.STATUS, StateText.status(next, expires));
-        if (next.status() == Status.SHUTDOWN) {
+        long expiresAtMillis = nowMillis + timeouts.leftExpiry().toMillis();
+        status.put(ApplicationState.STATUS, StateText.status(newEndpoint, expiresAtMillis));
+        if (newEndpoint.status() == Status.SHUTDOWN) {
             status.put(ApplicationState.RPC_READY, "false");
         }
         addStates(status);
@@ -86,12 +88,14 @@ final class LocalState {
         states.put(
                 ApplicationState.STATUS,
                 StateText.status(dead, nowMillis + timeouts.leftExpiry().toMillis()));
-        dead.remover().forEach(by -> states.put(ApplicationState.REMOVAL_COORDINATOR, StateText.remover(by)));
+        dead.remover()
+                .forEach(coordinator ->
+                        states.put(ApplicationState.REMOVAL_COORDINATOR, StateText.remover(coordinator)));
         return states;
     }
 
     void updateLoad(long load) {
-        endpoint = endpoint.with(endpoint.version(), load);
+        endpoint = endpoint.withLoad(endpoint.version(), load);
         var states = new TreeMap<ApplicationState, String>();
         states.put(ApplicationState.LOAD, StateText.load(load));
         addStates(states);
@@ -104,15 +108,16 @@ final class LocalState {
         addStates(states);
     }
 
+    /** Adds application states to the history, and gives the ring endpoint the resulting version once it is announced. */
     private void addStates(SortedMap<ApplicationState, String> states) {
         var last = endpoint;
-        var updated = incarnation.addStates(states, version -> announced ? at(last, version) : null);
-        if (updated.endpoint() != null) {
-            endpoint = updated.endpoint();
+        var newState = incarnation.addStates(states, version -> isAnnounced ? withVersion(last, version) : null);
+        if (newState.endpoint() != null) {
+            endpoint = newState.endpoint();
         }
     }
 
-    private static Endpoint at(Endpoint endpoint, int version) {
+    private static Endpoint withVersion(Endpoint endpoint, int version) {
         return new Endpoint(
                 endpoint.node(),
                 endpoint.location(),

@@ -26,32 +26,40 @@ record MessagePacket(
         SortedMap<String, Bytes> details,
         Bytes body) {
     static final int MAGIC = 0xCA552DFA;
-    static final int BEFORE_MESSAGE = 3 * Integer.BYTES;
+    /** The size of the magic number, the header and the length. */
+    static final int PREAMBLE_BYTES = 3 * Integer.BYTES;
 
-    private static final int USUAL_ENVELOPE_MAX = 128;
+    /** The buffer space for everything but the body. The buffer grows if that is too little. */
+    private static final int EXPECTED_ENVELOPE_BYTES = 128;
 
     MessagePacket {
-        if (!isAddress(from.size())) {
+        if (!isAddressLength(from.size())) {
             throw new IllegalArgumentException("an IP address must have 4 or 16 bytes, but has " + from.size());
         }
         details = Collections.unmodifiableSortedMap(new TreeMap<>(details));
     }
 
-    private static boolean isAddress(int bytes) {
+    private static boolean isAddressLength(int bytes) {
         return bytes == 4 || bytes == 16;
     }
 
     /** Returns the framing overhead in bytes of a gossip message with a six-digit ID and an IPv4 sender. */
-    static int gossipEnvelope() {
-        return new MessagePacket(
-                        PacketHeader.MESSAGE, "100000", Bytes.wrap(new byte[4]), "GS", 14, new TreeMap<>(), Bytes.EMPTY)
-                .encode()
-                .length;
+    static int gossipEnvelopeBytes() {
+        var sender = Bytes.wrap(new byte[4]);
+        var emptySyn = new MessagePacket(
+                PacketHeader.MESSAGE,
+                "100000",
+                sender,
+                "GS",
+                PacketVerb.GOSSIP_DIGEST_SYN.code,
+                new TreeMap<>(),
+                Bytes.EMPTY);
+        return emptySyn.encode().length;
     }
 
     /** Serializes the whole packet. */
     byte[] encode() {
-        var out = new PacketOutput(USUAL_ENVELOPE_MAX + body.size());
+        var out = new PacketOutput(EXPECTED_ENVELOPE_BYTES + body.size());
         out.writeInt(MAGIC);
         out.writeInt(header.encode());
         out.writeInt(0); // the length, which is set below
@@ -63,15 +71,15 @@ record MessagePacket(
         out.writeInt(details.size());
         for (var detail : details.entrySet()) {
             out.writeUtf(detail.getKey());
-            write(out, detail.getValue());
+            writeWithLength(out, detail.getValue());
         }
-        write(out, body);
+        writeWithLength(out, body);
         byte[] packet = out.toArray();
-        ByteBuffer.wrap(packet).putInt(BEFORE_MESSAGE - Integer.BYTES, packet.length - BEFORE_MESSAGE);
+        ByteBuffer.wrap(packet).putInt(PREAMBLE_BYTES - Integer.BYTES, packet.length - PREAMBLE_BYTES);
         return packet;
     }
 
-    private static void write(PacketOutput out, Bytes bytes) {
+    private static void writeWithLength(PacketOutput out, Bytes bytes) {
         out.writeInt(bytes.size());
         out.write(bytes);
     }
@@ -86,16 +94,16 @@ record MessagePacket(
         check(in.readInt() == MAGIC, "the magic number is wrong");
         var header = PacketHeader.decode(in.readInt());
         if (header.serializer() != 0 || header.compressed()) {
-            throw invalid("unexpected header " + header);
+            throw invalidMessage("unexpected header " + header);
         }
-        check(in.readInt() == packet.length - BEFORE_MESSAGE, "the length field does not match the packet");
+        check(in.readInt() == packet.length - PREAMBLE_BYTES, "the length field does not match the packet");
         String id = in.readUtf();
         var from = in.read(in.readUnsignedByte());
-        check(isAddress(from.size()), "the sender is not an IP address");
+        check(isAddressLength(from.size()), "the sender is not an IP address");
         String type = in.readUtf();
         int verb = in.readInt();
         var details = new TreeMap<String, Bytes>();
-        for (int left = in.readInt(); left != 0; left--) {
+        for (int remaining = in.readInt(); remaining != 0; remaining--) {
             details.put(in.readUtf(), in.read(in.readInt()));
         }
         var body = in.read(in.readInt());
@@ -103,13 +111,13 @@ record MessagePacket(
         return new MessagePacket(header, id, from, type, verb, details, body);
     }
 
-    static void check(boolean holds, String problem) throws IOException {
-        if (!holds) {
-            throw invalid(problem);
+    static void check(boolean condition, String problem) throws IOException {
+        if (!condition) {
+            throw invalidMessage(problem);
         }
     }
 
-    static IOException invalid(String problem) {
+    static IOException invalidMessage(String problem) {
         return new IOException("invalid Cassandra 0.6 message: " + problem);
     }
 }

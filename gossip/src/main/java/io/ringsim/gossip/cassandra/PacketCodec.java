@@ -20,11 +20,11 @@ import java.util.TreeMap;
  * Not thread-safe.
  */
 public final class PacketCodec implements MessageCodec {
-    private static final WireCodec BODIES = new WireCodec(Integer.MAX_VALUE);
-    private static final String CLASS = "class";
+    private static final WireCodec BODY_CODEC = new WireCodec(Integer.MAX_VALUE);
+    private static final String CLASS_DETAIL = "class";
 
     /** The kind of the messages that carry file content, whose packets have the streaming flag. */
-    private static final String FILE_CONTENT = "Chunk";
+    private static final String FILE_CONTENT_KIND = "Chunk";
 
     /** IDs have six digits, which is the length that {@link WireFormat#V0_6} counts. */
     private static final int FIRST_ID = 100_000;
@@ -32,12 +32,12 @@ public final class PacketCodec implements MessageCodec {
     private static final int LAST_ID = 999_999;
 
     private final PacketAddresses addresses = new PacketAddresses();
-    private final GossipBody gossip;
+    private final GossipBody gossipBody;
     private final Map<NodeId, Integer> lastIds = new HashMap<>();
-    private final Map<String, Kinds> kinds = new HashMap<>();
+    private final Map<String, Kinds> kindsByChannel = new HashMap<>();
 
     PacketCodec(Directory directory) {
-        this.gossip = new GossipBody(directory, addresses);
+        this.gossipBody = new GossipBody(directory, addresses);
     }
 
     /** Returns the codec for a ring that does not use gossip. For other rings, see {@link Gossip#packetCodec}. */
@@ -51,16 +51,22 @@ public final class PacketCodec implements MessageCodec {
         var details = new TreeMap<String, Bytes>();
         Bytes body;
         if (verb.isGossip()) {
-            body = gossip.write((GossipMessage) message, details);
+            body = gossipBody.write((GossipMessage) message, details);
         } else {
-            details.put(CLASS, Bytes.utf8(Kinds.nameOf(message.getClass())));
-            body = Bytes.wrap(BODIES.write(message));
+            details.put(CLASS_DETAIL, Bytes.utf8(Kinds.nameOf(message.getClass())));
+            body = Bytes.wrap(BODY_CODEC.write(message));
         }
-        var header = message.kind().equals(FILE_CONTENT) ? PacketHeader.STREAM : PacketHeader.MESSAGE;
+        var header = message.kind().equals(FILE_CONTENT_KIND) ? PacketHeader.STREAM : PacketHeader.MESSAGE;
         long id = message instanceof StorageMessage storage ? storage.id() : nextId(from);
-        return Bytes.wrap(
-                new MessagePacket(header, Long.toString(id), addresses.of(from), verb.stage, verb.code, details, body)
-                        .encode());
+        return Bytes.wrap(new MessagePacket(
+                        header,
+                        Long.toString(id),
+                        addresses.getOrAssignAddress(from),
+                        verb.stage,
+                        verb.code,
+                        details,
+                        body)
+                .encode());
     }
 
     private int nextId(NodeId sender) {
@@ -73,18 +79,20 @@ public final class PacketCodec implements MessageCodec {
             var packet = MessagePacket.decode(bytes.toArray());
             var verb = PacketVerb.ofCode(packet.verb());
             return new Decoded(
-                    addresses.node(packet.from()), verb.isGossip() ? gossip.read(verb, packet) : read(channel, packet));
+                    addresses.node(packet.from()),
+                    verb.isGossip() ? gossipBody.read(verb, packet) : readBody(channel, packet));
         } catch (IOException | UnreadableException malformed) {
             throw new IllegalStateException(
                     "cannot decode a packet on channel " + channel.name() + ": " + malformed.getMessage(), malformed);
         }
     }
 
-    private WireMessage read(Channel<?> channel, MessagePacket packet) throws UnreadableException {
-        var name = packet.details().getOrDefault(CLASS, Bytes.EMPTY).toUtf8();
-        var type = kinds.computeIfAbsent(channel.name(), any -> Kinds.of(channel.type()))
-                .named(name)
+    private WireMessage readBody(Channel<?> channel, MessagePacket packet) throws UnreadableException {
+        var name = packet.details().getOrDefault(CLASS_DETAIL, Bytes.EMPTY).toUtf8();
+        var type = kindsByChannel
+                .computeIfAbsent(channel.name(), any -> Kinds.of(channel.type()))
+                .findByName(name)
                 .orElseThrow(() -> new UnreadableException("unknown message type '" + name + "'"));
-        return BODIES.read(type.asSubclass(channel.type()), packet.body().toArray());
+        return BODY_CODEC.read(type.asSubclass(channel.type()), packet.body().toArray());
     }
 }

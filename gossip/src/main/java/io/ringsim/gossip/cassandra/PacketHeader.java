@@ -12,20 +12,30 @@ import java.io.IOException;
  * @param streaming whether the content is part of a streamed file
  */
 record PacketHeader(int serializer, boolean compressed, boolean streaming) {
-    static final PacketHeader MESSAGE = new PacketHeader(0, false, false);
-    static final PacketHeader STREAM = new PacketHeader(0, false, true);
+    static final PacketHeader MESSAGE =
+            new PacketHeader(/* serializer= */ 0, /* compressed= */ false, /* streaming= */ false);
+    static final PacketHeader STREAM =
+            new PacketHeader(/* serializer= */ 0, /* compressed= */ false, /* streaming= */ true);
 
     static final int VERSION = 1;
 
+    private static final int SERIALIZER_MASK = 0b11;
+    private static final int COMPRESSED_BIT = 1 << 2;
+    private static final int STREAMING_BIT = 1 << 3;
+    private static final int VERSION_SHIFT = 8;
+
     PacketHeader {
-        if (serializer < 0 || serializer > 3) {
+        if (serializer < 0 || serializer > SERIALIZER_MASK) {
             throw new IllegalArgumentException("serializer " + serializer + " is not between 0 and 3");
         }
     }
 
     /** Returns the header as a big-endian integer. */
     int encode() {
-        return serializer | (compressed ? 4 : 0) | (streaming ? 8 : 0) | (VERSION << 8);
+        return serializer
+                | (compressed ? COMPRESSED_BIT : 0)
+                | (streaming ? STREAMING_BIT : 0)
+                | (VERSION << VERSION_SHIFT);
     }
 
     /**
@@ -34,7 +44,8 @@ record PacketHeader(int serializer, boolean compressed, boolean streaming) {
      * @throws IOException if the version is unknown or undefined bits are set
      */
     static PacketHeader decode(int word) throws IOException {
-        var header = new PacketHeader(word & 3, (word & 4) != 0, (word & 8) != 0);
+        var header =
+                new PacketHeader(word & SERIALIZER_MASK, (word & COMPRESSED_BIT) != 0, (word & STREAMING_BIT) != 0);
         if (header.encode() != word) {
             throw new IOException("0x" + Integer.toHexString(word) + " is not a valid packet header");
         }

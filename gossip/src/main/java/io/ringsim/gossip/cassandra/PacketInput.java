@@ -50,7 +50,7 @@ final class PacketInput {
     /** Moves past a field, and returns its position. */
     private int advance(int length) throws IOException {
         if (length < 0 || length > available()) {
-            throw MessagePacket.invalid("a field of " + length + " bytes does not fit");
+            throw MessagePacket.invalidMessage("a field of " + length + " bytes does not fit");
         }
         position += length;
         return position - length;

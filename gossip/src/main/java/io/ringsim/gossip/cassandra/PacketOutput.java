@@ -9,7 +9,7 @@ import java.util.Arrays;
  * byte of an integer. Not thread-safe.
  */
 final class PacketOutput {
-    private static final int UTF_BYTES_MAX = 65_535;
+    private static final int MAX_UTF_BYTES = 65_535;
 
     private byte[] bytes;
     private int size;
@@ -43,22 +43,26 @@ final class PacketOutput {
      */
     void writeUtf(String text) {
         int length = StateText.utfBytes(text) - Short.BYTES;
-        if (length > UTF_BYTES_MAX) {
+        if (length > MAX_UTF_BYTES) {
             throw new IllegalArgumentException("a string in a packet is longer than 65,535 bytes");
         }
         writeByte(length >>> Byte.SIZE);
         writeByte(length);
         for (int i = 0; i < text.length(); i++) {
-            char c = text.charAt(i);
-            if (c >= 1 && c <= 0x7F) {
-                writeByte(c);
-                continue;
-            } else if (c <= 0x7FF) {
-                writeByte(0xC0 | (c >> 6));
-            } else {
-                writeByte(0xE0 | (c >> 12));
-                writeByte(0x80 | ((c >> 6) & 0x3F));
-            }
+            writeUtfChar(text.charAt(i));
+        }
+    }
+
+    /** Writes a character as one, two or three bytes, as {@link java.io.DataOutput#writeUTF} specifies. */
+    private void writeUtfChar(char c) {
+        if (c >= 1 && c <= 0x7F) {
+            writeByte(c);
+        } else if (c <= 0x7FF) {
+            writeByte(0xC0 | (c >> 6));
+            writeByte(0x80 | (c & 0x3F));
+        } else {
+            writeByte(0xE0 | (c >> 12));
+            writeByte(0x80 | ((c >> 6) & 0x3F));
             writeByte(0x80 | (c & 0x3F));
         }
     }

@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 enum PacketVerb {
     MUTATION(0, "ROW-MUTATION-STAGE", "MUTATION", "HINT"),
     READ(3, "ROW-READ-STAGE", "READ"),
-    /** The verb of every reply, also to a write. */
+    /** The verb of every reply, including the reply to a write. */
     READ_RESPONSE(4, "RESPONSE-STAGE", "REQUEST_RESPONSE", "RESPONSE"),
     STREAM_INITIATE(5, "", "STREAM_INITIATE"),
     STREAM_INITIATE_DONE(6, "", "STREAM_INITIATE_DONE"),
@@ -34,6 +34,7 @@ enum PacketVerb {
     /** The message type of the header; empty if 0.6 runs the handler on its default executor. */
     final String stage;
 
+    /** The message kinds with this verb, separated by spaces. A string keeps the enum deeply immutable. */
     private final String kinds;
 
     PacketVerb(int code, String stage, String... kinds) {

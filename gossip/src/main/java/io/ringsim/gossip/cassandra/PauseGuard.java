@@ -5,38 +5,41 @@ package io.ringsim.gossip.cassandra;
  * are in milliseconds and may wrap around.
  */
 final class PauseGuard {
-    private final int pause;
-    private int lastCheck;
-    private int pausedAt;
+    private final int maxPauseMillis;
+    private int lastCheckMillis;
+    private int pausedAtMillis;
     private boolean hasChecked;
-    private boolean paused;
+    private boolean isPaused;
 
     /**
-     * Creates a guard. A gap of more than {@code pause} between checks suspends convictions for the same length of
+     * Creates a guard. A gap of more than {@code maxPauseMillis} between checks suspends convictions for the same length of
      * time.
      */
-    PauseGuard(int pause) {
-        this.pause = pause;
+    PauseGuard(int maxPauseMillis) {
+        this.maxPauseMillis = maxPauseMillis;
     }
 
-    /** Returns whether peers may be marked down now. Must be called on every status check. */
-    boolean mayConvict(int now) {
-        if (hasChecked && now - lastCheck > pause) {
-            paused = true;
-            pausedAt = now;
+    /** Records a status check. A long gap since the previous check suspends convictions. */
+    void recordCheck(int now) {
+        if (hasChecked && now - lastCheckMillis > maxPauseMillis) {
+            isPaused = true;
+            pausedAtMillis = now;
         }
         hasChecked = true;
-        lastCheck = now;
-        if (paused && now - pausedAt < pause) {
-            return false;
+        lastCheckMillis = now;
+        if (now - pausedAtMillis >= maxPauseMillis) {
+            isPaused = false;
         }
-        paused = false;
-        return true;
     }
 
-    /** Ignores a time without checks that was no pause. */
+    /** Returns whether peers may be marked down at the latest check. */
+    boolean mayConvict() {
+        return !isPaused;
+    }
+
+    /** Moves the recorded times forward, so that {@linkplain QuietRounds skipped rounds} do not count as a local pause. */
     void skip(int millis) {
-        lastCheck += millis;
-        pausedAt += millis;
+        lastCheckMillis += millis;
+        pausedAtMillis += millis;
     }
 }

@@ -10,9 +10,9 @@ final class PeerChangeNotifier {
     private final Directory directory;
     private final PeerVersions view;
     private final Quarantine quarantine;
-    private final BitSet reachable = new BitSet();
+    private final BitSet reachablePeers = new BitSet();
     private @Nullable ListenerState listener;
-    private boolean reachabilityChanged;
+    private boolean hasReachabilityChanged;
 
     PeerChangeNotifier(Directory directory, PeerVersions view, Quarantine quarantine) {
         this.directory = directory;
@@ -26,12 +26,12 @@ final class PeerChangeNotifier {
 
     /** Reports all nodes of a preloaded ring as known and reachable. */
     void preload(Gossip.PreloadedRing ring) {
-        reachable.or(ring.numbers());
-        reachable.clear(view.self);
+        reachablePeers.or(ring.numbers());
+        reachablePeers.clear(view.self);
         if (listener != null) {
             listener.publishAll(ring.numbers(), ring.endpoints());
         }
-        reachabilityChanged = true;
+        hasReachabilityChanged = true;
         flush();
     }
 
@@ -46,10 +46,10 @@ final class PeerChangeNotifier {
     /** Updates a node's reachability, for the next notification. */
     void updateReachability(int node) {
         var endpoint = view.isLive(node) ? state(node).endpoint() : null;
-        boolean isReachable = endpoint != null && endpoint.status().isTakingPart();
-        if (isReachable != reachable.get(node)) {
-            reachable.set(node, isReachable);
-            reachabilityChanged = true;
+        boolean isReachable = endpoint != null && endpoint.status().canBeMarkedUp();
+        if (isReachable != reachablePeers.get(node)) {
+            reachablePeers.set(node, isReachable);
+            hasReachabilityChanged = true;
         }
     }
 
@@ -61,9 +61,9 @@ final class PeerChangeNotifier {
         if (listener.hasChanges()) {
             listener.publishChanges(this::endpoint);
         }
-        if (reachabilityChanged) {
-            reachabilityChanged = false;
-            listener.publishReachability(reachable, new BitSet());
+        if (hasReachabilityChanged) {
+            hasReachabilityChanged = false;
+            listener.publishReachability(reachablePeers, /* down= */ new BitSet());
         }
     }
 
@@ -75,7 +75,9 @@ final class PeerChangeNotifier {
     }
 
     /**
-     * Returns the endpoint to report. If an evicted node returns, its version is raised above anything reported before.
+     * Returns the endpoint to report, or null if the node is unknown or has not announced a status. If an evicted node
+     * returns with only a newer heartbeat, its endpoint takes the heartbeat's version, so that it is newer than the
+     * endpoint that was reported before the eviction.
      */
     private @Nullable Endpoint endpoint(int node) {
         if (!view.knows(node)) {
@@ -83,13 +85,13 @@ final class PeerChangeNotifier {
         }
         var endpoint = state(node).endpoint();
         var incarnation = directory.incarnation(node, view.codes[node]);
-        if (endpoint == null || incarnation.base + endpoint.version() > quarantine.lastKnown(node)) {
+        if (endpoint == null || incarnation.base + endpoint.version() > quarantine.codeAtEviction(node)) {
             return endpoint;
         }
-        return endpoint.with(incarnation.versionOf(view.codes[node]), endpoint.load());
+        return endpoint.withLoad(incarnation.versionOf(view.codes[node]), endpoint.load());
     }
 
     private EndpointState state(int node) {
-        return directory.at(node, view.codes[node]);
+        return directory.stateAt(node, view.codes[node]);
     }
 }

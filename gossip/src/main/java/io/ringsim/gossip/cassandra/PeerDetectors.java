@@ -11,32 +11,33 @@ import java.util.function.Supplier;
 final class PeerDetectors {
     private final Supplier<FailureDetector> factory;
     private final SortedMap<Integer, FailureDetector> detectors = new TreeMap<>();
-    private long millis;
+    private long unwrappedMillis;
 
     PeerDetectors(Supplier<FailureDetector> factory) {
         this.factory = factory;
     }
 
     void report(int peer, int now) {
-        detectors.computeIfAbsent(peer, any -> factory.get()).heartbeat(nanos(now));
+        detectors.computeIfAbsent(peer, any -> factory.get()).heartbeat(advanceClockTo(now));
     }
 
     void remove(int peer) {
         detectors.remove(peer);
     }
 
-    /** Reports the peers of a bit set that are not available. */
-    void scan(long[] peers, int now, IntConsumer convict) {
-        BitSet.valueOf(peers).stream().forEach(peer -> {
+    /** Passes each peer of the bit set whose detector considers it unavailable to {@code convict}. */
+    void convictSilentPeers(long[] peers, int now, IntConsumer convict) {
+        for (int peer : BitSet.valueOf(peers).stream().toArray()) {
             var detector = detectors.get(peer);
-            if (detector != null && !detector.isAvailable(nanos(now))) {
+            if (detector != null && !detector.isAvailable(advanceClockTo(now))) {
                 convict.accept(peer);
             }
-        });
+        }
     }
 
-    private long nanos(int now) {
-        millis += Integer.toUnsignedLong(now - (int) millis);
-        return millis * 1_000_000;
+    /** Advances the detectors' clock, which never wraps around, and returns its time in nanoseconds. */
+    private long advanceClockTo(int now) {
+        unwrappedMillis += Integer.toUnsignedLong(now - (int) unwrappedMillis);
+        return unwrappedMillis * 1_000_000;
     }
 }

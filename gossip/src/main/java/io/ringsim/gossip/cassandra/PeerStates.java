@@ -20,11 +20,14 @@ import java.util.TreeSet;
  * Processes the endpoint states that one node receives. It decides which peers are new, restarted, changed, up, down or
  * due for eviction, and notifies the node's listener. Heartbeat-only updates bypass this class; see
  * {@link Exchange#apply}.
+ *
+ * <p>Nodes are identified by their index in the {@link Directory}, and states by their
+ * {@linkplain Generation version code}. A code of 0 means that the node is unknown.
  */
 final class PeerStates {
     /** Schedules the delivery of Echo replies. */
     interface Echoes {
-        void ask(int node, int code, long answeredAfterNanos);
+        void scheduleReply(int node, int generationBase, long delayNanos);
     }
 
     /**
@@ -44,7 +47,7 @@ final class PeerStates {
     private final Quarantine quarantine = new Quarantine();
     private final BitSet echoPending = new BitSet();
     private final PeerChangeNotifier notifier;
-    private int nextScanAt;
+    private int nextScanAtMillis;
 
     PeerStates(Gossip gossip, GossipSettings settings, NodeId self, PeerVersions view, Echoes echoes) {
         this.gossip = gossip;
@@ -56,7 +59,7 @@ final class PeerStates {
         this.notifier = new PeerChangeNotifier(directory, view, quarantine);
         this.pauseGuard =
                 new PauseGuard((int) settings.failureDetection().localPause().toMillis());
-        this.nextScanAt = gossip.millis();
+        this.nextScanAtMillis = gossip.millis();
     }
 
     void setListener(ListenerState listener) {
@@ -68,7 +71,7 @@ final class PeerStates {
         int now = gossip.millis();
         view.grow(directory.capacity());
         int selfCode = view.codes[view.self];
-        view.begin(ring.digests().codes, now);
+        view.preload(ring.digests().codes, now);
         view.codes[view.self] = selfCode;
         notifier.preload(ring);
     }
@@ -77,21 +80,23 @@ final class PeerStates {
      * Adds the members saved from the node's previous run, marked down until a heartbeat arrives. They are gossiped to
      * other nodes; otherwise a dead node could not be replaced after a full cluster restart. [CASSANDRA-16213]
      */
-    void remember(List<Endpoint> members) {
+    void addSavedMembers(List<Endpoint> members) {
         view.grow(directory.capacity());
         for (var member : members) {
-            int node = directory.number(member.node());
-            if (node != view.self && !view.knows(node)) {
-                directory.codeOf(member).ifPresent(code -> {
-                    view.codes[node] = code;
-                    markDead(node);
-                    notifier.markChanged(node);
-                });
+            int node = directory.getOrAssignNumber(member.node());
+            if (node == view.self || view.knows(node)) {
+                continue;
+            }
+            var code = directory.codeOf(member);
+            if (code.isPresent()) {
+                view.codes[node] = code.getAsInt();
+                markDead(node);
+                notifier.markChanged(node);
             }
         }
     }
 
-    List<Integer> live() {
+    List<Integer> livePeers() {
         var nodes = new ArrayList<Integer>();
         for (int node = 0; node < view.codes.length; node++) {
             if (view.isLive(node)) {
@@ -101,7 +106,7 @@ final class PeerStates {
         return nodes;
     }
 
-    SortedSet<Integer> unreachable() {
+    SortedSet<Integer> unreachablePeers() {
         return unreachable;
     }
 
@@ -117,36 +122,36 @@ final class PeerStates {
     }
 
     void apply(Delta delta) {
-        gossip.exchange().apply(view, delta, gossip.millis(), this::received);
+        gossip.exchange().apply(view, delta, gossip.millis(), this::onState);
         notifier.flush();
     }
 
     /** Handles a received state that may contain more than a heartbeat. */
-    private void received(int node, int code) {
+    private void onState(int node, int code) {
         int knownCode = view.codes[node];
         if (quarantine.contains(node) && (knownCode == 0 || settings.rules().quarantinesAll())) {
             return;
         }
-        switch (order(node, knownCode, code)) {
+        switch (compareStates(node, knownCode, code)) {
             case NEW -> {
-                if (code > quarantine.lastKnown(node)) {
-                    replace(node, code);
+                if (code > quarantine.codeAtEviction(node)) {
+                    replaceState(node, code);
                 }
             }
-            case RESTARTED -> replace(node, code);
-            case NEWER -> update(node, knownCode, code);
-            case OLD -> maybeAlive(node);
+            case RESTARTED -> replaceState(node, code);
+            case NEWER -> updateState(node, knownCode, code);
+            case OLD -> markAliveIfAllowed(node);
             case IMPOSSIBLE -> {}
         }
     }
 
-    private StateOrder order(int node, int knownCode, int code) {
+    private StateOrder compareStates(int node, int knownCode, int code) {
         var remote = directory.incarnation(node, code);
         var local = directory.incarnation(node, knownCode);
-        if (knownCode != 0 && !remote.equals(local) && remote.generation == local.generation) {
-            return code > knownCode
-                    ? StateOrder.RESTARTED
-                    : StateOrder.OLD; // one of the two generations is synthetic (a removal)
+        boolean sharesGenerationNumber = !remote.equals(local) && remote.generation == local.generation;
+        if (knownCode != 0 && sharesGenerationNumber) {
+            // One of the two generations is synthetic (a removal), so only the codes can order them.
+            return code > knownCode ? StateOrder.RESTARTED : StateOrder.OLD;
         }
         return StateOrder.of(
                 knownCode == 0 ? 0 : local.generation,
@@ -158,8 +163,8 @@ final class PeerStates {
     }
 
     /** Replaces the whole state of a new or restarted node. */
-    private void replace(int node, int code) {
-        boolean restarted = view.knows(node);
+    private void replaceState(int node, int code) {
+        boolean hasRestarted = view.knows(node);
         boolean wasLive = view.isLive(node);
         if (!wasLive) {
             view.arrivals.remove(node);
@@ -168,7 +173,8 @@ final class PeerStates {
         view.arrivals.report(node, gossip.millis());
         echoPending.clear(node);
         notifier.markChanged(node);
-        if (restarted) {
+
+        if (hasRestarted) {
             gossip.publish(self, new Restarted(directory.node(node)));
             if (wasLive) {
                 markDead(node);
@@ -176,11 +182,13 @@ final class PeerStates {
         }
         if (state(node).isDeadState()) {
             markAsDeadState(node);
-        } else if (settings.rules().echoes() || restarted) {
-            maybeAlive(node);
+        } else if (settings.rules().echoes() || hasRestarted) {
+            markAliveIfAllowed(node);
         } else {
+            // Without Echo (Cassandra 0.6), a newly discovered node stays down until its state is received again.
             markDead(node);
         }
+
         gossip.publish(self, new Joined(directory.node(node)));
         if (state(node).isShutdown()) {
             markAsShutdown(node);
@@ -189,62 +197,69 @@ final class PeerStates {
     }
 
     /** Applies a newer version within the node's known generation. */
-    private void update(int node, int knownCode, int code) {
+    private void updateState(int node, int knownCode, int code) {
         var incarnation = directory.incarnation(node, code);
-        var before = incarnation.at(knownCode);
-        var after = incarnation.at(code);
-        if (incarnation.base + after.heartbeatAt(incarnation.versionOf(code)) > knownCode) {
+        var oldState = incarnation.stateAt(knownCode);
+        var newState = incarnation.stateAt(code);
+        boolean hasNewHeartbeat = incarnation.base + newState.heartbeatAt(incarnation.versionOf(code)) > knownCode;
+        if (hasNewHeartbeat) {
             view.arrivals.report(node, gossip.millis());
         }
         view.codes[node] = code;
-        if (after.version() != before.version()) {
-            after.states().forEach((key, value) -> {
+        if (newState.version() != oldState.version()) {
+            newState.states().forEach((key, value) -> {
                 if (value.version() > incarnation.versionOf(knownCode)) {
                     gossip.publish(self, new Changed(directory.node(node), key, value.value()));
                 }
             });
             notifier.markChanged(node);
-            if (after.isDeadState() && !before.isDeadState()) {
+            if (newState.isDeadState() && !oldState.isDeadState()) {
                 markAsDeadState(node);
             }
         }
-        maybeAlive(node);
+        markAliveIfAllowed(node);
         updateSlowPath(node);
     }
 
     /**
      * Marks a down node up, unless its status forbids that. Since Cassandra 2.0 the node must first reply to an Echo.
      */
-    private void maybeAlive(int node) {
-        if (view.isLive(node) || state(node).isDeadState() || state(node).isShutdown()) {
+    private void markAliveIfAllowed(int node) {
+        if (view.isLive(node) || !statusAllowsUp(node)) {
             return;
         }
         if (!settings.rules().echoes()) {
             markAlive(node);
         } else if (!echoPending.get(node)) {
             unreachable.add(node);
-            long onEchoReply = gossip.echo(self, directory.node(node));
-            if (onEchoReply != Route.LOST) {
+            long roundTripNanos = gossip.simulateEcho(self, directory.node(node));
+            if (roundTripNanos != Route.LOST) {
                 echoPending.set(node);
-                echoes.ask(node, directory.incarnation(node, view.codes[node]).base, onEchoReply);
+                echoes.scheduleReply(node, directory.incarnation(node, view.codes[node]).base, roundTripNanos);
             }
         }
     }
 
     void onEchoReply(int node, int generationBase) {
         echoPending.clear(node);
-        boolean isSame = view.knows(node) && directory.incarnation(node, view.codes[node]).base == generationBase;
-        if (isSame && !state(node).isDeadState() && !state(node).isShutdown()) {
+        boolean isSameGeneration =
+                view.knows(node) && directory.incarnation(node, view.codes[node]).base == generationBase;
+        if (isSameGeneration && statusAllowsUp(node)) {
             markAlive(node);
             notifier.flush();
         }
+    }
+
+    private boolean statusAllowsUp(int node) {
+        var state = state(node);
+        return !state.isDeadState() && !state.isShutdown();
     }
 
     private void markAlive(int node) {
         if (view.isLive(node)) {
             return;
         }
-        view.setLive(node, true);
+        view.setLive(node, /* alive= */ true);
         unreachable.remove(node);
         updateSlowPath(node);
         notifier.updateReachability(node);
@@ -253,7 +268,7 @@ final class PeerStates {
 
     private void markDead(int node) {
         boolean wasLive = view.isLive(node);
-        view.setLive(node, false);
+        view.setLive(node, /* alive= */ false);
         unreachable.add(node);
         updateSlowPath(node);
         notifier.updateReachability(node);
@@ -269,22 +284,22 @@ final class PeerStates {
     private void markAsDeadState(int node) {
         markDead(node);
         if (state(node).hasLeft()) {
-            quarantine.begin(node, gossip.nanos());
+            quarantine.add(node, gossip.nanos());
         }
     }
 
     /** Applies the removal state that this node announces on behalf of a dead node. */
     void applyRemoval(Generation incarnation) {
-        replace(incarnation.number, incarnation.code());
+        replaceState(incarnation.number, incarnation.code());
         notifier.flush();
     }
 
     /** Handles a peer's shutdown announcement, which supersedes all later versions in that generation. */
-    void shutDown(int node) {
-        if (node != view.self
-                && view.knows(node)
-                && state(node).endpoint() != null
-                && !state(node).isDeadState()) {
+    void onShutdown(int node) {
+        if (!isKnownPeer(node)) {
+            return;
+        }
+        if (state(node).endpoint() != null && !state(node).isDeadState()) {
             markAsShutdown(node);
             notifier.flush();
         }
@@ -292,10 +307,10 @@ final class PeerStates {
 
     private void markAsShutdown(int node) {
         var incarnation = directory.incarnation(node, view.codes[node]);
-        int mark = incarnation.markedAsShutdown();
-        if (view.codes[node] != mark) {
-            view.codes[node] = mark;
-            directory.stateChanged(incarnation);
+        int shutdownCode = incarnation.reserveShutdownCode();
+        if (view.codes[node] != shutdownCode) {
+            view.codes[node] = shutdownCode;
+            directory.onStateChanged(incarnation);
             notifier.markChanged(node);
         }
         markDead(node);
@@ -305,31 +320,30 @@ final class PeerStates {
      * Runs the status check of a round: marks silent peers down, and evicts expired states, fat clients and failed
      * bootstraps.
      */
-    void check() {
+    void runStatusCheck() {
         int now = gossip.millis();
-        boolean mayConvict = pauseGuard.mayConvict(now);
-        if (mayConvict && now - nextScanAt >= 0) {
-            int least = view.arrivals.scan(view.live(), now, this::markDead);
-            nextScanAt = now
-                    + (int) Math.min(
-                            least,
-                            MAX_ROUNDS_BETWEEN_SCANS * settings.interval().toMillis());
+        pauseGuard.recordCheck(now);
+        if (pauseGuard.mayConvict() && now - nextScanAtMillis >= 0) {
+            int millisUntilConviction = view.arrivals.convictSilentPeers(view.liveBits(), now, this::markDead);
+            long maxMillis = MAX_ROUNDS_BETWEEN_SCANS * settings.interval().toMillis();
+            nextScanAtMillis = now + (int) Math.min(millisUntilConviction, maxMillis);
         }
-        checkSlowPathNodes(now);
-        quarantine.release(gossip.nanos(), settings.timeouts().quarantine());
+        evictExpiredNodes(now);
+        quarantine.releaseExpired(gossip.nanos(), settings.timeouts().quarantine());
         notifier.flush();
     }
 
-    private void checkSlowPathNodes(int now) {
-        long[] slowPath = view.slowPath();
+    /** Evicts the nodes that are due. Only nodes on the slow path can be due, because all others are live members. */
+    private void evictExpiredNodes(int now) {
+        long[] slowPath = view.slowPathBits();
         for (int block = 0; block < slowPath.length; block++) {
-            for (long rest = slowPath[block]; rest != 0; rest &= rest - 1) {
-                checkOne(block * PeerVersions.BLOCK + Long.numberOfTrailingZeros(rest), now);
+            for (long remainingBits = slowPath[block]; remainingBits != 0; remainingBits &= remainingBits - 1) {
+                evictIfExpired(block * PeerVersions.BLOCK_SIZE + Long.numberOfTrailingZeros(remainingBits), now);
             }
         }
     }
 
-    private void checkOne(int node, int now) {
+    private void evictIfExpired(int node, int now) {
         var state = state(node);
         if (state.isDeadState()) {
             if (!view.isLive(node) && gossip.epochMillis() > state.expiresAtMillis()) {
@@ -339,21 +353,21 @@ final class PeerStates {
             var timeout = state.isBootstrapping()
                     ? settings.timeouts().failedBootstrap()
                     : settings.timeouts().fatClient();
-            if (view.arrivals.silence(node, now) > timeout.toMillis()) {
+            if (view.arrivals.silenceMillis(node, now) > timeout.toMillis()) {
                 remove(node);
             }
         }
     }
 
     /**
-     * Returns the epoch milliseconds until which further rounds would change nothing but heartbeats, or 0 if they may
-     * change more.
+     * Returns the time, in epoch milliseconds, until which further rounds would change only the heartbeats in this
+     * view. Returns 0 if the view has not settled, and {@link Long#MAX_VALUE} if no state is due to expire.
      *
      * @param running the nodes that take part in gossip
      */
-    long quietUntil(BitSet running) {
+    long quietUntilMillis(BitSet running) {
         view.grow(directory.capacity());
-        long until = quarantine.isEmpty() ? Long.MAX_VALUE : 0;
+        long untilMillis = quarantine.isEmpty() ? Long.MAX_VALUE : 0;
         for (int node = 0; node < directory.size(); node++) {
             boolean isRunning = running.get(node);
             if (node == view.self || (!isRunning && !view.knows(node))) {
@@ -361,30 +375,36 @@ final class PeerStates {
             }
             var state = state(node);
             boolean isStale = isRunning && view.codes[node] < directory.heartbeatOnlyFrom()[node];
-            boolean shouldBeUp = isRunning && !state.isDeadState() && !state.isShutdown();
+            boolean shouldBeUp = isRunning && statusAllowsUp(node);
             boolean awaitsEviction = !isRunning && !state.isDeadState() && !state.isMember();
             if (isStale || view.isLive(node) != shouldBeUp || awaitsEviction) {
                 return 0;
             }
-            until = state.isDeadState() ? Math.min(until, state.expiresAtMillis()) : until;
+            if (state.isDeadState()) {
+                untilMillis = Math.min(untilMillis, state.expiresAtMillis());
+            }
         }
-        return until;
+        return untilMillis;
     }
 
     /** Applies rounds that were skipped, in which the heartbeats of all live peers would have arrived as usual. */
-    void skip(int rounds, long millis) {
-        var live = live();
+    void applySkippedRounds(int rounds, long millis) {
+        var live = livePeers();
         live.forEach(node -> view.codes[node] += rounds);
         view.arrivals.skip(live, millis);
         pauseGuard.skip((int) millis);
-        nextScanAt += (int) millis;
+        nextScanAtMillis += (int) millis;
     }
 
     /** Evicts a node that is no longer part of the ring. */
     void evict(int node) {
-        if (node != view.self && view.knows(node)) {
+        if (isKnownPeer(node)) {
             remove(node);
         }
+    }
+
+    private boolean isKnownPeer(int node) {
+        return node != view.self && view.knows(node);
     }
 
     /** Evicts a node and quarantines it, so that stale gossip does not bring it back. */
@@ -395,15 +415,16 @@ final class PeerStates {
         quarantine.evict(node, view.codes[node], gossip.nanos());
         view.codes[node] = 0;
         view.arrivals.remove(node);
-        view.setSlowPath(node, false);
+        view.setSlowPath(node, /* isSlowPath= */ false);
         notifier.publishRemoved(node);
     }
 
+    /** Puts a node on the slow path unless it is a live member, whose heartbeats can be applied in bulk. */
     private void updateSlowPath(int node) {
         view.setSlowPath(node, !view.isLive(node) || !state(node).isMember());
     }
 
     private EndpointState state(int node) {
-        return directory.at(node, view.codes[node]);
+        return directory.stateAt(node, view.codes[node]);
     }
 }

@@ -9,36 +9,36 @@ import java.util.TreeMap;
  * a node had at eviction is never accepted again.
  */
 final class Quarantine {
-    private final SortedMap<Integer, Long> since = new TreeMap<>();
+    private final SortedMap<Integer, Long> startNanosByNode = new TreeMap<>();
 
     /** The {@linkplain Generation version code} of each evicted node at the time of its eviction. */
     private final SortedMap<Integer, Integer> evictedCodes = new TreeMap<>();
 
-    void begin(int node, long nanos) {
-        since.put(node, nanos);
+    void add(int node, long nowNanos) {
+        startNanosByNode.put(node, nowNanos);
     }
 
-    void evict(int node, int code, long nanos) {
+    void evict(int node, int code, long nowNanos) {
         evictedCodes.put(node, code);
-        begin(node, nanos);
+        add(node, nowNanos);
     }
 
     boolean isEmpty() {
-        return since.isEmpty();
+        return startNanosByNode.isEmpty();
     }
 
     boolean contains(int node) {
-        return !since.isEmpty()
-                && since.containsKey(node); // called for every received state, and the map is usually empty
+        // This is called for every received state, and the map is usually empty.
+        return !startNanosByNode.isEmpty() && startNanosByNode.containsKey(node);
     }
 
     /** Returns the node's {@linkplain Generation version code} at its eviction, or 0 if it was never evicted. */
-    int lastKnown(int node) {
+    int codeAtEviction(int node) {
         return evictedCodes.getOrDefault(node, 0);
     }
 
     /** Releases the nodes that have been quarantined for longer than the given time. */
-    void release(long nanos, Duration after) {
-        since.values().removeIf(begun -> nanos - begun > after.toNanos());
+    void releaseExpired(long nowNanos, Duration duration) {
+        startNanosByNode.values().removeIf(startNanos -> nowNanos - startNanos > duration.toNanos());
     }
 }

@@ -17,10 +17,11 @@ import org.jspecify.annotations.Nullable;
  * Skips the gossip rounds of a ring while they can only raise heartbeats: all views agree, no peer is about to be marked
  * down or evicted, and no link between running nodes has a fault.
  *
- * <p>Gossip is frozen for that time. At the next change, all its times move forward by the skipped time, so each node has
- * heartbeats of the same age as before, and is as far from its next round. A fault is therefore detected, and a change
- * spreads, after the same times as without skipping. The skipped rounds are added to the heartbeat versions, the
- * failure detectors and the traffic statistics.
+ * <p>While rounds are skipped, gossip is frozen. At the next change, the heartbeat arrival times and the round timers
+ * are moved forward by the skipped time. Each node then has heartbeats of the same age as when the skipping began, and
+ * the same delay until its next round. Detecting a fault or spreading a change therefore takes as long as it would
+ * without skipping. The skipped rounds are added to the heartbeat versions, the failure detectors and the traffic
+ * statistics.
  *
  * <p>No round is skipped with a custom failure detector, or if a link loses more than 2 % of its messages or has a p99
  * latency above half a round.
@@ -29,54 +30,59 @@ final class QuietRounds {
     /** The state of a gossiper. */
     record Member(Generation incarnation, PeerVersions view, PeerStates peers) {}
 
-    /** The rounds without a change that precede the skipping. They are also the sample for the traffic statistics. */
+    /** The number of rounds that must pass without a change before rounds are skipped. */
     private static final int QUIET_ROUNDS = 20;
 
+    /** The number of rounds between two checks of whether skipping can start. */
     private static final int ROUNDS_PER_CHECK = 10;
 
     /** The lowest {@code phi_convict_threshold} that Cassandra accepts. Below it, an ordinary gap can mark a peer down. */
-    private static final double THRESHOLD_MIN = 5;
+    private static final double MIN_THRESHOLD = 5;
 
     /** A link that loses more messages delays the heartbeats noticeably. */
-    private static final double LOSS_MAX = 0.02;
+    private static final double MAX_LOSS = 0.02;
 
     private final Gossip gossip;
     private final SimulatedNetwork network;
     private final EventQueue events;
     private final GossipSettings settings;
-    private final long interval;
+    private final long intervalNanos;
     private final SortedMap<NodeId, Member> members = new TreeMap<>();
 
     /** The actions that restart the rounds of the gossipers that have stopped them. */
     private final List<Runnable> restarts = new ArrayList<>();
 
-    /** The messages since {@link #changedAt}. */
-    private Traffic sample = new Traffic();
+    /** The messages sent since the last change, from which the traffic of the skipped rounds is extrapolated. */
+    private Traffic trafficSample = new Traffic();
 
-    private long changedAt;
+    private long changedAtNanos;
     private boolean isSkipping;
-    private long skippingSince;
+    private long skippingSinceNanos;
 
     /** The time up to which the skipped rounds have been added to the statistics. */
-    private long countedUntil;
+    private long countedUntilNanos;
 
-    private EventQueue.@Nullable Event expiry;
+    /** The event that ends the skipping when the state of a node that has left expires. */
+    private EventQueue.@Nullable Event expiryEvent;
 
     QuietRounds(Gossip gossip, SimulatedNetwork network, EventQueue events, GossipSettings settings) {
         this.gossip = gossip;
         this.network = network;
         this.events = events;
         this.settings = settings;
-        this.interval = settings.interval().toNanos();
+        this.intervalNanos = settings.interval().toNanos();
     }
 
-    /** Allows skipping after a delay. A custom failure detector needs every heartbeat. */
+    /**
+     * Allows skipping once the delay has passed. Has no effect with a custom failure detector, which must see every
+     * heartbeat, or with a threshold below {@link #MIN_THRESHOLD}.
+     */
     void allowAfter(Duration delay) {
         var detection = settings.failureDetection();
-        if (detection.custom().isEmpty() && detection.threshold() >= THRESHOLD_MIN) {
+        if (detection.custom().isEmpty() && detection.threshold() >= MIN_THRESHOLD) {
             network.onRouteChange(this::onChange);
-            network.traffic().beforeReading(this::countSkipped);
-            events.schedule(delay.toNanos(), this::check);
+            network.traffic().addCollector(this::countSkippedTraffic);
+            events.schedule(delay.toNanos(), this::startSkippingIfQuiet);
         }
     }
 
@@ -91,78 +97,87 @@ final class QuietRounds {
 
     void onSent(WireMessage message) {
         if (!isSkipping) {
-            sample.count(message.kind(), 1, message.wireBytes());
+            trafficSample.count(message.kind(), 1, message.wireBytes());
         }
     }
 
     /**
-     * Returns whether a gossiper must skip the round that is due, and all later ones.
+     * Suspends the rounds of a gossiper whose round is due, if rounds are being skipped.
      *
-     * @param restart runs when the gossiper's next round is due
+     * @param restart the action to run when the suspended round is due again, after the skipping has ended
+     * @return true if the gossiper must skip this round, and stop its round timer until {@code restart} runs
      */
-    boolean skipsRound(Runnable restart) {
+    boolean maybeSuspendRounds(Runnable restart) {
         if (isSkipping) {
-            long delay = gossip.nanos() - skippingSince;
-            restarts.add(() -> events.schedule(delay, restart));
+            long delayNanos = gossip.nanos() - skippingSinceNanos;
+            restarts.add(() -> events.schedule(delayNanos, restart));
         }
         return isSkipping;
     }
 
-    /** Ends the skipping. Must be called before a state changes, or a node starts or stops. */
+    /**
+     * Ends the skipping, if rounds are being skipped, and restarts the count of quiet rounds. Must be called before a
+     * state changes or a node starts or stops, so that the skipped rounds are applied before the change.
+     */
     void onChange() {
         if (isSkipping) {
-            countSkipped();
+            countSkippedTraffic();
             isSkipping = false;
-            advance(gossip.nanos() - skippingSince);
+            applySkippedTime(gossip.nanos() - skippingSinceNanos);
             restarts.forEach(Runnable::run);
             restarts.clear();
-            if (expiry != null) {
-                expiry.cancel();
+            if (expiryEvent != null) {
+                expiryEvent.cancel();
             }
-            events.schedule(QUIET_ROUNDS * interval, this::check);
+            events.schedule(QUIET_ROUNDS * intervalNanos, this::startSkippingIfQuiet);
         }
-        if (gossip.nanos() > changedAt) {
-            changedAt = gossip.nanos();
-            sample = new Traffic();
+        if (gossip.nanos() > changedAtNanos) {
+            changedAtNanos = gossip.nanos();
+            trafficSample = new Traffic();
         }
     }
 
-    private void check() {
-        long until = gossip.nanos() - changedAt < QUIET_ROUNDS * interval ? 0 : quietUntil();
-        long millis = until - gossip.epochMillis();
-        if (millis <= 0 || !areLinksClear()) {
-            events.schedule(ROUNDS_PER_CHECK * interval, this::check);
+    /** Starts to skip rounds if the ring is quiet, and otherwise schedules the next check. */
+    private void startSkippingIfQuiet() {
+        boolean hasChangedRecently = gossip.nanos() - changedAtNanos < QUIET_ROUNDS * intervalNanos;
+        long untilMillis = hasChangedRecently ? 0 : quietUntilMillis();
+        long quietMillis = untilMillis - gossip.epochMillis();
+        if (quietMillis <= 0 || !areLinksClear()) {
+            events.schedule(ROUNDS_PER_CHECK * intervalNanos, this::startSkippingIfQuiet);
             return;
         }
         isSkipping = true;
-        skippingSince = gossip.nanos();
-        countedUntil = skippingSince;
-        if (until < Long.MAX_VALUE) {
-            expiry = events.schedule(Duration.ofMillis(millis).toNanos(), this::onChange);
+        skippingSinceNanos = gossip.nanos();
+        countedUntilNanos = skippingSinceNanos;
+        if (untilMillis < Long.MAX_VALUE) {
+            expiryEvent = events.schedule(Duration.ofMillis(quietMillis).toNanos(), this::onChange);
         }
     }
 
     /** Returns the epoch milliseconds until which no view changes by itself, or 0 if one may change soon. */
-    private long quietUntil() {
+    private long quietUntilMillis() {
         var running = new BitSet();
         for (var member : members.values()) {
             if (!gossip.isRunning(member.incarnation())) {
-                return 0; // it is in its shadow round
+                return 0; // the node has not joined gossip yet
             }
             running.set(member.incarnation().number);
         }
-        long until = Long.MAX_VALUE;
+        long untilMillis = Long.MAX_VALUE;
         for (var member : members.values()) {
-            until = until == 0 ? 0 : Math.min(until, member.peers().quietUntil(running));
+            untilMillis = Math.min(untilMillis, member.peers().quietUntilMillis(running));
+            if (untilMillis == 0) {
+                return 0;
+            }
         }
-        return until;
+        return untilMillis;
     }
 
     private boolean areLinksClear() {
         for (var from : members.keySet()) {
             for (var to : members.keySet()) {
                 if (!from.equals(to)
-                        && !network.route(from, to, GossipMessage.CHANNEL).isClear(interval / 2, LOSS_MAX)) {
+                        && !network.route(from, to, GossipMessage.CHANNEL).isClear(intervalNanos / 2, MAX_LOSS)) {
                     return false;
                 }
             }
@@ -170,25 +185,27 @@ final class QuietRounds {
         return true;
     }
 
-    private void advance(long nanos) {
-        int rounds = (int) (nanos / interval);
+    private void applySkippedTime(long nanos) {
+        int rounds = (int) (nanos / intervalNanos);
         for (var member : members.values()) {
-            member.incarnation().beat(rounds);
+            member.incarnation().advanceHeartbeat(rounds);
             member.view().codes[member.view().self] = member.incarnation().code();
-            member.peers().skip(rounds, nanos / 1_000_000);
+            member.peers().applySkippedRounds(rounds, nanos / 1_000_000);
         }
     }
 
-    private void countSkipped() {
+    /** Adds the traffic of the skipped rounds to the statistics, extrapolated from the sample. */
+    private void countSkippedTraffic() {
         if (isSkipping) {
-            double samples = (double) (gossip.nanos() - countedUntil) / (skippingSince - changedAt);
-            countedUntil = gossip.nanos();
-            sample.total()
-                    .forEach((kind, amount) -> network.traffic()
-                            .count(
-                                    kind,
-                                    Math.round(samples * amount.messages()),
-                                    Math.round(samples * amount.bytes())));
+            double skippedToSampledRatio =
+                    (double) (gossip.nanos() - countedUntilNanos) / (skippingSinceNanos - changedAtNanos);
+            countedUntilNanos = gossip.nanos();
+            for (var total : trafficSample.total().entrySet()) {
+                long messages =
+                        Math.round(skippedToSampledRatio * total.getValue().messages());
+                long bytes = Math.round(skippedToSampledRatio * total.getValue().bytes());
+                network.traffic().count(total.getKey(), messages, bytes);
+            }
         }
     }
 }

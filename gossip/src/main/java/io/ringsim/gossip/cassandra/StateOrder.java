@@ -18,7 +18,7 @@ enum StateOrder {
      *
      * @param localGeneration 0 if the node is unknown
      * @param nowSeconds the wall-clock time in epoch seconds
-     * @param aheadMax how many seconds a known node's generation may be ahead of the wall clock
+     * @param maxSecondsAhead how many seconds a known node's generation may be ahead of the wall clock
      */
     static StateOrder of(
             int localGeneration,
@@ -26,10 +26,10 @@ enum StateOrder {
             int remoteGeneration,
             int remoteVersion,
             long nowSeconds,
-            long aheadMax) {
+            long maxSecondsAhead) {
         if (localGeneration == 0) {
             return NEW;
-        } else if (remoteGeneration > nowSeconds + aheadMax) {
+        } else if (remoteGeneration > nowSeconds + maxSecondsAhead) {
             return IMPOSSIBLE;
         } else if (remoteGeneration != localGeneration) {
             return remoteGeneration > localGeneration ? RESTARTED : OLD;

@@ -4,7 +4,9 @@ import io.ringsim.ring.Endpoint;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Token;
 import java.math.BigInteger;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.List;
 import java.util.UUID;
 
@@ -18,12 +20,12 @@ final class StateText {
      */
     static String status(Endpoint endpoint, long expiresAtMillis) {
         return switch (endpoint.status()) {
-            case BOOT -> "BOOT," + first(endpoint.tokens());
+            case BOOT -> "BOOT," + firstToken(endpoint.tokens());
             case BOOT_REPLACE -> "BOOT_REPLACE," + endpoint.replaces().get(0);
-            case NORMAL -> "NORMAL," + first(endpoint.tokens());
-            case LEAVING -> "LEAVING," + first(endpoint.tokens());
-            case MOVING -> "MOVING," + first(endpoint.movingTo());
-            case LEFT -> "LEFT," + first(endpoint.tokens()) + "," + expiresAtMillis;
+            case NORMAL -> "NORMAL," + firstToken(endpoint.tokens());
+            case LEAVING -> "LEAVING," + firstToken(endpoint.tokens());
+            case MOVING -> "MOVING," + firstToken(endpoint.movingTo());
+            case LEFT -> "LEFT," + firstToken(endpoint.tokens()) + "," + expiresAtMillis;
             case SHUTDOWN -> "shutdown,true";
             case REMOVING -> "removing," + hostId(endpoint.node());
             case REMOVED -> "removed," + hostId(endpoint.node()) + "," + expiresAtMillis;
@@ -36,7 +38,7 @@ final class StateText {
         return "REMOVER," + hostId(coordinator);
     }
 
-    private static String first(List<Token> tokens) {
+    private static String firstToken(List<Token> tokens) {
         return tokens.isEmpty() ? "" : tokens.get(0).toString();
     }
 
@@ -48,14 +50,14 @@ final class StateText {
         var text = new StringBuilder();
         for (var token : tokens) {
             var bytes = bytes(token);
-            append(text, bytes.length);
+            appendInt(text, bytes.length);
             text.append(new String(bytes, StandardCharsets.ISO_8859_1));
         }
-        append(text, 0);
+        appendInt(text, 0);
         return text.toString();
     }
 
-    private static void append(StringBuilder text, int number) {
+    private static void appendInt(StringBuilder text, int number) {
         for (int shift = 24; shift >= 0; shift -= 8) {
             text.append((char) ((number >>> shift) & 0xFF));
         }
@@ -63,17 +65,18 @@ final class StateText {
 
     private static byte[] bytes(Token token) {
         if (token instanceof Token.LongToken number) {
-            return java.nio.ByteBuffer.allocate(8).putLong(number.value()).array();
+            return ByteBuffer.allocate(Long.BYTES).putLong(number.value()).array();
         } else if (token instanceof Token.BigIntegerToken number) {
             return number.value().toByteArray();
         } else if (token instanceof Token.BytesToken bytes) {
+            // The leading 1 preserves leading zero bytes, and is dropped again.
             var padded = new BigInteger("1" + bytes.hex(), 16).toByteArray();
-            return java.util.Arrays.copyOfRange(padded, 1, padded.length);
+            return Arrays.copyOfRange(padded, 1, padded.length);
         }
         return token.toString().getBytes(StandardCharsets.UTF_8);
     }
 
-    /** Formats LOAD: the number of bytes as a floating-point number, also in Cassandra 0.6. */
+    /** Formats LOAD: the number of bytes as a floating-point number. Cassandra 0.6 uses the same format. */
     static String load(long bytes) {
         return Double.toString((double) bytes);
     }
@@ -89,7 +92,7 @@ final class StateText {
 
     /** Returns the size of a string in Java's modified UTF-8, including the length prefix. */
     static int utfBytes(String text) {
-        int bytes = 2;
+        int bytes = Short.BYTES;
         for (int i = 0; i < text.length(); i++) {
             char c = text.charAt(i);
             if (c >= 1 && c <= 0x7F) {

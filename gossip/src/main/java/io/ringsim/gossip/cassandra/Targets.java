@@ -9,21 +9,24 @@ import io.ringsim.runtime.Randomness;
 final class Targets {
     private Targets() {}
 
-    /** Decides whether to gossip to an unreachable node, with probability {@code unreachable / (live + 1)}. */
-    static boolean triesUnreachable(Randomness random, int live, int unreachable) {
-        return unreachable > 0 && random.nextDouble() < unreachable / (live + 1.0);
+    /** Decides whether to gossip to an unreachable node, with probability {@code unreachableCount / (liveCount + 1)}. */
+    static boolean triesUnreachable(Randomness random, int liveCount, int unreachableCount) {
+        return unreachableCount > 0 && random.nextDouble() < unreachableCount / (liveCount + 1.0);
     }
 
     /**
-     * Decides whether to gossip to a seed. The probability is 1 if no peer is live, and otherwise {@code seeds / (live
-     * + unreachable)}. It is 0 if this round already reached a seed, unless there are fewer live peers than seeds.
+     * Decides whether to gossip to a seed. The probability is 1 if no peer is live, and otherwise
+     * {@code seedCount / (liveCount + unreachableCount)}. It is 0 if this round already reached a seed, unless there
+     * are fewer live peers than seeds.
      *
-     * @param seeds the number of seeds, excluding this node
+     * @param seedCount the number of seeds, excluding this node
+     * @param liveWasSeed whether the live peer that this round has already gossiped to is a seed
      */
-    static boolean triesSeed(Randomness random, int live, int unreachable, int seeds, boolean liveWasSeed) {
-        if (seeds == 0 || (liveWasSeed && live >= seeds)) {
+    static boolean triesSeed(
+            Randomness random, int liveCount, int unreachableCount, int seedCount, boolean liveWasSeed) {
+        if (seedCount == 0 || (liveWasSeed && liveCount >= seedCount)) {
             return false;
         }
-        return live == 0 || random.nextDouble() <= seeds / (double) (live + unreachable);
+        return liveCount == 0 || random.nextDouble() <= seedCount / (double) (liveCount + unreachableCount);
     }
 }

@@ -60,7 +60,7 @@ public final class ClusterLayer implements MembershipLayer {
      * Returns the recommended Akka settings: a failure detector timeout, and no downing provider. Put them ahead of
      * your other fallbacks. They do not set {@code akka.actor.provider} or any address.
      */
-    public static Config recommended() {
+    public static Config recommendedConfig() {
         return ConfigFactory.parseResources(ClusterLayer.class, "cluster.conf");
     }
 
@@ -83,13 +83,14 @@ public final class ClusterLayer implements MembershipLayer {
     }
 
     /** Returns those of the {@link #endpoints()} that are down, in no particular order. Thread-safe. */
-    public List<NodeId> down() {
-        return index.down();
+    public List<NodeId> downNodes() {
+        return index.downNodes();
     }
 
     /**
-     * Makes all hosts forget the pending ranges of a local node that has restarted and has not announced itself since.
-     * Has no effect on a member. The node can join again later. Thread-safe.
+     * Withdraws the unfinished bootstrap of a local node that has restarted and has not announced itself since. The
+     * node's joining state is evicted on all hosts, which drops its pending ranges. Has no effect unless the node's last
+     * announced status is a bootstrap. The node can join again later. Thread-safe.
      */
     public void withdrawJoin(NodeId node) {
         registry.tell(new HostRegistry.WithdrawJoin(node));

@@ -36,7 +36,14 @@ public record ClusterLayerSettings(
     /** Returns settings that suit up to about 10,000 nodes. */
     public static ClusterLayerSettings defaults() {
         return new ClusterLayerSettings(
-                "ring", "", 64, Duration.ofMillis(200), 1_500, 128 << 10, Duration.ofSeconds(60), Duration.ofDays(3));
+                /* name= */ "ring",
+                /* role= */ "",
+                /* keys= */ 64,
+                /* updateInterval= */ Duration.ofMillis(200),
+                /* updateEntries= */ 1_500,
+                /* updateBytes= */ 128 << 10,
+                /* failedBootstrapTimeout= */ Duration.ofSeconds(60),
+                /* leftExpiry= */ Duration.ofDays(3));
     }
 
     /** Returns a copy with another name, which must be valid as part of an actor's name. */

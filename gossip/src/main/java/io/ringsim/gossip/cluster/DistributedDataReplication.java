@@ -35,7 +35,7 @@ final class DistributedDataReplication implements Replication {
             this.system = system;
         }
 
-        synchronized ActorRef of(ClusterLayerSettings layer) {
+        synchronized ActorRef getOrStart(ClusterLayerSettings layer) {
             return byLayer.computeIfAbsent(
                     layer.name(),
                     name -> system.systemActorOf(
@@ -53,7 +53,7 @@ final class DistributedDataReplication implements Replication {
         var members = registry.messageAdapter(ClusterEvent.MemberEvent.class, HostRegistry.MemberChanged::new);
         cluster.subscriptions().tell(Subscribe.create(members, ClusterEvent.MemberEvent.class));
         sender = Adapter.toClassic(registry.getSelf());
-        guardian = GUARDIANS.apply(registry.getSystem()).of(settings);
+        guardian = GUARDIANS.apply(registry.getSystem()).getOrStart(settings);
         guardian.tell(new ReplicatorGuardian.Attach(settings), sender);
     }
 

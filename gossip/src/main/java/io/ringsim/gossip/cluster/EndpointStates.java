@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class EndpointStates extends AbstractDeltaReplicatedData<EndpointStates, EndpointStates>
         implements ReplicatedDelta {
-    static final EndpointStates NONE = new EndpointStates(new TreeMap<>(), null);
+    static final EndpointStates NONE = new EndpointStates(new TreeMap<>(), /* delta= */ null);
 
     private final SortedMap<NodeId, Entry> entries;
     private final @Nullable EndpointStates delta;
@@ -31,7 +31,7 @@ final class EndpointStates extends AbstractDeltaReplicatedData<EndpointStates, E
     }
 
     static EndpointStates of(Collection<? extends Entry> entries) {
-        return NONE.mergedWith(entries, null);
+        return NONE.mergeEntries(entries, /* newDelta= */ null);
     }
 
     /** Returns the entries, sorted by node. */
@@ -40,14 +40,14 @@ final class EndpointStates extends AbstractDeltaReplicatedData<EndpointStates, E
     }
 
     /** Merges entries, keeping the newer one for each node, and adds them to the delta for other hosts. */
-    EndpointStates with(Collection<? extends Entry> updates) {
+    EndpointStates withEntries(Collection<? extends Entry> updates) {
         var changes = of(updates);
-        return mergedWith(changes.entries.values(), delta == null ? changes : delta.mergeData(changes));
+        return mergeEntries(changes.entries.values(), delta == null ? changes : delta.mergeData(changes));
     }
 
     @Override
     public EndpointStates mergeData(EndpointStates that) {
-        return mergedWith(that.entries.values(), delta);
+        return mergeEntries(that.entries.values(), delta);
     }
 
     @Override
@@ -62,7 +62,7 @@ final class EndpointStates extends AbstractDeltaReplicatedData<EndpointStates, E
 
     @Override
     public EndpointStates resetDelta() {
-        return delta == null ? this : new EndpointStates(entries, null);
+        return delta == null ? this : new EndpointStates(entries, /* delta= */ null);
     }
 
     @Override
@@ -70,12 +70,12 @@ final class EndpointStates extends AbstractDeltaReplicatedData<EndpointStates, E
         return NONE;
     }
 
-    private EndpointStates mergedWith(Collection<? extends Entry> others, @Nullable EndpointStates changes) {
+    private EndpointStates mergeEntries(Collection<? extends Entry> others, @Nullable EndpointStates newDelta) {
         var merged = new TreeMap<>(entries);
         for (var entry : others) {
             merged.merge(entry.node(), entry, (local, remote) -> remote.isNewerThan(local) ? remote : local);
         }
-        return new EndpointStates(merged, changes);
+        return new EndpointStates(merged, newDelta);
     }
 
     /** Compares the entries and ignores the pending delta. */

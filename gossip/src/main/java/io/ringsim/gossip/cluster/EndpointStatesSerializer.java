@@ -24,10 +24,11 @@ final class EndpointStatesSerializer extends SerializerWithStringManifest {
     private static final int IDENTIFIER = 0x52_43_53; // "RCS"; Akka reserves 0 to 40
     private static final String MANIFEST = "S";
 
-    private static final int BYTES_MAX = 64 << 20;
+    private static final int MAX_BYTES = 64 << 20;
 
-    private final WireCodec codec = new WireCodec(BYTES_MAX);
+    private final WireCodec codec = new WireCodec(MAX_BYTES);
 
+    /** Akka calls this constructor by reflection. */
     EndpointStatesSerializer(ExtendedActorSystem system) {}
 
     /** The serialized form: entries in sorted order, grouped by host so that each host is written once. */
@@ -73,7 +74,7 @@ final class EndpointStatesSerializer extends SerializerWithStringManifest {
                     "endpoint states with the unknown manifest '" + manifest + "' in " + bytes.length + " bytes");
         }
         try {
-            return read(codec.read(Form.class, bytes));
+            return toStates(codec.read(Form.class, bytes));
         } catch (UnreadableException unreadable) {
             var failure = new NotSerializableException("endpoint states: " + unreadable.getMessage());
             failure.initCause(unreadable);
@@ -81,7 +82,7 @@ final class EndpointStatesSerializer extends SerializerWithStringManifest {
         }
     }
 
-    private static EndpointStates read(Form form) {
+    private static EndpointStates toStates(Form form) {
         var entries = new ArrayList<Entry>(form.tombstones());
         for (var host : form.hosts()) {
             for (var node : host.nodes()) {

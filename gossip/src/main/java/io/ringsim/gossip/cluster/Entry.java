@@ -47,25 +47,25 @@ sealed interface Entry {
         }
 
         /**
-         * Returns false for a state that a peer restored from its saved members. Its {@link #host} is that peer's, since
-         * the node has not run since.
+         * Returns whether {@link #host} is a host on which the node has run. That is not the case for an entry of
+         * version 0, which a peer restored from its saved members: such an entry names the host of that peer.
          */
         boolean hasHost() {
             return version() > 0;
         }
 
-        Present stopped() {
-            return new Present(endpoint, host, false, expires);
+        Present asStopped() {
+            return new Present(endpoint, host, /* isRunning= */ false, expires);
         }
 
         /** Returns whether the node is up, provided that its host is. */
         boolean isActive() {
-            return isRunning && endpoint.status().isTakingPart();
+            return isRunning && endpoint.status().canBeMarkedUp();
         }
 
         /** Returns the entry that a peer's host writes to remove this dead node. */
-        Present removedByPeer(Endpoint dead, long expiresAt) {
-            return new Present(dead, host, false, expiresAt);
+        Present withRemoval(Endpoint dead, long expiresAt) {
+            return new Present(dead, host, /* isRunning= */ false, expiresAt);
         }
 
         /** Returns the tombstone that evicts this entry. */
@@ -89,12 +89,13 @@ sealed interface Entry {
         } else if (rank() != other.rank()) {
             return rank() > other.rank();
         }
+        // Two hosts claim one node. That is an error, but all hosts must still pick the same winner.
         return this instanceof Present local
                 && other instanceof Present remote
-                && local.host().compareTo(remote.host())
-                        > 0; // two hosts claim one node: an error, but all hosts pick the same winner
+                && local.host().compareTo(remote.host()) > 0;
     }
 
+    /** Returns the precedence among entries of the same version: running, then stopped, then evicted. */
     private int rank() {
         if (this instanceof Present present) {
             return present.isRunning() ? 0 : 1;

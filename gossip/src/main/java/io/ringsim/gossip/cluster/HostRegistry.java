@@ -18,16 +18,22 @@ import io.ringsim.runtime.Clock;
 import io.ringsim.spi.Membership;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
+import java.util.function.BinaryOperator;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The actor that holds one host's view of all nodes. It publishes the announcements of local nodes to the other hosts,
  * and delivers remote changes to each local {@link HostedMember} as a {@link MembershipSnapshot}. A node is up if it is
  * active and its host is reachable.
+ *
+ * <p>The registry also evicts expired states and failed bootstraps, and serves {@link NodeClaims}, whose nodes have no
+ * membership actor.
  */
 final class HostRegistry extends AbstractBehavior<HostRegistry.Command> {
     /** The time for which changes are batched into one snapshot, because each snapshot goes to every local node. */
@@ -113,7 +119,8 @@ final class HostRegistry extends AbstractBehavior<HostRegistry.Command> {
         BATCH_DUE
     }
 
-    private record Local(
+    /** A node whose membership actor runs on this host. */
+    private record LocalNode(
             int generation, boolean isNewcomer, boolean hasAnnounced, ActorRef<HostedMember.Message> member) {}
 
     private final TimerScheduler<Command> timers;
@@ -121,17 +128,20 @@ final class HostRegistry extends AbstractBehavior<HostRegistry.Command> {
     private final NodeIndex index;
     private final ClusterLayerSettings settings;
     private final Replication replication;
-    private final SnapshotBuilder builder;
+    private final SnapshotBuilder snapshotBuilder;
     private final LiveHosts hosts;
     private final Outbox outbox;
     private final SortedMap<NodeId, Entry> entries = new TreeMap<>();
-    private final SortedMap<NodeId, Local> locals = new TreeMap<>();
+    private final SortedMap<NodeId, LocalNode> localNodes = new TreeMap<>();
     private final List<ActorRef<NodeClaims.Event>> observers = new ArrayList<>();
 
-    /** The members that local nodes saved in their last run, until the initial read shows which ones are unknown. */
+    /**
+     * The members that local nodes saved in their last run. They are held here until the initial read of the cluster's
+     * state completes, because only then can {@link #shareSavedPeers} determine which of them the cluster lacks.
+     */
     private final SortedMap<NodeId, Endpoint> savedPeers = new TreeMap<>();
 
-    private boolean discoveryComplete;
+    private boolean isDiscoveryComplete;
 
     static Behavior<Command> create(NodeIndex index, ClusterLayerSettings settings) {
         return Behaviors.setup(
@@ -150,7 +160,7 @@ final class HostRegistry extends AbstractBehavior<HostRegistry.Command> {
         this.settings = settings;
         this.replication = Replication.of(context, settings);
         this.hosts = new LiveHosts(replication.localHost());
-        this.builder = new SnapshotBuilder(index);
+        this.snapshotBuilder = new SnapshotBuilder(index);
         this.outbox = new Outbox(settings);
     }
 
@@ -174,62 +184,77 @@ final class HostRegistry extends AbstractBehavior<HostRegistry.Command> {
                 .onMessage(Expired.class, this::onExpired)
                 .onMessageEquals(Signal.SNAPSHOT_DUE, this::onSnapshotDue)
                 .onMessageEquals(Signal.BATCH_DUE, this::onBatchDue)
-                .onSignal(PostStop.class, stop -> onPostStop())
+                .onSignal(PostStop.class, signal -> onPostStop())
                 .build();
     }
 
-    /** Registers a local node, and sends it the last snapshot so that it starts in step with the other local nodes. */
+    /**
+     * Registers a local node, and sends it the last snapshot so that it starts in step with the other local nodes. An
+     * entry that an earlier generation of the node wrote on this host is marked as stopped.
+     */
     private Behavior<Command> onRegister(Register register) {
         var node = register.node();
         if (entries.get(node) instanceof Present earlier && earlier.host().equals(replication.localHost())) {
-            stop(earlier);
+            markStopped(earlier);
         }
-        locals.put(node, new Local(register.generation(), register.isNewcomer(), false, register.member()));
+        localNodes.put(
+                node,
+                new LocalNode(
+                        register.generation(), register.isNewcomer(), /* hasAnnounced= */ false, register.member()));
         raiseIfSuperseded(node);
-        updateIndex(node);
+        updateHostOf(node);
         getContext().watchWith(register.member(), new Stopped(node, register.member()));
-        register.member().tell(builder.current());
-        register.savedPeers()
-                .forEach(peer -> savedPeers.merge(
-                        peer.node(), peer, (first, other) -> other.generation() > first.generation() ? other : first));
-        if (discoveryComplete) {
+        register.member().tell(snapshotBuilder.initialSnapshot());
+        for (var peer : register.savedPeers()) {
+            savedPeers.merge(peer.node(), peer, BinaryOperator.maxBy(Comparator.comparingInt(Endpoint::generation)));
+        }
+        if (isDiscoveryComplete) {
             shareSavedPeers();
             register.member().tell(HostedMember.DiscoveryCompleted.INSTANCE);
         }
         return this;
     }
 
-    /** Moves a local node to a generation above that of an earlier process of its name, which would otherwise win. */
+    /**
+     * Raises the generation of a local node above the generation of its known entry, if that entry was left by an
+     * earlier process with the same node name and would otherwise win over the node's announcements.
+     */
     private void raiseIfSuperseded(NodeId node) {
-        var local = locals.get(node);
+        var local = localNodes.get(node);
         var knownEntry = entries.get(node);
         if (local != null && knownEntry != null && mustSupersede(local, knownEntry)) {
             int generation = knownEntry.generation() + 1;
-            locals.put(node, new Local(generation, local.isNewcomer(), local.hasAnnounced(), local.member()));
-            updateIndex(node);
+            localNodes.put(node, new LocalNode(generation, local.isNewcomer(), local.hasAnnounced(), local.member()));
+            updateHostOf(node);
             local.member().tell(new HostedMember.RaiseGeneration(generation));
         }
     }
 
     /**
-     * A former member never supersedes its removal. A node that has announced itself supersedes only a process that has
-     * stopped, or two processes of one name would take turns.
+     * Returns whether a local node must raise its generation to supersede the known entry.
+     *
+     * <p>Before its first announcement, a node supersedes any entry of the same or a higher generation, except that a
+     * former member never supersedes its own removal or eviction. After that announcement, the node supersedes only
+     * the entry of a stopped process. Otherwise, two running processes with one name would keep superseding each other.
      */
-    private boolean mustSupersede(Local local, Entry knownEntry) {
+    private boolean mustSupersede(LocalNode local, Entry knownEntry) {
         if (!local.hasAnnounced()) {
             boolean isRemoved = knownEntry instanceof Removed || isRemovedByPeer(knownEntry);
             return knownEntry.generation() >= local.generation() && (local.isNewcomer() || !isRemoved);
         }
-        return knownEntry.generation() > local.generation()
-                && knownEntry instanceof Present other
-                && !isRemovedByPeer(other)
-                && !other.endpoint().status().hasLeft()
-                && !other.isRunning();
+        return knownEntry.generation() > local.generation() && isStoppedMember(knownEntry);
     }
 
-    private Behavior<Command> onEvict(Evict lost) {
-        if (!locals.containsKey(lost.node())) {
-            evict(lost.node());
+    private static boolean isStoppedMember(Entry entry) {
+        return entry instanceof Present present
+                && !isRemovedByPeer(present)
+                && !present.endpoint().status().hasLeft()
+                && !present.isRunning();
+    }
+
+    private Behavior<Command> onEvict(Evict command) {
+        if (!localNodes.containsKey(command.node())) {
+            evict(command.node());
         }
         return this;
     }
@@ -244,30 +269,34 @@ final class HostRegistry extends AbstractBehavior<HostRegistry.Command> {
 
     private Behavior<Command> onAnnounce(Announce announce) {
         var endpoint = announce.endpoint();
-        var local = locals.get(endpoint.node());
-        if (local == null || !local.member().equals(announce.member()) || endpoint.generation() < local.generation()) {
+        var local = localNodes.get(endpoint.node());
+        if (local == null || isStale(announce, local)) {
             return this;
         }
-        locals.put(endpoint.node(), new Local(local.generation(), local.isNewcomer(), true, local.member()));
-        var entry = new Present(endpoint, replication.localHost(), true, expiry(endpoint));
+
+        localNodes.put(
+                endpoint.node(),
+                new LocalNode(local.generation(), local.isNewcomer(), /* hasAnnounced= */ true, local.member()));
+        var entry = new Present(endpoint, replication.localHost(), /* isRunning= */ true, expiresAtMillis(endpoint));
         var knownEntry = entries.get(endpoint.node());
         if (knownEntry == null || entry.isNewerThan(knownEntry)) {
-            put(entry);
-            replicate(entry);
+            putAndReplicate(entry);
         } else {
             onConflict(local, knownEntry);
         }
         return this;
     }
 
+    /** Returns whether an announcement comes from an earlier actor or generation of the node. */
+    private static boolean isStale(Announce announce, LocalNode local) {
+        return !local.member().equals(announce.member()) || announce.endpoint().generation() < local.generation();
+    }
+
     private Behavior<Command> onAnnounceRemoval(AnnounceRemoval command) {
         var removal = command.removal();
         if (entries.get(removal.dead()) instanceof Present present) {
-            removal.after(Optional.of(present.endpoint()), command.by()).ifPresent(dead -> {
-                var entry = present.removedByPeer(dead, expiry(dead));
-                put(entry);
-                replicate(entry);
-            });
+            removal.applyTo(Optional.of(present.endpoint()), command.by())
+                    .ifPresent(dead -> putAndReplicate(present.withRemoval(dead, expiresAtMillis(dead))));
         }
         return this;
     }
@@ -279,10 +308,8 @@ final class HostRegistry extends AbstractBehavior<HostRegistry.Command> {
 
     private Behavior<Command> onExchange(Exchange exchange) {
         var knownEntry = Optional.ofNullable(entries.get(exchange.node()));
-        replication.exchange(
-                exchange.node(),
-                exchange.change().apply(knownEntry, replication.localHost()).stream()
-                        .toList());
+        var newEntry = exchange.change().apply(knownEntry, replication.localHost());
+        replication.exchange(exchange.node(), newEntry.stream().toList());
         return this;
     }
 
@@ -293,7 +320,7 @@ final class HostRegistry extends AbstractBehavior<HostRegistry.Command> {
         return this;
     }
 
-    private NodeClaims.View view() {
+    private NodeClaims.View claimsView() {
         var nodes = new TreeMap<NodeId, NodeClaims.Claim>();
         for (var entry : entries.values()) {
             if (entry instanceof Present present) {
@@ -303,53 +330,52 @@ final class HostRegistry extends AbstractBehavior<HostRegistry.Command> {
         return new NodeClaims.View(nodes);
     }
 
-    private long expiry(Endpoint endpoint) {
+    private long expiresAtMillis(Endpoint endpoint) {
         return endpoint.status().hasLeft()
                 ? clock.instant().plus(settings.leftExpiry()).toEpochMilli()
                 : Entry.NEVER;
     }
 
     private Behavior<Command> onStopped(Stopped stopped) {
-        var local = locals.get(stopped.node());
+        var local = localNodes.get(stopped.node());
         if (local != null && local.member().equals(stopped.member())) {
-            locals.remove(stopped.node());
-            if (entries.get(stopped.node()) instanceof Present last && isOf(local, last)) {
-                stop(last);
+            localNodes.remove(stopped.node());
+            if (entries.get(stopped.node()) instanceof Present last && isEntryOf(local, last)) {
+                markStopped(last);
             }
-            updateIndex(stopped.node());
+            updateHostOf(stopped.node());
         }
         return this;
     }
 
-    private boolean isOf(Local local, Present entry) {
+    private boolean isEntryOf(LocalNode local, Present entry) {
         return entry.host().equals(replication.localHost()) && entry.generation() == local.generation();
     }
 
-    private void stop(Present last) {
+    private void markStopped(Present last) {
         if (last.isRunning()) {
-            put(last.stopped());
-            replicate(last.stopped());
+            putAndReplicate(last.asStopped());
         }
     }
 
     private Behavior<Command> onInitialRead(InitialRead read) {
         onReplicated(read.states());
         if (read.isLast()) {
-            discoveryComplete = true;
+            isDiscoveryComplete = true;
             shareSavedPeers();
             onSnapshotDue();
-            locals.values().forEach(local -> local.member().tell(HostedMember.DiscoveryCompleted.INSTANCE));
+            localNodes.values().forEach(local -> local.member().tell(HostedMember.DiscoveryCompleted.INSTANCE));
         }
         return this;
     }
 
+    /** Publishes the saved members that the cluster lacks as stopped nodes, and clears {@link #savedPeers}. */
     private void shareSavedPeers() {
         for (var peer : savedPeers.values()) {
-            // Also for a local node: if that node has lost its disk, it must learn that it was a member.
+            // This includes peers that run on this host: if that node has lost its disk, it must learn that it was a
+            // member.
             if (isUnknownOrOutdated(peer)) {
-                var entry = new Present(peer, replication.localHost(), false, Entry.NEVER);
-                put(entry);
-                replicate(entry);
+                putAndReplicate(new Present(peer, replication.localHost(), /* isRunning= */ false, Entry.NEVER));
             }
         }
         savedPeers.clear();
@@ -377,18 +403,21 @@ final class HostRegistry extends AbstractBehavior<HostRegistry.Command> {
         return this;
     }
 
+    /** Stores a newer entry from another host, unless it conflicts with the generation in which the node runs here. */
     private void mergeRemote(Entry entry) {
-        var local = locals.get(entry.node());
-        if (local != null
-                && entry.generation() >= local.generation()
-                && !isRemovedByPeer(entry)
-                && !mustSupersede(local, entry)) {
+        var local = localNodes.get(entry.node());
+        if (local != null && conflictsWith(local, entry)) {
             onConflict(local, entry);
             if (entry.generation() == local.generation()) {
                 return;
             }
         }
         put(entry);
+    }
+
+    /** Returns whether a remote entry wins over a running local node, and a higher generation would not resolve that. */
+    private boolean conflictsWith(LocalNode local, Entry entry) {
+        return entry.generation() >= local.generation() && !isRemovedByPeer(entry) && !mustSupersede(local, entry);
     }
 
     /**
@@ -403,7 +432,7 @@ final class HostRegistry extends AbstractBehavior<HostRegistry.Command> {
      * Handles an entry that supersedes a running local node. After an eviction the node announces itself again; a
      * conflicting generation is logged.
      */
-    private void onConflict(Local local, Entry entry) {
+    private void onConflict(LocalNode local, Entry entry) {
         if (entry instanceof Removed && entry.generation() == local.generation()) {
             local.member().tell(new HostedMember.Reannounce(entry.version()));
         } else if (!isRemovedByPeer(entry)) {
@@ -429,8 +458,8 @@ final class HostRegistry extends AbstractBehavior<HostRegistry.Command> {
         return this;
     }
 
-    private Behavior<Command> onBootstrapTimedOut(BootstrapTimedOut silent) {
-        evict(silent.node());
+    private Behavior<Command> onBootstrapTimedOut(BootstrapTimedOut timeout) {
+        evict(timeout.node());
         return this;
     }
 
@@ -441,7 +470,7 @@ final class HostRegistry extends AbstractBehavior<HostRegistry.Command> {
 
     /** Publishes the waiting entries, which can include a node's last announcement. */
     private Behavior<Command> onPostStop() {
-        for (var batch = outbox.next(); !batch.isEmpty(); batch = outbox.next()) {
+        for (var batch = outbox.takeBatch(); !batch.isEmpty(); batch = outbox.takeBatch()) {
             replication.publish(batch);
         }
         return this;
@@ -449,39 +478,43 @@ final class HostRegistry extends AbstractBehavior<HostRegistry.Command> {
 
     private void evict(NodeId node) {
         if (entries.get(node) instanceof Present present) {
-            put(present.tombstone());
-            replicate(present.tombstone());
+            putAndReplicate(present.tombstone());
         }
+    }
+
+    private void putAndReplicate(Entry entry) {
+        put(entry);
+        replicate(entry);
     }
 
     private void put(Entry entry) {
         entries.put(entry.node(), entry);
-        builder.put(entry);
+        snapshotBuilder.put(entry);
         raiseIfSuperseded(entry.node());
-        updateIndex(entry.node());
+        updateHostOf(entry.node());
         scheduleExpiry(entry);
         scheduleSnapshot();
     }
 
     private void scheduleExpiry(Entry entry) {
         if (entry instanceof Present present && present.expires() != Entry.NEVER) {
-            // Either host's clock may be wrong. Nodes need time to see the state, and timers have a maximum delay.
-            long longest = settings.leftExpiry().toMillis();
+            // The delay is clamped, because the clock of this host or of the entry's writer may be wrong. The lower
+            // bound
+            // gives the nodes time to see the state, and the upper bound keeps the timer within Akka's maximum delay.
+            long maxMillis = settings.leftExpiry().toMillis();
             long millis = Math.max(
                     settings.failedBootstrapTimeout().toMillis(),
                     present.expires() - clock.instant().toEpochMilli());
-            timers.startSingleTimer(new Expired(entry.node()), Duration.ofMillis(Math.min(longest, millis)));
+            timers.startSingleTimer(new Expired(entry.node()), Duration.ofMillis(Math.min(maxMillis, millis)));
         } else {
             timers.cancel(new Expired(entry.node()));
         }
     }
 
-    private void updateIndex(NodeId node) {
-        var local = locals.get(node);
-        var entry = entries.get(node);
-        if (entry instanceof Present present
-                && present.hasHost()
-                && (local == null || present.generation() > local.generation())) {
+    /** Updates the index with the host on which the node currently runs, or last ran. */
+    private void updateHostOf(NodeId node) {
+        var local = localNodes.get(node);
+        if (entries.get(node) instanceof Present present && determinesHost(present, local)) {
             index.setHost(node, present.host().toAddress());
         } else if (local != null) {
             index.setHost(node, replication.localHost().toAddress());
@@ -490,23 +523,32 @@ final class HostRegistry extends AbstractBehavior<HostRegistry.Command> {
         }
     }
 
+    /** Returns whether the entry names the node's host. A node that runs here overrides it unless the entry is newer. */
+    private static boolean determinesHost(Present entry, @Nullable LocalNode local) {
+        return entry.hasHost() && (local == null || entry.generation() > local.generation());
+    }
+
     private void scheduleSnapshot() {
         if (!timers.isTimerActive(Signal.SNAPSHOT_DUE)) {
             timers.startSingleTimer(Signal.SNAPSHOT_DUE, SNAPSHOT_DELAY);
         }
     }
 
-    /** Sends the accumulated changes to all local nodes in one snapshot. */
+    /**
+     * Sends the accumulated changes to all local nodes in one snapshot, and the current view to the observers. Also
+     * starts or cancels the eviction timer of each joining node that has gone down or is no longer down.
+     */
     private Behavior<Command> onSnapshotDue() {
-        var snapshot = builder.next(entries.values(), hosts);
-        locals.values().forEach(local -> local.member().tell(snapshot));
-        if (discoveryComplete) {
-            observers.forEach(observer -> observer.tell(view()));
+        var snapshot = snapshotBuilder.buildNext(entries.values(), hosts);
+        localNodes.values().forEach(local -> local.member().tell(snapshot));
+        if (isDiscoveryComplete) {
+            observers.forEach(observer -> observer.tell(claimsView()));
         }
-        builder.newlyDownJoiners()
+        snapshotBuilder
+                .newlyDownJoiners()
                 .forEach(node ->
                         timers.startSingleTimer(new BootstrapTimedOut(node), settings.failedBootstrapTimeout()));
-        builder.noLongerDownJoiners().forEach(node -> timers.cancel(new BootstrapTimedOut(node)));
+        snapshotBuilder.noLongerDownJoiners().forEach(node -> timers.cancel(new BootstrapTimedOut(node)));
         return this;
     }
 
@@ -521,7 +563,7 @@ final class HostRegistry extends AbstractBehavior<HostRegistry.Command> {
      * Publishes the next batch. The first batch is sent immediately, and later ones at most once per update interval.
      */
     private Behavior<Command> onBatchDue() {
-        var batch = outbox.next();
+        var batch = outbox.takeBatch();
         if (!batch.isEmpty()) {
             replication.publish(batch);
             timers.startSingleTimer(Signal.BATCH_DUE, settings.updateInterval());

@@ -46,10 +46,14 @@ final class HostedMember extends AbstractBehavior<HostedMember.Message>
 
     private final ActorRef<HostRegistry.Command> registry;
     private final NodeIndex index;
+    /** This node's index in {@link #index}. */
     private final int number;
+
+    /** The node's membership listener; null until the Start command arrives. */
     private @Nullable ListenerState listener;
+
     private Endpoint self;
-    private boolean announced;
+    private boolean hasAnnounced;
 
     static Behavior<Message> create(
             ActorRef<HostRegistry.Command> registry,
@@ -58,7 +62,8 @@ final class HostedMember extends AbstractBehavior<HostedMember.Message>
             Location location,
             int generation,
             String schema) {
-        var self = new Endpoint(node, location, generation, 0, Status.BOOT, List.of(), List.of(), schema, 0);
+        var self = new Endpoint(
+                node, location, generation, /* version= */ 0, Status.BOOT, List.of(), List.of(), schema, /* load= */ 0);
         return Behaviors.setup(context -> new HostedMember(context, registry, index, self));
     }
 
@@ -67,7 +72,7 @@ final class HostedMember extends AbstractBehavior<HostedMember.Message>
         super(context);
         this.registry = registry;
         this.index = index;
-        this.number = index.number(self.node());
+        this.number = index.getOrAssignNumber(self.node());
         this.self = self;
     }
 
@@ -90,8 +95,8 @@ final class HostedMember extends AbstractBehavior<HostedMember.Message>
     }
 
     @Override
-    public Behavior<Message> onEvict(Membership.Evict forgotten) {
-        registry.tell(new HostRegistry.Evict(forgotten.node()));
+    public Behavior<Message> onEvict(Membership.Evict eviction) {
+        registry.tell(new HostRegistry.Evict(eviction.node()));
         return this;
     }
 
@@ -110,7 +115,7 @@ final class HostedMember extends AbstractBehavior<HostedMember.Message>
                 start.isNewcomer(),
                 start.savedPeers(self),
                 getContext().getSelf()));
-        if (announced) {
+        if (hasAnnounced) {
             updateEndpoint(self);
         }
         return this;
@@ -118,10 +123,10 @@ final class HostedMember extends AbstractBehavior<HostedMember.Message>
 
     @Override
     public Behavior<Message> onAnnounce(Membership.Announce announce) {
-        boolean isChange = !announced || announce.differsFrom(self);
-        announced = true;
+        boolean isChange = !hasAnnounced || announce.differsFrom(self);
+        hasAnnounced = true;
         if (isChange) {
-            updateEndpoint(announce.after(self, self.version() + 1));
+            updateEndpoint(announce.applyTo(self, self.version() + 1));
         }
         return this;
     }
@@ -129,7 +134,7 @@ final class HostedMember extends AbstractBehavior<HostedMember.Message>
     @Override
     public Behavior<Message> onAnnounceLoad(Membership.AnnounceLoad report) {
         if (report.load() != self.load()) {
-            updateEndpoint(self.with(self.version() + 1, report.load()));
+            updateEndpoint(self.withLoad(self.version() + 1, report.load()));
         }
         return this;
     }
@@ -150,23 +155,23 @@ final class HostedMember extends AbstractBehavior<HostedMember.Message>
         return this;
     }
 
-    private Behavior<Message> onReannounce(Reannounce forgotten) {
-        if (announced && forgotten.version() >= self.version()) {
-            updateEndpoint(self.with(forgotten.version() + 1, self.load()));
+    private Behavior<Message> onReannounce(Reannounce eviction) {
+        if (hasAnnounced && eviction.version() >= self.version()) {
+            updateEndpoint(self.withLoad(eviction.version() + 1, self.load()));
         }
         return this;
     }
 
     /**
-     * Updates the local endpoint. Once the node has announced itself, the change goes to the listener and to the
-     * registry.
+     * Updates the local endpoint, unless a peer has removed this node. Once the node has started and announced itself,
+     * the change is also sent to the listener and to the registry.
      */
     private void updateEndpoint(Endpoint endpoint) {
         if (self.status().isRemoval()) {
             return;
         }
         self = endpoint;
-        if (announced && listener != null) {
+        if (hasAnnounced && listener != null) {
             listener.publishLocal(number, endpoint);
             registry.tell(new HostRegistry.Announce(endpoint, getContext().getSelf()));
         }
@@ -180,12 +185,13 @@ final class HostedMember extends AbstractBehavior<HostedMember.Message>
     }
 
     /**
-     * Sends a snapshot's changes to the listener. About the node itself, only a removal by a peer is reported, or its
-     * previous generation if it has not announced itself yet.
+     * Sends a snapshot's changes to the listener. The snapshot's state of this node itself is sent in only two cases:
+     * a peer has removed this node, or the state belongs to an earlier generation and this node has not announced
+     * itself yet.
      */
     private Behavior<Message> onSnapshot(MembershipSnapshot snapshot) {
         if (listener != null) {
-            checkOwnRemoval(snapshot.table());
+            maybeApplyOwnRemoval(snapshot.table());
             snapshot.changed().stream()
                     .filter(node -> node != number || hasEarlierGeneration(snapshot))
                     .forEach(listener::markChanged);
@@ -198,12 +204,13 @@ final class HostedMember extends AbstractBehavior<HostedMember.Message>
         return this;
     }
 
-    private void checkOwnRemoval(MembershipTable table) {
+    /** Adopts the state that a peer wrote to remove this node, if there is one. */
+    private void maybeApplyOwnRemoval(MembershipTable table) {
         var knownState = table.state(number);
-        if (knownState != null
-                && listener != null
-                && knownState.endpoint().status().isRemoval()
-                && knownState.endpoint().isNewerThan(self)) {
+        if (knownState == null || listener == null) {
+            return;
+        }
+        if (knownState.endpoint().status().isRemoval() && knownState.endpoint().isNewerThan(self)) {
             self = knownState.endpoint();
             listener.publishLocal(number, self);
         }
@@ -211,6 +218,6 @@ final class HostedMember extends AbstractBehavior<HostedMember.Message>
 
     private boolean hasEarlierGeneration(MembershipSnapshot snapshot) {
         var selfState = snapshot.table().state(number);
-        return !announced && selfState != null && selfState.generation() < self.generation();
+        return !hasAnnounced && selfState != null && selfState.generation() < self.generation();
     }
 }

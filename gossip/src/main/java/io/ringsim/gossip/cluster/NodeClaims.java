@@ -15,9 +15,12 @@ import java.util.Optional;
 import java.util.SortedMap;
 
 /**
- * A cluster layer for nodes that have no actor and no saved state: a host claims a name, with its tokens. Each method
- * writes its change to the reachable hosts and reads the node back from them. The observer then receives a {@link View},
- * followed by {@link Completed}. The methods may be called once the first view has arrived.
+ * A cluster layer for nodes that have no membership actor and no saved state. A host registers such a node by
+ * <em>claiming</em> its name together with its tokens, and the newest claim of a name wins.
+ *
+ * <p>Each method is asynchronous. It writes its change to the reachable hosts, and reads the node's entry back from
+ * them. The observer then receives a {@link View}, followed by {@link Completed}. The methods may be called once the
+ * observer has received its first view.
  */
 public final class NodeClaims {
     /** An event for the observer. */
@@ -66,14 +69,23 @@ public final class NodeClaims {
         registry.tell(new HostRegistry.Exchange(node, (knownEntry, localHost) -> Optional.empty()));
     }
 
-    /** Claims a name for this host. The generation is a time, so that the later claim wins after a partition. */
+    /** Claims a name for this host. The generation is the current time in epoch seconds, so that the later claim wins after a partition. */
     public void claim(TokenRing.Member member) {
-        int now = (int) clock.instant().getEpochSecond();
+        int nowSeconds = (int) clock.instant().getEpochSecond();
         registry.tell(new HostRegistry.Exchange(member.node(), (knownEntry, localHost) -> {
-            int generation = Math.max(now, knownEntry.map(Entry::generation).orElse(0) + 1);
+            int generation =
+                    Math.max(nowSeconds, knownEntry.map(Entry::generation).orElse(0) + 1);
             var endpoint = new Endpoint(
-                    member.node(), member.location(), generation, 1, Status.NORMAL, member.tokens(), List.of(), "", 0);
-            return Optional.of(new Present(endpoint, localHost, true, Entry.NEVER));
+                    member.node(),
+                    member.location(),
+                    generation,
+                    /* version= */ 1,
+                    Status.NORMAL,
+                    member.tokens(),
+                    /* movingTo= */ List.of(),
+                    /* schema= */ "",
+                    /* load= */ 0);
+            return Optional.of(new Present(endpoint, localHost, /* isRunning= */ true, Entry.NEVER));
         }));
     }
 
@@ -81,18 +93,18 @@ public final class NodeClaims {
     public void stop(NodeId node) {
         registry.tell(new HostRegistry.Exchange(
                 node,
-                (knownEntry, localHost) -> present(knownEntry)
+                (knownEntry, localHost) -> asPresent(knownEntry)
                         .filter(entry -> entry.host().equals(localHost))
-                        .map(Present::stopped)));
+                        .map(Present::asStopped)));
     }
 
     /** Evicts a node. */
     public void evict(NodeId node) {
         registry.tell(new HostRegistry.Exchange(
-                node, (knownEntry, localHost) -> present(knownEntry).map(Present::tombstone)));
+                node, (knownEntry, localHost) -> asPresent(knownEntry).map(Present::tombstone)));
     }
 
-    private static Optional<Present> present(Optional<Entry> entry) {
+    private static Optional<Present> asPresent(Optional<Entry> entry) {
         return entry.filter(Present.class::isInstance).map(Present.class::cast);
     }
 }

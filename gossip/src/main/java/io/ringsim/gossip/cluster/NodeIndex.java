@@ -32,7 +32,7 @@ final class NodeIndex implements Hosts {
         latest = table;
     }
 
-    List<NodeId> down() {
+    List<NodeId> downNodes() {
         return latestDown.stream().mapToObj(this::node).toList();
     }
 
@@ -46,7 +46,8 @@ final class NodeIndex implements Hosts {
         return state == null ? Optional.empty() : Optional.of(state.endpoint().location());
     }
 
-    int number(NodeId node) {
+    /** Returns the index of a node, and assigns the next free index if the node has none yet. */
+    int getOrAssignNumber(NodeId node) {
         var existingNumber = numbers.get(node);
         return existingNumber != null ? existingNumber : assignNumber(node);
     }

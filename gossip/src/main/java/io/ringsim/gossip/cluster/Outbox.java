@@ -13,7 +13,10 @@ import java.util.Map;
  * returns them in batches that fit in one message.
  */
 final class Outbox {
-    private final Map<NodeId, Entry> waiting = new LinkedHashMap<>();
+    /** The estimated size of a tombstone, without the name of its node. */
+    private static final int TOMBSTONE_BYTES = 16;
+
+    private final Map<NodeId, Entry> pendingEntries = new LinkedHashMap<>();
     private final ClusterLayerSettings settings;
 
     Outbox(ClusterLayerSettings settings) {
@@ -21,27 +24,30 @@ final class Outbox {
     }
 
     void add(Entry entry) {
-        waiting.put(entry.node(), entry);
+        pendingEntries.put(entry.node(), entry);
     }
 
     /** Removes and returns the next batch. It contains at least one entry unless the outbox is empty. */
-    List<Entry> next() {
+    List<Entry> takeBatch() {
         var batch = new ArrayList<Entry>();
         long bytes = 0;
-        for (var entry : waiting.values()) {
+        for (var entry : pendingEntries.values()) {
             bytes += bytes(entry);
-            if (batch.size() == settings.updateEntries() || (!batch.isEmpty() && bytes > settings.updateBytes())) {
+            boolean isTooLarge = !batch.isEmpty() && bytes > settings.updateBytes();
+            if (batch.size() == settings.updateEntries() || isTooLarge) {
                 break;
             }
             batch.add(entry);
         }
-        batch.forEach(entry -> waiting.remove(entry.node()));
+        batch.forEach(entry -> pendingEntries.remove(entry.node()));
         return batch;
     }
 
     private static long bytes(Entry entry) {
         return entry instanceof Present present
-                ? new AnnouncedState(0, present.endpoint(), present.version(), List.of(), present.expires()).bytes()
-                : 16 + entry.node().value().length();
+                ? new AnnouncedState(
+                                /* number= */ 0, present.endpoint(), present.version(), List.of(), present.expires())
+                        .bytes()
+                : TOMBSTONE_BYTES + entry.node().value().length();
     }
 }

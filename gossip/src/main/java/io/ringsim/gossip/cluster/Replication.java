@@ -30,10 +30,10 @@ interface Replication {
         if (isClustered(registry.getSystem())) {
             return new DistributedDataReplication(registry, settings);
         }
-        registry.getSelf().tell(new HostRegistry.InitialRead(EndpointStates.NONE, true));
+        registry.getSelf().tell(new HostRegistry.InitialRead(EndpointStates.NONE, /* isLast= */ true));
         return standalone(
                 registry.getSelf(),
-                new Incarnation(registry.getSystem().address().toString(), 0));
+                new Incarnation(registry.getSystem().address().toString(), /* uid= */ 0));
     }
 
     static boolean isClustered(ActorSystem<?> system) {

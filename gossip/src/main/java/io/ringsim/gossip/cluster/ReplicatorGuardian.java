@@ -8,7 +8,6 @@ import akka.actor.NoSerializationVerificationNeeded;
 import akka.actor.Props;
 import akka.actor.Status;
 import akka.actor.Terminated;
-import akka.actor.typed.javadsl.Receive;
 import akka.cluster.Cluster;
 import akka.cluster.ClusterEvent;
 import akka.cluster.ClusterEvent.MemberEvent;
@@ -34,16 +33,28 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 
 /**
- * The parent of a layer's Distributed Data replicator, which reads and writes for the {@link HostRegistry}. It outlives
- * the registry, and then marks the registry's nodes as stopped.
+ * The parent of a layer's Distributed Data replicator. It performs reads and writes on behalf of the
+ * {@link HostRegistry}, and reports to the registry which hosts are {@linkplain HostReachability unreachable}. The
+ * guardian outlives the registry, and marks the registry's nodes as stopped when the registry terminates.
  *
- * <p>The replicator learns only of the members that run one too. To find them, the guardian sends {@link Identify} to
- * its own path on the other members, which any actor system answers without a dead letter. It then sends its system's
- * UID to each guardian found. That guardian introduces the member to its replicator, and replies with its own UID in a
- * {@link Status.Success}. This is a classic actor because these messages, and the replicator's, need a sender.
+ * <p>The replicator learns only about cluster members that run a replicator for the same layer. Guardians find each
+ * other with a handshake:
+ *
+ * <ol>
+ *   <li>Probe: a guardian sends {@link Identify} to its own path on another member. Any actor system answers that
+ *       message without logging a dead letter.
+ *   <li>Introduction: if the other member has a guardian, the first guardian sends it the UID of its actor system.
+ *   <li>Acceptance: the other guardian adds the sender to its replicator, and replies with its own UID in a
+ *       {@link Status.Success}.
+ * </ol>
+ *
+ * <p>This is a classic actor because these messages, and the replicator's, need a sender.
  */
 final class ReplicatorGuardian extends AbstractActorWithTimers {
-    /** The timeout of the first probes, and of each read or write. The host then continues with the entries it has. */
+    /**
+     * The timeout of each read or write, and of the wait for probe replies before an initial read. After a timeout, the
+     * host continues with the entries that it has locally.
+     */
     private static final Duration TIMEOUT = Duration.ofSeconds(3);
 
     /** A guardian that starts later introduces itself, so the repeated probes only make up for lost messages. */
@@ -62,7 +73,7 @@ final class ReplicatorGuardian extends AbstractActorWithTimers {
     record Exchange(NodeId node, List<Entry> changes) implements NoSerializationVerificationNeeded {}
 
     /** The request context of a read: the registry, and the message that it receives for the value. */
-    private record Reader(ActorRef registry, Function<EndpointStates, HostRegistry.Command> reply) {}
+    private record ReadContext(ActorRef registry, Function<EndpointStates, HostRegistry.Command> reply) {}
 
     private enum Signal implements NoSerializationVerificationNeeded {
         PROBE_DUE,
@@ -74,51 +85,71 @@ final class ReplicatorGuardian extends AbstractActorWithTimers {
     private static final class StatesKey extends Key<EndpointStates> {
         private static final long serialVersionUID = 1;
 
-        StatesKey(int index, int of) {
-            super("ringsim-endpoints-" + index + "-of-" + of);
+        StatesKey(int index, int keyCount) {
+            super("ringsim-endpoints-" + index + "-of-" + keyCount);
         }
     }
 
-    private static final class Registry {
+    /** The guardian's state for one attached registry. */
+    private static final class RegistryState {
         private final List<StatesKey> keys;
-        private final SortedMap<NodeId, Present> running = new TreeMap<>();
-        private int unreadKeys;
+        private final SortedMap<NodeId, Present> runningNodes = new TreeMap<>();
+        private int unreadKeyCount;
 
-        Registry(int keyCount) {
+        RegistryState(int keyCount) {
             keys = IntStream.range(0, keyCount)
                     .mapToObj(index -> new StatesKey(index, keyCount))
                     .toList();
-            unreadKeys = keyCount;
+            unreadKeyCount = keyCount;
         }
 
         void track(List<Entry> entries) {
             for (var entry : entries) {
                 if (entry instanceof Present present && present.isRunning()) {
-                    running.put(entry.node(), present);
+                    runningNodes.put(entry.node(), present);
                 } else {
-                    running.remove(entry.node());
+                    runningNodes.remove(entry.node());
                 }
             }
         }
 
+        /**
+         * Stops tracking the nodes for which the cluster has a newer entry. If such a node were marked as stopped when
+         * the registry terminates, that entry could win over the entry of the host that now runs the node.
+         */
+        void forgetSuperseded(EndpointStates states) {
+            for (var entry : states.entries().values()) {
+                var runningEntry = runningNodes.get(entry.node());
+                if (runningEntry != null && entry.isNewerThan(runningEntry)) {
+                    runningNodes.remove(entry.node());
+                }
+            }
+        }
+
+        /** Counts one key as read, and returns the message that passes its value to the registry. */
+        HostRegistry.InitialRead onKeyRead(EndpointStates states) {
+            unreadKeyCount--;
+            return new HostRegistry.InitialRead(states, /* isLast= */ unreadKeyCount == 0);
+        }
+
         /** Returns the index of a node's key. The hash is the same on every host and JVM. */
-        int keyOf(NodeId node) {
+        int keyIndexOf(NodeId node) {
             int hash = node.value().hashCode() * 0x9E3779B9;
             return Math.floorMod(hash ^ (hash >>> 16), keys.size());
         }
     }
 
     private final Cluster cluster = Cluster.get(getContext().getSystem());
-    private final long uid = cluster.selfUniqueAddress().longUid();
+    private final long localUid = cluster.selfUniqueAddress().longUid();
     private final HostReachability reachability = new HostReachability(Incarnation.of(cluster.selfUniqueAddress()));
     private final ReplicatorPeers peers;
     private final ActorRef replicator;
 
     /** The attached registries. A new one can attach before its predecessor has terminated. */
-    private final Map<ActorRef, Registry> registries = new LinkedHashMap<>();
+    private final Map<ActorRef, RegistryState> registries = new LinkedHashMap<>();
 
-    private final Map<ActorRef, Registry> awaitingRead = new LinkedHashMap<>();
-    private List<Incarnation> unreachable = List.of();
+    private final Map<ActorRef, RegistryState> awaitingInitialRead = new LinkedHashMap<>();
+    private List<Incarnation> unreachableHosts = List.of();
     private boolean hasJoined;
 
     static Props props(String role) {
@@ -154,19 +185,19 @@ final class ReplicatorGuardian extends AbstractActorWithTimers {
                 .match(Replicator.GetResponse.class, this::onReadReply)
                 .match(Replicator.UpdateResponse.class, this::onUpdateReply)
                 .matchEquals(Signal.PROBE_DUE, due -> peers.candidates().forEach(this::probe))
-                .matchEquals(Signal.REPORTED_PROBE_DUE, due -> probeReported())
-                .matchEquals(Signal.PROBES_TIMED_OUT, timeout -> startReads())
+                .matchEquals(Signal.REPORTED_PROBE_DUE, due -> probeReportedHosts())
+                .matchEquals(Signal.PROBES_TIMED_OUT, timeout -> startInitialReads())
                 .build();
     }
 
     private void onAttach(ClusterLayerSettings settings) {
-        var registry = new Registry(settings.keys());
+        var registry = new RegistryState(settings.keys());
         registries.put(getContext().watch(getSender()), registry);
-        awaitingRead.put(getSender(), registry);
+        awaitingInitialRead.put(getSender(), registry);
         peers.setRole(settings.role());
-        getSender().tell(new HostRegistry.Unreachable(unreachable), getSelf());
+        getSender().tell(new HostRegistry.Unreachable(unreachableHosts), getSelf());
         registry.keys.forEach(key -> replicator.tell(new Replicator.Subscribe<>(key, getSelf()), getSelf()));
-        readWhenReady();
+        maybeStartInitialReads();
     }
 
     private void onPublish(List<Entry> entries) {
@@ -175,37 +206,40 @@ final class ReplicatorGuardian extends AbstractActorWithTimers {
         write(registry, entries);
     }
 
+    /** Writes the changes of an exchange, if it has any, and then reads the node's key; see {@link #onUpdateReply}. */
     private void onExchange(Exchange exchange) {
         var registry = Objects.requireNonNull(registries.get(getSender()));
-        var key = registry.keys.get(registry.keyOf(exchange.node()));
-        var reader = new Reader(getSender(), HostRegistry.Exchanged::new);
+        var key = registry.keys.get(registry.keyIndexOf(exchange.node()));
+        var reader = new ReadContext(getSender(), HostRegistry.Exchanged::new);
         if (exchange.changes().isEmpty()) {
             read(key, readConsistency(), reader);
             return;
         }
         registry.track(exchange.changes());
-        int remote = peers.reachablePeers();
-        var consistency = remote == 0 ? Replicator.writeLocal() : new Replicator.WriteTo(remote + 1, TIMEOUT);
+        int peerCount = peers.reachablePeerCount();
+        var consistency = peerCount == 0 ? Replicator.writeLocal() : new Replicator.WriteTo(peerCount + 1, TIMEOUT);
         replicator.tell(
                 new Replicator.Update<>(
                         key,
                         EndpointStates.NONE,
                         consistency,
                         Optional.<Object>of(reader),
-                        states -> states.with(exchange.changes())),
+                        states -> states.withEntries(exchange.changes())),
                 getSelf());
     }
 
     private void onRegistryStopped(ActorRef stopped) {
         var registry = Objects.requireNonNull(registries.remove(stopped));
-        awaitingRead.remove(stopped);
-        write(registry, registry.running.values().stream().map(Present::stopped).toList());
+        awaitingInitialRead.remove(stopped);
+        write(
+                registry,
+                registry.runningNodes.values().stream().map(Present::asStopped).toList());
     }
 
-    private void write(Registry registry, Collection<? extends Entry> entries) {
+    private void write(RegistryState registry, Collection<? extends Entry> entries) {
         SortedMap<Integer, List<Entry>> byKey = new TreeMap<>();
         for (var entry : entries) {
-            byKey.computeIfAbsent(registry.keyOf(entry.node()), index -> new ArrayList<>())
+            byKey.computeIfAbsent(registry.keyIndexOf(entry.node()), index -> new ArrayList<>())
                     .add(entry);
         }
         byKey.forEach((index, keyEntries) -> replicator.tell(
@@ -213,15 +247,19 @@ final class ReplicatorGuardian extends AbstractActorWithTimers {
                         registry.keys.get(index),
                         EndpointStates.NONE,
                         Replicator.writeLocal(),
-                        states -> states.with(keyEntries)),
+                        states -> states.withEntries(keyEntries)),
                 getSelf()));
     }
 
+    /**
+     * Starts the read that follows the write of an exchange, which is the only write with a request context. If the
+     * write did not succeed, only the local replica is read. Failures other than timeouts are logged.
+     */
     private void onUpdateReply(Replicator.UpdateResponse<?> reply) {
         boolean isSuccess = reply instanceof Replicator.UpdateSuccess;
         reply.getRequest()
-                .ifPresent(reader ->
-                        read(reply.key(), isSuccess ? readConsistency() : Replicator.readLocal(), (Reader) reader));
+                .ifPresent(reader -> read(
+                        reply.key(), isSuccess ? readConsistency() : Replicator.readLocal(), (ReadContext) reader));
         if (!isSuccess && !(reply instanceof Replicator.UpdateTimeout)) {
             Logging.getLogger(getContext().getSystem(), this)
                     .error("Distributed Data failed to replicate this host's node states: {}", reply);
@@ -231,56 +269,55 @@ final class ReplicatorGuardian extends AbstractActorWithTimers {
     private void onChanged(Replicator.Changed<?> changed) {
         var states = (EndpointStates) changed.dataValue();
         registries.forEach((actor, registry) -> {
-            // Marking a superseded entry as stopped could make it win over the running node of another host.
-            for (var entry : states.entries().values()) {
-                registry.running.computeIfPresent(
-                        entry.node(), (node, runningEntry) -> entry.isNewerThan(runningEntry) ? null : runningEntry);
-            }
+            registry.forgetSuperseded(states);
             actor.tell(new HostRegistry.Replicated(states), getSelf());
         });
     }
 
     private void onMemberEvent(MemberEvent event) {
-        // The replicator would stop at the removal of its own member, while a registry may still write.
-        if (event instanceof ClusterEvent.MemberRemoved && ReplicatorPeers.uid(event.member()) != uid) {
+        // The removal of this host is not forwarded: the replicator would stop, although a registry may still write.
+        if (event instanceof ClusterEvent.MemberRemoved && ReplicatorPeers.uid(event.member()) != localUid) {
             replicator.tell(event, getSelf());
             reachability.onRemoved(ReplicatorPeers.uid(event.member()));
         }
-        update(event.member());
-        readWhenReady();
+        updateMember(event.member());
+        maybeStartInitialReads();
     }
 
     private void onReachabilityChanged(ReachabilityChanged change) {
         reachability.onReports(change);
         if (!getTimers().isTimerActive(Signal.REPORTED_PROBE_DUE)) {
-            probeReported();
+            probeReportedHosts();
         }
         publishReachability();
     }
 
-    private void probeReported() {
+    private void probeReportedHosts() {
         if (reachability.needsProbes()) {
-            reachability.nextProbes().forEach(this::probe);
+            reachability.startProbeRound().forEach(this::probe);
             getTimers().startSingleTimer(Signal.REPORTED_PROBE_DUE, Signal.REPORTED_PROBE_DUE, REPORTED_PROBE_INTERVAL);
             publishReachability();
         }
     }
 
+    /** Sends any change of the unreachable hosts to the registries, and probes the members that are reachable again. */
     private void publishReachability() {
-        var hosts = List.copyOf(reachability.unreachable());
-        if (hosts.equals(unreachable)) {
+        var hosts = List.copyOf(reachability.unreachableHosts());
+        if (hosts.equals(unreachableHosts)) {
             return;
         }
-        unreachable = hosts;
+        unreachableHosts = hosts;
         registries.keySet().forEach(registry -> registry.tell(new HostRegistry.Unreachable(hosts), getSelf()));
-        var before = peers.candidates();
+        var earlierCandidates = peers.candidates();
         peers.setUnreachable(hosts);
-        peers.candidates().stream().filter(member -> !before.contains(member)).forEach(this::probe);
-        readWhenReady();
+        peers.candidates().stream()
+                .filter(member -> !earlierCandidates.contains(member))
+                .forEach(this::probe);
+        maybeStartInitialReads();
     }
 
-    private void update(Member member) {
-        if (ReplicatorPeers.uid(member) == uid) {
+    private void updateMember(Member member) {
+        if (ReplicatorPeers.uid(member) == localUid) {
             hasJoined |= ReplicatorPeers.hasJoined(member);
         } else {
             peers.update(member);
@@ -307,68 +344,82 @@ final class ReplicatorGuardian extends AbstractActorWithTimers {
     private void onProbeReply(ActorIdentity reply) {
         reply.getActorRef()
                 .ifPresentOrElse(
-                        guardian -> guardian.tell(uid, getSelf()),
+                        guardian -> guardian.tell(localUid, getSelf()),
                         () -> peers.markAbsent((Long) reply.correlationId()));
-        readWhenReady();
+        maybeStartInitialReads();
     }
 
-    /** Accepts a known member. An unknown one is probed when this host learns of it. */
-    private void onIntroduction(long peer) {
-        peers.member(peer).ifPresent(member -> {
+    /**
+     * Accepts the introduction of a known cluster member. The introduction of an unknown member is ignored; this host
+     * starts the handshake itself when it learns of that member.
+     */
+    private void onIntroduction(long peerUid) {
+        peers.member(peerUid).ifPresent(member -> {
             addToReplicator(member);
-            getSender().tell(new Status.Success(uid), getSelf());
+            getSender().tell(new Status.Success(localUid), getSelf());
             probeIfCandidate(member);
         });
     }
 
-    /** Counts a member as a peer. Until it has accepted this host, its replicator would ignore a read. */
-    private void onAccepted(long peer) {
-        reachability.onReply(peer); // Unlike the reply to Identify, this one shows which incarnation is at the address.
+    /**
+     * Completes the handshake, and counts the member as a peer for reads and writes. The member is not counted earlier,
+     * because its replicator ignores reads from a host that it has not accepted.
+     */
+    private void onAccepted(long peerUid) {
+        // Unlike the reply to Identify, an acceptance shows which incarnation of the host runs at the address.
+        reachability.onReply(peerUid);
         publishReachability();
-        peers.member(peer).ifPresent(member -> {
+        peers.member(peerUid).ifPresent(member -> {
             addToReplicator(member);
-            peers.markPeer(peer);
-            readWhenReady();
+            peers.markPeer(peerUid);
+            maybeStartInitialReads();
         });
     }
 
-    /** Reports every member as Up: the replicator reads from no other, but a WeaklyUp member runs nodes too. */
+    /**
+     * Adds a member to the replicator with the status Up, whatever its real status. The replicator reads only from
+     * members that are Up, but a WeaklyUp member runs nodes too.
+     */
     private void addToReplicator(Member member) {
         replicator.tell(new ClusterEvent.MemberUp(member.copyUp(0)), getSelf());
     }
 
-    private void readWhenReady() {
-        if (!hasJoined || awaitingRead.isEmpty()) {
+    /**
+     * Starts the initial reads of newly attached registries once this host has joined the cluster and all members have
+     * answered their probes. If some answers are missing, the reads start after {@link #TIMEOUT}.
+     */
+    private void maybeStartInitialReads() {
+        if (!hasJoined || awaitingInitialRead.isEmpty()) {
             return;
         }
         if (peers.haveAllAnswered()) {
-            startReads();
+            startInitialReads();
         } else if (!getTimers().isTimerActive(Signal.PROBES_TIMED_OUT)) {
             getTimers().startSingleTimer(Signal.PROBES_TIMED_OUT, Signal.PROBES_TIMED_OUT, TIMEOUT);
         }
     }
 
-    private void startReads() {
+    private void startInitialReads() {
         getTimers().cancel(Signal.PROBES_TIMED_OUT);
         var consistency = readConsistency();
-        awaitingRead.forEach((actor, registry) -> {
-            var reader = new Reader(actor, states -> new HostRegistry.InitialRead(states, --registry.unreadKeys == 0));
+        awaitingInitialRead.forEach((actor, registry) -> {
+            var reader = new ReadContext(actor, registry::onKeyRead);
             registry.keys.forEach(key -> read(key, consistency, reader));
         });
-        awaitingRead.clear();
+        awaitingInitialRead.clear();
     }
 
     private Replicator.ReadConsistency readConsistency() {
-        int remote = peers.peersToRead();
-        return remote == 0 ? Replicator.readLocal() : new Replicator.ReadFrom(remote + 1, TIMEOUT);
+        int peerCount = peers.peerCountToRead();
+        return peerCount == 0 ? Replicator.readLocal() : new Replicator.ReadFrom(peerCount + 1, TIMEOUT);
     }
 
-    private void read(Key<?> key, Replicator.ReadConsistency consistency, Reader reader) {
+    private void read(Key<?> key, Replicator.ReadConsistency consistency, ReadContext reader) {
         replicator.tell(new Replicator.Get<>(key, consistency, Optional.<Object>of(reader)), getSelf());
     }
 
     private void onReadReply(Replicator.GetResponse<?> reply) {
-        var reader = (Reader) reply.getRequest().orElseThrow();
+        var reader = (ReadContext) reply.getRequest().orElseThrow();
         if (reply instanceof Replicator.GetFailure) {
             read(reply.key(), Replicator.readLocal(), reader);
         } else {

@@ -16,6 +16,7 @@ import scala.Option;
  * subscribes to the cluster itself, so this is how the {@link ReplicatorGuardian} selects its peers.
  */
 final class ReplicatorMailbox implements MailboxType, ProducesMessageQueue<UnboundedMailbox.MessageQueue> {
+    /** Akka calls this constructor by reflection. */
     ReplicatorMailbox(ActorSystem.Settings settings, Config config) {}
 
     @Override

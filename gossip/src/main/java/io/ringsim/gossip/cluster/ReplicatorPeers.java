@@ -13,7 +13,10 @@ import java.util.stream.Stream;
 
 /** The other members of the cluster by UID, and which of them are peers: members that run the layer's replicator. */
 final class ReplicatorPeers {
-    /** The number of peers to read even if fewer are a majority, because hosts that start together have no data yet. */
+    /**
+     * The number of peers that a read waits for, if that many are reachable, even when fewer would form a majority. A
+     * majority could consist of hosts that have just started together, and have no data yet.
+     */
     private static final int MIN_READ_PEERS = 5;
 
     private final SortedMap<Long, Member> members = new TreeMap<>();
@@ -71,7 +74,7 @@ final class ReplicatorPeers {
 
     /** Returns the reachable members that could become peers. */
     List<Member> candidates() {
-        return reachable().filter(member -> !peers.contains(uid(member))).toList();
+        return reachableMembers().filter(member -> !peers.contains(uid(member))).toList();
     }
 
     /** Returns whether every reachable member that has joined has answered a probe. */
@@ -81,16 +84,17 @@ final class ReplicatorPeers {
                 .allMatch(member -> absent.contains(uid(member)));
     }
 
-    int reachablePeers() {
-        return (int) reachable().filter(member -> peers.contains(uid(member))).count();
+    int reachablePeerCount() {
+        return (int)
+                reachableMembers().filter(member -> peers.contains(uid(member))).count();
     }
 
     /** Returns the number of peers that a read waits for. */
-    int peersToRead() {
-        return Math.min(reachablePeers(), Math.max(MIN_READ_PEERS, (peers.size() + 1) / 2));
+    int peerCountToRead() {
+        return Math.min(reachablePeerCount(), Math.max(MIN_READ_PEERS, (peers.size() + 1) / 2));
     }
 
-    private Stream<Member> reachable() {
+    private Stream<Member> reachableMembers() {
         return members.values().stream().filter(member -> hasRole(member) && !unreachable.contains(uid(member)));
     }
 

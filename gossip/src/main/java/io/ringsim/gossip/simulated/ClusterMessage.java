@@ -11,13 +11,19 @@ sealed interface ClusterMessage extends WireMessage {
     Channel<ClusterMessage> CHANNEL = new Channel<>("cluster", ClusterMessage.class, Channel.Guarantee.DATAGRAM);
 
     /** The per-message overhead in bytes: the Artery header, two actor paths, and the TCP and IP headers. */
-    long ENVELOPE = 120;
+    long ENVELOPE_BYTES = 120;
+
+    /** The payload size of a heartbeat or its reply. */
+    long HEARTBEAT_BYTES = 50;
+
+    /** The payload size of a {@link Join}. */
+    long JOIN_BYTES = 60;
 
     /** A failure detector's heartbeat request. */
     record Heartbeat() implements ClusterMessage {
         @Override
         public long wireBytes() {
-            return ENVELOPE + 50;
+            return ENVELOPE_BYTES + HEARTBEAT_BYTES;
         }
     }
 
@@ -25,7 +31,7 @@ sealed interface ClusterMessage extends WireMessage {
     record HeartbeatReply() implements ClusterMessage {
         @Override
         public long wireBytes() {
-            return ENVELOPE + 50;
+            return ENVELOPE_BYTES + HEARTBEAT_BYTES;
         }
     }
 
@@ -33,7 +39,7 @@ sealed interface ClusterMessage extends WireMessage {
     record Join(int generation) implements ClusterMessage {
         @Override
         public long wireBytes() {
-            return ENVELOPE + 60;
+            return ENVELOPE_BYTES + JOIN_BYTES;
         }
     }
 
@@ -48,7 +54,7 @@ sealed interface ClusterMessage extends WireMessage {
 
         @Override
         public long wireBytes() {
-            return ENVELOPE + bytes(states);
+            return ENVELOPE_BYTES + bytes(states);
         }
     }
 
@@ -60,7 +66,7 @@ sealed interface ClusterMessage extends WireMessage {
 
         @Override
         public long wireBytes() {
-            return ENVELOPE + bytes(states);
+            return ENVELOPE_BYTES + bytes(states);
         }
     }
 
@@ -68,7 +74,7 @@ sealed interface ClusterMessage extends WireMessage {
     record Status(MembershipDigest digest) implements ClusterMessage {
         @Override
         public long wireBytes() {
-            return ENVELOPE + digest.bytes();
+            return ENVELOPE_BYTES + digest.bytes();
         }
     }
 
@@ -86,7 +92,7 @@ sealed interface ClusterMessage extends WireMessage {
 
         @Override
         public long wireBytes() {
-            return ENVELOPE + buckets.size() * MembershipDigest.BYTES_PER_BUCKET + bytes(states);
+            return ENVELOPE_BYTES + buckets.size() * MembershipDigest.BYTES_PER_BUCKET + bytes(states);
         }
     }
 
@@ -97,12 +103,12 @@ sealed interface ClusterMessage extends WireMessage {
     record Forgotten(int generation, int version) implements ClusterMessage {
         @Override
         public long wireBytes() {
-            return ENVELOPE + 8;
+            return ENVELOPE_BYTES + 2 * Integer.BYTES;
         }
     }
 
     private static long bytes(List<AnnouncedState> states) {
-        long bytes = 4;
+        long bytes = Integer.BYTES; // the length of the list
         for (var state : states) {
             bytes += state.bytes();
         }

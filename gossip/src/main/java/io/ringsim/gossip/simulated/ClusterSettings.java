@@ -49,13 +49,13 @@ public record ClusterSettings(
     public static ClusterSettings defaults(List<NodeId> contactPoints) {
         return new ClusterSettings(
                 contactPoints,
-                Duration.ofSeconds(5),
-                Duration.ofMillis(200),
-                10,
-                Duration.ofMillis(500),
-                Duration.ofMillis(100),
-                Duration.ofSeconds(60),
-                Duration.ofDays(3),
+                /* contactRetry= */ Duration.ofSeconds(5),
+                /* deltaInterval= */ Duration.ofMillis(200),
+                /* deltaFanout= */ 10,
+                /* gossipInterval= */ Duration.ofMillis(500),
+                /* notifyInterval= */ Duration.ofMillis(100),
+                /* failedBootstrapTimeout= */ Duration.ofSeconds(60),
+                /* leftExpiry= */ Duration.ofDays(3),
                 FailureDetection.defaults());
     }
 
@@ -78,7 +78,7 @@ public record ClusterSettings(
     }
 
     /** {@return a copy with the given failure detector settings} */
-    public ClusterSettings with(FailureDetection other) {
+    public ClusterSettings withFailureDetection(FailureDetection other) {
         return copy(contactPoints, gossipInterval, other);
     }
 
@@ -89,7 +89,7 @@ public record ClusterSettings(
      */
     public ClusterSettings withDetector(Supplier<FailureDetector> detectors) {
         var old = failureDetection;
-        return with(new FailureDetection(
+        return withFailureDetection(new FailureDetection(
                 old.interval(),
                 old.monitored(),
                 old.threshold(),
@@ -134,12 +134,12 @@ public record ClusterSettings(
         /** {@return Akka's default failure detector settings} */
         public static FailureDetection defaults() {
             return new FailureDetection(
-                    Duration.ofSeconds(1),
-                    9,
-                    8,
-                    Duration.ofSeconds(3),
-                    Duration.ofMillis(100),
-                    1_000,
+                    /* interval= */ Duration.ofSeconds(1),
+                    /* monitored= */ 9,
+                    /* threshold= */ 8,
+                    /* acceptablePause= */ Duration.ofSeconds(3),
+                    /* minDeviation= */ Duration.ofMillis(100),
+                    /* samples= */ 1_000,
                     Optional.empty());
         }
     }

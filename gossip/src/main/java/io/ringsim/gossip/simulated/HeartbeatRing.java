@@ -13,36 +13,39 @@ public final class HeartbeatRing {
                 Comparator.comparingLong(Place::hash).thenComparingInt(Place::number);
     }
 
+    /** The places of all nodes, in ring order. */
     private final List<Place> places = new ArrayList<>();
-    private final List<Place> placeOf = new ArrayList<>();
+
+    private final List<Place> placeByNode = new ArrayList<>();
 
     /** Adds a node to the ring, under the next node index. */
     public void add(NodeId node) {
         long hash = node.value().hashCode() * 0x9E3779B97F4A7C15L;
-        var place = new Place(hash ^ (hash >>> 29), placeOf.size());
-        placeOf.add(place);
+        var place = new Place(hash ^ (hash >>> 29), placeByNode.size());
+        placeByNode.add(place);
         places.add(indexOf(place), place);
     }
 
     /**
-     * Returns the peers that a node monitors: the members that follow it, until {@code wanted} of them are reachable.
-     * Unreachable members among the first {@code wanted} are included, so that their recovery is detected.
+     * Returns the peers that a node monitors: the members that follow it, until {@code count} of them are reachable.
+     * Unreachable members among the first {@code count} are included, so that their recovery is detected.
      */
-    public List<Integer> receivers(int sender, BitSet members, BitSet down, int wanted) {
+    public List<Integer> receivers(int sender, BitSet members, BitSet down, int count) {
         var receivers = new ArrayList<Integer>();
         int reachable = 0;
-        int start = indexOf(placeOf.get(sender));
-        for (int i = 1; i < places.size() && reachable < wanted; i++) {
+        int start = indexOf(placeByNode.get(sender));
+        for (int i = 1; i < places.size() && reachable < count; i++) {
             int next = places.get((start + i) % places.size()).number();
-            if (!members.get(next) || (down.get(next) && receivers.size() >= wanted)) {
-                continue;
+            boolean isSkipped = down.get(next) && receivers.size() >= count;
+            if (members.get(next) && !isSkipped) {
+                receivers.add(next);
+                reachable += down.get(next) ? 0 : 1;
             }
-            receivers.add(next);
-            reachable += down.get(next) ? 0 : 1;
         }
         return receivers;
     }
 
+    /** Returns the position of a place in the ring, or the position at which to insert it. */
     private int indexOf(Place place) {
         int low = 0;
         int high = places.size();

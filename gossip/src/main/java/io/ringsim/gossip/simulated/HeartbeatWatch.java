@@ -15,19 +15,19 @@ final class HeartbeatWatch {
     final Route<ClusterMessage> inbound;
     final FailureDetector detector;
 
-    /** Whether the heartbeats reach the peer, while its routes are steady. */
+    /** Whether the last heartbeat with a certain outcome reached the peer. If so, skipped ticks also count a reply. */
     boolean isDelivered;
 
     /** Whether the first heartbeat has been sent. */
-    boolean started;
+    boolean isStarted;
 
     /** Whether the detector has been given a heartbeat. */
-    boolean monitoring;
+    boolean isMonitoring;
 
-    boolean unreachable;
+    boolean isUnreachable;
 
     /** Whether the peer is now assigned to other monitors. The watch is kept only until the peer is reachable again. */
-    boolean retired;
+    boolean isRetired;
 
     /** The arrival times of the replies that were still in flight at the tick after their request. Usually null. */
     private @Nullable PriorityQueue<Long> lateReplies;
@@ -48,18 +48,18 @@ final class HeartbeatWatch {
     }
 
     /**
-     * Records the future arrival of a reply. The detector is asked only at ticks, so it can have a reply in advance that
-     * arrives before the next one.
+     * Records that a reply will arrive at the given time. The detector is queried only at ticks, so a reply that arrives
+     * by the next tick is passed to it at once. Any later reply is queued, as are all replies while the queue is in use.
      */
-    void expect(long arrival, long nextTick) {
-        if (arrival <= nextTick && lateReplies == null) {
-            heartbeat(arrival);
+    void expectReply(long arrivalNanos, long nextTickNanos) {
+        if (arrivalNanos <= nextTickNanos && lateReplies == null) {
+            recordHeartbeat(arrivalNanos);
             return;
         }
         if (lateReplies == null) {
             lateReplies = new PriorityQueue<>();
         }
-        lateReplies.add(arrival);
+        lateReplies.add(arrivalNanos);
     }
 
     boolean hasLateReplies() {
@@ -67,18 +67,18 @@ final class HeartbeatWatch {
     }
 
     /** Passes the replies that have arrived to the detector, and returns its verdict. */
-    boolean isAvailable(long now) {
-        while (lateReplies != null && lateReplies.element() <= now) {
-            heartbeat(lateReplies.remove());
+    boolean pollAvailability(long nowNanos) {
+        while (lateReplies != null && lateReplies.element() <= nowNanos) {
+            recordHeartbeat(lateReplies.remove());
             if (lateReplies.isEmpty()) {
                 lateReplies = null;
             }
         }
-        return !monitoring || detector.isAvailable(now);
+        return !isMonitoring || detector.isAvailable(nowNanos);
     }
 
-    void heartbeat(long arrival) {
-        monitoring = true;
-        detector.heartbeat(arrival);
+    void recordHeartbeat(long arrivalNanos) {
+        isMonitoring = true;
+        detector.heartbeat(arrivalNanos);
     }
 }

@@ -28,7 +28,10 @@ final class MemberState {
 
     final ActorRef<Member.Message> actor;
 
-    /** Determines, together with the time, which peer a gossip tick picks. Skipped ticks then change no later choice. */
+    /**
+     * The seed that, together with the current time, selects the peer of a gossip tick. The choice does not depend on
+     * earlier ticks, so skipping ticks does not change it.
+     */
     final long gossipSeed;
 
     /** The offset of this node's ticks within each interval, from 0 to 1. */
@@ -38,22 +41,25 @@ final class MemberState {
     MembershipTable table = MembershipTable.EMPTY;
 
     /**
-     * Whether the node has announced an active status, so that it also answers heartbeats for its earlier generations.
+     * Whether the node's announced status allows it to be marked up. Such a node also answers heartbeats that are
+     * addressed to its earlier generations.
      */
     boolean hasAnnouncedActive;
 
     /** Whether the node has been welcomed by a contact point, or can start alone. */
-    boolean joined;
+    boolean hasJoined;
 
-    /** The indexes of the active peers. {@code down} holds those that are considered unreachable. */
+    /** The indexes of the active peers. */
     final BitSet members = new BitSet();
 
+    /** The peers that are considered unreachable. */
     BitSet down = new BitSet();
 
-    /** The peers that other nodes report as unreachable, and those of them that do not reply to this node either. */
-    BitSet reported = new BitSet();
+    /** The peers that other nodes report as unreachable. */
+    BitSet reportedPeers = new BitSet();
 
-    final BitSet unanswered = new BitSet();
+    /** The reported peers that do not reply to this node's probes either. */
+    final BitSet unansweredPeers = new BitSet();
 
     /** The reported peers that have replied since the report, each with the number of ticks since its last reply. */
     final SortedMap<Integer, Integer> silentTicks = new TreeMap<>();
@@ -83,20 +89,20 @@ final class MemberState {
     }
 
     void evict(int peer) {
-
         members.clear(peer);
         hibernating.clear(peer);
     }
 
     /** Returns the peers that other nodes report as unreachable in their current generation. */
-    BitSet reportedByOthers() {
+    BitSet peersReportedByOthers() {
         var peers = new BitSet();
         if (!table.hasReporters()) {
             return peers;
         }
         for (var observer : table.reporters()) {
             for (var report : observer.unreachable()) {
-                if (observer.number() != number && report.number() != number && table.isCurrent(report)) {
+                boolean involvesSelf = observer.number() == number || report.number() == number;
+                if (!involvesSelf && table.isCurrent(report)) {
                     peers.set(report.number());
                 }
             }
@@ -106,10 +112,10 @@ final class MemberState {
     }
 
     /** Returns the peers that this node cannot reach itself, according to its failure detector and its probes. */
-    BitSet unreachable() {
-        var peers = (BitSet) unanswered.clone();
+    BitSet locallyUnreachablePeers() {
+        var peers = (BitSet) unansweredPeers.clone();
         for (var watch : watches) {
-            if (watch.unreachable) {
+            if (watch.isUnreachable) {
                 peers.set(watch.peer);
             }
         }
@@ -117,24 +123,24 @@ final class MemberState {
     }
 
     /** Returns the peers to report as down: the unreachable and the hibernating ones. */
-    BitSet markedDown() {
+    BitSet peersMarkedDown() {
         var downOrHibernating = (BitSet) down.clone();
         downOrHibernating.or(hibernating);
         return downOrHibernating;
     }
 
     /** Returns the active peers that are not considered unreachable. */
-    BitSet reachable() {
+    BitSet reachablePeers() {
         var reachable = (BitSet) members.clone();
         reachable.andNot(down);
         return reachable;
     }
 
     /** Returns the monitored peers that this node's failure detector finds unreachable. */
-    List<UnreachablePeer> unreachablePeers() {
+    List<UnreachablePeer> unreachabilityReports() {
         var unreachablePeers = new ArrayList<UnreachablePeer>();
         for (var watch : watches) {
-            if (watch.unreachable) {
+            if (watch.isUnreachable) {
                 unreachablePeers.add(new UnreachablePeer(watch.peer, watch.peerNode, watch.generation));
             }
         }
@@ -147,7 +153,7 @@ final class MemberState {
      */
     boolean findsUnreachable(int peer, int inGeneration) {
         for (var watch : watches) {
-            if (watch.unreachable && watch.peer == peer && watch.generation >= inGeneration) {
+            if (watch.isUnreachable && watch.peer == peer && watch.generation >= inGeneration) {
                 return true;
             }
         }
@@ -155,8 +161,9 @@ final class MemberState {
     }
 
     /** Returns the time until this node's next tick of the given interval. */
-    Duration untilNextTick(Duration every, long now) {
-        long interval = every.toNanos();
-        return Duration.ofNanos(interval - Math.floorMod(now - (long) (phase * interval), interval));
+    Duration untilNextTick(Duration tickInterval, long nowNanos) {
+        long intervalNanos = tickInterval.toNanos();
+        return Duration.ofNanos(
+                intervalNanos - Math.floorMod(nowNanos - (long) (phase * intervalNanos), intervalNanos));
     }
 }

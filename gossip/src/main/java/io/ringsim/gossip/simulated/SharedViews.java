@@ -18,6 +18,7 @@ final class SharedViews {
         var view = byFingerprint.computeIfAbsent(table.fingerprint(), any -> new View(table, new BitSet()));
         view.holders().set(member);
         byMember.put(member, view);
+        // Comparing the sizes is a cheap guard against a collision of fingerprints.
         return view.table().size() == table.size() ? view.table() : table;
     }
 

@@ -16,7 +16,6 @@ import io.ringsim.runtime.Simulation;
 import io.ringsim.runtime.VirtualClock;
 import io.ringsim.spi.Membership;
 import java.util.ArrayList;
-import java.util.BitSet;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -40,6 +39,8 @@ import org.jspecify.annotations.Nullable;
  * their ticks are skipped altogether; see {@link StaggeredTimer}.
  */
 public final class SimulatedClusterLayer implements SimulatedMembershipLayer {
+    /** The number of random indexes that {@link #randomPeer} tries before it falls back to a search of the members. */
+    private static final int MAX_RANDOM_PICKS = 32;
 
     private final VirtualClock clock;
     private final Randomness randomness;
@@ -48,15 +49,17 @@ public final class SimulatedClusterLayer implements SimulatedMembershipLayer {
 
     private final Map<NodeId, Integer> numbers = new TreeMap<>();
     private final List<NodeId> nodes = new ArrayList<>();
-    private final List<@Nullable MemberState> rows = new ArrayList<>();
-    private final HeartbeatRing order = new HeartbeatRing();
+    /** The state of each node by index, or null for a node that is not running. */
+    private final List<@Nullable MemberState> runningMembers = new ArrayList<>();
+
+    private final HeartbeatRing heartbeatRing = new HeartbeatRing();
 
     private final Heartbeats heartbeats;
     private final StaggeredTimer<MemberState> heartbeatTicks;
     private final StaggeredTimer<MemberState> gossipTicks;
 
-    private MembershipTable preloaded = MembershipTable.EMPTY;
-    private List<AnnouncedState> preloadedNotNormal = List.of();
+    private MembershipTable preloadedTable = MembershipTable.EMPTY;
+    private List<AnnouncedState> preloadedNonNormalStates = List.of();
     private final SharedViews views = new SharedViews();
 
     public SimulatedClusterLayer(
@@ -71,12 +74,12 @@ public final class SimulatedClusterLayer implements SimulatedMembershipLayer {
         this.settings = settings;
         this.heartbeats = new Heartbeats(this, network, settings.failureDetection());
         this.heartbeatTicks = new StaggeredTimer<>(
-                clock, events, settings.failureDetection().interval(), heartbeats::tick, heartbeats::skip);
+                clock, events, settings.failureDetection().interval(), heartbeats::tick, heartbeats::applySkippedTicks);
         this.gossipTicks =
-                new StaggeredTimer<>(clock, events, settings.gossipInterval(), this::gossip, this::countDigests);
+                new StaggeredTimer<>(clock, events, settings.gossipInterval(), this::runGossipTick, this::countDigests);
         network.onRouteChange(this::resumeTicks);
-        network.traffic().beforeReading(heartbeatTicks::catchUp);
-        network.traffic().beforeReading(gossipTicks::catchUp);
+        network.traffic().addCollector(heartbeatTicks::catchUp);
+        network.traffic().addCollector(gossipTicks::catchUp);
     }
 
     public static SimulatedClusterLayer of(Simulation simulation, SimulatedNetwork network, ClusterSettings settings) {
@@ -86,11 +89,11 @@ public final class SimulatedClusterLayer implements SimulatedMembershipLayer {
 
     @Override
     public void preload(Collection<Endpoint> endpoints) {
-        preloaded = preloaded.with(endpoints.stream()
+        preloadedTable = preloadedTable.withStates(endpoints.stream()
                 .map(endpoint -> new AnnouncedState(
-                        number(endpoint.node()), endpoint, endpoint.version(), List.of(), Long.MAX_VALUE))
+                        getOrAssignNumber(endpoint.node()), endpoint, endpoint.version(), List.of(), Long.MAX_VALUE))
                 .toList());
-        preloadedNotNormal = preloaded.states().stream()
+        preloadedNonNormalStates = preloadedTable.states().stream()
                 .filter(state -> state.endpoint().status() != Status.NORMAL)
                 .toList();
     }
@@ -119,8 +122,8 @@ public final class SimulatedClusterLayer implements SimulatedMembershipLayer {
         return heartbeats;
     }
 
-    HeartbeatRing order() {
-        return order;
+    HeartbeatRing heartbeatRing() {
+        return heartbeatRing;
     }
 
     long now() {
@@ -131,18 +134,19 @@ public final class SimulatedClusterLayer implements SimulatedMembershipLayer {
         return randomness.fork(name);
     }
 
-    /** Returns the gossip states given to {@link #preload}, or none if they lack this generation of the node. */
-    MembershipTable preloaded(int number, int generation) {
-        var state = preloaded.state(number);
-        return state != null && state.generation() == generation ? preloaded : MembershipTable.EMPTY;
+    /** Returns the table of the preloaded ring, or an empty table if this generation of the node was not preloaded. */
+    MembershipTable preloadedTable(int number, int generation) {
+        var state = preloadedTable.state(number);
+        return state != null && state.generation() == generation ? preloadedTable : MembershipTable.EMPTY;
     }
 
-    /** Returns the preloaded states of the nodes that are not plain members, which are usually none. */
-    List<AnnouncedState> preloadedNotNormal() {
-        return preloadedNotNormal;
+    /** Returns the preloaded states of the nodes whose status is not NORMAL. The list is usually empty. */
+    List<AnnouncedState> preloadedNonNormalStates() {
+        return preloadedNonNormalStates;
     }
 
-    int number(NodeId node) {
+    /** Returns the index of a node. A new node is assigned the next index, and a place in the heartbeat ring. */
+    int getOrAssignNumber(NodeId node) {
         var existingNumber = numbers.get(node);
         if (existingNumber != null) {
             return existingNumber;
@@ -150,8 +154,8 @@ public final class SimulatedClusterLayer implements SimulatedMembershipLayer {
         int next = nodes.size();
         numbers.put(node, next);
         nodes.add(node);
-        rows.add(null);
-        order.add(node);
+        runningMembers.add(null);
+        heartbeatRing.add(node);
         return next;
     }
 
@@ -159,43 +163,44 @@ public final class SimulatedClusterLayer implements SimulatedMembershipLayer {
         return nodes.get(number);
     }
 
-    int generation(MemberState row, int number) {
-        var state = row.table.state(number);
+    /** Returns the generation of a node in the member's view, or 0 if the member does not know the node. */
+    int knownGeneration(MemberState member, int number) {
+        var state = member.table.state(number);
         return state == null ? 0 : state.generation();
     }
 
     /** Returns the expiry time for a state announced now, or {@link Long#MAX_VALUE} unless the node has left. */
-    long expiry(Endpoint endpoint) {
+    long expiresAtNanos(Endpoint endpoint) {
         return endpoint.status().hasLeft() ? now() + settings.leftExpiry().toNanos() : Long.MAX_VALUE;
     }
 
     /** Returns whether the node answers heartbeats that are addressed to the given generation. */
-    boolean isRunning(int number, int generation) {
-        var row = rows.get(number);
-        return row != null && (row.hasAnnouncedActive || row.generation == generation);
+    boolean answersHeartbeats(int number, int generation) {
+        var member = runningMembers.get(number);
+        return member != null && (member.hasAnnouncedActive || member.generation == generation);
     }
 
     /** Returns whether a node finds the sender of a message unreachable. False if the sender has restarted since. */
-    boolean isSenderUnreachable(MemberState row, NodeId from) {
-        int number = number(from);
-        var sender = rows.get(number);
-        return row.findsUnreachable(number, sender == null ? 0 : sender.generation);
+    boolean isSenderUnreachable(MemberState member, NodeId from) {
+        int number = getOrAssignNumber(from);
+        var sender = runningMembers.get(number);
+        return member.findsUnreachable(number, sender == null ? 0 : sender.generation);
     }
 
-    void started(MemberState row) {
+    void onStarted(MemberState member) {
         resumeTicks();
-        rows.set(row.number, row);
-        views.remove(row.number);
-        heartbeatTicks.add(row, row.phase);
-        gossipTicks.add(row, row.phase);
+        runningMembers.set(member.number, member);
+        views.remove(member.number);
+        heartbeatTicks.add(member, member.phase);
+        gossipTicks.add(member, member.phase);
     }
 
-    void stopped(MemberState row) {
-        heartbeatTicks.remove(row);
-        gossipTicks.remove(row);
-        if (row.equals(rows.get(row.number))) {
-            rows.set(row.number, null);
-            views.remove(row.number);
+    void onStopped(MemberState member) {
+        heartbeatTicks.remove(member);
+        gossipTicks.remove(member);
+        if (member.equals(runningMembers.get(member.number))) {
+            runningMembers.set(member.number, null);
+            views.remove(member.number);
         }
     }
 
@@ -206,52 +211,55 @@ public final class SimulatedClusterLayer implements SimulatedMembershipLayer {
     }
 
     /** Sets the view of a node. Joined nodes with equal views share one instance. */
-    void setTable(MemberState row, MembershipTable table) {
+    void setTable(MemberState member, MembershipTable table) {
         gossipTicks.resume();
-        row.table = row.joined && row.equals(rows.get(row.number)) ? views.put(row.number, table) : table;
+        member.table = member.hasJoined && member.equals(runningMembers.get(member.number))
+                ? views.put(member.number, table)
+                : table;
     }
 
     /**
-     * Runs one node's gossip tick. If the chosen peer has the same view, the exchange is only counted. Returns whether
-     * that would be so for every peer.
+     * Runs one node's gossip tick with a random peer. If that peer has the same view, no message is sent, and the digest
+     * is only added to the traffic statistics.
+     *
+     * @return true if the node's later ticks can be skipped, because no reachable peer has a different view
      */
-    private boolean gossip(MemberState row) {
-        int peer = row.joined ? randomPeer(row) : -1;
-        row.isGossiping = peer >= 0;
+    private boolean runGossipTick(MemberState member) {
+        int peer = member.hasJoined ? randomPeer(member) : -1;
+        member.isGossiping = peer >= 0;
         if (peer < 0) {
             return true;
         }
-        var agreeing = views.holders(row.table);
-        if (!agreeing.get(peer)) {
-            row.actor.tell(new Member.GossipDue(peer));
+        var peersWithSameView = views.holders(member.table);
+        if (!peersWithSameView.get(peer)) {
+            member.actor.tell(new Member.GossipDue(peer));
             return false;
         }
-        countDigests(row, 1);
-        var differing = row.reachable();
-        differing.andNot(agreeing);
-        return differing.isEmpty();
+        countDigests(member, /* ticks= */ 1);
+        var peersWithOtherView = member.reachablePeers();
+        peersWithOtherView.andNot(peersWithSameView);
+        return peersWithOtherView.isEmpty();
     }
 
     /** Adds digest comparisons that found no difference to the traffic statistics. */
-    private void countDigests(MemberState row, long ticks) {
-        if (row.isGossiping) {
-            var status = new ClusterMessage.Status(row.table.digest());
+    private void countDigests(MemberState member, long ticks) {
+        if (member.isGossiping) {
+            var status = new ClusterMessage.Status(member.table.digest());
             network.traffic().count(status.kind(), ticks, ticks * status.wireBytes());
         }
     }
 
     /** Picks a random reachable member, or returns -1 if there is none. */
-    private int randomPeer(MemberState row) {
-        var random = Randomness.of(row.gossipSeed + now());
-        for (int tries = 0; tries < 32; tries++) {
+    private int randomPeer(MemberState member) {
+        var random = Randomness.of(member.gossipSeed + now());
+        for (int tries = 0; tries < MAX_RANDOM_PICKS; tries++) {
             int peer = random.nextInt(nodes.size());
-            if (row.members.get(peer) && !row.down.get(peer)) {
+            if (member.members.get(peer) && !member.down.get(peer)) {
                 return peer;
             }
         }
-        var candidates = (BitSet) row.members.clone();
-        candidates.andNot(row.down);
-        int from = candidates.nextSetBit(random.nextInt(nodes.size()));
-        return from >= 0 ? from : candidates.nextSetBit(0);
+        var candidates = member.reachablePeers();
+        int nextPeer = candidates.nextSetBit(random.nextInt(nodes.size()));
+        return nextPeer >= 0 ? nextPeer : candidates.nextSetBit(0);
     }
 }

@@ -20,26 +20,31 @@ final class StaggeredTimer<T> {
 
     private final VirtualClock clock;
     private final EventQueue events;
-    private final long interval;
+    private final long intervalNanos;
     private final Predicate<T> tick;
-    private final ObjLongConsumer<T> skip;
+    private final ObjLongConsumer<T> applySkippedTicks;
     private final List<Slot> slots = new ArrayList<>();
 
     /**
      * Creates a timer without members.
      *
-     * @param tick runs the task, and returns whether the member is steady: all later ticks would repeat this one
-     * @param skip applies the effect of a number of such repetitions
+     * @param tick runs the task for a member, and returns whether the member is steady, which means that all later ticks
+     *     would have the same effect as this one
+     * @param applySkippedTicks applies the effect of a number of ticks that were skipped for a steady member
      */
     StaggeredTimer(
-            VirtualClock clock, EventQueue events, Duration interval, Predicate<T> tick, ObjLongConsumer<T> skip) {
+            VirtualClock clock,
+            EventQueue events,
+            Duration interval,
+            Predicate<T> tick,
+            ObjLongConsumer<T> applySkippedTicks) {
         this.clock = clock;
         this.events = events;
-        this.interval = interval.toNanos();
+        this.intervalNanos = interval.toNanos();
         this.tick = tick;
-        this.skip = skip;
+        this.applySkippedTicks = applySkippedTicks;
         for (int i = 0; i < SLOTS; i++) {
-            slots.add(new Slot(i * (this.interval / SLOTS)));
+            slots.add(new Slot(i * (intervalNanos / SLOTS)));
         }
     }
 
@@ -71,18 +76,18 @@ final class StaggeredTimer<T> {
 
     private final class Slot {
         private final Set<T> members = new LinkedHashSet<>();
-        private long nextTick;
+        private long nextTickNanos;
         private boolean isSuspended = true;
 
-        Slot(long firstTick) {
-            nextTick = firstTick;
+        Slot(long firstTickNanos) {
+            nextTickNanos = firstTickNanos;
         }
 
         void catchUp() {
-            if (isSuspended && nextTick <= clock.nanos()) {
-                long ticks = (clock.nanos() - nextTick) / interval + 1;
-                nextTick += ticks * interval;
-                members.forEach(member -> skip.accept(member, ticks));
+            if (isSuspended && nextTickNanos <= clock.nanos()) {
+                long ticks = (clock.nanos() - nextTickNanos) / intervalNanos + 1;
+                nextTickNanos += ticks * intervalNanos;
+                members.forEach(member -> applySkippedTicks.accept(member, ticks));
             }
         }
 
@@ -90,7 +95,7 @@ final class StaggeredTimer<T> {
             if (isSuspended) {
                 catchUp();
                 isSuspended = false;
-                events.schedule(nextTick - clock.nanos(), this::run);
+                events.schedule(nextTickNanos - clock.nanos(), this::run);
             }
         }
 
@@ -99,10 +104,10 @@ final class StaggeredTimer<T> {
             for (var member : members) {
                 isSteady &= tick.test(member);
             }
-            nextTick += interval;
+            nextTickNanos += intervalNanos;
             isSuspended = isSteady;
             if (!isSteady) {
-                events.schedule(nextTick - clock.nanos(), this::run);
+                events.schedule(nextTickNanos - clock.nanos(), this::run);
             }
         }
     }

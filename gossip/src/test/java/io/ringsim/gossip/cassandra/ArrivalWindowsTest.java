@@ -17,9 +17,9 @@ class ArrivalWindowsTest {
     private static final int PEER = 3;
 
     private final ArrivalWindows modern =
-            new ArrivalWindows(GossipSettings.profile21(List.of()).failureDetection(), PeerVersions.BLOCK);
+            new ArrivalWindows(GossipSettings.profile21(List.of()).failureDetection(), PeerVersions.BLOCK_SIZE);
     private final ArrivalWindows old =
-            new ArrivalWindows(GossipSettings.profile06(List.of()).failureDetection(), PeerVersions.BLOCK);
+            new ArrivalWindows(GossipSettings.profile06(List.of()).failureDetection(), PeerVersions.BLOCK_SIZE);
 
     @Test
     void convictsAfterEighteenAndAHalfMeanIntervals() {
@@ -89,12 +89,18 @@ class ArrivalWindowsTest {
     void suspendsConvictionsAfterALocalPause() {
         var guard = new PauseGuard(5_000);
 
-        assertThat(guard.mayConvict(0)).isTrue();
-        assertThat(guard.mayConvict(5_000)).isTrue();
-        assertThat(guard.mayConvict(10_001)).isFalse();
-        assertThat(guard.mayConvict(12_000)).isFalse();
-        assertThat(guard.mayConvict(15_000)).isFalse();
-        assertThat(guard.mayConvict(15_001)).isTrue();
+        guard.recordCheck(0);
+        assertThat(guard.mayConvict()).isTrue();
+        guard.recordCheck(5_000);
+        assertThat(guard.mayConvict()).isTrue();
+        guard.recordCheck(10_001);
+        assertThat(guard.mayConvict()).isFalse();
+        guard.recordCheck(12_000);
+        assertThat(guard.mayConvict()).isFalse();
+        guard.recordCheck(15_000);
+        assertThat(guard.mayConvict()).isFalse();
+        guard.recordCheck(15_001);
+        assertThat(guard.mayConvict()).isTrue();
     }
 
     @ParameterizedTest
@@ -102,9 +108,9 @@ class ArrivalWindowsTest {
     void aBlockOfHeartbeatsHasTheSameEffectAsSingleOnes(long seed) {
         var random = Randomness.of(seed);
         var settings = GossipSettings.profile21(List.of()).failureDetection();
-        var together = new ArrivalWindows(settings, PeerVersions.BLOCK);
-        var single = new ArrivalWindows(settings, PeerVersions.BLOCK);
-        var codes = new int[PeerVersions.BLOCK];
+        var together = new ArrivalWindows(settings, PeerVersions.BLOCK_SIZE);
+        var single = new ArrivalWindows(settings, PeerVersions.BLOCK_SIZE);
+        var codes = new int[PeerVersions.BLOCK_SIZE];
         for (int i = 0; i < codes.length; i++) {
             codes[i] = 10;
             together.report(i, 0);
@@ -118,7 +124,7 @@ class ArrivalWindowsTest {
                     single.report(i, now);
                 }
             }
-            together.apply(entries, codes, 0, codes.length, now);
+            together.applyHeartbeats(entries, codes, 0, codes.length, now);
             for (int i = 0; i < codes.length; i++) {
                 assertThat(together.phi(i, now + 999)).isEqualTo(single.phi(i, now + 999));
                 assertThat(codes[i]).isGreaterThanOrEqualTo(entries[i]);
@@ -134,7 +140,7 @@ class ArrivalWindowsTest {
 
     private static List<Integer> silent(ArrivalWindows arrivals, int now) {
         var silent = new ArrayList<Integer>();
-        arrivals.scan(new long[] {1L << PEER}, now, silent::add);
+        arrivals.convictSilentPeers(new long[] {1L << PEER}, now, silent::add);
         return silent;
     }
 }

@@ -58,14 +58,14 @@ class GossipRulesTest {
         private final Directory directory = new Directory();
         private final Exchange exchange = new Exchange(directory, WireFormat.V4_1);
         private final Generation life = live("n1", 1);
-        private final PeerVersions mine = view(directory.number(new NodeId("mine")));
-        private final PeerVersions theirs = view(directory.number(new NodeId("theirs")));
+        private final PeerVersions mine = view(directory.getOrAssignNumber(new NodeId("mine")));
+        private final PeerVersions theirs = view(directory.getOrAssignNumber(new NodeId("theirs")));
 
         @Test
         void omitsEqualStates() {
             mine.codes[0] = theirs.codes[0] = life.code();
 
-            var answer = exchange.answer(mine, theirs.digests());
+            var answer = exchange.buildAck(mine, theirs.digests());
 
             assertThat(answer.states() + answer.requests()).isZero();
             assertThat(answer.bytes()).isZero();
@@ -75,10 +75,10 @@ class GossipRulesTest {
         void requestsTheWholeStateOfAnUnknownNode() {
             theirs.codes[0] = life.code();
 
-            var answer = exchange.answer(mine, theirs.digests());
+            var answer = exchange.buildAck(mine, theirs.digests());
 
             assertThat(answer.requests()).isEqualTo(1);
-            assertThat(answer.of(0)).isEqualTo(~0);
+            assertThat(answer.entryOf(0)).isEqualTo(~0);
             assertThat(answer.bytes()).isEqualTo(15);
         }
 
@@ -87,18 +87,18 @@ class GossipRulesTest {
             theirs.codes[0] = life.code();
             mine.codes[0] = life.code() - 1;
 
-            assertThat(exchange.answer(mine, theirs.digests()).of(0)).isEqualTo(~(life.code() - 1));
+            assertThat(exchange.buildAck(mine, theirs.digests()).entryOf(0)).isEqualTo(~(life.code() - 1));
         }
 
         @Test
         void sendsStatesNewerThanThePeers() {
-            life.beat(1);
+            life.advanceHeartbeat(1);
             theirs.codes[0] = life.code() - 1;
             mine.codes[0] = life.code();
 
-            var answer = exchange.answer(mine, theirs.digests());
+            var answer = exchange.buildAck(mine, theirs.digests());
 
-            assertThat(answer.of(0)).isEqualTo(life.code());
+            assertThat(answer.entryOf(0)).isEqualTo(life.code());
             assertThat(answer.bytes()).isEqualTo(19);
         }
 
@@ -106,7 +106,7 @@ class GossipRulesTest {
         void omitsNodesThatTheSynDoesNotList() {
             mine.codes[0] = life.code();
 
-            assertThat(exchange.answer(mine, theirs.digests()).states()).isZero();
+            assertThat(exchange.buildAck(mine, theirs.digests()).states()).isZero();
         }
 
         @Test
@@ -114,23 +114,23 @@ class GossipRulesTest {
             var load = new TreeMap<ApplicationState, String>();
             load.put(ApplicationState.LOAD, "1.0E9");
             life.addStates(load, version -> null);
-            directory.stateChanged(life);
+            directory.onStateChanged(life);
             mine.codes[0] = life.code();
 
-            var all = exchange.everything(mine);
+            var all = exchange.buildShadowAck(mine);
 
             assertThat(all.states()).isEqualTo(1);
-            assertThat(all.of(0)).isEqualTo(life.code());
+            assertThat(all.entryOf(0)).isEqualTo(life.code());
             assertThat(all.bytes()).isEqualTo(19 + 4 + 2 + 5 + 4);
         }
 
         @Test
         void theAck2ContainsTheRequestedNewerStates() {
             theirs.codes[0] = life.code();
-            var ack = exchange.answer(mine, theirs.digests());
+            var ack = exchange.buildAck(mine, theirs.digests());
 
-            assertThat(exchange.requested(theirs, ack).of(0)).isEqualTo(life.code());
-            assertThat(exchange.requested(mine, ack).states()).isZero();
+            assertThat(exchange.buildAck2(theirs, ack).entryOf(0)).isEqualTo(life.code());
+            assertThat(exchange.buildAck2(mine, ack).states()).isZero();
         }
 
         @Test
@@ -147,9 +147,9 @@ class GossipRulesTest {
                 theirs.codes[i] = code + random.nextInt(3);
             }
 
-            var ack = exchange.answer(mine, theirs.digests());
+            var ack = exchange.buildAck(mine, theirs.digests());
             exchange.apply(theirs, ack, 0, (node, code) -> theirs.codes[node] = Math.max(theirs.codes[node], code));
-            var ack2 = exchange.requested(theirs, ack);
+            var ack2 = exchange.buildAck2(theirs, ack);
             exchange.apply(mine, ack2, 0, (node, code) -> mine.codes[node] = Math.max(mine.codes[node], code));
 
             assertThat(mine.codes).isEqualTo(theirs.codes);
@@ -162,11 +162,11 @@ class GossipRulesTest {
             var change = new TreeMap<ApplicationState, String>();
             change.put(ApplicationState.LOAD, "1.0E9");
             life.addStates(change, version -> null);
-            directory.stateChanged(life);
+            directory.onStateChanged(life);
             theirs.codes[0] = before;
             mine.codes[0] = life.code();
 
-            assertThat(exchange.answer(mine, theirs.digests()).bytes()).isEqualTo(19 + 4 + 2 + 5 + 4);
+            assertThat(exchange.buildAck(mine, theirs.digests()).bytes()).isEqualTo(19 + 4 + 2 + 5 + 4);
         }
 
         private PeerVersions view(int self) {
@@ -174,10 +174,10 @@ class GossipRulesTest {
         }
 
         private Generation live(String name, int start) {
-            var life = directory.begin(new NodeId(name), start, NOW);
-            life.beat(1);
-            life.beat(1);
-            directory.stateChanged(life);
+            var life = directory.beginGeneration(new NodeId(name), start, NOW);
+            life.advanceHeartbeat(1);
+            life.advanceHeartbeat(1);
+            directory.onStateChanged(life);
             return life;
         }
     }
@@ -188,13 +188,13 @@ class GossipRulesTest {
 
         @Test
         void aLaterGenerationHasHigherVersionCodes() {
-            var first = directory.begin(new NodeId("n1"), 1, NOW);
+            var first = directory.beginGeneration(new NodeId("n1"), 1, NOW);
             for (int i = 0; i < 1_000; i++) {
-                first.beat(1);
+                first.advanceHeartbeat(1);
             }
-            var second = directory.begin(new NodeId("n1"), 2, NOW);
+            var second = directory.beginGeneration(new NodeId("n1"), 2, NOW);
             for (int i = 0; i < 100; i++) {
-                first.beat(1);
+                first.advanceHeartbeat(1);
             }
 
             assertThat(second.generation).isGreaterThan(first.generation);
@@ -205,19 +205,19 @@ class GossipRulesTest {
 
         @Test
         void aCopyContainsAllStatesUpToItsVersion() {
-            var life = directory.begin(new NodeId("n1"), 1, NOW);
-            life.beat(1);
+            var life = directory.beginGeneration(new NodeId("n1"), 1, NOW);
+            life.advanceHeartbeat(1);
             life.addStates(load("1.0"), version -> null);
             int then = life.code();
-            life.beat(1);
+            life.advanceHeartbeat(1);
             int beat = life.code();
             life.addStates(load("2.0"), version -> null);
 
-            assertThat(value(life.at(then))).isEqualTo(new VersionedValue("1.0", 2));
-            assertThat(life.at(beat)).isEqualTo(life.at(then));
-            assertThat(life.at(beat).heartbeatAt(life.versionOf(beat))).isEqualTo(3);
-            assertThat(life.at(then).heartbeatAt(life.versionOf(then))).isEqualTo(1);
-            assertThat(value(life.at(life.code()))).isEqualTo(new VersionedValue("2.0", 4));
+            assertThat(value(life.stateAt(then))).isEqualTo(new VersionedValue("1.0", 2));
+            assertThat(life.stateAt(beat)).isEqualTo(life.stateAt(then));
+            assertThat(life.stateAt(beat).heartbeatAt(life.versionOf(beat))).isEqualTo(3);
+            assertThat(life.stateAt(then).heartbeatAt(life.versionOf(then))).isEqualTo(1);
+            assertThat(value(life.stateAt(life.code()))).isEqualTo(new VersionedValue("2.0", 4));
         }
 
         private static java.util.SortedMap<ApplicationState, String> load(String value) {
@@ -277,13 +277,14 @@ class GossipRulesTest {
         @ParameterizedTest
         @CsvSource({"V0_6, 13, 17", "V2_1, 13, 17", "V4_1, 15, 19"})
         void digestAndHeartbeatSizesMatchCassandra(WireFormat format, int digest, int heartbeat) {
-            assertThat(format.digest()).isEqualTo(digest);
-            assertThat(format.heartbeat()).isEqualTo(heartbeat);
+            assertThat(format.digestBytes()).isEqualTo(digest);
+            assertThat(format.heartbeatBytes()).isEqualTo(heartbeat);
         }
 
         @Test
         void aSynGrowsByOneDigestPerNode() {
-            long body = WireFormat.V4_1.syn("Test Cluster", "Murmur3Partitioner", 1_000) - WireFormat.V4_1.envelope();
+            long body = WireFormat.V4_1.synBytes("Test Cluster", "Murmur3Partitioner", 1_000)
+                    - WireFormat.V4_1.envelopeBytes();
 
             assertThat(body).isEqualTo(14 + 20 + 4 + 15_000);
         }
@@ -294,8 +295,8 @@ class GossipRulesTest {
             states.put(ApplicationState.DC, new VersionedValue("dc1", 1));
             states.put(ApplicationState.STATUS, new VersionedValue("NORMAL,5", 2));
 
-            assertThat(WireFormat.V0_6.newerThan(0, states)).isEqualTo(2 + 4 + 2 + 8 + 4);
-            assertThat(WireFormat.V2_1.newerThan(0, states)).isEqualTo(4 + 5 + 4 + 4 + 10 + 4);
+            assertThat(WireFormat.V0_6.bytesNewerThan(0, states)).isEqualTo(2 + 4 + 2 + 8 + 4);
+            assertThat(WireFormat.V2_1.bytesNewerThan(0, states)).isEqualTo(4 + 5 + 4 + 4 + 10 + 4);
         }
     }
 
@@ -348,7 +349,7 @@ class GossipRulesTest {
             assertThat(seed.hasTimedOut(delay)).isTrue();
             assertThat(other.hasTimedOut(2 * delay - 1)).isFalse();
             assertThat(other.hasTimedOut(2 * delay)).isTrue();
-            assertThat(other.failure())
+            assertThat(other.failureMessage())
                     .contains("Unable to gossip with any peers")
                     .contains("s0, s1, s2");
         }

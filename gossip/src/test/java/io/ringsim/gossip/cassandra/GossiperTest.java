@@ -196,7 +196,7 @@ class GossiperTest {
             var sentByNewNode = new ArrayList<String>();
             world.network.observe(new NetworkObserver() {
                 @Override
-                public void sent(NodeId from, NodeId to, Channel<?> channel, WireMessage message) {
+                public void onSent(NodeId from, NodeId to, Channel<?> channel, WireMessage message) {
                     if (from.equals(GossipWorld.id("n4"))) {
                         sentByNewNode.add(message.kind());
                     }

@@ -32,7 +32,7 @@ class MessagePacketTest {
                 .isEqualTo(
                         "ca552dfa 00000100 00000022 000137 040a000001 00024753 0000000e 00000001 00016b 0000000176 000000026869"
                                 .replace(" ", ""));
-        assertThat(WireFormat.V0_6.envelope()).isEqualTo(41);
+        assertThat(WireFormat.V0_6.envelopeBytes()).isEqualTo(41);
     }
 
     @ParameterizedTest

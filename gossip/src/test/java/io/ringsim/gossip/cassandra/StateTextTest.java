@@ -22,11 +22,11 @@ class StateTextTest {
                 new Endpoint(new NodeId("n1"), new Location("dc1", "r1"), 1, 1, Status.BOOT, token, List.of(), "s", 0);
 
         assertThat(StateText.status(joining, 0)).isEqualTo("BOOT,-5");
-        assertThat(StateText.status(joining.replacing(2, new NodeId("n9"), token), 0))
+        assertThat(StateText.status(joining.asReplacementOf(2, new NodeId("n9"), token), 0))
                 .isEqualTo("BOOT_REPLACE,n9");
         assertThat(status(joining, Status.NORMAL)).isEqualTo("NORMAL,-5");
         assertThat(status(joining, Status.LEAVING)).isEqualTo("LEAVING,-5");
-        assertThat(StateText.status(joining.with(2, Status.MOVING, token, to), 0))
+        assertThat(StateText.status(joining.withStatus(2, Status.MOVING, token, to), 0))
                 .isEqualTo("MOVING,7");
         assertThat(status(joining, Status.LEFT)).isEqualTo("LEFT,-5,1234");
         assertThat(status(joining, Status.SHUTDOWN)).isEqualTo("shutdown,true");
@@ -65,6 +65,6 @@ class StateTextTest {
     }
 
     private static String status(Endpoint endpoint, Status status) {
-        return StateText.status(endpoint.with(2, status, endpoint.tokens(), List.of()), 1_234);
+        return StateText.status(endpoint.withStatus(2, status, endpoint.tokens(), List.of()), 1_234);
     }
 }

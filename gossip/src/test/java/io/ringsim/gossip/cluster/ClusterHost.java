@@ -79,7 +79,9 @@ final class ClusterHost implements AutoCloseable {
             });
         });
         system = ActorSystem.create(
-                guardian, "ring", QUICK.withFallback(ClusterLayer.recommended()).withFallback(ConfigFactory.load()));
+                guardian,
+                "ring",
+                QUICK.withFallback(ClusterLayer.recommendedConfig()).withFallback(ConfigFactory.load()));
         layer = get(made);
     }
 

@@ -46,7 +46,7 @@ class EndpointStatesTest {
         var random = Randomness.of(seed);
         var before = states(random);
 
-        var after = before.mergeData(states(random)).with(entries(random));
+        var after = before.mergeData(states(random)).withEntries(entries(random));
 
         for (var entry : before.entries().values()) {
             var now = after.entries().get(entry.node());
@@ -65,7 +65,7 @@ class EndpointStatesTest {
         var writer = EndpointStates.NONE;
         var deltas = new ArrayList<EndpointStates>();
         for (int i = 0; i < 10; i++) {
-            writer = writer.with(entries(random));
+            writer = writer.withEntries(entries(random));
             if (random.withProbability(0.7)) {
                 deltas.add(writer.deltaData().orElseThrow());
                 writer = writer.resetDelta();
@@ -88,7 +88,7 @@ class EndpointStatesTest {
     void aDeltaContainsOnlyTheChangedEntries() {
         var states = EndpointStates.of(List.of(present("n1", 1, 1, true), present("n2", 1, 1, true)));
 
-        var changed = states.with(List.of(present("n2", 1, 2, true)));
+        var changed = states.withEntries(List.of(present("n2", 1, 2, true)));
 
         assertThat(states.deltaData()).isEmpty();
         assertThat(changed.deltaData().orElseThrow().entries().keySet()).containsExactly(new NodeId("n2"));
@@ -101,8 +101,8 @@ class EndpointStatesTest {
         var running = present("n1", 1, 5, true);
         var grave = running.tombstone();
 
-        assertThat(running.stopped().isNewerThan(running)).isTrue();
-        assertThat(grave.isNewerThan(running.stopped())).isTrue();
+        assertThat(running.asStopped().isNewerThan(running)).isTrue();
+        assertThat(grave.isNewerThan(running.asStopped())).isTrue();
         assertThat(present("n1", 1, 6, true).isNewerThan(grave)).isTrue();
         assertThat(present("n1", 2, 1, true).isNewerThan(present("n1", 1, 6, true)))
                 .isTrue();

@@ -195,7 +195,7 @@ class HostRegistryTest {
     private static Present joining(Present node) {
         var endpoint = node.endpoint();
         return new Present(
-                endpoint.with(endpoint.version(), Status.BOOT, endpoint.tokens(), List.of()),
+                endpoint.withStatus(endpoint.version(), Status.BOOT, endpoint.tokens(), List.of()),
                 node.host(),
                 true,
                 Entry.NEVER);
@@ -204,7 +204,7 @@ class HostRegistryTest {
     private static Present leaving(Present node, Instant expires) {
         var endpoint = node.endpoint();
         return new Present(
-                endpoint.with(endpoint.version(), Status.LEFT, endpoint.tokens(), List.of()),
+                endpoint.withStatus(endpoint.version(), Status.LEFT, endpoint.tokens(), List.of()),
                 node.host(),
                 true,
                 expires.toEpochMilli());

@@ -16,8 +16,8 @@ class OutboxTest {
         outbox.add(present("n2", 1, 1, true));
         outbox.add(present("n1", 1, 2, true));
 
-        assertThat(outbox.next()).containsExactly(present("n1", 1, 2, true), present("n2", 1, 1, true));
-        assertThat(outbox.next()).isEmpty();
+        assertThat(outbox.takeBatch()).containsExactly(present("n1", 1, 2, true), present("n2", 1, 1, true));
+        assertThat(outbox.takeBatch()).isEmpty();
     }
 
     @Test
@@ -37,7 +37,7 @@ class OutboxTest {
             outbox.add(present("n" + i, 1, 1, true));
         }
         var sizes = new ArrayList<Integer>();
-        for (var batch = outbox.next(); !batch.isEmpty(); batch = outbox.next()) {
+        for (var batch = outbox.takeBatch(); !batch.isEmpty(); batch = outbox.takeBatch()) {
             sizes.add(batch.size());
         }
         return sizes;

@@ -63,7 +63,7 @@ class PhiAccrualTest {
             single.heartbeat(now);
         }
 
-        detector.regularHeartbeats(count);
+        detector.addRegularHeartbeats(count);
         for (int i = 0; i < count; i++) {
             now += SECOND;
             single.heartbeat(now);

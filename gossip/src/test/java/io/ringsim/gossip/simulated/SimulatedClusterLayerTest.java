@@ -159,18 +159,18 @@ class SimulatedClusterLayerTest {
         boolean runs = world.running.contains(name);
         switch (random.nextInt(8)) {
             case 0 ->
-                world.network.partition(LinkSet.around(ids(name))).during(Duration.ofMillis(random.nextInt(30_000)));
+                world.network.partition(LinkSet.around(ids(name))).healAfter(Duration.ofMillis(random.nextInt(30_000)));
             case 1 ->
                 world.network
                         .partition(LinkSet.oneWay(ids(name), ids(random.pick(nodes), random.pick(nodes))))
-                        .during(Duration.ofMillis(random.nextInt(30_000)));
+                        .healAfter(Duration.ofMillis(random.nextInt(30_000)));
             case 2 -> {
                 int half = nodes.size() / 2;
                 world.network
                         .partition(LinkSet.between(
                                 ids(nodes.subList(0, half).toArray(String[]::new)),
                                 ids(nodes.subList(half, nodes.size()).toArray(String[]::new))))
-                        .during(Duration.ofMillis(random.nextInt(60_000)));
+                        .healAfter(Duration.ofMillis(random.nextInt(60_000)));
             }
             case 3 -> world.network.impair(LinkSet.all(), 0.3, 0.1, 0.1);
             case 4 -> world.network.heal();

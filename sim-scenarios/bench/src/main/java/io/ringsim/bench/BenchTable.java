@@ -21,16 +21,16 @@ final class BenchTable {
                 .csv("case")
                 .csv("unit", BenchResult::unit)
                 .number("RingSim", BenchResult::value, BenchTable::format)
-                .csv("ours", result -> number(result.value()))
+                .csv("ours", result -> toCsvCell(result.value()))
                 .number("Baseline", BenchResult::baselineValue, BenchTable::format)
-                .csv("reference", result -> number(result.baselineValue()))
+                .csv("reference", result -> toCsvCell(result.baselineValue()))
                 .number(
                         "Ratio",
                         result -> result.isCompared() ? String.format(Locale.ROOT, "%.2f", result.ratio()) : "")
                 .text("Unit", BenchResult::unit)
                 .text("Baseline description", BenchResult::referenceName)
                 .csv("reference_name")
-                .csv("ratio", result -> number(result.ratio()));
+                .csv("ratio", result -> toCsvCell(result.ratio()));
     }
 
     private static String format(double value) {
@@ -63,13 +63,15 @@ final class BenchTable {
             Optional<Double> ratio,
             Runs runs) {}
 
-    /** The minimum, median and maximum of the rounds. */
+    /** The spread of a case's rounds. Each list holds the minimum, the median and the maximum, in that order. */
     record Runs(List<Double> ours, Optional<List<Double>> reference) {}
 
+    /** Converts a result to its JSON form, which omits the baseline's fields if there is none. */
     private static Case asCase(BenchResult result) {
         var compared = Optional.of(result).filter(BenchResult::isCompared);
         var runs = new Runs(
-                spread(result.ours()), compared.map(BenchResult::reference).map(BenchTable::spread));
+                minMedianMax(result.ours()),
+                compared.map(BenchResult::reference).map(BenchTable::minMedianMax));
         return new Case(
                 result.name(),
                 result.unit(),
@@ -80,11 +82,11 @@ final class BenchTable {
                 runs);
     }
 
-    private static List<Double> spread(Percentiles<Double> rounds) {
+    private static List<Double> minMedianMax(Percentiles<Double> rounds) {
         return List.of(rounds.min(), rounds.median(), rounds.max());
     }
 
-    private static String number(double value) {
+    private static String toCsvCell(double value) {
         return Double.isNaN(value) ? "" : Double.toString(value);
     }
 }

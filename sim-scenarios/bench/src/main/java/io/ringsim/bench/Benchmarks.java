@@ -24,7 +24,10 @@ import java.util.function.Consumer;
 
 /** The registry of all benchmarks. {@code ringsim bench} finds this class with {@link java.util.ServiceLoader}. */
 public final class Benchmarks implements BenchCommand.Provider {
-    /** Leaves a minute of three for the rounds in progress, and for the work between and after the measurements. */
+    /**
+     * The time budget of the measurements. A benchmark should end within three minutes, which leaves one minute for
+     * rounds that overrun the budget, and for the work between and after the measurements.
+     */
     private static final Duration TIME_LIMIT = Duration.ofMinutes(2);
 
     private static final Duration FULL_TIME_LIMIT = Duration.ofDays(1);
@@ -48,12 +51,12 @@ public final class Benchmarks implements BenchCommand.Provider {
     public void run(BenchCommand.Request request, Shell shell) {
         Consumer<String> progress = line -> shell.err().println(line + " ...");
         var budget = new TimeBudget(request.full() ? FULL_TIME_LIMIT : TIME_LIMIT, progress, System::nanoTime);
-        var bench = bench(request, benches(budget));
+        var bench = select(request, benches(budget));
         var results = bench.run(progress);
         BenchTable.of(bench, results).print(shell, request.format());
     }
 
-    private static Bench bench(BenchCommand.Request request, List<Bench> benches) {
+    private static Bench select(BenchCommand.Request request, List<Bench> benches) {
         var name = request.name();
         var names = benches.stream().map(Bench::name).toList();
         var bench = benches.stream()

@@ -85,7 +85,7 @@ final class CdsTrainingRun {
         try {
             new CdsTrainingRun(folder).runCommands();
         } finally {
-            delete(folder);
+            deleteRecursively(folder);
         }
         System.exit(ExitCode.OK); // also stops any command that is still running
     }
@@ -93,11 +93,12 @@ final class CdsTrainingRun {
     private void runCommands() throws IOException, InterruptedException {
         int adminPort = freePort();
         var adminAddress = "127.0.0.1:" + adminPort;
-        var token = Files.createTempFile(folder, "token", ""); // readable only by its owner
+        var tokenFile = Files.createTempFile(folder, "token", ""); // readable only by its owner
         var config = Files.writeString(
                 folder.resolve("host.conf"),
-                HOST_CONFIG.formatted(freePort(), adminPort, quoted(folder.resolve("data")), quoted(token)));
-        Files.writeString(token, "known to this process only");
+                HOST_CONFIG.formatted(
+                        freePort(), adminPort, toConfigString(folder.resolve("data")), toConfigString(tokenFile)));
+        Files.writeString(tokenFile, "known to this process only");
         var host = new RunningCommand("node", "--config", config.toString());
         var up = new RunningCommand("up", "--port", "0");
 
@@ -111,7 +112,7 @@ final class CdsTrainingRun {
 
         awaitNodes(adminAddress);
         planDecommission(adminAddress);
-        new RunningCommand("admin", "stop", "--live", adminAddress, "--token-file", token.toString()).awaitOutput();
+        new RunningCommand("admin", "stop", "--live", adminAddress, "--token-file", tokenFile.toString()).awaitOutput();
         up.awaitOutput();
         host.awaitOutput();
     }
@@ -133,7 +134,7 @@ final class CdsTrainingRun {
                 .awaitOutput();
     }
 
-    private static String quoted(Path path) {
+    private static String toConfigString(Path path) {
         return ConfigUtil.quoteString(path.toString());
     }
 
@@ -148,7 +149,8 @@ final class CdsTrainingRun {
      * exits or the wait times out.
      */
     private static String awaitAddress(RunningCommand command) throws InterruptedException {
-        for (int i = 0; i < TIMEOUT.toMillis() / OUTPUT_POLL_MILLIS && command.thread.isAlive(); i++) {
+        long maxPolls = TIMEOUT.toMillis() / OUTPUT_POLL_MILLIS;
+        for (int poll = 0; poll < maxPolls && command.thread.isAlive(); poll++) {
             var matcher = LOOPBACK_ADDRESS.matcher(command.output());
             if (matcher.find()) {
                 return matcher.group();
@@ -158,6 +160,7 @@ final class CdsTrainingRun {
         return UNREACHABLE_ADDRESS;
     }
 
+    /** Waits until the last node of the host has joined, or the wait times out. */
     private static void awaitNodes(String adminAddress) throws InterruptedException {
         for (int i = 0; i < TIMEOUT.toMillis() / STATUS_POLL_MILLIS; i++) {
             if (new RunningCommand("status", "--live", adminAddress)
@@ -169,7 +172,7 @@ final class CdsTrainingRun {
         }
     }
 
-    private static void delete(Path folder) throws IOException {
+    private static void deleteRecursively(Path folder) throws IOException {
         List<Path> paths;
         try (var walk = Files.walk(folder)) {
             paths = walk.sorted(Comparator.reverseOrder()).toList();

@@ -28,14 +28,18 @@ final class CommandFailures {
         return ExitCode.BAD_INPUT;
     }
 
+    /**
+     * Prints an exception that a command has thrown, and returns the exit code. An exception of an unexpected type is
+     * reported as a bug.
+     */
     static int report(Exception failure, CommandLine line, Shell shell) {
         shell.out().flush();
         String commandName = line.getCommandSpec().qualifiedName();
         if (FatalErrors.reportIfOutOfMemory(failure, shell.err())) {
             return ExitCode.ENVIRONMENT;
         }
-        if (failure instanceof BadInputException bad) {
-            return reportBadInput(bad, commandName, shell);
+        if (failure instanceof BadInputException badInput) {
+            return reportBadInput(badInput, commandName, shell);
         }
         if (failure instanceof CancellationException) {
             shell.printErr("Interrupted, without a result.");
@@ -44,7 +48,7 @@ final class CommandFailures {
         if (failure instanceof InvalidPathException invalid) {
             return reportBadInput(toBadInput(invalid), commandName, shell);
         }
-        var pluginFailure = PluginException.in(failure);
+        var pluginFailure = PluginException.findInCauses(failure);
         if (pluginFailure.isPresent()) {
             shell.printErr(commandName + ": " + pluginFailure.get().getMessage());
             return ExitCode.BAD_INPUT;
@@ -75,16 +79,24 @@ final class CommandFailures {
                 isAscii ? "use another name" : "use ASCII characters, or a UTF-8 locale");
     }
 
-    static int reportBadInput(BadInputException bad, String commandName, Shell shell) {
-        for (Problem problem : bad.problems()) {
-            boolean isArgument = problem.line() == 0
-                    && (problem.file().startsWith("--") || problem.file().startsWith("KEY"));
-            shell.printErr((isArgument ? commandName + ": " : "") + problem);
+    static int reportBadInput(BadInputException badInput, String commandName, Shell shell) {
+        for (Problem problem : badInput.problems()) {
+            shell.printErr((isInArgument(problem) ? commandName + ": " : "") + problem);
         }
-        int omitted = bad.count() - bad.problems().size();
-        shell.printErr((omitted > 0 ? "... and " + omitted + " more\n" : "") + bad.count() + " error"
-                + (bad.count() == 1 ? "" : "s") + ", nothing was done");
+        int omitted = badInput.errorCount() - badInput.problems().size();
+        String omittedNote = omitted > 0 ? "... and " + omitted + " more\n" : "";
+        String pluralSuffix = badInput.errorCount() == 1 ? "" : "s";
+        shell.printErr(omittedNote + badInput.errorCount() + " error" + pluralSuffix + ", nothing was done");
         return ExitCode.BAD_INPUT;
+    }
+
+    /**
+     * Returns whether a problem is in a command-line argument rather than in a file. Such a problem has no line number,
+     * and {@link Problem#file} holds the name of the argument.
+     */
+    private static boolean isInArgument(Problem problem) {
+        return problem.line() == 0
+                && (problem.file().startsWith("--") || problem.file().startsWith("KEY"));
     }
 
     private static int reportBug(Exception failure, String commandName, Shell shell) {

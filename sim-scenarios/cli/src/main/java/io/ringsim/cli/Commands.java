@@ -120,16 +120,16 @@ public final class Commands {
                     "Other",
                     List.of(HelpCommand.class, VersionCommand.class, CompletionCommand.class, BenchCommand.class)));
 
-    private static final List<Class<?>> ALL =
+    private static final List<Class<?>> ALL_COMMANDS =
             GROUPS.stream().flatMap(group -> group.commands().stream()).toList();
 
     /** The names of the available commands, for shell completion. */
     static final class Names implements Iterable<String> {
         @Override
         public Iterator<String> iterator() {
-            return ALL.stream()
+            return ALL_COMMANDS.stream()
                     .filter(Commands::isAvailable)
-                    .map(Commands::name)
+                    .map(Commands::nameOf)
                     .iterator();
         }
     }
@@ -138,28 +138,31 @@ public final class Commands {
 
     /** Runs a command line and returns its exit code. */
     public static int execute(Shell shell, String... args) {
-        CommandLine line = commandLine(shell, commandsFor(args), args);
-        int exitCode = args.length == 0 ? line.execute("--help") : line.execute(args);
-        line.getOut().flush();
-        line.getErr().flush();
+        CommandLine commandLine = commandLine(shell, commandsFor(args), args);
+        int exitCode = args.length == 0 ? commandLine.execute("--help") : commandLine.execute(args);
+        commandLine.getOut().flush();
+        commandLine.getErr().flush();
         shell.out().flush();
-        return shell.out().checkError() && exitCode == ExitCode.OK ? ExitCode.ENVIRONMENT : exitCode;
+        boolean isOutputLost = shell.out().checkError();
+        return isOutputLost && exitCode == ExitCode.OK ? ExitCode.ENVIRONMENT : exitCode;
     }
 
     /**
-     * Returns only the subcommand that the first argument names, or all subcommands if it names none. Building all of
-     * them takes longer than many commands take to run.
+     * Returns the subcommand that the first argument names, or all subcommands if the argument names none. Building all
+     * subcommands takes longer than many commands take to run.
      */
     private static List<Class<?>> commandsFor(String... args) {
-        var matching = ALL.stream()
-                .filter(type -> args.length > 0 && name(type).equals(args[0]))
-                .filter(type -> type != CompletionCommand.class && type != HelpCommand.class)
-                .filter(Commands::isAvailable)
-                .toList();
-        return matching.isEmpty() ? ALL : matching;
+        for (var type : ALL_COMMANDS) {
+            boolean isNamed = args.length > 0 && nameOf(type).equals(args[0]);
+            boolean needsOtherCommands = type == CompletionCommand.class || type == HelpCommand.class;
+            if (isNamed && !needsOtherCommands && isAvailable(type)) {
+                return List.of(type);
+            }
+        }
+        return ALL_COMMANDS;
     }
 
-    private static String name(Class<?> type) {
+    private static String nameOf(Class<?> type) {
         return type.getAnnotation(Command.class).name();
     }
 
@@ -167,59 +170,70 @@ public final class Commands {
         return type != BenchCommand.class || BenchCommand.isAvailable();
     }
 
+    /** Returns the command line with all available subcommands. */
     public static CommandLine commandLine(Shell shell) {
-        return commandLine(shell, ALL);
+        return commandLine(shell, ALL_COMMANDS);
     }
 
     private static CommandLine commandLine(Shell shell, List<Class<?>> commands, String... args) {
         var factory = new Factory(shell);
-        var line = new CommandLine(new Commands(), factory);
+        var commandLine = new CommandLine(new Commands(), factory);
         for (var type : commands) {
             if (isAvailable(type)) {
-                line.addSubcommand(new CommandLine(type, factory));
+                commandLine.addSubcommand(new CommandLine(type, factory));
             }
         }
         if (commands.contains(PlanCommand.class)) {
-            PlanCommand.addOperations(requireNonNull(line.getSubcommands().get("plan")), shell, args);
+            PlanCommand.addOperations(
+                    requireNonNull(commandLine.getSubcommands().get("plan")), shell, args);
         }
         if (commands.contains(AdminCommand.class)) {
             AdminParameterOptions.addTo(
-                    requireNonNull(line.getSubcommands().get("admin")).getCommandSpec());
+                    requireNonNull(commandLine.getSubcommands().get("admin")).getCommandSpec());
         }
 
-        configureExecution(line, shell);
-        addPluginOption(line);
-        configureHelp(line, shell.terminal());
-        return line;
+        // These calls configure only the subcommands that exist, so they follow the registration of all subcommands.
+        configureExecution(commandLine, shell);
+        addPluginOption(commandLine);
+        configureHelp(commandLine, shell.terminal());
+        return commandLine;
     }
 
-    private static void configureExecution(CommandLine line, Shell shell) {
-        line.setOut(new PrintWriter(shell.out(), true, StandardCharsets.UTF_8));
-        line.setErr(new PrintWriter(shell.err(), true, StandardCharsets.UTF_8));
-        line.setCaseInsensitiveEnumValuesAllowed(true);
-        line.setAbbreviatedOptionsAllowed(false);
-        line.setParameterExceptionHandler((error, arguments) -> CommandFailures.reportInvalidArguments(error, shell));
-        line.setExecutionExceptionHandler(
+    private static void configureExecution(CommandLine commandLine, Shell shell) {
+        commandLine.setOut(new PrintWriter(shell.out(), true, StandardCharsets.UTF_8));
+        commandLine.setErr(new PrintWriter(shell.err(), true, StandardCharsets.UTF_8));
+        commandLine.setCaseInsensitiveEnumValuesAllowed(true);
+        commandLine.setAbbreviatedOptionsAllowed(false);
+        commandLine.setParameterExceptionHandler(
+                (error, arguments) -> CommandFailures.reportInvalidArguments(error, shell));
+        commandLine.setExecutionExceptionHandler(
                 (failure, command, parsed) -> CommandFailures.report(failure, command, shell));
-        line.setExecutionStrategy(parsed -> executeWithPlugins(parsed, shell));
+        commandLine.setExecutionStrategy(parsed -> executeWithPlugins(parsed, shell));
     }
 
-    private static void configureHelp(CommandLine line, Terminal terminal) {
-        line.setColorScheme(
+    private static void configureHelp(CommandLine commandLine, Terminal terminal) {
+        commandLine.setColorScheme(
                 CommandLine.Help.defaultColorScheme(terminal.outIsTerminal() && terminal.color() ? Ansi.ON : Ansi.OFF));
-        addHelp(line);
+        addHelp(commandLine);
 
-        var plainList = requireNonNull(line.getHelpSectionMap().get(UsageMessageSpec.SECTION_KEY_COMMAND_LIST));
-        line.getHelpSectionMap()
+        var plainList = requireNonNull(commandLine.getHelpSectionMap().get(UsageMessageSpec.SECTION_KEY_COMMAND_LIST));
+        commandLine
+                .getHelpSectionMap()
                 .put(
                         UsageMessageSpec.SECTION_KEY_COMMAND_LIST,
-                        help -> help.commandSpec().parent() == null ? groupedCommands(help) : plainList.render(help));
-        listCommandsBeforeOptions(line);
-        HelpText.wrapAt(Math.min(MAX_HELP_WIDTH, Math.max(MIN_HELP_WIDTH, terminal.columns())), line);
+                        help -> help.commandSpec().parent() == null
+                                ? renderCommandGroups(help)
+                                : plainList.render(help));
+        listCommandsBeforeOptions(commandLine);
+        HelpText.wrapAt(Math.min(MAX_HELP_WIDTH, Math.max(MIN_HELP_WIDTH, terminal.columns())), commandLine);
     }
 
-    private static String groupedCommands(CommandLine.Help help) {
-        int width = ALL.stream().mapToInt(type -> name(type).length()).max().orElseThrow() + 2;
+    private static String renderCommandGroups(CommandLine.Help help) {
+        int width = ALL_COMMANDS.stream()
+                        .mapToInt(type -> nameOf(type).length())
+                        .max()
+                        .orElseThrow()
+                + 2;
         var text = new StringBuilder();
         for (var group : GROUPS) {
             text.append('\n').append(group.heading()).append(":\n");
@@ -228,8 +242,8 @@ public final class Commands {
                     continue;
                 }
                 text.append("  ")
-                        .append(help.colorScheme().commandText(name(type)))
-                        .append(" ".repeat(width - name(type).length()))
+                        .append(help.colorScheme().commandText(nameOf(type)))
+                        .append(" ".repeat(width - nameOf(type).length()))
                         .append(type.getAnnotation(Command.class).description()[0])
                         .append('\n');
             }
@@ -237,33 +251,38 @@ public final class Commands {
         return text.toString();
     }
 
-    private static void listCommandsBeforeOptions(CommandLine line) {
+    private static void listCommandsBeforeOptions(CommandLine commandLine) {
         var commands =
                 List.of(UsageMessageSpec.SECTION_KEY_COMMAND_LIST_HEADING, UsageMessageSpec.SECTION_KEY_COMMAND_LIST);
-        var sections = new ArrayList<>(line.getHelpSectionKeys());
+        var sections = new ArrayList<>(commandLine.getHelpSectionKeys());
         sections.removeAll(commands);
         sections.addAll(sections.indexOf(UsageMessageSpec.SECTION_KEY_OPTION_LIST_HEADING), commands);
-        line.setHelpSectionKeys(sections);
+        commandLine.setHelpSectionKeys(sections);
     }
 
     /** Accepts {@code --plugin} before and after the name of any command. Only the top-level help lists it. */
-    private static void addPluginOption(CommandLine line) {
-        line.getCommandSpec()
+    private static void addPluginOption(CommandLine commandLine) {
+        commandLine
+                .getCommandSpec()
                 .addOption(OptionSpec.builder(PluginJars.OPTION)
                         .paramLabel("JAR")
                         .type(List.class)
                         .auxiliaryTypes(Path.class)
                         .description("Load the plug-ins in this jar. Repeatable, and also accepted after the command.")
-                        .hidden(line.getParent() != null)
+                        .hidden(commandLine.getParent() != null)
                         .build());
-        line.getSubcommands().values().stream().distinct().forEach(Commands::addPluginOption);
+        commandLine.getSubcommands().values().stream().distinct().forEach(Commands::addPluginOption);
     }
 
+    /**
+     * Executes the parsed command with the jars of all {@code --plugin} options loaded, and returns the exit code.
+     * Rejects an unknown subcommand first.
+     */
     private static int executeWithPlugins(ParseResult parsed, Shell shell) {
         var jars = new ArrayList<Path>();
         for (var level = parsed; level != null; level = level.subcommand()) {
-            if (!level.unmatched().isEmpty()
-                    && !level.commandSpec().subcommands().isEmpty()) {
+            boolean hasSubcommands = !level.commandSpec().subcommands().isEmpty();
+            if (hasSubcommands && !level.unmatched().isEmpty()) {
                 // With --help, picocli would ignore a misspelled command.
                 throw new UnmatchedArgumentException(level.commandSpec().commandLine(), level.unmatched());
             }
@@ -271,19 +290,19 @@ public final class Commands {
         }
         try {
             return PluginJars.run(jars, () -> new CommandLine.RunLast().execute(parsed));
-        } catch (BadInputException bad) {
-            return CommandFailures.reportBadInput(bad, parsed.commandSpec().name(), shell);
+        } catch (BadInputException badInput) {
+            return CommandFailures.reportBadInput(badInput, parsed.commandSpec().name(), shell);
         }
     }
 
     /** Adds {@code --help} and {@code -V} to a command and its subcommands. */
-    private static void addHelp(CommandLine line) {
-        line.getCommandSpec().mixinStandardHelpOptions(true);
-        line.getCommandSpec().versionProvider(new VersionCommand.Provider());
-        if (!line.getSubcommands().isEmpty()) {
-            line.getCommandSpec().usageMessage().optionListHeading("%nOptions:%n");
+    private static void addHelp(CommandLine commandLine) {
+        commandLine.getCommandSpec().mixinStandardHelpOptions(true);
+        commandLine.getCommandSpec().versionProvider(new VersionCommand.Provider());
+        if (!commandLine.getSubcommands().isEmpty()) {
+            commandLine.getCommandSpec().usageMessage().optionListHeading("%nOptions:%n");
         }
-        line.getSubcommands().values().forEach(Commands::addHelp);
+        commandLine.getSubcommands().values().forEach(Commands::addHelp);
     }
 
     /** A picocli factory that passes the {@link Shell} to each command's constructor. */

@@ -14,12 +14,17 @@ import picocli.CommandLine.Spec;
         description = "Prints a completion script for bash and zsh.",
         footer = {"", "Example:", "  source <(ringsim completion)"})
 final class CompletionCommand implements Callable<Integer> {
-    /** The line that picocli generates for the parameter of run. It hides the files whenever a suite matches. */
-    private static final String SUITES = "positionals=$( compReplyArray \"${FILEDIRSUITE_pos_param_args[@]}\" )";
+    /**
+     * The script line that picocli generates for the parameter of {@code run}. It completes the names of built-in
+     * scenarios, and offers no files if any such name matches.
+     */
+    private static final String COMPLETE_SUITES =
+            "positionals=$( compReplyArray \"${FILEDIRSUITE_pos_param_args[@]}\" )";
 
-    private static final String SUITES_AND_FILES = String.join(
+    /** The replacement for {@link #COMPLETE_SUITES}, which offers the matching files too. */
+    private static final String COMPLETE_SUITES_AND_FILES = String.join(
             "\n      ",
-            SUITES,
+            COMPLETE_SUITES,
             "local IFS=$'\\n'",
             "compopt -o filenames 2>/dev/null",
             "COMPREPLY=( ${positionals} $( compgen -f -- \"${curr_word}\" ) )",
@@ -37,7 +42,8 @@ final class CompletionCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         shell.out()
-                .print(AutoComplete.bash("ringsim", spec.root().commandLine()).replace(SUITES, SUITES_AND_FILES));
+                .print(AutoComplete.bash("ringsim", spec.root().commandLine())
+                        .replace(COMPLETE_SUITES, COMPLETE_SUITES_AND_FILES));
         return ExitCode.OK;
     }
 }

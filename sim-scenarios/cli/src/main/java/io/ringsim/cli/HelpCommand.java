@@ -29,15 +29,15 @@ final class HelpCommand implements Callable<Integer> {
     public Integer call() {
         var line = spec.root().commandLine();
         for (var word : path) {
-            var next = line.getSubcommands().get(word);
-            if (next == null) {
+            var subcommand = line.getSubcommands().get(word);
+            if (subcommand == null) {
                 throw new ParameterException(
                         line,
                         line.getSubcommands().isEmpty()
                                 ? "unexpected argument " + word
-                                : UsageErrors.unknownCommand(line, word));
+                                : UsageErrors.describeUnknownCommand(line, word));
             }
-            line = next;
+            line = subcommand;
         }
         line.usage(line.getOut());
         return ExitCode.OK;

@@ -29,20 +29,24 @@ public final class Main {
                 RingRunner::new);
         int exitCode = Commands.execute(shell, args);
         if (shell.out().checkError()) {
-            reportFullDisk(shell);
+            maybeReportFullDisk(shell);
         }
         Interrupt.commandFinished(exitCode);
         System.exit(exitCode);
     }
 
-    /** Writes once more to learn the error that {@link PrintStream} hides. A closed pipe, as after {@code head}, needs no message. */
-    private static void reportFullDisk(Shell shell) {
+    /**
+     * Prints an error if standard output has failed because the disk is full. {@link PrintStream} hides the cause of a
+     * failure, so this method writes once more to get the exception. Other causes, such as a pipe that {@code head} has
+     * closed, need no message.
+     */
+    private static void maybeReportFullDisk(Shell shell) {
         try {
             new FileOutputStream(FileDescriptor.out).write('\n');
-        } catch (IOException failed) {
-            if (IoErrors.isDiskFull(failed)) {
+        } catch (IOException failure) {
+            if (IoErrors.isDiskFull(failure)) {
                 shell.printErr("ringsim: "
-                        + IoErrors.describe(new UncheckedIOException("cannot write standard output", failed)));
+                        + IoErrors.describe(new UncheckedIOException("cannot write standard output", failure)));
             }
         }
     }

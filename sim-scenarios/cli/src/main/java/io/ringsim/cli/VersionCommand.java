@@ -34,15 +34,15 @@ final class VersionCommand implements Callable<Integer> {
     }
 
     /** Returns the version that Akka itself reports, because the manifest of the shaded jar has RingSim's version. */
-    private static String akka() {
+    private static String akkaVersion() {
         return ActorSystem.Version();
     }
 
     @Override
     public Integer call() {
         record Versions(String schema, String ringsim, String java, String akka) {}
-        var versions =
-                new Versions("ringsim/version/1", version(), System.getProperty("java.version", "unknown"), akka());
+        var versions = new Versions(
+                "ringsim/version/1", version(), System.getProperty("java.version", "unknown"), akkaVersion());
         Printout.of(DataTable.of(List.of(versions))
                         .csv("ringsim", Versions::ringsim)
                         .csv("java", Versions::java)

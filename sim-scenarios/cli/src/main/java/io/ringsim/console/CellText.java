@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -106,7 +107,7 @@ final class CellText {
         return elements.collect(Collectors.joining(", ", open, close));
     }
 
-    /** Escapes backslashes and control characters, which would break the table or command the terminal. */
+    /** Escapes backslashes and control characters, which would break the table or be interpreted by the terminal. */
     private static String escape(String text) {
         var escaped = new StringBuilder();
         for (int i = 0; i < text.length(); i++) {
@@ -128,13 +129,20 @@ final class CellText {
 
     /** Replaces the longest run of zero groups in an IPv6 address with {@code ::} (RFC 5952). */
     private static String compressZeroGroups(String address) {
-        return ZERO_GROUPS
-                .matcher(address)
-                .results()
-                .reduce((first, next) -> next.group().length() > first.group().length() ? next : first)
-                .map(zeros -> address.substring(0, Math.max(0, zeros.start() - 1)) + "::"
-                        + address.substring(Math.min(address.length(), zeros.end() + 1)))
-                .orElse(address);
+        MatchResult longestRun = null;
+        for (var run : ZERO_GROUPS.matcher(address).results().toList()) {
+            if (longestRun == null || run.group().length() > longestRun.group().length()) {
+                longestRun = run;
+            }
+        }
+        if (longestRun == null) {
+            return address;
+        }
+
+        // The colons on both sides of the run are replaced too.
+        String prefix = address.substring(0, Math.max(0, longestRun.start() - 1));
+        String suffix = address.substring(Math.min(address.length(), longestRun.end() + 1));
+        return prefix + "::" + suffix;
     }
 
     static boolean isNumber(DataType type) {

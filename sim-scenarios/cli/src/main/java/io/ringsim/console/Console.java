@@ -38,6 +38,8 @@ public final class Console {
     private static final String CONTINUATION_PROMPT = "...> ";
     private static final String CLEAR_SCREEN = "\033[H\033[2J";
 
+    private static final String NO_MESSAGE = "";
+
     /** The result column by which the output of DESCRIBE is recognized. */
     private static final String CREATE_STATEMENT = "create_statement";
 
@@ -59,10 +61,11 @@ public final class Console {
     private final PrintStream err;
     private final RowPrinter printer;
     private final StringBuilder pendingInput = new StringBuilder();
-    private Settings settings = new Settings("ONE", "SERIAL", false);
+    private Settings settings = Settings.DEFAULTS;
     private boolean isExpanded;
     private boolean hasExited;
-    private int failures;
+    private int failureCount;
+    /** The number of nested SOURCE commands that are running. */
     private int sourceDepth;
 
     /** Creates a console that prints results to {@code out} and errors to {@code err}. */
@@ -79,8 +82,8 @@ public final class Console {
     }
 
     /** Returns the number of statements and commands that failed. */
-    public int failures() {
-        return failures;
+    public int failureCount() {
+        return failureCount;
     }
 
     /** Discards a partially entered statement. */
@@ -90,13 +93,14 @@ public final class Console {
 
     /** Returns true if the next line of input may contain a password, given the partially entered statement. */
     boolean isSecret(String line) {
-        return CqlSecrets.occurIn(pendingInput + line);
+        return CqlSecrets.mayContainPassword(pendingInput + line);
     }
 
     /** Returns the prompt for the next line. */
     public String prompt() {
         var context = target.promptContext();
         var name = "cql" + (context.isEmpty() ? "" : ":" + context) + "> ";
+        // The continuation prompt is right-aligned with the first prompt.
         return pendingInput.isEmpty()
                 ? name
                 : " ".repeat(name.length() - CONTINUATION_PROMPT.length()) + CONTINUATION_PROMPT;
@@ -123,7 +127,7 @@ public final class Console {
             if (hasExited) {
                 return;
             }
-            boolean wasCommand = tryCommand(statement);
+            boolean wasCommand = maybeRunCommand(statement);
             if (!wasCommand) {
                 execute(statement);
             }
@@ -135,14 +139,14 @@ public final class Console {
             return;
         }
         boolean isOneLine = rest.strip().lines().count() == 1;
-        boolean wasCommand = isOneLine && tryCommand(rest);
+        boolean wasCommand = isOneLine && maybeRunCommand(rest);
         if (!wasCommand) {
             pendingInput.append(rest).append('\n');
         }
     }
 
     /** Runs a shell command, and prints its output or error. Returns false if the line is not a shell command. */
-    private boolean tryCommand(String line) {
+    private boolean maybeRunCommand(String line) {
         try {
             var output = runCommand(line.strip().replaceFirst(";$", "").strip());
             output.filter(message -> !message.isEmpty()).ifPresent(out::println);
@@ -153,7 +157,12 @@ public final class Console {
         }
     }
 
-    /** Returns the command's message, which may be an empty string, or empty if the text is not a shell command. */
+    /**
+     * Runs the text if it is a shell command.
+     *
+     * @return the message to print, which is {@link #NO_MESSAGE} if the command prints its own output or has none; an
+     *     empty {@code Optional} if the text is not a shell command
+     */
     private Optional<String> runCommand(String text) throws CommandException {
         var words = List.of(WHITESPACE.split(text));
         var keyword = words.get(0).toUpperCase(Locale.ROOT);
@@ -169,9 +178,10 @@ public final class Console {
                 return runCommandWithMessage(keyword, words, text);
             }
         }
-        return Optional.of("");
+        return Optional.of(NO_MESSAGE);
     }
 
+    /** Runs a command that responds with a message. Offers a command with an unknown keyword to the target. */
     private Optional<String> runCommandWithMessage(String keyword, List<String> words, String text)
             throws CommandException {
         return switch (keyword) {
@@ -181,7 +191,7 @@ public final class Console {
             case "TRACING" -> Optional.of(setTracing(words));
             case "SHOW" -> Optional.of(show(words));
             case "HELP", "?" -> Optional.of(help());
-            default -> target.command(text);
+            default -> target.runCommand(text);
         };
     }
 
@@ -191,7 +201,7 @@ public final class Console {
     }
 
     private String help() {
-        return HELP + target.commands().stream().map(usage -> "\n  " + usage).collect(Collectors.joining());
+        return HELP + target.commandHelp().stream().map(usage -> "\n  " + usage).collect(Collectors.joining());
     }
 
     private String setExpanded(List<String> words) throws CommandException {
@@ -212,14 +222,14 @@ public final class Console {
                 print(target.execute(
                         "SELECT release_version, cql_version, native_protocol_version FROM system.local",
                         new Settings("ONE", settings.serial(), settings.isTraced())));
-                yield "";
+                yield NO_MESSAGE;
             }
             default -> throw new CommandException("usage: SHOW VERSION|HOST");
         };
     }
 
     private void reportFailure(CommandException failure) {
-        failures++;
+        failureCount++;
         out.flush();
         err.println(failure.getMessage());
     }
@@ -249,6 +259,7 @@ public final class Console {
         return word;
     }
 
+    /** Parses the ON or OFF after the command's keyword. Returns the current value if the command has no argument. */
     private static boolean parseSwitch(List<String> words, boolean currentValue) throws CommandException {
         if (words.size() == 1) {
             return currentValue;
@@ -268,7 +279,7 @@ public final class Console {
             throw new CommandException("SOURCE: " + name + " is nested too deeply; check whether it includes itself");
         }
         try {
-            var text = Source.text(Path.of(name), Source.MAX_BYTES);
+            var text = Source.readText(Path.of(name), Source.MAX_BYTES);
             sourceDepth++;
             processScript(text);
             sourceDepth--;
@@ -279,21 +290,25 @@ public final class Console {
 
     private void execute(String statement) {
         try {
-            var reply = target.execute(statement, settings);
-            print(reply);
+            print(target.execute(statement, settings));
         } catch (CommandException failure) {
             reportFailure(failure);
         }
     }
 
     private void print(Reply reply) {
-        if (!reply.columns().isEmpty()) {
-            if (reply.columns().stream().anyMatch(column -> column.name().equals(CREATE_STATEMENT))) {
-                printStatements(reply);
+        boolean isDescribeResult =
+                reply.columns().stream().anyMatch(column -> column.name().equals(CREATE_STATEMENT));
+        if (isDescribeResult) {
+            printStatements(reply);
+        } else if (!reply.columns().isEmpty()) {
+            if (isExpanded) {
+                printer.printExpanded(reply);
             } else {
-                printer.print(reply, isExpanded);
+                printer.printTable(reply);
             }
         }
+
         if (!reply.warnings().isEmpty()) {
             out.println();
             reply.warnings().forEach(warning -> out.println("Warning: " + warning));
@@ -309,7 +324,7 @@ public final class Console {
     private void print(Trace trace) {
         out.println();
         out.println("Tracing session: " + trace.session());
-        printer.printTable(TraceRows.COLUMNS, TraceRows.of(trace));
+        printer.printTrace(TraceRows.COLUMNS, TraceRows.of(trace));
         out.println();
     }
 

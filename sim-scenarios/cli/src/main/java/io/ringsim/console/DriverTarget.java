@@ -18,10 +18,8 @@ import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.NavigableSet;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeSet;
-import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
@@ -60,7 +58,7 @@ public final class DriverTarget implements Target {
         tls.ifPresent(builder::withSslContext);
         try {
             var session = builder.build();
-            return new DriverTarget(session, banner(session));
+            return new DriverTarget(session, queryBanner(session));
         } catch (DriverException failure) {
             throw new CommandException(connectFailureReason(failure, address));
         }
@@ -70,13 +68,19 @@ public final class DriverTarget implements Target {
         if (!(failure instanceof AllNodesFailedException allFailed)) {
             return String.valueOf(failure.getMessage());
         }
-        return allFailed.getAllErrors().values().stream()
-                .flatMap(List::stream)
-                .flatMap(error -> Stream.iterate(error, Objects::nonNull, Throwable::getCause))
-                .filter(error -> error instanceof AuthenticationException || error instanceof SSLException)
-                .findFirst()
-                .map(error -> String.valueOf(error.getMessage()))
-                .orElse("cannot connect to " + address.getHostString() + ":" + address.getPort());
+        // The driver wraps a rejected login or TLS handshake in a generic connection error.
+        for (var error : nodeErrors(allFailed)) {
+            for (Throwable cause = error; cause != null; cause = cause.getCause()) {
+                if (cause instanceof AuthenticationException || cause instanceof SSLException) {
+                    return String.valueOf(cause.getMessage());
+                }
+            }
+        }
+        return "cannot connect to " + address.getHostString() + ":" + address.getPort();
+    }
+
+    private static List<Throwable> nodeErrors(AllNodesFailedException failure) {
+        return failure.getAllErrors().values().stream().flatMap(List::stream).toList();
     }
 
     /** The credentials for password authentication. */
@@ -88,7 +92,7 @@ public final class DriverTarget implements Target {
         }
     }
 
-    private static String banner(CqlSession session) {
+    private static String queryBanner(CqlSession session) {
         var local = session.execute("SELECT cluster_name, release_version FROM system.local")
                 .one();
         int nodeCount = session.getMetadata().getNodes().size();
@@ -99,14 +103,10 @@ public final class DriverTarget implements Target {
     }
 
     private static String requestFailureReason(DriverException failure) {
-        if (failure instanceof AllNodesFailedException allFailed) {
-            return allFailed.getAllErrors().values().stream()
-                    .flatMap(List::stream)
-                    .findFirst()
-                    .map(error -> String.valueOf(error.getMessage()))
-                    .orElse(String.valueOf(failure.getMessage()));
-        }
-        return String.valueOf(failure.getMessage());
+        List<Throwable> errors =
+                failure instanceof AllNodesFailedException allFailed ? nodeErrors(allFailed) : List.of();
+        Throwable reason = errors.isEmpty() ? failure : errors.get(0);
+        return String.valueOf(reason.getMessage());
     }
 
     @Override
@@ -126,13 +126,14 @@ public final class DriverTarget implements Target {
                     .map(column -> new Column(column.getName().asInternal(), column.getType()))
                     .toList();
             var info = result.getExecutionInfo();
-            return new Reply(columns, cells(result.iterator()), info.getWarnings(), StoredTraces.read(session, info));
+            return new Reply(columns, rawRows(result.iterator()), info.getWarnings(), StoredTraces.read(session, info));
         } catch (DriverException failure) {
             throw new CommandException(requestFailureReason(failure));
         }
     }
 
-    private static Iterator<List<@Nullable ByteBuffer>> cells(Iterator<Row> rows) {
+    /** Returns the serialized cells of each row. The iterator is lazy, so that the driver fetches pages on demand. */
+    private static Iterator<List<@Nullable ByteBuffer>> rawRows(Iterator<Row> rows) {
         return new Iterator<>() {
             @Override
             public boolean hasNext() {
@@ -152,12 +153,12 @@ public final class DriverTarget implements Target {
     }
 
     @Override
-    public Optional<String> command(String line) {
+    public Optional<String> runCommand(String line) {
         return Optional.empty();
     }
 
     @Override
-    public List<String> commands() {
+    public List<String> commandHelp() {
         return List.of();
     }
 
@@ -167,16 +168,16 @@ public final class DriverTarget implements Target {
     }
 
     @Override
-    public NavigableSet<String> names() {
+    public NavigableSet<String> completionNames() {
         var names = new TreeSet<String>();
         for (var keyspace : session.getMetadata().getKeyspaces().values()) {
-            names.add(keyspace.getName().asCql(true));
+            names.add(keyspace.getName().asCql(/* pretty= */ true));
             if (keyspace.getName().asInternal().startsWith("system")) {
                 continue;
             }
             for (var table : keyspace.getTables().values()) {
-                names.add(table.getName().asCql(true));
-                table.getColumns().keySet().forEach(column -> names.add(column.asCql(true)));
+                names.add(table.getName().asCql(/* pretty= */ true));
+                table.getColumns().keySet().forEach(column -> names.add(column.asCql(/* pretty= */ true)));
             }
         }
         return names;

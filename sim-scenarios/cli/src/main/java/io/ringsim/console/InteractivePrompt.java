@@ -60,7 +60,7 @@ public final class InteractivePrompt {
     /** Passes each input line to the console until the user exits. Ctrl-C discards a partially entered statement. */
     public void run(Console console, Target target) {
         try (var terminal = TerminalBuilder.builder().system(true).dumb(true).build()) {
-            PrivateHistory.restrict(history);
+            PrivateHistory.restrictToOwner(history);
             var reader = newLineReader(terminal, console, target);
             while (!console.hasExited()) {
                 try {
@@ -88,17 +88,17 @@ public final class InteractivePrompt {
                 .history(new PrivateHistory(console))
                 .option(LineReader.Option.DISABLE_EVENT_EXPANSION, true)
                 .option(LineReader.Option.CASE_INSENSITIVE, true)
-                .completer((line, word, candidates) ->
-                        completions(target, word.word()).forEach(text -> candidates.add(new Candidate(text))))
+                .completer((reader, line, candidates) ->
+                        completions(target, line.word()).forEach(text -> candidates.add(new Candidate(text))))
                 .build();
     }
 
     private static Set<String> completions(Target target, String prefix) {
-        var words = new TreeSet<>(target.names());
+        var words = new TreeSet<>(target.completionNames());
         words.addAll(List.of(CQL_KEYWORDS));
         words.addAll(Console.COMMANDS);
         words.addAll(Console.LEVELS);
-        target.commands().forEach(command -> words.add(command.split(" ", 2)[0]));
+        target.commandHelp().forEach(command -> words.add(command.split(" ", 2)[0]));
         words.removeIf(word -> !word.toLowerCase(Locale.ROOT).startsWith(prefix.toLowerCase(Locale.ROOT)));
         return words;
     }

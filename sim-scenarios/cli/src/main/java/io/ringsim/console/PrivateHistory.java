@@ -17,7 +17,7 @@ final class PrivateHistory extends DefaultHistory {
     }
 
     /** Makes the history file readable only by its owner, because statements contain data. */
-    static void restrict(Path file) {
+    static void restrictToOwner(Path file) {
         if (!file.getFileSystem().supportedFileAttributeViews().contains("posix")) {
             return;
         }
@@ -28,9 +28,9 @@ final class PrivateHistory extends DefaultHistory {
             } else {
                 Files.createFile(file, PosixFilePermissions.asFileAttribute(permissions));
             }
-        } catch (IOException failed) {
+        } catch (IOException failure) {
             // The shell works without a history, for example with a read-only home directory.
-            LoggerFactory.getLogger(PrivateHistory.class).warn("Cannot make {} private: {}", file, failed.toString());
+            LoggerFactory.getLogger(PrivateHistory.class).warn("Cannot make {} private: {}", file, failure.toString());
         }
     }
 

@@ -20,7 +20,8 @@ final class RowPrinter {
         this.out = out;
     }
 
-    void print(Reply reply, boolean isExpanded) {
+    /** Prints the rows as a table, page by page. A later page can widen the columns. */
+    void printTable(Reply reply) {
         var columns = reply.columns();
         var names = columns.stream().map(Column::name).toList();
         IntPredicate isNumeric = column -> CellText.isNumber(columns.get(column).type());
@@ -29,18 +30,29 @@ final class RowPrinter {
         int rowCount = 0;
         do {
             var page = readPage(reply);
-            if (isExpanded) {
-                printExpanded(names, page, rowCount);
-            } else {
-                widen(widths, page);
-                if (rowCount == 0) {
-                    printHeader(names, isNumeric, widths);
-                }
-                page.forEach(row -> printLine(row, isNumeric, widths));
+            widen(widths, page);
+            if (rowCount == 0) {
+                printHeader(names, isNumeric, widths);
             }
+            page.forEach(row -> printLine(row, isNumeric, widths));
             rowCount += page.size();
         } while (rowCount > 0 && reply.rows().hasNext());
+        printRowCount(rowCount);
+    }
 
+    /** Prints each row with one line per column. */
+    void printExpanded(Reply reply) {
+        var names = reply.columns().stream().map(Column::name).toList();
+        int rowCount = 0;
+        do {
+            var page = readPage(reply);
+            printExpandedPage(names, page, rowCount);
+            rowCount += page.size();
+        } while (rowCount > 0 && reply.rows().hasNext());
+        printRowCount(rowCount);
+    }
+
+    private void printRowCount(int rowCount) {
         out.println();
         out.println("(" + rowCount + (rowCount == 1 ? " row)" : " rows)"));
     }
@@ -57,7 +69,7 @@ final class RowPrinter {
     }
 
     /** Prints a table as cqlsh prints a trace: the names are left-aligned, and the cells right-aligned. */
-    void printTable(List<String> names, List<List<String>> rows) {
+    void printTrace(List<String> names, List<List<String>> rows) {
         int[] widths = widthsOf(names);
         widen(widths, rows);
         printHeader(names, column -> false, widths);
@@ -95,7 +107,7 @@ final class RowPrinter {
         out.println(line.toString().stripTrailing());
     }
 
-    private void printExpanded(List<String> names, List<List<String>> rows, int precedingRows) {
+    private void printExpandedPage(List<String> names, List<List<String>> rows, int precedingRows) {
         int width = names.stream().mapToInt(String::length).max().orElse(0);
         for (int i = 0; i < rows.size(); i++) {
             out.println();

@@ -57,7 +57,6 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -71,7 +70,7 @@ public final class SimulatedTarget implements Target {
     /** The virtual time to wait for late replica responses before a trace is printed. */
     private static final Duration LATE_RESPONSE_WAIT = Duration.ofSeconds(1);
 
-    /** The client of a trace. A simulated ring has no IP addresses. */
+    /** The name that a trace shows instead of the client's address, because a simulated ring has no IP addresses. */
     private static final String CLIENT = "shell";
 
     private static final CqlClusterInfo CLUSTER_INFO = new CqlClusterInfo("RingSim", node -> Optional.empty());
@@ -90,14 +89,18 @@ public final class SimulatedTarget implements Target {
             "REPLICAS KEY                shows the replicas of a key in the current keyspace");
 
     /** The number of racks over which nodes without a location are spread. */
-    private static final int RACKS = 3;
+    private static final int RACK_COUNT = 3;
 
     private final RunningRing ring;
     private final TimestampGenerator timestamps;
     private NodeId coordinator;
+    /** The keyspace that USE has selected, or an empty string if there is none. */
     private String currentKeyspace = "";
 
-    /** Empty, or a clause that says that the scenario's size-only tables are left out. */
+    /**
+     * The end of the banner, which says that the scenario's size-only tables are left out. Such a table models only an
+     * amount of data, and has no rows to query. The note is empty if the scenario has no such table.
+     */
     private final String omittedTablesNote;
 
     private SimulatedTarget(RunningRing ring, String omittedTablesNote) {
@@ -111,20 +114,21 @@ public final class SimulatedTarget implements Target {
 
     /** Starts the initial ring of a scenario. The scenario's timeline is not executed. */
     public static SimulatedTarget of(Scenario scenario, long seed) {
-        var start = ScenarioRing.of(scenario.requireRing(), seed);
-        return new SimulatedTarget(
-                RunningRing.start(
-                        withRows(start.design()),
-                        start.settings(),
-                        SimulationSettings.defaults().seed(seed),
-                        start.layout(scenario),
-                        UnaryOperator.identity(),
-                        empty -> {}),
-                start.design().tables().isEmpty()
-                        ? ""
-                        : "; size-only tables are left out because they have no rows, so start with CREATE TABLE");
+        var initialRing = ScenarioRing.of(scenario.requireRing(), seed);
+        var ring = RunningRing.start(
+                withRows(initialRing.design()),
+                initialRing.settings(),
+                SimulationSettings.defaults().seed(seed),
+                initialRing.hostLayout(scenario),
+                UnaryOperator.identity(),
+                any -> {});
+        String omittedTablesNote = initialRing.design().tables().isEmpty()
+                ? ""
+                : "; size-only tables are left out because they have no rows, so start with CREATE TABLE";
+        return new SimulatedTarget(ring, omittedTablesNote);
     }
 
+    /** Returns a design that stores rows. If it has only size-only tables, the placeholder table replaces them. */
     private static RingDesign withRows(RingDesign design) {
         if (design.hasRows()) {
             return design;
@@ -133,16 +137,15 @@ public final class SimulatedTarget implements Target {
                 PLACEHOLDER_TABLE.keyspace(),
                 ReplicationStrategy.of(
                         "SimpleStrategy", new TreeMap<>(Collections.singletonMap("replication_factor", "1"))));
+        var keyspaces = new ArrayList<>(design.keyspaces());
+        keyspaces.removeIf(existing -> existing.name().equals(keyspace.name()));
+        keyspaces.add(keyspace);
         return new RingDesign(
                 design.partitioner(),
                 design.members(),
-                Stream.concat(
-                                design.keyspaces().stream()
-                                        .filter(existing -> !existing.name().equals(keyspace.name())),
-                                Stream.of(keyspace))
-                        .toList(),
+                List.copyOf(keyspaces),
                 List.of(),
-                List.of(new RingDesign.RowTable(PLACEHOLDER_TABLE, 1, 1)));
+                List.of(new RingDesign.RowTable(PLACEHOLDER_TABLE, /* rows= */ 1, /* rowBytes= */ 1)));
     }
 
     @Override
@@ -152,20 +155,20 @@ public final class SimulatedTarget implements Target {
 
     @Override
     public String promptContext() {
-        return currentKeyspace + (currentKeyspace.isEmpty() ? "" : " ") + coordinator + " " + now();
+        return currentKeyspace + (currentKeyspace.isEmpty() ? "" : " ") + coordinator + " " + formatVirtualTime();
     }
 
-    private String now() {
+    private String formatVirtualTime() {
         return Units.formatDuration(Duration.ofMillis(ring.now().toMillis()));
     }
 
     @Override
-    public List<String> commands() {
+    public List<String> commandHelp() {
         return COMMANDS;
     }
 
     @Override
-    public NavigableSet<String> names() {
+    public NavigableSet<String> completionNames() {
         var names = new TreeSet<String>();
         ring.nodes().forEach(node -> names.add(node.id().value()));
         return names;
@@ -174,17 +177,17 @@ public final class SimulatedTarget implements Target {
     @Override
     public Reply execute(String text, Settings settings) throws CommandException {
         try {
-            var preparer = new StatementPreparer(CLUSTER_INFO, coordinatorState());
+            var preparer = new StatementPreparer(CLUSTER_INFO, fetchCoordinatorState());
             var statement = preparer.prepare(text, Optional.of(currentKeyspace).filter(name -> !name.isEmpty()));
             var trace = settings.isTraced() ? Optional.of(startTrace(text)) : Optional.<RequestTrace>empty();
             var firstStep = statement.execute(executionOptions(settings));
-            var response = run(trace.isPresent() ? firstStep.traced(trace.get()) : firstStep);
+            var response = run(trace.isPresent() ? firstStep.withTracing(trace.get()) : firstStep);
             if (response.message() instanceof SetKeyspace use) {
                 currentKeyspace = use.keyspace;
             }
-            return reply(response, trace.map(this::finishTrace));
-        } catch (CqlError refused) {
-            throw new CommandException(refused.response().message, refused);
+            return toReply(response, trace.map(this::finishTrace));
+        } catch (CqlError error) {
+            throw new CommandException(error.response().message, error);
         } catch (SyntaxError invalid) {
             throw new CommandException(String.valueOf(invalid.getMessage()), invalid);
         }
@@ -193,33 +196,33 @@ public final class SimulatedTarget implements Target {
     /** Returns the options of a statement that has no bound values and is not paged. */
     private ExecutionOptions executionOptions(Settings settings) {
         return new ExecutionOptions(
-                List.of(),
+                /* values= */ List.of(),
                 ConsistencyCodes.codeOf(ConsistencyLevel.valueOf(settings.level())),
                 ConsistencyCodes.codeOf(ConsistencyLevel.valueOf(settings.serial())),
-                Integer.MAX_VALUE,
-                Optional.empty(),
-                Optional.empty(),
+                /* pageSize= */ Integer.MAX_VALUE,
+                /* pagingState= */ Optional.empty(),
+                /* timestamp= */ Optional.empty(),
                 timestamps,
-                Optional.empty());
+                /* login= */ Optional.empty());
     }
 
     private RequestTrace startTrace(String text) {
         var trace = new RequestTrace(
                 timestamps.timeUuid().toString(), coordinator, ring.simulation().clock());
-        trace.step("Parsing " + CqlSecrets.masked(text));
+        trace.step("Parsing " + CqlSecrets.mask(text));
         trace.step("Preparing statement");
         return trace;
     }
 
     /** Completes the trace, including the events of replicas that responded after the statement had returned. */
     private Trace finishTrace(RequestTrace trace) {
-        var request = trace.ended(CLIENT, "Execute CQL3 query", List.of());
+        var request = trace.finish(CLIENT, "Execute CQL3 query", List.of());
         ring.runFor(LATE_RESPONSE_WAIT);
         var events = trace.steps().stream()
                 .map(step -> new Trace.Event(
                         step.activity(),
                         step.thread(),
-                        instant(step.micros()),
+                        toInstant(step.micros()),
                         step.node().value(),
                         step.elapsed()))
                 .toList();
@@ -228,16 +231,16 @@ public final class SimulatedTarget implements Target {
                 request.request(),
                 request.client(),
                 coordinator.value(),
-                instant(request.started()),
+                toInstant(request.started()),
                 request.duration(),
                 events);
     }
 
-    private static Instant instant(long micros) {
+    private static Instant toInstant(long micros) {
         return Instant.EPOCH.plus(micros, ChronoUnit.MICROS);
     }
 
-    private static Reply reply(CqlResponse response, Optional<Trace> trace) {
+    private static Reply toReply(CqlResponse response, Optional<Trace> trace) {
         if (!(response.message() instanceof Rows rows)) {
             return new Reply(List.of(), Collections.emptyIterator(), response.warnings(), trace);
         }
@@ -249,15 +252,16 @@ public final class SimulatedTarget implements Target {
         return new Reply(columns, cells, response.warnings(), trace);
     }
 
+    /** Sends each request of a statement to the coordinator, until the statement has a response. */
     private CqlResponse run(StatementStep firstStep) throws CommandException {
         var step = firstStep;
         while (step instanceof StatementStep.Ask<?> ask) {
-            step = next(ask);
+            step = runStep(ask);
         }
         return ((StatementStep.Done) step).response();
     }
 
-    private <O> StatementStep next(StatementStep.Ask<O> ask) throws CommandException {
+    private <O> StatementStep runStep(StatementStep.Ask<O> ask) throws CommandException {
         var request =
                 coordinatorNode().ask(ask.replyType(), replyTo -> ask.request().apply(replyTo.narrow()));
         return ask.resume(awaitReply(request));
@@ -276,36 +280,29 @@ public final class SimulatedTarget implements Target {
         return node;
     }
 
-    private Node.State coordinatorState() throws CommandException {
+    /** Asks the coordinator for its state, and runs the ring until the reply arrives. */
+    private Node.State fetchCoordinatorState() throws CommandException {
         return awaitReply(coordinatorNode().ask(Node.State.class, replyTo -> new Node.GetState(replyTo.narrow())));
     }
 
     @Override
-    public Optional<String> command(String line) throws CommandException {
+    public Optional<String> runCommand(String line) throws CommandException {
         var words = List.of(line.split("\\s+"));
         var arguments = words.subList(1, words.size());
         try {
             return switch (words.get(0).toUpperCase(Locale.ROOT)) {
-                case "ADVANCE" -> {
-                    ring.runFor(Units.time(String.join(" ", arguments)));
-                    yield Optional.of("Virtual time is " + now());
-                }
-                case "CRASH" -> applyToNodes(arguments, "is down", RunningNode::isRunning, RunningNode::crash);
+                case "ADVANCE" -> Optional.of(advance(String.join(" ", arguments)));
+                case "CRASH" ->
+                    Optional.of(applyToNodes(arguments, "is down", RunningNode::isRunning, RunningNode::crash));
                 case "RESTART" ->
-                    applyToNodes(arguments, "is running", node -> !node.isRunning(), RunningNode::restart);
+                    Optional.of(applyToNodes(arguments, "is running", node -> !node.isRunning(), RunningNode::restart));
                 case "PARTITION" -> Optional.of(partition(arguments));
-                case "HEAL" -> {
-                    ring.network().heal();
-                    yield Optional.of("All partitions are healed");
-                }
+                case "HEAL" -> Optional.of(heal());
                 case "FLUSH" -> Optional.of(flush(arguments));
                 case "BOOTSTRAP" -> Optional.of(bootstrap(arguments));
-                case "ASK" -> {
-                    coordinator = nodes(arguments).get(0).id();
-                    yield Optional.of(coordinator + " is now the coordinator");
-                }
+                case "ASK" -> Optional.of(changeCoordinator(arguments));
                 case "NODES" -> Optional.of(describeLiveness());
-                case "REPLICAS" -> Optional.of(replicas(String.join(" ", arguments)));
+                case "REPLICAS" -> Optional.of(describeReplicas(String.join(" ", arguments)));
                 default -> Optional.empty();
             };
         } catch (MalformedTextException invalid) {
@@ -313,7 +310,22 @@ public final class SimulatedTarget implements Target {
         }
     }
 
-    private List<RunningNode> nodes(List<String> names) throws CommandException {
+    private String advance(String time) {
+        ring.runFor(Units.time(time));
+        return "Virtual time is " + formatVirtualTime();
+    }
+
+    private String heal() {
+        ring.network().heal();
+        return "All partitions are healed";
+    }
+
+    private String changeCoordinator(List<String> names) throws CommandException {
+        coordinator = findNodes(names).get(0).id();
+        return coordinator + " is now the coordinator";
+    }
+
+    private List<RunningNode> findNodes(List<String> names) throws CommandException {
         if (names.isEmpty()) {
             throw new CommandException("specify a node, such as " + coordinator);
         }
@@ -325,36 +337,38 @@ public final class SimulatedTarget implements Target {
     }
 
     private String partition(List<String> names) throws CommandException {
-        var ids = nodes(names).stream().map(RunningNode::id).toList();
+        var ids = findNodes(names).stream().map(RunningNode::id).toList();
         ring.network().partition(LinkSet.around(ids));
         return String.join(" ", names) + " | all other nodes; failure detection takes a few seconds";
     }
 
     private String flush(List<String> names) throws CommandException {
-        var nodes = names.isEmpty()
-                ? ring.members().stream()
-                        .map(ring::node)
-                        .filter(RunningNode::isRunning)
-                        .toList()
-                : nodes(names);
+        var nodes = names.isEmpty() ? runningMembers() : findNodes(names);
         for (var node : nodes) {
             if (!node.isRunning()) {
                 throw new CommandException(node.id() + " is not running; RESTART it first");
             }
-            await(node.operate(new FlushMemtables(node.id())), node.id() + " did not flush");
+            awaitCompletion(node.operate(new FlushMemtables(node.id())), node.id() + " did not flush");
         }
         return nodes.stream().map(node -> node.id().value()).collect(Collectors.joining(" ", "Flushed ", ""));
+    }
+
+    private List<RunningNode> runningMembers() {
+        return ring.members().stream()
+                .map(ring::node)
+                .filter(RunningNode::isRunning)
+                .toList();
     }
 
     private String bootstrap(List<String> arguments) throws CommandException {
         if (arguments.size() != 1 && arguments.size() != 3) {
             throw new CommandException("use BOOTSTRAP NAME, or BOOTSTRAP NAME DATACENTER RACK");
         }
-        var node = findOrAddNode(arguments);
-        await(node.bootstrap(), node.id() + " did not join");
+        var node = addOrRestartNode(arguments);
+        awaitCompletion(node.bootstrap(), node.id() + " did not join");
         boolean isVisible = ring.runUntil(node::isUp, TIMEOUT) && awaitNormalEverywhere(node);
         return node.id() + " has joined" + (isVisible ? "" : ", but some running nodes cannot see it")
-                + "; virtual time is " + now();
+                + "; virtual time is " + formatVirtualTime();
     }
 
     /** Runs the ring until all running members have the node in their ring. Returns false on a timeout. */
@@ -368,10 +382,14 @@ public final class SimulatedTarget implements Target {
         return true;
     }
 
-    /** Adds a node, or returns the one whose earlier bootstrap did not complete. */
-    private RunningNode findOrAddNode(List<String> arguments) throws CommandException {
+    /**
+     * Adds the node that the arguments of BOOTSTRAP describe, and allocates its tokens. If the node exists because an
+     * earlier bootstrap did not complete, returns that node instead, and restarts it if it is not running.
+     */
+    private RunningNode addOrRestartNode(List<String> arguments) throws CommandException {
         var name = arguments.get(0);
-        if (names().contains(name) && !ring.members().contains(name)) {
+        boolean nodeExists = completionNames().contains(name);
+        if (nodeExists && !ring.members().contains(name)) {
             var node = ring.node(name);
             if (!node.isRunning()) {
                 node.restart();
@@ -381,13 +399,13 @@ public final class SimulatedTarget implements Target {
         try {
             var id = new NodeId(name);
             var location = arguments.size() == 1
-                    ? new Location("dc1", "r" + (ring.nodes().size() % RACKS + 1))
+                    ? new Location("dc1", "r" + (ring.nodes().size() % RACK_COUNT + 1))
                     : new Location(arguments.get(1), arguments.get(2));
             var allocator = TokenAllocation.defaultOf(Profile.RINGSIM);
-            int count = ring.design().members().get(0).tokens().size();
+            int tokenCount = ring.design().members().get(0).tokens().size();
             ring.newTokens().setOrigin(id, Launch.TokenOrigin.ALLOCATED);
-            return ring.add(
-                    id, location, ring.newTokens().allocate(allocator, id, location, count, List.of(), any -> false));
+            var tokens = ring.newTokens().allocate(allocator, id, location, tokenCount, List.of(), any -> false);
+            return ring.add(id, location, tokens);
         } catch (IllegalArgumentException invalid) {
             throw new CommandException(String.valueOf(invalid.getMessage()), invalid);
         }
@@ -399,24 +417,28 @@ public final class SimulatedTarget implements Target {
                 .allMatch(state -> state.knowledge().view().ring().nodes().contains(node.id()));
     }
 
-    private void await(TrackedOperation operation, String failure) throws CommandException {
+    private void awaitCompletion(TrackedOperation operation, String failureMessage) throws CommandException {
         ring.runUntil(operation::isDone, OPERATION_TIMEOUT);
         if (!operation.isCompleted()) {
-            throw new CommandException(failure + ": "
+            throw new CommandException(failureMessage + ": "
                     + operation.outcome().map(Operation.Outcome::reason).orElse("it is still running; use ADVANCE"));
         }
     }
 
-    private Optional<String> applyToNodes(
+    /** Changes each named node that needs the change, and returns a message with the resulting state of all of them. */
+    private String applyToNodes(
             List<String> names, String resultingState, Predicate<RunningNode> needsChange, Consumer<RunningNode> change)
             throws CommandException {
-        nodes(names).stream().filter(needsChange).forEach(change);
-        return Optional.of(
-                names.stream().map(name -> name + " " + resultingState).collect(Collectors.joining(", ")));
+        for (var node : findNodes(names)) {
+            if (needsChange.test(node)) {
+                change.accept(node);
+            }
+        }
+        return names.stream().map(name -> name + " " + resultingState).collect(Collectors.joining(", "));
     }
 
     private String describeLiveness() throws CommandException {
-        var knowledge = coordinatorState().knowledge();
+        var knowledge = fetchCoordinatorState().knowledge();
         var lines = new StringJoiner("\n");
         for (var member : knowledge.view().members()) {
             boolean isUp = member.node().equals(coordinator) || knowledge.up().contains(member.node());
@@ -425,16 +447,16 @@ public final class SimulatedTarget implements Target {
         return lines.toString();
     }
 
-    private String replicas(String key) throws CommandException {
-        var state = coordinatorState();
+    private String describeReplicas(String key) throws CommandException {
+        var state = fetchCoordinatorState();
         var keyspace = state.schema()
                 .keyspace(currentKeyspace)
                 .orElseThrow(() -> new CommandException("select a keyspace first with USE"))
                 .keyspace();
-        var tokens = state.knowledge().view().ring();
-        var text = key.replaceAll("^'|'$", "");
-        var token = tokens.partitioner().token(text.getBytes(StandardCharsets.UTF_8));
-        return keyspace.replication().replicas(tokens, token).stream()
+        var tokenRing = state.knowledge().view().ring();
+        var unquotedKey = key.replaceAll("^'|'$", "");
+        var token = tokenRing.partitioner().token(unquotedKey.getBytes(StandardCharsets.UTF_8));
+        return keyspace.replication().replicas(tokenRing, token).stream()
                 .map(NodeId::value)
                 .collect(Collectors.joining(" ", "", ", token " + token));
     }

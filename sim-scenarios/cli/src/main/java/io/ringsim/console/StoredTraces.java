@@ -40,7 +40,7 @@ final class StoredTraces {
             return Optional.empty();
         }
         var summary = info.getQueryTrace();
-        var coordinator = address(summary.getCoordinatorAddress());
+        var coordinator = formatAddress(summary.getCoordinatorAddress());
         var events = awaitEvents(session, info, coordinator);
         var client = Optional.ofNullable(select(session, info, "sessions").one())
                 .map(row -> row.getInetAddress("client"))
@@ -66,16 +66,20 @@ final class StoredTraces {
         return events;
     }
 
+    /**
+     * Returns whether the coordinator has traced more requests to replicas than responses from them. The two kinds of
+     * event are distinguished by the name of the thread that recorded them.
+     */
     private static boolean hasOutstandingResponses(List<Trace.Event> events, String coordinator) {
         var threads = events.stream()
                 .filter(event -> event.source().equals(coordinator))
                 .map(Trace.Event::thread)
                 .toList();
-        long requests = threads.stream()
+        long requestCount = threads.stream()
                 .filter(name -> name.startsWith(RequestTrace.OUTGOING))
                 .count();
-        int responses = Collections.frequency(threads, Tracing.Stage.REQUEST_RESPONSE.thread());
-        return requests > responses;
+        int responseCount = Collections.frequency(threads, Tracing.Stage.REQUEST_RESPONSE.thread());
+        return requestCount > responseCount;
     }
 
     /** Waits for the next poll. Returns false if the thread was interrupted. */
@@ -97,24 +101,24 @@ final class StoredTraces {
 
     private static List<Trace.Event> readEvents(CqlSession session, ExecutionInfo info) {
         return select(session, info, "events").all().stream()
-                .map(StoredTraces::event)
+                .map(StoredTraces::toEvent)
                 .toList();
     }
 
-    private static Trace.Event event(Row row) {
-        long ticks = requireNonNull(row.getUuid("event_id")).timestamp() - ValueText.GREGORIAN;
+    private static Trace.Event toEvent(Row row) {
+        long ticks = requireNonNull(row.getUuid("event_id")).timestamp() - ValueText.UUID_EPOCH_OFFSET;
         var source = row.getInetAddress("source");
         int port = row.getColumnDefinitions().contains("source_port") ? row.getInt("source_port") : 0;
         return new Trace.Event(
                 String.valueOf(row.getString("activity")),
                 String.valueOf(row.getString("thread")),
                 Instant.EPOCH.plus(ticks / TICKS_PER_MICRO, ChronoUnit.MICROS),
-                source == null ? "" : address(new InetSocketAddress(source, port)),
+                source == null ? "" : formatAddress(new InetSocketAddress(source, port)),
                 row.getInt("source_elapsed"));
     }
 
     /** Formats an address with its port, because several nodes may share one IP address. */
-    private static String address(@Nullable InetSocketAddress source) {
+    private static String formatAddress(@Nullable InetSocketAddress source) {
         if (source == null) {
             return "";
         }

@@ -65,9 +65,12 @@ public interface Target extends AutoCloseable {
      * @param level the name of the consistency level
      * @param serial the name of the serial consistency level, for lightweight transactions
      */
-    record Settings(String level, String serial, boolean isTraced) {}
+    record Settings(String level, String serial, boolean isTraced) {
+        /** The initial settings of cqlsh: tracing is off. */
+        static final Settings DEFAULTS = new Settings("ONE", "SERIAL", false);
+    }
 
-    /** Signals that a statement or command failed. The message is meant for the user. */
+    /** Signals that a statement or command failed. The message is meant for the user, so no stack trace is captured. */
     final class CommandException extends Exception {
         private static final long serialVersionUID = 1;
 
@@ -83,19 +86,20 @@ public interface Target extends AutoCloseable {
     /** Returns a one-line description of the ring, which the shell prints at startup. */
     String banner();
 
+    /** Executes a CQL statement. Blocks until the first page of its result has arrived. */
     Reply execute(String statement, Settings settings) throws CommandException;
 
     /** Runs a target-specific command and returns its output, or returns empty if the line is not such a command. */
-    Optional<String> command(String line) throws CommandException;
+    Optional<String> runCommand(String line) throws CommandException;
 
     /** Returns one help line for each target-specific command. */
-    List<String> commands();
+    List<String> commandHelp();
 
     /** Returns the context to show in the prompt: the current keyspace and any target-specific state. */
     String promptContext();
 
     /** Returns the names to offer for tab completion, such as keyspaces, tables and columns. */
-    NavigableSet<String> names();
+    NavigableSet<String> completionNames();
 
     @Override
     void close();

@@ -26,8 +26,8 @@ final class TraceRows {
             var activity = event.activity() + " [" + event.thread() + "]";
             rows.add(row(trace, activity, event.timestamp(), event.source(), event.elapsed()));
         }
-        var ended = trace.started().plus(trace.duration(), ChronoUnit.MICROS);
-        rows.add(row(trace, "Request complete", ended, trace.coordinator(), trace.duration()));
+        var endTime = trace.started().plus(trace.duration(), ChronoUnit.MICROS);
+        rows.add(row(trace, "Request complete", endTime, trace.coordinator(), trace.duration()));
         return rows;
     }
 

@@ -7,24 +7,19 @@ import io.ringsim.history.RunResult;
 import io.ringsim.history.RunResult.NodeRun;
 import io.ringsim.input.BadInputException;
 import io.ringsim.input.Units;
+import io.ringsim.live.PassRecorder.View;
 import io.ringsim.process.RingInspector;
 import io.ringsim.report.LiveSnapshot;
 import io.ringsim.report.LiveSnapshot.State;
 import io.ringsim.report.Report;
-import io.ringsim.report.RunRecord;
-import io.ringsim.report.StoredRun;
-import io.ringsim.ring.NodeId;
 import io.ringsim.run.ScenarioRunner;
 import io.ringsim.runtime.RealWorld;
 import io.ringsim.scenario.ClientStep;
 import io.ringsim.scenario.Expectation;
 import io.ringsim.scenario.Scenario;
 import io.ringsim.scenario.Step;
-import io.ringsim.trace.StepTrace;
 import java.time.Duration;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -36,7 +31,8 @@ import java.util.function.Consumer;
  *
  * <p>A running simulation is never modified. After each added step, the scenario is simulated again from time zero, at
  * full speed until it has caught up. The page therefore always shows an ordinary run of the scenario that it saves, and
- * a step that the ring refuses can be withdrawn.
+ * a step that the ring refuses can be withdrawn. One such simulation is called a <em>pass</em>. A pass becomes
+ * <em>obsolete</em> when another pass replaces it or the session stops, and then ends without a result.
  *
  * <p>Thread-safe. One thread calls {@link #simulate}; other threads submit commands and read snapshots.
  */
@@ -44,28 +40,38 @@ import java.util.function.Consumer;
 public final class LiveRun {
     private static final Duration FRAME_INTERVAL = Duration.ofMillis(200);
 
-    /** The virtual time by which a step advances a paused run, so that its first messages arrive. */
-    private static final Duration STEP_EFFECT = Duration.ofMillis(100);
+    /** The virtual time that is simulated beyond an added step, so that a paused run shows the step's first messages. */
+    private static final Duration STEP_ADVANCE = Duration.ofMillis(100);
+
+    /** A duration that never elapses: the target time of a pass that runs to its end, and the timeout of a plain wait. */
+    private static final Duration UNBOUNDED = RunListener.NO_PACE;
 
     private final PlaygroundScript initialScript;
 
-    /** Serializes the commands that replace the simulation. Acquired before this object's monitor. */
+    /**
+     * Serializes the commands that replace or advance the current pass. This object's monitor is not sufficient, because
+     * a command releases the monitor while it waits for the pass. This lock is always acquired before the monitor.
+     */
     private final Object commandLock = new Object();
 
+    // All of the following fields are guarded by this object's monitor.
     private PlaygroundScript script;
     private Pass currentPass;
+
+    /** What the user sees. While a new pass catches up, this is still the last view of the previous pass. */
     private View view;
 
-    /** The time of the last step, while the run is still paused there. Further steps get the same time. */
+    /**
+     * The time of the last added step, as long as the run has stayed paused since. Further steps get the same time, so
+     * that the user can start several steps simultaneously. Empty after a {@link ClientStep}.
+     */
     private Optional<Duration> pausedStepTime = Optional.empty();
 
     private State state = State.READY;
     private double speed;
     private boolean isStopped;
+    /** Counts the changes, so that {@link #awaitFrame} can wait for the next one. */
     private long version = 1;
-
-    /** The published state of a simulation. */
-    private record View(StoredRun run, List<StepTrace.Traced> requests, long events, boolean idle) {}
 
     /**
      * Creates a session that is paused at its start.
@@ -76,96 +82,111 @@ public final class LiveRun {
         this.initialScript = PlaygroundScript.of(scenario, seed);
         this.script = initialScript;
         this.speed = speed;
-        this.currentPass = new Pass(initialScript.openEnded(), Duration.ZERO);
-        this.view = currentPass.view(currentPass.undecided(Duration.ZERO), 0, false);
+        this.currentPass = new Pass(initialScript.openEndedScenario(), Duration.ZERO);
+        this.view = currentPass.recorder.undecidedView(Duration.ZERO, /* events= */ 0, /* idle= */ false);
     }
 
     /** Simulates on the calling thread until {@link #stop}, and passes the result of each finished run to the consumer. */
     public void simulate(ScenarioRunner runner, Consumer<RunResult> results) {
         try {
-            for (var next = nextPass(); next.isPresent(); next = nextPass()) {
-                var pass = next.get();
-                try {
-                    var result = runner.run(pass.scenario, pass.scenario.seed(), pass);
-                    if (finish(pass, result)) {
-                        results.accept(result);
-                    }
-                } catch (RuntimeException failure) {
-                    withdraw(pass, failure);
-                }
+            for (var pass = awaitNextPass(); pass.isPresent(); pass = awaitNextPass()) {
+                runPass(pass.get(), runner, results);
             }
         } finally {
             stop();
         }
     }
 
-    /** Treats a failure to start an added step, such as an error of a token allocator, as a refusal of that step. */
-    private synchronized void withdraw(Pass pass, RuntimeException failure) {
-        if (pass.addedStep.isEmpty()) {
+    private void runPass(Pass pass, ScenarioRunner runner, Consumer<RunResult> results) {
+        try {
+            var result = runner.run(pass.scenario, pass.scenario.seed(), pass);
+            boolean isFinalResult = finishPass(pass, result);
+            if (isFinalResult) {
+                results.accept(result);
+            }
+        } catch (RuntimeException failure) {
+            refuseAddedStep(pass, failure);
+        }
+    }
+
+    /**
+     * Treats a failure to start an added step, such as an error of a token allocator, as a refusal of that step. Blocks
+     * until the command that added the step has replaced the pass. Rethrows the failure if no step is being added.
+     */
+    private synchronized void refuseAddedStep(Pass pass, RuntimeException failure) {
+        if (pass.pendingStep.isEmpty()) {
             throw failure;
         }
-        pass.refusal = Optional.of(Objects.requireNonNullElse(failure.getMessage(), failure.toString()));
-        pass.publish(view);
+        pass.refusePendingStep(Objects.requireNonNullElse(failure.getMessage(), failure.toString()));
         await(pass::isObsolete);
     }
 
-    private synchronized Optional<Pass> nextPass() {
+    /** Blocks until there is a pass to simulate. Returns empty once the session is stopped. */
+    private synchronized Optional<Pass> awaitNextPass() {
         await(() -> state != State.ENDED);
         return isStopped ? Optional.empty() : Optional.of(currentPass);
     }
 
-    /** Publishes the result of a pass. Returns false if the pass is obsolete or its added step was refused. */
-    private synchronized boolean finish(Pass pass, RunResult result) {
+    /**
+     * Publishes the result of a pass and ends the run. If the added step was refused, blocks instead until the command
+     * that added the step has replaced the pass.
+     *
+     * @return true if the run has ended; false if the pass is obsolete or its added step was refused
+     */
+    private synchronized boolean finishPass(Pass pass, RunResult result) {
         if (pass.isObsolete()) {
             return false;
         }
-        pass.publish(pass.view(result, result.events(), false));
-        if (pass.refusal.isEmpty()) {
-            state = State.ENDED;
-        } else {
+        pass.publish(pass.recorder.toView(result, result.events(), /* idle= */ false));
+        if (pass.isRefused()) {
             await(pass::isObsolete);
+            return false;
         }
-        return pass.refusal.isEmpty();
+        state = State.ENDED;
+        return true;
     }
 
     /**
      * Adds a step at the current time, and blocks until it has started.
      *
-     * @param keys the step without its trigger, such as {@code fault: crash, node: n1}
+     * @param stepYaml the step without its trigger, such as {@code fault: crash, node: n1}
      * @throws BadInputException if the step is invalid or the ring refuses it; the run is then unchanged
      */
-    void add(String keys) {
+    void addStep(String stepYaml) {
         synchronized (commandLock) {
-            tryStep(keys);
+            addStepOrRollBack(stepYaml);
         }
     }
 
-    private synchronized void tryStep(String keys) {
+    private synchronized void addStepOrRollBack(String stepYaml) {
         requireOpen();
-        var before = now();
+        var previousTime = now();
         var at = pausedStepTime.orElseGet(this::nextMillisecond);
-        var extended = script.with(at, keys);
+        var extendedScript = script.withStep(at, stepYaml);
 
-        var pass = new Pass(extended.openEnded(), at.plus(STEP_EFFECT));
-        pass.addedStep = Optional.of(extended.lastStep());
+        var pass = new Pass(
+                extendedScript.openEndedScenario(), at.plus(STEP_ADVANCE), Optional.of(extendedScript.lastStep()));
         catchUp(pass);
         if (pass.refusal.isPresent()) {
-            catchUp(new Pass(script.openEnded(), before));
+            // Return to where the user was, by simulating the script without the refused step.
+            catchUp(new Pass(script.openEndedScenario(), previousTime));
             throw BadInputException.in(
                     "step",
-                    extended.lastStep().label() + " was refused: " + pass.refusal.get(),
+                    extendedScript.lastStep().label() + " was refused: " + pass.refusal.get(),
                     "the step was not added");
         }
 
-        script = extended;
+        script = extendedScript;
         if (state == State.READY) {
             state = State.PAUSED;
         }
-        boolean staysAtInstant = state == State.PAUSED && !(extended.lastStep().action() instanceof ClientStep);
+        boolean staysAtInstant =
+                state == State.PAUSED && !(extendedScript.lastStep().action() instanceof ClientStep);
         pausedStepTime = staysAtInstant ? Optional.of(at) : Optional.empty();
         signalChange();
     }
 
+    /** Makes the pass the current one, and blocks until it has reached its target time. */
     private void catchUp(Pass pass) {
         currentPass = pass;
         signalChange();
@@ -179,17 +200,17 @@ public final class LiveRun {
                 script = initialScript;
                 state = State.READY;
                 pausedStepTime = Optional.empty();
-                catchUp(new Pass(script.openEnded(), Duration.ZERO));
+                catchUp(new Pass(script.openEndedScenario(), Duration.ZERO));
             }
         }
     }
 
-    /** Runs the scenario that {@link #saved} returns to its end, at full speed. Does not wait for the result. */
+    /** Runs the scenario that {@link #scenarioYaml} returns to its end, at full speed. Does not wait for the result. */
     void end() {
         synchronized (commandLock) {
             synchronized (this) {
                 requireOpen();
-                currentPass = new Pass(scenarioSoFar(), RunListener.NO_PACE);
+                currentPass = new Pass(scenarioSoFar(), UNBOUNDED);
                 state = State.ENDING;
                 signalChange();
             }
@@ -197,51 +218,58 @@ public final class LiveRun {
     }
 
     /** Returns the scenario file that replays the session. */
-    synchronized String saved() {
+    synchronized String scenarioYaml() {
         return ScenarioWriter.write(currentPass.runsToEnd() ? currentPass.scenario : scenarioSoFar());
     }
 
-    /** Returns a description of how far the simulation has caught up, or an empty string if it has. */
+    /** Describes the progress of the current pass towards its target time. Returns an empty string once it is there. */
     synchronized String progress() {
         if (currentPass.hasCaughtUp) {
             return "";
         }
-        String target = currentPass.runsToEnd() ? "" : " of " + rounded(currentPass.target);
+        String targetText = currentPass.runsToEnd() ? "" : " of " + formatTime(currentPass.targetTime);
         return currentPass
                 .simulatedTime
-                .map(time -> "Simulated " + rounded(time) + target)
+                .map(time -> "Simulated " + formatTime(time) + targetText)
                 .orElse("Starting the ring again from time zero");
     }
 
-    private static String rounded(Duration time) {
+    private static String formatTime(Duration time) {
         return Units.formatDuration(Duration.ofMillis(time.toMillis()));
     }
 
     private Scenario scenarioSoFar() {
-        return script.until(nextMillisecond(), view.events());
+        return script.scenarioUntil(nextMillisecond(), view.events());
     }
 
-    synchronized void pause(boolean isPaused) {
+    void pause() {
+        changeState(State.PAUSED);
+    }
+
+    void resume() {
+        changeState(State.RUNNING);
+    }
+
+    private synchronized void changeState(State newState) {
         requireOpen();
-        state = isPaused ? State.PAUSED : State.RUNNING;
+        state = newState;
         pausedStepTime = Optional.empty();
         signalChange();
     }
 
-    /** Advances the run by the virtual time of one real second, and pauses it. Blocks until then. */
+    /** Advances the run by the virtual time of one real second, and pauses it. Blocks until it has advanced. */
     void step() {
         synchronized (commandLock) {
             synchronized (this) {
-                pause(true);
-                currentPass.target = now().plus(toVirtualTime(Duration.ofSeconds(1)));
-                currentPass.hasCaughtUp = false;
+                pause();
+                currentPass.retarget(now().plus(toVirtualTime(Duration.ofSeconds(1))));
                 catchUp(currentPass);
             }
         }
     }
 
-    synchronized void speed(double next) {
-        speed = next;
+    synchronized void setSpeed(double newSpeed) {
+        speed = newSpeed;
         signalChange();
     }
 
@@ -257,6 +285,7 @@ public final class LiveRun {
         }
     }
 
+    /** Returns the virtual time of the published view, which is the time that the user sees. */
     private Duration now() {
         return view.run().result().virtualTime();
     }
@@ -269,9 +298,10 @@ public final class LiveRun {
         return Duration.ofNanos((long) (speed * real.toNanos()));
     }
 
+    /** Blocks until the condition holds or the session is stopped. An interrupt stops the session. */
     private void await(BooleanSupplier condition) {
         try {
-            waitFor(RunListener.NO_PACE, () -> isStopped || condition.getAsBoolean());
+            waitFor(UNBOUNDED, () -> isStopped || condition.getAsBoolean());
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
             stop();
@@ -279,10 +309,11 @@ public final class LiveRun {
     }
 
     private synchronized void waitFor(Duration timeout, BooleanSupplier condition) throws InterruptedException {
-        long end = System.nanoTime() + timeout.toNanos();
-        for (long left = timeout.toMillis(); left > 0 && !condition.getAsBoolean(); ) {
-            wait(left);
-            left = TimeUnit.NANOSECONDS.toMillis(end - System.nanoTime());
+        long endNanos = System.nanoTime() + timeout.toNanos();
+        long remainingMillis = timeout.toMillis();
+        while (remainingMillis > 0 && !condition.getAsBoolean()) {
+            wait(remainingMillis);
+            remainingMillis = TimeUnit.NANOSECONDS.toMillis(endNanos - System.nanoTime());
         }
     }
 
@@ -302,7 +333,7 @@ public final class LiveRun {
 
     /** Returns the HTML page of the playground. Blocks until the ring has started. */
     public synchronized String page() {
-        await(() -> currentPass.hasCaughtUp || !view.run().before().isEmpty());
+        await(() -> currentPass.hasCaughtUp || !view.run().initialNodes().isEmpty());
         return snapshot().page();
     }
 
@@ -320,30 +351,63 @@ public final class LiveRun {
                 view.run(), Optional.of(new LiveSnapshot.Control(speed, state, view.idle(), playground)));
     }
 
-    /** One simulation of the scenario. It publishes nothing before it has reached its target time. */
+    /**
+     * One simulation of the scenario. A pass first runs at full speed and publishes nothing. When it reaches its target
+     * time it has <em>caught up</em>: from then on it publishes frames, and is paced by the wall clock.
+     *
+     * <p>The simulation thread calls the listener methods. Command threads access a pass only while they hold the monitor
+     * of the {@link LiveRun}, and change it only through {@link #retarget}.
+     */
     @RealWorld("paces the run by the wall clock; a nested class does not inherit the annotation")
     private final class Pass implements RunListener {
         private final Scenario scenario;
-        private final RunRecord record = new RunRecord();
-        private final Map<NodeId, NodeRun> nodes = new LinkedHashMap<>();
-        private Optional<RingInspector> ring = Optional.empty();
-        private Optional<StepTrace> trace = Optional.empty();
+        private final PassRecorder recorder;
 
-        /** The step that the user has just added, until this pass has caught up with it. */
-        private Optional<Step> addedStep = Optional.empty();
+        /** The step that the user has just added. The step is pending until this pass has caught up with it. */
+        private Optional<Step> pendingStep;
 
-        /** The reason why the ring refused the added step. */
+        /** The reason why the ring refused the added step; empty if it has not. */
         private Optional<String> refusal = Optional.empty();
 
+        /** The virtual time that the runner last reported; empty while the ring is being set up. */
         private Optional<Duration> simulatedTime = Optional.empty();
-        private Duration target;
+
+        /** The virtual time up to which this pass runs at full speed. */
+        private Duration targetTime;
+
+        /** Whether this pass has reached its target time or has ended. Commands wait for this flag. */
         private boolean hasCaughtUp;
+
+        /** The virtual time until the runner reports its progress again. */
         private Duration pace = Duration.ZERO;
+
         private long lastFrameNanos = System.nanoTime();
 
-        Pass(Scenario scenario, Duration target) {
+        Pass(Scenario scenario, Duration targetTime) {
+            this(scenario, targetTime, /* addedStep= */ Optional.empty());
+        }
+
+        Pass(Scenario scenario, Duration targetTime, Optional<Step> addedStep) {
             this.scenario = scenario;
-            this.target = target;
+            this.recorder = new PassRecorder(scenario);
+            this.targetTime = targetTime;
+            this.pendingStep = addedStep;
+        }
+
+        /** Makes this pass run at full speed again, until it has caught up with a new target time. */
+        void retarget(Duration newTargetTime) {
+            targetTime = newTargetTime;
+            hasCaughtUp = false;
+        }
+
+        boolean isRefused() {
+            return refusal.isPresent();
+        }
+
+        /** Records that the pending step cannot start, and wakes the command that waits for this pass. */
+        void refusePendingStep(String reason) {
+            refusal = Optional.of(reason);
+            markCaughtUp();
         }
 
         @Override
@@ -352,33 +416,31 @@ public final class LiveRun {
         }
 
         @Override
-        public void onRing(RingInspector started) {
-            ring = Optional.of(started);
-            trace = Optional.of(new StepTrace(started));
-            started.network().observe(trace.get());
+        public void onRing(RingInspector inspector) {
+            recorder.onRing(inspector);
         }
 
         @Override
         public void onStart(List<NodeRun> nodeRuns) {
-            record.onStart(nodeRuns);
-            nodeRuns.forEach(node -> nodes.put(node.node(), node));
+            recorder.onStart(nodeRuns);
         }
 
         @Override
         public void onEvent(RunEvent event) {
-            record.onEvent(event);
-            trace.ifPresent(requests -> requests.onEvent(event));
-            if (event instanceof RunEvent.OperationEnded ended
-                    && ended.outcome() == Expectation.Outcome.REFUSED
-                    && addedStep.filter(step -> isStartedBy(step, ended)).isPresent()) {
+            recorder.onEvent(event);
+            if (event instanceof RunEvent.OperationEnded ended && isRefusalOfPendingStep(ended)) {
                 refusal = Optional.of(ended.reason());
             }
         }
 
-        private static boolean isStartedBy(Step step, RunEvent.OperationEnded ended) {
-            return step.start() instanceof Step.At at
-                    && at.time().compareTo(ended.at()) <= 0
-                    && step.node().equals(Optional.of(ended.node()));
+        private boolean isRefusalOfPendingStep(RunEvent.OperationEnded ended) {
+            if (ended.outcome() != Expectation.Outcome.REFUSED || pendingStep.isEmpty()) {
+                return false;
+            }
+            var step = pendingStep.get();
+            boolean hasStepStarted =
+                    step.start() instanceof Step.At at && at.time().compareTo(ended.at()) <= 0;
+            return hasStepStarted && step.node().equals(Optional.of(ended.node()));
         }
 
         @Override
@@ -387,7 +449,7 @@ public final class LiveRun {
         }
 
         @Override
-        public boolean onSetUp(SetUp phase, int done, int nodes) {
+        public boolean onSetUp(SetUp phase, int completedNodes, int nodeCount) {
             synchronized (LiveRun.this) {
                 return !isObsolete();
             }
@@ -396,28 +458,28 @@ public final class LiveRun {
         @Override
         public boolean onProgress(Progress progress) {
             var time = progress.virtualTime();
-            record.onStreams(time, progress.streams());
+            recorder.onProgress(progress);
             synchronized (LiveRun.this) {
                 simulatedTime = Optional.of(time);
-                boolean awaitsResponse =
-                        addedStep.isPresent() && trace.orElseThrow().hasOpenRequests();
-                boolean isFrameReady = time.compareTo(target) >= 0 && !awaitsResponse;
+                boolean awaitsResponse = pendingStep.isPresent() && recorder.hasOpenRequests();
+                boolean isFrameReady = time.compareTo(targetTime) >= 0 && !awaitsResponse;
                 if (!isObsolete() && isFrameReady) {
-                    publishFrame(progress);
+                    publishFrameAndWait(progress);
                 }
-                pace = hasCaughtUp ? toVirtualTime(FRAME_INTERVAL) : target.minus(time);
+                pace = hasCaughtUp ? toVirtualTime(FRAME_INTERVAL) : targetTime.minus(time);
                 return !isObsolete();
             }
         }
 
-        /** Publishes a frame, and blocks until the next one is due. */
-        private void publishFrame(Progress progress) {
+        /** Publishes a frame. Then blocks the simulation until the next frame is due, and for as long as it is paused. */
+        private void publishFrameAndWait(Progress progress) {
             var time = progress.virtualTime();
-            long dueNanos = hasCaughtUp ? (long) (time.minus(now()).toNanos() / speed) : 0;
+            // The real time that must separate this frame from the previous one at the selected speed.
+            long frameDelayNanos = hasCaughtUp ? (long) (time.minus(now()).toNanos() / speed) : 0;
             boolean idle = progress.operations().isEmpty() && !script.hasStepsAfter(time);
-            publish(view(undecided(time), progress.events(), idle));
+            publish(recorder.undecidedView(time, progress.events(), idle));
             try {
-                waitFor(Duration.ofNanos(lastFrameNanos + dueNanos - System.nanoTime()), this::isObsolete);
+                waitFor(Duration.ofNanos(lastFrameNanos + frameDelayNanos - System.nanoTime()), this::isObsolete);
             } catch (InterruptedException interrupted) {
                 Thread.currentThread().interrupt();
                 stop();
@@ -427,44 +489,29 @@ public final class LiveRun {
         }
 
         private boolean canAdvance() {
-            return !hasCaughtUp || (state == State.RUNNING && refusal.isEmpty());
+            return !hasCaughtUp || (state == State.RUNNING && !isRefused());
         }
 
         private boolean runsToEnd() {
-            return target.equals(RunListener.NO_PACE);
+            return targetTime.equals(UNBOUNDED);
         }
 
-        private void publish(View next) {
-            if (refusal.isEmpty()) {
-                view = next;
+        /** Shows a view to the user, unless the added step was refused, and marks this pass as caught up. */
+        private void publish(View newView) {
+            if (!isRefused()) {
+                view = newView;
             }
-            addedStep = Optional.empty();
+            markCaughtUp();
+        }
+
+        private void markCaughtUp() {
+            pendingStep = Optional.empty();
             hasCaughtUp = true;
             signalChange();
         }
 
         private boolean isObsolete() {
             return isStopped || !equals(currentPass);
-        }
-
-        /** Returns a result without a verdict. Nodes that were added during the run have no statistics yet. */
-        private RunResult undecided(Duration time) {
-            var runsByNode = new LinkedHashMap<>(nodes);
-            if (ring.isPresent()) {
-                for (var node : ring.get().nodes()) {
-                    runsByNode.computeIfAbsent(
-                            node.id(), id -> new NodeRun(id, node.location(), node.tokens(), "", true, 0, 0, 0, 0));
-                }
-            }
-            return RunResult.undecided(scenario.name(), scenario.seed(), "", time, List.copyOf(runsByNode.values()));
-        }
-
-        private View view(RunResult result, long events, boolean idle) {
-            return new View(
-                    LiveSnapshot.of(record, result),
-                    trace.map(StepTrace::requests).orElse(List.of()),
-                    events,
-                    idle);
         }
     }
 }

@@ -70,13 +70,18 @@ public final class LiveServer implements Closeable {
             case "/play" -> response.stream(stream -> streamFrames(stream, run));
             case "/do" -> handleCommand(response, run);
             case "/progress" -> response.send(200, "text/plain; charset=utf-8", run.progress());
-            case "/scenario.yaml" -> response.send(200, "application/yaml; charset=utf-8", run.saved());
-            case "/report" ->
-                run.report()
-                        .ifPresentOrElse(
-                                html -> response.sendPage(response.path(), () -> HttpPage.html(html)),
-                                () -> response.send(404, "text/plain", "the run has no report yet; press End run\n"));
+            case "/scenario.yaml" -> response.send(200, "application/yaml; charset=utf-8", run.scenarioYaml());
+            case "/report" -> sendReport(response, run);
             default -> sendNotFound(response);
+        }
+    }
+
+    private static void sendReport(HttpResponder response, LiveRun run) {
+        var report = run.report();
+        if (report.isPresent()) {
+            response.sendPage(response.path(), () -> HttpPage.html(report.get()));
+        } else {
+            response.send(404, "text/plain", "the run has no report yet; press End run\n");
         }
     }
 
@@ -125,21 +130,24 @@ public final class LiveServer implements Closeable {
 
     private static void execute(LiveRun run, String command, String value) {
         switch (command) {
-            case "pause", "go" -> run.pause(command.equals("pause"));
+            case "pause" -> run.pause();
+            case "go" -> run.resume();
             case "step" -> run.step();
             case "end" -> run.end();
             case "restart" -> run.restart();
-            case "add" -> run.add(value);
-            case "speed" -> {
-                if (!value.matches("[1-9]\\d{0,4}")) {
-                    throw BadInputException.in(command, "invalid speed", "use a number from 1 to 99999");
-                }
-                run.speed(Integer.parseInt(value));
-            }
+            case "add" -> run.addStep(value);
+            case "speed" -> run.setSpeed(parseSpeed(command, value));
             default ->
                 throw BadInputException.in(
                         command, "unknown command", "use pause, go, step, end, restart, speed=60 or add=STEP");
         }
+    }
+
+    private static int parseSpeed(String command, String value) {
+        if (!value.matches("[1-9]\\d{0,4}")) {
+            throw BadInputException.in(command, "invalid speed", "use a number from 1 to 99999");
+        }
+        return Integer.parseInt(value);
     }
 
     @Override

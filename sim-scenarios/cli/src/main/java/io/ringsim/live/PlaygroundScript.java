@@ -16,7 +16,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A scenario without random parts, to which the clicks of the user are added as steps. Immutable. */
+/** The scenario of a playground session, to which the user's actions are added as steps. It has no random parts. */
 record PlaygroundScript(Scenario scenario) {
     private static final Duration LONGEST_SESSION = Duration.ofDays(365);
 
@@ -25,46 +25,46 @@ record PlaygroundScript(Scenario scenario) {
 
     /** Generates the random steps once, so that added steps do not change them. */
     static PlaygroundScript of(Scenario source, long seed) {
-        var scenario = ScenarioGenerator.of(source, seed).withSeed(seed);
-        // Sampling ends some time before a step, so an added step would change what the user has seen.
+        var scenario = ScenarioGenerator.generate(source, seed).withSeed(seed);
+        // Sampling is disabled because it ends some time before each step. With sampling, adding a step would change
+        // the part of the run that the user has already seen.
         return new PlaygroundScript(scenario.withModel(scenario.model().withoutSampling()));
     }
 
     /**
      * Returns the script with a further step.
      *
-     * @param keys the step without its trigger, such as {@code fault: crash, node: n1}
+     * @param stepYaml the step without its trigger, such as {@code fault: crash, node: n1}
      * @throws BadInputException if the scenario reader rejects the step
      */
-    PlaygroundScript with(Duration at, String keys) {
-        if (keys.lines().count() != 1) {
+    PlaygroundScript withStep(Duration at, String stepYaml) {
+        if (stepYaml.lines().count() != 1) {
             throw BadInputException.in("step", "a step must be one line", "use a step such as fault: crash, node: n1");
         }
 
         // The step is parsed as part of the whole scenario, so that the reader validates it against the ring.
-        var document = ScenarioWriter.toTree(until(at, 0).withTimeline(scenario.timeline()));
+        var document = ScenarioWriter.toTree(scenarioUntil(at, /* events= */ 0).withTimeline(scenario.timeline()));
         var steps = new ArrayList<>(
-                YamlPath.of("timeline", YamlPath.ANY).in(document).toList());
-        steps.add(new Yaml.Flow("{ at: " + Units.formatDuration(at) + ", " + keys + " }"));
+                YamlPath.of("timeline", YamlPath.ANY).valuesIn(document).toList());
+        steps.add(new Yaml.Flow("{ at: " + Units.formatDuration(at) + ", " + stepYaml + " }"));
         var editedDocument = document.with(YamlPath.of("timeline"), new Yaml.Sequence(Yaml.GENERATED, steps));
         Scenario parsed = ScenarioReader.read(editedDocument, "step", List.of(), new Problems());
         return new PlaygroundScript(scenario.withTimeline(parsed.timeline()));
     }
 
     /** Returns the scenario that runs while the user watches. */
-    Scenario openEnded() {
-        return until(LONGEST_SESSION, UNLIMITED_EVENTS);
+    Scenario openEndedScenario() {
+        return scenarioUntil(LONGEST_SESSION, UNLIMITED_EVENTS);
     }
 
     /** Returns a scenario that runs at least until the given time. Its limits count from that time and event count. */
-    Scenario until(Duration time, long events) {
+    Scenario scenarioUntil(Duration time, long events) {
         var steps = new ArrayList<>(scenario.timeline());
         steps.add(new Step(new Step.At(time), new ClientStep.Wait()));
         var limits = scenario.limits();
-        return scenario.withTimeline(steps)
-                .withLimits(limits.with(
-                        limits.virtual().plusMinutes(time.toMinutes() + 1),
-                        Math.max(limits.events(), limits.events() + events)));
+        Duration timeLimit = limits.virtual().plusMinutes(time.toMinutes() + 1);
+        long eventLimit = Math.max(limits.events(), limits.events() + events); // the sum can overflow
+        return scenario.withTimeline(steps).withLimits(limits.withTimeAndEvents(timeLimit, eventLimit));
     }
 
     Step lastStep() {

@@ -13,7 +13,7 @@ import org.slf4j.LoggerFactory;
 /** Protects the admin HTTP server against cross-site requests and DNS rebinding, and logs invalid tokens. */
 final class AdminGuard {
     private static final Logger LOG = LoggerFactory.getLogger(AdminGuard.class);
-    private static final Pattern IP = Pattern.compile("[0-9.]+|\\[[0-9a-fA-F:.]+]");
+    private static final Pattern IP_ADDRESS = Pattern.compile("[0-9.]+|\\[[0-9a-fA-F:.]+]");
 
     private final Set<String> names = new TreeSet<>();
     private final ThrottledLog invalidTokens = new ThrottledLog(LOG::warn);
@@ -40,7 +40,7 @@ final class AdminGuard {
 
     private boolean isAllowed(String authority) {
         var name = authority.replaceFirst(":\\d*$", "");
-        return IP.matcher(name).matches() || names.contains(name);
+        return IP_ADDRESS.matcher(name).matches() || names.contains(name);
     }
 
     void onInvalidToken(String client) {

@@ -30,7 +30,7 @@ public final class AdminParameters {
             parametersOf.apply(operation.toString()).addAll(operation.parameters());
         }
 
-        // These operations and parameters have no request form: AdminOperations handles them itself.
+        // These operations and parameters have no request form: HostControls handles them itself.
         byOperation.put("init", new TreeSet<>());
         List.of("accept", "cancel", "snapshots")
                 .forEach(name -> parametersOf.apply(name).add("node"));

@@ -29,7 +29,10 @@ import javax.net.ssl.SSLEngine;
 final class AdminServer implements Closeable {
     private static final Duration KEEP_ALIVE_INTERVAL = Duration.ofSeconds(10);
     private final HttpListener server;
+
+    /** Records the history of the ring for the web page. */
     private final Thread recorder;
+
     private final Subject subject;
     private final AdminOperations operations;
     private final AdminGuard guard;
@@ -38,6 +41,8 @@ final class AdminServer implements Closeable {
     /**
      * The host that the server shows and operates.
      *
+     * @param cluster the name of the cluster
+     * @param name the name of the host
      * @param certificates returns the expiry of each TLS section that has a certificate
      * @param testRing the ring that owns the host, if tests may inject faults
      */
@@ -50,7 +55,7 @@ final class AdminServer implements Closeable {
             Supplier<SortedMap<String, Instant>> certificates,
             Optional<EmbeddedRing> testRing) {}
 
-    /** Starts a server. */
+    /** Binds the address and starts serving. Admin operations are disabled if there is no token. */
     AdminServer(
             InetSocketAddress address,
             Optional<Supplier<SSLEngine>> tls,
@@ -62,7 +67,7 @@ final class AdminServer implements Closeable {
         this.guard = guard;
         this.operations = new AdminOperations(subject.host(), token, guard, subject.testRing());
         this.page = new RingPage(subject.cluster() + ", seen by " + subject.name());
-        this.recorder = new Thread(() -> page.watch(subject.system(), this::ring), "ringsim-admin");
+        this.recorder = new Thread(() -> page.watch(subject.system(), this::queryRing), "ringsim-admin");
         recorder.setDaemon(true);
         try {
             this.server = HttpListener.start(address, tls, this::handle);
@@ -73,6 +78,7 @@ final class AdminServer implements Closeable {
         recorder.start();
     }
 
+    /** Starts the admin server of a deployed host. */
     static AdminServer start(
             RingHost host,
             ActorSystem<RingHost.Command> system,
@@ -92,7 +98,7 @@ final class AdminServer implements Closeable {
                 requests,
                 config::certificateExpiries,
                 Optional.empty());
-        return new AdminServer(address, config.admin().tls().map(tls -> tls::engine), guard, token, subject);
+        return new AdminServer(address, config.admin().tls().map(tls -> tls::createEngine), guard, token, subject);
     }
 
     InetSocketAddress address() {
@@ -109,24 +115,24 @@ final class AdminServer implements Closeable {
         } else if (!response.method().equals("GET")) {
             response.sendText(405, "this path supports only GET; operations are POST requests to /admin/...");
         } else {
-            handleGet(response, path, "format=text".equals(response.query()));
+            handleGet(response, path);
         }
     }
 
-    private void handleGet(HttpResponder response, String path, boolean asText) {
+    private void handleGet(HttpResponder response, String path) {
         switch (path) {
             case "/" -> response.sendPage(path, () -> HttpPage.html(page.html()));
             case "/play" -> response.stream(page::stream);
             case "/alive" -> response.sendText(200, "alive");
-            case "/ready" -> response.sendPage(path, () -> ready(ring()));
+            case "/ready" -> response.sendPage(path, () -> readinessPage(queryRing()));
             case "/events" -> response.stream(this::streamEvents);
             case "/metrics" ->
-                response.sendPage(path, () -> new HttpPage(200, PrometheusExporter.CONTENT_TYPE, metrics()));
-            default -> sendStatusPage(response, path, asText);
+                response.sendPage(path, () -> new HttpPage(200, PrometheusExporter.CONTENT_TYPE, renderMetrics()));
+            default -> sendStatusPage(response, path);
         }
     }
 
-    private void sendStatusPage(HttpResponder response, String path, boolean asText) {
+    private void sendStatusPage(HttpResponder response, String path) {
         var statusPage = Arrays.stream(StatusPage.values())
                 .filter(candidate -> candidate.path().equals(path))
                 .findFirst();
@@ -136,25 +142,25 @@ final class AdminServer implements Closeable {
                     "unknown path " + path
                             + "; the paths are / for a browser, /alive, /ready, /events, /metrics, /status, /ring,"
                             + " /info, /netstats, /gossipinfo");
-        } else if (asText) {
+        } else if ("format=text".equals(response.query())) {
             response.sendPage(
                     path + "?format=text",
                     () -> new HttpPage(
-                            200, "text/plain; charset=utf-8", statusPage.get().text(ring())));
+                            200, "text/plain; charset=utf-8", statusPage.get().text(queryRing())));
         } else {
             response.sendPage(
                     path,
-                    () -> new HttpPage(200, "application/json", statusPage.get().json(ring())));
+                    () -> new HttpPage(200, "application/json", statusPage.get().json(queryRing())));
         }
     }
 
-    private String metrics() {
-        return PrometheusExporter.of(
-                ring(), subject.requests(), subject.certificates().get());
+    private String renderMetrics() {
+        return PrometheusExporter.render(
+                queryRing(), subject.requests(), subject.certificates().get());
     }
 
     /** Returns the page {@code /ready}: the verdict with its reason, and then the other problems of the host's nodes. */
-    static HttpPage ready(LiveRing ring) {
+    static HttpPage readinessPage(LiveRing ring) {
         var notReadyReason = Readiness.notReadyReason(ring);
         var text = new StringBuilder(
                 notReadyReason.map(reason -> "not ready: " + reason).orElse("ready"));
@@ -168,7 +174,7 @@ final class AdminServer implements Closeable {
         return HttpPage.text(notReadyReason.isEmpty() ? 200 : 503, text.toString());
     }
 
-    private LiveRing ring() {
+    private LiveRing queryRing() {
         return HostQueries.ring(subject.host()).join();
     }
 
@@ -178,9 +184,9 @@ final class AdminServer implements Closeable {
         try (var subscription = new HostEventSubscription(subject.system())) {
             while (true) {
                 var event = subscription.next(KEEP_ALIVE_INTERVAL);
-                long missed = subscription.missed();
-                if (missed > 0) {
-                    response.sendChunk("event: missed\ndata: " + missed + "\n\n");
+                long missedCount = subscription.getAndResetMissedCount();
+                if (missedCount > 0) {
+                    response.sendChunk("event: missed\ndata: " + missedCount + "\n\n");
                 }
                 if (event.isEmpty()) {
                     response.sendChunk(": keep-alive\n\n");

@@ -32,7 +32,10 @@ final class AdminToken {
         return new AdminToken(UUID.randomUUID().toString().getBytes(StandardCharsets.UTF_8));
     }
 
-    /** Replaces a file with one that only this user can read. Never follows a link, because the directory may be shared. */
+    /**
+     * Writes the token to a file that only this user can read. An existing file or symbolic link is replaced rather than
+     * written through, because other users may have access to the directory.
+     */
     void write(Path file) throws IOException {
         var temporary = Files.createTempFile(requireNonNull(file.getParent()), "ringsim", ".tmp");
         try {
@@ -52,20 +55,25 @@ final class AdminToken {
             return Optional.empty();
         }
         var path = file.get();
-        var token = Source.text(path, Source.MAX_SETTINGS_BYTES).strip();
+        var token = Source.readText(path, Source.MAX_SETTINGS_BYTES).strip();
         if (token.length() < MIN_LENGTH) {
             throw new IOException(
                     path + ": the token has fewer than " + MIN_LENGTH + " characters; use a longer token");
         }
-        if (Files.getFileStore(path).supportsFileAttributeView("posix")) {
-            var permissions = Files.getPosixFilePermissions(path);
-            if (permissions.contains(PosixFilePermission.OTHERS_READ)
-                    || permissions.contains(PosixFilePermission.GROUP_READ)) {
-                throw new IOException(path + ": the token file is readable by other users; run chmod 600 "
-                        + ShellWord.quoted(path.toString()));
-            }
+        if (isReadableByOthers(path)) {
+            throw new IOException(path + ": the token file is readable by other users; run chmod 600 "
+                    + ShellWord.quote(path.toString()));
         }
         return Optional.of(new AdminToken(token.getBytes(StandardCharsets.UTF_8)));
+    }
+
+    private static boolean isReadableByOthers(Path file) throws IOException {
+        if (!Files.getFileStore(file).supportsFileAttributeView("posix")) {
+            return false;
+        }
+        var permissions = Files.getPosixFilePermissions(file);
+        return permissions.contains(PosixFilePermission.OTHERS_READ)
+                || permissions.contains(PosixFilePermission.GROUP_READ);
     }
 
     /**
@@ -73,9 +81,10 @@ final class AdminToken {
      * time to prevent timing attacks.
      */
     boolean matches(@Nullable String header) {
-        return header != null
-                && header.startsWith(BEARER)
-                && MessageDigest.isEqual(
-                        token, header.substring(BEARER.length()).getBytes(StandardCharsets.UTF_8));
+        if (header == null || !header.startsWith(BEARER)) {
+            return false;
+        }
+        byte[] presentedToken = header.substring(BEARER.length()).getBytes(StandardCharsets.UTF_8);
+        return MessageDigest.isEqual(token, presentedToken);
     }
 }

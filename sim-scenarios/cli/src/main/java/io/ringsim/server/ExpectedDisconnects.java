@@ -11,9 +11,10 @@ import org.slf4j.Marker;
 import org.slf4j.helpers.MessageFormatter;
 
 /**
- * Lowers the level of Artery's warnings that only say that a host is not running. They occur at each start and stop. Akka
- * has no setting for them, and passes only their text. Other causes, such as a failed TLS handshake, remain warnings, and
- * so does Akka's report that a member is unreachable. {@code logback.xml} installs this filter.
+ * A log filter that lowers the level of Artery's warnings about a peer that is not running, which occur at each start
+ * and stop of a host. Akka has no setting for these warnings and logs no exception with them, so they are recognized by
+ * their text. Connection failures with other causes, such as a failed TLS handshake, remain warnings, and so does Akka's
+ * report that a member is unreachable. {@code logback.xml} installs this filter.
  */
 @API(status = API.Status.INTERNAL)
 public final class ExpectedDisconnects extends TurboFilter {
@@ -38,7 +39,8 @@ public final class ExpectedDisconnects extends TurboFilter {
             @Nullable String format,
             Object @Nullable [] arguments,
             @Nullable Throwable cause) {
-        if (level != Level.WARN || format == null || !logger.getName().startsWith("akka.")) {
+        boolean isAkkaWarning = level == Level.WARN && logger.getName().startsWith("akka.");
+        if (!isAkkaWarning || format == null) {
             return FilterReply.NEUTRAL;
         }
         var text = MessageFormatter.basicArrayFormat(format, arguments);

@@ -4,7 +4,6 @@ import com.sun.management.GarbageCollectionNotificationInfo;
 import io.ringsim.data.Amounts;
 import io.ringsim.runtime.RealWorld;
 import java.lang.management.ManagementFactory;
-import java.lang.management.MemoryPoolMXBean;
 import java.lang.management.MemoryType;
 import java.lang.management.MemoryUsage;
 import java.time.Duration;
@@ -18,6 +17,7 @@ import javax.management.Notification;
 import javax.management.NotificationEmitter;
 import javax.management.NotificationListener;
 import javax.management.openmbean.CompositeData;
+import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
@@ -40,19 +40,24 @@ final class GcInspector implements AutoCloseable {
         this.log = log;
     }
 
-    /** Returns an inspector that logs pauses of at least the first duration at INFO, and of the second at WARN. */
-    static GcInspector logging(Duration logThreshold, Duration warnThreshold) {
+    /** Returns an inspector that logs at INFO from {@code logThreshold}, and at WARN from {@code warnThreshold}. */
+    static GcInspector create(Duration logThreshold, Duration warnThreshold) {
         var logger = LoggerFactory.getLogger(GcInspector.class);
-        return new GcInspector(logThreshold, warnThreshold, (level, text) -> {
-            if (level == Level.WARN) {
-                logger.warn(text);
-            } else {
-                logger.info(text);
-            }
-        });
+        return new GcInspector(logThreshold, warnThreshold, (level, text) -> logPause(logger, level, text));
     }
 
-    /** Subscribes to the JVM's collectors, unless another node has done so. Returns a description for the start-up log. */
+    private static void logPause(Logger logger, Level level, String text) {
+        if (level == Level.WARN) {
+            logger.warn(text);
+        } else {
+            logger.info(text);
+        }
+    }
+
+    /**
+     * Subscribes to the JVM's collectors, and returns a description for the start-up log. Each node of the host calls
+     * this method, and only the first call subscribes.
+     */
     synchronized String start() {
         if (collectors.isEmpty() && !isClosed) {
             for (var collector : ManagementFactory.getGarbageCollectorMXBeans()) {
@@ -80,8 +85,8 @@ final class GcInspector implements AutoCloseable {
     private static String describe(GarbageCollectionNotificationInfo collection, Duration pause) {
         var info = collection.getGcInfo();
         return collection.getGcName() + " paused the process for " + Amounts.duration(pause) + " ("
-                + collection.getGcCause() + "); heap " + usedHeap(info.getMemoryUsageBeforeGc()) + " -> "
-                + usedHeap(info.getMemoryUsageAfterGc());
+                + collection.getGcCause() + "); heap " + formatUsedHeap(info.getMemoryUsageBeforeGc()) + " -> "
+                + formatUsedHeap(info.getMemoryUsageAfterGc());
     }
 
     /** Returns the level at which a collection is logged, or empty if it was short or did not pause the application. */
@@ -95,20 +100,23 @@ final class GcInspector implements AutoCloseable {
     }
 
     /**
-     * ZGC and Shenandoah report whole cycles and their pauses through separate beans. Despite its name, {@code G1
-     * Concurrent GC} reports pauses: Remark and Cleanup.
+     * Returns whether a collector bean reports work that does not pause the application. ZGC and Shenandoah have such a
+     * bean for whole cycles, and a separate bean for pauses. Despite its name, {@code G1 Concurrent GC} reports pauses:
+     * Remark and Cleanup.
      */
     private static boolean isConcurrent(String collector) {
         return collector.endsWith(" Cycles");
     }
 
-    private static String usedHeap(Map<String, MemoryUsage> pools) {
-        return Amounts.bytes(ManagementFactory.getMemoryPoolMXBeans().stream()
-                .filter(pool -> pool.getType() == MemoryType.HEAP)
-                .map(MemoryPoolMXBean::getName)
-                .flatMap(name -> Optional.ofNullable(pools.get(name)).stream())
-                .mapToLong(MemoryUsage::getUsed)
-                .sum());
+    private static String formatUsedHeap(Map<String, MemoryUsage> pools) {
+        long usedBytes = 0;
+        for (var pool : ManagementFactory.getMemoryPoolMXBeans()) {
+            var usage = pools.get(pool.getName());
+            if (pool.getType() == MemoryType.HEAP && usage != null) {
+                usedBytes += usage.getUsed();
+            }
+        }
+        return Amounts.bytes(usedBytes);
     }
 
     @Override

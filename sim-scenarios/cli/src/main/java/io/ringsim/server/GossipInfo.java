@@ -6,6 +6,7 @@ import io.ringsim.report.Json;
 import io.ringsim.ring.Endpoint;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Token;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -13,8 +14,9 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * The page {@code gossipinfo}. Cassandra's gossip has a heartbeat, and a version for each application state. The
- * cluster layer has no heartbeat in the state, and one version for all of it.
+ * Renders the status page {@code gossipinfo} for both kinds of membership. With Cassandra's gossip, an endpoint has a
+ * heartbeat, and each of its application states has a version. With the cluster layer (Akka Cluster), an endpoint has no
+ * heartbeat, and a single version covers its whole state.
  */
 final class GossipInfo {
     private GossipInfo() {}
@@ -31,7 +33,7 @@ final class GossipInfo {
         for (var endpoint : clusterLayerStates(ring)) {
             text.append("/" + endpoint.node() + "\n  generation:" + endpoint.generation() + "\n");
             text.append("  version:" + endpoint.version() + "\n");
-            values(endpoint).forEach((name, value) -> text.append("  " + name + ":" + value + "\n"));
+            applicationStates(endpoint).forEach((name, value) -> text.append("  " + name + ":" + value + "\n"));
         }
         return text.toString();
     }
@@ -39,14 +41,17 @@ final class GossipInfo {
     /** Returns the same fields for both kinds of membership. Gossip adds {@code heartbeat} and {@code states}. */
     static String json(LiveRing ring) {
         record Page(String schema, List<Map<String, Object>> endpoints) {}
-        var rows = ring.gossip().isEmpty()
-                ? ring.host().endpoints().stream()
-                        .map(endpoint ->
-                                row(endpoint.node(), endpoint.generation(), endpoint.version(), Optional.of(endpoint)))
-                : ring.gossip().stream().map(GossipInfo::row);
-        return Json.pretty(new Page("ringsim/live-gossipinfo/1", rows.toList()));
+        var rows = new ArrayList<Map<String, Object>>();
+        for (var state : ring.gossip()) {
+            rows.add(row(state));
+        }
+        for (var endpoint : clusterLayerStates(ring)) {
+            rows.add(row(endpoint.node(), endpoint.generation(), endpoint.version(), Optional.of(endpoint)));
+        }
+        return Json.pretty(new Page("ringsim/live-gossipinfo/1", rows));
     }
 
+    /** Returns the endpoints of the cluster layer, or an empty list if the ring uses Cassandra's gossip. */
     private static List<Endpoint> clusterLayerStates(LiveRing ring) {
         return ring.gossip().isEmpty() ? ring.host().endpoints() : List.of();
     }
@@ -63,11 +68,11 @@ final class GossipInfo {
         row.put("node", node);
         row.put("generation", generation);
         row.put("version", version);
-        endpoint.map(GossipInfo::values).ifPresent(row::putAll);
+        endpoint.map(GossipInfo::applicationStates).ifPresent(row::putAll);
         return row;
     }
 
-    private static Map<String, Object> values(Endpoint endpoint) {
+    private static Map<String, Object> applicationStates(Endpoint endpoint) {
         var tokens = endpoint.tokens();
         var values = new LinkedHashMap<String, Object>();
         values.put("STATUS", endpoint.status().name() + (tokens.isEmpty() ? "" : "," + tokens.get(0)));

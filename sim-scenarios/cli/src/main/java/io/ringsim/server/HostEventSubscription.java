@@ -20,7 +20,7 @@ import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * A subscription to the events of a host's nodes, read by a thread from a bounded queue. Events are dropped when the
- * queue is full, and {@link #missed} reports how many.
+ * queue is full, and {@link #getAndResetMissedCount} reports how many.
  */
 @RealWorld("blocks the calling thread")
 final class HostEventSubscription implements Closeable {
@@ -29,7 +29,7 @@ final class HostEventSubscription implements Closeable {
     private static final AtomicLong NEXT_WATCHER_ID = new AtomicLong();
 
     private final BlockingQueue<Node.Event> events = new LinkedBlockingQueue<>(MAX_EVENTS);
-    private final AtomicLong missed = new AtomicLong();
+    private final AtomicLong missedCount = new AtomicLong();
 
     private final ActorSystem<RingHost.Command> host;
     private final ActorRef<Node.Event> watcher;
@@ -45,7 +45,7 @@ final class HostEventSubscription implements Closeable {
 
     private Behavior<Node.Event> onEvent(Node.Event event) {
         if (!events.offer(event)) {
-            missed.incrementAndGet();
+            missedCount.incrementAndGet();
         }
         return Behaviors.same();
     }
@@ -60,8 +60,8 @@ final class HostEventSubscription implements Closeable {
     }
 
     /** Returns the number of events dropped since the last call. */
-    long missed() {
-        return missed.getAndSet(0);
+    long getAndResetMissedCount() {
+        return missedCount.getAndSet(0);
     }
 
     @Override

@@ -16,6 +16,7 @@ import io.ringsim.runtime.RealWorld;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
@@ -70,13 +71,13 @@ public final class HostProcess implements AutoCloseable {
             ActorSystem<RingHost.Command> system,
             AdminServer admin,
             GcInspector gcInspector,
-            CompletableFuture<Done> stopped) {
+            CompletableFuture<Done> hostStopped) {
         this.directory = directory;
         this.host = host;
         this.system = system;
         this.admin = admin;
         this.gcInspector = gcInspector;
-        this.terminationDeadline = stopped.thenCompose(done -> terminationTimeout());
+        this.terminationDeadline = hostStopped.thenCompose(any -> terminationTimeout());
     }
 
     /**
@@ -91,32 +92,13 @@ public final class HostProcess implements AutoCloseable {
     /** Starts a host, and runs a check after it has locked its data directory and before it binds any port. */
     public static HostProcess start(HostConfig config, Runnable check) throws IOException {
         var token = AdminToken.read(config.admin().tokenFile());
-        // The check comes first, so that a misplaced or empty first directory is not claimed.
+        // The directories are checked before the lock, so that a misplaced or empty first directory is not claimed.
         config.directories().check(config.settings().directorySettings());
-        var directory = HostDirectory.take(config.settings().directorySettings());
-        var gcInspector = GcInspector.logging(config.gcLogThreshold(), config.gcWarnThreshold());
+        var directory = HostDirectory.acquire(config.settings().directorySettings());
+        var gcInspector = GcInspector.create(config.gcLogThreshold(), config.gcWarnThreshold());
         try {
             check.run();
-            var stopped = new CompletableFuture<Done>();
-            var requests = new RequestMetrics();
-            var disks = config.directories().open();
-            var guardian = HostParts.of(disks, requests)
-                    .withGcInspector(gcInspector::start)
-                    .with(completingOnStop(stopped))
-                    .host(config.settings());
-            var system = startSystem(guardian, GuardedClusterProvider.setup(config.akka(), config.internodeTls()));
-            var host = RingHost.ofGuardian(
-                    system,
-                    config.settings(),
-                    () -> CoordinatedShutdown.get(system).runAll(StopRequested.INSTANCE));
-            try {
-                var admin = AdminServer.start(host, system, config, token, requests);
-                HostParts.drainOnShutdown(system);
-                return new HostProcess(directory, host, system, admin, gcInspector, stopped);
-            } catch (IOException failure) {
-                system.terminate();
-                throw failure;
-            }
+            return startInDirectory(config, directory, token, gcInspector);
         } catch (IOException | RuntimeException failure) {
             gcInspector.close();
             directory.close();
@@ -124,20 +106,48 @@ public final class HostProcess implements AutoCloseable {
         }
     }
 
+    /** Starts the actor system and the admin server of a host whose data directory is locked. */
+    private static HostProcess startInDirectory(
+            HostConfig config, HostDirectory directory, Optional<AdminToken> token, GcInspector gcInspector)
+            throws IOException {
+        var hostStopped = new CompletableFuture<Done>();
+        var requests = new RequestMetrics();
+        var disks = config.directories().open();
+        var guardian = HostParts.of(disks, requests)
+                .withGcInspector(gcInspector::start)
+                .with(hooksThatComplete(hostStopped))
+                .hostBehavior(config.settings());
+        var system = startSystem(guardian, GuardedClusterProvider.setup(config.akka(), config.internodeTls()));
+        var host = RingHost.ofGuardian(
+                system, config.settings(), () -> CoordinatedShutdown.get(system).runAll(StopRequested.INSTANCE));
+
+        try {
+            var admin = AdminServer.start(host, system, config, token, requests);
+            HostParts.drainOnShutdown(system);
+            return new HostProcess(directory, host, system, admin, gcInspector, hostStopped);
+        } catch (IOException failure) {
+            system.terminate();
+            throw failure;
+        }
+    }
+
     /**
-     * Returns hooks that complete {@code stopped} when the host actor stops. The host is the guardian, so all of its nodes have stopped
+     * Returns hooks that complete {@code hostStopped} when the host actor stops. The host is the guardian, so all of its nodes have stopped
      * by then.
      */
-    private static NodeHooks completingOnStop(CompletableFuture<Done> stopped) {
+    private static NodeHooks hooksThatComplete(CompletableFuture<Done> hostStopped) {
         return new NodeHooks() {
             @Override
             public void onHostStopped() {
-                stopped.complete(Done.getInstance());
+                hostStopped.complete(Done.getInstance());
             }
         };
     }
 
-    /** Akka reports a port in use or an invalid setting with various exceptions. Some are checked but undeclared, such as the {@code TimeoutException} of a bind. */
+    /**
+     * Starts the actor system. Catches all exceptions, because Akka reports a port in use or an invalid setting with
+     * various types, including undeclared checked ones such as the {@code TimeoutException} of a bind.
+     */
     private static ActorSystem<RingHost.Command> startSystem(Behavior<RingHost.Command> host, ActorSystemSetup akka)
             throws IOException {
         try {

@@ -52,29 +52,31 @@ record HostSnapshots(SortedMap<NodeId, Snapshots.Found> byNode, List<String> pro
     /** Returns whether the node's snapshots are known, and none has the name. */
     boolean lacks(NodeId node, String name) {
         var listing = byNode.get(node);
-        return listing != null
-                && listing.problems().isEmpty()
-                && listing.snapshots().stream()
-                        .noneMatch(snapshot -> snapshot.spec().name().equals(name));
+        if (listing == null || !listing.problems().isEmpty()) {
+            return false;
+        }
+        return listing.snapshots().stream()
+                .noneMatch(snapshot -> snapshot.spec().name().equals(name));
     }
 
     /**
-     * Returns the outcome after the nodes have loaded their own snapshots, which names the ranges that none of them has.
+     * Returns the overall outcome of a load, after each node has loaded its own snapshot. The outcome lists the ranges
+     * that none of the snapshots covers. Also sends a warning for each node that was skipped.
      *
-     * @param steps receives a warning for each node that has no such snapshot
+     * @param stepListener receives a warning for each node that has no such snapshot
      */
-    Operation.Outcome outcomeOf(LoadSnapshot load, LiveRing ring, Consumer<Node.Event> steps) {
+    Operation.Outcome outcomeOf(LoadSnapshot load, LiveRing ring, Consumer<Node.Event> stepListener) {
         var name = load.scope().name();
         var skippedNodes =
                 byNode.keySet().stream().filter(node -> lacks(node, name)).toList();
         var warning = new Operation.Step("Warning: this node has no snapshot " + name
                 + "; if it had rows, load the snapshots of their other replicas");
-        skippedNodes.forEach(node -> steps.accept(new Node.OperationProgressed(node, load, warning)));
+        skippedNodes.forEach(node -> stepListener.accept(new Node.OperationProgressed(node, load, warning)));
         var snapshots = byNode.values().stream()
                 .flatMap(listing -> listing.snapshots().stream())
                 .toList();
         return new Operation.Completed(
-                List.of(), load.missing(snapshots, skippedNodes, ring.keyspaces(), ring.members()));
+                List.of(), load.findMissingData(snapshots, skippedNodes, ring.keyspaces(), ring.members()));
     }
 
     /** Returns the outcome of the operation {@code snapshots}, as one line of JSON. */
@@ -96,7 +98,7 @@ record HostSnapshots(SortedMap<NodeId, Snapshots.Found> byNode, List<String> pro
                     node.value(),
                     node + "/" + snapshot.directory(),
                     Instant.ofEpochMilli(manifest.createdMillis()).toString(),
-                    manifest.expires().map(Instant::toString),
+                    manifest.expiryTime().map(Instant::toString),
                     manifest.bytes(),
                     manifest.tables().stream()
                             .map(files -> files.table().toString())

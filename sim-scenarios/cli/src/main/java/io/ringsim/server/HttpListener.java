@@ -61,8 +61,12 @@ import org.slf4j.LoggerFactory;
  * An HTTP server that keeps responding while clients are idle, slow or too many. It serves one request per connection,
  * and ignores request bodies.
  *
- * <p>One thread parses all requests and calls the handler. A connection uses no thread of its own, and newer connections
- * evict it when there are too many. The JDK's server cannot do that: at its connection limit it rejects the new client.
+ * <p>One thread parses all requests and calls the handler. A connection does not occupy a thread. When there are too
+ * many connections, a new one evicts an older one, whereas the JDK's HTTP server would reject the new client.
+ *
+ * <p>There are three separate limits, each with its {@link ConnectionSlots}. A connection starts in a request slot. It
+ * moves to a stream slot if its response is an event stream, or to a slow-reader slot if the client does not read the
+ * response at once. A connection holds no slot while an authorized operation runs, and so cannot be evicted.
  */
 @RealWorld("serves HTTP")
 public final class HttpListener implements Closeable {
@@ -70,10 +74,10 @@ public final class HttpListener implements Closeable {
     private static final int BACKLOG = 1024;
 
     /** The maximum number of connections that are sending a request or waiting for a page. */
-    private static final int MAX_WAITING = 512;
+    private static final int MAX_WAITING_CONNECTIONS = 512;
 
     /** The maximum number of pages that are held in memory for clients that read slowly. */
-    private static final int MAX_UNREAD = 64;
+    private static final int MAX_SLOW_READERS = 64;
 
     /** The maximum number of event streams. Each uses a thread. */
     private static final int MAX_STREAMS = 32;
@@ -90,8 +94,10 @@ public final class HttpListener implements Closeable {
         void handle(HttpResponder response) throws IOException;
     }
 
-    private final EventLoopGroup loop = new NioEventLoopGroup(1, new DefaultThreadFactory("ringsim-http", true));
-    private final ThreadFactory workerThreadFactory = new DefaultThreadFactory("ringsim-http-worker", true);
+    private final EventLoopGroup eventLoop =
+            new NioEventLoopGroup(1, new DefaultThreadFactory("ringsim-http", /* daemon= */ true));
+    private final ThreadFactory workerThreadFactory =
+            new DefaultThreadFactory("ringsim-http-worker", /* daemon= */ true);
     private final ExecutorService workers = Executors.newCachedThreadPool(workerThreadFactory);
     private final ThreadPoolExecutor streamExecutor = new ThreadPoolExecutor(
             MAX_STREAMS,
@@ -100,8 +106,8 @@ public final class HttpListener implements Closeable {
             TimeUnit.SECONDS,
             new LinkedBlockingQueue<>(),
             workerThreadFactory);
-    private final ConnectionSlots requestSlots = new ConnectionSlots(MAX_WAITING);
-    private final ConnectionSlots slowReaderSlots = new ConnectionSlots(MAX_UNREAD);
+    private final ConnectionSlots requestSlots = new ConnectionSlots(MAX_WAITING_CONNECTIONS);
+    private final ConnectionSlots slowReaderSlots = new ConnectionSlots(MAX_SLOW_READERS);
     private final ConnectionSlots streamSlots = new ConnectionSlots(MAX_STREAMS);
     private final ThrottledLog rejectionLog = new ThrottledLog(LOG::warn);
     private final ThrottledLog internalErrorLog = new ThrottledLog(LOG::error);
@@ -112,15 +118,15 @@ public final class HttpListener implements Closeable {
 
     private final InetSocketAddress address;
 
-    private HttpListener(InetSocketAddress requested, Optional<Supplier<SSLEngine>> tls, Handler handler)
+    private HttpListener(InetSocketAddress bindAddress, Optional<Supplier<SSLEngine>> tls, Handler handler)
             throws IOException {
         streamExecutor.allowCoreThreadTimeOut(true);
         var bindResult = new ServerBootstrap()
-                .group(loop)
+                .group(eventLoop)
                 .channel(NioServerSocketChannel.class)
                 .option(ChannelOption.SO_BACKLOG, BACKLOG)
                 .option(ChannelOption.ALLOCATOR, UnpooledByteBufAllocator.DEFAULT)
-                .childOption(ChannelOption.ALLOCATOR, new UnpooledByteBufAllocator(false))
+                .childOption(ChannelOption.ALLOCATOR, new UnpooledByteBufAllocator(/* preferDirect= */ false))
                 .childOption(ChannelOption.ALLOW_HALF_CLOSURE, true)
                 .childHandler(new ChannelInitializer<SocketChannel>() {
                     @Override
@@ -128,7 +134,7 @@ public final class HttpListener implements Closeable {
                         initPipeline(channel, tls, handler);
                     }
                 })
-                .bind(requested)
+                .bind(bindAddress)
                 .awaitUninterruptibly();
         if (!bindResult.isSuccess()) {
             close();
@@ -190,8 +196,8 @@ public final class HttpListener implements Closeable {
         private final SocketChannel channel;
         private final Handler handler;
         private final String client;
-        private final ConnectionSlots.Slot slot;
-        private final Future<?> deadline;
+        private final ConnectionSlots.Slot requestSlot;
+        private final Future<?> requestDeadline;
         private @Nullable HttpRequest request;
         private boolean isRequestComplete;
 
@@ -199,8 +205,8 @@ public final class HttpListener implements Closeable {
             this.channel = channel;
             this.handler = handler;
             this.client = channel.remoteAddress().getAddress().getHostAddress();
-            this.slot = occupy(requestSlots);
-            this.deadline = closeAfter(REQUEST_TIMEOUT);
+            this.requestSlot = occupy(requestSlots);
+            this.requestDeadline = closeAfter(REQUEST_TIMEOUT);
         }
 
         SocketChannel channel() {
@@ -211,13 +217,16 @@ public final class HttpListener implements Closeable {
             return client;
         }
 
+        /** Takes a slot until the connection closes. A newer connection can evict this one from the slot. */
         private ConnectionSlots.Slot occupy(ConnectionSlots slots) {
-            var occupied = slots.add(client, () -> {
-                rejectionLog.warn("Closed an HTTP connection from " + client + ": too many connections");
-                close();
-            });
-            onClose(occupied::release);
-            return occupied;
+            var newSlot = slots.add(client, this::onEvicted);
+            onClose(newSlot::release);
+            return newSlot;
+        }
+
+        private void onEvicted() {
+            rejectionLog.warn("Closed an HTTP connection from " + client + ": too many connections");
+            close();
         }
 
         private Future<?> closeAfter(Duration timeout) {
@@ -249,12 +258,11 @@ public final class HttpListener implements Closeable {
                 return;
             }
 
-            deadline.cancel(false);
-            var uri = part.decoderResult().isSuccess() ? parse(head.uri()) : Optional.<URI>empty();
+            requestDeadline.cancel(false);
+            var uri = part.decoderResult().isSuccess() ? parseUri(head.uri()) : Optional.<URI>empty();
             Handler rejectMalformed = response -> response.sendText(400, "the request is malformed or too large");
-            run(
-                    new HttpResponder(this, head, uri.orElse(URI.create("/"))),
-                    uri.isPresent() ? handler : rejectMalformed);
+            var responder = new HttpResponder(this, head, uri.orElse(URI.create("/")));
+            run(responder, uri.isPresent() ? handler : rejectMalformed);
         }
 
         @Override
@@ -268,7 +276,7 @@ public final class HttpListener implements Closeable {
         public void exceptionCaught(ChannelHandlerContext context, Throwable failure) {
             var cause =
                     failure instanceof DecoderException && failure.getCause() != null ? failure.getCause() : failure;
-            if (cause instanceof Error) { // Netty would only log it
+            if (cause instanceof Error) { // Netty would only log the error, and continue
                 onFatalError(cause);
             } else if (cause instanceof SSLException) {
                 rejectionLog.warn("Closed an HTTPS connection from " + client + ": " + cause.getMessage());
@@ -279,19 +287,23 @@ public final class HttpListener implements Closeable {
         /** Writes a whole response and closes the connection. May be called on any thread. */
         void finish(HttpObject response) {
             try {
-                channel.eventLoop().execute(() -> {
-                    var write = channel.writeAndFlush(response).addListener(ChannelFutureListener.CLOSE);
-                    if (!write.isDone()) {
-                        slot.release();
-                        occupy(slowReaderSlots);
-                        var unused = closeAfter(HttpResponder.WRITE_TIMEOUT);
-                    }
-                });
+                channel.eventLoop().execute(() -> writeAndClose(response));
             } catch (RejectedExecutionException stopped) {
                 LOG.debug("The HTTP server stopped before a response was sent", stopped);
             }
         }
 
+        private void writeAndClose(HttpObject response) {
+            var write = channel.writeAndFlush(response).addListener(ChannelFutureListener.CLOSE);
+            if (!write.isDone()) {
+                // The socket's buffer is full, so the rest of the response stays in memory until the client reads it.
+                requestSlot.release();
+                occupy(slowReaderSlots);
+                var unused = closeAfter(HttpResponder.WRITE_TIMEOUT);
+            }
+        }
+
+        /** Queues the request for the next rendering of the page, and starts a rendering thread if the page has none. */
         void sendPage(HttpResponder response, String key, Supplier<HttpPage> page) {
             synchronized (waitingForPage) {
                 if (!waitingForPage.containsKey(key)) {
@@ -309,17 +321,11 @@ public final class HttpListener implements Closeable {
             }
         }
 
+        /** Moves this connection to a stream slot, and runs the body until it returns or the connection closes. */
         void stream(HttpResponder response, Handler body) {
-            slot.release();
+            requestSlot.release();
             occupy(streamSlots);
-            var task = new FutureTask<>(() -> {
-                try {
-                    runToEnd(response, body);
-                } catch (Error fatal) { // the future would swallow it
-                    onFatalError(fatal);
-                }
-                return true;
-            });
+            var task = new FutureTask<>(Executors.callable(() -> runStream(response, body)));
             streamExecutor.execute(task);
             onClose(() -> {
                 streamExecutor.remove(task);
@@ -327,8 +333,16 @@ public final class HttpListener implements Closeable {
             });
         }
 
+        private void runStream(HttpResponder response, Handler body) {
+            try {
+                runToEnd(response, body);
+            } catch (Error fatal) { // the FutureTask would swallow the error
+                onFatalError(fatal);
+            }
+        }
+
         void runAuthorized(HttpResponder response, Handler body) {
-            slot.release();
+            requestSlot.release();
             workers.execute(() -> runToEnd(response, body));
         }
     }
@@ -338,7 +352,7 @@ public final class HttpListener implements Closeable {
         thread.getUncaughtExceptionHandler().uncaughtException(thread, error);
     }
 
-    private static Optional<URI> parse(String target) {
+    private static Optional<URI> parseUri(String target) {
         try {
             return Optional.of(new URI(target)).filter(uri -> uri.getPath() != null);
         } catch (URISyntaxException malformed) {
@@ -346,14 +360,17 @@ public final class HttpListener implements Closeable {
         }
     }
 
-    /** Renders a page until no request waits for it. A request gets a rendering that began after its arrival. */
+    /**
+     * Renders a page and sends it to the waiting requests, and repeats that until no request is left. A request that
+     * arrives during a rendering waits for the next one, so that it never receives data from before its arrival.
+     */
     private void render(String key, Supplier<HttpPage> page) {
         for (var requests = takeWaiting(key); !requests.isEmpty(); requests = takeWaiting(key)) {
             HttpPage rendered;
             try {
                 rendered = page.get();
             } catch (RuntimeException failure) {
-                rendered = errorPage(key, failure);
+                rendered = handleFailure(key, failure);
             }
             for (var response : requests) {
                 response.send(rendered);
@@ -361,6 +378,7 @@ public final class HttpListener implements Closeable {
         }
     }
 
+    /** Removes and returns the requests that wait for a page. If there are none, the key is removed, and the next request starts a new thread. */
     private List<HttpResponder> takeWaiting(String key) {
         synchronized (waitingForPage) {
             var requests = List.copyOf(Objects.requireNonNull(waitingForPage.remove(key)));
@@ -382,11 +400,12 @@ public final class HttpListener implements Closeable {
         } catch (IOException disconnected) {
             response.abort();
         } catch (RuntimeException failure) {
-            response.send(errorPage(response.path(), failure));
+            response.send(handleFailure(response.path(), failure));
         }
     }
 
-    private HttpPage errorPage(String path, RuntimeException failure) {
+    /** Returns the response for a failed handler, and logs an internal error. Only the first log has a stack trace. */
+    private HttpPage handleFailure(String path, RuntimeException failure) {
         if (failure instanceof CompletionException) {
             return HttpPage.text(503, "the host did not respond: " + failure.getMessage());
         }
@@ -401,7 +420,8 @@ public final class HttpListener implements Closeable {
     /** Closes the port and all connections, and interrupts the handlers. Blocks until the port is free. */
     @Override
     public void close() {
-        loop.shutdownGracefully(0, REQUEST_TIMEOUT.toSeconds(), TimeUnit.SECONDS)
+        eventLoop
+                .shutdownGracefully(0, REQUEST_TIMEOUT.toSeconds(), TimeUnit.SECONDS)
                 .awaitUninterruptibly();
         workers.shutdownNow();
         streamExecutor.shutdownNow();

@@ -161,8 +161,8 @@ public final class HttpResponder {
             throw new IOException("the client has disconnected");
         }
         try {
-            var written = connection.channel().writeAndFlush(part);
-            if (!written.await(WRITE_TIMEOUT.toMillis()) || !written.isSuccess()) {
+            var writeFuture = connection.channel().writeAndFlush(part);
+            if (!writeFuture.await(WRITE_TIMEOUT.toMillis()) || !writeFuture.isSuccess()) {
                 throw new IOException("the client has disconnected or stopped reading");
             }
         } catch (InterruptedException closed) {

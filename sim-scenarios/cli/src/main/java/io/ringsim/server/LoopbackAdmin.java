@@ -14,10 +14,13 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** The admin server of {@code ringsim up}, on 127.0.0.1. Create it before the ring, whose requests it counts. Not thread-safe. */
+/**
+ * The admin server of {@code ringsim up}, on 127.0.0.1. It is set up in two steps, because the ring needs the listener
+ * from {@link #requests} when it starts, and {@link #serve} needs the running ring. Not thread-safe.
+ */
 public final class LoopbackAdmin implements Closeable {
     private final RequestMetrics requests = new RequestMetrics();
-    private final Optional<Path> givenTokenFile;
+    private final Optional<Path> configuredTokenFile;
     private final AdminToken token;
     private @Nullable AdminServer server;
 
@@ -27,7 +30,7 @@ public final class LoopbackAdmin implements Closeable {
      * @throws IOException if the file cannot be read, if other users can read it, or if the token is too short
      */
     public LoopbackAdmin(Optional<Path> tokenFile) throws IOException {
-        this.givenTokenFile = tokenFile;
+        this.configuredTokenFile = tokenFile;
         this.token = AdminToken.read(tokenFile).orElseGet(AdminToken::random);
     }
 
@@ -43,7 +46,11 @@ public final class LoopbackAdmin implements Closeable {
         return requests;
     }
 
-    /** Starts to serve a ring on a port, or on any free port for 0. */
+    /**
+     * Starts the server, and writes a generated token to {@link #tokenFile}.
+     *
+     * @param port the port, or 0 for any free port
+     */
     @SuppressWarnings("AddressSelection") // --live does not accept the IPv6 loopback address
     public void serve(EmbeddedRing ring, int port) throws IOException {
         var subject = new AdminServer.Subject(
@@ -52,20 +59,20 @@ public final class LoopbackAdmin implements Closeable {
                 EmbeddedRing.CLUSTER,
                 "ringsim up",
                 requests,
-                TreeMap::new,
+                /* certificates= */ TreeMap::new,
                 Optional.of(ring));
         server = new AdminServer(
                 new InetSocketAddress("127.0.0.1", port),
-                Optional.empty(),
+                /* tls= */ Optional.empty(),
                 new AdminGuard(),
                 Optional.of(token),
                 subject);
-        if (givenTokenFile.isEmpty()) {
+        if (configuredTokenFile.isEmpty()) {
             try {
                 token.write(tokenFile());
-            } catch (IOException failed) {
+            } catch (IOException failure) {
                 throw new UncheckedIOException(
-                        "cannot write " + tokenFile() + "; supply a token with --token-file", failed);
+                        "cannot write " + tokenFile() + "; supply a token with --token-file", failure);
             }
         }
     }
@@ -77,13 +84,13 @@ public final class LoopbackAdmin implements Closeable {
 
     /** Returns the file of the token, after {@link #serve}. */
     public Path tokenFile() {
-        return givenTokenFile.orElseGet(() -> generatedTokenFile(address().getPort()));
+        return configuredTokenFile.orElseGet(() -> generatedTokenFile(address().getPort()));
     }
 
     @Override
     public void close() throws IOException {
-        try (var started = server) {
-            if (started != null && givenTokenFile.isEmpty()) {
+        try (var runningServer = server) {
+            if (runningServer != null && configuredTokenFile.isEmpty()) {
                 Files.deleteIfExists(tokenFile());
             }
         }

@@ -36,9 +36,11 @@ record MetadataSummary(
 
     private static MetadataSummary of(ClusterMetadata metadata, LiveRing ring) {
         var changing = new TreeMap<NodeId, Status>();
-        metadata.topology().placements().stream()
-                .filter(placement -> placement.status() != Status.NORMAL)
-                .forEach(placement -> changing.put(placement.node(), placement.status()));
+        for (var placement : metadata.topology().placements()) {
+            if (placement.status() != Status.NORMAL) {
+                changing.put(placement.node(), placement.status());
+            }
+        }
         var voters = metadata.voters().stream()
                 .map(voter -> new VoterRow(
                         voter.node(),

@@ -13,6 +13,7 @@ import java.util.Optional;
 final class NodeEventJson {
     private NodeEventJson() {}
 
+    /** One line of JSON. The components of the details, which are one of the records below, become fields of the line. */
     record Line(String event, NodeId node, @JsonUnwrapped Record details) {}
 
     record Mode(String mode) {}
@@ -34,31 +35,37 @@ final class NodeEventJson {
 
     private static Optional<String> of(RunEvent event) {
         if (event instanceof RunEvent.StateChanged changed) {
-            return line("mode", changed.node(), new Mode(changed.state().name()));
+            return toLine("mode", changed.node(), new Mode(changed.state().name()));
         } else if (event instanceof RunEvent.StepReached step) {
-            return line("step", step.node(), new Step(step.operation(), step.step()));
+            return toLine("step", step.node(), new Step(step.operation(), step.step()));
         } else if (event instanceof RunEvent.OperationEnded end) {
-            return line(
+            return toLine(
                     "ended",
                     end.node(),
                     new Ended(end.operation(), end.outcome().word(), end.reason()));
-        } else if (event instanceof RunEvent.SessionPrepared ready) {
-            var prepared = new Prepared(ready.plan(), ready.peer(), ready.bytesToSend(), ready.bytesToReceive());
-            return line("prepared", ready.node(), prepared);
-        } else if (event instanceof RunEvent.FileProgressed now) {
-            var progress =
-                    new Progress(now.plan(), now.peer(), now.direction().name(), now.file(), now.bytes(), now.total());
-            return line("progress", now.node(), progress);
+        } else if (event instanceof RunEvent.SessionPrepared session) {
+            var prepared =
+                    new Prepared(session.plan(), session.peer(), session.bytesToSend(), session.bytesToReceive());
+            return toLine("prepared", session.node(), prepared);
+        } else if (event instanceof RunEvent.FileProgressed transfer) {
+            var progress = new Progress(
+                    transfer.plan(),
+                    transfer.peer(),
+                    transfer.direction().name(),
+                    transfer.file(),
+                    transfer.bytes(),
+                    transfer.total());
+            return toLine("progress", transfer.node(), progress);
         } else if (event instanceof RunEvent.SessionEnded end) {
             boolean completed = end.state() == RunEvent.SessionEnded.State.COMPLETE;
             var session =
                     new Session(end.plan(), end.peer(), completed, end.failure(), end.bytesSent(), end.bytesReceived());
-            return line("session", end.node(), session);
+            return toLine("session", end.node(), session);
         }
         return Optional.empty();
     }
 
-    private static Optional<String> line(String event, NodeId node, Record details) {
+    private static Optional<String> toLine(String event, NodeId node, Record details) {
         return Optional.of(Json.compact(new Line(event, node, details)));
     }
 }

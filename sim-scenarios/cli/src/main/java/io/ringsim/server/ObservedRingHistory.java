@@ -21,6 +21,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -28,153 +29,201 @@ import java.util.TreeSet;
 
 /**
  * The history of the ring as one host observed it: nodes joining, leaving, going down and coming up, and the streams
- * and operations of the host's own nodes. After {@link #EVENTS_MAX} events, or when the replication that it shows changes, the history restarts from the current state
- * of the ring.
+ * and operations of the host's own nodes. The history consists of the same events as the record of a simulation, so
+ * that the same web page can show both.
+ *
+ * <p>The history starts with the first snapshot of a ring that has nodes. It restarts from the current state of the ring
+ * after {@link #MAX_EVENTS} events, and when the replication of the first keyspace changes.
+ *
+ * <p>A parameter named {@code now} is a time on the caller's clock. A parameter named {@code elapsed} is the time since
+ * the start of the history. Not thread-safe.
  */
 final class ObservedRingHistory {
-    static final int EVENTS_MAX = 5_000;
+    static final int MAX_EVENTS = 5_000;
+
+    /** Only the operations of a simulation are numbered. */
+    private static final int NO_OPERATION_ID = 0;
 
     private final String title;
 
     /** The local nodes whose running operation has been recorded. */
-    private final Set<NodeId> operating = new TreeSet<>();
+    private final Set<NodeId> nodesWithOperation = new TreeSet<>();
 
-    private SessionLog sessions = new SessionLog(this::write, this::elapsed, false);
+    private SessionLog sessions = newSessionLog();
     private RunRecord record = new RunRecord();
+    /** The nodes of the latest snapshot. */
     private Map<NodeId, NodeRun> nodes = new LinkedHashMap<>();
+
     private Replication replication = Replication.NONE;
     private Duration startTime = Duration.ZERO;
-    private Duration now = Duration.ZERO;
-    private int events = EVENTS_MAX;
+
+    /** The time of the latest event or snapshot, at which the history ends. */
+    private Duration endTime = Duration.ZERO;
+
+    private int eventCount;
 
     ObservedRingHistory(String title) {
         this.title = title;
     }
 
-    /** Records an event of a local node. */
-    void onEvent(Duration at, Node.Event event) {
-        if (nodes.isEmpty()) {
-            return;
-        }
-        now = at;
-        NodeEventTranslator.translate(elapsed(), event).ifPresent(translated -> {
-            if (event instanceof Node.OperationProgressed moved) {
-                onOperation(moved.node(), moved.request(), translated);
-            } else {
-                sessions.onEvent(translated);
-            }
-        });
+    private SessionLog newSessionLog() {
+        // The host's events report the progress of files, but not the individual chunks on the network.
+        return new SessionLog(this::write, this::duration, /* seesChunks= */ false);
     }
 
-    /** Records an operation from its first step to its end, under the name and the node that it has in a scenario. */
-    private void onOperation(NodeId runner, Request request, RunEvent event) {
+    private boolean hasStarted() {
+        return !nodes.isEmpty();
+    }
+
+    /** Records an event of a local node. Ignores the event if the history has not started. */
+    void onEvent(Duration now, Node.Event event) {
+        if (!hasStarted()) {
+            return;
+        }
+        endTime = now;
+        var elapsed = now.minus(startTime);
+        var runEvent = NodeEventTranslator.translate(elapsed, event);
+        if (runEvent.isEmpty()) {
+            return;
+        }
+        if (event instanceof Node.OperationProgressed progress) {
+            recordOperation(elapsed, progress.node(), progress.request(), runEvent.get());
+        } else {
+            sessions.onEvent(runEvent.get());
+        }
+    }
+
+    /**
+     * Records the first event of an operation as its start, and records its end. As in a scenario, a join is called
+     * {@code bootstrap}, and the operation is attributed to the node of the request, which need not be the runner.
+     */
+    private void recordOperation(Duration elapsed, NodeId runner, Request request, RunEvent event) {
         var name = request.name().equals("join") ? "bootstrap" : request.name();
         if (event instanceof RunEvent.OperationEnded ended) {
-            operating.remove(runner);
-            write(new RunEvent.OperationEnded(elapsed(), request.node(), name, ended.outcome(), ended.reason(), 0));
-        } else if (operating.add(runner)) {
-            write(new RunEvent.OperationStarted(elapsed(), request.node(), name, Optional.empty(), 0));
+            nodesWithOperation.remove(runner);
+            write(new RunEvent.OperationEnded(
+                    elapsed, request.node(), name, ended.outcome(), ended.reason(), NO_OPERATION_ID));
+        } else if (!nodesWithOperation.contains(runner)) {
+            nodesWithOperation.add(runner);
+            write(new RunEvent.OperationStarted(
+                    elapsed, request.node(), name, /* dead= */ Optional.empty(), NO_OPERATION_ID));
         }
     }
 
-    /** Records the changes between the previous snapshot of the ring and this snapshot. */
-    void onSnapshot(Duration at, LiveRing ring) {
-        var seen = new LinkedHashMap<NodeId, NodeRun>();
-        ring.lines().forEach(line -> seen.put(line.node(), node(line)));
-        if (seen.isEmpty()) {
+    /** Starts or restarts the history if necessary, and records the changes since the previous snapshot. */
+    void onSnapshot(Duration now, LiveRing ring) {
+        var currentNodes = new LinkedHashMap<NodeId, NodeRun>();
+        ring.lines().forEach(line -> currentNodes.put(line.node(), toNodeRun(line)));
+        if (currentNodes.isEmpty()) {
             return;
         }
-        now = at;
-        var live = ring.from().isPresent() ? replication(ring.keyspaces()) : replication;
-        if (events >= EVENTS_MAX || !live.equals(replication)) {
-            replication = live;
-            restart(at, seen);
+        endTime = now;
+
+        // The keyspaces are known only if the snapshot comes from a running node.
+        var currentReplication = ring.from().isPresent() ? replicationOf(ring.keyspaces()) : replication;
+        if (!hasStarted() || eventCount >= MAX_EVENTS || !currentReplication.equals(replication)) {
+            restart(now, currentNodes, currentReplication);
         }
-        seen.forEach((id, node) -> compare(Optional.ofNullable(nodes.get(id)), node));
-        nodes.values().stream()
-                .filter(previous -> !seen.containsKey(previous.node()))
-                .forEach(this::recordDeparture);
-        nodes = seen;
-        record.onStreams(at.minus(startTime), sessions.activeStreams());
+        recordSnapshot(now.minus(startTime), currentNodes);
+    }
+
+    private void recordSnapshot(Duration elapsed, Map<NodeId, NodeRun> currentNodes) {
+        currentNodes.forEach((id, node) -> recordChanges(elapsed, Optional.ofNullable(nodes.get(id)), node));
+        for (var previous : nodes.values()) {
+            if (!currentNodes.containsKey(previous.node())) {
+                recordDeparture(elapsed, previous);
+            }
+        }
+        nodes = currentNodes;
+        record.onStreams(elapsed, sessions.activeStreams());
     }
 
     /** Returns the replication options of the first keyspace. The page does not show the strategy's name. */
-    private static Replication replication(List<Keyspace> keyspaces) {
+    private static Replication replicationOf(List<Keyspace> keyspaces) {
         return keyspaces.isEmpty()
                 ? Replication.NONE
                 : new Replication("", keyspaces.get(0).replication().options());
     }
 
-    private void recordDeparture(NodeRun departed) {
-        write(new RunEvent.StateChanged(elapsed(), departed.node(), Mode.DECOMMISSIONED));
+    private void recordDeparture(Duration elapsed, NodeRun departed) {
+        write(new RunEvent.StateChanged(elapsed, departed.node(), Mode.DECOMMISSIONED));
         if (!departed.up()) {
-            writeLiveness(departed.node(), true);
+            recordUp(elapsed, departed.node()); // ends the downtime, which the page would otherwise show forever
         }
     }
 
-    private void restart(Duration at, Map<NodeId, NodeRun> seen) {
-        startTime = at;
-        events = 0;
-        operating.clear();
-        sessions = new SessionLog(this::write, this::elapsed, false);
+    /** Discards the history, and starts a new one whose initial ring consists of the given nodes. */
+    private void restart(Duration now, Map<NodeId, NodeRun> currentNodes, Replication currentReplication) {
+        replication = currentReplication;
+        startTime = now;
+        eventCount = 0;
+        nodesWithOperation.clear();
+        sessions = newSessionLog();
         record = new RunRecord();
-        record.onStart(List.copyOf(seen.values()));
-        nodes = new LinkedHashMap<>(seen);
-        write(new RunEvent.ScenarioStarted(elapsed(), title, "", "", replication));
-        seen.values().stream().filter(node -> !node.up()).forEach(node -> writeLiveness(node.node(), false));
+        record.onStart(List.copyOf(currentNodes.values()));
+        nodes = new LinkedHashMap<>(currentNodes);
+        write(new RunEvent.ScenarioStarted(
+                Duration.ZERO, title, /* description= */ "", /* keyspace= */ "", replication));
+        for (var node : currentNodes.values()) {
+            if (!node.up()) {
+                recordDown(Duration.ZERO, node.node());
+            }
+        }
     }
 
-    private static NodeRun node(LiveRing.Line line) {
+    private static NodeRun toNodeRun(LiveRing.Line line) {
         var endpoint = line.endpoint();
         return new NodeRun(
                 line.node(),
                 endpoint.location(),
                 endpoint.tokens(),
-                line.state().toUpperCase(java.util.Locale.ROOT),
+                line.state().toUpperCase(Locale.ROOT),
                 line.up(),
                 endpoint.load(),
-                0,
-                0,
+                /* bytesIn= */ 0,
+                /* bytesOut= */ 0,
                 line.owns());
     }
 
-    private void compare(Optional<NodeRun> before, NodeRun node) {
-        if (before.filter(previous -> previous.state().equals(node.state())).isEmpty()) {
+    private void recordChanges(Duration elapsed, Optional<NodeRun> previousNode, NodeRun node) {
+        boolean isNewState =
+                previousNode.isEmpty() || !previousNode.get().state().equals(node.state());
+        if (isNewState) {
             var tokens = node.tokens().stream().map(Object::toString).toList();
-            write(new RunEvent.StateChanged(elapsed(), node.node(), Mode.valueOf(node.state()), tokens, "", ""));
+            write(new RunEvent.StateChanged(
+                    elapsed, node.node(), Mode.valueOf(node.state()), tokens, /* datacenter= */ "", /* rack= */ ""));
         }
-        if (before.map(NodeRun::up).orElse(true) != node.up()) {
-            writeLiveness(node.node(), node.up());
+        boolean wasUp = previousNode.map(NodeRun::up).orElse(true);
+        if (wasUp && !node.up()) {
+            recordDown(elapsed, node.node());
+        } else if (!wasUp && node.up()) {
+            recordUp(elapsed, node.node());
         }
     }
 
-    /** Records a node's downtime as a fault, which is how the page displays it. */
-    private void writeLiveness(NodeId node, boolean isUp) {
-        write(
-                isUp
-                        ? new RunEvent.FaultEnded(
-                                elapsed(), "down", node.value(), FaultTarget.of(node), Optional.empty())
-                        : new RunEvent.FaultStarted(
-                                elapsed(),
-                                "down",
-                                node.value(),
-                                FaultTarget.of(node),
-                                Impact.DOWN,
-                                Fault.Injection.LASTING));
+    /** Records the start of a node's downtime as a fault, which is how the page displays it. */
+    private void recordDown(Duration elapsed, NodeId node) {
+        write(new RunEvent.FaultStarted(
+                elapsed, "down", node.value(), FaultTarget.of(node), Impact.DOWN, Fault.Injection.LASTING));
     }
 
-    private Duration elapsed() {
-        return now.minus(startTime);
+    private void recordUp(Duration elapsed, NodeId node) {
+        write(new RunEvent.FaultEnded(elapsed, "down", node.value(), FaultTarget.of(node), Optional.empty()));
+    }
+
+    private Duration duration() {
+        return endTime.minus(startTime);
     }
 
     private void write(RunEvent event) {
-        events++;
+        eventCount++;
         record.onEvent(event);
     }
 
     /** Returns the current ring and the recorded history. */
     LiveSnapshot snapshot() {
-        var run = RunResult.undecided(title, 0, "", elapsed(), new ArrayList<>(nodes.values()));
-        return new LiveSnapshot(LiveSnapshot.of(record, run), Optional.empty());
+        var run = RunResult.undecided(
+                title, /* seed= */ 0, /* reason= */ "", duration(), new ArrayList<>(nodes.values()));
+        return new LiveSnapshot(record.snapshot(run), Optional.empty());
     }
 }

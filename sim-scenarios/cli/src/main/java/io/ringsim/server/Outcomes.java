@@ -22,15 +22,15 @@ final class Outcomes {
     }
 
     /** Returns the outcome as one line of JSON. */
-    static String json(String word, String reason) {
-        return json(word, reason, Collections.emptyMap());
+    static String json(String outcome, String reason) {
+        return json(outcome, reason, Collections.emptyMap());
     }
 
     /** Returns the outcome and further fields as one line of JSON. */
-    static String json(String word, String reason, Map<String, Object> results) {
+    static String json(String outcome, String reason, Map<String, Object> results) {
         var fields = new LinkedHashMap<String, Object>();
         fields.put("schema", "ringsim/outcome/1");
-        fields.put("outcome", word);
+        fields.put("outcome", outcome);
         fields.put("reason", reason);
         fields.putAll(results);
         return Json.compact(fields);

@@ -35,12 +35,14 @@ import java.util.function.ToDoubleFunction;
  * Renders the metrics of a host and its ring in the Prometheus text format. docs/reference/metrics.md lists them.
  */
 final class PrometheusExporter {
-    private static final double MILLIS = 1e3;
-    private static final PrometheusTextFormatWriter TEXT = PrometheusTextFormatWriter.create();
+    /** The ratio between successive units of time: nanoseconds, microseconds, milliseconds and seconds. */
+    private static final double UNIT_RATIO = 1e3;
+
+    private static final PrometheusTextFormatWriter TEXT_WRITER = PrometheusTextFormatWriter.create();
 
     static final String CONTENT_TYPE = PrometheusTextFormatWriter.CONTENT_TYPE;
 
-    private static final PrometheusRegistry JVM = jvmMetrics();
+    private static final PrometheusRegistry JVM_METRICS = jvmMetrics();
 
     private final MetricSnapshots.Builder metricSnapshots = MetricSnapshots.builder();
     private final HostMetrics hostMetrics;
@@ -49,8 +51,9 @@ final class PrometheusExporter {
         this.hostMetrics = hostMetrics;
     }
 
-    static String of(LiveRing ring, RequestMetrics requests, SortedMap<String, Instant> certificates) {
+    static String render(LiveRing ring, RequestMetrics requests, SortedMap<String, Instant> certificates) {
         var exporter = new PrometheusExporter(ring.host().metrics());
+        exporter.addReadiness(ring);
         exporter.addRing(ring);
         exporter.addStores();
         exporter.addStreams();
@@ -58,7 +61,7 @@ final class PrometheusExporter {
         exporter.addAssertions();
         exporter.addCertificates(certificates);
         MetadataSummary.of(ring).ifPresent(exporter::addMetadata);
-        JVM.scrape().forEach(exporter.metricSnapshots::metricSnapshot);
+        JVM_METRICS.scrape().forEach(exporter.metricSnapshots::metricSnapshot);
         requests.collect().forEach(exporter.metricSnapshots::metricSnapshot);
         return exporter.text();
     }
@@ -74,21 +77,25 @@ final class PrometheusExporter {
     }
 
     private void addMetadata(MetadataSummary metadata) {
-        gauge("metadata_epoch", "The newest epoch of the cluster metadata that this host knows", metadata.epoch());
-        gauge(
+        addGauge("metadata_epoch", "The newest epoch of the cluster metadata that this host knows", metadata.epoch());
+        addGauge(
                 "metadata_voters",
                 "Nodes that vote on changes of the cluster metadata",
                 metadata.voters().size());
-        gauge("metadata_voters_up", "Voters that this host sees as up", metadata.votersUp());
+        addGauge("metadata_voters_up", "Voters that this host sees as up", metadata.votersUp());
     }
 
-    /** Lists every assertion from the start, because {@code increase} misses the first value of a series. */
+    /**
+     * Adds a counter for every assertion, including those that have never failed. If a series appeared only with its first
+     * failure, Prometheus's {@code increase} function would miss that failure.
+     */
     private void addAssertions() {
         var counter = CounterSnapshot.builder()
                 .name("ringsim_assertion_failures")
                 .help("Failures of each protocol assertion, which are bugs in RingSim");
-        for (var rule : Assertion.values()) {
-            counter.dataPoint(count(Labels.of("assertion", rule.toString()), (double) rule.failures()));
+        for (var assertion : Assertion.values()) {
+            counter.dataPoint(
+                    counterPoint(Labels.of("assertion", assertion.toString()), (double) assertion.failures()));
         }
         metricSnapshots.metricSnapshot(counter.build());
     }
@@ -96,7 +103,7 @@ final class PrometheusExporter {
     private void addCertificates(SortedMap<String, Instant> expiries) {
         var seconds = new TreeMap<String, Long>();
         expiries.forEach((section, time) -> seconds.put(section, time.getEpochSecond()));
-        gauges(
+        addGauges(
                 "certificate_expiry_timestamp_seconds",
                 "When the certificate of each TLS section expires",
                 "section",
@@ -110,87 +117,91 @@ final class PrometheusExporter {
             var address = peer.host().hostPort().replaceFirst(".*@", "");
             peer.clockSkew().ifPresent(skew -> skews.put(address, seconds(skew)));
         }
-        gauges("client_connections", "Open CQL connections of each node", "node", hostMetrics.clients());
-        gauge("peer_connections", "Hosts to which this host has an open connection", peers.size());
-        gauges(
+        addGauges("client_connections", "Open CQL connections of each node", "node", hostMetrics.clients());
+        addGauge("peer_connections", "Hosts to which this host has an open connection", peers.size());
+        addGauges(
                 "clock_skew_seconds",
                 "How far the clock of each connected host is ahead of this host's clock",
                 "peer",
                 skews);
     }
 
-    private void addRing(LiveRing ring) {
-        gauge(
+    private void addReadiness(LiveRing ring) {
+        addGauge(
                 "ready",
                 "1 if this host is ready to serve clients, as reported by /ready",
                 Readiness.notReadyReason(ring).isEmpty() ? 1 : 0);
-        gauge(
+        addGauge(
                 "keyspaces_without_quorum",
                 "Keyspaces in which some range has no quorum of live replicas",
                 Readiness.keyspacesWithoutQuorum(ring));
         var nodes = ring.host().nodes();
-        gauge(
+        addGauge(
                 "nodes_running",
                 "Running nodes on this host",
                 nodes.stream().filter(HostedNode::running).count());
-        gauge(
+        addGauge(
                 "nodes_settled",
                 "Nodes on this host that are serving requests or have left the ring",
                 nodes.stream().filter(HostedNode::isSettled).count());
-        gauge(
+        addGauge(
                 "cql_servers_closed",
                 "Nodes on this host whose CQL server is not accepting clients",
                 nodes.stream().filter(node -> node.cqlProblem().isPresent()).count());
+    }
+
+    private void addRing(LiveRing ring) {
         var lines = ring.lines();
-        gauge("ring_nodes", "Nodes in the ring that this host knows about", lines.size());
-        gauge(
+        addGauge("ring_nodes", "Nodes in the ring that this host knows about", lines.size());
+        addGauge(
                 "ring_nodes_up",
                 "Nodes in the ring that this host sees as up",
                 lines.stream().filter(LiveRing.Line::up).count());
-        gauge(
+        addGauge(
                 "supported_format",
                 "The newest format of messages and records that this release supports",
                 RingFormat.supported());
         ring.from()
-                .ifPresent(state -> gauge(
+                .ifPresent(state -> addGauge(
                         "ring_format",
                         "The format that all members of the ring support",
                         state.record().metadata().format()));
         var loads = new TreeMap<NodeId, Long>();
         lines.forEach(line -> loads.put(line.node(), line.endpoint().load()));
-        gauges("node_load_bytes", "Bytes of live data that each node in the ring last reported", "node", loads);
+        addGauges("node_load_bytes", "Bytes of live data that each node in the ring last reported", "node", loads);
     }
 
     private void addStores() {
-        gauges("disk_free_bytes", "Free disk space of each node in bytes", Store::freeBytes);
-        gauges("disk_used_bytes", "Disk space used by each node in bytes", Store::usedBytes);
-        counters(
+        addGauges("disk_free_bytes", "Free disk space of each node in bytes", Store::freeBytes);
+        addGauges("disk_used_bytes", "Disk space used by each node in bytes", Store::usedBytes);
+        addCounters(
                 "disk_failures_total",
                 "Writes, fsyncs, flushes and compactions that failed with a disk error",
                 Store::diskFailures);
-        gauges("commitlog_bytes", "Size of the commit log in bytes", Store::commitLogBytes);
-        gauges("commitlog_segments", "Commit log segments in use", Store::commitLogSegments);
-        counters("commitlog_syncs_total", "Commit log fsyncs", Store::syncs);
-        counters("commitlog_sync_seconds_total", "Time spent in commit log fsyncs", store -> seconds(store.syncTime()));
-        gauges(
+        addGauges("commitlog_bytes", "Size of the commit log in bytes", Store::commitLogBytes);
+        addGauges("commitlog_segments", "Commit log segments in use", Store::commitLogSegments);
+        addCounters("commitlog_syncs_total", "Commit log fsyncs", Store::syncs);
+        addCounters(
+                "commitlog_sync_seconds_total", "Time spent in commit log fsyncs", store -> seconds(store.syncTime()));
+        addGauges(
                 "commitlog_slowest_sync_seconds",
                 "Duration of the slowest commit log fsync in the last minute, including any fsync in progress",
                 store -> seconds(store.slowestSync()));
-        gauges("memtable_bytes", "Size of the memtables in bytes", Store::memtableBytes);
-        counters("flushes_total", "Memtables flushed to SSTables", Store::flushes);
-        counters("flushed_bytes_total", "Bytes of SSTables written by flushes", Store::flushedBytes);
-        counters("compactions_total", "Completed compactions", Store::compactions);
-        counters("compacted_bytes_total", "Bytes of SSTables that were compacted", Store::compactedBytes);
-        gauges(
+        addGauges("memtable_bytes", "Size of the memtables in bytes", Store::memtableBytes);
+        addCounters("flushes_total", "Memtables flushed to SSTables", Store::flushes);
+        addCounters("flushed_bytes_total", "Bytes of SSTables written by flushes", Store::flushedBytes);
+        addCounters("compactions_total", "Completed compactions", Store::compactions);
+        addCounters("compacted_bytes_total", "Bytes of SSTables that were compacted", Store::compactedBytes);
+        addGauges(
                 "compaction_pending_bytes",
                 "Bytes of SSTables whose compaction is running or queued",
                 Store::compactingBytes);
-        gauges("sstables", "Live SSTables of all tables", Store::sstables);
-        gauges(
+        addGauges("sstables", "Live SSTables of all tables", Store::sstables);
+        addGauges(
                 "tables_quarantined",
                 "Tables that are unavailable because a file is corrupt",
                 store -> store.quarantined().size());
-        gauge(
+        addGauge(
                 "tables_past_gc_grace",
                 "Tables whose gc_grace_seconds this host has exceeded while other hosts ran",
                 hostMetrics.pastGcGrace().size());
@@ -198,22 +209,22 @@ final class PrometheusExporter {
 
     private void addStreams() {
         var streams = hostMetrics.streams();
-        gauge("streams_active", "Active stream sessions", streams.active());
+        addGauge("streams_active", "Active stream sessions", streams.active());
         metricSnapshots.metricSnapshot(CounterSnapshot.builder()
                 .name("ringsim_streams")
                 .help("Finished stream sessions by outcome")
-                .dataPoint(count(Labels.of("outcome", "completed"), (double) streams.completed()))
-                .dataPoint(count(Labels.of("outcome", "failed"), (double) streams.failed()))
+                .dataPoint(counterPoint(Labels.of("outcome", "completed"), (double) streams.completed()))
+                .dataPoint(counterPoint(Labels.of("outcome", "failed"), (double) streams.failed()))
                 .build());
         metricSnapshots.metricSnapshot(CounterSnapshot.builder()
                 .name("ringsim_streamed_bytes")
                 .help("Bytes of files streamed to and from other nodes")
-                .dataPoint(count(Labels.of("direction", "received"), (double) streams.receivedBytes()))
-                .dataPoint(count(Labels.of("direction", "sent"), (double) streams.sentBytes()))
+                .dataPoint(counterPoint(Labels.of("direction", "received"), (double) streams.receivedBytes()))
+                .dataPoint(counterPoint(Labels.of("direction", "sent"), (double) streams.sentBytes()))
                 .build());
     }
 
-    private void gauge(String name, String help, long value) {
+    private void addGauge(String name, String help, long value) {
         metricSnapshots.metricSnapshot(GaugeSnapshot.builder()
                 .name("ringsim_" + name)
                 .help(help)
@@ -223,42 +234,45 @@ final class PrometheusExporter {
     }
 
     /** Adds a gauge with one data point for each running node of this host. */
-    private void gauges(String name, String help, ToDoubleFunction<Store> value) {
+    private void addGauges(String name, String help, ToDoubleFunction<Store> value) {
         var values = new TreeMap<NodeId, Double>();
         hostMetrics.stores().forEach((node, store) -> values.put(node, value.applyAsDouble(store)));
-        gauges(name, help, "node", values);
+        addGauges(name, help, "node", values);
     }
 
-    private void gauges(String name, String help, String label, SortedMap<?, ? extends Number> values) {
+    private void addGauges(String name, String help, String label, SortedMap<?, ? extends Number> values) {
         var gauge = GaugeSnapshot.builder().name("ringsim_" + name).help(help);
-        values.forEach((key, value) -> gauge.dataPoint(
-                new GaugeDataPointSnapshot(value.doubleValue(), Labels.of(label, key.toString()), null)));
+        values.forEach((key, value) -> gauge.dataPoint(GaugeDataPointSnapshot.builder()
+                .labels(Labels.of(label, key.toString()))
+                .value(value.doubleValue())
+                .build()));
         metricSnapshots.metricSnapshot(gauge.build());
     }
 
-    private void counters(String name, String help, ToDoubleFunction<Store> value) {
+    /** Adds a counter with one data point for each running node of this host. */
+    private void addCounters(String name, String help, ToDoubleFunction<Store> value) {
         var counter = CounterSnapshot.builder()
                 .name("ringsim_" + name.replaceFirst("_total$", "")) // the text format appends the suffix
                 .help(help);
         hostMetrics
                 .stores()
                 .forEach((node, store) ->
-                        counter.dataPoint(count(Labels.of("node", node.value()), value.applyAsDouble(store))));
+                        counter.dataPoint(counterPoint(Labels.of("node", node.value()), value.applyAsDouble(store))));
         metricSnapshots.metricSnapshot(counter.build());
     }
 
-    private static CounterDataPointSnapshot count(Labels labels, double value) {
+    private static CounterDataPointSnapshot counterPoint(Labels labels, double value) {
         return CounterDataPointSnapshot.builder().labels(labels).value(value).build();
     }
 
     private static double seconds(Duration duration) {
-        return duration.toNanos() / MILLIS / MILLIS / MILLIS;
+        return duration.toNanos() / UNIT_RATIO / UNIT_RATIO / UNIT_RATIO;
     }
 
     private String text() {
         var bytes = new ByteArrayOutputStream();
         try {
-            TEXT.write(bytes, metricSnapshots.build());
+            TEXT_WRITER.write(bytes, metricSnapshots.build());
         } catch (IOException impossible) {
             throw new UncheckedIOException(impossible);
         }

@@ -14,9 +14,9 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 
-/** Records the count and the latency of client requests, their late replicas, and the count of discarded writes. */
+/** The Prometheus metrics of a host's coordinators: client requests, slow replicas, pending hints and discarded writes. */
 final class RequestMetrics implements RequestListener {
-    private static final double NANOS = 1e9;
+    private static final double NANOS_PER_SECOND = 1e9;
 
     private final Counter requests = Counter.builder()
             .name("ringsim_requests_total")
@@ -34,39 +34,40 @@ final class RequestMetrics implements RequestListener {
             .withoutExemplars()
             .build();
 
-    private final Counter discarded = Counter.builder()
+    private final Counter discardedWrites = Counter.builder()
             .name("ringsim_discarded_writes_total")
             .help("Hints and batchlog entries that were discarded without being delivered, by reason")
             .labelNames("reason")
             .withoutExemplars()
             .build();
 
-    private final Counter speculated = Counter.builder()
+    private final Counter speculativeRetries = Counter.builder()
             .name("ringsim_speculative_retries_total")
             .help("Reads that asked another replica, because those that they chose were late")
             .withoutExemplars()
             .build();
-    private final Counter expired = Counter.builder()
+    private final Counter replicaReadTimeouts = Counter.builder()
             .name("ringsim_replica_read_timeouts_total")
             .help("Read requests to which a replica did not respond in time, even if the read succeeded without it")
             .labelNames("replica")
             .withoutExemplars()
             .build();
 
-    private final Gauge hints = Gauge.builder()
+    private final Gauge pendingHints = Gauge.builder()
             .name("ringsim_hints_pending")
             .help("Hints that a node has stored and not yet delivered")
             .labelNames("node")
             .withoutExemplars()
             .build();
 
-    private final Gauge hintBytes = Gauge.builder()
+    private final Gauge pendingHintBytes = Gauge.builder()
             .name("ringsim_hints_pending_bytes")
             .help("The serialized size of the pending hints")
             .labelNames("node")
             .withoutExemplars()
             .build();
 
+    /** The counter of one kind and result of request, and the latency histogram of that kind. */
     private record Point(CounterDataPoint count, DistributionDataPoint time) {}
 
     /** The data points by kind and result, resolved in advance to avoid label lookups on the request path. */
@@ -74,15 +75,15 @@ final class RequestMetrics implements RequestListener {
 
     RequestMetrics() {
         for (var reason : Discard.values()) {
-            discarded.initLabelValues(reason.toString());
+            discardedWrites.initLabelValues(reason.toString());
         }
         for (var kind : Kind.values()) {
             var time = durations.labelValues(kind.toString());
-            var ofKind = new EnumMap<Result, Point>(Result.class);
+            var pointsByResult = new EnumMap<Result, Point>(Result.class);
             for (var result : Result.values()) {
-                ofKind.put(result, new Point(requests.labelValues(kind.toString(), result.toString()), time));
+                pointsByResult.put(result, new Point(requests.labelValues(kind.toString(), result.toString()), time));
             }
-            points.put(kind, ofKind);
+            points.put(kind, pointsByResult);
         }
     }
 
@@ -90,38 +91,38 @@ final class RequestMetrics implements RequestListener {
     public void onCompleted(Kind kind, Result result, long nanos) {
         var point = requireNonNull(requireNonNull(points.get(kind)).get(result));
         point.count().inc();
-        point.time().observe(nanos / NANOS);
+        point.time().observe(nanos / NANOS_PER_SECOND);
     }
 
     @Override
     public void onDiscarded(Discard reason, int count) {
-        discarded.labelValues(reason.toString()).inc(count);
+        discardedWrites.labelValues(reason.toString()).inc(count);
     }
 
     @Override
     public void onPendingHints(NodeId node, int count, long bytes) {
-        hints.labelValues(node.value()).set(count);
-        hintBytes.labelValues(node.value()).set((double) bytes);
+        pendingHints.labelValues(node.value()).set(count);
+        pendingHintBytes.labelValues(node.value()).set((double) bytes);
     }
 
     @Override
     public void onSpeculated() {
-        speculated.inc();
+        speculativeRetries.inc();
     }
 
     @Override
     public void onReadExpired(NodeId coordinator, NodeId replica, long nanos) {
-        expired.labelValues(replica.value()).inc();
+        replicaReadTimeouts.labelValues(replica.value()).inc();
     }
 
     List<MetricSnapshot> collect() {
         return List.of(
                 requests.collect(),
                 durations.collect(),
-                discarded.collect(),
-                speculated.collect(),
-                expired.collect(),
-                hints.collect(),
-                hintBytes.collect());
+                discardedWrites.collect(),
+                speculativeRetries.collect(),
+                replicaReadTimeouts.collect(),
+                pendingHints.collect(),
+                pendingHintBytes.collect());
     }
 }

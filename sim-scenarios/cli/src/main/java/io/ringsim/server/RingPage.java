@@ -18,7 +18,12 @@ import java.util.function.Supplier;
 final class RingPage {
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
 
+    /** The longest time between two snapshots of a stream, if the host does not respond to the polls. */
+    private static final Duration KEEP_ALIVE_INTERVAL = Duration.ofSeconds(10);
+
+    /** Guarded by this object's monitor. */
     private final ObservedRingHistory history;
+
     private final long startNanos = System.nanoTime();
 
     RingPage(String title) {
@@ -30,16 +35,16 @@ final class RingPage {
      * stops.
      */
     void watch(ActorSystem<RingHost.Command> host, Supplier<LiveRing> ring) {
-        try (var watch = new HostEventSubscription(host)) {
-            var lastPoll = Duration.ofNanos(-1);
+        try (var subscription = new HostEventSubscription(host)) {
+            var nextPoll = Duration.ZERO;
             while (true) {
-                var event = watch.next(POLL_INTERVAL);
+                var event = subscription.next(POLL_INTERVAL);
                 var now = Duration.ofNanos(System.nanoTime() - startNanos);
                 synchronized (this) {
                     event.ifPresent(nodeEvent -> history.onEvent(now, nodeEvent));
                 }
-                if (lastPoll.isNegative() || now.minus(lastPoll).compareTo(POLL_INTERVAL) >= 0) {
-                    lastPoll = now;
+                if (now.compareTo(nextPoll) >= 0) {
+                    nextPoll = now.plus(POLL_INTERVAL);
                     poll(now, ring);
                 }
             }
@@ -51,9 +56,9 @@ final class RingPage {
     /** Records a snapshot of the ring. If the host does not respond in time, the next poll retries. */
     private void poll(Duration now, Supplier<LiveRing> ring) {
         try {
-            var seen = ring.get();
+            var snapshot = ring.get();
             synchronized (this) {
-                history.onSnapshot(now, seen);
+                history.onSnapshot(now, snapshot);
                 notifyAll();
             }
         } catch (CompletionException noResponse) {
@@ -69,14 +74,14 @@ final class RingPage {
     void stream(HttpResponder response) throws IOException {
         response.startStream("text/event-stream");
         while (true) {
-            response.sendChunk("data: " + next().json() + "\n\n");
+            response.sendChunk("data: " + awaitSnapshot().json() + "\n\n");
         }
     }
 
     @SuppressWarnings("WaitNotInLoop") // a spurious wakeup only sends an extra snapshot
-    private synchronized LiveSnapshot next() throws IOException {
+    private synchronized LiveSnapshot awaitSnapshot() throws IOException {
         try {
-            wait(10 * POLL_INTERVAL.toMillis());
+            wait(KEEP_ALIVE_INTERVAL.toMillis());
             return history.snapshot();
         } catch (InterruptedException stopped) {
             throw new IOException("the host is stopping", stopped);

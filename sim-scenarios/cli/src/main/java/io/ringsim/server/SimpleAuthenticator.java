@@ -9,11 +9,13 @@ import io.ringsim.input.Problems;
 import io.ringsim.input.PropertiesText;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.BinaryOperator;
 import java.util.regex.Pattern;
 
 /**
@@ -23,9 +25,9 @@ import java.util.regex.Pattern;
  * or MD5 passwords.
  */
 final class SimpleAuthenticator {
-    private static final String PASSWORDS = "passwd.properties";
-    private static final String ACCESS = "access.properties";
-    private static final String MODE = "passwd.mode";
+    private static final String PASSWORD_FILE = "passwd.properties";
+    private static final String ACCESS_FILE = "access.properties";
+    private static final String MODE_PROPERTY = "passwd.mode";
 
     /**
      * Matches a keyspace name, which grants full access, with Cassandra 0.7's optional read-only or read-write suffix.
@@ -33,43 +35,45 @@ final class SimpleAuthenticator {
     private static final Pattern KEYSPACE = Pattern.compile("(\\w+)(?:\\.<(ro|rw)>)?");
 
     private final Path storageConf;
-    private final Properties system;
+    private final Properties systemProperties;
     private final Problems problems;
 
-    SimpleAuthenticator(Path storageConf, Properties system, Problems problems) {
+    SimpleAuthenticator(Path storageConf, Properties systemProperties, Problems problems) {
         this.storageConf = storageConf;
-        this.system = system;
+        this.systemProperties = systemProperties;
         this.problems = problems;
     }
 
     CqlAccessSettings read() {
-        var passwords = UsersFile.read(file(PASSWORDS), form(), problems);
-        return CqlAccessSettings.of(passwords).withPermissions(permissions(passwords));
+        var passwords = UsersFile.read(locate(PASSWORD_FILE), readPasswordForm(), problems);
+        return CqlAccessSettings.of(passwords).withPermissions(readPermissions(passwords));
     }
 
-    private Path file(String name) {
-        return Optional.ofNullable(system.getProperty(name))
+    private Path locate(String name) {
+        return Optional.ofNullable(systemProperties.getProperty(name))
                 .map(Path::of)
                 .orElseGet(() -> storageConf.resolveSibling(name));
     }
 
-    private Passwords.Form form() {
-        var mode = system.getProperty(MODE, "PLAIN");
+    private Passwords.Form readPasswordForm() {
+        var mode = systemProperties.getProperty(MODE_PROPERTY, "PLAIN");
         if (!mode.equals("PLAIN") && !mode.equals("MD5")) {
-            problems.add(Problem.error("-D" + MODE, "'" + mode + "' is not a known password mode", "use PLAIN or MD5"));
+            problems.add(Problem.error(
+                    "-D" + MODE_PROPERTY, "'" + mode + "' is not a known password mode", "use PLAIN or MD5"));
             return Passwords.Form.PLAIN;
         }
         return Passwords.Form.valueOf(mode);
     }
 
-    private Permissions permissions(Passwords passwords) {
-        var file = file(ACCESS);
+    private Permissions readPermissions(Passwords passwords) {
+        var file = locate(ACCESS_FILE);
         var byKeyspace = new TreeMap<String, SortedMap<String, Permissions.Level>>();
-        for (var entry :
-                PropertiesText.read(file, "specify a file with one keyspace=user,user line per keyspace", problems)) {
+        var entries =
+                PropertiesText.read(file, "specify a file with one keyspace=user,user line per keyspace", problems);
+        for (var entry : entries) {
             var keyspace = KEYSPACE.matcher(entry.key());
             if (!keyspace.matches()) {
-                UsersFile.error(
+                UsersFile.addError(
                         file,
                         entry.line(),
                         "'" + entry.key() + "' is not a keyspace name, and permissions apply only to keyspaces",
@@ -78,23 +82,23 @@ final class SimpleAuthenticator {
                 continue;
             }
             var level = "ro".equals(keyspace.group(2)) ? Permissions.Level.READ : Permissions.Level.FULL;
-            var users = byKeyspace.computeIfAbsent(keyspace.group(1), any -> new TreeMap<>());
-            for (var user : users(entry.value())) {
+            var levelByUser = byKeyspace.computeIfAbsent(keyspace.group(1), any -> new TreeMap<>());
+            for (var user : parseUsers(entry.value())) {
                 if (!passwords.byUser().containsKey(user)) {
-                    UsersFile.error(
+                    UsersFile.addError(
                             file,
                             entry.line(),
                             "unknown user '" + user + "'",
-                            "add the user to " + PASSWORDS + ", or remove the user here",
+                            "add the user to " + PASSWORD_FILE + ", or remove the user here",
                             problems);
                 }
-                users.merge(user, level, (one, other) -> one.compareTo(other) > 0 ? one : other);
+                levelByUser.merge(user, level, BinaryOperator.maxBy(Comparator.naturalOrder()));
             }
         }
         return new Permissions(byKeyspace);
     }
 
-    private static List<String> users(String text) {
+    private static List<String> parseUsers(String text) {
         return Arrays.stream(text.split(",", -1))
                 .map(String::strip)
                 .filter(user -> !user.isEmpty())

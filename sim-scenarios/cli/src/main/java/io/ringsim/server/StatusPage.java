@@ -6,6 +6,7 @@ import io.ringsim.report.Json;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Token;
 import io.ringsim.spi.RangeStreamer.Direction;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -23,23 +24,7 @@ public enum StatusPage {
             var datacenters = ring.lines().stream()
                     .collect(Collectors.groupingBy(
                             line -> line.endpoint().location().datacenter(), TreeMap::new, Collectors.toList()));
-            datacenters.forEach((datacenter, lines) -> {
-                var title = "Datacenter: " + datacenter;
-                text.append(title)
-                        .append('\n')
-                        .append("=".repeat(title.length()))
-                        .append('\n');
-                text.append("Status=Up/Down\n|/ State=Normal/Leaving/Joining/Moving\n");
-                text.append(row(STATUS_ROW, "--", "Address", "Load", "Tokens", "Owns", "Rack"));
-                lines.forEach(line -> text.append(row(
-                        STATUS_ROW,
-                        line.code(),
-                        line.node(),
-                        Amounts.bytes(line.endpoint().load()),
-                        line.endpoint().tokens().size(),
-                        Amounts.percentage(line.owns()),
-                        line.endpoint().location().rack())));
-            });
+            datacenters.forEach((datacenter, lines) -> text.append(formatDatacenter(datacenter, lines)));
             problems(ring).forEach(problem -> text.append(problem).append('\n'));
             return text.toString();
         }
@@ -72,16 +57,18 @@ public enum StatusPage {
     RING {
         @Override
         public String text(LiveRing ring) {
-            var text = new StringBuilder(row(RING_ROW, "Address", "Rack", "Status", "State", "Load", "Token"));
-            ring.ownedTokens()
-                    .forEach(place -> text.append(row(
-                            RING_ROW,
-                            place.line().node(),
-                            place.line().endpoint().location().rack(),
-                            place.line().up() ? "Up" : "Down",
-                            place.line().state(),
-                            Amounts.bytes(place.line().endpoint().load()),
-                            place.token())));
+            var text = new StringBuilder(formatRow(RING_ROW, "Address", "Rack", "Status", "State", "Load", "Token"));
+            for (var ownedToken : ring.ownedTokens()) {
+                var owner = ownedToken.line();
+                text.append(formatRow(
+                        RING_ROW,
+                        owner.node(),
+                        owner.endpoint().location().rack(),
+                        owner.up() ? "Up" : "Down",
+                        owner.state(),
+                        Amounts.bytes(owner.endpoint().load()),
+                        ownedToken.token()));
+            }
             return text.toString();
         }
 
@@ -90,11 +77,11 @@ public enum StatusPage {
             record Row(Token token, NodeId node, String status, String state) {}
             record Page(String schema, String partitioner, List<Row> tokens) {}
             var rows = ring.ownedTokens().stream()
-                    .map(place -> new Row(
-                            place.token(),
-                            place.line().node(),
-                            place.line().up() ? "Up" : "Down",
-                            place.line().state()));
+                    .map(ownedToken -> new Row(
+                            ownedToken.token(),
+                            ownedToken.line().node(),
+                            ownedToken.line().up() ? "Up" : "Down",
+                            ownedToken.line().state()));
             return Json.pretty(
                     new Page("ringsim/live-ring/1", ring.partitioner().name(), rows.toList()));
         }
@@ -103,17 +90,17 @@ public enum StatusPage {
         @Override
         public String text(LiveRing ring) {
             var text = new StringBuilder("Host: " + ring.host().phase() + "\n");
-            ring.host().nodes().forEach(node -> {
+            for (var node : ring.host().nodes()) {
                 text.append(node.node()).append('\n');
-                text.append(row(INFO_ROW, "Running", node.running()));
-                text.append(row(INFO_ROW, "Mode", node.mode()));
-                text.append(row(INFO_ROW, "Generation No", node.generation()));
+                text.append(formatRow(INFO_ROW, "Running", node.running()));
+                text.append(formatRow(INFO_ROW, "Mode", node.mode()));
+                text.append(formatRow(INFO_ROW, "Generation No", node.generation()));
                 if (!node.activity().isEmpty()) {
-                    text.append(row(INFO_ROW, "Operation", node.activity()));
+                    text.append(formatRow(INFO_ROW, "Operation", node.activity()));
                 }
-                node.problem().ifPresent(problem -> text.append(row(INFO_ROW, "Problem", problem)));
-            });
-            MetadataSummary.of(ring).ifPresent(metadata -> text.append(textOf(metadata)));
+                node.problem().ifPresent(problem -> text.append(formatRow(INFO_ROW, "Problem", problem)));
+            }
+            MetadataSummary.of(ring).ifPresent(metadata -> text.append(formatMetadata(metadata)));
             return text.toString();
         }
 
@@ -166,9 +153,13 @@ public enum StatusPage {
                     long transferredBytes,
                     List<FileRow> files) {}
             record Page(String schema, Map<NodeId, String> modes, List<String> streams, List<Row> transfers) {}
-            var rows = ring.host().metrics().streams().transfers().stream().map(nodeTransfer -> {
+            var rows = new ArrayList<Row>();
+            for (var nodeTransfer : ring.host().metrics().streams().transfers()) {
                 var transfer = nodeTransfer.transfer();
-                return new Row(
+                var files = transfer.files().stream()
+                        .map(file -> new FileRow(file.file(), file.total(), file.bytes()))
+                        .toList();
+                rows.add(new Row(
                         nodeTransfer.node(),
                         transfer.plan(),
                         transfer.peer(),
@@ -177,16 +168,15 @@ public enum StatusPage {
                         transfer.totalBytes(),
                         transfer.transferredFiles(),
                         transfer.transferredBytes(),
-                        transfer.files().stream()
-                                .map(file -> new FileRow(file.file(), file.total(), file.bytes()))
-                                .toList());
-            });
+                        files));
+            }
+
             var modes = new LinkedHashMap<NodeId, String>();
-            ring.host()
-                    .nodes()
-                    .forEach(node -> modes.put(node.node(), node.mode().name()));
+            for (var node : ring.host().nodes()) {
+                modes.put(node.node(), node.mode().name());
+            }
             return Json.pretty(
-                    new Page("ringsim/live-netstats/1", modes, ring.host().netstats(), rows.toList()));
+                    new Page("ringsim/live-netstats/1", modes, ring.host().netstats(), rows));
         }
     },
     GOSSIPINFO {
@@ -209,6 +199,7 @@ public enum StatusPage {
     /** Renders the page in nodetool's format. */
     public abstract String text(LiveRing ring);
 
+    /** Renders the page as a JSON document. */
     public abstract String json(LiveRing ring);
 
     /** Returns the URL path of the page. */
@@ -223,30 +214,52 @@ public enum StatusPage {
                 .toList();
     }
 
-    private static String textOf(MetadataSummary metadata) {
+    private static String formatDatacenter(String datacenter, List<LiveRing.Line> lines) {
+        var title = "Datacenter: " + datacenter;
+        var text = new StringBuilder();
+        text.append(title).append('\n').append("=".repeat(title.length())).append('\n');
+        text.append("Status=Up/Down\n|/ State=Normal/Leaving/Joining/Moving\n");
+        text.append(formatRow(STATUS_ROW, "--", "Address", "Load", "Tokens", "Owns", "Rack"));
+        for (var line : lines) {
+            var endpoint = line.endpoint();
+            text.append(formatRow(
+                    STATUS_ROW,
+                    line.code(),
+                    line.node(),
+                    Amounts.bytes(endpoint.load()),
+                    endpoint.tokens().size(),
+                    Amounts.percentage(line.owns()),
+                    endpoint.location().rack()));
+        }
+        return text.toString();
+    }
+
+    private static String formatMetadata(MetadataSummary metadata) {
         var text = new StringBuilder("Cluster metadata\n");
-        text.append(row(INFO_ROW, "Ring", metadata.ring()));
-        text.append(row(INFO_ROW, "Epoch", metadata.epoch() + " (entry " + metadata.entry() + ")"));
-        text.append(row(INFO_ROW, "Schema version", metadata.schemaVersion()));
-        text.append(row(INFO_ROW, "Members", metadata.members()));
-        metadata.changing().forEach((node, status) -> text.append(row(INFO_ROW, "Changing", node + " is " + status)));
-        text.append(row(
+        text.append(formatRow(INFO_ROW, "Ring", metadata.ring()));
+        text.append(formatRow(INFO_ROW, "Epoch", metadata.epoch() + " (entry " + metadata.entry() + ")"));
+        text.append(formatRow(INFO_ROW, "Schema version", metadata.schemaVersion()));
+        text.append(formatRow(INFO_ROW, "Members", metadata.members()));
+        metadata.changing()
+                .forEach((node, status) -> text.append(formatRow(INFO_ROW, "Changing", node + " is " + status)));
+        text.append(formatRow(
                 INFO_ROW,
                 "Voters",
                 metadata.votersUp() + " of " + metadata.voters().size() + " up; a change needs "
                         + metadata.majority()));
-        metadata.voters()
-                .forEach(voter -> text.append(row(
-                        VOTER_ROW,
-                        voter.up() ? "Up" : "Down",
-                        voter.node(),
-                        voter.host(),
-                        voter.datacenter(),
-                        voter.rack())));
+        for (var voter : metadata.voters()) {
+            text.append(formatRow(
+                    VOTER_ROW,
+                    voter.up() ? "Up" : "Down",
+                    voter.node(),
+                    voter.host(),
+                    voter.datacenter(),
+                    voter.rack()));
+        }
         return text.toString();
     }
 
-    private static String row(String format, Object... cells) {
+    private static String formatRow(String format, Object... cells) {
         return String.format(Locale.ROOT, format, cells);
     }
 }

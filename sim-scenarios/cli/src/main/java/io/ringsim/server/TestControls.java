@@ -21,7 +21,10 @@ import java.util.TreeSet;
 
 /** Runs one {@link TestOperation} on an embedded ring. The response is sent when all nodes have seen the effect. */
 final class TestControls {
-    /** The operations of a deployed host that apply too. The others would change the members without the ring's knowledge. */
+    /**
+     * The operations of a deployed host that an embedded ring supports too. The other host operations are excluded, because
+     * they would add or remove members without the knowledge of the {@link EmbeddedRing}.
+     */
     private static final List<String> HOST_OPERATIONS = List.of(
             "repair",
             "cleanup",
@@ -50,6 +53,7 @@ final class TestControls {
 
     private final EmbeddedRing ring;
     private final Map<String, String> arguments;
+    /** The fields that the operation adds to the JSON of its outcome. */
     private final Map<String, Object> results = new LinkedHashMap<>();
 
     TestControls(EmbeddedRing ring, Map<String, String> arguments) {
@@ -57,18 +61,22 @@ final class TestControls {
         this.arguments = arguments;
     }
 
-    /** Returns whether a request runs as it does on a deployed host. */
+    /** Returns whether {@link HostControls}, rather than this class, handles a request to an embedded ring. */
     static boolean isForHost(String name, Map<String, String> arguments) {
-        return HOST_OPERATIONS.contains(name)
-                && (arguments.containsKey("node") || TestOperation.named(name).isEmpty());
+        // Without a node, flush and compact are test operations on the whole ring.
+        boolean isRingWide =
+                !arguments.containsKey("node") && TestOperation.fromName(name).isPresent();
+        return HOST_OPERATIONS.contains(name) && !isRingWide;
     }
 
     /** Runs the operation, and blocks until it has ended. */
     void respond(HttpResponder response, String name) {
-        var operation = TestOperation.named(name);
+        var operation = TestOperation.fromName(name);
         if (operation.isEmpty()) {
             var names = new TreeSet<>(HOST_OPERATIONS);
-            Arrays.stream(TestOperation.values()).map(Object::toString).forEach(names::add);
+            for (var testOperation : TestOperation.values()) {
+                names.add(testOperation.toString());
+            }
             response.sendText(404, "ringsim up has no operation " + name + "; " + Suggestion.remedy(name, names));
             return;
         }
@@ -79,61 +87,58 @@ final class TestControls {
             response.sendText(400, invalid.description() + "; " + invalid.remedy());
         } catch (IllegalArgumentException invalid) {
             response.sendText(400, String.valueOf(invalid.getMessage()));
-        } catch (IllegalStateException | IOException failed) {
-            response.sendJson(200, Outcomes.json("failed", String.valueOf(failed.getMessage())) + "\n");
+        } catch (IllegalStateException | IOException failure) {
+            response.sendJson(200, Outcomes.json("failed", String.valueOf(failure.getMessage())) + "\n");
         }
     }
 
     private void run(TestOperation operation) throws IOException {
         switch (operation) {
-            case STOP -> nodes().forEach(ring::stop);
-            case CRASH -> nodes().forEach(ring::crash);
-            case START -> start();
-            case PAUSE -> nodes().forEach(ring::pause);
-            case DELAY -> nodes().forEach(node -> ring.slow(node, Units.time(required("latency", "200ms"))));
+            case STOP -> parseNodes().forEach(ring::stop);
+            case CRASH -> parseNodes().forEach(ring::crash);
+            case START -> startNodes();
+            case PAUSE -> parseNodes().forEach(ring::pause);
+            case DELAY ->
+                parseNodes().forEach(node -> ring.slow(node, Units.time(requiredArgument("latency", "200ms"))));
             case RESUME ->
                 throw new MalformedTextException("resume continues a join", "use heal to end a pause or a delay");
-            case PARTITION -> ring.partition(nodes());
+            case PARTITION -> ring.partition(parseNodes());
             case HEAL -> heal();
             case RECOVER -> ring.recover();
             case BOOTSTRAP -> results.put("node", "n" + ring.add());
-            case DECOMMISSION -> ring.decommission(ring.nodeNumber(required("node", "n2")), isForced());
-            case ADD_RULE -> ring.statements().add(rule());
-            case RULES ->
-                results.put(
-                        "rules",
-                        ring.statements().rules().stream()
-                                .map(TestControls::ruleJson)
-                                .toList());
+            case DECOMMISSION -> ring.decommission(ring.nodeNumber(requiredArgument("node", "n2")), isForced());
+            case ADD_RULE -> ring.statements().add(parseRule());
+            case RULES -> results.put("rules", activeRules());
             case CLEAR_RULES -> clearRules();
-            case REQUESTS -> results.put("requests", requests());
+            case REQUESTS -> results.put("requests", recordedRequests());
             case CLEAR_REQUESTS -> ring.statements().clearRecorded();
             case TRUNCATE_ALL -> ring.truncateAll();
             case FLUSH -> ring.flush();
             case COMPACT -> ring.compact();
-            case CLOCK -> clock();
+            case CLOCK -> advanceAndReportClock();
         }
     }
 
-    private void start() throws IOException {
-        for (int node : nodes()) {
+    private void startNodes() throws IOException {
+        for (int node : parseNodes()) {
             ring.restart(node);
         }
     }
 
     private void heal() {
         if (arguments.containsKey("node")) {
-            nodes().forEach(ring::resume);
+            parseNodes().forEach(ring::resume);
         } else {
             ring.healAll();
         }
     }
 
-    private void clock() {
-        optional("advance").map(Units::time).ifPresent(ring::advanceClock);
+    private void advanceAndReportClock() {
+        optionalArgument("advance").map(Units::time).ifPresent(ring::advanceClock);
         results.put("now", ring.now().toString());
     }
 
+    /** Removes all statement rules, and fails the operation if one of them has never fired. */
     private void clearRules() {
         var neverFired = ring.statements().clear();
         if (!neverFired.isEmpty()) {
@@ -141,8 +146,8 @@ final class TestControls {
         }
     }
 
-    private StatementRule rule() {
-        var name = required("effect", "timeout");
+    private StatementRule parseRule() {
+        var name = requiredArgument("effect", "timeout");
         var effects = List.of(StatementRule.Effect.values());
         var effect = effects.stream()
                 .filter(candidate -> candidate.toString().equals(name))
@@ -150,30 +155,37 @@ final class TestControls {
                 .orElseThrow(
                         () -> new MalformedTextException("unknown effect '" + name + "'", "use one of " + effects));
         return new StatementRule(
-                required("statements", "'INSERT INTO shop.orders'"),
-                coordinator(),
-                optional("times").stream().mapToInt(TestControls::times).findFirst(),
+                requiredArgument("statements", "'INSERT INTO shop.orders'"),
+                parseCoordinator(),
+                optionalArgument("times").stream()
+                        .mapToInt(TestControls::parseTimes)
+                        .findFirst(),
                 effect,
-                optional("latency").map(Units::time).orElse(Duration.ZERO));
+                optionalArgument("latency").map(Units::time).orElse(Duration.ZERO));
     }
 
-    private static RuleJson ruleJson(StatementRules.Status status) {
+    private List<RuleJson> activeRules() {
+        return ring.statements().rules().stream().map(TestControls::toRuleJson).toList();
+    }
+
+    private static RuleJson toRuleJson(StatementRules.Status status) {
         var rule = status.rule();
         var node = rule.node().stream().mapToObj(number -> "n" + number).findFirst();
         return new RuleJson(
                 rule.statements(), rule.effect().toString(), node, rule.times(), rule.delay(), status.fired());
     }
 
-    private List<RequestJson> requests() {
-        return ring.recorded(optional("statements").orElse("*"), coordinator()).stream()
-                .map(TestControls::requestJson)
+    private List<RequestJson> recordedRequests() {
+        return ring.recorded(optionalArgument("statements").orElse("*"), parseCoordinator()).stream()
+                .map(TestControls::toRequestJson)
                 .toList();
     }
 
-    private static RequestJson requestJson(StatementRules.Recorded request) {
+    private static RequestJson toRequestJson(StatementRules.Recorded request) {
         var values = new ArrayList<ValueJson>();
-        for (var variable : request.variables()) {
-            var value = request.values().get(values.size());
+        for (int i = 0; i < request.variables().size(); i++) {
+            var variable = request.variables().get(i);
+            var value = request.values().get(i);
             var json = value.isPresent() ? JsonValues.print(variable.type(), value.bytes()) : "null";
             values.add(new ValueJson(
                     variable.name(), value.isUnset() ? Optional.empty() : Optional.of(new RawValue(json))));
@@ -187,18 +199,18 @@ final class TestControls {
                 values);
     }
 
-    private List<Integer> nodes() {
-        return Arrays.stream(required("node", "n2 or n2,n3").split(",", -1))
+    private List<Integer> parseNodes() {
+        return Arrays.stream(requiredArgument("node", "n2 or n2,n3").split(",", -1))
                 .map(ring::nodeNumber)
                 .distinct()
                 .toList();
     }
 
-    private OptionalInt coordinator() {
-        return optional("node").stream().mapToInt(ring::nodeNumber).findFirst();
+    private OptionalInt parseCoordinator() {
+        return optionalArgument("node").stream().mapToInt(ring::nodeNumber).findFirst();
     }
 
-    private static int times(String text) {
+    private static int parseTimes(String text) {
         if (!text.matches("\\d{1,9}")) {
             throw new MalformedTextException("times is '" + text + "'", "use a positive number");
         }
@@ -206,19 +218,19 @@ final class TestControls {
     }
 
     private boolean isForced() {
-        var text = optional("force").orElse("false");
+        var text = optionalArgument("force").orElse("false");
         if (!text.matches("(?i)true|false")) {
             throw new MalformedTextException("force is '" + text + "'", "use true or false");
         }
         return Boolean.parseBoolean(text);
     }
 
-    private Optional<String> optional(String name) {
+    private Optional<String> optionalArgument(String name) {
         return Optional.ofNullable(arguments.get(name));
     }
 
-    private String required(String name, String example) {
-        return optional(name)
+    private String requiredArgument(String name, String example) {
+        return optionalArgument(name)
                 .orElseThrow(() -> new MalformedTextException(
                         "the parameter '" + name + "' is missing", "use for example " + example));
     }

@@ -36,7 +36,7 @@ public enum TestOperation {
     }
 
     /** Returns the operation with a name such as {@code add-rule}. */
-    public static Optional<TestOperation> named(String name) {
+    public static Optional<TestOperation> fromName(String name) {
         return Arrays.stream(values())
                 .filter(operation -> operation.toString().equals(name))
                 .findFirst();

@@ -21,11 +21,11 @@ public final class ThrottledConsoleAppender extends ConsoleAppender<ILoggingEven
     private static final int MAX_MESSAGES = 200;
 
     private final Map<String, Integer> counts = new TreeMap<>();
-    private long intervalStart;
+    private long intervalStartMillis;
 
     @Override
     protected void append(ILoggingEvent event) {
-        int count = event.getLevel().isGreaterOrEqual(Level.WARN) ? count(event) : 0;
+        int count = event.getLevel().isGreaterOrEqual(Level.WARN) ? incrementCount(event) : 0;
         if (count <= MAX_REPEATS) {
             super.append(event);
         } else if (count == MAX_REPEATS + 1) {
@@ -39,10 +39,10 @@ public final class ThrottledConsoleAppender extends ConsoleAppender<ILoggingEven
         }
     }
 
-    /** Counts the messages of the interval that differ from this one only in their numbers. */
-    private synchronized int count(ILoggingEvent event) {
-        if (Math.abs(event.getTimeStamp() - intervalStart) >= INTERVAL_MILLIS) {
-            intervalStart = event.getTimeStamp();
+    /** Counts the event, and returns how many messages of the interval differ from it only in their numbers, including itself. */
+    private synchronized int incrementCount(ILoggingEvent event) {
+        if (Math.abs(event.getTimeStamp() - intervalStartMillis) >= INTERVAL_MILLIS) {
+            intervalStartMillis = event.getTimeStamp();
             counts.clear();
         }
         var text = counts.size() < MAX_MESSAGES ? String.valueOf(event.getFormattedMessage()) : "";

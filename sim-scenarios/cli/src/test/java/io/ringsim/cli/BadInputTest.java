@@ -183,8 +183,7 @@ class BadInputTest {
     @ParameterizedTest
     @ValueSource(strings = {"", "#a", "~", "a b", "it's", "\"`id`\\", SHELL_CODE, "'\n\033\u202e1"})
     void aShellReadsAQuotedArgumentUnchanged(String text) throws IOException {
-        assertThat(runWithoutPrograms("printf '[%s]' " + ShellWord.quoted(text)))
-                .isEqualTo("[" + text + "]");
+        assertThat(runWithoutPrograms("printf '[%s]' " + ShellWord.quote(text))).isEqualTo("[" + text + "]");
     }
 
     @ParameterizedTest

@@ -203,7 +203,7 @@ class LivePageTest {
     @Test
     void thePageOfAHostIsReadOnly(@TempDir Path folder) throws Exception {
         var host = new LiveSnapshot(
-                LiveSnapshot.of(new RunRecord(), RunResult.undecided("host", 0, "", Duration.ZERO, List.of())),
+                new RunRecord().snapshot(RunResult.undecided("host", 0, "", Duration.ZERO, List.of())),
                 Optional.empty());
         var file = Files.writeString(folder.resolve("host.html"), host.page());
 

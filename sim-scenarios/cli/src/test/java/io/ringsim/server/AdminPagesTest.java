@@ -55,7 +55,7 @@ class AdminPagesTest {
         var metrics = new HostMetrics(new TreeMap<>(), streams, List.of(), new TreeMap<>(), List.of(), List.of());
         var host = new RingHost.State(RingHost.Phase.RUNNING, nodes, new TreeMap<>(), List.of(), List.of(), metrics);
 
-        var page = AdminServer.ready(new LiveRing(Partitioner.MURMUR3, host, Optional.empty()));
+        var page = AdminServer.readinessPage(new LiveRing(Partitioner.MURMUR3, host, Optional.empty()));
 
         assertThat(page.code()).isEqualTo(503);
         assertThat(page.body().lines())

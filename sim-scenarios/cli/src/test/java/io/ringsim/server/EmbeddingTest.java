@@ -167,7 +167,7 @@ class EmbeddingTest {
     /** Creates a table through a client while the ring is running, and writes a row to it. */
     private static void makeReturns(ActorSystem<?> system, ActorRef<RingHost.Command> host) {
         var schema = ask(system, host, Node.State.class, Node.GetState::new).schema();
-        var next = schema.with(Definitions.table("shop", "returns", ""));
+        var next = schema.withDefinition(Definitions.table("shop", "returns", ""));
         var changed = ask(system, host, SchemaOutcome.class, replyTo -> new Node.ChangeSchema(schema, next, replyTo));
         assertThat(changed)
                 .isInstanceOfSatisfying(

@@ -60,6 +60,6 @@ class HostProcessTest {
     }
 
     private static HostDirectory takeDirectory(HostConfig config) throws IOException {
-        return HostDirectory.take(config.settings().directorySettings());
+        return HostDirectory.acquire(config.settings().directorySettings());
     }
 }

@@ -155,7 +155,7 @@ class PortFuzzTest {
                     .filteredOn(line -> !line.matches("(?is).*outbound (connection|\\w+ stream) to.*"))
                     .hasSizeLessThan(30 + ROUNDS)
                     .noneMatch(line -> line.contains("bug") || line.contains("internal error"));
-            assertThat(sweep.resultsOfWorkers()).isZero();
+            assertThat(sweep.workerResultCount()).isZero();
             new Socket(InetAddress.getLoopbackAddress(), sweepPort).close();
             assertThat(host.system().getWhenTerminated().toCompletableFuture()).isNotDone();
         } finally {

@@ -176,7 +176,7 @@ class RollingUpgradeTest {
     }
 
     private void assertThatTheEarlierReleaseIsRefused() throws IOException {
-        var refusal = RingFormat.refusal(FORMAT + 1, FORMAT);
+        var refusal = RingFormat.refusalMessage(FORMAT + 1, FORMAT);
         start("h4", place(4));
         Wait.untilAsserted(
                 "a new host reports that it is too old",

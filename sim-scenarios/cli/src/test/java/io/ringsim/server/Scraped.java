@@ -24,7 +24,7 @@ record Scraped(Map<String, String> types, Map<String, Double> values) {
     }
 
     static String page(DrivenHosts hosts, int number, RequestMetrics requests) {
-        return PrometheusExporter.of(
+        return PrometheusExporter.render(
                 hosts.ring(number).orElseThrow(), requests, new TreeMap<>(Map.of("cql-tls", Instant.EPOCH)));
     }
 

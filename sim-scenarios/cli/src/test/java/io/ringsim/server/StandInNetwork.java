@@ -88,7 +88,7 @@ final class StandInNetwork {
     }
 
     SSLContext tls() throws IOException {
-        return Tls.trusting(directory().resolve("secrets/ca.pem"));
+        return Tls.ofTrustedPem(directory().resolve("secrets/ca.pem"));
     }
 
     /** Returns a driver without credentials that verifies each node by its reverse DNS name, as the default one does. */

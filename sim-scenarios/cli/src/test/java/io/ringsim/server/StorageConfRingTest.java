@@ -87,7 +87,7 @@ class StorageConfRingTest {
 
     private static void dropOrders(DrivenHosts hosts) {
         var live = schema(hosts, 1);
-        var dropped = live.without(live.table(ORDERS).orElseThrow());
+        var dropped = live.drop(live.table(ORDERS).orElseThrow());
         hosts.node(1, new NodeId("10.0.0.1-1"))
                 .orElseThrow()
                 .tell(new Node.ChangeSchema(live, dropped, hosts.system(1).ignoreRef()));

@@ -30,10 +30,14 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.event.Level;
 
 /**
- * Runs the steps that the {@link Reconciler} chooses for the one node of an embedded host, one at a time. It asks every
- * second, and after each step that has completed. {@code HostJoin} runs the steps of a node that has not joined yet.
+ * Keeps the single node of an embedded host in line with the Akka cluster, by running the steps that the {@link
+ * Reconciler} chooses, one at a time. The actor consults the reconciler every second and after each completed step. It
+ * also runs the scheduled repairs, and delays the member's shutdown until the node has handed over its data.
+ *
+ * <p>The steps of a node that has not joined the ring yet are run by {@code HostJoin} instead.
  */
 final class ClusterFollower extends AbstractBehavior<ClusterFollower.Command> {
     sealed interface Command {}
@@ -41,7 +45,10 @@ final class ClusterFollower extends AbstractBehavior<ClusterFollower.Command> {
     /** The latest state of the host's node. */
     record Observed(ActorRef<Node.Command> actor, Node.State state) implements Command {}
 
-    /** The member is shutting down. {@code done} completes when it may exit, and at the latest after the timeout. */
+    /**
+     * Announces that the member is shutting down. This actor completes {@code done} when the member may exit, or when
+     * the timeout expires. A timeout of zero means that the member was downed.
+     */
     record HandOver(CompletableFuture<Done> done, Duration timeout) implements Command {}
 
     private record Inspected(Node.State state) implements Command {}
@@ -58,7 +65,10 @@ final class ClusterFollower extends AbstractBehavior<ClusterFollower.Command> {
         TICK
     }
 
-    /** The facts on which a step relies. When they change, the running step is cancelled, and completed ones no longer count. */
+    /**
+     * The state of the ring for which a step was chosen. When this state changes, the running operation is cancelled,
+     * and the completed steps must be run again.
+     */
     private record Basis(TokenRing ring, List<NodeId> down) {}
 
     private static final Duration TICK = Duration.ofSeconds(1);
@@ -70,19 +80,21 @@ final class ClusterFollower extends AbstractBehavior<ClusterFollower.Command> {
     private final RepairSchedule repairs;
     private final ClusterObserver observer;
     private final Clock clock;
-    private final Set<FollowStep> completed = new LinkedHashSet<>();
+    private final Set<FollowStep> completedSteps = new LinkedHashSet<>();
 
     private @Nullable ActorRef<Node.Command> node;
     private Node.@Nullable State state;
-    private @Nullable FollowStep running;
+    private @Nullable FollowStep runningStep;
     private @Nullable HandOver handOver;
+    /** Whether this actor has cancelled the operation that it started last. */
     private boolean isCancelled;
+
     private Duration handOverStart = Duration.ZERO;
     private Duration pausedUntil = Duration.ZERO;
     private Instant nextRepair;
 
     /** The lines that are not logged again until a step completes. */
-    private final Set<String> logged = new LinkedHashSet<>();
+    private final Set<String> loggedLines = new LinkedHashSet<>();
 
     static Behavior<Command> create(
             ActorRef<RingHost.Command> host, String name, RepairSchedule repairs, ClusterObserver observer) {
@@ -113,13 +125,11 @@ final class ClusterFollower extends AbstractBehavior<ClusterFollower.Command> {
                 .onMessage(Observed.class, this::onObserved)
                 .onMessage(NodeStopped.class, this::onNodeStopped)
                 .onMessage(HandOver.class, this::onHandOver)
-                .onMessageEquals(Signal.TICK, this::inspect)
+                .onMessageEquals(Signal.TICK, this::requestState)
                 .onMessage(Inspected.class, inspected -> reconcile(inspected.state()))
                 .onMessage(OperationEnded.class, ended -> onOperationEnded(ended.outcome()))
                 .onMessage(LogReplied.class, reply -> onLogReplied(reply.outcome()))
-                .onMessage(
-                        HandoffReplied.class,
-                        reply -> reply.remaining().total() == 0 ? onCompleted(new FollowStep.TransferHints()) : this)
+                .onMessage(HandoffReplied.class, reply -> onHandoffReplied(reply.remaining()))
                 .build();
     }
 
@@ -128,18 +138,23 @@ final class ClusterFollower extends AbstractBehavior<ClusterFollower.Command> {
             node = observed.actor();
             getContext().watchWith(observed.actor(), new NodeStopped(observed.actor()));
         }
-        state = state == null ? observed.state() : state;
+        if (state == null) { // later states are set by reconcile(), which compares each with the previous one
+            state = observed.state();
+        }
         observer.observe(observed.state());
         return this;
     }
 
-    /** The host reports the end of an operation in any case, but a stopped log replies no more. */
+    /**
+     * Forgets a pending request to the metadata log, because a stopped node never replies. A running operation is kept,
+     * because the host reports its outcome even if the node has stopped.
+     */
     private Behavior<Command> onNodeStopped(NodeStopped stopped) {
         if (stopped.actor().equals(node)) {
             node = null;
         }
-        if (running instanceof FollowStep.Logged) {
-            running = null;
+        if (runningStep instanceof FollowStep.Logged) {
+            runningStep = null;
         }
         return this;
     }
@@ -151,18 +166,21 @@ final class ClusterFollower extends AbstractBehavior<ClusterFollower.Command> {
         }
         handOver = request;
         handOverStart = clock.now();
-        return inspect();
+        return requestState();
     }
 
-    /** Asks the node, because it does not publish a change of the voters. */
-    private Behavior<Command> inspect() {
+    /**
+     * Requests the node's state, whose arrival triggers {@link #reconcile}. Polling is needed because the node does not
+     * publish changes of the metadata log's voters. If no node is running, ends a pending hand-over instead.
+     */
+    private Behavior<Command> requestState() {
         if (handOver != null && handOver.done().isDone()) {
             return this;
         }
         if (node != null) {
             node.tell(new Node.GetState(getContext().messageAdapter(Node.State.class, Inspected::new)));
         } else if (handOver != null && state != null) {
-            exit(handOver, "its node has stopped", true);
+            endHandOver(handOver, "its node has stopped", Level.ERROR);
         } else if (handOver != null && hasTimedOut(handOver)) {
             getContext()
                     .getLog()
@@ -172,30 +190,43 @@ final class ClusterFollower extends AbstractBehavior<ClusterFollower.Command> {
         return this;
     }
 
-    private Behavior<Command> reconcile(Node.State now) {
-        boolean isNewBasis = state != null && !basisOf(state).equals(basisOf(now));
-        state = now;
+    /**
+     * Asks the reconciler for the next step. Cancels the running operation if it is obsolete, and then either ends the
+     * hand-over or starts the step.
+     */
+    private Behavior<Command> reconcile(Node.State latest) {
+        boolean isNewBasis = state != null && !basisOf(state).equals(basisOf(latest));
+        state = latest;
         if (isNewBasis) {
-            completed.clear();
+            completedSteps.clear();
         }
-        var reconciler = observer.observe(now);
-        var step = reconciler.next(shutdown(), !clock.instant().isBefore(nextRepair));
-        reconciler.obstacle().ifPresent(this::warn);
+        var reconciler = observer.observe(latest);
+        var step = reconciler.next(shutdownProgress(), isRepairDue());
+        reconciler.obstacle().ifPresent(this::warnOnce);
 
-        if (running instanceof FollowStep.Operate operation && (isNewBasis || !step.equals(running))) {
+        if (runningStep instanceof FollowStep.Operate operation) {
+            boolean isObsolete = isNewBasis || !step.equals(runningStep);
             // An operation that has taken its node out of the ring is about to complete.
-            if (now.ring().isMember(operation.request().node())) {
+            if (isObsolete && latest.ring().isMember(operation.request().node())) {
                 cancel("the ring has changed");
             }
         }
+
         if (handOver != null && step instanceof FollowStep.Exit) {
-            exit(handOver, "no successor has come", false);
+            endHandOver(handOver, "no successor has come", Level.INFO);
         } else if (handOver != null && hasTimedOut(handOver)) {
-            exit(handOver, handOver.timeout().isZero() ? "it was downed" : "its shutdown has timed out", true);
-        } else if (running == null && node != null) {
-            start(step, node, now.node());
+            endHandOver(
+                    handOver,
+                    handOver.timeout().isZero() ? "it was downed" : "its shutdown has timed out",
+                    Level.ERROR);
+        } else if (runningStep == null && node != null) {
+            maybeStart(step, node, latest.node());
         }
         return this;
+    }
+
+    private boolean isRepairDue() {
+        return !clock.instant().isBefore(nextRepair);
     }
 
     private boolean hasTimedOut(HandOver request) {
@@ -206,100 +237,113 @@ final class ClusterFollower extends AbstractBehavior<ClusterFollower.Command> {
         return new Basis(state.ring(), state.down());
     }
 
-    private Optional<Reconciler.Shutdown> shutdown() {
+    private Optional<Reconciler.Shutdown> shutdownProgress() {
         return Optional.ofNullable(handOver)
                 .map(request ->
-                        new Reconciler.Shutdown(clock.now().minus(handOverStart), request.timeout(), completed));
+                        new Reconciler.Shutdown(clock.now().minus(handOverStart), request.timeout(), completedSteps));
     }
 
-    private void start(FollowStep step, ActorRef<Node.Command> actor, NodeId self) {
+    /** Starts a step, except that no operation starts during the pause that follows a failed one. */
+    private void maybeStart(FollowStep step, ActorRef<Node.Command> actor, NodeId self) {
         var context = getContext();
         if (step instanceof FollowStep.Operate operation && clock.now().compareTo(pausedUntil) >= 0) {
-            running = step;
+            runningStep = step;
             isCancelled = false;
-            info("starting the " + describe(operation.request()));
+            infoOnce("starting the " + describe(operation.request()));
             var replyTo = context.messageAdapter(Operation.Outcome.class, OperationEnded::new);
             var command = new RingHost.Operate(operation.request(), replyTo);
             host.tell(operation.request() instanceof Repair ? new HostActor.ScheduledRepair(command) : command);
         } else if (step instanceof FollowStep.Logged entry) {
-            running = step;
+            runningStep = step;
             actor.tell(
                     new Node.AskMetadata(entry.request(context.messageAdapter(SchemaOutcome.class, LogReplied::new))));
         } else if (step instanceof FollowStep.TransferHints) {
-            actor.tell(new Node.HandOff(
-                    new Handoff(false, context.messageAdapter(Handoff.Remaining.class, HandoffReplied::new))));
+            actor.tell(new Node.HandOff(new Handoff(
+                    /* ignoresNew= */ false, context.messageAdapter(Handoff.Remaining.class, HandoffReplied::new))));
         } else if (step instanceof FollowStep.Wait wait && !wait.reason().isEmpty()) {
-            info(self + " does not stop yet: " + wait.reason());
+            infoOnce(self + " does not stop yet: " + wait.reason());
         }
     }
 
     private void cancel(String reason) {
         isCancelled = true;
-        if (node != null && running instanceof FollowStep.Operate operation && operation.request() instanceof Repair) {
+        if (node != null
+                && runningStep instanceof FollowStep.Operate operation
+                && operation.request() instanceof Repair) {
             // The repair may have yielded to an operation of the application, which must continue.
-            node.tell(new Node.CancelRepair(true, getContext().getSystem().ignoreRef()));
+            node.tell(new Node.CancelRepair(
+                    /* isScheduledOnly= */ true, getContext().getSystem().ignoreRef()));
         } else if (node != null) {
             node.tell(new Node.CancelOperation(reason));
         }
     }
 
     private Behavior<Command> onOperationEnded(Operation.Outcome outcome) {
-        if (!(running instanceof FollowStep.Operate operation)) {
+        if (!(runningStep instanceof FollowStep.Operate operation)) {
             return this;
         }
-        running = null;
+        runningStep = null;
         var request = operation.request();
         if (request instanceof Repair) {
-            nextRepair = clock.instant()
-                    .plus(
-                            isCancelled && !(outcome instanceof Operation.Completed)
-                                    ? RepairSchedule.RETRY_DELAY
-                                    : repairs.delayAfter(outcome));
+            boolean wasInterrupted = isCancelled && !(outcome instanceof Operation.Completed);
+            nextRepair =
+                    clock.instant().plus(wasInterrupted ? RepairSchedule.RETRY_DELAY : repairs.delayAfter(outcome));
         }
-        if (outcome instanceof Operation.Completed done) {
-            logged.clear();
-            done.missing().forEach(data -> getContext().getLog().warn("{}", data));
-            info("the " + describe(request) + " has completed");
+        if (outcome instanceof Operation.Completed completed) {
+            loggedLines.clear();
+            completed.missing().forEach(data -> getContext().getLog().warn("{}", data));
+            infoOnce("the " + describe(request) + " has completed");
             return isCancelled ? this : onCompleted(operation);
         }
         if (!isCancelled) {
             pausedUntil = clock.now().plus(RETRY_DELAY);
-            warn("the " + describe(request) + " did not complete, and is repeated while it is due: "
+            warnOnce("the " + describe(request) + " did not complete, and is repeated while it is due: "
                     + outcome.reason());
         }
         if (request instanceof Decommission && outcome instanceof Operation.Failed && node != null) {
-            start(new FollowStep.Abort(request.node()), node, request.node()); // a LEAVING node blocks all joins
+            maybeStart(new FollowStep.Abort(request.node()), node, request.node()); // a LEAVING node blocks all joins
         }
         return this;
     }
 
     private Behavior<Command> onLogReplied(SchemaOutcome outcome) {
-        var step = running;
+        var step = runningStep;
         if (!(step instanceof FollowStep.Logged)) {
             return this;
         }
-        running = null;
+        runningStep = null;
         if (outcome instanceof SchemaOutcome.Failure failure) {
-            warn("a request to the metadata log has failed, and is repeated: " + failure.reason());
+            warnOnce("a request to the metadata log has failed, and is repeated: " + failure.reason());
             return this;
         }
         return onCompleted(step);
     }
 
-    /** Continues at once, unless the step had completed before: one that has no effect must not be repeated without a pause. */
-    private Behavior<Command> onCompleted(FollowStep step) {
-        return completed.add(step) ? inspect() : this;
+    private Behavior<Command> onHandoffReplied(Handoff.Remaining remaining) {
+        return remaining.total() == 0 ? onCompleted(new FollowStep.TransferHints()) : this;
     }
 
-    private void exit(HandOver request, String cause, boolean isForced) {
+    /**
+     * Records a completed step, and continues with the next step at once. If the same step had completed before, waits
+     * for the next tick instead, so that a step without effect is not repeated in a busy loop.
+     */
+    private Behavior<Command> onCompleted(FollowStep step) {
+        return completedSteps.add(step) ? requestState() : this;
+    }
+
+    /** Lets the shutdown continue, and logs the data that is at risk, if any, at the given level. */
+    private void endHandOver(HandOver request, String cause, Level level) {
         if (!request.done().complete(Done.getInstance()) || state == null) {
             return;
         }
-        var risks = observer.observe(state).risks(shutdown().orElseThrow());
+        var risks = observer.observe(state).risks(shutdownProgress().orElseThrow());
+        if (risks.isEmpty()) {
+            return;
+        }
         var line = state.node() + " stops, because " + cause + ". At risk: " + String.join("; ", risks);
-        if (isForced && !risks.isEmpty()) {
+        if (level == Level.ERROR) {
             getContext().getLog().error("{}", line);
-        } else if (!risks.isEmpty()) {
+        } else {
             getContext().getLog().info("{}", line);
         }
     }
@@ -310,14 +354,14 @@ final class ClusterFollower extends AbstractBehavior<ClusterFollower.Command> {
                 : request.kind() + " of " + request.node();
     }
 
-    private void info(String line) {
-        if (logged.add(line)) {
+    private void infoOnce(String line) {
+        if (loggedLines.add(line)) {
             getContext().getLog().info("{}", line);
         }
     }
 
-    private void warn(String line) {
-        if (logged.add(line)) {
+    private void warnOnce(String line) {
+        if (loggedLines.add(line)) {
             getContext().getLog().warn("{}", line);
         }
     }

@@ -28,35 +28,35 @@ final class ClusterObserver {
         this.hosts = hosts;
     }
 
-    /** Notes which nodes are down, and returns the reconciler for the current moment. */
+    /** Updates the time since which each node has been down, and returns a reconciler for the given state. */
     Reconciler observe(Node.State state) {
         var now = Clock.of(system).now();
         var members = MemberPlacement.storingMembers(system, settings);
-        var withoutNode = new ArrayList<>(members);
+        var membersWithoutNode = new ArrayList<>(members);
         var nodes = new TreeSet<>(state.ring().nodes());
         nodes.addAll(state.joining());
         downSince.keySet().retainAll(nodes);
 
-        // The address of a dead node can have passed to another member.
-        var withoutLiveNode = new ArrayList<>(members);
-        withoutLiveNode.remove(system.address());
-        state.knowledge().up().forEach(node -> hosts.hostOf(node).ifPresent(withoutLiveNode::remove));
+        // Another member may have taken over the address of a dead node. The host of a dead node therefore counts as
+        // present only if no live node runs at its address.
+        var membersWithoutLiveNode = new ArrayList<>(members);
+        membersWithoutLiveNode.remove(system.address());
+        state.knowledge().up().forEach(node -> hosts.hostOf(node).ifPresent(membersWithoutLiveNode::remove));
 
         var down = new TreeMap<NodeId, Reconciler.Absence>();
         for (var node : nodes) {
             var host = hosts.hostOf(node);
-            host.ifPresent(withoutNode::remove);
+            host.ifPresent(membersWithoutNode::remove);
             if (state.knowledge().alive(state.node()).test(node)) {
                 downSince.remove(node);
             } else {
-                var time = now.minus(downSince.computeIfAbsent(node, any -> now));
-                down.put(
-                        node,
-                        new Reconciler.Absence(
-                                time, host.filter(withoutLiveNode::contains).isPresent()));
+                var downtime = now.minus(downSince.computeIfAbsent(node, any -> now));
+                boolean isHostInCluster =
+                        host.filter(membersWithoutLiveNode::contains).isPresent();
+                down.put(node, new Reconciler.Absence(downtime, isHostInCluster));
             }
         }
         var writeTimeout = settings.tuning().requests().writeRequestTimeout();
-        return new Reconciler(following, settings.location(), writeTimeout, state, down, !withoutNode.isEmpty());
+        return new Reconciler(following, settings.location(), writeTimeout, state, down, !membersWithoutNode.isEmpty());
     }
 }

@@ -23,6 +23,9 @@ import java.util.function.Function;
  * {@link #bytes} and {@link #of}, the bytes must be a valid value of the column's type.
  */
 public final class Codec<T> {
+    /** A value of {@link #serialized} starts with the serializer's id and the manifest's length. The manifest and the payload follow. */
+    private static final int HEADER_BYTES = 2 * Integer.BYTES;
+
     private final BiFunction<ActorSystem<?>, T, byte[]> encoder;
     private final BiFunction<ActorSystem<?>, byte[], T> decoder;
 
@@ -61,7 +64,7 @@ public final class Codec<T> {
     public static Codec<Long> longs() {
         return new Codec<>(
                 (system, number) -> Bytes.ofLong(number).toArray(),
-                (system, bytes) -> longOf(bytes),
+                (system, bytes) -> decodeLong(bytes),
                 SimpleType.BIGINT,
                 SimpleType.COUNTER,
                 SimpleType.TIMESTAMP,
@@ -69,7 +72,7 @@ public final class Codec<T> {
                 SimpleType.BLOB);
     }
 
-    private static long longOf(byte[] bytes) {
+    private static long decodeLong(byte[] bytes) {
         if (bytes.length != Long.BYTES) {
             throw new RingException(
                     RingException.Kind.INVALID, "a long has 8 bytes, but the stored value has " + bytes.length);
@@ -105,7 +108,7 @@ public final class Codec<T> {
         }
         var serializer = serialization.findSerializerFor(value);
         var manifest = Serializers.manifestFor(serializer, value).getBytes(StandardCharsets.UTF_8);
-        return ByteBuffer.allocate(2 * Integer.BYTES + manifest.length + serialized.get().length)
+        return ByteBuffer.allocate(HEADER_BYTES + manifest.length + serialized.get().length)
                 .putInt(serializer.identifier())
                 .putInt(manifest.length)
                 .put(manifest)
@@ -114,19 +117,18 @@ public final class Codec<T> {
     }
 
     static Object deserialize(ActorSystem<?> system, byte[] bytes) {
-        int header = 2 * Integer.BYTES;
         var stored = Bytes.wrap(bytes);
-        int length = bytes.length < header ? -1 : stored.intAt(Integer.BYTES);
-        if (length < 0 || length > bytes.length - header) {
+        int manifestLength = bytes.length < HEADER_BYTES ? -1 : stored.intAt(Integer.BYTES);
+        if (manifestLength < 0 || manifestLength > bytes.length - HEADER_BYTES) {
             throw new RingException(
                     RingException.Kind.INVALID,
                     "the stored value was not written by Codec.serialized; use the codec that wrote it");
         }
         return SerializationExtension.get(system)
                 .deserialize(
-                        Arrays.copyOfRange(bytes, header + length, bytes.length),
+                        Arrays.copyOfRange(bytes, HEADER_BYTES + manifestLength, bytes.length),
                         stored.intAt(0),
-                        stored.slice(header, length).toUtf8())
+                        stored.slice(HEADER_BYTES, manifestLength).toUtf8())
                 .get();
     }
 

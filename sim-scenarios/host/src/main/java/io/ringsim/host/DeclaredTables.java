@@ -19,26 +19,31 @@ import org.slf4j.LoggerFactory;
 /** The tables that a member needs. Creates each of them, and its keyspace, if the ring lacks it. Thread-safe. */
 final class DeclaredTables {
     /** The layout that CQL shows for a table of {@code ringsim.host.keyspaces}. */
-    private static final String KEY_VALUE = "(key blob, column1 blob, value blob, PRIMARY KEY (key, column1))";
+    private static final String KEY_VALUE_LAYOUT = "(key blob, column1 blob, value blob, PRIMARY KEY (key, column1))";
 
     private static final String LOOKUP =
             "SELECT table_name FROM system_schema.tables WHERE keyspace_name = ? AND table_name = ?";
 
     private final Ring ring;
-    private final SortedMap<String, Supplier<CompletionStage<Done>>> declared = new TreeMap<>();
+    private final SortedMap<String, Supplier<CompletionStage<Done>>> creations = new TreeMap<>();
     private final SortedMap<String, CompletableFuture<Done>> attempts = new TreeMap<>();
 
     DeclaredTables(Ring ring) {
         this.ring = ring;
     }
 
-    /** Declares the configured tables. CQL cannot create those that have a comparator or options of Cassandra 0.6. */
+    /**
+     * Declares the configured tables that have the standard layout. Tables with a comparator or options of Cassandra
+     * 0.6 are skipped, because CQL cannot create them.
+     */
     void declare(HostSettings.RingSettings settings) {
         for (var keyspace : settings.keyspaces()) {
-            settings.schema().stream()
-                    .filter(table -> table.id().keyspace().equals(keyspace.name())
-                            && table.equals(TableMetadata.standard(table.id())))
-                    .forEach(table -> declare(keyspace, table.id().table(), KEY_VALUE));
+            for (var table : settings.schema()) {
+                var id = table.id();
+                if (id.keyspace().equals(keyspace.name()) && table.equals(TableMetadata.standard(id))) {
+                    declare(keyspace, id.table(), KEY_VALUE_LAYOUT);
+                }
+            }
         }
     }
 
@@ -54,12 +59,12 @@ final class DeclaredTables {
 
     /** Declares a table, or the tables of a plugin, with the idempotent action that creates them. */
     synchronized void declare(String name, Supplier<CompletionStage<Done>> creation) {
-        declared.put(name, creation);
+        creations.put(name, creation);
     }
 
-    /** Returns the names whose tables are not known to exist, as a reason for the ring not to be ready. */
+    /** Returns a message that lists the declared tables not yet known to exist, or empty if all of them exist. */
     synchronized Optional<String> notReadyReason() {
-        var missing = declared.keySet().stream().filter(name -> !exists(name)).toList();
+        var missing = creations.keySet().stream().filter(name -> !exists(name)).toList();
         return missing.isEmpty() ? Optional.empty() : Optional.of("waiting for the tables of " + missing);
     }
 
@@ -70,16 +75,16 @@ final class DeclaredTables {
 
     /** Returns a stage that completes when all declared tables exist. */
     synchronized CompletionStage<Done> ensureAll() {
-        CompletionStage<Done> ensured = CompletableFuture.completedFuture(Done.getInstance());
-        for (var table : declared.keySet()) {
-            ensured = ensured.thenCompose(previous -> ensure(table));
+        CompletionStage<Done> allCreated = CompletableFuture.completedFuture(Done.getInstance());
+        for (var table : creations.keySet()) {
+            allCreated = allCreated.thenCompose(previous -> ensure(table));
         }
-        return ensured;
+        return allCreated;
     }
 
     /** Returns a stage that completes when the table exists, or at once if it is not declared. The next call repeats a failed attempt. */
     synchronized CompletionStage<Done> ensure(String table) {
-        var creation = declared.get(table);
+        var creation = creations.get(table);
         if (creation == null) {
             return CompletableFuture.completedFuture(Done.getInstance());
         }
@@ -102,13 +107,13 @@ final class DeclaredTables {
         var strategy = owner.replication();
         var replication = new StringJoiner(", ", "{", "}").add("'class': '" + strategy.name() + "'");
         strategy.options().forEach((option, value) -> replication.add("'" + option + "': '" + value + "'"));
-        var keyspace = CqlName.quoted(table.keyspace());
+        var keyspace = CqlName.quoteIfNeeded(table.keyspace());
         LoggerFactory.getLogger(Ring.class).info("creating the table {}, which the ring does not have", table);
         return ring.executeIdempotent(
                         "CREATE KEYSPACE IF NOT EXISTS " + keyspace + " WITH replication = " + replication,
                         ConsistencyLevel.QUORUM)
                 .thenCompose(created -> ring.executeIdempotent(
-                        "CREATE TABLE IF NOT EXISTS " + keyspace + "." + CqlName.quoted(table.table()) + " "
+                        "CREATE TABLE IF NOT EXISTS " + keyspace + "." + CqlName.quoteIfNeeded(table.table()) + " "
                                 + definition,
                         ConsistencyLevel.QUORUM));
     }

@@ -25,16 +25,20 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes the nodes of a founding host members of the new ring. The founding fixes the tokens of all founding nodes, and
- * each node's first record lists them all. A node therefore starts like a restarted member, and never sees a part of the
- * ring. The records are written only once, so a node that loses its directory is a new node.
+ * Makes the nodes of a founding host members of a new ring, and gives the host access to each node's {@link NodeRecord}
+ * on disk while the node is not running.
+ *
+ * <p>The hosts that found a ring agree on the tokens of all founding nodes. This class writes an initial record for
+ * each local founder, which lists all founders as peers. A founder therefore starts like a restarted member, and never
+ * sees an incomplete ring. The records are written only once, so a node that loses its directory is a new node.
  */
 final class FoundingNodes {
     private final HostSettings settings;
     private final HostDisks disks;
-    private final NodeStartup starts;
+    private final NodeStartup startup;
     private final Randomness random;
     private final boolean isWholeRing;
+    /** Null until the first node starts. */
     private @Nullable FoundingState state;
 
     /**
@@ -42,22 +46,22 @@ final class FoundingNodes {
      *
      * @param isWholeRing whether the host has no network, and founds its ring alone
      */
-    FoundingNodes(HostSettings settings, HostDisks disks, NodeStartup starts, Randomness random, boolean isWholeRing) {
+    FoundingNodes(HostSettings settings, HostDisks disks, NodeStartup startup, Randomness random, boolean isWholeRing) {
         this.settings = settings;
         this.disks = disks;
-        this.starts = starts;
+        this.startup = startup;
         this.random = random;
         this.isWholeRing = isWholeRing;
     }
 
-    /** Describes the host to the other hosts. Reads the nodes' disks. */
-    FormationSettings formation(boolean isGuest) throws IOException {
+    /** Returns the description of this host that cluster formation sends to other hosts. Reads the nodes' disks. */
+    FormationSettings formationSettings(boolean isGuest) throws IOException {
         var ring = settings.ring();
         var joining = settings.joining();
         var tables = ring.schema().stream().map(table -> table.id().toString()).sorted();
         var keyspaces = ring.keyspaces().stream().map(Object::toString).sorted();
         boolean hasMembers = false;
-        for (var node : starts.nodes()) {
+        for (var node : startup.nodes()) {
             hasMembers |= isMember(node);
         }
         return new FormationSettings(
@@ -66,22 +70,22 @@ final class FoundingNodes {
                 List.of(ring.cluster(), ring.partitioner().name()).toString(),
                 Integer.toHexString((keyspaces.toList() + " " + tables.toList()).hashCode()),
                 hasMembers,
-                joining.replaced().isEmpty() ? ownNodes() : List.of(),
+                joining.replaced().isEmpty() ? localFounders() : List.of(),
                 joining.seed() || isGuest,
                 joining.initialHosts(),
                 isGuest,
                 settings.role());
     }
 
-    private List<FoundingNode> ownNodes() {
+    private List<FoundingNode> localFounders() {
         return settings.nodes().keySet().stream()
                 .map(node -> new FoundingNode(
                         settings.name(),
                         node.value(),
-                        starts.locationOf(node).datacenter(),
-                        starts.locationOf(node).rack(),
-                        starts.tokensOf(node).stream().map(Token::toString).toList(),
-                        starts.allocationOf(node)
+                        startup.locationOf(node).datacenter(),
+                        startup.locationOf(node).rack(),
+                        startup.tokensOf(node).stream().map(Token::toString).toList(),
+                        startup.allocationOf(node)
                                 .map(TokenChoice::replicationFactor)
                                 .orElse(0)))
                 .toList();
@@ -91,44 +95,51 @@ final class FoundingNodes {
      * Returns the founding for a node that is about to start, if the node is a founder and has never saved a record itself.
      * The first call writes the records of all founding nodes, unless an earlier process has.
      */
-    Optional<Founding> beforeStartOf(NodeId node) throws IOException {
+    Optional<Founding> prepareStart(NodeId node) throws IOException {
         if (state == null) {
-            state = prepared();
+            state = loadAndWriteRecords();
         }
         var founding = state.founding();
         if (founding.isEmpty()) {
             return Optional.empty();
         }
-        var record = records(node).read();
-        return founding.filter(any -> record.isMember() && record.generation() == 0)
-                .map(FoundingNodes::founding);
+        var record = recordFileOf(node).read();
+        boolean isFirstStart = record.isMember() && record.generation() == 0;
+        return isFirstStart ? founding.map(FoundingNodes::toFounding) : Optional.empty();
     }
 
-    private FoundingState prepared() throws IOException {
+    /** Loads the founding, or founds the ring if the host is alone. Then writes the founders' records, unless that was done before. */
+    private FoundingState loadAndWriteRecords() throws IOException {
         var disk = disks.ofHost();
-        var state = FoundingState.read(disk, random);
-        if (isWholeRing && state.ring().isEmpty() && !state.isPrepared() && isEmpty()) {
-            state = state.foundAlone(disk, ownNodes(), settings.ring().partitioner(), random);
+        var saved = FoundingState.read(disk, random);
+        boolean isUnfounded = saved.ring().isEmpty() && !saved.isPrepared();
+        if (isWholeRing && isUnfounded && areAllNodesNew()) {
+            saved = saved.foundAlone(disk, localFounders(), settings.ring().partitioner(), random);
         }
-        if (state.isPrepared() || state.founding().isEmpty()) {
-            return state;
+        if (saved.isPrepared() || saved.founding().isEmpty()) {
+            return saved;
         }
-        var members = state.founding().get().nodes().stream().map(this::member).toList();
+
+        var members =
+                saved.founding().get().nodes().stream().map(this::endpointOf).toList();
         for (var member : members) {
             if (settings.nodes().containsKey(member.node())) {
-                records(member.node())
-                        .write(NodeRecord.NEW
-                                .with(NodeRecord.Stage.COMPLETED)
-                                .withTokens(member.tokens())
-                                .withPeers(members));
+                var record = NodeRecord.NEW
+                        .with(NodeRecord.Stage.COMPLETED)
+                        .withTokens(member.tokens())
+                        .withPeers(members);
+                recordFileOf(member.node()).write(record);
             }
         }
-        return state.prepared(disk);
+        return saved.markPrepared(disk);
     }
 
-    /** Returns the tables of which a node has data from before its start. */
+    /**
+     * Returns the tables in the node's saved schema, or the configured tables if it has saved no schema. The list is
+     * empty if the node is not a member, and so has no data.
+     */
     List<TableMetadata> savedTables(NodeId node) throws IOException {
-        var record = records(node).read();
+        var record = recordFileOf(node).read();
         return record.isMember()
                 ? record.metadata()
                         .schema()
@@ -139,26 +150,29 @@ final class FoundingNodes {
 
     /** Returns the saved tables that have other replicas. A sole replica cannot miss a deletion. */
     List<TableMetadata> replicatedTables(NodeId node) throws IOException {
-        var schema = records(node).read().metadata().schema();
+        var schema = recordFileOf(node).read().metadata().schema();
         return savedTables(node).stream()
-                .filter(table -> schema.flatMap(
-                                saved -> saved.keyspace(table.id().keyspace()))
-                        .filter(definition ->
-                                definition.keyspace().replication().replicationFactor() == 1)
-                        .isEmpty())
+                .filter(table -> schema.isEmpty() || !hasSoleReplica(table, schema.get()))
                 .toList();
     }
 
+    private static boolean hasSoleReplica(TableMetadata table, Schema schema) {
+        return schema.keyspace(table.id().keyspace())
+                .filter(definition -> definition.keyspace().replication().replicationFactor() == 1)
+                .isPresent();
+    }
+
     boolean isMember(NodeId node) throws IOException {
-        return records(node).read().isMember();
+        return recordFileOf(node).read().isMember();
     }
 
     /**
-     * Empties the disk of a node that was decommissioned or removed, and returns whether it was. The identities, the
-     * reserve and the snapshots stay. The record goes last, so the next start repeats an interrupted deletion.
+     * Deletes the data of a node that was decommissioned or removed. Returns false, and deletes nothing, for any other
+     * node. The directory's identity files, its reserved space and the snapshots are kept. The node's record is deleted
+     * last, so that the next start repeats an interrupted deletion.
      */
     boolean deleteIfLeft(NodeId node) throws IOException {
-        if (!records(node).read().hasLeft()) {
+        if (!recordFileOf(node).read().hasLeft()) {
             return false;
         }
         var disk = disks.of(node).disk();
@@ -170,30 +184,39 @@ final class FoundingNodes {
     }
 
     /** Returns whether no node has begun to join a ring. */
-    private boolean isEmpty() throws IOException {
+    private boolean areAllNodesNew() throws IOException {
         for (var node : settings.nodes().keySet()) {
-            if (records(node).read().stage() != NodeRecord.Stage.NEEDS_BOOTSTRAP) {
+            if (recordFileOf(node).read().stage() != NodeRecord.Stage.NEEDS_BOOTSTRAP) {
                 return false;
             }
         }
         return true;
     }
 
-    private NodeRecordFile records(NodeId node) throws IOException {
+    private NodeRecordFile recordFileOf(NodeId node) throws IOException {
         return new NodeRecordFile(disks.of(node).disk(), settings.ring().partitioner());
     }
 
-    private Endpoint member(FoundingNode node) {
+    private Endpoint endpointOf(FoundingNode node) {
         var tokens =
                 node.tokens().stream().map(settings.ring().partitioner()::parse).toList();
-        return new Endpoint(new NodeId(node.name()), locationOf(node), 0, 0, Status.NORMAL, tokens, List.of(), "", 0);
+        return new Endpoint(
+                new NodeId(node.name()),
+                locationOf(node),
+                /* generation= */ 0,
+                /* version= */ 0,
+                Status.NORMAL,
+                tokens,
+                List.of(),
+                /* schema= */ "",
+                /* load= */ 0);
     }
 
     private static Location locationOf(FoundingNode node) {
         return new Location(node.datacenter(), node.rack());
     }
 
-    private static Founding founding(FoundingProposal proposal) {
+    private static Founding toFounding(FoundingProposal proposal) {
         return new Founding(
                 proposal.ring(),
                 proposal.nodes().stream()

@@ -40,7 +40,13 @@ sealed interface GatewayMessage extends WireMessage {
             List<NodeId> down)
             implements GatewayMessage {
         static HostStatus notServing(String reason) {
-            return new HostStatus("", "", false, Optional.of(reason), List.of(), List.of());
+            return new HostStatus(
+                    /* cluster= */ "",
+                    /* datacenter= */ "",
+                    /* isServing= */ false,
+                    Optional.of(reason),
+                    List.of(),
+                    List.of());
         }
     }
 
@@ -64,7 +70,7 @@ sealed interface GatewayMessage extends WireMessage {
      * @param isIdempotent whether the request may be repeated after an attempt with an unknown outcome
      * @param ttl the time to live of a written value in seconds, or 0 for the table's default
      * @param keyTypes the column types that fit the codec of the keys; empty if all do
-     * @param valueTypes the same for the values
+     * @param valueTypes the column types that fit the codec of the values; empty if all do
      */
     record Call(
             Action action,
@@ -74,7 +80,7 @@ sealed interface GatewayMessage extends WireMessage {
             List<SimpleType> keyTypes,
             List<SimpleType> valueTypes) {
         static Call of(String cql, boolean isIdempotent) {
-            return new Call(Action.CQL, cql, isIdempotent, 0, List.of(), List.of());
+            return new Call(Action.CQL, cql, isIdempotent, /* ttl= */ 0, List.of(), List.of());
         }
 
         boolean isRead() {
@@ -87,6 +93,7 @@ sealed interface GatewayMessage extends WireMessage {
     /** A request to coordinate. */
     record Execute(long id, Call call, DirectSession.Parameters parameters) implements GatewayMessage {}
 
+    /** The response to the {@link Execute} with the same id. */
     sealed interface Reply extends GatewayMessage {
         long id();
     }
@@ -95,6 +102,9 @@ sealed interface GatewayMessage extends WireMessage {
 
     record Failed(long id, RingException.Kind type, String reason) implements Reply {}
 
-    /** The host has no coordinator, or the coordinator stopped after it had {@code started} the request. */
+    /**
+     * Reports that the host could not coordinate the request. If {@code started} is true, the coordinator stopped
+     * during the request, so the outcome is unknown. Otherwise the request was not executed.
+     */
     record Abandoned(long id, boolean started) implements Reply {}
 }

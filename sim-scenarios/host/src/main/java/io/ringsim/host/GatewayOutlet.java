@@ -13,14 +13,20 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** What a {@link RingGateway} shares with the threads of the application: its latest state, and their stages. Thread-safe. */
+/**
+ * The state that a {@link RingGateway} shares with the threads of the application: its readiness, the members of the ring,
+ * and the stages that it has yet to complete. Thread-safe.
+ */
 final class GatewayOutlet {
+    /** The members of the ring, and the subset of them that is down. */
     private record Members(List<NodeId> all, List<NodeId> down) {
         List<RingEvent> eventsSince(Members earlier) {
             var events = new ArrayList<RingEvent>();
-            earlier.all.stream()
-                    .filter(node -> !all.contains(node))
-                    .forEach(node -> events.add(new RingEvent.NodeLeft(node)));
+            for (var node : earlier.all) {
+                if (!all.contains(node)) {
+                    events.add(new RingEvent.NodeLeft(node));
+                }
+            }
             for (var node : all) {
                 boolean isNew = !earlier.all.contains(node);
                 if (isNew) {
@@ -36,12 +42,15 @@ final class GatewayOutlet {
 
     private final SnapshotFeed<Members> members =
             new SnapshotFeed<>(new Members(List.of(), List.of()), Members::eventsSince);
-    private final Map<Long, CompletableFuture<?>> open = new ConcurrentSkipListMap<>();
-    private final AtomicLong stages = new AtomicLong();
+    private final Map<Long, CompletableFuture<?>> pendingStages = new ConcurrentSkipListMap<>();
+    private final AtomicLong stageCounter = new AtomicLong();
     private volatile Optional<String> notReady = Optional.of("the extension is starting");
     private volatile boolean isClosed;
 
-    /** Publishes the ring as a host sees it. Without a serving host, no node can be reached, so all count as down. */
+    /**
+     * Publishes why the ring is not ready, and the members as the given host sees them. If that host is not serving, no
+     * node can be reached, so all previously known members are published as down.
+     */
     void update(Optional<String> reason, GatewayMessage.HostStatus host) {
         notReady = reason;
         var last = members.latest();
@@ -62,10 +71,11 @@ final class GatewayOutlet {
     /** Returns a stage for the gateway to complete. The stage fails if the gateway stops first. */
     <T> CompletableFuture<T> newStage() {
         var stage = new CompletableFuture<T>();
-        long number = stages.incrementAndGet();
-        open.put(number, stage);
-        var unused = stage.whenComplete((value, failure) -> open.keySet().remove(number));
-        if (isClosed) {
+        long number = stageCounter.incrementAndGet();
+        pendingStages.put(number, stage);
+        var unused =
+                stage.whenComplete((value, failure) -> pendingStages.keySet().remove(number));
+        if (isClosed) { // a concurrent close() may have missed the new stage
             close();
         }
         return stage;
@@ -80,7 +90,8 @@ final class GatewayOutlet {
         isClosed = true;
         notReady = Optional.of(reason);
         members.close();
-        open.values()
+        pendingStages
+                .values()
                 .forEach(stage -> stage.completeExceptionally(new RingException(RingException.Kind.FAILED, reason)));
     }
 }

@@ -11,10 +11,10 @@ import akka.actor.typed.javadsl.AbstractBehavior;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.Receive;
-import io.ringsim.cql.server.CqlServer;
 import io.ringsim.data.TableId;
 import io.ringsim.gossip.cluster.ClusterLayer;
 import io.ringsim.gossip.cluster.ClusterLayerSettings;
+import io.ringsim.host.NodeOperations.Trigger;
 import io.ringsim.host.RingHost.AwaitNode;
 import io.ringsim.host.RingHost.BootstrapNode;
 import io.ringsim.host.RingHost.CancelJoin;
@@ -36,10 +36,7 @@ import io.ringsim.host.RingHost.State;
 import io.ringsim.host.RingHost.StopNode;
 import io.ringsim.host.RingHost.Watch;
 import io.ringsim.host.cluster.ClusterFormation;
-import io.ringsim.host.config.HostConfig;
 import io.ringsim.host.cql.CqlListener;
-import io.ringsim.host.cql.CqlListeners;
-import io.ringsim.host.cql.PeerWait;
 import io.ringsim.host.disk.DirectoryKeeper;
 import io.ringsim.host.disk.HostDisks;
 import io.ringsim.host.follow.Following;
@@ -48,50 +45,37 @@ import io.ringsim.host.metrics.HostStreams;
 import io.ringsim.host.schema.SchemaFile;
 import io.ringsim.host.schema.SchemaFileUpdater;
 import io.ringsim.host.topology.HostJoin;
-import io.ringsim.host.topology.HostLeave;
 import io.ringsim.node.Mode;
 import io.ringsim.node.Node;
-import io.ringsim.node.NodeSettings;
-import io.ringsim.operation.Decommission;
 import io.ringsim.operation.JoinRequest;
-import io.ringsim.operation.Move;
 import io.ringsim.operation.Operation;
-import io.ringsim.operation.Repair;
 import io.ringsim.operation.Replace;
 import io.ringsim.ring.NodeId;
 import io.ringsim.runtime.Clock;
 import io.ringsim.runtime.Randomness;
 import io.ringsim.spi.BlockingIo;
-import io.ringsim.spi.LocalStore;
 import io.ringsim.spi.Maintenance;
 import io.ringsim.spi.NodeRecord;
-import io.ringsim.spi.Snapshots;
-import io.ringsim.spi.StartupLog;
-import io.ringsim.storage.disk.Inventory;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.regex.Pattern;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
 /**
  * The actor that runs a host's nodes, and implements {@link RingHost.Command}. It is the guardian of a process, or the
  * child of a {@link HostSupervisor} in an application's actor system. All nodes stop when this actor stops.
  *
- * <p>All nodes start at once. Founding nodes and previous members take their place in the ring. New nodes join one at a
- * time, because only one range movement may be in progress ({@code cassandra.consistent.rangemovement}).
+ * <p>All nodes start at once. Founding nodes and previous members take their place in the ring, and new nodes join.
+ *
+ * <p>This actor tracks the {@link Phase} of the host, and publishes the state of the nodes. It delegates the rest to
+ * {@link NodeLauncher}, {@link NodeJoins}, {@link NodeOperations} and {@link CqlPorts}, whose messages are declared
+ * here because this actor receives them.
  */
 final class HostActor extends AbstractBehavior<Command> {
     sealed interface Internal extends Command {}
@@ -102,13 +86,16 @@ final class HostActor extends AbstractBehavior<Command> {
 
     private record FormationProgressed(ClusterFormation.Progress progress) implements Internal {}
 
-    /** Passes the shutdown of an application on to the {@link ClusterFollower}. */
+    /** Tells the {@link ClusterFollower} that the application is shutting down. */
     record HandOver(ClusterFollower.HandOver request) implements Internal {}
 
-    /** Sends a command through an {@link OperationTracker}. A supervisor does that in place of its host. */
+    /**
+     * Runs a command through an {@link OperationTracker}, which reports its progress to {@code operation}. In an
+     * embedded host, the {@link HostSupervisor} handles this message, and does not forward it.
+     */
     record Run(Function<ActorRef<Operation.Outcome>, Command> command, RingOperation operation) implements Internal {}
 
-    /** See {@link RingNode#accept}. */
+    /** Lets a node serve its data again after a {@link LongAbsence}. Sent by {@link RingNode#accept}. */
     record Accept(NodeId node, ActorRef<? super Operation.Outcome> replyTo) implements Internal {}
 
     /** Runs the repair of a {@link RepairSchedule}, which yields to all other operations. */
@@ -119,70 +106,60 @@ final class HostActor extends AbstractBehavior<Command> {
 
     private record DirectoriesChecked(Optional<String> refusal) implements Internal {}
 
-    private record NodeEvent(Node.Event event) implements Internal {}
+    record NodeEvent(Node.Event event) implements Internal {}
 
-    private record NodeStateChanged(Node.State state) implements Internal {}
+    record NodeStateChanged(Node.State state) implements Internal {}
 
-    private record JoinAttempted(HostJoin.JoinResult what) implements Internal {}
+    record JoinAttempted(HostJoin.JoinResult result) implements Internal {}
 
-    private record ListenerChanged(CqlListener.ListenerState listener) implements Internal {}
+    record ListenerChanged(CqlListener.ListenerState listener) implements Internal {}
 
-    private record LeaveEnded(Operation.Outcome outcome, ActorRef<? super Operation.Outcome> replyTo)
+    record LeaveEnded(Operation.Outcome outcome, ActorRef<? super Operation.Outcome> replyTo) implements Internal {}
+
+    record CancellationEnded(CancelJoin command, Operation.Outcome outcome) implements Internal {}
+
+    record Flushed(NodeId node, ActorRef<Node.Command> actor, Maintenance.Result maintenanceResult)
             implements Internal {}
-
-    private record CancellationEnded(CancelJoin command, Operation.Outcome outcome) implements Internal {}
-
-    private record Flushed(NodeId node, ActorRef<Node.Command> actor, Maintenance.Result maintenanceResult)
-            implements Internal {}
-
-    /** A caller that waits for a node to start or to stop. */
-    private record Waiter(NodeId node, ActorRef<? super Operation.Outcome> replyTo) {}
 
     private static final Duration FORMATION_RETRY = Duration.ofMillis(10);
-    private static final Duration FLUSH_TIMEOUT = Duration.ofMinutes(1);
-
-    /** Valid node names, also used for actors and directories. The final digit avoids clashes with other child actors. */
-    private static final Pattern NODE_NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,126}\\d");
-
-    /** Control characters and unpaired surrogates, which the file of added nodes cannot store. */
-    private static final Pattern UNPRINTABLE = Pattern.compile("[\\p{Cc}\\p{Cs}]");
 
     private final HostSettings settings;
     private final ClusterLayer layer;
     private final HostLinks links;
     private final HostWiring wiring;
-    private final NodeStartup starts;
-    private final FoundingNodes founders;
+    private final NodeStartup startup;
+    private final FoundingNodes foundingNodes;
     private final HostDisks disks;
     private final DirectoryKeeper directories;
-    private final SortedMap<NodeId, LongAbsence> absences = new ConcurrentSkipListMap<>();
+    private final LongAbsences absences;
     private final NodeHooks hooks;
     private final Optional<ActorRef<HostSupervisor.Control>> supervisor;
     private final HostedNodes nodes;
-    private final Optional<CqlListeners> listeners;
+    private final CqlPorts cqlPorts;
+    private final NodeLauncher launcher;
+    private final NodeJoins joins;
+    private final NodeOperations operations;
     private final Optional<ActorRef<SchemaFileUpdater.Command>> schemaFile;
+    /**
+     * Present if the ring follows the Akka cluster ({@code follow-cluster}), so that nodes join and leave with its
+     * members.
+     */
     private final Optional<Following> following;
+
     private final Optional<ActorRef<ClusterFollower.Command>> follower;
     private final ActorRef<ReadinessLogger.Command> readiness;
 
-    /** The nodes that have left the ring while it follows its cluster, and that start again as new nodes once they have stopped. */
-    private final Set<NodeId> renewing = new TreeSet<>();
-
-    /** The nodes that start once the host may use its directories again. */
-    private final Set<NodeId> awaitingDirectories = new TreeSet<>();
+    /** The nodes that were removed from a ring that follows its cluster. Each stops, and then starts as a new node. */
+    private final Set<NodeId> restartingAsNew = new TreeSet<>();
 
     private final HostStreams streams = new HostStreams();
     private final Set<ActorRef<? super Node.Event>> watchers = new LinkedHashSet<>();
-    private final List<Waiter> awaitingStart = new ArrayList<>();
-    private final List<Waiter> awaitingStop = new ArrayList<>();
-    private final List<ActorRef<? super Operation.Outcome>> awaitingDrain = new ArrayList<>();
-    /** The nodes that stopped without a successful flush, each with a message. */
-    private final SortedMap<NodeId, String> flushFailures = new TreeMap<>();
+    private final PendingReplies replies = new PendingReplies();
 
     private Phase phase = Phase.WAITING;
+
+    /** The actor that finds or founds the ring. Empty until it has started, and if this host is the whole ring. */
     private Optional<ActorRef<ClusterFormation.Command>> formation = Optional.empty();
-    private @Nullable ActorRef<HostJoin.Command> join;
-    private boolean isLeaving;
 
     /**
      * Returns the behavior of a host.
@@ -207,44 +184,58 @@ final class HostActor extends AbstractBehavior<Command> {
         this.settings = settings;
         this.supervisor = supervisor;
         this.disks = parts.disks();
+        this.hooks = parts.nodes();
+
         this.directories = new DirectoryKeeper(
                 settings.directorySettings(), disks, system, LoggerFactory.getLogger(RingHost.class));
         directories.syncCommitLogs();
         directories.forgetIfAccepted();
-        this.hooks = parts.nodes();
-        this.starts = new NodeStartup(settings, disks, system);
+        this.startup = new NodeStartup(settings, disks, system);
+        // The connections to other hosts, and the nodes that use them.
         this.layer = ClusterLayer.create(
                 context,
                 ClusterLayerSettings.defaults().withRole(settings.role().orElse("")));
         this.links = HostLinks.open(system, settings, layer.hosts());
-        this.wiring = new HostWiring(
-                settings, parts, layer, links, node -> absenceOf(node).withheld());
-        this.nodes = new HostedNodes(starts.nodes(), supervisor.isPresent());
+        this.wiring = new HostWiring(settings, parts, layer, links, this::withheldTablesOf);
+        this.nodes = new HostedNodes(startup.nodes(), supervisor.isPresent());
+
         this.readiness = context.spawn(
                 ReadinessLogger.create(context.getSelf(), settings, disks, supervisor.isPresent(), layer.hosts()),
                 "readiness");
         this.following = supervisor.flatMap(any -> FollowKeys.read(system));
         this.follower = following.map(rules -> context.spawn(
-                ClusterFollower.create(context.getSelf(), settings.name(), rules.repairs(), observer(rules)),
+                ClusterFollower.create(context.getSelf(), settings.name(), rules.repairs(), createObserver(rules)),
                 "follower"));
         this.schemaFile = spawnSchemaFileUpdater(context, settings);
-        var opened = context.messageAdapter(CqlListener.ListenerState.class, ListenerChanged::new);
-        this.listeners = settings.clients()
-                .map(ports -> new CqlListeners(
-                        context,
-                        settings.ring().cluster(),
-                        ports,
-                        layer.hosts(),
-                        parts.cql(),
-                        parts.interceptor(),
-                        opened));
+        this.cqlPorts = new CqlPorts(context, settings, parts, layer, nodes, wiring);
+
         boolean isWholeRing = !HostLinks.hasArtery(system);
-        this.founders = new FoundingNodes(
+        this.foundingNodes = new FoundingNodes(
                 settings,
                 parts.disks(),
-                starts,
+                startup,
                 Randomness.of(system, "founding " + Clock.of(system).nanos()),
                 isWholeRing);
+        this.absences = new LongAbsences(disks, foundingNodes, system);
+
+        var host = new HostComponents(
+                context,
+                settings,
+                disks,
+                startup,
+                layer,
+                wiring,
+                hooks,
+                nodes,
+                absences,
+                replies,
+                following,
+                supervisor.isPresent());
+        this.launcher = new NodeLauncher(host, directories, foundingNodes);
+        this.joins = new NodeJoins(host, cqlPorts);
+        this.operations = new NodeOperations(host);
+
+        // A host that is the whole ring has no other hosts to wait for.
         context.getSelf()
                 .tell(
                         isWholeRing
@@ -260,36 +251,34 @@ final class HostActor extends AbstractBehavior<Command> {
                 .onMessage(Init.class, this::onInit)
                 .onMessage(DirectoriesChecked.class, checked -> onDirectoriesChecked(checked.refusal()))
                 .onMessage(NodeStateChanged.class, changed -> onNodeState(changed.state()))
-                .onMessage(JoinAttempted.class, attempt -> onJoinAttempted(attempt.what()))
+                .onMessage(JoinAttempted.class, attempt -> onJoinAttempted(attempt.result()))
                 .onMessage(ListenerChanged.class, opened -> onListenerChanged(opened.listener()))
                 .onMessage(NodeEvent.class, wrapped -> onNodeEvent(wrapped.event()))
                 .onMessage(GetState.class, this::onGetState)
                 .onMessage(FindNode.class, this::onFindNode)
                 .onMessage(AwaitNode.class, await -> awaitStart(await.node(), await.replyTo()))
                 .onMessage(BootstrapNode.class, bootstrap -> onOperate(bootstrap.operate()))
-                .onMessage(StopNode.class, stop -> onStopNode(stop.node(), stop.replyTo(), this::flushAndStop))
-                .onMessage(CrashNode.class, crash -> onStopNode(crash.node(), crash.replyTo(), this::crash))
+                .onMessage(StopNode.class, stop -> onStopNode(stop.node(), stop.replyTo(), launcher::flushAndStop))
+                .onMessage(CrashNode.class, crash -> onStopNode(crash.node(), crash.replyTo(), launcher::crash))
                 .onMessage(StartNode.class, this::onStartNode)
                 .onMessage(CancelJoin.class, this::onCancelJoin)
-                .onMessage(CancellationEnded.class, this::onCancellationEnded)
+                .onMessage(CancellationEnded.class, handledBy(joins::onCancellationEnded))
                 .onMessage(ResumeJoin.class, this::onResumeJoin)
                 .onMessage(Accept.class, this::onAccept)
                 .onMessage(Run.class, this::onRun)
                 .onMessage(Operate.class, this::onOperate)
-                .onMessage(ScheduledRepair.class, repair -> operate(repair.operate(), true))
-                .onMessage(CancelRepair.class, this::onCancelRepair)
-                .onMessage(ForceRemoval.class, this::onForceRemoval)
-                .onMessage(Leave.class, this::onLeave)
-                .onMessage(LeaveEnded.class, this::onLeaveEnded)
-                .onMessage(Maintain.class, this::onMaintain)
                 .onMessage(
-                        RingHost.ListSnapshots.class,
-                        list -> tellStore(
-                                list.node(), new Snapshots.Find(Optional.empty(), list.replyTo()), list.replyTo()))
+                        ScheduledRepair.class, handledBy(repair -> operations.run(repair.operate(), Trigger.SCHEDULE)))
+                .onMessage(CancelRepair.class, handledBy(operations::cancelRepair))
+                .onMessage(ForceRemoval.class, handledBy(operations::forceRemoval))
+                .onMessage(Leave.class, this::onLeave)
+                .onMessage(LeaveEnded.class, handledBy(operations::onLeaveEnded))
+                .onMessage(Maintain.class, handledBy(operations::maintain))
+                .onMessage(RingHost.ListSnapshots.class, handledBy(operations::listSnapshots))
                 .onMessage(Watch.class, this::onWatch)
                 .onMessage(RingHost.WatchSessions.class, this::onWatchSessions)
                 .onMessage(Drain.class, this::onDrain)
-                .onMessage(Flushed.class, this::onFlushed)
+                .onMessage(Flushed.class, handledBy(launcher::onFlushed))
                 .onMessage(HandOver.class, handOver -> onHandOver(handOver.request()))
                 .onSignal(ChildFailed.class, this::onFailed)
                 .onSignal(Terminated.class, this::onTerminated)
@@ -297,32 +286,50 @@ final class HostActor extends AbstractBehavior<Command> {
                 .build();
     }
 
+    /** Adapts a handler without a result to the receive builder. */
+    private <M> akka.japi.function.Function<M, Behavior<Command>> handledBy(Consumer<M> handler) {
+        return message -> {
+            handler.accept(message);
+            return this;
+        };
+    }
+
+    private List<TableId> withheldTablesOf(NodeId node) {
+        return absences.of(node).withheldTables();
+    }
+
     /** Starts the updater if the host was configured from a {@code storage-conf.xml}. */
     private static Optional<ActorRef<SchemaFileUpdater.Command>> spawnSchemaFileUpdater(
             ActorContext<?> context, HostSettings settings) {
         var config = context.getSystem().settings().config();
-        if (!config.hasPath(HostConfig.STORAGE_CONF)) {
+        if (!config.hasPath(SchemaFileUpdater.STORAGE_CONF)) {
             return Optional.empty();
         }
         var ring = settings.ring();
         var fractions = settings.tuning().engine().limits().cacheFractions();
         var file = new SchemaFile(ring.keyspaces(), ring.schema(), fractions);
         return Optional.of(context.spawn(
-                SchemaFileUpdater.create(config.getString(HostConfig.STORAGE_CONF), file), "schema-file"));
+                SchemaFileUpdater.create(config.getString(SchemaFileUpdater.STORAGE_CONF), file), "schema-file"));
     }
 
-    private ClusterObserver observer(Following rules) {
+    private ClusterObserver createObserver(Following rules) {
         return new ClusterObserver(getContext().getSystem(), settings, rules, layer.hosts());
     }
 
+    /**
+     * Passes the request to the follower if this host may have data to hand over. That is the case if nodes are running,
+     * or if the host still waits for an ephemeral ring of which its node is already a member. Otherwise lets the
+     * shutdown continue at once.
+     */
     private Behavior<Command> onHandOver(ClusterFollower.HandOver request) throws IOException {
-        if (follower.isPresent() && join != null) {
-            getContext().stop(join);
+        if (follower.isPresent()) {
+            joins.maybeStop();
         }
-        boolean hasDataToHandOver = phase == Phase.WAITING
+        boolean isWaitingEphemeralMember = phase == Phase.WAITING
                 && following.filter(Following::isEphemeral).isPresent()
-                && founders.isMember(starts.nodes().get(0));
-        if (follower.isPresent() && (hasDataToHandOver || !nodes.running().isEmpty())) {
+                && foundingNodes.isMember(startup.nodes().get(0));
+        if (follower.isPresent()
+                && (isWaitingEphemeralMember || !nodes.runningNodes().isEmpty())) {
             follower.get().tell(request);
         } else {
             request.done().complete(Done.getInstance());
@@ -330,13 +337,14 @@ final class HostActor extends AbstractBehavior<Command> {
         return this;
     }
 
+    /** Spawns the formation actor. Retries while the previous host of this actor system still uses the name. */
     private Behavior<Command> onStartFormation() throws IOException {
         var self = getContext().getSelf();
         try {
             formation = Optional.of(ClusterFormation.start(
                     getContext().getSystem(),
                     disks.ofHost(),
-                    founders.formation(supervisor.isPresent()),
+                    foundingNodes.formationSettings(supervisor.isPresent()),
                     layer.hosts(),
                     getContext().messageAdapter(ClusterFormation.Progress.class, FormationProgressed::new),
                     watcher -> self.tell(new Watch(watcher))));
@@ -346,6 +354,7 @@ final class HostActor extends AbstractBehavior<Command> {
         return this;
     }
 
+    /** Passes the request to found a ring to the formation actor, and postpones it until that actor exists. */
     private Behavior<Command> onInit(Init command) {
         if (phase == Phase.WAITING && formation.isEmpty()) {
             getContext().scheduleOnce(FORMATION_RETRY, getContext().getSelf(), command);
@@ -358,35 +367,40 @@ final class HostActor extends AbstractBehavior<Command> {
         return this;
     }
 
+    /** Handles a report of the formation actor. A waiting host starts its nodes once it has joined the ring. */
     private Behavior<Command> onFormation(ClusterFormation.Progress progress) {
-        if (progress instanceof ClusterFormation.Refused other) {
-            supervisor.orElseThrow().tell(new HostSupervisor.Refused(other.message()));
+        if (progress instanceof ClusterFormation.Refused refused) {
+            supervisor.orElseThrow().tell(new HostSupervisor.Refused(refused.message()));
+            publishNodeChanges();
         } else if (progress instanceof ClusterFormation.Rejoin) {
             supervisor.orElseThrow().tell(HostSupervisor.Signal.REJOIN);
+            publishNodeChanges();
         } else if (progress instanceof ClusterFormation.Absent absent) {
-            starts.nodes().forEach(node -> absenceOf(node).onAbsence(absent));
-            nodes.states().forEach(state -> absenceOf(state.node()).onState(state));
-            return this;
-        } else if (phase != Phase.WAITING) {
-            return this;
-        } else if (progress instanceof ClusterFormation.Waiting waiting) {
-            starts.nodes().forEach(node -> nodes.problem(node, Optional.of(waiting.reason())));
-        } else {
-            phase = Phase.RUNNING;
-            starts.nodes().forEach(this::start);
-            var self = getContext().getSelf();
-            getContext()
-                    .spawn(
-                            directories.periodically(refusal -> self.tell(new DirectoriesChecked(refusal))),
-                            "directories",
-                            BlockingIo.DISPATCHER);
-            starts.nodes().forEach(this::scheduleRepairs);
+            startup.nodes().forEach(node -> absences.of(node).onAbsence(absent));
+            nodes.states().forEach(state -> absences.of(state.node()).onState(state));
+        } else if (phase == Phase.WAITING) {
+            if (progress instanceof ClusterFormation.Waiting waiting) {
+                startup.nodes().forEach(node -> nodes.setProblem(node, Optional.of(waiting.reason())));
+            } else {
+                startNodes();
+            }
+            publishNodeChanges();
         }
-        publishNodeChanges();
         return this;
     }
 
-    private void scheduleRepairs(NodeId node) {
+    /** Starts the nodes and the periodic tasks, once the host has joined its ring. */
+    private void startNodes() {
+        phase = Phase.RUNNING;
+        startup.nodes().forEach(launcher::start);
+        var self = getContext().getSelf();
+        var directoryCheck = directories.periodicCheckBehavior(refusal -> self.tell(new DirectoriesChecked(refusal)));
+        getContext().spawn(directoryCheck, "directories", BlockingIo.DISPATCHER);
+        startup.nodes().forEach(this::maybeScheduleRepairs);
+    }
+
+    /** Spawns a node's repair scheduler, unless no repairs are configured or the follower runs them. */
+    private void maybeScheduleRepairs(NodeId node) {
         var config = getContext().getSystem().settings().config();
         if (follower.isPresent() || !config.hasPath(HostKeys.ROOT)) {
             return;
@@ -397,176 +411,84 @@ final class HostActor extends AbstractBehavior<Command> {
                                 RepairScheduler.create(schedule, getContext().getSelf(), node)));
     }
 
-    /**
-     * Stops the nodes without a flush, which would write to the wrong directory, and starts them when the directories are back.
-     * A process does not exit, because its next start would take a bare mount point for a new host. An embedded host fails.
-     */
+    /** Handles the result of the periodic check of the data directories. The refusal is empty if they are usable. */
     private Behavior<Command> onDirectoriesChecked(Optional<String> refusal) {
         if (refusal.isPresent()) {
-            var reason = refusal.get()
-                    + (supervisor.isEmpty() ? ".\nThe node starts again once the directories are back" : "");
-            for (var node : nodes.running()) {
-                getContext().getLog().error("{} stops: {}", node, reason);
-                nodes.problem(node, Optional.of(reason));
-                nodes.actor(node).ifPresent(getContext()::stop);
-                awaitingDirectories.add(node);
-            }
+            launcher.onDirectoriesUnusable(refusal.get());
         } else if (phase == Phase.RUNNING) {
-            absences.values().forEach(LongAbsence::saveChanges);
-            List.copyOf(awaitingDirectories).stream()
-                    .filter(node -> nodes.actor(node).isEmpty())
-                    .forEach(this::start);
+            absences.saveChanges();
+            launcher.onDirectoriesUsable();
         }
         return this;
     }
 
-    private void start(NodeId node) {
-        try {
-            awaitingDirectories.add(node);
-            directories.prepare(node);
-            awaitingDirectories.remove(node);
-            if (following.isPresent() && founders.deleteIfLeft(node)) {
-                getContext()
-                        .getLog()
-                        .warn(
-                                "{} is no longer a member of the ring, so it has deleted its data and joins as a new node",
-                                node);
-            }
-            absenceOf(node).checkStart();
-            Inventory.create(disks.of(node).disk());
-            var founding = founders.beforeStartOf(node);
-            if (supervisor.isPresent() && formation.isPresent() && !founders.isMember(node)) {
-                var system = getContext().getSystem();
-                var refusal = MemberPlacement.refusal(
-                        system,
-                        settings,
-                        MemberPlacement.storingMembers(system, settings).size());
-                if (refusal.isPresent()) {
-                    throw new IOException(refusal.get());
-                }
-            }
-            wiring.prepareLaunch(
-                    getContext().getSystem(), node, starts.joining(node).tokens(), starts.tokenOrigin(node));
-            var nodeSettings = starts.settingsOf(node);
-            spawn(node, founding.map(nodeSettings::withFounding).orElse(nodeSettings));
-        } catch (IOException failed) {
-            getContext().getLog().error("{} cannot start: {}", node, failed.getMessage());
-            nodes.failedToStart(node, String.valueOf(failed.getMessage()));
-            hooks.onStopped(node, Optional.of(String.valueOf(failed.getMessage())));
-        }
-    }
-
-    private void spawn(NodeId node, NodeSettings nodeSettings) {
-        var watcher = getContext().messageAdapter(Node.Event.class, NodeEvent::new);
-        var actor = getContext().spawn(hooks.node(nodeSettings, wiring, watcher), node.value());
-        getContext().watch(actor);
-        nodes.started(node, actor);
-        flushFailures.remove(node);
-        actor.tell(new Node.Watch(getContext().messageAdapter(Node.State.class, NodeStateChanged::new)));
-    }
-
+    /** Records the new state of a node, and passes it to the components that depend on it. */
     private Behavior<Command> onNodeState(Node.State state) {
+        var node = state.node();
+        nodes.recordState(state, settings.name());
+        absences.of(node).onState(state);
+        wiring.onLiveness(nodes.upNodes());
 
-        nodes.observe(state, settings.name());
-        absenceOf(state.node()).onState(state);
-        wiring.onLiveness(nodes.up());
-        nodes.actor(state.node())
-                .ifPresent(actor -> follower.ifPresent(
-                        followerActor -> followerActor.tell(new ClusterFollower.Observed(actor, state))));
-        if (following.isPresent()
-                && state.record().stage() == NodeRecord.Stage.REMOVED
-                && nodes.actor(state.node()).isPresent()
-                && renewing.add(state.node())) {
-            flushAndStop(state.node());
+        var actor = nodes.actor(node);
+        if (actor.isPresent()) {
+            follower.ifPresent(followerActor -> followerActor.tell(new ClusterFollower.Observed(actor.get(), state)));
+            boolean mustRestartAsNew = following.isPresent() && state.record().stage() == NodeRecord.Stage.REMOVED;
+            if (mustRestartAsNew && restartingAsNew.add(node)) {
+                launcher.flushAndStop(node);
+            }
+            if (state.mode() == Mode.NORMAL) {
+                schemaFile.ifPresent(
+                        updater -> updater.tell(new SchemaFileUpdater.Observed(actor.get(), state.schema())));
+            }
         }
-        if (state.mode() == Mode.NORMAL) {
-            schemaFile.ifPresent(updater -> nodes.actor(state.node())
-                    .ifPresent(node -> updater.tell(new SchemaFileUpdater.Observed(node, state.schema()))));
-        }
-        if (nodes.isLoading(state.node())) {
-            boolean isAddedReplacement = starts.addition(state.node())
+
+        if (nodes.isLoading(node)) {
+            boolean isAddedReplacement = startup.addedRequestOf(node)
                     .filter(Replace.class::isInstance)
                     .isPresent();
-            nodes.recordLoaded(state.node(), state.record(), isAddedReplacement);
-            joinOnceAllLoaded();
+            nodes.recordLoaded(node, state.record(), isAddedReplacement);
+            maybeStartJoin();
         }
         publishNodeChanges();
         return this;
-    }
-
-    private LongAbsence absenceOf(NodeId node) {
-        return absences.computeIfAbsent(
-                node, any -> new LongAbsence(node, disks, founders, getContext().getSystem()));
     }
 
     private Behavior<Command> onAccept(Accept command) {
         var node = command.node();
         if (phase != Phase.RUNNING) {
-            return refuse(command.replyTo(), "this host is " + phase);
+            return refuseInThisPhase(command.replyTo());
         } else if (!nodes.has(node)) {
             return refuse(command.replyTo(), nodes.unavailableReason(node));
-        } else if (absenceOf(node).tables().isEmpty()) {
+        } else if (absences.of(node).tables().isEmpty()) {
             return refuse(command.replyTo(), node + " has no long absence to accept");
         }
         try {
-            absenceOf(node).accept();
+            absences.of(node).accept();
         } catch (IOException failed) {
             return refuse(command.replyTo(), "cannot write to the data directory: " + failed.getMessage());
         }
         formation.ifPresent(actor -> actor.tell(ClusterFormation.AcceptAbsence.INSTANCE));
         if (nodes.actor(node).isEmpty()) {
-            start(node);
+            launcher.start(node);
         }
         return awaitStart(node, command.replyTo());
     }
 
-    /** The store would reject the streams too, but a failed decommission leaves the node LEAVING. */
-    private Optional<String> withholdingReason(Collection<NodeId> sources) {
-        return sources.stream()
-                .filter(node -> !absenceOf(node).withheld().isEmpty())
-                .findFirst()
-                .map(node -> node + " cannot hand over its ranges: "
-                        + absenceOf(node).problem().orElseThrow());
-    }
-
-    private void joinOnceAllLoaded() {
-        if (join == null && phase == Phase.RUNNING && nodes.allRecordsLoaded()) {
-            var candidates = nodes.takeNewNodes(starts::joining);
-            if (candidates.isEmpty()) {
-                return;
-            }
-            var attempt = getContext().messageAdapter(HostJoin.JoinResult.class, JoinAttempted::new);
-            join = getContext()
-                    .spawn(
-                            HostJoin.create(
-                                    candidates,
-                                    new HostJoin.Setup(
-                                            settings.joining().retry(),
-                                            following.map(this::observer).map(observer -> observer::observe),
-                                            supervisor.isPresent(),
-                                            attempt)),
-                            "ring-join");
-            getContext().watch(join);
+    private void maybeStartJoin() {
+        if (phase == Phase.RUNNING) {
+            joins.maybeStart();
         }
     }
 
     private Behavior<Command> onJoinAttempted(HostJoin.JoinResult attempt) {
         hooks.onJoinAttempted(attempt.node(), attempt.outcome());
-        nodes.problem(attempt.node(), attempt.problem());
+        nodes.setProblem(attempt.node(), attempt.problem());
         publishNodeChanges();
         return this;
     }
 
     private Behavior<Command> onListenerChanged(CqlListener.ListenerState listener) {
-        nodes.closed(listener.node(), listener.problem());
-        if (listener.result().orElse(null) instanceof CqlServer.Listening listening) {
-            var address = listening.address();
-            wiring.startupLog(listener.node())
-                    .ended(
-                            StartupLog.Step.CLIENT_SERVER,
-                            "listening for CQL clients on " + address.getHostString() + ":" + address.getPort());
-        }
-        listener.result().ifPresent(result -> listeners.orElseThrow().attempted(listener.node(), result));
+        cqlPorts.onListenerChanged(listener);
         publishNodeChanges();
         return this;
     }
@@ -575,58 +497,35 @@ final class HostActor extends AbstractBehavior<Command> {
         hooks.onEvent(event);
         nodes.onEvent(event);
         if (event instanceof Node.ModeChanged changed) {
-            var node = changed.node();
-            if (supervisor.isPresent() && changed.mode() == Mode.NORMAL) {
-                readiness.tell(ReadinessLogger.Poll.INSTANCE);
-            }
-            if (listeners.isEmpty() && changed.mode() == Mode.NORMAL) {
-                wiring.startupLog(node).skipped(StartupLog.Step.CLIENT_SERVER, "the host has no CQL port");
-            }
-            boolean isAwaited =
-                    awaitingStart.stream().anyMatch(waiter -> waiter.node().equals(node));
-            listeners.ifPresent(
-                    cql -> cql.changed(node, changed.mode(), nodes.actor(node), isAwaited, this::afterPeers));
-            if (listeners.filter(cql -> cql.isStarting(node)).isPresent()) {
-                nodes.closed(node, Optional.of("its CQL port opens when it knows which peers are up"));
-            }
-            publishNodeChanges();
-        }
-        if (event instanceof Node.OperationProgressed moved
-                && moved.event() instanceof Operation.Ended ended
-                && ended.outcome() instanceof Operation.Failed failed
-                && nodes.canRetryAddition(moved.node())) {
-            var problem = "its " + moved.request().name()
-                    + " failed, and may block other joins until it is requested again or cancelled: " + failed.reason();
-            getContext().getLog().warn("{}: {}", moved.node(), problem);
-            nodes.problem(moved.node(), Optional.of(problem));
-        }
-        if (event instanceof Node.Streamed streamed) {
+            onModeChanged(changed.node(), changed.mode());
+        } else if (event instanceof Node.OperationProgressed progress
+                && progress.event() instanceof Operation.Ended ended) {
+            joins.maybeReportFailedAddition(progress.node(), progress.request(), ended.outcome());
+        } else if (event instanceof Node.Streamed streamed) {
             streams.onEvent(streamed.node(), streamed.event());
         }
         watchers.forEach(watcher -> watcher.tell(event));
         return this;
     }
 
-    private Behavior<?> afterPeers(ActorRef<Node.Command> node, Behavior<?> listener) {
-        return PeerWait.create(
-                node, nodes.outOfService(), settings.tuning().operations().ringDelay(), listener);
+    private void onModeChanged(NodeId node, Mode mode) {
+        if (supervisor.isPresent() && mode == Mode.NORMAL) {
+            readiness.tell(ReadinessLogger.Poll.INSTANCE);
+        }
+        cqlPorts.onModeChanged(node, mode, replies.isStartAwaited(node));
+        publishNodeChanges();
     }
 
     private Behavior<Command> onGetState(GetState command) {
-        var metrics = wiring.metrics(
-                streams.metrics(),
-                listeners.map(CqlListeners::clients).orElseGet(TreeMap::new),
-                absences.values().stream()
-                        .flatMap(absence -> absence.tables().stream())
-                        .map(TableId::named)
-                        .distinct()
-                        .toList());
-        if (nodes.observe(metrics.stores())) {
+        var pastGcGrace = absences.tablesPastGcGrace();
+        var metrics = wiring.metrics(streams.metrics(), cqlPorts.clientCounts(), pastGcGrace);
+        // The stores publish no changes, so the periodic requests of the ReadinessLogger also serve to sample them.
+        if (nodes.recordStoreMetrics(metrics.stores())) {
             publishNodeChanges();
         }
-        var hostedNodes = nodes.all(StoreProblems.of(metrics.stores(), settings, disks)).stream()
+        var hostedNodes = nodes.allWithProblems(StoreProblems.of(metrics.stores(), settings, disks)).stream()
                 .map(node -> node.running()
-                        ? node.and(absenceOf(node.node()).problem().orElse(""))
+                        ? node.plusProblem(absences.of(node.node()).problem().orElse(""))
                         : node)
                 .toList();
         command.replyTo()
@@ -635,13 +534,14 @@ final class HostActor extends AbstractBehavior<Command> {
     }
 
     private Behavior<Command> onFindNode(FindNode command) {
-        var address = listeners.flatMap(cql -> cql.addressOf(command.node()));
+        var address = cqlPorts.addressOf(command.node());
         command.replyTo().tell(new Found(nodes.actor(command.node()), address));
         return this;
     }
 
+    /** Replies to the caller once the node has started or cannot start, which may already be the case. */
     private Behavior<Command> awaitStart(NodeId node, ActorRef<? super Operation.Outcome> replyTo) {
-        awaitingStart.add(new Waiter(node, replyTo));
+        replies.awaitStart(node, replyTo);
         publishNodeChanges();
         return this;
     }
@@ -650,141 +550,88 @@ final class HostActor extends AbstractBehavior<Command> {
     private void publishNodeChanges() {
         supervisor.ifPresent(parent -> parent.tell(new HostSupervisor.ViewChanged(nodes.view(phase))));
         formation.ifPresent(actor -> actor.tell(new ClusterFormation.RingSeen(nodes.ringView(), nodes.ringFormat())));
-        awaitingStart.removeIf(waiter -> {
-            var outcome = startOutcome(waiter.node());
-            outcome.ifPresent(waiter.replyTo()::tell);
-            return outcome.isPresent();
-        });
+        replies.replyToStartWaiters(this::startOutcome);
     }
 
+    /** Returns the outcome of a node's start, or empty while it is undecided. */
     private Optional<Operation.Outcome> startOutcome(NodeId node) {
-        if (phase == Phase.WAITING) {
-            return Optional.empty();
-        }
-        var outcome = nodes.startOutcome(node);
-        boolean isMember = outcome.filter(Operation.Completed.class::isInstance).isPresent();
-        return isMember && listeners.isPresent() ? listeners.get().outcome(node) : outcome;
+        return phase == Phase.WAITING ? Optional.empty() : cqlPorts.startOutcome(node);
     }
 
     /** Runs a bootstrap, a join or a replacement. Creates the node first, if the host does not have it. */
-    private Behavior<Command> join(JoinRequest request, ActorRef<? super Operation.Outcome> replyTo) {
+    private Behavior<Command> runJoin(JoinRequest request, ActorRef<? super Operation.Outcome> replyTo) {
+        if (phase != Phase.RUNNING) {
+            return refuseInThisPhase(replyTo);
+        }
         var node = request.node();
-        var refusal = joinRejectionReason(request);
+        var refusal = joins.rejectionReason(request);
         if (refusal.isPresent()) {
             return refuse(replyTo, refusal.get());
         }
         if (!nodes.has(node)) {
             try {
-                starts.add(request);
+                startup.add(request);
             } catch (IOException failed) {
                 return refuse(replyTo, "cannot write to the data directory: " + failed.getMessage());
             }
             nodes.add(node);
-            scheduleRepairs(node);
-            start(node);
+            maybeScheduleRepairs(node);
+            launcher.start(node);
         } else if (nodes.canRetryAddition(node)) {
-            nodes.problem(node, Optional.empty());
+            nodes.setProblem(node, Optional.empty());
         }
-        return operate(new Operate(request, replyTo), false);
-    }
-
-    private Optional<String> joinRejectionReason(JoinRequest request) {
-        var node = request.node();
-        var partitioner = settings.ring().partitioner();
-        if (phase != Phase.RUNNING) {
-            return Optional.of("this host is " + phase);
-        } else if (!request.tokens().stream().allMatch(partitioner::owns)) {
-            return Optional.of("the tokens of " + node + " are not those of the ring's " + partitioner.name());
-        } else if (UNPRINTABLE.matcher(request.location().toString()).find()) {
-            return Optional.of("the datacenter and rack of " + node + " must consist of printable characters");
-        } else if (nodes.has(node)) {
-            // After a restart, the node would continue with the kind of request that the host has stored.
-            return starts.addition(node)
-                    .filter(first -> first.kind() != request.kind())
-                    .map(first -> node + " was created for a " + first.name() + "; repeat that, or use another name");
-        } else if (following.isPresent()) {
-            return Optional.of("follow-cluster needs one node per member; start another member instead");
-        } else if (isNameInUse(node)) {
-            return Optional.of("the ring already has a node " + node + "; use another name");
-        } else if (!NODE_NAME.matcher(node.value()).matches()) {
-            return Optional.of("the name " + node
-                    + " must consist of letters, digits, '.', '_' and '-', at most 128, and end in a number");
-        } else if (listeners.filter(cql -> !cql.hasPortFor(node)).isPresent()) {
-            return Optional.of("the number of " + node + " is too large for a CQL port");
-        }
-        return Optional.empty();
-    }
-
-    private boolean isNameInUse(NodeId node) {
-        return nodes.ringView().filter(view -> view.knows(node)).isPresent()
-                || layer.endpoints().stream()
-                        .anyMatch(endpoint -> endpoint.node().equals(node)
-                                && !endpoint.status().hasLeft());
+        operations.run(new Operate(request, replyTo), Trigger.CALLER);
+        return this;
     }
 
     private Behavior<Command> onStopNode(
             NodeId node, ActorRef<? super Operation.Outcome> replyTo, Consumer<NodeId> stop) {
         if (phase != Phase.RUNNING) {
-            return refuse(replyTo, "this host is " + phase);
+            return refuseInThisPhase(replyTo);
         } else if (nodes.actor(node).isEmpty()) {
             return refuse(replyTo, nodes.unavailableReason(node));
         }
-        awaitingStop.add(new Waiter(node, replyTo));
-        listeners.ifPresent(cql -> cql.stop(node));
+        replies.awaitStop(node, replyTo);
+        cqlPorts.close(node);
         stop.accept(node);
         return this;
-    }
-
-    private void crash(NodeId node) {
-        wiring.crash(node);
-        nodes.actor(node).ifPresent(getContext()::stop);
     }
 
     private Behavior<Command> onStartNode(StartNode command) {
         var node = command.node();
         if (phase != Phase.RUNNING) {
-            return refuse(command.replyTo(), "this host is " + phase);
+            return refuseInThisPhase(command.replyTo());
         } else if (!nodes.has(node)) {
             return refuse(command.replyTo(), nodes.unavailableReason(node));
         } else if (nodes.actor(node).isPresent()) {
             return refuse(command.replyTo(), node + " is running; stop or crash it first");
         }
-        start(node);
+        launcher.start(node);
         return awaitStart(node, command.replyTo());
     }
 
     private Behavior<Command> onCancelJoin(CancelJoin command) {
-        var refusal =
-                phase == Phase.RUNNING ? nodes.beginCancellation(command.node()) : Optional.of("this host is " + phase);
-        if (refusal.isPresent()) {
-            return refuse(command.replyTo(), refusal.get());
+        if (phase != Phase.RUNNING) {
+            return refuseInThisPhase(command.replyTo());
         }
-        var self = getContext().getSelf();
-        var delay = settings.tuning().operations().ringDelay();
-        getContext()
-                .spawnAnonymous(JoinCancellation.create(new JoinCancellation.Setup(
-                        command.node(),
-                        self,
-                        layer,
-                        wiring,
-                        delay,
-                        outcome -> self.tell(new CancellationEnded(command, outcome)))));
-        return this;
-    }
-
-    private Behavior<Command> onCancellationEnded(CancellationEnded ended) {
-        nodes.endCancellation(ended.command().node());
-        ended.command().replyTo().tell(ended.outcome());
+        joins.cancel(command);
         return this;
     }
 
     private Behavior<Command> onResumeJoin(ResumeJoin command) {
-        var refusal = phase == Phase.RUNNING ? nodes.resume(command.node()) : Optional.of("this host is " + phase);
+        if (phase != Phase.RUNNING) {
+            return refuseInThisPhase(command.replyTo());
+        }
+        var refusal = nodes.resume(command.node());
         if (refusal.isPresent()) {
             return refuse(command.replyTo(), refusal.get());
         }
-        joinOnceAllLoaded();
+        maybeStartJoin();
         return awaitStart(command.node(), command.replyTo());
+    }
+
+    private Behavior<Command> refuseInThisPhase(ActorRef<? super Operation.Outcome> replyTo) {
+        return refuse(replyTo, "this host is " + phase);
     }
 
     private Behavior<Command> refuse(ActorRef<? super Operation.Outcome> replyTo, String reason) {
@@ -793,116 +640,23 @@ final class HostActor extends AbstractBehavior<Command> {
     }
 
     private Behavior<Command> onRun(Run run) {
-        getContext().spawnAnonymous(OperationTracker.create(getContext().getSelf(), run, false));
-        return this;
-    }
-
-    private Behavior<Command> onCancelRepair(CancelRepair command) {
-        var actor = nodes.actor(command.node());
-        if (actor.isEmpty()) {
-            return refuse(command.replyTo(), nodes.unavailableReason(command.node()));
-        }
-        getContext()
-                .spawnAnonymous(
-                        operating(actor.get(), command.replyTo(), replyTo -> new Node.CancelRepair(false, replyTo)));
+        getContext().spawnAnonymous(OperationTracker.create(getContext().getSelf(), run, /* isEmbedded= */ false));
         return this;
     }
 
     private Behavior<Command> onOperate(Operate command) {
-        return command.request() instanceof JoinRequest request
-                ? join(starts.withTokens(request), command.replyTo())
-                : operate(command, false);
-    }
-
-    private Behavior<Command> operate(Operate command, boolean isScheduled) {
-        var request = command.request();
-        if (nodes.isCancelling(request.node())) {
-            return refuse(command.replyTo(), "the join of " + request.node() + " is being cancelled");
+        if (command.request() instanceof JoinRequest request) {
+            return runJoin(startup.withTokens(request), command.replyTo());
         }
-        var executor = nodes.executorOf(request);
-        if (executor.isEmpty()) {
-            return refuse(
-                    command.replyTo(),
-                    request.isRunByAnotherNode()
-                            ? "no other node of this host is a member of the ring"
-                            : nodes.unavailableReason(request.node()));
-        }
-        boolean handsOver = request instanceof Decommission || request instanceof Move;
-        var refusal = withholdingReason(handsOver ? List.of(request.node()) : List.of());
-        if (refusal.isPresent()) {
-            return refuse(command.replyTo(), refusal.get());
-        }
-        getContext().spawnAnonymous(operating(executor.get(), command.replyTo(), replyTo -> {
-            var operate = new Node.Operate(request, replyTo);
-            return request instanceof Repair ? new Node.RunRepair(operate, isScheduled) : operate;
-        }));
-        return this;
-    }
-
-    /** Runs an operation on a node. The caller receives an outcome even if the node stops first. */
-    private static Behavior<Operation.Outcome> operating(
-            ActorRef<Node.Command> node,
-            ActorRef<? super Operation.Outcome> replyTo,
-            Function<ActorRef<Operation.Outcome>, Node.Command> command) {
-        return Behaviors.setup(context -> {
-            context.watchWith(node, new Operation.Failed(node.path().name() + " stopped", List.of()));
-            node.tell(command.apply(context.getSelf()));
-            return Behaviors.receiveMessage(outcome -> {
-                replyTo.tell(outcome);
-                return Behaviors.stopped();
-            });
-        });
-    }
-
-    private Behavior<Command> onForceRemoval(ForceRemoval command) {
-        command.replyTo().tell(nodes.forceRemoval());
+        operations.run(command, Trigger.CALLER);
         return this;
     }
 
     private Behavior<Command> onLeave(Leave command) {
-        var refusal = leaveRejectionReason();
-        if (refusal.isPresent()) {
-            return refuse(command.replyTo(), refusal.get());
-        }
-        isLeaving = true;
-        var ended = getContext()
-                .messageAdapter(Operation.Outcome.class, outcome -> new LeaveEnded(outcome, command.replyTo()));
-        var leave = HostLeave.create(nodes.actors(), command.force(), ended);
-        getContext().watch(getContext().spawnAnonymous(leave));
-        return this;
-    }
-
-    private Optional<String> leaveRejectionReason() {
         if (phase != Phase.RUNNING) {
-            return Optional.of("this host is " + phase);
+            return refuseInThisPhase(command.replyTo());
         }
-        if (isLeaving) {
-            return Optional.of("this host is already leaving");
-        }
-        return nodes.firstUnavailableReason().or(() -> withholdingReason(nodes.running()));
-    }
-
-    private Behavior<Command> onLeaveEnded(LeaveEnded ended) {
-        isLeaving = false;
-        ended.replyTo().tell(ended.outcome());
-        return this;
-    }
-
-    private Behavior<Command> onMaintain(Maintain command) {
-        LocalStore.Command task = switch (command.task()) {
-            case FLUSH -> new Maintenance.Flush(command.replyTo());
-            case COMPACT -> new Maintenance.Compact(command.replyTo());
-        };
-        return tellStore(command.node(), task, command.replyTo());
-    }
-
-    private Behavior<Command> tellStore(
-            NodeId node, LocalStore.Command command, ActorRef<? super Maintenance.Failed> replyTo) {
-        wiring.storeOf(node)
-                .filter(any -> nodes.actor(node).isPresent())
-                .ifPresentOrElse(
-                        store -> store.tell(command),
-                        () -> replyTo.tell(new Maintenance.Failed(nodes.unavailableReason(node))));
+        operations.leave(command);
         return this;
     }
 
@@ -920,74 +674,38 @@ final class HostActor extends AbstractBehavior<Command> {
         return this;
     }
 
+    /** Flushes and stops all nodes, and replies once they have stopped. */
     private Behavior<Command> onDrain(Drain command) {
-        awaitingDrain.add(command.replyTo());
+        replies.awaitDrain(command.replyTo());
         if (phase != Phase.DRAINING && phase != Phase.DRAINED) {
             phase = Phase.DRAINING;
-            if (join != null) {
-                getContext().stop(join);
-            }
-            nodes.running().forEach(this::flushAndStop);
+            joins.maybeStop();
+            nodes.runningNodes().forEach(launcher::flushAndStop);
             publishNodeChanges();
         }
-        replyIfDrained();
+        maybeCompleteDrain();
         return this;
     }
 
-    private void flushAndStop(NodeId node) {
-        var actor = nodes.actor(node).orElseThrow();
-        var store = wiring.storeOf(node);
-        if (store.isEmpty()) {
-            getContext().stop(actor);
-            return;
-        }
-        var host = getContext().getSelf();
-        // ActorContext.ask would complete on a JDK thread, outside a simulation.
-        getContext().spawnAnonymous(Behaviors.<Maintenance.Result>setup(context -> {
-            context.setReceiveTimeout(FLUSH_TIMEOUT, new Maintenance.Failed("the flush timed out"));
-            store.get().tell(new Maintenance.Flush(context.getSelf(), true));
-            return Behaviors.receiveMessage(maintenanceResult -> {
-                host.tell(new Flushed(node, actor, maintenanceResult));
-                return Behaviors.stopped();
-            });
-        }));
-    }
-
-    private Behavior<Command> onFlushed(Flushed flushed) {
-        // The node may have crashed and restarted during the flush.
-        if (nodes.actor(flushed.node()).equals(Optional.of(flushed.actor()))) {
-            if (flushed.maintenanceResult() instanceof Maintenance.Failed failed) {
-                flushFailures.put(flushed.node(), flushed.node() + ": " + failed.reason());
-            }
-            getContext().stop(flushed.actor());
-        }
-        return this;
-    }
-
-    private void replyIfDrained() {
-        if (phase == Phase.DRAINING && nodes.running().isEmpty()) {
+    private void maybeCompleteDrain() {
+        if (phase == Phase.DRAINING && nodes.runningNodes().isEmpty()) {
             phase = Phase.DRAINED;
             directories.finish();
         }
         if (phase == Phase.DRAINED) {
-            Operation.Outcome outcome = flushFailures.isEmpty()
-                    ? new Operation.Completed(List.of())
-                    : new Operation.Failed(String.join("; ", flushFailures.values()), List.of());
-            awaitingDrain.forEach(replyTo -> replyTo.tell(outcome));
-            awaitingDrain.clear();
+            replies.replyToDrainWaiters();
         }
     }
 
     /** Records the failure of one node. The host and its other nodes continue. */
     private Behavior<Command> onFailed(ChildFailed failed) {
-        var ended = ended(failed.getRef());
-        if (ended.isEmpty()) {
-            throw new IllegalStateException(failed.getRef().path().name() + " failed", failed.cause());
-        }
+        var node = cleanUpStoppedNode(failed.getRef())
+                .orElseThrow(
+                        () -> new IllegalStateException(failed.getRef().path().name() + " failed", failed.cause()));
         var reason = String.valueOf(failed.cause().getMessage());
-        getContext().getLog().error("{} stopped: {}", ended.get(), reason);
-        nodes.problem(ended.get(), Optional.of(reason));
-        hooks.onStopped(ended.get(), Optional.of(reason));
+        getContext().getLog().error("{} stopped: {}", node, reason);
+        nodes.setProblem(node, Optional.of(reason));
+        hooks.onStopped(node, Optional.of(reason));
         publishNodeChanges();
         return this;
     }
@@ -995,40 +713,37 @@ final class HostActor extends AbstractBehavior<Command> {
     private Behavior<Command> onTerminated(Terminated terminated) {
         watchers.removeIf(watcher -> watcher.equals(terminated.getRef()));
         wiring.unwatchSessions(terminated.getRef());
-        if (join != null && join.path().equals(terminated.getRef().path())) {
-            join = null;
-            joinOnceAllLoaded();
+        if (joins.isJoinActor(terminated.getRef())) {
+            joins.onJoinActorStopped();
+            maybeStartJoin();
         }
-        ended(terminated.getRef()).ifPresent(node -> hooks.onStopped(node, Optional.empty()));
+        cleanUpStoppedNode(terminated.getRef()).ifPresent(node -> hooks.onStopped(node, Optional.empty()));
         publishNodeChanges();
         return this;
     }
 
-    private Optional<NodeId> ended(ActorRef<?> actor) {
-        var node = nodes.stopped(actor);
-        node.ifPresent(ended -> {
-            wiring.stopped(ended);
-            streams.stopped(ended);
-            listeners.ifPresent(cql -> cql.stop(ended));
-            replyToStopWaiters(ended);
-            joinOnceAllLoaded();
-            replyIfDrained();
-            if (renewing.remove(ended) && phase == Phase.RUNNING) {
-                start(ended);
-            }
-        });
-        return node;
-    }
+    /**
+     * Releases the resources of a stopped node, and continues the work that waited for the node to stop.
+     *
+     * @return the node, or empty if the actor was not a node
+     */
+    private Optional<NodeId> cleanUpStoppedNode(ActorRef<?> actor) {
+        var stoppedNode = nodes.recordStopped(actor);
+        if (stoppedNode.isEmpty()) {
+            return stoppedNode;
+        }
+        var node = stoppedNode.get();
+        wiring.detach(node);
+        streams.onNodeStopped(node);
+        cqlPorts.close(node);
 
-    private void replyToStopWaiters(NodeId node) {
-        var failure = flushFailures.get(node);
-        Operation.Outcome outcome =
-                failure == null ? new Operation.Completed(List.of()) : new Operation.Failed(failure, List.of());
-        var waiters = awaitingStop.stream()
-                .filter(waiter -> waiter.node().equals(node))
-                .toList();
-        waiters.forEach(waiter -> waiter.replyTo().tell(outcome));
-        awaitingStop.removeAll(waiters);
+        replies.replyToStopWaiters(node);
+        maybeStartJoin();
+        maybeCompleteDrain();
+        if (restartingAsNew.remove(node) && phase == Phase.RUNNING) {
+            launcher.start(node);
+        }
+        return stoppedNode;
     }
 
     private Behavior<Command> onPostStop() throws IOException {

@@ -10,11 +10,8 @@ import com.typesafe.config.ConfigUtil;
 import com.typesafe.config.ConfigValue;
 import io.ringsim.cql.server.CqlAccessSettings;
 import io.ringsim.cql.server.Passwords;
-import io.ringsim.data.TableId;
-import io.ringsim.data.TableMetadata;
 import io.ringsim.host.HostSettings.DiskWarnings;
 import io.ringsim.host.HostSettings.Joining;
-import io.ringsim.host.HostSettings.RingSettings;
 import io.ringsim.host.cluster.SeedList;
 import io.ringsim.host.cql.ClientPorts;
 import io.ringsim.host.disk.DataDirectories;
@@ -30,16 +27,10 @@ import io.ringsim.input.MalformedTextException;
 import io.ringsim.input.Problem;
 import io.ringsim.input.Problems;
 import io.ringsim.input.Suggestion;
-import io.ringsim.ring.Keyspace;
 import io.ringsim.ring.Location;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Partitioner;
-import io.ringsim.ring.ReplicationStrategy;
 import io.ringsim.ring.Token;
-import io.ringsim.storage.commitlog.CommitLogSettings;
-import io.ringsim.storage.commitlog.ReplayPolicy;
-import io.ringsim.storage.engine.EngineSettings;
-import io.ringsim.storage.engine.SyncMode;
 import io.ringsim.streaming.channel.DataChannelSettings;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
@@ -70,13 +61,29 @@ public final class HostKeys {
     public static final String TRANSPORT = "akka.remote.artery.transport";
 
     /** All valid keys, with their defaults. */
-    public static final Config KNOWN = ConfigFactory.parseResources(HostKeys.class.getClassLoader(), "reference.conf")
+    public static final Config DEFAULTS = ConfigFactory.parseResources(
+                    HostKeys.class.getClassLoader(), "reference.conf")
             .getConfig(ROOT)
-            .withFallback(keysOf(defaults(Profile.RINGSIM)));
+            .withFallback(keysOf(TuningKeys.defaults(Profile.RINGSIM)));
 
     static final String IN_MEMORY = "in-memory";
 
-    private static final List<String> KEYSPACE_KEYS = List.of("replication", "tables");
+    private static final int PORT_MAX = 65_535;
+
+    /** The keys that apply to a whole actor system, so that the settings of one host cannot override them. */
+    private static final List<String> SYSTEM_KEYS = List.of(
+            "request-timeout",
+            "follow-cluster",
+            "remove-after",
+            "successor-timeout",
+            IN_MEMORY,
+            RepairSchedule.KEY,
+            LongAbsence.KEY);
+
+    private enum Severity {
+        WARNING,
+        ERROR
+    }
 
     private final String file;
     private final Config keys;
@@ -98,26 +105,21 @@ public final class HostKeys {
     }
 
     /** Implements {@link HostSettings#create}. */
-    static HostSettings embedded(ActorSystem<?> system, Config overrides) {
+    static HostSettings readEmbedded(ActorSystem<?> system, Config overrides) {
         var problems = new Problems();
         var config = overrides
                 .withFallback(system.settings().config().getConfig(ROOT))
                 .resolve();
         var keys = new HostKeys(ROOT, config, problems, Optional.of(system));
-        Stream.of(
-                        "request-timeout",
-                        "follow-cluster",
-                        "remove-after",
-                        "successor-timeout",
-                        IN_MEMORY,
-                        RepairSchedule.KEY,
-                        LongAbsence.KEY)
-                .filter(overrides.root()::containsKey)
-                .forEach(key -> keys.invalid(
-                        key, "cannot be overridden for one host", "set it in the configuration of the actor system"));
+        for (var key : SYSTEM_KEYS) {
+            if (overrides.root().containsKey(key)) {
+                keys.reportInvalid(
+                        key, "cannot be overridden for one host", "set it in the configuration of the actor system");
+            }
+        }
         var settings = keys.settings();
         if (settings.channels().isPresent()) { // otherwise all traffic uses the Artery that the application owns
-            keys.checkInternodeTls("");
+            keys.checkInternodeTls(/* prefix= */ "");
         }
         if (problems.hasErrors()) {
             throw new IllegalArgumentException(problems.errors().stream()
@@ -136,83 +138,101 @@ public final class HostKeys {
                 .replaceAll("[^A-Za-z0-9_.-]", "_");
     }
 
-    /** Reports unknown keys. An empty default, such as {@code replace}, is a map with names of the user's choice. */
+    /**
+     * Reports the unknown keys in a section and its subsections. Sections whose default is empty, such as {@code
+     * replace}, are skipped, because the user chooses their keys.
+     */
     private void checkKeys(String path, @Nullable ConfigValue configured, @Nullable ConfigValue reference) {
-        if (configured instanceof ConfigObject section
-                && reference instanceof ConfigObject defaults
-                && !defaults.isEmpty()) {
+        if (!(reference instanceof ConfigObject defaults) || defaults.isEmpty()) {
+            return;
+        }
+        if (configured instanceof ConfigObject section) {
             var names = new TreeSet<>(defaults.keySet());
             checkNames(path, section, names);
             names.forEach(name -> checkKeys(path + "." + name, section.get(name), defaults.get(name)));
-        } else if (configured != null && reference instanceof ConfigObject defaults && !defaults.isEmpty()) {
-            report(configured.origin(), false, path + " is not a section", "use the form " + path + " { KEY = VALUE }");
+        } else if (configured != null) {
+            report(
+                    configured.origin(),
+                    Severity.ERROR,
+                    path + " is not a section",
+                    "use the form " + path + " { KEY = VALUE }");
         }
     }
 
-    /** An unknown key is an error in an application, which has no {@code --check} that would show a warning. */
-    private void checkNames(String path, ConfigObject section, Collection<String> knownNames) {
+    /**
+     * Reports the keys of a section that are not among the known names. For a standalone process these are warnings,
+     * which {@code --check} shows. An application has no such option, so they are errors there.
+     */
+    void checkNames(String path, ConfigObject section, Collection<String> knownNames) {
         for (var name : new TreeSet<>(section.keySet())) {
             if (!knownNames.contains(name)) {
                 report(
                         section.getOrDefault(name, section).origin(),
-                        application.isEmpty(),
+                        application.isEmpty() ? Severity.WARNING : Severity.ERROR,
                         "unknown key " + path + "." + name,
                         Suggestion.remedy(name.replace("required-", "initial-"), knownNames));
             }
         }
     }
 
-    /** Rejects the keys that only a process uses in an application, and the reverse. */
+    /**
+     * Rejects the keys that have no effect in this kind of host, standalone or embedded. For an embedded host, also
+     * validates the keys that only such a host uses.
+     */
     private void checkMode() {
         if (application.isEmpty()) {
-            reject("role", "remove it");
-            reject(IN_MEMORY, "remove it, or use ringsim up");
-            reject("request-timeout", "set the timeout in the client");
-            Stream.of("follow-cluster", "remove-after", "successor-timeout").forEach(key -> reject(key, "remove it"));
+            rejectIfChanged("role", "remove it");
+            rejectIfChanged(IN_MEMORY, "remove it, or use ringsim up");
+            rejectIfChanged("request-timeout", "set the timeout in the client");
+            Stream.of("follow-cluster", "remove-after", "successor-timeout")
+                    .forEach(key -> rejectIfChanged(key, "remove it"));
             return;
         }
-        reject("listen-address", "set akka.remote.artery.canonical.hostname");
-        reject("port", "set akka.remote.artery.canonical.port");
-        reject("seeds", "set akka.cluster.seed-nodes and initial-hosts");
-        reject("admin", "use the methods of RingHost");
-        reject("more-data-directories", "use data-directory only");
-        reject("commitlog-directory", "use data-directory only");
-        reject("gc-log-threshold", "use the GC log of the application's JVM");
-        reject("gc-warn-threshold", "use the GC log of the application's JVM");
-        if (read(
-                        "request-timeout",
-                        1L,
-                        config -> config.getDuration("request-timeout").toSeconds(),
-                        "use a duration such as 20s")
-                < 1) {
-            invalid("request-timeout", "is too short", "use 1s or more");
+        rejectIfChanged("listen-address", "set akka.remote.artery.canonical.hostname");
+        rejectIfChanged("port", "set akka.remote.artery.canonical.port");
+        rejectIfChanged("seeds", "set akka.cluster.seed-nodes and initial-hosts");
+        rejectIfChanged("admin", "use the methods of RingHost");
+        rejectIfChanged("more-data-directories", "use data-directory only");
+        rejectIfChanged("commitlog-directory", "use data-directory only");
+        rejectIfChanged("gc-log-threshold", "use the GC log of the application's JVM");
+        rejectIfChanged("gc-warn-threshold", "use the GC log of the application's JVM");
+        long timeoutSeconds = read(
+                "request-timeout",
+                1L,
+                config -> config.getDuration("request-timeout").toSeconds(),
+                "use a duration such as 20s");
+        if (timeoutSeconds < 1) {
+            reportInvalid("request-timeout", "is too short", "use 1s or more");
         }
         read(IN_MEMORY, false, config -> config.getBoolean(IN_MEMORY), "use on or off");
         checkFollowing();
     }
 
     private void checkFollowing() {
-        var following = read(
+        boolean isFollowing = read(
                 "follow-cluster",
-                Optional.of(true),
-                config -> Following.Volumes.of(config).map(any -> true),
+                true,
+                config -> Following.Volumes.of(config).isPresent(),
                 "use off, persistent-volumes or ephemeral-volumes");
-        checkFollowingDuration("remove-after", 1, following.isPresent());
-        checkFollowingDuration("successor-timeout", 0, following.isPresent());
+        checkFollowingDuration("remove-after", /* minSeconds= */ 1, isFollowing);
+        checkFollowingDuration("successor-timeout", /* minSeconds= */ 0, isFollowing);
     }
 
     private void checkFollowingDuration(String key, int minSeconds, boolean isFollowing) {
         if (!isFollowing && isChanged(key)) {
-            invalid(key, "has no effect while follow-cluster is off", "set follow-cluster, or remove it");
-        } else if (read(key, 1L, config -> config.getDuration(key).toSeconds(), "use a duration such as 5m")
-                < minSeconds) {
-            invalid(key, "is too short", "use " + minSeconds + "s or more");
+            reportInvalid(key, "has no effect while follow-cluster is off", "set follow-cluster, or remove it");
+            return;
+        }
+        long seconds = read(key, 1L, config -> config.getDuration(key).toSeconds(), "use a duration such as 5m");
+        if (seconds < minSeconds) {
+            reportInvalid(key, "is too short", "use " + minSeconds + "s or more");
         }
     }
 
-    private void reject(String key, String remedy) {
+    /** Reports an error if a key that has no effect in this kind of host differs from its default. */
+    private void rejectIfChanged(String key, String remedy) {
         if (isChanged(key)) {
-            invalid(
+            reportInvalid(
                     key,
                     application.isEmpty() ? "has no effect in ringsim node" : "has no effect in an embedded host",
                     remedy);
@@ -220,43 +240,56 @@ public final class HostKeys {
     }
 
     private boolean isChanged(String key) {
-        return keys.hasPath(key) && !keys.getValue(key).equals(KNOWN.getValue(key));
+        return keys.hasPath(key) && !keys.getValue(key).equals(DEFAULTS.getValue(key));
     }
 
     /**
      * Returns the value of a key. If it is invalid, records an error and returns a placeholder, so that further keys
      * can be checked.
      */
-    private <T> T read(String key, T placeholder, Function<Config, T> reader, String remedy) {
+    <T> T read(String key, T placeholder, Function<Config, T> reader, String remedy) {
         try {
             return reader.apply(keys);
-        } catch (MalformedTextException invalid) {
-            invalid(key, invalid.description(), invalid.remedy());
-        } catch (Setting.NoEffect unused) {
-            report(keys.getValue(key).origin(), false, unused.description(key), unused.remedy());
-        } catch (ConfigException | IllegalArgumentException invalid) {
-            var description = invalid instanceof ConfigException
-                    ? "has the wrong type or format"
-                    : String.valueOf(invalid.getMessage());
-            invalid(key, description, remedy);
+        } catch (MalformedTextException malformed) {
+            reportInvalid(key, malformed.description(), malformed.remedy());
+        } catch (Setting.NoEffect noEffect) {
+            report(keys.getValue(key).origin(), Severity.ERROR, noEffect.description(key), noEffect.remedy());
+        } catch (ConfigException wrongType) {
+            reportInvalid(key, "has the wrong type or format", remedy);
+        } catch (IllegalArgumentException rejected) {
+            reportInvalid(key, String.valueOf(rejected.getMessage()), remedy);
         }
         return placeholder;
     }
 
-    void invalid(String key, String description, String remedy) {
+    void reportInvalid(String key, String description, String remedy) {
         report(
-                (keys.hasPath(key) ? keys.getValue(key) : KNOWN.root()).origin(),
-                false,
+                (keys.hasPath(key) ? keys.getValue(key) : DEFAULTS.root()).origin(),
+                Severity.ERROR,
                 key + ": " + description,
                 remedy);
     }
 
-    private void report(ConfigOrigin origin, boolean isWarning, String description, String remedy) {
-        var source = application
-                .flatMap(any -> Optional.ofNullable(origin.resource()).or(() -> Optional.ofNullable(origin.filename())))
-                .filter(name -> !name.equals("reference.conf"));
-        int line = source.isPresent() || origin.description().startsWith(file) ? Math.max(0, origin.lineNumber()) : 0;
-        problems.add(new Problem(source.orElse(file), line, 1, 0, isWarning, description, remedy, ""));
+    private void report(ConfigOrigin origin, Severity severity, String description, String remedy) {
+        // The configuration of an application can consist of several files. A process has one.
+        Optional<String> source = application.isPresent() ? userFileOf(origin) : Optional.empty();
+        boolean hasLine = source.isPresent() || origin.description().startsWith(file);
+        int line = hasLine ? Math.max(0, origin.lineNumber()) : 0;
+        problems.add(new Problem(
+                source.orElse(file),
+                line,
+                /* column= */ 1,
+                /* length= */ 0,
+                severity == Severity.WARNING,
+                description,
+                remedy,
+                /* text= */ ""));
+    }
+
+    /** Returns the resource or file that sets a value, or empty for a default and for a value that code has set. */
+    private static Optional<String> userFileOf(ConfigOrigin origin) {
+        var name = origin.resource() != null ? origin.resource() : origin.filename();
+        return "reference.conf".equals(name) ? Optional.empty() : Optional.ofNullable(name);
     }
 
     private String listenAddress() {
@@ -264,7 +297,7 @@ public final class HostKeys {
     }
 
     public Optional<CqlAccessSettings.Tls> adminTls() {
-        return new TlsKeys(this, "admin.tls").ofClients();
+        return new TlsKeys(this, "admin.tls").clientTls();
     }
 
     public String text(String key) {
@@ -284,24 +317,25 @@ public final class HostKeys {
                 read("gc-log-threshold", Duration.ofNanos(1), config -> config.getDuration("gc-log-threshold"), remedy);
         var warn = read("gc-warn-threshold", log, config -> config.getDuration("gc-warn-threshold"), remedy);
         if (log.isNegative() || log.isZero()) {
-            invalid("gc-log-threshold", "is not positive", remedy);
+            reportInvalid("gc-log-threshold", "is not positive", remedy);
         } else if (warn.compareTo(log) < 0) {
-            invalid("gc-warn-threshold", "is shorter than gc-log-threshold", "raise it, or lower gc-log-threshold");
+            reportInvalid(
+                    "gc-warn-threshold", "is shorter than gc-log-threshold", "raise it, or lower gc-log-threshold");
         }
     }
 
     public int port(String key) {
         int port = read(key, 0, config -> config.getInt(key), "specify a port number");
-        if (port < 0 || port > 0xFFFF) {
-            invalid(key, port + " is not a valid port", "use a port from 0 to 65535");
+        if (port < 0 || port > PORT_MAX) {
+            reportInvalid(key, port + " is not a valid port", "use a port from 0 to 65535");
         }
         return port;
     }
 
-    private int count(String key) {
-        int count = read(key, 1, config -> config.getInt(key), "specify a number");
+    private int positiveInt(String key) {
+        int count = read(key, /* placeholder= */ 1, config -> config.getInt(key), "specify a number");
         if (count < 1) {
-            invalid(key, count + " is too small", "use 1 or more");
+            reportInvalid(key, count + " is too small", "use 1 or more");
         }
         return Math.max(1, count);
     }
@@ -322,7 +356,7 @@ public final class HostKeys {
         var directories = new DataDirectories(data, file("commitlog-directory"));
         var paths = directories.absolute();
         if (paths.stream().distinct().count() < paths.size()) {
-            invalid(
+            reportInvalid(
                     data.size() > 1 ? key : "commitlog-directory",
                     "a directory is named twice",
                     "use different directories");
@@ -336,14 +370,14 @@ public final class HostKeys {
                 "seeds", List.<String>of(), config -> config.getStringList("seeds"), "use the form [\"ADDRESS:PORT\"]");
         for (var seed : seeds) {
             if (!seed.matches("[^\\s:]+:\\d{1,5}")) {
-                invalid(
+                reportInvalid(
                         "seeds",
                         "'" + seed + "' is not of the form ADDRESS:PORT",
                         "use an address such as 10.0.0.1:25520");
             }
         }
         if (seeds.isEmpty()) {
-            invalid(
+            reportInvalid(
                     "seeds",
                     "the list is empty",
                     "list the hosts that found the ring, and that others contact to join");
@@ -351,58 +385,68 @@ public final class HostKeys {
         return seeds;
     }
 
+    /** Checks all keys, and returns the settings. If errors were reported, the settings contain placeholders and must not be used. */
     public HostSettings settings() {
-        checkKeys(ROOT, keys.root(), KNOWN.root());
+        checkKeys(ROOT, keys.root(), DEFAULTS.root());
         checkMode();
         read(RepairSchedule.KEY, Optional.empty(), RepairSchedule::of, "use a duration of 1s or more, such as 1d");
-        read(LongAbsence.KEY, LongAbsence.Policy.WITHHOLD, LongAbsence::policy, "use withhold, refuse or warn");
-        var configured = text("name");
-        var name = configured.isEmpty() ? application.map(HostKeys::defaultName).orElse("") : configured;
-        boolean isName = DirectorySettings.isHostName(name);
-        if (!isName) {
-            invalid("name", "'" + name + "' is not a valid host name", "use letters, digits, '.', '_' or '-'");
-        }
+        read(LongAbsence.KEY, LongAbsence.Policy.WITHHOLD, LongAbsence::readPolicy, "use withhold, refuse or warn");
+        var host = hostName();
         var location = new Location(text("datacenter"), text("rack"));
-        var ring = ring();
-        int nodes = count("nodes");
-        var host = isName ? name : "host";
-        var settings = HostSettings.of(ring, host, location, nodes, Path.of(text("data-directory")));
+        var ring = new RingKeys(this).read();
+        int nodeCount = positiveInt("nodes");
+        var settings = HostSettings.of(ring, host, location, nodeCount, Path.of(text("data-directory")));
         checkReplacedNodes(settings, host);
-        int clients = port("cql-port");
-        var admission = CqlAccessSettings.of(users()).withTls(new TlsKeys(this, "cql-tls").ofClients());
-        var hostSettings = (clients == 0 ? settings : settings.with(new ClientPorts(bindAddress(), clients, admission)))
-                .with(joining(settings.nodes().keySet()))
-                .with(tuning())
+
+        int cqlPort = port("cql-port");
+        var admission = CqlAccessSettings.of(users()).withTls(new TlsKeys(this, "cql-tls").clientTls());
+        if (cqlPort != 0) {
+            settings = settings.with(new ClientPorts(bindAddress(), cqlPort, admission));
+        }
+        settings = settings.with(joining(settings.nodes().keySet()))
+                .with(new TuningKeys(this, application).read())
                 .with(warnings())
                 .withRole(text("role"));
         for (var tokens : tokens(ring.partitioner()).entrySet()) {
-            if (hostSettings.nodes().containsKey(tokens.getKey())) { // hosts can share one file
-                hostSettings = hostSettings.withTokens(tokens.getKey().value(), tokens.getValue());
+            if (settings.nodes().containsKey(tokens.getKey())) { // hosts can share one file
+                settings = settings.withTokens(tokens.getKey().value(), tokens.getValue());
             }
         }
-        // An application has not secured or opened a port that it did not ask for.
-        return application.isEmpty()
-                        || isChanged("stream-port")
-                        || internodeTls().isSetForPeers()
-                ? hostSettings.withChannels(channels())
-                : hostSettings;
+
+        // An embedded host opens a stream port only on request, because the application would not have secured it.
+        boolean hasStreamPort = application.isEmpty()
+                || isChanged("stream-port")
+                || internodeTls().isSetForPeers();
+        return hasStreamPort ? settings.withChannels(channels()) : settings;
+    }
+
+    private String hostName() {
+        var configured = text("name");
+        var name = configured.isEmpty() ? application.map(HostKeys::defaultName).orElse("") : configured;
+        if (DirectorySettings.isHostName(name)) {
+            return name;
+        }
+        reportInvalid("name", "'" + name + "' is not a valid host name", "use letters, digits, '.', '_' or '-'");
+        return "host";
     }
 
     private void checkReplacedNodes(HostSettings settings, String host) {
-        for (var node : replaced().keySet()) {
+        for (var node : replacements().keySet()) {
             if (settings.nodes().containsKey(node)) {
                 continue;
             }
             var remedy = "use one of " + settings.nodes().keySet();
-            if (node.value().matches(".+-\\d+") && !node.value().matches(Pattern.quote(host) + "-\\d+")) {
+            boolean isOfAnotherHost =
+                    node.value().matches(".+-\\d+") && !node.value().matches(Pattern.quote(host) + "-\\d+");
+            if (isOfAnotherHost) {
                 // All pods of a StatefulSet share one file.
                 report(
                         keys.getValue("replace").origin(),
-                        true,
+                        Severity.WARNING,
                         "replace: ignoring " + node + ", a node of another host",
                         "remove the entry once that node has joined, or " + remedy);
             } else {
-                invalid("replace", "this host has no node " + node, remedy);
+                reportInvalid("replace", "this host has no node " + node, remedy);
             }
         }
     }
@@ -419,27 +463,28 @@ public final class HostKeys {
      */
     public void checkInternodeTls(String prefix) {
         var required = TlsKeys.INTERNODE + ".required";
-        if (!read(required, false, config -> config.getBoolean(required), "use on or off")
-                || isLoopback(bindAddress())) {
+        boolean isRequired = read(required, false, config -> config.getBoolean(required), "use on or off");
+        if (!isRequired || isLoopback(bindAddress())) {
             return;
         }
         var waiver = "; on a network that only hosts can reach, " + prefix + required + "=off waives this";
         if (!internodeTls().isSetForPeers()) {
-            invalid(
+            reportInvalid(
                     text("bind-address").isEmpty() ? "listen-address" : "bind-address",
                     bindAddress()
                             + " is not a loopback address, and without TLS between hosts, anyone on the network can read the ring's data",
                     "create a secret with (umask 077; head -c 24 /dev/urandom | base64 > secret), copy it to every host, and set "
                             + prefix + TlsKeys.INTERNODE + ".secret-file=secret" + waiver);
-        } else if (application
-                .filter(system ->
-                        !system.settings().config().getString(TRANSPORT).equals("tls-tcp"))
-                .isPresent()) {
-            invalid(
+        } else if (application.isPresent() && !hasTlsTransport(application.get())) {
+            reportInvalid(
                     TlsKeys.INTERNODE,
                     "protects only the streamed files of an embedded host, and the application's Artery has no TLS",
                     "set " + TRANSPORT + " = tls-tcp" + waiver);
         }
+    }
+
+    private static boolean hasTlsTransport(ActorSystem<?> system) {
+        return system.settings().config().getString(TRANSPORT).equals("tls-tcp");
     }
 
     private static boolean isLoopback(String address) {
@@ -456,107 +501,62 @@ public final class HostKeys {
                 .orElse(Passwords.NONE);
     }
 
-    private RingSettings ring() {
-        var partitioner = read(
-                "partitioner",
-                Partitioner.MURMUR3,
-                config -> Partitioner.named(config.getString("partitioner")),
-                "use a partitioner such as Murmur3Partitioner");
-        var keyspaces = new ArrayList<Keyspace>();
-        var schema = new ArrayList<TableMetadata>();
-        for (var name : read(
-                        "keyspaces",
-                        (SortedMap<String, Config>) new TreeMap<String, Config>(),
-                        HostKeys::keyspaces,
-                        "use the form { NAME { ... } }")
-                .entrySet()) {
-            var path = "keyspaces." + ConfigUtil.quoteString(name.getKey());
-            checkNames(ROOT + ".keyspaces." + name.getKey(), name.getValue().root(), KEYSPACE_KEYS);
-            replication(path, name.getValue())
-                    .ifPresent(replication -> keyspaces.add(new Keyspace(name.getKey(), replication)));
-            for (var table : read(
-                    path + ".tables",
-                    List.<String>of(),
-                    config -> name.getValue().hasPath("tables")
-                            ? name.getValue().getStringList("tables")
-                            : List.<String>of(),
-                    "use the form tables = [NAME, ...]")) {
-                schema.add(TableMetadata.standard(new TableId(name.getKey(), table)));
-            }
-        }
-        return new RingSettings(text("cluster-name"), partitioner, keyspaces, schema);
-    }
-
-    private static SortedMap<String, Config> keyspaces(Config config) {
-        var byName = new TreeMap<String, Config>();
-        var keyspaces = config.getConfig("keyspaces");
-        keyspaces.root().keySet().forEach(name -> byName.put(name, keyspaces.getConfig(ConfigUtil.quoteString(name))));
-        return byName;
-    }
-
-    private Optional<ReplicationStrategy> replication(String path, Config keyspace) {
-        return read(
-                path + ".replication",
-                Optional.<ReplicationStrategy>empty(),
-                config -> {
-                    var options = new TreeMap<String, String>();
-                    keyspace.getConfig("replication")
-                            .root()
-                            .forEach((option, value) -> options.put(option, String.valueOf(value.unwrapped())));
-                    var strategy = Optional.ofNullable(options.remove("class")).orElse("");
-                    return Optional.of(ReplicationStrategy.of(strategy, options));
-                },
-                "use the form replication { class = NetworkTopologyStrategy, dc1 = 3 }");
-    }
-
     private SortedMap<NodeId, List<Token>> tokens(Partitioner partitioner) {
         return read(
                 "initial-tokens",
                 new TreeMap<NodeId, List<Token>>(),
-                config -> {
-                    var tokensByNode = new TreeMap<NodeId, List<Token>>();
-                    var section = config.getConfig("initial-tokens");
-                    section.root()
-                            .keySet()
-                            .forEach(node -> tokensByNode.put(
-                                    new NodeId(node),
-                                    section.getStringList(ConfigUtil.quoteString(node)).stream()
-                                            .map(partitioner::parse)
-                                            .toList()));
-                    return tokensByNode;
-                },
+                config -> parseTokens(config.getConfig("initial-tokens"), partitioner),
                 "use the form initial-tokens { NODE = [\"TOKEN\", ...] }");
     }
 
+    private static SortedMap<NodeId, List<Token>> parseTokens(Config section, Partitioner partitioner) {
+        var tokensByNode = new TreeMap<NodeId, List<Token>>();
+        for (var name : section.root().keySet()) {
+            var node = new NodeId(name);
+            var tokens = section.getStringList(ConfigUtil.quoteString(name));
+            tokensByNode.put(node, tokens.stream().map(partitioner::parse).toList());
+        }
+        return tokensByNode;
+    }
+
     private Joining joining(Set<NodeId> nodes) {
-        var replaced = replaced();
-        replaced.keySet().retainAll(nodes);
-        var localAddress = text("listen-address") + ":" + port("port");
+        var replacements = replacements();
+        replacements.keySet().retainAll(nodes);
+        var localAddress = localAddress();
         var seeds = application.isEmpty() ? seeds() : List.<String>of();
         return new Joining(
                 read("auto-bootstrap", true, config -> config.getBoolean("auto-bootstrap"), "use on or off"),
                 seeds.contains(localAddress),
-                count("num-tokens"),
-                allocateFor(),
+                positiveInt("num-tokens"),
+                allocationReplicationFactor(),
                 read(
                         "bootstrap-retry",
                         Joining.defaults().retry(),
                         config -> config.getDuration("bootstrap-retry"),
                         "use a duration such as 30s"),
-                replaced,
+                replacements,
                 initialHosts(seeds));
     }
 
-    private int allocateFor() {
+    /** Returns the address of a process in the form of a seed. */
+    private String localAddress() {
+        return text("listen-address") + ":" + port("port");
+    }
+
+    private int allocationReplicationFactor() {
         var key = "allocate-tokens-for-local-replication-factor";
         var remedy = "use the number of replicas in this datacenter, or 0 for random tokens";
         int replicas = read(key, 0, config -> config.getInt(key), remedy);
         if (replicas < 0) {
-            invalid(key, replicas + " is negative", remedy);
+            reportInvalid(key, replicas + " is negative", remedy);
         }
         return Math.max(0, replicas);
     }
 
+    /**
+     * Reads how many hosts must meet to found the ring. As in {@link Joining}, 0 stands for {@code manual}, and empty
+     * for {@code all-seeds}.
+     */
     private OptionalInt initialHosts(List<String> seeds) {
         var key = "initial-hosts";
         var remedy = "use the number of hosts that found the ring, or manual to found it with "
@@ -565,20 +565,20 @@ public final class HostKeys {
         if (text.equals("manual")) {
             return OptionalInt.of(0);
         } else if (text.equals("all-seeds")) {
-            seeds.stream()
-                    .filter(seed -> !seed.equals(text("listen-address") + ":" + port("port")))
-                    .filter(SeedList::hasSeveralHosts)
-                    .findFirst()
-                    .ifPresent(seed ->
-                            invalid(key, "is required, because the seed " + seed + " has several addresses", remedy));
+            for (var seed : seeds) {
+                if (!seed.equals(localAddress()) && SeedList.hasSeveralHosts(seed)) {
+                    reportInvalid(key, "is required, because the seed " + seed + " has several addresses", remedy);
+                    break;
+                }
+            }
             return OptionalInt.empty();
         }
         long half = seeds.stream().distinct().count() / 2;
         if (!text.matches("[1-9]\\d{0,3}")) {
-            invalid(key, "'" + text + "' is not a number from 1 to 9999, all-seeds or manual", remedy);
+            reportInvalid(key, "'" + text + "' is not a number from 1 to 9999, all-seeds or manual", remedy);
             return OptionalInt.empty();
         } else if (Integer.parseInt(text) <= half) {
-            invalid(
+            reportInvalid(
                     key,
                     text + " is not more than half of the seeds, so two groups of them could each found a ring",
                     "use " + (half + 1) + " or more, or manual");
@@ -586,84 +586,26 @@ public final class HostKeys {
         return OptionalInt.of(Integer.parseInt(text));
     }
 
-    private SortedMap<NodeId, NodeId> replaced() {
+    private SortedMap<NodeId, NodeId> replacements() {
         return read(
                 "replace",
                 new TreeMap<NodeId, NodeId>(),
-                config -> {
-                    var replacements = new TreeMap<NodeId, NodeId>();
-                    var section = config.getConfig("replace");
-                    section.root()
-                            .keySet()
-                            .forEach(node -> replacements.put(
-                                    new NodeId(node), new NodeId(section.getString(ConfigUtil.quoteString(node)))));
-                    return replacements;
-                },
+                config -> parseReplacements(config.getConfig("replace")),
                 "use the form replace { NODE = DEAD-NODE }");
     }
 
-    /** Returns the settings of a configuration without keys. The profile selects only the streaming protocol. */
-    private static Tuning defaults(Profile profile) {
-        var usual = Tuning.defaults();
-        return usual.with(profile.streaming().withThroughput(usual.streaming().throughput()));
+    private static SortedMap<NodeId, NodeId> parseReplacements(Config section) {
+        var replacements = new TreeMap<NodeId, NodeId>();
+        for (var name : section.root().keySet()) {
+            replacements.put(new NodeId(name), new NodeId(section.getString(ConfigUtil.quoteString(name))));
+        }
+        return replacements;
     }
 
     /** Returns the values of the {@link SettingTable} as keys of {@code ringsim.host}. */
     public static Config keysOf(Tuning tuning) {
         return ConfigFactory.parseMap(SettingTable.ofRealNodes().stream()
                 .collect(Collectors.toMap(Setting::hostKey, setting -> setting.text(tuning))));
-    }
-
-    private Tuning tuning() {
-        var profile = profile();
-        var tuning = defaults(profile).with(profile.withImprovements(engine()));
-        for (var setting : SettingTable.ofRealNodes()) {
-            tuning = read(setting, tuning, profile);
-            if (setting.equals(SettingTable.STREAM_THROUGHPUT)) {
-                // The default of the next setting would otherwise undo a higher throttle between datacenters.
-                tuning = SettingTable.INTER_DC_THROUGHPUT.with(tuning, SettingTable.STREAM_THROUGHPUT.get(tuning));
-            }
-        }
-        return tuning;
-    }
-
-    private Tuning read(Setting<?> setting, Tuning tuning, Profile profile) {
-        return read(
-                setting.hostKey(),
-                tuning,
-                config -> setting.read(config, tuning, profile),
-                "use a value such as " + setting.text(tuning));
-    }
-
-    private Profile profile() {
-        var name = text("profile");
-        var profile = Profile.of(name);
-        if (profile.isEmpty()) {
-            invalid("profile", "'" + name + "' is not a known profile", "use one of " + Profile.names());
-        }
-        return profile.orElse(Profile.RINGSIM);
-    }
-
-    /** Reads the settings of the storage engine that scenarios lack, or spell differently. */
-    private EngineSettings engine() {
-        var engine = EngineSettings.defaults();
-        return engine.withSync(read("commitlog-sync", engine.sync(), this::sync, "use periodic, batch or group"))
-                .withCommitLog(read("commitlog-damage", engine.commitLog(), this::commitLog, "use stop or skip"))
-                .withMemory(read(
-                        "memtable-space",
-                        engine.memory(),
-                        config -> config.getBytes("memtable-space"),
-                        "use a size such as 64MiB"));
-    }
-
-    private CommitLogSettings commitLog(Config config) {
-        var damage = config.getString("commitlog-damage");
-        var settings = EngineSettings.defaults().commitLog();
-        return switch (damage) {
-            case "stop" -> settings.withOnCorruption(ReplayPolicy.STOP);
-            case "skip" -> settings.withOnCorruption(ReplayPolicy.SKIP);
-            default -> throw new IllegalArgumentException("'" + damage + "' is not a valid policy");
-        };
     }
 
     private DiskWarnings warnings() {
@@ -675,24 +617,10 @@ public final class HostKeys {
                 "use the form { free = 1GiB, sync = 1s }");
     }
 
-    private SyncMode sync(Config config) {
-        boolean isDefault = "reference.conf"
-                .equals(config.getValue("commitlog-sync").origin().resource());
-        var mode = isDefault && application.filter(PersistenceStart::isSelected).isPresent()
-                ? "batch"
-                : config.getString("commitlog-sync");
-        return switch (mode) {
-            case "periodic" -> new SyncMode.Periodic(config.getDuration("commitlog-sync-period"));
-            case "batch" -> SyncMode.batch();
-            case "group" -> new SyncMode.Group(config.getDuration("commitlog-sync-group-window"));
-            default -> throw new IllegalArgumentException("'" + mode + "' is not a valid sync mode");
-        };
-    }
-
     private DataChannelSettings channels() {
         var channels = DataChannelSettings.at(bindAddress())
                 .advertising(listenAddress())
                 .withPort(port("stream-port"));
-        return internodeTls().ofPeers().map(channels::withTls).orElse(channels);
+        return internodeTls().peerContext().map(channels::withTls).orElse(channels);
     }
 }

@@ -36,7 +36,10 @@ record HostLinks(Network network, Optional<DataChannels> channels) implements Au
         }
     }
 
-    /** Tests the address, because a local provider can also be configured by its class name. */
+    /**
+     * Returns whether the system has Artery remoting. Tests the system's address rather than {@code
+     * akka.actor.provider}, because that setting can be either an alias or a class name.
+     */
     static boolean hasArtery(ActorSystem<?> system) {
         return system.address().hasGlobalScope() && system.settings().config().getBoolean("akka.remote.artery.enabled");
     }

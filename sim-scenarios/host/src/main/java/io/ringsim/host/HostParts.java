@@ -27,16 +27,19 @@ import org.apiguardian.api.API;
  * The parts of a {@link RingHost} that the process, the simulator and the test ring supply. Internal: applications call
  * {@link Ring#init}. All parts must be thread-safe.
  *
- * @param watch receives the outcome and latency of each client request
+ * @param disks the disks of the host and of its nodes
+ * @param requestListener receives the outcome and latency of each client request
  * @param network decorates the host's network; called once, before any node starts
  * @param membership decorates the membership actor of a node; called at each start of the node
  * @param interceptor sees each CQL request before the node executes it
  * @param gcInspector starts to monitor garbage collections, if it has not yet, and reports that step
+ * @param cql controls the CQL servers
+ * @param nodes observes the nodes, and creates their actors
  */
 @API(status = API.Status.INTERNAL)
 public record HostParts(
         HostDisks disks,
-        RequestListener watch,
+        RequestListener requestListener,
         UnaryOperator<Network> network,
         BiFunction<NodeId, Behavior<Membership.Command>, Behavior<Membership.Command>> membership,
         Interceptor interceptor,
@@ -48,42 +51,45 @@ public record HostParts(
     /** Creates the parts of a host that does not own its JVM, and so leaves garbage collections to the owner. */
     public HostParts(
             HostDisks disks,
-            RequestListener watch,
+            RequestListener requestListener,
             UnaryOperator<Network> network,
             BiFunction<NodeId, Behavior<Membership.Command>, Behavior<Membership.Command>> membership,
             Interceptor interceptor) {
         this(
                 disks,
-                watch,
+                requestListener,
                 network,
                 membership,
                 interceptor,
-                log -> log.skipped(StartupLog.Step.GC_INSPECTOR, "only ringsim node monitors its JVM"),
+                log -> log.reportSkipped(StartupLog.Step.GC_INSPECTOR, "only ringsim node monitors its JVM"),
                 CqlHooks.NONE,
                 NodeHooks.NONE);
     }
 
-    /** Returns parts that monitor garbage collections. The supplier starts that, and returns a description for the log. */
+    /**
+     * Returns parts that monitor garbage collections. The supplier starts the monitoring, and returns a description of
+     * it for the start-up log.
+     */
     public HostParts withGcInspector(Supplier<String> start) {
-        Consumer<StartupLog> step = log -> log.ended(StartupLog.Step.GC_INSPECTOR, start.get());
-        return new HostParts(disks, watch, network, membership, interceptor, step, cql, nodes);
+        Consumer<StartupLog> step = log -> log.reportEnd(StartupLog.Step.GC_INSPECTOR, start.get());
+        return new HostParts(disks, requestListener, network, membership, interceptor, step, cql, nodes);
     }
 
     public HostParts with(CqlHooks hooks) {
-        return new HostParts(disks, watch, network, membership, interceptor, gcInspector, hooks, nodes);
+        return new HostParts(disks, requestListener, network, membership, interceptor, gcInspector, hooks, nodes);
     }
 
     public HostParts with(NodeHooks hooks) {
-        return new HostParts(disks, watch, network, membership, interceptor, gcInspector, cql, hooks);
+        return new HostParts(disks, requestListener, network, membership, interceptor, gcInspector, cql, hooks);
     }
 
     /** Returns parts without decorators. */
-    public static HostParts of(HostDisks disks, RequestListener watch) {
-        return new HostParts(disks, watch, network -> network, (node, member) -> member, Interceptor.NONE);
+    public static HostParts of(HostDisks disks, RequestListener requestListener) {
+        return new HostParts(disks, requestListener, network -> network, (node, member) -> member, Interceptor.NONE);
     }
 
     /** Returns the behavior of a host that uses these parts, and that owns its actor system. */
-    public Behavior<RingHost.Command> host(HostSettings settings) {
+    public Behavior<RingHost.Command> hostBehavior(HostSettings settings) {
         return HostActor.create(settings, this, Optional.empty());
     }
 

@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.apiguardian.api.API;
 
-/** The requests of the admin server and the test ring whose replies are no API. No method blocks. */
+/** The requests that the admin server and the test ring send to a host. Their replies are internal types. No method blocks. */
 @API(status = API.Status.INTERNAL)
 public final class HostQueries {
     private HostQueries() {}

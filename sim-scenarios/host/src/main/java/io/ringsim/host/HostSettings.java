@@ -136,8 +136,8 @@ public record HostSettings(
         /** {@return the defaults: bootstrap with 16 tokens, as in Cassandra, and a retry after 30 seconds} */
         public static Joining defaults() {
             return new Joining(
-                    true,
-                    false,
+                    /* bootstrap= */ true,
+                    /* seed= */ false,
                     Profile.RINGSIM.numTokens(),
                     CassandraTokenAllocator.DEFAULT_REPLICATION_FACTOR,
                     Duration.ofSeconds(30),
@@ -158,7 +158,7 @@ public record HostSettings(
 
         /** {@return a copy for a seed host, which takes part in founding a new ring} */
         public Joining asSeed() {
-            return new Joining(bootstrap, true, tokens, allocateFor, retry, replaced, initialHosts);
+            return new Joining(bootstrap, /* seed= */ true, tokens, allocateFor, retry, replaced, initialHosts);
         }
 
         /**
@@ -217,7 +217,7 @@ public record HostSettings(
                 location,
                 Collections.emptySortedMap(),
                 directory,
-                named(host, nodes),
+                nodesWithoutTokens(host, nodes),
                 Joining.defaults(),
                 Tuning.defaults(),
                 Optional.empty(),
@@ -245,7 +245,7 @@ public record HostSettings(
      *     {@code follow-cluster}, {@code remove-after}, {@code successor-timeout}, {@code in-memory}, {@code repair-interval} or {@code long-absence}
      */
     public static HostSettings create(ActorSystem<?> system, Config overrides) {
-        return HostKeys.embedded(system, overrides);
+        return HostKeys.readEmbedded(system, overrides);
     }
 
     /** {@return the name of the host: the name of its first node, without a suffix such as {@code -1}} */
@@ -256,9 +256,9 @@ public record HostSettings(
     /** {@return the settings that the host's directories are checked against} */
     @API(status = API.Status.INTERNAL)
     public DirectorySettings directorySettings() {
-        var placed = new TreeMap<NodeId, Location>(nodes.comparator());
-        nodes.keySet().forEach(node -> placed.put(node, locations.getOrDefault(node, location)));
-        return new DirectorySettings(name(), ring.cluster(), ring.partitioner(), directory, placed);
+        var nodeLocations = new TreeMap<NodeId, Location>(nodes.comparator());
+        nodes.keySet().forEach(node -> nodeLocations.put(node, locations.getOrDefault(node, location)));
+        return new DirectorySettings(name(), ring.cluster(), ring.partitioner(), directory, nodeLocations);
     }
 
     /**
@@ -276,7 +276,7 @@ public record HostSettings(
                             + "' and " + count);
         }
         return copy().locations(Collections.emptySortedMap())
-                .nodes(named(host, count))
+                .nodes(nodesWithoutTokens(host, count))
                 .build();
     }
 
@@ -307,7 +307,7 @@ public record HostSettings(
         return copy().role(Optional.of(changed).filter(name -> !name.isEmpty())).build();
     }
 
-    private static SortedMap<NodeId, List<Token>> named(String host, int count) {
+    private static SortedMap<NodeId, List<Token>> nodesWithoutTokens(String host, int count) {
         var nodes = new TreeMap<NodeId, List<Token>>();
         for (int i = 1; i <= count; i++) {
             nodes.put(new NodeId(host + "-" + i), List.of());

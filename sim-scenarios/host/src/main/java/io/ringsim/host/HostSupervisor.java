@@ -30,20 +30,20 @@ import io.ringsim.operation.Operation;
 import io.ringsim.probe.Probe;
 import io.ringsim.spi.BlockingIo;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Does for an embedded host what the process does for a deployed one, without touching the application's actor system.
- * It locks the directory, runs the {@link HostActor} and forwards its commands, restarts it when it must rejoin, and
- * drains it at the end. The {@link RingGateway} lets one supervisor start at a time.
+ * The parent of an embedded {@link HostActor}. It locks the data directory, spawns the host and forwards commands to
+ * it, restarts the host when it must rejoin the cluster, and drains it at the end. Unlike a standalone process, it
+ * never terminates the actor system. The {@link RingGateway} lets one supervisor start at a time.
  *
- * <p>A {@link CommandWithOutcome} becomes a {@link Run}, as the call of a method does. A run
- * waits for the host to start, and ends when this actor stops at the latest.
+ * <p>The supervisor wraps each {@link CommandWithOutcome} in a {@link Run}, the message that the methods of {@link
+ * RingHost} send. A {@code Run} waits until the host has started, and fails if this actor stops first.
  */
 final class HostSupervisor {
     /** A message for the supervisor itself. All other commands are for its host. */
@@ -59,13 +59,19 @@ final class HostSupervisor {
         STOP
     }
 
-    /** The host also publishes views after its drain, when the supervisor has stopped. */
+    /**
+     * A new snapshot of the host. It can be a harmless dead letter, because a drained host still publishes snapshots
+     * after the supervisor has stopped.
+     */
     record ViewChanged(HostView view) implements Control, DeadLetterSuppression {}
 
     /** The host must not run: its directory belongs to another ring than its cluster, or the actor system has a host. */
     record Refused(String message) implements Control {}
 
-    /** Another supervisor waits for this one to stop. It is refused, unless this one is stopping. */
+    /**
+     * Reports that another supervisor is waiting for this one to stop. This supervisor sends the other one {@link
+     * Refused}, unless it is already stopping.
+     */
     record SecondHost(ActorRef<Command> supervisor) implements Control, DeadLetterSuppression {}
 
     private record Drained(Operation.Outcome outcome) implements Control {}
@@ -83,19 +89,22 @@ final class HostSupervisor {
             return new Host(setup, actor, next, isSettled, waiting);
         }
 
-        Host settled() {
-            return new Host(setup, actor, view, true, waiting);
+        Host asSettled() {
+            return new Host(setup, actor, view, /* isSettled= */ true, waiting);
         }
 
         Host withWaiting(Stream<Run> runs) {
             return new Host(setup, actor, view, isSettled, runs.toList());
         }
 
-        Host adding(Run run) {
+        Host plusWaiting(Run run) {
             return withWaiting(Stream.concat(waiting.stream(), Stream.of(run)));
         }
 
-        /** Returns whether a command need not wait any longer. A node that is joining can be stopped, or its join cancelled. */
+        /**
+         * Returns whether a command can run now. Most commands wait until the host has started. The exceptions are
+         * founding the ring, draining, and the commands that can interrupt a node's join, which may take hours.
+         */
         boolean accepts(Command command) {
             boolean hasStarted =
                     view.acceptsOperations() && (isSettled || view.coordinator().isEmpty());
@@ -121,15 +130,19 @@ final class HostSupervisor {
             CoordinatedShutdown.PhaseBeforeActorSystemTerminate());
 
     private final ActorContext<Command> context;
-    private final StashBuffer<Command> early;
+    private final StashBuffer<Command> stash;
     private final ActorRef<RingGateway.Command> gateway;
     private final Optional<CompletableFuture<Done>> terminated;
+    /** Completes when the host has stopped, and its directory is unlocked. */
     private final CompletableFuture<Done> released = new CompletableFuture<>();
+
+    /** The outcome of the operations that are still running when this actor stops. */
     private final CompletableFuture<Operation.Outcome> stopped = new CompletableFuture<>();
+
     private final List<Cancellable> shutdownTasks;
 
-    // Not part of a state, because release() needs them after an exception too, which ends the actor in its previous
-    // state.
+    // These two are fields rather than parameters of a behavior, because release() also runs after an exception. The
+    // behavior that handles the signal is then the one from before the failed message.
     private Optional<HostDirectory> lock = Optional.empty();
     private Optional<RingException> failure = Optional.empty();
 
@@ -143,32 +156,35 @@ final class HostSupervisor {
             ActorRef<RingGateway.Command> gateway,
             Optional<CompletableFuture<Done>> terminated) {
         return Behaviors.setup(context -> Behaviors.withStash(
-                STASH_CAPACITY, early -> new HostSupervisor(context, early, gateway, terminated).queued(settings)));
+                STASH_CAPACITY, stash -> new HostSupervisor(context, stash, gateway, terminated).queued(settings)));
     }
 
     private HostSupervisor(
             ActorContext<Command> context,
-            StashBuffer<Command> early,
+            StashBuffer<Command> stash,
             ActorRef<RingGateway.Command> gateway,
             Optional<CompletableFuture<Done>> terminated) {
         context.setLoggerName(RingHost.class);
         this.context = context;
-        this.early = early;
+        this.stash = stash;
         this.gateway = gateway;
         this.terminated = terminated;
         var self = context.getSelf();
         this.shutdownTasks = SHUTDOWN_PHASES.stream()
                 .map(phase -> CoordinatedShutdown.get(context.getSystem())
-                        .addCancellableTask(phase, "ringsim-drain", () -> {
-                            if (phase.equals(CoordinatedShutdown.PhaseBeforeActorSystemTerminate())
-                                    && !released.isDone()) {
-                                self.tell(Signal.STOP);
-                            }
-                            return released;
-                        }))
+                        .addCancellableTask(phase, "ringsim-drain", () -> awaitRelease(phase, self)))
                 .toList();
     }
 
+    /** Runs as a shutdown task, outside the actor. In the last phase, stops the host if nothing else has. */
+    private CompletableFuture<Done> awaitRelease(String phase, ActorRef<Command> self) {
+        if (phase.equals(CoordinatedShutdown.PhaseBeforeActorSystemTerminate()) && !released.isDone()) {
+            self.tell(Signal.STOP);
+        }
+        return released;
+    }
+
+    /** Returns whether this member may store data: it has the configured role, or there is no role or no cluster. */
     static boolean hasRole(ActorSystem<?> system, HostSettings settings) {
         return !HostLinks.hasArtery(system)
                 || settings.role()
@@ -176,7 +192,7 @@ final class HostSupervisor {
                         .orElse(true);
     }
 
-    static RingException lacksRole(HostSettings settings) {
+    static RingException missingRoleException(HostSettings settings) {
         return new RingException(
                 RingException.Kind.REFUSED,
                 "this member runs no nodes, because its akka.cluster.roles lack '"
@@ -185,7 +201,7 @@ final class HostSupervisor {
 
     /** Waits for the previous host of the actor system to stop. */
     private Behavior<Command> queued(HostSettings settings) {
-        return withoutHost(settings)
+        return handlersWithoutHost(settings)
                 .onMessageEquals(Signal.START, () -> onStart(settings))
                 .onAnyMessage(late -> Behaviors.same())
                 .build();
@@ -193,7 +209,7 @@ final class HostSupervisor {
 
     /** Serves until the host must stop or rejoin. */
     private Behavior<Command> running(Host host) {
-        return withHost(host, this::running)
+        return handlersWithHost(host, this::running)
                 .onMessageEquals(Signal.STOP, () -> drain(host))
                 .onMessageEquals(Signal.REJOIN, () -> rejoin(host))
                 .onMessage(SecondHost.class, second -> refuse(second, host))
@@ -203,7 +219,7 @@ final class HostSupervisor {
 
     /** Waits for the host's actor to stop, and then starts another one. */
     private Behavior<Command> rejoining(Setup setup) {
-        return withoutHost(setup.settings())
+        return handlersWithoutHost(setup.settings())
                 .onSignal(Terminated.class, signal -> spawnHost(setup))
                 .onAnyMessage(late -> Behaviors.same())
                 .build();
@@ -211,7 +227,7 @@ final class HostSupervisor {
 
     /** Waits for the nodes to flush and stop. */
     private Behavior<Command> draining(Host host) {
-        return withHost(host, this::draining)
+        return handlersWithHost(host, this::draining)
                 .onMessage(Drained.class, this::onDrained)
                 .onMessageEquals(Signal.REJOIN, Behaviors::stopped)
                 .onAnyMessage(late -> Behaviors.same())
@@ -219,44 +235,53 @@ final class HostSupervisor {
     }
 
     /** Returns the handlers of a state that keeps the commands for the next host. */
-    private BehaviorBuilder<Command> withoutHost(HostSettings settings) {
-        return inAnyState(settings)
+    private BehaviorBuilder<Command> handlersWithoutHost(HostSettings settings) {
+        return commonHandlers(settings)
                 .onMessageEquals(Signal.STOP, Behaviors::stopped)
-                .onMessage(ViewChanged.class, changed -> {
-                    publish(changed.view());
-                    return Behaviors.same();
-                })
-                .onMessage(HandOver.class, handOver -> {
-                    handOver.request().done().complete(Done.getInstance());
-                    return Behaviors.same();
-                })
-                .onMessage(Command.class, HostSupervisor::isForHost, command -> {
-                    early.stash(command);
-                    return Behaviors.same();
-                });
+                .onMessage(ViewChanged.class, this::onViewWithoutHost)
+                .onMessage(HandOver.class, HostSupervisor::skipHandOver)
+                .onMessage(Command.class, HostSupervisor::isForHost, this::stashForNextHost);
+    }
+
+    private Behavior<Command> onViewWithoutHost(ViewChanged changed) {
+        publish(changed.view());
+        return Behaviors.same();
+    }
+
+    private static Behavior<Command> skipHandOver(HandOver handOver) {
+        handOver.request().done().complete(Done.getInstance());
+        return Behaviors.same();
+    }
+
+    private Behavior<Command> stashForNextHost(Command command) {
+        stash.stash(command);
+        return Behaviors.same();
     }
 
     /** Returns the handlers of a state that passes the commands to the host. */
-    private BehaviorBuilder<Command> withHost(Host host, Function<Host, Behavior<Command>> state) {
+    private BehaviorBuilder<Command> handlersWithHost(Host host, Function<Host, Behavior<Command>> state) {
         var next = state.compose(this::startOperations);
-        return inAnyState(host.setup().settings())
-                .onMessage(ViewChanged.class, changed -> next.apply(host.withView(publish(changed.view()))))
-                .onMessageEquals(Signal.SETTLED, () -> next.apply(host.settled()))
+        return commonHandlers(host.setup().settings())
+                .onMessage(ViewChanged.class, changed -> {
+                    publish(changed.view());
+                    return next.apply(host.withView(changed.view()));
+                })
+                .onMessageEquals(Signal.SETTLED, () -> next.apply(host.asSettled()))
                 .onMessage(
                         RingHost.AwaitReady.class,
                         await -> onAwaitReady(await.replyTo(), host.view().phase()))
-                .onMessage(Run.class, run -> next.apply(host.adding(run)))
-                .onMessage(CommandWithOutcome.class, command -> next.apply(host.adding(runOf(command))))
+                .onMessage(Run.class, run -> next.apply(host.plusWaiting(run)))
+                .onMessage(CommandWithOutcome.class, command -> next.apply(host.plusWaiting(toRun(command))))
                 .onMessage(Command.class, HostSupervisor::isForHost, command -> forward(command, host));
     }
 
-    private BehaviorBuilder<Command> inAnyState(HostSettings settings) {
+    private BehaviorBuilder<Command> commonHandlers(HostSettings settings) {
         return Behaviors.receive(Command.class)
                 .onMessage(
                         ViewChanged.class,
                         changed -> changed.view().failure().isPresent(),
                         changed -> fail(settings, changed.view().failure().orElseThrow()))
-                .onMessage(Refused.class, other -> fail(settings, other.message()))
+                .onMessage(Refused.class, refused -> fail(settings, refused.message()))
                 .onSignal(ChildFailed.class, failed -> fail(settings, String.valueOf(failed.cause())))
                 .onSignal(PreRestart.class, restart -> release())
                 .onSignal(PostStop.class, stop -> release());
@@ -269,17 +294,19 @@ final class HostSupervisor {
     private Behavior<Command> onStart(HostSettings configured) {
         var system = context.getSystem();
         if (!hasRole(system, configured)) {
-            return fail(configured, String.valueOf(lacksRole(configured).getMessage()));
+            return fail(
+                    configured, String.valueOf(missingRoleException(configured).getMessage()));
         }
         var settings = configured;
         try {
             var setup = open(configured);
             settings = setup.settings();
-            // A host that has data must be able to start, if only to hand it over.
-            int founders = setup.disks().nodes().isEmpty()
+            // A count of 0 disables the check of the replica placement. A host that already has data must be able to
+            // start, if only to hand that data over.
+            int foundingHostCount = setup.disks().nodes().isEmpty()
                     ? settings.joining().initialHosts().orElse(0)
                     : 0;
-            var refusal = MemberPlacement.refusal(system, settings, founders);
+            var refusal = MemberPlacement.refusalReason(system, settings, foundingHostCount);
             if (refusal.isPresent()) {
                 return fail(settings, refusal.get());
             }
@@ -290,31 +317,36 @@ final class HostSupervisor {
         }
     }
 
+    /**
+     * Opens the host's disks and locks its directory, keeping the lock in {@link #lock}. Returns the disks, with
+     * settings that are adapted to the stored host name and to the kind of disk.
+     */
     private Setup open(HostSettings configured) throws IOException {
         var system = context.getSystem();
         var settings = configured;
         var simulated = SimulatedHostDisks.at(system, settings.directory());
         boolean isInMemory = system.settings().config().getBoolean(HostKeys.ROOT + "." + HostKeys.IN_MEMORY);
-        var unsimulated = isInMemory ? Ring.get(system).memoryDisks() : HostDisks.in(settings.directory());
+        var unsimulated = isInMemory ? Ring.get(system).memoryDisks() : HostDisks.inDirectory(settings.directory());
         HostDisks disks = simulated.isPresent() ? simulated.get() : unsimulated;
         // The default name follows the address, which may change at a restart. The names of the nodes must not.
         var nameFile = new LinesFile(disks.ofHost(), "host-name");
-        var stored = nameFile.read();
+        var storedName = nameFile.read();
         boolean hasDefaultName = settings.name().equals(HostKeys.defaultName(system));
-        if (hasDefaultName && !stored.isEmpty() && !stored.get(0).equals(settings.name())) {
-            settings = settings.withNodes(stored.get(0), settings.nodes().size());
+        boolean hadOtherName = !storedName.isEmpty() && !storedName.get(0).equals(settings.name());
+        if (hasDefaultName && hadOtherName) {
+            settings = settings.withNodes(storedName.get(0), settings.nodes().size());
         }
         settings = MemberPlacement.withOwnRack(system, settings);
         if (simulated.isPresent()) {
-            settings = settings.withoutChannels(); // they use blocking sockets
+            settings = settings.withoutChannels(); // data channels use real sockets, which are not simulated
         }
         if (simulated.isPresent() || isInMemory) {
             HostDirectory.claim(settings.directorySettings(), disks);
         } else {
-            lock = Optional.of(HostDirectory.take(settings.directorySettings()));
+            lock = Optional.of(HostDirectory.acquire(settings.directorySettings()));
         }
 
-        if (hasDefaultName && stored.isEmpty()) {
+        if (hasDefaultName && storedName.isEmpty()) {
             nameFile.write(List.of(settings.name()));
         }
         return new Setup(settings, disks);
@@ -326,12 +358,12 @@ final class HostSupervisor {
                 setup.settings(), parts, Optional.of(context.getSelf().narrow()));
         var actor = context.spawn(behavior, "nodes", BlockingIo.DISPATCHER);
         context.watch(actor);
-        return early.unstashAll(running(new Host(setup, actor, publish(HostView.STARTING), false, List.of())));
+        publish(HostView.STARTING);
+        return stash.unstashAll(running(new Host(setup, actor, HostView.STARTING, /* isSettled= */ false, List.of())));
     }
 
-    private HostView publish(HostView view) {
+    private void publish(HostView view) {
         gateway.tell(new RingGateway.HostChanged(view));
-        return view;
     }
 
     private Behavior<Command> forward(Command command, Host host) {
@@ -344,16 +376,20 @@ final class HostSupervisor {
 
     /** Starts the operations that can run now, and returns the host without them. */
     private Host startOperations(Host host) {
-        Predicate<Run> canRun =
-                run -> host.accepts(run.command().apply(context.getSystem().ignoreRef()));
-        host.waiting().stream()
-                .filter(canRun)
-                .forEach(run -> context.spawnAnonymous(OperationTracker.create(host.actor(), run, true)));
-        return host.withWaiting(host.waiting().stream().filter(canRun.negate()));
+        var stillWaiting = new ArrayList<Run>();
+        for (var run : host.waiting()) {
+            var command = run.command().apply(context.getSystem().ignoreRef());
+            if (host.accepts(command)) {
+                context.spawnAnonymous(OperationTracker.create(host.actor(), run, /* isEmbedded= */ true));
+            } else {
+                stillWaiting.add(run);
+            }
+        }
+        return host.withWaiting(stillWaiting.stream());
     }
 
-    private Run runOf(CommandWithOutcome command) {
-        return new Run(replyTo -> OutcomeReplies.withReplyTo(command, replyTo), replyingTo(command.replyTo()));
+    private Run toRun(CommandWithOutcome command) {
+        return new Run(replyTo -> OutcomeReplies.withReplyTo(command, replyTo), newOperation(command.replyTo()));
     }
 
     private Behavior<Command> onAwaitReady(ActorRef<? super Operation.Outcome> replyTo, RingHost.Phase phase) {
@@ -361,7 +397,7 @@ final class HostSupervisor {
             replyTo.tell(new Operation.Refused("this host is " + phase));
             return Behaviors.same();
         }
-        var operation = replyingTo(replyTo);
+        var operation = newOperation(replyTo);
         Ring.get(context.getSystem())
                 .ready()
                 .whenComplete((done, thrown) -> operation.end(
@@ -369,7 +405,7 @@ final class HostSupervisor {
         return Behaviors.same();
     }
 
-    private RingOperation replyingTo(ActorRef<? super Operation.Outcome> replyTo) {
+    private RingOperation newOperation(ActorRef<? super Operation.Outcome> replyTo) {
         var operation = new RingOperation(context.getExecutionContext());
         operation.pipeTo(replyTo);
         operation.endWhen(stopped);
@@ -386,7 +422,7 @@ final class HostSupervisor {
     private Behavior<Command> rejoin(Host host) {
         Probe.HOST_REJOINED.reach();
         context.stop(host.actor());
-        host.waiting().forEach(early::stash);
+        host.waiting().forEach(stash::stash);
         return rejoining(host.setup());
     }
 
@@ -420,22 +456,30 @@ final class HostSupervisor {
             }
         } finally {
             shutdownTasks.forEach(Cancellable::cancel);
-            var reason = failure;
-            var outcome = reason.map(RingException::outcomeOf).orElse(OutcomeReplies.HOST_STOPPED);
-            stopped.complete(outcome);
-            early.forEach(command -> {
-                if (command instanceof CommandWithOutcome unanswered) {
-                    unanswered.replyTo().tell(outcome);
-                }
-            });
-            early.clear();
-            gateway.tell(new RingGateway.Unregister(context.getSelf(), reason));
-            context.getSystem().executionContext().execute(() -> {
-                released.complete(Done.getInstance());
-                terminated.ifPresent(stage ->
-                        reason.ifPresentOrElse(stage::completeExceptionally, () -> stage.complete(Done.getInstance())));
-            });
+            reportStop(failure);
         }
         return Behaviors.same();
+    }
+
+    /** Ends the running operations, replies to the stashed commands, and notifies the gateway and the application. */
+    private void reportStop(Optional<RingException> reason) {
+        var outcome = reason.map(RingException::outcomeOf).orElse(OutcomeReplies.HOST_STOPPED);
+        stopped.complete(outcome);
+        stash.forEach(command -> {
+            if (command instanceof CommandWithOutcome unanswered) {
+                unanswered.replyTo().tell(outcome);
+            }
+        });
+        stash.clear();
+        gateway.tell(new RingGateway.Unregister(context.getSelf(), reason));
+
+        // The callbacks of the application must not run inside this actor.
+        context.getSystem().executionContext().execute(() -> completeStages(reason));
+    }
+
+    private void completeStages(Optional<RingException> reason) {
+        released.complete(Done.getInstance());
+        terminated.ifPresent(stage ->
+                reason.ifPresentOrElse(stage::completeExceptionally, () -> stage.complete(Done.getInstance())));
     }
 }

@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 
 /**
- * What an embedded host publishes whenever its nodes change.
+ * A snapshot of an embedded host, which the host publishes whenever its nodes change.
  *
  * @param nodes the nodes that the host starts and joins by itself, without those that a caller has added or cancelled
  * @param coordinator a node that can coordinate requests, if the host has one
@@ -42,11 +42,9 @@ record HostView(
 
     /** Returns whether operations can run: the host has started, or the join of a node has hit a problem. */
     boolean acceptsOperations() {
-        return phase != RingHost.Phase.WAITING
-                && (startingReason().isEmpty()
-                        || nodes.stream()
-                                .anyMatch(
-                                        node -> node.running() && node.problem().isPresent()));
+        boolean hasProblem =
+                nodes.stream().anyMatch(node -> node.running() && node.problem().isPresent());
+        return phase != RingHost.Phase.WAITING && (startingReason().isEmpty() || hasProblem);
     }
 
     /** Returns whether a node is streaming its data, or waiting to. That can take hours. */

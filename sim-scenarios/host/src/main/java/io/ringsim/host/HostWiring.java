@@ -61,22 +61,22 @@ final class HostWiring implements Subsystems {
     private final SortedMap<NodeId, Supplier<Node.State>> states = new ConcurrentSkipListMap<>();
     private final SortedMap<NodeId, Launch> launches = new ConcurrentSkipListMap<>();
     private final Set<ActorRef<? super SessionMessage>> sessionWatchers = new CopyOnWriteArraySet<>();
-    private final Function<NodeId, List<TableId>> withheld;
+    private final Function<NodeId, List<TableId>> withheldTables;
     private final Network network;
-    private final RingChangeLog changes;
+    private final RingChangeLog changeLog;
 
     HostWiring(
             HostSettings settings,
             HostParts parts,
             ClusterLayer layer,
             HostLinks links,
-            Function<NodeId, List<TableId>> withheld) {
-        this.withheld = withheld;
+            Function<NodeId, List<TableId>> withheldTables) {
+        this.withheldTables = withheldTables;
         this.settings = settings;
         this.parts = parts;
         this.layer = layer;
         this.links = links;
-        this.changes = new RingChangeLog(settings);
+        this.changeLog = new RingChangeLog(settings);
         this.network = parts.network().apply(links.network());
     }
 
@@ -86,8 +86,8 @@ final class HostWiring implements Subsystems {
     }
 
     @Override
-    public RequestListener requests() {
-        return parts.watch();
+    public RequestListener requestListener() {
+        return parts.requestListener();
     }
 
     @Override
@@ -120,7 +120,7 @@ final class HostWiring implements Subsystems {
     }
 
     @Override
-    public Launch launch(ActorContext<?> node, NodeId self) {
+    public Launch beginLaunch(ActorContext<?> node, NodeId self) {
         return requireNonNull(launches.get(self));
     }
 
@@ -133,22 +133,23 @@ final class HostWiring implements Subsystems {
     @Override
     public void onMetadata(NodeId node, MetadataStep step, SavedMetadata state) {
         parts.nodes().onMetadata(node, step, state);
-        state.committed().ifPresent(changes::onMetadata);
+        state.committed().ifPresent(changeLog::onMetadata);
     }
 
     /** Logs changes of liveness. Connects to the hosts that have come up, so that an idle host measures their clocks too. */
     void onLiveness(SortedSet<NodeId> up) {
-        changes.onLiveness(up).forEach(node -> links.remote().ifPresent(remote -> remote.connect(node)));
+        changeLog.onLiveness(up).forEach(node -> links.remote().ifPresent(remote -> remote.connect(node)));
     }
 
     @Override
-    public ActorRef<LocalStore.Command> store(ActorContext<?> node, NodeId self) {
-        var store = node.spawn(parts.nodes().store(self, store(node.getSystem(), self), startupLog(self)), "store");
+    public ActorRef<LocalStore.Command> spawnStore(ActorContext<?> node, NodeId self) {
+        var store =
+                node.spawn(parts.nodes().store(self, storageSetup(node.getSystem(), self), startupLog(self)), "store");
         stores.put(self, store);
         return store;
     }
 
-    private Storage.Setup store(ActorSystem<?> system, NodeId self) {
+    private Storage.Setup storageSetup(ActorSystem<?> system, NodeId self) {
         var blocking = system.dispatchers().lookup(BlockingIo.DISPATCHER);
         var disk = diskOf(self);
         var engine = settings.tuning().engine();
@@ -159,10 +160,10 @@ final class HostWiring implements Subsystems {
                 settings.ring().schema(),
                 engine.withAutoSnapshot(new EngineSettings.AutoSnapshot(
                         engine.autoSnapshot().ttl(), settings.warnings().freeBytes())),
-                new SSTableWriter.Options(blocking::execute, false),
+                new SSTableWriter.Options(blocking::execute, /* portable= */ false),
                 schema -> DescribeExecution.script(schema, settings.ring().partitioner()),
                 opened -> engines.put(self, opened),
-                new WithheldTables(() -> withheld.apply(self)));
+                new WithheldTables(() -> withheldTables.apply(self)));
     }
 
     private HostDisks.NodeDisk diskOf(NodeId node) {
@@ -174,7 +175,7 @@ final class HostWiring implements Subsystems {
     }
 
     @Override
-    public ActorRef<Membership.Command> membership(ActorContext<?> node, Self self) {
+    public ActorRef<Membership.Command> spawnMembership(ActorContext<?> node, Self self) {
         // A node that stops before its generation is on disk repeats that generation, and peers would ignore it.
         int generation =
                 generations.merge(self.node(), self.record().generation(), (last, next) -> Math.max(last + 1, next));
@@ -183,7 +184,7 @@ final class HostWiring implements Subsystems {
     }
 
     @Override
-    public ActorRef<RangeStreamer.Command> streamer(
+    public ActorRef<RangeStreamer.Command> spawnStreamer(
             ActorContext<?> node,
             Self self,
             ActorRef<LocalStore.Command> store,
@@ -196,8 +197,8 @@ final class HostWiring implements Subsystems {
                         peer -> isRemote(peer, self.location()),
                         watcher)
                 .withMessages(message -> sessionWatchers.forEach(sessionWatcher -> sessionWatcher.tell(message)));
-        // A barrier aligns the views of both ends. If another change finishes during the session, the operation plans
-        // again.
+        // Only gossip needs to check ownership. With the metadata log, a barrier aligns the views of both ends, and the
+        // operation plans again if another change finishes during the session.
         if (settings.tuning().operations().topologyProtocol() == TopologyProtocol.GOSSIP) {
             setup = setup.withOwned(new OwnedRanges(
                     self.node(),
@@ -232,7 +233,7 @@ final class HostWiring implements Subsystems {
         return new HostMetrics(
                 metrics,
                 streams,
-                layer.down(),
+                layer.downNodes(),
                 clients,
                 links.remote().map(HostNetwork::peers).orElseGet(List::of),
                 pastGcGrace);
@@ -240,12 +241,12 @@ final class HostWiring implements Subsystems {
 
     /** Disconnects a node, then cuts the power of its disk. In this order, peers see silence instead of disk errors. */
     void crash(NodeId node) {
-        stopped(node);
+        detach(node);
         parts.disks().crash(node);
     }
 
     /** Detaches a stopped node from the network, which notifies its connected peers. */
-    void stopped(NodeId node) {
+    void detach(NodeId node) {
         network.detach(node);
         stores.remove(node);
         engines.remove(node);

@@ -28,15 +28,23 @@ public record HostedNode(
         Optional<String> closed,
         boolean awaitsVote) {
     static HostedNode of(NodeId node) {
-        return new HostedNode(node, false, Mode.STARTING, 0, "", Optional.empty(), Optional.empty(), false);
+        return new HostedNode(
+                node,
+                /* running= */ false,
+                Mode.STARTING,
+                /* generation= */ 0,
+                /* activity= */ "",
+                Optional.empty(),
+                Optional.empty(),
+                /* awaitsVote= */ false);
     }
 
-    HostedNode running(boolean now) {
-        return new HostedNode(node, now, mode, generation, activity, problem, closed, awaitsVote);
+    HostedNode withRunning(boolean isRunning) {
+        return new HostedNode(node, isRunning, mode, generation, activity, problem, closed, awaitsVote);
     }
 
-    HostedNode with(Mode now) {
-        return new HostedNode(node, running, now, generation, activity, problem, closed, awaitsVote);
+    HostedNode withMode(Mode newMode) {
+        return new HostedNode(node, running, newMode, generation, activity, problem, closed, awaitsVote);
     }
 
     HostedNode withGeneration(int newGeneration) {
@@ -47,16 +55,16 @@ public record HostedNode(
         return new HostedNode(node, running, mode, generation, step, problem, closed, awaitsVote);
     }
 
-    HostedNode with(Optional<String> changed) {
-        return new HostedNode(node, running, mode, generation, activity, changed, closed, awaitsVote);
+    HostedNode withProblem(Optional<String> newProblem) {
+        return new HostedNode(node, running, mode, generation, activity, newProblem, closed, awaitsVote);
     }
 
-    HostedNode closed(Optional<String> reason) {
+    HostedNode withClosed(Optional<String> reason) {
         return new HostedNode(node, running, mode, generation, activity, problem, reason, awaitsVote);
     }
 
-    HostedNode awaitingVote(boolean now) {
-        return new HostedNode(node, running, mode, generation, activity, problem, closed, now);
+    HostedNode withAwaitsVote(boolean isAwaiting) {
+        return new HostedNode(node, running, mode, generation, activity, problem, closed, isAwaiting);
     }
 
     /** {@return the node's name and its problem, or empty if it has no problem} */
@@ -76,10 +84,10 @@ public record HostedNode(
     }
 
     /** Returns a copy with an additional problem. An empty string adds nothing. */
-    HostedNode and(String text) {
+    HostedNode plusProblem(String text) {
         return text.isEmpty()
                 ? this
-                : with(Optional.of(problem.map(earlier -> earlier + "; ").orElse("") + text));
+                : withProblem(Optional.of(problem.map(earlier -> earlier + "; ").orElse("") + text));
     }
 
     /** {@return why clients cannot reach the node, or empty if they can or if the node is not meant to serve them} */

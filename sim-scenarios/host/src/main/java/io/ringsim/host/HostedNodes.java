@@ -29,15 +29,21 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
-/** The actors and the last known states of a host's nodes. */
+/**
+ * The actors and the last known states of a host's nodes. Only the {@link HostActor} uses this class.
+ *
+ * <p>A node that is not a member joins in one of two ways. The host joins its configured nodes by itself, through a
+ * {@link HostJoin}. A node that a caller has added, or whose join was cancelled, joins only on a caller's request.
+ */
 final class HostedNodes {
     /** The modes in which a node coordinates requests, in order of preference. */
-    private static final List<Mode> COORDINATING = List.of(Mode.NORMAL, Mode.MOVING, Mode.LEAVING);
+    private static final List<Mode> COORDINATING_MODES = List.of(Mode.NORMAL, Mode.MOVING, Mode.LEAVING);
 
     private final SortedMap<NodeId, HostedNode> hostedNodes = new TreeMap<>();
     private final SortedMap<NodeId, ActorRef<Node.Command>> actors = new TreeMap<>();
     private final SortedMap<NodeId, Node.State> states = new TreeMap<>();
     private final SortedMap<NodeId, Request> operations = new TreeMap<>();
+    /** The running nodes that are not members, and that have not been passed to a {@link HostJoin} yet. */
     private final SortedSet<NodeId> newNodes = new TreeSet<>();
     /** The nodes that were added and have not stopped since. The caller's request bootstraps them, not {@link HostJoin}. */
     private final SortedSet<NodeId> added = new TreeSet<>();
@@ -48,7 +54,7 @@ final class HostedNodes {
     private final SortedSet<NodeId> cancelled = new TreeSet<>();
 
     /** The stores that rejected requests when they were last sampled. */
-    private final SortedMap<NodeId, HostMetrics.Store> impaired = new TreeMap<>();
+    private final SortedMap<NodeId, HostMetrics.Store> impairedStores = new TreeMap<>();
 
     private final boolean isEmbedded;
 
@@ -62,10 +68,10 @@ final class HostedNodes {
     }
 
     /** Returns all nodes, with the problems of their stores and CQL servers added. */
-    List<HostedNode> all(StoreProblems stores) {
+    List<HostedNode> allWithProblems(StoreProblems stores) {
         return all().stream()
-                .map(node ->
-                        node.and(stores.of(node.node())).and(node.cqlProblem().orElse("")))
+                .map(node -> node.plusProblem(stores.describe(node.node()))
+                        .plusProblem(node.cqlProblem().orElse("")))
                 .toList();
     }
 
@@ -74,7 +80,7 @@ final class HostedNodes {
         return List.copyOf(states.values());
     }
 
-    List<NodeId> running() {
+    List<NodeId> runningNodes() {
         return List.copyOf(actors.keySet());
     }
 
@@ -82,14 +88,16 @@ final class HostedNodes {
     SortedMap<NodeId, ActorRef<Node.Command>> actors() {
         var remaining = new TreeMap<>(actors);
         cancelled.forEach(remaining::remove);
-        all().stream()
-                .filter(node -> node.mode() == Mode.STARTING && canRetryAddition(node.node()))
-                .forEach(node -> remaining.remove(node.node()));
+        for (var node : all()) {
+            if (node.mode() == Mode.STARTING && canRetryAddition(node.node())) {
+                remaining.remove(node.node());
+            }
+        }
         return remaining;
     }
 
     /** Returns the nodes that are stopped, drained or have left. */
-    List<NodeId> outOfService() {
+    List<NodeId> outOfServiceNodes() {
         return all().stream()
                 .filter(node -> !node.takesPart())
                 .map(HostedNode::node)
@@ -116,53 +124,58 @@ final class HostedNodes {
     /** Returns whether a node was added, and is still outside the ring after its bootstrap was refused or failed. */
     boolean canRetryAddition(NodeId node) {
         var current = hostedNodes.get(node);
-        return (added.contains(node) || cancelled.contains(node))
-                && !operations.containsKey(node)
-                && current != null
-                && current.running()
-                && current.isOutsideRing();
+        boolean isJoinedByCaller = added.contains(node) || cancelled.contains(node);
+        boolean isRunningOutsideRing = current != null && current.running() && current.isOutsideRing();
+        return isJoinedByCaller && isRunningOutsideRing && !operations.containsKey(node);
     }
 
-    /** Only a node that starts waits for its vote. Otherwise one vacancy would make all hosts without a voter unready. */
-    void observe(Node.State state, String host) {
+    /**
+     * Records the latest state of a running node. Clears the node's {@code awaitsVote} flag once the node is a voter of
+     * the metadata log, or is not needed as one. Only a restart sets the flag again, because otherwise a single vacancy
+     * among the voters would make every host without a voter unready.
+     */
+    void recordState(Node.State state, String host) {
         if (actors.containsKey(state.node())) {
             states.put(state.node(), state);
             if (state.mode() == Mode.NORMAL) {
-                change(
+                update(
                         state.node(),
-                        node -> node.awaitingVote(node.awaitsVote() && Readiness.isDueToVote(state, host)));
+                        node -> node.withAwaitsVote(node.awaitsVote() && Readiness.isDueToVote(state, host)));
             }
         }
     }
 
     /** Records a sample of the stores, and returns whether it may have changed the {@link #view}. */
-    boolean observe(SortedMap<NodeId, HostMetrics.Store> stores) {
-        boolean wasImpaired = !impaired.isEmpty();
-        impaired.clear();
-        impaired.putAll(stores);
-        impaired.values()
+    boolean recordStoreMetrics(SortedMap<NodeId, HostMetrics.Store> stores) {
+        boolean wasImpaired = !impairedStores.isEmpty();
+        impairedStores.clear();
+        impairedStores.putAll(stores);
+        impairedStores
+                .values()
                 .removeIf(store -> !StoreProblems.rejectsWrites(store)
                         && store.quarantined().isEmpty());
-        return wasImpaired || !impaired.isEmpty();
+        return wasImpaired || !impairedStores.isEmpty();
     }
 
     /**
-     * Returns the nodes that take part in the ring on this host, and those that any of them marks up. The nodes of a host
-     * learn of a change one after another, but this set changes only once.
+     * Returns this host's nodes that have not left the ring, and all peers that any of them marks up. The local nodes
+     * learn of a change in liveness one after another, but this union changes only once.
      */
-    SortedSet<NodeId> up() {
+    SortedSet<NodeId> upNodes() {
         var up = new TreeSet<NodeId>();
-        states.values().stream().filter(state -> !state.mode().hasLeft()).forEach(state -> {
-            up.add(state.node());
-            up.addAll(state.knowledge().up());
-        });
+        for (var state : states.values()) {
+            if (!state.mode().hasLeft()) {
+                up.add(state.node());
+                up.addAll(state.knowledge().up());
+            }
+        }
         return up;
     }
 
     /** Returns the view of a running member of the ring, or empty if this host has none. */
     Optional<RingView> ringView() {
         return states.values().stream()
-                .filter(state -> COORDINATING.contains(state.mode()))
+                .filter(state -> COORDINATING_MODES.contains(state.mode()))
                 .map(state -> state.knowledge().view())
                 .findFirst();
     }
@@ -176,26 +189,36 @@ final class HostedNodes {
     }
 
     HostView view(RingHost.Phase phase) {
-        var coordinator = states.values().stream()
-                .filter(state -> phase == RingHost.Phase.RUNNING && COORDINATING.contains(state.mode()))
-                .filter(state -> state.knowledge().view().ring().isMember(state.node()))
-                .min(Comparator.comparing((Node.State state) -> COORDINATING.indexOf(state.mode()))
-                        .thenComparing(state -> -state.knowledge().up().size()))
-                .map(state -> new HostView.Member(actor(state.node()).orElseThrow(), state, new TreeMap<>(impaired)));
-        return new HostView(
-                phase,
-                all().stream()
-                        .filter(node -> !added.contains(node.node())
-                                && !cancelled.contains(node.node())
-                                && !cancelling.contains(node.node()))
-                        .toList(),
-                coordinator,
-                List.copyOf(actors.values()));
+        Optional<HostView.Member> coordinator =
+                phase == RingHost.Phase.RUNNING ? chooseCoordinator() : Optional.empty();
+        var managedNodes =
+                all().stream().filter(node -> isJoinedByHost(node.node())).toList();
+        return new HostView(phase, managedNodes, coordinator, List.copyOf(actors.values()));
     }
 
-    void started(NodeId node, ActorRef<Node.Command> actor) {
+    /** Returns the member with the best mode, and among those the one that sees the most nodes up. */
+    private Optional<HostView.Member> chooseCoordinator() {
+        var preference = Comparator.comparing((Node.State state) -> COORDINATING_MODES.indexOf(state.mode()))
+                .thenComparing(state -> -state.knowledge().up().size());
+        return states.values().stream()
+                .filter(HostedNodes::canCoordinate)
+                .min(preference)
+                .map(state ->
+                        new HostView.Member(actor(state.node()).orElseThrow(), state, new TreeMap<>(impairedStores)));
+    }
+
+    private static boolean canCoordinate(Node.State state) {
+        return COORDINATING_MODES.contains(state.mode())
+                && state.knowledge().view().ring().isMember(state.node());
+    }
+
+    private boolean isJoinedByHost(NodeId node) {
+        return !added.contains(node) && !cancelled.contains(node) && !cancelling.contains(node);
+    }
+
+    void recordStarted(NodeId node, ActorRef<Node.Command> actor) {
         actors.put(node, actor);
-        hostedNodes.put(node, HostedNode.of(node).running(true).awaitingVote(true));
+        hostedNodes.put(node, HostedNode.of(node).withRunning(true).withAwaitsVote(true));
     }
 
     /** Returns whether a node runs, and has not yet reported the state that it loaded from disk. */
@@ -204,8 +227,8 @@ final class HostedNodes {
         return current != null && current.running() && current.generation() == 0;
     }
 
-    void failedToStart(NodeId node, String reason) {
-        hostedNodes.put(node, HostedNode.of(node).with(Optional.of(reason)));
+    void recordStartFailure(NodeId node, String reason) {
+        hostedNodes.put(node, HostedNode.of(node).withProblem(Optional.of(reason)));
     }
 
     /**
@@ -215,22 +238,23 @@ final class HostedNodes {
      *     member may be back, and must not be replaced at its next outage
      */
     void recordLoaded(NodeId node, NodeRecord record, boolean isAddedReplacement) {
-        boolean isNew = record.stage() == Stage.NEEDS_BOOTSTRAP || record.stage() == Stage.IN_PROGRESS;
-        if (isNew && cancelling.contains(node)) {
-            cancelled.add(node);
-            problem(
-                    node,
-                    Optional.of("its join was cancelled; "
-                            + (isEmbedded
-                                    ? "request it again"
-                                    : "run ringsim admin resume --node " + ShellWord.quoted(node.value())
-                                            + ", or restart the host")));
-        } else if (isNew && isAddedReplacement && added.add(node)) {
-            problem(node, Optional.of("it has not replaced the dead node; request the replacement again"));
-        } else if (isNew && !added.contains(node)) {
-            newNodes.add(node);
+        if (record.stage() == Stage.NEEDS_BOOTSTRAP || record.stage() == Stage.IN_PROGRESS) {
+            if (cancelling.contains(node)) {
+                cancelled.add(node);
+                setProblem(node, Optional.of("its join was cancelled; " + resumeHint(node)));
+            } else if (isAddedReplacement && added.add(node)) {
+                setProblem(node, Optional.of("it has not replaced the dead node; request the replacement again"));
+            } else if (!added.contains(node)) {
+                newNodes.add(node);
+            }
         }
-        change(node, current -> current.withGeneration(record.generation()));
+        update(node, current -> current.withGeneration(record.generation()));
+    }
+
+    private String resumeHint(NodeId node) {
+        return isEmbedded
+                ? "request it again"
+                : "run ringsim admin resume --node " + ShellWord.quote(node.value()) + ", or restart the host";
     }
 
     /** Returns whether all running nodes have reported the state that they loaded from disk. */
@@ -238,12 +262,12 @@ final class HostedNodes {
         return hostedNodes.keySet().stream().noneMatch(this::isLoading);
     }
 
-    /** Returns, in order, the running nodes that were not members when they started. Each start is returned once. */
-    List<HostJoin.Candidate> takeNewNodes(Function<NodeId, Request> joining) {
+    /** Removes and returns, in name order, the running nodes that are waiting to be joined by the host. */
+    List<HostJoin.Candidate> takeNewNodes(Function<NodeId, Request> joinRequestOf) {
         var candidates = new ArrayList<HostJoin.Candidate>();
         actors.forEach((node, actor) -> {
             if (newNodes.remove(node)) {
-                candidates.add(new HostJoin.Candidate(actor, joining.apply(node)));
+                candidates.add(new HostJoin.Candidate(actor, joinRequestOf.apply(node)));
             }
         });
         return candidates;
@@ -275,17 +299,17 @@ final class HostedNodes {
         var refusal = notJoiningReason(node);
         if (refusal.isPresent()) {
             return refusal;
-        } else if (!endCancelled(node)) {
+        } else if (!clearCancelled(node)) {
             return Optional.of("the join of " + node + " is not cancelled");
         }
         newNodes.add(node);
         return Optional.empty();
     }
 
-    private boolean endCancelled(NodeId node) {
+    private boolean clearCancelled(NodeId node) {
         boolean wasCancelled = cancelled.remove(node);
         if (wasCancelled) {
-            problem(node, Optional.empty());
+            setProblem(node, Optional.empty());
         }
         return wasCancelled;
     }
@@ -302,13 +326,13 @@ final class HostedNodes {
                 : Optional.of(node + " is " + current.mode() + ", and is not joining");
     }
 
-    void problem(NodeId node, Optional<String> description) {
-        change(node, current -> current.with(description));
+    void setProblem(NodeId node, Optional<String> description) {
+        update(node, current -> current.withProblem(description));
     }
 
     /** Records why clients cannot reach a node; empty means that they can. */
-    void closed(NodeId node, Optional<String> reason) {
-        change(node, current -> current.closed(reason));
+    void setCqlProblem(NodeId node, Optional<String> reason) {
+        update(node, current -> current.withClosed(reason));
     }
 
     /** Returns the current mode of each node that is past STARTING. */
@@ -321,37 +345,39 @@ final class HostedNodes {
 
     void onEvent(Node.Event event) {
         if (event instanceof Node.ModeChanged changed) {
-            endCancelled(changed.node()); // an Operate command can make the node join, too
-            change(changed.node(), current -> current.with(changed.mode()));
+            clearCancelled(changed.node()); // an Operate command can make the node join, too
+            update(changed.node(), current -> current.withMode(changed.mode()));
         } else if (event instanceof Node.Diverged diverged) {
-            problem(diverged.node(), Optional.of(diverged.reason()));
-        } else if (event instanceof Node.OperationProgressed moved) {
-            operations.put(moved.node(), moved.request());
-            if (moved.event() instanceof Operation.Step step) {
-                change(moved.node(), current -> current.withActivity(moved.operation() + ": " + step.text()));
-            } else if (moved.event() instanceof Operation.Ended) {
-                operations.remove(moved.node());
-                change(moved.node(), current -> current.withActivity(""));
+            setProblem(diverged.node(), Optional.of(diverged.reason()));
+        } else if (event instanceof Node.OperationProgressed progress) {
+            operations.put(progress.node(), progress.request());
+            if (progress.event() instanceof Operation.Step step) {
+                update(progress.node(), current -> current.withActivity(progress.operation() + ": " + step.text()));
+            } else if (progress.event() instanceof Operation.Ended) {
+                operations.remove(progress.node());
+                update(progress.node(), current -> current.withActivity(""));
             }
         }
     }
 
     /** Records that an actor has terminated. Returns its node, or empty if the actor was not a node. */
-    Optional<NodeId> stopped(ActorRef<?> actor) {
+    Optional<NodeId> recordStopped(ActorRef<?> actor) {
         var node = actors.entrySet().stream()
                 .filter(entry -> entry.getValue().equals(actor))
                 .map(Map.Entry::getKey)
                 .findFirst();
-        node.ifPresent(stoppedNode -> {
-            actors.remove(stoppedNode);
-            states.remove(stoppedNode);
-            operations.remove(stoppedNode);
-            newNodes.remove(stoppedNode);
-            added.remove(stoppedNode);
-            endCancelled(stoppedNode);
-            change(stoppedNode, current -> current.running(false));
-        });
+        node.ifPresent(this::markStopped);
         return node;
+    }
+
+    private void markStopped(NodeId node) {
+        actors.remove(node);
+        states.remove(node);
+        operations.remove(node);
+        newNodes.remove(node);
+        added.remove(node);
+        clearCancelled(node);
+        update(node, current -> current.withRunning(false));
     }
 
     /** Returns the node that runs an operation: its subject, or the first other member if the subject is a dead node. */
@@ -413,7 +439,7 @@ final class HostedNodes {
                 .map(node -> unavailableReason(node.node()));
     }
 
-    private void change(NodeId node, UnaryOperator<HostedNode> update) {
-        hostedNodes.computeIfPresent(node, (any, current) -> update.apply(current));
+    private void update(NodeId node, UnaryOperator<HostedNode> change) {
+        hostedNodes.computeIfPresent(node, (any, current) -> change.apply(current));
     }
 }

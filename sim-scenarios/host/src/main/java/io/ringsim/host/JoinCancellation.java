@@ -31,7 +31,10 @@ import java.util.function.Consumer;
  * meantime, so the ranges that it had fetched could lack acknowledged writes.
  */
 final class JoinCancellation {
-    /** The longest wait for the peers. The withdrawal is replicated at once, unlike a change in Cassandra's gossip. */
+    /**
+     * The longest wait for the peers to learn that the join was withdrawn. It can be shorter than Cassandra's ring
+     * delay, because the withdrawal is replicated at once instead of being gossiped.
+     */
     private static final Duration PROPAGATION_DELAY_MAX = Duration.ofSeconds(4);
 
     private static final Duration ABORT_TIMEOUT = Duration.ofSeconds(30);
@@ -83,7 +86,7 @@ final class JoinCancellation {
     private Behavior<Command> stopping() {
         setup.host()
                 .tell(new RingHost.StopNode(node, context.messageAdapter(Operation.Outcome.class, HostReplied::new)));
-        return awaiting()
+        return commonHandlers()
                 .onMessage(HostReplied.class, stopped -> restarting()) // a failed flush loses nothing that is needed
                 .build();
     }
@@ -91,31 +94,33 @@ final class JoinCancellation {
     private Behavior<Command> restarting() {
         setup.host()
                 .tell(new RingHost.StartNode(node, context.messageAdapter(Operation.Outcome.class, HostReplied::new)));
-        return awaiting()
+        return commonHandlers()
                 .onMessage(
                         HostReplied.class, started -> finding(started.outcome().reason()))
                 .build();
     }
 
+    /** Looks up the actor of the restarted node. Fails with the given problem if the node is not running. */
     private Behavior<Command> finding(String problem) {
         setup.host().tell(new RingHost.FindNode(node, context.messageAdapter(RingHost.Found.class, NodeFound::new)));
-        return awaiting()
+        return commonHandlers()
                 .onMessage(
                         NodeFound.class,
-                        reply -> reply.found().node().map(this::inspecting).orElseGet(() -> failed(problem)))
+                        reply -> reply.found().node().map(this::inspecting).orElseGet(() -> fail(problem)))
                 .build();
     }
 
+    /** Watches the node's state until the node has either become a member or aborted its join. */
     private Behavior<Command> inspecting(ActorRef<Node.Command> actor) {
         context.watchWith(actor, Signal.NODE_STOPPED);
         actor.tell(new Node.Watch(context.messageAdapter(Node.State.class, StateChanged::new)));
         context.scheduleOnce(ABORT_TIMEOUT, context.getSelf(), Signal.ABORT_TIMED_OUT);
         return Behaviors.receive(Command.class)
-                .onMessageEquals(Signal.NODE_STOPPED, () -> failed(node + " stopped"))
+                .onMessageEquals(Signal.NODE_STOPPED, () -> fail(node + " stopped"))
                 .onMessage(StateChanged.class, changed -> onState(changed.state()))
                 .onMessageEquals(
                         Signal.ABORT_TIMED_OUT,
-                        () -> failed("no majority of the voters has aborted the join of " + node
+                        () -> fail("no majority of the voters has aborted the join of " + node
                                 + " yet; start or reconnect them, and cancel it again"))
                 .build();
     }
@@ -123,66 +128,68 @@ final class JoinCancellation {
     private Behavior<Command> onState(Node.State state) {
         var stage = state.record().stage();
         if (stage != NodeRecord.Stage.NEEDS_BOOTSTRAP && stage != NodeRecord.Stage.IN_PROGRESS) {
-            return ended(new Operation.Refused(node + " has already joined the ring; decommission it instead"));
+            return finish(new Operation.Refused(node + " has already joined the ring; decommission it instead"));
         }
         var placement = state.knowledge().placementOf(node);
-        if (placement
-                .filter(nodePlacement -> nodePlacement.status() == Status.HIBERNATE)
-                .isPresent()) {
-            return ended(
+        boolean isReplacingItself = placement.isPresent() && placement.get().status() == Status.HIBERNATE;
+        if (isReplacingItself) {
+            return finish(
                     new Operation.Refused(
                             node
                                     + " is replacing its lost directory, which cannot be undone; let it finish, or stop and remove it"));
         }
         if (placement.isPresent() && state.knowledge().view().joining().containsKey(node)) {
-            return Behaviors.same(); // the last entry of the join may have been chosen; the node aborts it otherwise
+            // The metadata log still lists the join. Either its final entry was already committed, and the node becomes
+            // a member, or the node aborts the join. A later state shows which.
+            return Behaviors.same();
         }
         setup.layer().withdrawJoin(node);
         if (stage == NodeRecord.Stage.NEEDS_BOOTSTRAP) {
-            return completed(); // the node has received no data
+            return complete(); // the node has received no data
         }
         var delay = setup.ringDelay().compareTo(PROPAGATION_DELAY_MAX) < 0 ? setup.ringDelay() : PROPAGATION_DELAY_MAX;
         context.scheduleOnce(delay, context.getSelf(), Signal.PROPAGATED);
-        return awaiting()
+        return commonHandlers()
                 .onMessageEquals(Signal.PROPAGATED, () -> deleting(state))
                 .build();
     }
 
+    /** Deletes all of the node's data, by running a cleanup that keeps no ranges. */
     private Behavior<Command> deleting(Node.State state) {
-        var nothing = state.knowledge().keyspaces().stream()
+        var noRanges = state.knowledge().keyspaces().stream()
                 .map(keyspace -> new KeyspaceRanges(keyspace.name(), List.of()))
                 .toList();
         var replyTo = context.messageAdapter(Maintenance.Result.class, CleanedUp::new);
-        setup.wiring().storeOf(node).ifPresent(store -> store.tell(new Maintenance.Cleanup(nothing, replyTo)));
-        return awaiting()
+        setup.wiring().storeOf(node).ifPresent(store -> store.tell(new Maintenance.Cleanup(noRanges, replyTo)));
+        return commonHandlers()
                 .onMessage(CleanedUp.class, reply -> onCleanedUp(reply.result()))
                 .build();
     }
 
     private Behavior<Command> onCleanedUp(Maintenance.Result result) {
         return result instanceof Maintenance.Failed failure
-                ? failed("the join is cancelled, but " + node + " cannot delete the data that it received: "
+                ? fail("the join is cancelled, but " + node + " cannot delete the data that it received: "
                         + failure.reason() + "; cancel it again")
-                : completed();
+                : complete();
     }
 
-    private BehaviorBuilder<Command> awaiting() {
+    private BehaviorBuilder<Command> commonHandlers() {
         return Behaviors.receive(Command.class)
-                .onMessageEquals(Signal.NODE_STOPPED, () -> failed(node + " stopped"))
+                .onMessageEquals(Signal.NODE_STOPPED, () -> fail(node + " stopped"))
                 .onMessage(StateChanged.class, late -> Behaviors.same())
                 .onMessageEquals(Signal.ABORT_TIMED_OUT, Behaviors::same);
     }
 
-    private Behavior<Command> completed() {
+    private Behavior<Command> complete() {
         context.getLog().info("the join of {} is cancelled", node);
-        return ended(new Operation.Completed(List.of()));
+        return finish(new Operation.Completed(List.of()));
     }
 
-    private Behavior<Command> failed(String reason) {
-        return ended(new Operation.Failed(reason, List.of()));
+    private Behavior<Command> fail(String reason) {
+        return finish(new Operation.Failed(reason, List.of()));
     }
 
-    private Behavior<Command> ended(Operation.Outcome outcome) {
+    private Behavior<Command> finish(Operation.Outcome outcome) {
         setup.ended().accept(outcome);
         return Behaviors.stopped();
     }

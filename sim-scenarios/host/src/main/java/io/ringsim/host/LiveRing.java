@@ -32,12 +32,17 @@ public record LiveRing(
         gossip = List.copyOf(gossip);
     }
 
-    /** Creates the view of a host, which runs the cluster layer and so has no state of Cassandra's gossip. */
+    /** Creates a snapshot without gossip states, for a real host, which uses Akka Cluster instead of gossip. */
     public LiveRing(Partitioner partitioner, RingHost.State host, Optional<Node.State> from) {
         this(partitioner, host, from, List.of());
     }
 
-    /** One row of {@code nodetool status}. */
+    /**
+     * One row of {@code nodetool status}.
+     *
+     * @param state Normal, Leaving, Joining or Moving
+     * @param owns the node's share of the ring, from 0 to 1
+     */
     public record Line(Endpoint endpoint, boolean up, String state, double owns) {
         /** Returns the two-letter status: U or D, followed by N, L, J or M. */
         public String code() {
@@ -75,15 +80,15 @@ public record LiveRing(
 
     /** Returns all members and joining nodes, sorted by datacenter and name. */
     public List<Line> lines() {
-        var owns = ring().ownership();
+        var ownership = ring().ownership();
         var lines = new ArrayList<Line>();
         for (var endpoint : endpoints()) {
             if (!endpoint.status().hasLeft()) {
                 lines.add(new Line(
                         endpoint,
-                        endpoint.status().isTakingPart() && isUp(endpoint.node()),
-                        state(endpoint.status()),
-                        owns.getOrDefault(endpoint.node(), 0.0)));
+                        endpoint.status().canBeMarkedUp() && isUp(endpoint.node()),
+                        stateName(endpoint.status()),
+                        ownership.getOrDefault(endpoint.node(), 0.0)));
             }
         }
         lines.sort(
@@ -111,14 +116,20 @@ public record LiveRing(
      */
     private List<Endpoint> endpoints() {
         var endpoints = new ArrayList<>(host.endpoints());
+        if (from.isEmpty()) {
+            return endpoints;
+        }
+        var knowledge = from.get().knowledge();
         // Gossip can lag behind the metadata log, which decides who is in the ring.
-        from.map(Node.State::knowledge)
-                .ifPresent(knowledge -> endpoints.removeIf(endpoint -> knowledge.excludes(endpoint.node())));
+        endpoints.removeIf(endpoint -> knowledge.excludes(endpoint.node()));
+
         var listedNodes = new TreeSet<NodeId>();
         endpoints.forEach(endpoint -> listedNodes.add(endpoint.node()));
-        from.ifPresent(state -> state.knowledge().view().members().stream()
-                .filter(member -> !listedNodes.contains(member.node()))
-                .forEach(endpoints::add));
+        for (var member : knowledge.view().members()) {
+            if (!listedNodes.contains(member.node())) {
+                endpoints.add(member);
+            }
+        }
         return endpoints;
     }
 
@@ -138,7 +149,7 @@ public record LiveRing(
                 .orElseGet(() -> !host.metrics().down().contains(node));
     }
 
-    private static String state(Status status) {
+    private static String stateName(Status status) {
         return switch (status) {
             case BOOT, BOOT_REPLACE -> "Joining";
             case LEAVING, LEFT, REMOVING, REMOVED -> "Leaving";

@@ -28,7 +28,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeoutException;
 import org.slf4j.Logger;
@@ -37,9 +36,9 @@ import org.slf4j.LoggerFactory;
 /** Executes the requests of the {@link Ring} extension on one node of this host. Only its gateway calls it. */
 final class LocalCoordinator {
     private static final Logger LOG = LoggerFactory.getLogger(Ring.class);
-    private static final ThrottledLog BUGS = new ThrottledLog(LOG::error);
+    private static final ThrottledLog BUG_LOG = new ThrottledLog(LOG::error);
 
-    /** How long a new coordinator waits for peers that are down before it serves, as in {@code PeerWait}. */
+    /** How long a new coordinator waits for peers that appear to be down, before it starts to serve requests. */
     private static final Duration PEER_TIMEOUT = Duration.ofSeconds(10);
 
     private static final int KEY_BYTES_MAX = 0xFFFF;
@@ -49,7 +48,7 @@ final class LocalCoordinator {
     private final ActorRef<Node.Command> actor;
     private final DirectSession session;
     private final Clock clock;
-    private final Duration waitsUntil;
+    private final Duration peerDeadline;
     private final boolean hasEphemeralVolume;
     private Node.State state;
     private Optional<String> notReady = Optional.empty();
@@ -73,7 +72,7 @@ final class LocalCoordinator {
         this.clock = Clock.of(system);
         this.hasEphemeralVolume =
                 FollowKeys.read(system).filter(Following::isEphemeral).isPresent();
-        this.waitsUntil = clock.now().plus(PEER_TIMEOUT);
+        this.peerDeadline = clock.now().plus(PEER_TIMEOUT);
     }
 
     ActorRef<Node.Command> actor() {
@@ -84,27 +83,33 @@ final class LocalCoordinator {
         state = node.state();
         session.updateState(state);
         var readiness = new Readiness(state, state.knowledge().alive(state.node()), node.impaired());
-        notReady = readiness.cutOffReason().or(this::tooFewNodes);
+        notReady = readiness.cutOffReason().or(this::tooFewNodesReason);
     }
 
-    /** Returns whether the members that are down really are, because their state has had the time to arrive. */
-    private boolean isSettled() {
-        return down().isEmpty() || clock.now().compareTo(waitsUntil) >= 0;
+    /** Returns whether the wait for the peers is over: either all are up, or {@link #PEER_TIMEOUT} has passed. */
+    private boolean hasWaitedForPeers() {
+        return downMembers().isEmpty() || clock.now().compareTo(peerDeadline) >= 0;
     }
 
-    HostStatus status() {
-        isServing = isServing || isSettled();
+    /** Starts to serve if the wait for the peers is over, and returns the resulting status. */
+    HostStatus refreshStatus() {
+        isServing = isServing || hasWaitedForPeers();
         return isServing
                 ? new HostStatus(
-                        settings.ring().cluster(), settings.location().datacenter(), true, notReady, members(), down())
-                : HostStatus.notServing(state.node() + " is waiting for the state of " + down());
+                        settings.ring().cluster(),
+                        settings.location().datacenter(),
+                        /* isServing= */ true,
+                        notReady,
+                        members(),
+                        downMembers())
+                : HostStatus.notServing(state.node() + " is waiting for the state of " + downMembers());
     }
 
     private List<NodeId> members() {
         return state.knowledge().view().ring().nodes().stream().sorted().toList();
     }
 
-    private List<NodeId> down() {
+    private List<NodeId> downMembers() {
         return members().stream()
                 .filter(state.knowledge().alive(state.node()).negate())
                 .toList();
@@ -114,7 +119,7 @@ final class LocalCoordinator {
      * Returns why the ring is too small for the application's tables, even with all nodes up. Checks the keyspaces of the
      * configuration and of the persistence plugins, or all keyspaces if none is configured.
      */
-    private Optional<String> tooFewNodes() {
+    private Optional<String> tooFewNodesReason() {
         var configured =
                 settings.ring().keyspaces().stream().map(Keyspace::name).toList();
         var ring = state.ring();
@@ -137,22 +142,25 @@ final class LocalCoordinator {
 
     /** Executes a request. The stage never fails. */
     CompletionStage<Reply> execute(Execute request) {
-        if (!request.call().isRead() && isDoomed()) {
+        if (!request.call().isRead() && isEphemeralMinority()) {
             return CompletableFuture.completedFuture(new GatewayMessage.Failed(
                     request.id(),
                     Kind.UNAVAILABLE,
                     state.node()
                             + " cannot reach a majority of the ring, and its volume is ephemeral; these nodes are down: "
-                            + down()));
+                            + downMembers()));
         }
         return run(request.call(), request.parameters())
                 .handle((page, failure) -> failure == null
                         ? new GatewayMessage.Succeeded(request.id(), page)
-                        : failed(request.id(), failure));
+                        : toFailureReply(request.id(), failure));
     }
 
-    /** The members of a minority are about to be downed. Without volumes, a write that only they acknowledge is then lost. */
-    private boolean isDoomed() {
+    /**
+     * Returns whether this node has an ephemeral volume, and cannot reach a majority. Akka Cluster is about to down the
+     * members of a minority, so a write that only such nodes acknowledge would be lost.
+     */
+    private boolean isEphemeralMinority() {
         return hasEphemeralVolume
                 && state.record()
                         .metadata()
@@ -168,14 +176,14 @@ final class LocalCoordinator {
         return session.table(Ring.tableId(call.text())).thenCompose(definition -> {
             var table = definition.orElseThrow(() -> CqlError.invalid("table " + call.text()
                     + " does not exist; create it with CREATE TABLE, or list it in ringsim.host.keyspaces"));
-            var statement = statement(call, table);
+            var statement = toCql(call, table); // also validates the table and the codecs of a GET_TIMESTAMP
             return call.action() == Action.GET_TIMESTAMP
-                    ? timestamp(table, parameters)
+                    ? readTimestamp(table, parameters)
                     : session.execute(statement, parameters);
         });
     }
 
-    private CompletionStage<DirectSession.Page> timestamp(CqlTable table, DirectSession.Parameters parameters) {
+    private CompletionStage<DirectSession.Page> readTimestamp(CqlTable table, DirectSession.Parameters parameters) {
         var key = parameters.values().get(0).serialize(SimpleType.BLOB).orElseThrow();
         CqlError.check(!key.isEmpty(), "Key may not be empty");
         CqlError.check(
@@ -186,32 +194,39 @@ final class LocalCoordinator {
                         List.of("timestamp"), List.of(List.of(CqlValue.of(micros))), Optional.empty(), List.of()));
     }
 
-    private static void checkCodec(CqlTable table, Column column, List<SimpleType> fitting) {
-        if (!fitting.isEmpty() && fitting.stream().noneMatch(type -> type == column.type())) {
+    private static void checkCodec(CqlTable table, Column column, List<SimpleType> codecTypes) {
+        if (!codecTypes.isEmpty() && codecTypes.stream().noneMatch(type -> type == column.type())) {
             throw CqlError.invalid("the column " + column.name() + " of " + table + " has the type " + column.type()
-                    + ", but its codec is for " + fitting + "; use another codec, or Ring.execute");
+                    + ", but its codec is for " + codecTypes + "; use another codec, or Ring.execute");
         }
     }
 
-    /** A configured table has a clustering column of type blob. Its entries are the rows in which that column is 0x00. */
-    private static String statement(Call call, CqlTable table) {
+    /**
+     * Translates a request of a {@link Table} into a CQL statement, after checking that the table's layout and the
+     * codecs fit. Throws a {@link CqlError} if they do not.
+     *
+     * <p>A table from {@code ringsim.host.keyspaces} has an extra clustering column of type blob. The value of a key is
+     * stored in the row whose clustering column is 0x00.
+     */
+    private static String toCql(Call call, CqlTable table) {
         var values = table.columns(Column.Kind.REGULAR);
-        var row = table.clustering().stream()
+        var entryColumn = table.clustering().stream()
                 .filter(column -> column.type() == SimpleType.BLOB)
                 .findFirst();
-        if (values.size() != 1
-                || !table.columns().stream().allMatch(column -> column.type() instanceof SimpleType)
-                || table.columns().size() != (row.isPresent() ? 3 : 2)) {
+        int keyColumns = entryColumn.isPresent() ? 2 : 1;
+        boolean hasOneKeyAndValue = values.size() == 1 && table.columns().size() == keyColumns + 1;
+        boolean hasNativeTypes = table.columns().stream().allMatch(column -> column.type() instanceof SimpleType);
+        if (!hasOneKeyAndValue || !hasNativeTypes) {
             throw CqlError.invalid(
                     table
                             + " does not consist of one key column and one value column of native types; use Ring.execute for it");
         }
         checkCodec(table, table.partitionKey().get(0), call.keyTypes());
         checkCodec(table, values.get(0), call.valueTypes());
-        var key = CqlName.quoted(table.partitionKey().get(0).name());
-        var value = CqlName.quoted(values.get(0).name());
-        var isEntry = row.map(column -> CqlName.quoted(column.name()) + " = 0x00");
-        var where = " WHERE " + key + " = ?" + isEntry.map(" AND "::concat).orElse("");
+        var key = CqlName.quoteIfNeeded(table.partitionKey().get(0).name());
+        var value = CqlName.quoteIfNeeded(values.get(0).name());
+        var entryFilter = entryColumn.map(column -> CqlName.quoteIfNeeded(column.name()) + " = 0x00");
+        var where = " WHERE " + key + " = ?" + entryFilter.map(" AND "::concat).orElse("");
         var update = "UPDATE " + table + (call.ttl() == 0 ? "" : " USING TTL " + call.ttl()) + " SET " + value + " = ?"
                 + where;
         return switch (call.action()) {
@@ -221,22 +236,23 @@ final class LocalCoordinator {
             case DELETE -> "DELETE FROM " + table + where;
             case SCAN ->
                 "SELECT " + key + ", " + value + " FROM " + table
-                        + isEntry.map(filter -> " WHERE " + filter + " ALLOW FILTERING")
+                        + entryFilter
+                                .map(filter -> " WHERE " + filter + " ALLOW FILTERING")
                                 .orElse("");
             case CQL -> throw new IllegalArgumentException("a statement names no table");
         };
     }
 
-    private static Reply failed(long id, Throwable thrown) {
-        var cause = thrown instanceof CompletionException && thrown.getCause() != null ? thrown.getCause() : thrown;
+    private static Reply toFailureReply(long id, Throwable thrown) {
+        var cause = RingException.unwrap(thrown);
         if (cause instanceof CqlError error) {
             return error.response().code == ErrorCode.IS_BOOTSTRAPPING
-                    ? new GatewayMessage.Abandoned(id, false) // the node has just left the ring
+                    ? new GatewayMessage.Abandoned(id, /* started= */ false) // the node has just left the ring
                     : new GatewayMessage.Failed(id, kindOf(error.response().code), error.response().message);
         } else if (cause instanceof TimeoutException) { // a running node always replies
-            return new GatewayMessage.Abandoned(id, true);
+            return new GatewayMessage.Abandoned(id, /* started= */ true);
         }
-        BUGS.warn("Unexpected exception during request; this is a bug in RingSim", line -> LOG.error(line, cause));
+        BUG_LOG.warn("Unexpected exception during request; this is a bug in RingSim", line -> LOG.error(line, cause));
         return new GatewayMessage.Failed(id, Kind.FAILED, cause.toString());
     }
 

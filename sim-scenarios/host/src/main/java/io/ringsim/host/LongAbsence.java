@@ -24,23 +24,32 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The tables whose {@code gc_grace_seconds} a node has exceeded while the ring ran without its host. Other replicas may have
- * purged tombstones that the node never received, so its rows can undo deletions. The list is saved beside the node's data, and
- * ends with that data or when an operator accepts the node. Only {@link #withheld} is thread-safe.
+ * Tracks the tables for which a node was down longer than {@code gc_grace_seconds}. Other replicas may have purged
+ * tombstones that the node never received, so its rows can undo deletions.
+ *
+ * <p>The list of tables is saved beside the node's data. It is cleared when that data is deleted, or when an operator
+ * accepts the node. Only {@link #withheldTables} is thread-safe.
  */
 final class LongAbsence {
     static final String KEY = "long-absence";
 
+    /** The treatment of a node whose absence exceeds a grace period. */
     enum Policy {
+        /** The node starts, but neither serves nor streams the rows of the affected tables. */
         WITHHOLD,
+        /** The node does not start. */
         REFUSE,
+        /** The node serves all rows, and logs a warning. */
         WARN
     }
 
     private static final String FILE = "past-gc-grace";
     private static final Logger LOG = LoggerFactory.getLogger(RingHost.class);
 
-    /** Peers repeat their reports until the host serves. A report after this pause belongs to another absence. */
+    /**
+     * The gap after which a report counts as the start of a new absence. Peers repeat their reports of one absence
+     * until the host serves requests.
+     */
     private static final Duration REPORT_PAUSE = Duration.ofSeconds(20);
 
     private final NodeId node;
@@ -48,15 +57,18 @@ final class LongAbsence {
     private final FoundingNodes records;
     private final Policy policy;
     private final Clock clock;
-    private final SortedSet<TableId> warned = new TreeSet<>();
-    private volatile List<TableId> exceeded = List.of();
+    private final SortedSet<TableId> warnedTables = new TreeSet<>();
+    private volatile List<TableId> exceededTables = List.of();
     private boolean isSaved = true;
 
-    /** The tables that the node had before its absence. It has no old rows of the others. */
+    /** The tables that the node had before its absence. Only these tables can contain stale rows. */
     private List<TableId> earlierTables = List.of();
 
+    /** The longest absence that a peer has reported, until the node has checked it against the current schema. */
     private Absent absence = Absent.NONE;
-    private Duration reportsEnd = Duration.ZERO;
+
+    /** The time from which a report belongs to a new absence; see {@link #REPORT_PAUSE}. */
+    private Duration newAbsenceFrom = Duration.ZERO;
 
     LongAbsence(NodeId node, HostDisks disks, FoundingNodes records, ActorSystem<?> system) {
         var config = system.settings().config();
@@ -65,11 +77,11 @@ final class LongAbsence {
         this.records = records;
         this.clock = Clock.of(system);
         // The actor system of a test ring has no keys of a host.
-        this.policy = config.hasPath(HostKeys.ROOT) ? policy(config.getConfig(HostKeys.ROOT)) : Policy.WITHHOLD;
+        this.policy = config.hasPath(HostKeys.ROOT) ? readPolicy(config.getConfig(HostKeys.ROOT)) : Policy.WITHHOLD;
     }
 
     /** Reads {@value #KEY} from the keys of {@code ringsim.host}. */
-    static Policy policy(Config keys) {
+    static Policy readPolicy(Config keys) {
         return switch (keys.getString(KEY)) {
             case "withhold" -> Policy.WITHHOLD;
             case "refuse" -> Policy.REFUSE;
@@ -82,81 +94,92 @@ final class LongAbsence {
     void onAbsence(Absent report) {
         absence = absence.max(report);
         try {
-            var tables = load();
-            if (clock.now().compareTo(reportsEnd) >= 0) {
+            var tables = restoreAndListReplicatedTables();
+            if (clock.now().compareTo(newAbsenceFrom) >= 0) {
                 earlierTables = tables.stream().map(TableMetadata::id).toList();
             }
-            reportsEnd = clock.now().plus(REPORT_PAUSE);
+            newAbsenceFrom = clock.now().plus(REPORT_PAUSE);
             addExceeded(tables);
         } catch (IOException failed) {
             LOG.error("{} cannot check its tables after an absence; check its disk", node, failed);
         }
     }
 
-    /** Follows the schema: a grace period may have been shortened during the absence, and a truncation removes the old rows. */
+    /**
+     * Updates the list for the node's current schema, because a grace period may have been shortened during the
+     * absence, and a truncation removes the stale rows. Forgets the reported absence once the node agrees on the schema
+     * with its live peers.
+     */
     void onState(Node.State state) {
-        exceeded = exceeded.stream()
+        exceededTables = exceededTables.stream()
                 .filter(table -> !state.schema().isObsolete(table))
                 .toList();
         if (!absence.equals(Absent.NONE)) {
             addExceeded(state.schema().metadata());
         }
         var up = state.knowledge().up();
-        if (state.mode() == Mode.NORMAL
-                && !up.isEmpty()
-                && Collections.disjoint(up, state.knowledge().otherSchema().keySet())) {
+        boolean hasSchemaOfPeers = !up.isEmpty()
+                && Collections.disjoint(up, state.knowledge().otherSchema().keySet());
+        if (state.mode() == Mode.NORMAL && hasSchemaOfPeers) {
             absence = Absent.NONE;
         }
     }
 
     /** Loads the saved state. Throws if the node must not start. */
-    void checkStart() throws IOException {
-        var tables = load();
+    void loadAndCheckStart() throws IOException {
+        var tables = restoreAndListReplicatedTables();
         if (tables.isEmpty()) {
-            exceeded = List.of();
+            exceededTables = List.of();
             earlierTables = List.of();
         }
         if (!isSaved) {
-            save(exceeded);
+            save(exceededTables);
         }
-        if (policy == Policy.REFUSE && !exceeded.isEmpty()) {
-            throw new IOException("its absence exceeds gc_grace_seconds of " + exceeded
+        if (policy == Policy.REFUSE && !exceededTables.isEmpty()) {
+            throw new IOException("its absence exceeds gc_grace_seconds of " + exceededTables
                     + ". Replace or accept the node, or start it without these tables: set " + HostKeys.ROOT + "." + KEY
                     + " = withhold");
         }
     }
 
     /** Restores the saved list, and returns all tables that an absence can affect. */
-    private List<TableMetadata> load() throws IOException {
+    private List<TableMetadata> restoreAndListReplicatedTables() throws IOException {
         var tables = records.replicatedTables(node);
         var lines = file().read();
         add(records.savedTables(node).stream()
                 .map(TableMetadata::id)
-                .filter(table -> lines.contains(line(table)))
+                .filter(table -> lines.contains(toLine(table)))
                 .toList());
         return tables;
     }
 
+    /**
+     * Adds and saves the tables whose grace period is shorter than the time that at least half of the hosts ran without
+     * this one. Only logs a warning for a grace period that was exceeded while a minority was running.
+     */
     private void addExceeded(List<TableMetadata> tables) {
-        if (add(pastGrace(tables, absence.withHalf()))) {
+        if (add(tablesPastGrace(tables, absence.withHalf()))) {
             isSaved = false;
-            saveChanges();
+            maybeSave();
         }
-        var doubtful = pastGrace(tables, absence.time()).stream()
-                .filter(table -> !exceeded.contains(table))
+        var doubtfulTables = tablesPastGrace(tables, absence.time()).stream()
+                .filter(table -> !exceededTables.contains(table))
                 .toList();
-        if (warned.addAll(doubtful)) {
+        if (warnedTables.addAll(doubtfulTables)) {
             LOG.warn(
                     "{}: a minority of the hosts has run for {} without this one, which exceeds gc_grace_seconds of {}."
                             + " Rows that were deleted there may return; repeat those deletions",
                     node,
                     Amounts.duration(absence.time()),
-                    doubtful);
+                    doubtfulTables);
         }
     }
 
-    /** A table without a grace period has given up that protection, and every restart would exceed it. */
-    private List<TableId> pastGrace(List<TableMetadata> tables, Duration time) {
+    /**
+     * Returns the tables from before the absence whose grace period is shorter than the given time. Tables with a grace
+     * period of zero are ignored, because every restart would exceed it.
+     */
+    private List<TableId> tablesPastGrace(List<TableMetadata> tables, Duration time) {
         return tables.stream()
                 .filter(table -> !table.gcGrace().isZero() && table.gcGrace().compareTo(time) < 0)
                 .map(TableMetadata::id)
@@ -164,12 +187,12 @@ final class LongAbsence {
                 .toList();
     }
 
-    /** Returns whether one of the tables is new. */
+    /** Adds tables to the list and logs a warning. Returns false if all were listed already. */
     private boolean add(List<TableId> tables) {
-        if (exceeded.containsAll(tables)) {
+        if (exceededTables.containsAll(tables)) {
             return false;
         }
-        exceeded = Stream.concat(exceeded.stream(), tables.stream())
+        exceededTables = Stream.concat(exceededTables.stream(), tables.stream())
                 .distinct()
                 .sorted()
                 .toList();
@@ -178,10 +201,10 @@ final class LongAbsence {
     }
 
     /** Writes the list if it has grown. The host calls this method periodically, which repeats a failed write. */
-    void saveChanges() {
+    void maybeSave() {
         try {
             if (!isSaved) {
-                save(exceeded);
+                save(exceededTables);
             }
         } catch (IOException failed) {
             LOG.error(
@@ -191,17 +214,20 @@ final class LongAbsence {
         }
     }
 
-    /** Ends the state, so that the node serves and spreads all of its rows. */
+    /** Clears the list, so that the node serves and streams all of its rows again. */
     void accept() throws IOException {
         save(List.of());
-        LOG.warn("{} was accepted with its rows of {}, so deleted rows may return; repair the node", node, exceeded);
-        exceeded = List.of();
+        LOG.warn(
+                "{} was accepted with its rows of {}, so deleted rows may return; repair the node",
+                node,
+                exceededTables);
+        exceededTables = List.of();
         earlierTables = List.of();
         absence = Absent.NONE;
     }
 
     private void save(List<TableId> tables) throws IOException {
-        file().write(tables.stream().map(LongAbsence::line).toList());
+        file().write(tables.stream().map(LongAbsence::toLine).toList());
         isSaved = true;
     }
 
@@ -209,25 +235,25 @@ final class LongAbsence {
         return new LinesFile(disks.of(node).disk(), FILE);
     }
 
-    private static String line(TableId table) {
+    private static String toLine(TableId table) {
         return table.keyspace() + "." + table.uniqueName();
     }
 
     List<TableId> tables() {
-        return exceeded;
+        return exceededTables;
     }
 
-    List<TableId> withheld() {
-        return policy == Policy.WARN ? List.of() : exceeded;
+    List<TableId> withheldTables() {
+        return policy == Policy.WARN ? List.of() : exceededTables;
     }
 
-    /** Returns the state and its remedies, or empty if no table is affected. */
+    /** Describes the affected tables and the remedies for an operator, or returns empty if no table is affected. */
     Optional<String> problem() {
-        if (exceeded.isEmpty()) {
+        if (exceededTables.isEmpty()) {
             return Optional.empty();
         }
         var consequence = policy == Policy.WARN ? ", so deleted rows may return" : ", so it withholds their rows";
-        return Optional.of("its absence exceeds gc_grace_seconds of " + exceeded + consequence
+        return Optional.of("its absence exceeds gc_grace_seconds of " + exceededTables + consequence
                 + ". If other replicas serve these tables, stop the host, empty its directories and replace its nodes."
                 + " Otherwise, or to keep the rows including deleted ones,"
                 + " use ringsim admin accept or RingNode.accept");

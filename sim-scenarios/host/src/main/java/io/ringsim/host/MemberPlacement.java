@@ -27,11 +27,10 @@ final class MemberPlacement {
     /** Gives a member with several nodes its own rack, unless it has a configured one. NetworkTopologyStrategy then spreads the replicas. */
     static HostSettings withOwnRack(ActorSystem<?> system, HostSettings settings) {
         var location = settings.location();
-        return HostLinks.hasArtery(system)
-                        && settings.nodes().size() > 1
-                        && location.rack().equals(HostKeys.KNOWN.getString("rack"))
-                ? settings.withLocation(new Location(location.datacenter(), settings.name()))
-                : settings;
+        boolean needsOwnRack = HostLinks.hasArtery(system)
+                && settings.nodes().size() > 1
+                && location.rack().equals(HostKeys.DEFAULTS.getString("rack"));
+        return needsOwnRack ? settings.withLocation(new Location(location.datacenter(), settings.name())) : settings;
     }
 
     /**
@@ -39,21 +38,23 @@ final class MemberPlacement {
      *
      * @param members the number of members that store data
      */
-    static Optional<String> refusal(ActorSystem<?> system, HostSettings settings, int members) {
+    static Optional<String> refusalReason(ActorSystem<?> system, HostSettings settings, int members) {
         if (!HostLinks.hasArtery(system) || settings.nodes().size() == 1) {
             return Optional.empty();
         } else if (FollowKeys.read(system).isPresent()) {
             return Optional.of("follow-cluster needs one node per member; set ringsim.host.nodes = 1");
         }
-        return settings.ring().keyspaces().stream()
-                .filter(keyspace -> !(keyspace.replication() instanceof NetworkTopologyStrategy))
-                .filter(keyspace -> keyspace.replication().replicationFactor() > 1
-                        && keyspace.replication().replicationFactor() <= members)
-                .findFirst()
-                .map(keyspace -> keyspace.replication().name() + " in keyspace " + keyspace.name()
+        for (var keyspace : settings.ring().keyspaces()) {
+            var strategy = keyspace.replication();
+            int factor = strategy.replicationFactor();
+            boolean couldBeSpread = factor > 1 && factor <= members;
+            if (couldBeSpread && !(strategy instanceof NetworkTopologyStrategy)) {
+                return Optional.of(strategy.name() + " in keyspace " + keyspace.name()
                         + " would put two replicas of a range on one member; set ringsim.host.nodes = 1, or use replication { class = NetworkTopologyStrategy, "
-                        + settings.location().datacenter() + " = "
-                        + keyspace.replication().replicationFactor() + " }");
+                        + settings.location().datacenter() + " = " + factor + " }");
+            }
+        }
+        return Optional.empty();
     }
 
     /** Returns the addresses of the members that may store data, except those that were downed. */
@@ -79,8 +80,7 @@ final class MemberPlacement {
                     .map(token -> strategy.replicas(ring, token).stream()
                             .map(memberOf)
                             .toList())
-                    .allMatch(replicas -> replicas.stream()
-                            .allMatch(lost -> replicas.size() - Collections.frequency(replicas, lost) >= quorum));
+                    .allMatch(replicaMembers -> survivesAnyLoss(replicaMembers, quorum));
             if (!survives) {
                 var remedy = quorumRemedy(strategy.replicationFactor(), members);
                 warnings.add("QUORUM in keyspace " + keyspace.name() + " does not survive the loss of one member; "
@@ -88,6 +88,12 @@ final class MemberPlacement {
             }
         }
         return warnings;
+    }
+
+    /** Returns whether a range keeps its quorum after the loss of any one member. The list has the member of each replica. */
+    private static boolean survivesAnyLoss(List<Object> replicaMembers, int quorum) {
+        return replicaMembers.stream()
+                .allMatch(lost -> replicaMembers.size() - Collections.frequency(replicaMembers, lost) >= quorum);
     }
 
     private static String quorumRemedy(int replicationFactor, long members) {

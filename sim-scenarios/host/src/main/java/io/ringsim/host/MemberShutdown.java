@@ -20,9 +20,12 @@ import org.slf4j.LoggerFactory;
 import scala.jdk.javaapi.CollectionConverters;
 
 /**
- * The part of a {@link RingGateway} that takes part in its member's coordinated shutdown. Members tell the hosts how far
- * their shutdown has come. A host keeps serving while another stopping member may still save its state. Unless the whole
- * cluster is stopping, the {@link Reconciler} decides when the shutdown continues. Not thread-safe.
+ * The part of a {@link RingGateway} that runs the member's coordinated shutdown. Not thread-safe.
+ *
+ * <p>Each stopping member announces its {@link Stage} to all hosts. A host delays its own shutdown while another
+ * stopping member is at an earlier stage, because that member may still have to save its state in the ring. If the ring
+ * follows the cluster, the {@link Reconciler} also delays the shutdown until the node has handed over its data, unless
+ * the whole cluster is stopping.
  */
 final class MemberShutdown {
     /** The stages of a member's shutdown, in order. Each begins with a phase of the coordinated shutdown. */
@@ -40,10 +43,10 @@ final class MemberShutdown {
         }
     }
 
-    /** The time for the announcements of members whose shutdown began at the same moment. */
+    /** How long to wait for the announcements of other members that began to shut down at the same moment. */
     private static final Duration ANNOUNCEMENT_TIME = Duration.ofMillis(500);
 
-    /** The time in which a member passes its hand-over if it moves no data. */
+    /** The longest time that a member spends in {@link Stage#HANDING_OVER} if it has no data to stream. */
     private static final Duration QUICK_HAND_OVER = Duration.ofSeconds(3);
 
     private static final List<String> SERVICE_PHASES = List.of(
@@ -54,10 +57,10 @@ final class MemberShutdown {
 
     private final ActorSystem<?> system;
     private final Clock clock;
-    private final SortedMap<NodeId, Stage> others = new TreeMap<>();
+    private final SortedMap<NodeId, Stage> peerStages = new TreeMap<>();
     private Optional<ShutdownReached> current = Optional.empty();
-    private Duration since = Duration.ZERO;
-    private boolean hasRequested;
+    private Duration stageStart = Duration.ZERO;
+    private boolean hasRequestedHandOver;
 
     MemberShutdown(ActorSystem<?> system) {
         this.system = system;
@@ -74,31 +77,32 @@ final class MemberShutdown {
         }
     }
 
-    /** Returns the message that the hosts must have, once the shutdown has begun. */
+    /** Returns the message that announces the current stage to the hosts, or empty before the shutdown has begun. */
     Optional<GatewayMessage> announcement() {
         return current.map(reached -> new GatewayMessage.Stopping(reached.stage()));
     }
 
     void begin(ShutdownReached reached) {
         current = Optional.of(reached);
-        since = clock.now();
-        hasRequested = false;
+        stageStart = clock.now();
+        hasRequestedHandOver = false;
     }
 
     void onAnnounced(NodeId member, Stage stage) {
-        others.put(member, stage);
+        peerStages.put(member, stage);
     }
 
     void forget(NodeId member) {
-        others.remove(member);
+        peerStages.remove(member);
     }
 
     /**
-     * Takes the step that is due, if any.
+     * Lets the coordinated shutdown pass its current stage if nothing delays it. Starts the hand-over or stops the host
+     * when the stage calls for that. The gateway calls this method after every change and on every tick.
      *
      * @param supervisor present if this member runs a host
      */
-    void proceed(Optional<ActorRef<RingHost.Command>> supervisor) {
+    void maybeProceed(Optional<ActorRef<RingHost.Command>> supervisor) {
         if (current.isEmpty() || current.get().passed().isDone()) {
             return;
         }
@@ -111,12 +115,20 @@ final class MemberShutdown {
                 supervisor.get().tell(HostSupervisor.Signal.STOP);
                 passed.complete(Done.getInstance());
             }
-        } else if (hasRequested || (!awaitsAnnouncements() && !awaitsOthers(stage, SERVICE_PHASES))) {
-            handOver(supervisor.get(), passed);
+        } else if (hasRequestedHandOver || mayBeginHandOver()) {
+            passOrRequestHandOver(supervisor.get(), passed);
         }
     }
 
-    private void handOver(ActorRef<RingHost.Command> supervisor, CompletableFuture<Done> passed) {
+    private boolean mayBeginHandOver() {
+        return !awaitsAnnouncements() && !awaitsOthers(Stage.HANDING_OVER, SERVICE_PHASES);
+    }
+
+    /**
+     * Passes the stage at once if the ring does not follow the cluster, or if no member remains to take the data.
+     * Otherwise asks the host to hand over its data, without any wait if this member was downed.
+     */
+    private void passOrRequestHandOver(ActorRef<RingHost.Command> supervisor, CompletableFuture<Done> passed) {
         var following = FollowKeys.read(system);
         if (following.isEmpty()) {
             passed.complete(Done.getInstance());
@@ -128,25 +140,35 @@ final class MemberShutdown {
                         .info("all members are stopping, so none takes over this node's data");
             }
             passed.complete(Done.getInstance());
-        } else if (!hasRequested) {
-            hasRequested = true;
-            // The last tenth is left for the later phases, because the orchestrator's grace period covers them too.
+        } else if (!hasRequestedHandOver) {
+            hasRequestedHandOver = true;
+            // A tenth of the timeout is reserved for the later phases, which must also complete before an orchestrator
+            // such as Kubernetes kills the process.
             var timeout = timeoutOf(Stage.HANDING_OVER.phase).multipliedBy(9).dividedBy(10);
-            var left = timeout.minus(clock.now().minus(since));
-            supervisor.tell(new HostActor.HandOver(new ClusterFollower.HandOver(passed, left)));
+            var remaining = timeout.minus(clock.now().minus(stageStart));
+            supervisor.tell(new HostActor.HandOver(new ClusterFollower.HandOver(passed, remaining)));
         }
     }
 
-    /** After {@code prepareForFullClusterShutdown}, no member can join, and the others may stop much later. */
+    /**
+     * Returns whether every other active member has announced its shutdown. Also true after {@code
+     * prepareForFullClusterShutdown}, because no member can join then, even though the others may stop much later.
+     */
     private boolean areAllMembersStopping() {
         boolean isFullShutdown = List.of(MemberStatus.shuttingDown(), MemberStatus.shutDown())
                 .contains(Cluster.get(system).selfMember().status());
-        return isFullShutdown
-                || CollectionConverters.asJava(Cluster.get(system).state().members()).stream()
-                        .filter(member -> !member.address().equals(system.address()))
-                        .filter(member -> !List.of(MemberStatus.leaving(), MemberStatus.exiting(), MemberStatus.down())
-                                .contains(member.status()))
-                        .allMatch(member -> others.containsKey(RingGateway.idOf(member.address())));
+        if (isFullShutdown) {
+            return true;
+        }
+        var departing = List.of(MemberStatus.leaving(), MemberStatus.exiting(), MemberStatus.down());
+        for (var member :
+                CollectionConverters.asJava(Cluster.get(system).state().members())) {
+            boolean isActivePeer = !member.address().equals(system.address()) && !departing.contains(member.status());
+            if (isActivePeer && !peerStages.containsKey(RingGateway.idOf(member.address()))) {
+                return false;
+            }
+        }
+        return true;
     }
 
     private Duration timeoutOf(String phase) {
@@ -157,25 +179,32 @@ final class MemberShutdown {
         return isInCluster() && !hasWaited(ANNOUNCEMENT_TIME);
     }
 
-    /** Returns whether another member is behind this one, and the timeouts of its phases have not passed. */
+    /**
+     * Returns whether this host must wait for a stopping member that has not reached the given stage yet. The wait is
+     * limited to the sum of the timeouts of the given phases.
+     */
     private boolean awaitsOthers(Stage stage, List<String> phases) {
         var timeout = phases.stream().map(this::timeoutOf).reduce(Duration.ZERO, Duration::plus);
-        return isInCluster()
-                && !hasWaited(timeout)
-                && others.values().stream()
-                        .anyMatch(peerStage -> peerStage.compareTo(stage) < 0 && !staysOn(peerStage));
+        if (!isInCluster() || hasWaited(timeout)) {
+            return false;
+        }
+        return peerStages.values().stream()
+                .anyMatch(peerStage -> peerStage.compareTo(stage) < 0 && !isInLongHandOver(peerStage));
     }
 
-    /** A member that hands over for long keeps its node for itself, and needs this one no more. */
-    private boolean staysOn(Stage peerStage) {
+    /**
+     * Returns whether a peer seems to be streaming its data away. Such a peer keeps its own node running, so this host
+     * need not wait for it.
+     */
+    private boolean isInLongHandOver(Stage peerStage) {
         return peerStage == Stage.HANDING_OVER && hasWaited(QUICK_HAND_OVER);
     }
 
     private boolean hasWaited(Duration time) {
-        return clock.now().minus(since).compareTo(time) >= 0;
+        return clock.now().minus(stageStart).compareTo(time) >= 0;
     }
 
-    /** A member that was downed can reach no other. */
+    /** Returns whether this member is in a cluster, and has not been downed or removed from it. */
     private boolean isInCluster() {
         return HostLinks.hasArtery(system)
                 && !List.of(MemberStatus.down(), MemberStatus.removed())

@@ -33,6 +33,7 @@ final class NodeStartup {
     private final RingView emptyRing;
     private final Randomness random;
 
+    /** The nodes that callers have added to the configured ones, each with the request that created it. */
     private final SortedMap<NodeId, JoinRequest> added = new TreeMap<>();
 
     NodeStartup(HostSettings settings, HostDisks disks, ActorSystem<?> system) throws IOException {
@@ -41,10 +42,9 @@ final class NodeStartup {
         this.emptyRing = RingView.empty(settings.ring().partitioner());
         this.random = Randomness.of(system, "tokens");
         for (var node : AddedNodes.read(settings.directorySettings(), disks)) {
-            var stage = new NodeRecordFile(
-                            disks.of(node.node()).disk(), settings.ring().partitioner())
-                    .read()
-                    .stage();
+            var recordFile = new NodeRecordFile(
+                    disks.of(node.node()).disk(), settings.ring().partitioner());
+            var stage = recordFile.read().stage();
             if (stage == NodeRecord.Stage.IN_PROGRESS || stage == NodeRecord.Stage.COMPLETED) {
                 added.put(node.node(), withTokens(node));
             }
@@ -52,7 +52,7 @@ final class NodeStartup {
     }
 
     /** Returns the request for which a node was added; empty if the settings list the node. */
-    Optional<JoinRequest> addition(NodeId node) {
+    Optional<JoinRequest> addedRequestOf(NodeId node) {
         return Optional.ofNullable(added.get(node));
     }
 
@@ -70,17 +70,21 @@ final class NodeStartup {
         added.putAll(next);
     }
 
-    /** Returns the request with the tokens or the allocation of the host's settings, unless it determines its tokens. */
+    /**
+     * Fills in the tokens of a request, or the rule for allocating them, from the host's settings. A request that
+     * already has either, and a replacement, are returned unchanged.
+     */
     JoinRequest withTokens(JoinRequest request) {
-        if (request instanceof Replace
+        boolean determinesTokens = request instanceof Replace
                 || !request.tokens().isEmpty()
-                || request.allocation().isPresent()) {
+                || request.allocation().isPresent();
+        if (determinesTokens) {
             return request;
         }
         var node = request.node();
         var configured = configuredTokens(node);
         var allocation = configured.isEmpty() ? allocation() : Optional.<TokenChoice>empty();
-        var tokens = configured.isEmpty() && allocation.isEmpty() ? random(node) : configured;
+        var tokens = configured.isEmpty() && allocation.isEmpty() ? randomTokens(node) : configured;
         return request instanceof Join
                 ? new Join(node, request.location(), tokens, allocation)
                 : new Bootstrap(node, request.location(), tokens, allocation);
@@ -101,7 +105,7 @@ final class NodeStartup {
     }
 
     /** Returns the operation by which a new node joins the ring. */
-    JoinRequest joining(NodeId node) {
+    JoinRequest joinRequestOf(NodeId node) {
         var addedNode = added.get(node);
         if (addedNode != null) {
             return addedNode;
@@ -114,16 +118,16 @@ final class NodeStartup {
             return new Replace(node, replaced.get(), locationOf(node));
         }
         var operations = settings.tuning().operations();
-        boolean isByLoad = operations.legacyDelays().isPresent()
-                && settings.nodes().getOrDefault(node, List.of()).isEmpty();
+        boolean choosesTokenByLoad =
+                operations.legacyDelays().isPresent() && configuredTokens(node).isEmpty();
         // A seed of Cassandra never bootstraps (StorageService#shouldBootstrap; in 0.6, #initServer).
         boolean seedsBootstrap = operations.rules().has(Improvement.SEEDS_BOOTSTRAP)
                 && operations.legacyDelays().isEmpty();
-        boolean streams = joining.bootstrap() && (seedsBootstrap || !joining.seed());
-        if (streams && isByLoad) {
+        boolean shouldBootstrap = joining.bootstrap() && (seedsBootstrap || !joining.seed());
+        if (shouldBootstrap && choosesTokenByLoad) {
             return new Bootstrap(node, locationOf(node), List.of());
         }
-        return streams
+        return shouldBootstrap
                 ? new Bootstrap(node, locationOf(node), tokens, allocation)
                 : new Join(node, locationOf(node), tokens, allocation);
     }
@@ -131,12 +135,12 @@ final class NodeStartup {
     TokenOrigin tokenOrigin(NodeId node) {
         if (allocationOf(node).isPresent()) {
             return TokenOrigin.ALLOCATED;
-        } else if (joining(node) instanceof Replace) {
+        } else if (joinRequestOf(node) instanceof Replace) {
             return TokenOrigin.REPLACED;
         } else if (added.containsKey(node)) {
             return TokenOrigin.ADDED;
         }
-        return settings.nodes().getOrDefault(node, List.of()).isEmpty() ? TokenOrigin.RANDOM : TokenOrigin.CONFIGURED;
+        return configuredTokens(node).isEmpty() ? TokenOrigin.RANDOM : TokenOrigin.CONFIGURED;
     }
 
     /** Returns how a node's tokens are allocated; empty if they are given, random, or those of a replaced node. */
@@ -165,11 +169,14 @@ final class NodeStartup {
     /** Returns the configured tokens of a node, or random ones. Repeated calls return the same tokens. */
     List<Token> tokensOf(NodeId node) {
         var configured = configuredTokens(node);
-        return configured.isEmpty() ? random(node) : configured;
+        return configured.isEmpty() ? randomTokens(node) : configured;
     }
 
-    /** Each node has its own stream, because a host that restarts within its actor system restarts the sequence. */
-    private List<Token> random(NodeId node) {
+    /**
+     * Returns random tokens for a node. The generator is forked by node name, because a host that restarts within its
+     * actor system restarts the random sequence, and would otherwise give the same tokens to another node.
+     */
+    private List<Token> randomTokens(NodeId node) {
         var nodeRandom = random.fork(node.value());
         var tokens = new ArrayList<Token>();
         for (int i = 0; i < settings.joining().tokens(); i++) {

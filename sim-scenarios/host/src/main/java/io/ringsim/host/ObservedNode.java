@@ -15,8 +15,8 @@ import java.util.TreeMap;
 import org.apiguardian.api.API;
 
 /**
- * Follows one process of a node that has no host, and presents it as a host with this one node would. The status pages
- * of hosts thus also serve simulated nodes. Not thread-safe.
+ * Collects the events of a simulated node that has no host, from its start until it stops, and presents them as the
+ * state of a host with only that node. This lets the status pages of hosts show simulated nodes too. Not thread-safe.
  */
 @API(status = API.Status.INTERNAL)
 public final class ObservedNode {
@@ -49,8 +49,8 @@ public final class ObservedNode {
      */
     public LiveRing ring(Node.State state, List<GossipState> gossip) {
         var node = HostedNode.of(state.node())
-                .running(true)
-                .with(state.mode())
+                .withRunning(true)
+                .withMode(state.mode())
                 .withGeneration(state.record().generation());
         var host = new RingHost.State(
                 RingHost.Phase.RUNNING,

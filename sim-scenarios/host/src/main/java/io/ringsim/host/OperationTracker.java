@@ -28,8 +28,9 @@ final class OperationTracker {
     }
 
     /**
-     * A node may refuse an operation only because it has not heard yet that the previous one has completed. A refusal changes
-     * nothing, so the operation is repeated for longer than a state needs to spread.
+     * How long a refused command is retried. A node may refuse an operation only because it has not learned yet that
+     * the previous one has completed, and this period is longer than that update takes to arrive. A retry is safe,
+     * because a refusal changes nothing.
      */
     private static final Duration RETRY_PERIOD = Duration.ofSeconds(3);
 
@@ -76,17 +77,21 @@ final class OperationTracker {
     /** Waits for the outcome, or for the time of the next attempt. */
     private Behavior<Command> running(OperationProgress progress) {
         return Behaviors.receive(Command.class)
-                .onMessage(NodeEvent.class, seen -> running(onEvent(seen.event(), progress)))
+                .onMessage(NodeEvent.class, wrapped -> running(onEvent(wrapped.event(), progress)))
                 .onMessage(Ended.class, ended -> onOutcome(ended.outcome(), progress))
                 .onMessageEquals(Signal.RETRY, () -> send(progress))
                 .onMessageEquals(Signal.HOST_STOPPED, () -> end(OutcomeReplies.HOST_STOPPED, progress))
                 .build();
     }
 
-    /** Waits for a reply of the host. The outcome bypasses the host's mailbox, so it can overtake the last events. The reply cannot. */
+    /**
+     * Collects the operation's last events. The node sends the outcome without going through the host's mailbox, so the
+     * outcome can overtake events that the host has yet to forward. The host's reply to {@code GetState}, which arrives
+     * as {@link Signal#CAUGHT_UP}, follows all of those events.
+     */
     private Behavior<Command> catchingUp(Operation.Outcome outcome, OperationProgress progress) {
         return Behaviors.receive(Command.class)
-                .onMessage(NodeEvent.class, seen -> catchingUp(outcome, onEvent(seen.event(), progress)))
+                .onMessage(NodeEvent.class, wrapped -> catchingUp(outcome, onEvent(wrapped.event(), progress)))
                 .onMessageEquals(Signal.CAUGHT_UP, () -> end(outcome, progress))
                 .onMessageEquals(Signal.HOST_STOPPED, () -> end(outcome, progress))
                 .build();
@@ -94,13 +99,13 @@ final class OperationTracker {
 
     private OperationProgress onEvent(Node.Event event, OperationProgress progress) {
         var next = progress;
-        if (event instanceof Node.StreamedForPeer part && isOwn(part.request())) {
-            next = progress.withEvent(part.event(), clock.now());
-        } else if (event instanceof Node.OperationProgressed moved && isOwn(moved.request())) {
-            if (moved.event() instanceof Operation.Step step) {
-                operation.reportStep(moved);
+        if (event instanceof Node.StreamedForPeer streamed && isTracked(streamed.request())) {
+            next = progress.withEvent(streamed.event(), clock.now());
+        } else if (event instanceof Node.OperationProgressed progressed && isTracked(progressed.request())) {
+            if (progressed.event() instanceof Operation.Step step) {
+                operation.reportStep(progressed);
                 next = progress.withStep(step.text(), clock.now());
-            } else if (moved.event() instanceof Operation.Streaming streaming) {
+            } else if (progressed.event() instanceof Operation.Streaming streaming) {
                 next = progress.withEvent(streaming.event(), clock.now());
             }
         }
@@ -110,8 +115,8 @@ final class OperationTracker {
         return next;
     }
 
-    /** Returns whether the events of a request are the progress of the command. The host completes a request to join. */
-    private boolean isOwn(Request request) {
+    /** Returns whether the events of a request are the progress of the command. Joins match by node, because the host adds tokens to the request. */
+    private boolean isTracked(Request request) {
         if (command instanceof RingHost.Operate operate) {
             boolean areJoins = request instanceof JoinRequest && operate.request() instanceof JoinRequest;
             return areJoins ? request.node().equals(operate.request().node()) : request.equals(operate.request());
@@ -122,7 +127,10 @@ final class OperationTracker {
     }
 
     private Behavior<Command> onOutcome(Operation.Outcome outcome, OperationProgress progress) {
-        if (isEmbedded && outcome instanceof Operation.Refused && clock.now().compareTo(retryDeadline) < 0) {
+        boolean shouldRetry = isEmbedded
+                && outcome instanceof Operation.Refused
+                && clock.now().compareTo(retryDeadline) < 0;
+        if (shouldRetry) {
             context.scheduleOnce(RETRY_DELAY, context.getSelf(), Signal.RETRY);
             return Behaviors.same();
         }
@@ -135,7 +143,7 @@ final class OperationTracker {
             if (isEmbedded) {
                 completed.missing().forEach(data -> context.getLog().warn("{}", data));
             }
-            operation.report(progress.completed());
+            operation.report(progress.finalProgress());
         }
         operation.end(outcome);
         return Behaviors.stopped();

@@ -33,16 +33,21 @@ final class OwnedRanges implements Predicate<KeyspaceRanges> {
         return mayBeBehind
                 || current.keyspaces().stream()
                         .filter(keyspace -> keyspace.name().equals(requested.keyspace()))
-                        .map(keyspace -> rangesOf(current.view(), keyspace.replication()))
-                        .allMatch(ownedRanges -> requested.ranges().stream()
-                                .allMatch(
-                                        range -> ownedRanges.stream().anyMatch(ownedRange -> ownedRange.contains(range))
-                                                || range.subtract(ownedRanges).isEmpty()));
+                        .allMatch(keyspace -> covers(rangesOf(current.view(), keyspace.replication()), requested));
+    }
+
+    private static boolean covers(List<TokenRange> ownedRanges, KeyspaceRanges requested) {
+        for (var range : requested.ranges()) {
+            boolean isWithinOneRange = ownedRanges.stream().anyMatch(owned -> owned.contains(range));
+            if (!isWithinOneRange && !range.subtract(ownedRanges).isEmpty()) {
+                return false;
+            }
+        }
+        return true;
     }
 
     private List<TokenRange> rangesOf(RingView view, ReplicationStrategy strategy) {
         var ranges = new ArrayList<>(strategy.rangesOf(view.ring(), node));
-
         ranges.addAll(view.pendingRanges(strategy).rangesOf(node));
         return ranges;
     }

@@ -20,7 +20,7 @@ final class PersistenceStart extends AbstractExtensionId<PersistenceStart.Starte
     }
 
     private static boolean isSelected(Config config) {
-        return !PersistenceTable.Plugin.selected(config).isEmpty()
+        return !PersistenceTable.Plugin.selectedIn(config).isEmpty()
                 || externalQuery(config).isPresent();
     }
 

@@ -19,7 +19,6 @@ import java.util.Objects;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
 import org.apiguardian.api.API;
@@ -37,6 +36,12 @@ public final class PersistenceTable {
 
     /** The default number of rows in a page. */
     public static final int PAGE_SIZE = Ring.PAGE_SIZE;
+
+    /** The size limit of a mutation, which applies to snapshots. */
+    private static final long MUTATION_BYTES_MAX = 16L << 20;
+
+    /** The size limit of a lightweight transaction, which applies to events and durable states. */
+    private static final long TRANSACTION_BYTES_MAX = 7L << 20;
 
     /** The bytes of a write that are kept free for its keys and timestamps. */
     private static final int OVERHEAD_BYTES = 32 << 10;
@@ -76,7 +81,7 @@ public final class PersistenceTable {
         }
 
         /** Returns the plugins that a configuration makes Akka's defaults. */
-        static List<Plugin> selected(Config config) {
+        static List<Plugin> selectedIn(Config config) {
             return Stream.of(values())
                     .filter(plugin -> config.hasPath(plugin.key)
                             && config.getString(plugin.key).startsWith(ROOT + "."))
@@ -108,7 +113,10 @@ public final class PersistenceTable {
     private final TableId id;
     private final long bytesMax;
 
-    /** Starts this member's host, unless the application does that. Declares the table, because code may have named the plugin. */
+    /**
+     * Starts this member's host if {@code start-host} is on, and declares the plugin's table. {@link Ring} declares
+     * only the tables of Akka's default plugins, but an entity may have selected this plugin in code.
+     */
     public PersistenceTable(ExtendedActorSystem classic, Plugin plugin) {
         var config = classic.settings().config();
         check(config);
@@ -118,8 +126,7 @@ public final class PersistenceTable {
             ring.initOnce();
         }
         this.id = plugin.declare(system, ring.settings(), ring.tables());
-        // The limits of a mutation and of a lightweight transaction.
-        this.bytesMax = (plugin == Plugin.SNAPSHOT_STORE ? 16L << 20 : 7L << 20) - OVERHEAD_BYTES;
+        this.bytesMax = (plugin == Plugin.SNAPSHOT_STORE ? MUTATION_BYTES_MAX : TRANSACTION_BYTES_MAX) - OVERHEAD_BYTES;
         ring.createMissingTables();
     }
 
@@ -160,7 +167,10 @@ public final class PersistenceTable {
         }
     }
 
-    /** Executes a statement. Rejects an oversized write in the application's terms; the ring's own error names a mutation. */
+    /**
+     * Executes a statement. Rejects an oversized write beforehand, with a message about entities, because the ring's
+     * own error speaks of mutations, which the application does not know.
+     */
     public CompletionStage<List<CqlRow>> execute(String cql, ConsistencyLevel level, @Nullable Object... values) {
         long bytes = 0;
         for (var value : values) {
@@ -173,7 +183,7 @@ public final class PersistenceTable {
         }
         return ring.tables()
                 .ensure(id.toString())
-                .thenCompose(exists -> ring.executeIdempotent(named(cql), level, values));
+                .thenCompose(exists -> ring.executeIdempotent(withTableName(cql), level, values));
     }
 
     /** Executes a conditional write, and returns the row with its result. */
@@ -187,20 +197,19 @@ public final class PersistenceTable {
 
     /** Returns the rows of a query at QUORUM. */
     public Source<CqlRow, NotUsed> select(String cql, int pageSize, Object... values) {
-        var call = GatewayMessage.Call.of(named(cql), true);
-        var paged = ring.statement(call, ConsistencyLevel.QUORUM, pageSize, values);
-        var single = ring.statement(call, ConsistencyLevel.QUORUM, 1, values);
+        var call = GatewayMessage.Call.of(withTableName(cql), /* isIdempotent= */ true);
+        var paged = ring.bindStatement(call, ConsistencyLevel.QUORUM, pageSize, values);
+        var rowByRow = ring.bindStatement(call, ConsistencyLevel.QUORUM, 1, values);
         // A page of large rows can exceed the size of a message, or the timeout.
-        return Ring.pages(from -> ring.tables()
-                        .ensure(id.toString())
-                        .thenCompose(exists -> paged.read(from)
-                                .exceptionallyCompose(failure ->
-                                        pageSize == 1 ? CompletableFuture.failedFuture(failure) : single.read(from))))
+        PageReader reader = from -> paged.read(from)
+                .exceptionallyCompose(
+                        failure -> pageSize == 1 ? CompletableFuture.failedFuture(failure) : rowByRow.read(from));
+        return PageReader.pages(from -> ring.tables().ensure(id.toString()).thenCompose(exists -> reader.read(from)))
                 .mapConcat(CqlRow::of);
     }
 
-    private String named(String cql) {
-        return cql.replace("$table", CqlName.quoted(id.keyspace()) + "." + id.table());
+    private String withTableName(String cql) {
+        return cql.replace("$table", CqlName.quoteIfNeeded(id.keyspace()) + "." + id.table());
     }
 
     static <T> T value(CqlRow row, String column, Class<T> type) {
@@ -208,7 +217,7 @@ public final class PersistenceTable {
     }
 
     /** Returns a number of the row, or 0 if the row lacks it. */
-    public static long number(CqlRow row, String column) {
+    public static long numberOrZero(CqlRow row, String column) {
         return row.columns().contains(column) ? Objects.requireNonNullElse(row.get(column, Long.class), 0L) : 0;
     }
 
@@ -225,23 +234,23 @@ public final class PersistenceTable {
         return new RingException(RingException.Kind.INVALID, problem);
     }
 
-    /** Converts a stage for Akka, which should log and match the cause of a {@link CompletionException}. */
+    /**
+     * Converts a stage to a Scala future. Unwraps a {@code CompletionException}, so that Akka Persistence logs and
+     * matches the real cause.
+     */
     public static <T> Future<T> toScala(CompletionStage<T> stage) {
         var promise = Promise.<T>apply();
         stage.whenComplete((value, failure) -> {
             if (failure == null) {
                 promise.success(value);
             } else {
-                promise.failure(
-                        failure instanceof CompletionException && failure.getCause() != null
-                                ? failure.getCause()
-                                : failure);
+                promise.failure(RingException.unwrap(failure));
             }
         });
         return promise.future();
     }
 
-    public static Future<Void> ignoringResult(CompletionStage<?> stage) {
+    public static Future<Void> toScalaVoid(CompletionStage<?> stage) {
         return toScala(stage.thenAccept(result -> {}));
     }
 }

@@ -18,10 +18,9 @@ import java.util.function.Predicate;
 import org.apiguardian.api.API;
 
 /**
- * Decides whether a deployed or embedded host is ready for clients.
- * A host is ready when all of its nodes serve requests, their CQL servers
- * are listening, and it is not cut off from its data: for each keyspace of the live schema, a majority of the members
- * is up, or every range has a quorum of live replicas.
+ * Decides whether a standalone or embedded host is ready for clients. A host is ready when all of its nodes serve
+ * requests, their CQL servers are listening, and the host is not cut off from its data. It is cut off if, for some
+ * keyspace, only a minority of the members is up and some range has no quorum of live replicas.
  *
  * <p>In a ring with several datacenters, it is enough that the host's own datacenter meets this condition at
  * LOCAL_QUORUM, for the keyspaces that are replicated to it.
@@ -29,10 +28,11 @@ import org.apiguardian.api.API;
  * <p>A range without a quorum is not enough to make a host unready. All hosts would fail their probes together, and a
  * load balancer would turn the outage of some ranges into an outage of the ring.
  *
- * <p>A node that starts, and is due to become a voter, waits for that: a rolling update stops the next host at once.
+ * <p>A starting node that is needed as a voter of the metadata log is not ready until it has become one, because a
+ * rolling update stops the next host, which may have a voter, as soon as this host is ready.
  *
- * <p>Members that have sent no state since the host started count as down. A node of this host does not count while its
- * disk rejects writes, or while a table of the keyspace is quarantined.
+ * <p>Members that have sent no state since the host started count as down. So does a node of this host while its disk
+ * rejects writes, or while a table of the keyspace is quarantined.
  */
 @API(status = API.Status.INTERNAL)
 public final class Readiness {
@@ -64,20 +64,15 @@ public final class Readiness {
             return Optional.of("this host is " + host.phase()
                     + reason.map(text -> ": " + text).orElse(""));
         }
-        var unsettled = host.nodes().stream().filter(node -> !node.isSettled()).findFirst();
-        if (unsettled.isPresent()) {
-            var node = unsettled.get();
-            return Optional.of(node.node() + " is " + (node.running() ? node.mode() : "off")
-                    + node.problem().map(text -> ": " + text).orElse(""));
+        for (var node : host.nodes()) {
+            if (!node.isSettled()) {
+                return Optional.of(node.node() + " is " + (node.running() ? node.mode() : "off") + problemSuffix(node));
+            }
         }
-        var drained = host.nodes().stream()
-                .filter(node -> node.mode() == Mode.DRAINED
-                        && (ring.members().isMember(node.node())
-                                || (ring.from().isEmpty() && node.problem().isPresent())))
-                .findFirst();
-        if (drained.isPresent()) {
-            return Optional.of(drained.get().node() + " is DRAINED"
-                    + drained.get().problem().map(text -> ": " + text).orElse(""));
+        for (var node : host.nodes()) {
+            if (node.mode() == Mode.DRAINED && isStillNeeded(node, ring)) {
+                return Optional.of(node.node() + " is DRAINED" + problemSuffix(node));
+            }
         }
         if (ring.from().isEmpty()) {
             return Optional.of("all nodes of this host have left the ring or are drained");
@@ -85,12 +80,27 @@ public final class Readiness {
         return pendingStep(host.nodes()).or(() -> of(ring).flatMap(Readiness::cutOffReason));
     }
 
+    /**
+     * Returns whether a drained node is still a member of the ring. If the host has no view of the ring, a node with a
+     * problem is assumed to be a member.
+     */
+    private static boolean isStillNeeded(HostedNode node, LiveRing ring) {
+        return ring.members().isMember(node.node())
+                || (ring.from().isEmpty() && node.problem().isPresent());
+    }
+
+    private static String problemSuffix(HostedNode node) {
+        return node.problem().map(text -> ": " + text).orElse("");
+    }
+
     /** Returns what a node that has joined the ring still waits for, or empty. */
     static Optional<String> pendingStep(List<HostedNode> nodes) {
         for (var node : nodes) {
             if (node.cqlProblem().isPresent()) {
                 return Optional.of(node.node() + ": " + node.cqlProblem().get());
-            } else if (node.running() && node.mode() == Mode.NORMAL && node.awaitsVote()) {
+            }
+            boolean isServing = node.running() && node.mode() == Mode.NORMAL;
+            if (isServing && node.awaitsVote()) {
                 return Optional.of(node.node()
                         + " waits until a majority of the metadata log's voters has admitted it as a voter");
             }
@@ -98,10 +108,14 @@ public final class Readiness {
         return Optional.empty();
     }
 
-    /** Returns whether a member on the named host is no voter, and would fill a vacancy or spread the voters better. */
+    /**
+     * Returns whether a member on the named host should become a voter of the metadata log, because it would fill a
+     * vacancy or spread the voters better. Returns false if the member is a voter already.
+     */
     public static boolean isDueToVote(Node.State state, String host) {
         var saved = state.record().metadata();
-        if (state.mode() != Mode.NORMAL || !state.ring().isMember(state.node()) || saved.isVoter(state.node())) {
+        boolean isNormalMember = state.mode() == Mode.NORMAL && state.ring().isMember(state.node());
+        if (!isNormalMember || saved.isVoter(state.node())) {
             return false;
         }
         var candidate =
@@ -115,7 +129,7 @@ public final class Readiness {
     /** Returns the number of keyspaces in which some range has no quorum of live replicas. */
     public static long keyspacesWithoutQuorum(LiveRing ring) {
         return ring.keyspaces().stream()
-                .filter(keyspace -> of(ring).flatMap(rule -> rule.withoutQuorum(keyspace, Optional.empty()))
+                .filter(keyspace -> of(ring).flatMap(rule -> rule.noQuorumReason(keyspace, Optional.empty()))
                         .isPresent())
                 .count();
     }
@@ -137,53 +151,59 @@ public final class Readiness {
         return isUp.test(node) && !rejectsRequests;
     }
 
+    /**
+     * Returns whether the ring has several datacenters, and the host is not cut off from any keyspace within its own.
+     */
     private boolean servesLocalQuorum() {
         var members = state.ring();
         var datacenter = Optional.of(state.node())
                 .filter(members::isMember)
                 .map(node -> members.location(node).datacenter());
-        var local = state.knowledge().keyspaces().stream()
+        var localKeyspaces = state.knowledge().keyspaces().stream()
                 .filter(keyspace -> keyspace.replication() instanceof NetworkTopologyStrategy strategy
                         && datacenter.map(strategy::replicationFactor).orElse(0) > 0)
                 .toList();
-        return !local.isEmpty()
-                && within(datacenter, members.nodes(), members).size()
-                        < members.nodes().size()
-                && local.stream()
+        if (localKeyspaces.isEmpty()) {
+            return false;
+        }
+        boolean hasOtherDatacenters =
+                inDatacenter(datacenter, members.nodes(), members).size()
+                        < members.nodes().size();
+        return hasOtherDatacenters
+                && localKeyspaces.stream()
                         .allMatch(keyspace -> cutOffReason(keyspace, datacenter).isEmpty());
     }
 
     /** Returns why the host is cut off from a keyspace in a datacenter, or in the whole ring if none is given. */
     private Optional<String> cutOffReason(Keyspace keyspace, Optional<String> datacenter) {
-        var members = within(datacenter, state.ring().nodes(), state.ring());
+        var members = inDatacenter(datacenter, state.ring().nodes(), state.ring());
         long up = members.stream()
                 .filter(member -> serves(member, keyspace.name()))
                 .count();
-        // with one replica, each half of a ring still serves all of its own data
+        // If one replica is a quorum, exactly half of the members is enough, because each half serves its own ranges.
         boolean isHalfEnough = quorum(keyspace, state.ring(), datacenter) == 1;
         boolean isMinority = isHalfEnough ? 2 * up < members.size() : 2 * up <= members.size();
-        return isMinority ? withoutQuorum(keyspace, datacenter) : Optional.empty();
+        return isMinority ? noQuorumReason(keyspace, datacenter) : Optional.empty();
     }
 
-    private static List<NodeId> within(Optional<String> datacenter, Collection<NodeId> nodes, TokenRing members) {
+    private static List<NodeId> inDatacenter(Optional<String> datacenter, Collection<NodeId> nodes, TokenRing members) {
         return nodes.stream()
                 .filter(node ->
                         datacenter.stream().allMatch(members.location(node).datacenter()::equals))
                 .toList();
     }
 
-    private Optional<String> withoutQuorum(Keyspace keyspace, Optional<String> datacenter) {
+    private Optional<String> noQuorumReason(Keyspace keyspace, Optional<String> datacenter) {
         var members = state.ring();
         var down = new TreeSet<NodeId>();
         for (var token : members.tokens()) {
-            var replicas = within(datacenter, keyspace.replication().replicas(members, token), members);
-            long up = replicas.stream()
-                    .filter(replica -> serves(replica, keyspace.name()))
-                    .count();
+            var replicas = inDatacenter(datacenter, keyspace.replication().replicas(members, token), members);
+            var unavailable = replicas.stream()
+                    .filter(replica -> !serves(replica, keyspace.name()))
+                    .toList();
+            int up = replicas.size() - unavailable.size();
             if (up < Math.min(quorum(keyspace, members, datacenter), replicas.size())) {
-                replicas.stream()
-                        .filter(replica -> !serves(replica, keyspace.name()))
-                        .forEach(down::add);
+                down.addAll(unavailable);
             }
         }
         return down.isEmpty()

@@ -9,9 +9,9 @@ import akka.actor.typed.javadsl.Receive;
 import akka.actor.typed.javadsl.TimerScheduler;
 import akka.cluster.MemberStatus;
 import akka.cluster.typed.Cluster;
-import io.ringsim.host.config.HostConfig;
 import io.ringsim.host.disk.HostDisks;
 import io.ringsim.host.schema.SchemaDrift;
+import io.ringsim.host.schema.SchemaFileUpdater;
 import io.ringsim.network.remote.Hosts;
 import io.ringsim.node.Mode;
 import io.ringsim.node.Node;
@@ -21,8 +21,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Polls the host, and logs when it becomes ready or not ready for clients, with the reason. Also logs when a problem of
- * a disk or a table starts and ends, where the configured schema differs from the live one, and which keyspaces of an embedded ring need all of its members.
+ * Polls the host, and logs changes that concern an operator: the host becomes ready or not ready for clients, a problem
+ * of a disk or a table starts or ends, the configured schema differs from the live one, or a keyspace of an embedded
+ * ring would lose its quorum with a single member.
  */
 final class ReadinessLogger extends AbstractBehavior<ReadinessLogger.Command> {
     sealed interface Command {}
@@ -44,13 +45,18 @@ final class ReadinessLogger extends AbstractBehavior<ReadinessLogger.Command> {
     private final HostDisks disks;
     private final Hosts hosts;
 
-    /** The {@link RingGateway} logs the readiness of an embedded host, whose member can also use other hosts. */
+    /** If true, readiness is logged by the {@link RingGateway} instead, which also knows the hosts of other members. */
     private final boolean isEmbedded;
 
+    /**
+     * The reason for not being ready that was logged last, or empty if "ready" was logged last. The initial empty
+     * string differs from every real result, so the first result is always logged.
+     */
     private Optional<String> lastLogged = Optional.of("");
+
     private StoreProblems problems = StoreProblems.NONE;
     private List<String> warnings = List.of();
-    private Optional<Node.State> checked = Optional.empty();
+    private Optional<Node.State> lastChecked = Optional.empty();
 
     static Behavior<Command> create(
             ActorRef<RingHost.Command> host, HostSettings settings, HostDisks disks, boolean isEmbedded, Hosts hosts) {
@@ -82,7 +88,7 @@ final class ReadinessLogger extends AbstractBehavior<ReadinessLogger.Command> {
                 .onMessageEquals(Poll.INSTANCE, this::onPoll)
                 .onMessage(HostState.class, reply -> onHost(reply.state()))
                 .onMessage(Found.class, this::onFound)
-                .onMessage(NodeState.class, seen -> onNodeState(seen.host(), Optional.of(seen.node())))
+                .onMessage(NodeState.class, reply -> onNodeState(reply.host(), Optional.of(reply.node())))
                 .build();
     }
 
@@ -92,9 +98,11 @@ final class ReadinessLogger extends AbstractBehavior<ReadinessLogger.Command> {
     }
 
     private Behavior<Command> onHost(RingHost.State state) {
-        var now = StoreProblems.of(state.metrics().stores(), settings, disks);
-        now.since(problems).forEach(change -> getContext().getLog().warn("{}", change));
-        problems = now;
+        var currentProblems = StoreProblems.of(state.metrics().stores(), settings, disks);
+        currentProblems
+                .changesSince(problems)
+                .forEach(change -> getContext().getLog().warn("{}", change));
+        problems = currentProblems;
         var source = LiveRing.source(state);
         if (source.isEmpty()) {
             return onNodeState(state, Optional.empty());
@@ -105,10 +113,11 @@ final class ReadinessLogger extends AbstractBehavior<ReadinessLogger.Command> {
     }
 
     private Behavior<Command> onFound(Found found) {
-        found.node()
-                .node()
-                .ifPresent(node -> node.tell(new Node.GetState(
-                        getContext().messageAdapter(Node.State.class, state -> new NodeState(found.host(), state)))));
+        var actor = found.node().node();
+        if (actor.isPresent()) {
+            var replyTo = getContext().messageAdapter(Node.State.class, state -> new NodeState(found.host(), state));
+            actor.get().tell(new Node.GetState(replyTo));
+        }
         return this;
     }
 
@@ -116,7 +125,8 @@ final class ReadinessLogger extends AbstractBehavior<ReadinessLogger.Command> {
         var ring = settings.ring();
         var reason = Readiness.notReadyReason(new LiveRing(ring.partitioner(), state, node));
         node.filter(member -> member.mode() == Mode.NORMAL).ifPresent(this::logWarnings);
-        if (!isEmbedded && state.phase() == RingHost.Phase.RUNNING && !reason.equals(lastLogged)) {
+        boolean logsReadiness = !isEmbedded && state.phase() == RingHost.Phase.RUNNING;
+        if (logsReadiness && !reason.equals(lastLogged)) {
             if (reason.isEmpty()) {
                 getContext().getLog().info("ready for clients");
             } else if (lastLogged.isEmpty() && hasFault(state)) {
@@ -134,30 +144,40 @@ final class ReadinessLogger extends AbstractBehavior<ReadinessLogger.Command> {
      * operator makes a host unready: by a leave or a drain, or by stopping other hosts.
      */
     private boolean hasFault(RingHost.State state) {
+        return state.nodes().stream().anyMatch(node -> node.problem().isPresent()) || hasUnreachableHost();
+    }
+
+    private boolean hasUnreachableHost() {
         var system = getContext().getSystem();
-        return state.nodes().stream().anyMatch(node -> node.problem().isPresent())
-                || (HostLinks.hasArtery(system)
-                        && Cluster.get(system).state().getUnreachable().stream()
-                                .anyMatch(member -> member.status() != MemberStatus.exiting()));
+        return HostLinks.hasArtery(system)
+                && Cluster.get(system).state().getUnreachable().stream()
+                        .anyMatch(member -> member.status() != MemberStatus.exiting());
     }
 
     private void logWarnings(Node.State node) {
         var system = getContext().getSystem();
-        if (system.settings().config().hasPath(HostConfig.STORAGE_CONF) // SchemaFileUpdater logs the differences
-                || checked.filter(last -> last.schema().equals(node.schema())
-                                && last.knowledge().equals(node.knowledge()))
-                        .isPresent()) {
+        boolean hasSchemaFile = system.settings().config().hasPath(SchemaFileUpdater.STORAGE_CONF);
+        if (hasSchemaFile || isAlreadyChecked(node)) { // SchemaFileUpdater logs the differences from a file
             return;
         }
-        var now = new ArrayList<>(
-                SchemaDrift.between(settings.ring().keyspaces(), settings.ring().schema(), node.schema(), isEmbedded));
+        var currentWarnings = new ArrayList<>(SchemaDrift.describeDifferences(
+                settings.ring().keyspaces(), settings.ring().schema(), node.schema(), isEmbedded));
         if (isEmbedded && HostLinks.hasArtery(system)) {
-            now.addAll(MemberPlacement.warnings(node.knowledge(), hosts));
+            currentWarnings.addAll(MemberPlacement.warnings(node.knowledge(), hosts));
         }
-        now.stream()
-                .filter(warning -> !warnings.contains(warning))
-                .forEach(warning -> getContext().getLog().warn("{}", warning));
-        warnings = now;
-        checked = Optional.of(node);
+        for (var warning : currentWarnings) {
+            if (!warnings.contains(warning)) {
+                getContext().getLog().warn("{}", warning);
+            }
+        }
+        warnings = currentWarnings;
+        lastChecked = Optional.of(node);
+    }
+
+    private boolean isAlreadyChecked(Node.State node) {
+        return lastChecked
+                .filter(last ->
+                        last.schema().equals(node.schema()) && last.knowledge().equals(node.knowledge()))
+                .isPresent();
     }
 }

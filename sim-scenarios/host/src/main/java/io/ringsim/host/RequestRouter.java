@@ -24,7 +24,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -36,29 +35,36 @@ import scala.concurrent.ExecutionContextExecutor;
  * a host is lost, an idempotent request goes to the next one. Not thread-safe.
  */
 final class RequestRouter {
-    /** Further requests wait here, where they cannot cause timeouts on the replicas. */
+    /**
+     * The limit of concurrent requests. Further requests are queued here, so that they do not overload the replicas.
+     */
     private static final int IN_FLIGHT_MAX = 256;
 
-    /** The default buffer size of a shard region. */
+    /** The limit of queued requests, which equals the default buffer size of an Akka shard region. */
     private static final int WAITING_MAX = 100_000;
 
     /** How often an idempotent request is repeated, because a coordinator may not know yet which replicas are up. */
     private static final int RETRIES_MAX = 2;
 
+    /** A request that has not completed yet, and the history of its attempts. */
     private static final class Pending {
-        private final Execute request;
+        private final RingGateway.Submit request;
         private final Duration deadline;
-        private final CompletableFuture<DirectSession.Page> result;
+
         private int retries;
+        /**
+         * Whether a host has rejected the request without starting it. Only the first such rejection is retried at
+         * once.
+         */
         private boolean wasAbandoned;
+
         private @Nullable NodeId host;
         /** Why the outcome of an earlier attempt is unknown. */
-        private @Nullable String lost;
+        private @Nullable String unknownOutcomeReason;
 
-        private Pending(Execute request, Duration deadline, CompletableFuture<DirectSession.Page> result) {
+        private Pending(RingGateway.Submit request, Duration deadline) {
             this.request = request;
             this.deadline = deadline;
-            this.result = result;
         }
     }
 
@@ -71,8 +77,10 @@ final class RequestRouter {
     private final SortedMap<NodeId, HostStatus> statuses = new TreeMap<>();
     private final Deque<Pending> waiting = new ArrayDeque<>();
     private final Map<Long, Pending> inFlight = new LinkedHashMap<>();
-    private final List<Pending> untilNextTick = new ArrayList<>();
-    private List<NodeId> best = List.of();
+    /** The requests whose retry is delayed until the next tick. */
+    private final List<Pending> delayedRetries = new ArrayList<>();
+
+    private List<NodeId> preferredHosts = List.of();
     private String cluster;
     private String datacenter;
     private String role;
@@ -95,32 +103,39 @@ final class RequestRouter {
         cluster = settings.ring().cluster();
         role = settings.role().orElse("");
         datacenter = settings.location().datacenter();
-        chooseHosts();
+        chooseHostsAndDispatch();
     }
 
     void update(NodeId host, HostStatus status) {
         statuses.put(host, status);
-        chooseHosts();
+        chooseHostsAndDispatch();
     }
 
-    void lose(NodeId host, String reason) {
+    void onHostLost(NodeId host, String reason) {
         statuses.remove(host);
-        remove(inFlight.values(), pending -> host.equals(pending.host)).forEach(pending -> retry(pending, reason));
-        chooseHosts();
+        remove(inFlight.values(), pending -> host.equals(pending.host))
+                .forEach(pending -> retryIfIdempotent(pending, reason));
+        chooseHostsAndDispatch();
     }
 
-    private void chooseHosts() {
+    /**
+     * Chooses the hosts that receive requests, and sends them the queued requests. Prefers the local datacenter, then
+     * ready hosts, then this member's own host.
+     */
+    private void chooseHostsAndDispatch() {
         var serving = statuses.keySet().stream()
                 .filter(host ->
                         statusOf(host).isServing() && statusOf(host).cluster().equals(cluster))
                 .toList();
-        var near = preferring(serving, this::isNear);
-        best = preferring(preferring(near, host -> statusOf(host).notReady().isEmpty()), self::equals);
+        var local = prefer(serving, this::isInLocalDatacenter);
+        var ready = prefer(local, host -> statusOf(host).notReady().isEmpty());
+        preferredHosts = prefer(ready, self::equals);
         wasReady |= status().notReady().isEmpty();
         dispatch();
     }
 
-    private static List<NodeId> preferring(List<NodeId> hosts, Predicate<NodeId> isBetter) {
+    /** Returns the hosts that meet a condition, or all of them if none does. */
+    private static List<NodeId> prefer(List<NodeId> hosts, Predicate<NodeId> isBetter) {
         var better = hosts.stream().filter(isBetter).toList();
         return better.isEmpty() ? hosts : better;
     }
@@ -129,34 +144,37 @@ final class RequestRouter {
         return Objects.requireNonNull(statuses.get(host));
     }
 
-    private boolean isNear(NodeId host) {
+    private boolean isInLocalDatacenter(NodeId host) {
         return statusOf(host).datacenter().equals(datacenter);
     }
 
     /** Returns the status of a host that receives the requests, or else the reason why there is none. */
     HostStatus status() {
-        if (!best.isEmpty()) {
-            return statusOf(best.get(0));
+        if (!preferredHosts.isEmpty()) {
+            return statusOf(preferredHosts.get(0));
         }
-        return HostStatus.notServing(statuses.entrySet().stream()
-                .filter(host -> !host.getKey().equals(self))
-                .findFirst()
-                .map(host -> host.getKey()
-                        + (host.getValue().isServing()
-                                ? " has the cluster-name '" + host.getValue().cluster() + "', not '" + cluster + "'"
-                                : " reports: " + host.getValue().notReady().orElseThrow()))
-                .orElse("no reachable member runs a host; call Ring.init"
-                        + (role.isEmpty() ? "" : " on members whose akka.cluster.roles include '" + role + "'")));
+        for (var peer : statuses.entrySet()) {
+            if (!peer.getKey().equals(self)) {
+                return HostStatus.notServing(unusableReason(peer.getKey(), peer.getValue()));
+            }
+        }
+        var members = role.isEmpty() ? "" : " on members whose akka.cluster.roles include '" + role + "'";
+        return HostStatus.notServing("no reachable member runs a host; call Ring.init" + members);
+    }
+
+    private String unusableReason(NodeId host, HostStatus status) {
+        return status.isServing()
+                ? host + " has the cluster-name '" + status.cluster() + "', not '" + cluster + "'"
+                : host + " reports: " + status.notReady().orElseThrow();
     }
 
     boolean hasWaiting() {
-        return !waiting.isEmpty() || !untilNextTick.isEmpty();
+        return !waiting.isEmpty() || !delayedRetries.isEmpty();
     }
 
     void submit(RingGateway.Submit submit) {
-        var pending = new Pending(
-                new Execute(0, submit.call(), submit.parameters()), clock.now().plus(timeout), submit.result());
-        if (waiting.size() + untilNextTick.size() >= WAITING_MAX) {
+        var pending = new Pending(submit, clock.now().plus(timeout));
+        if (waiting.size() + delayedRetries.size() >= WAITING_MAX) {
             fail(
                     pending,
                     Kind.UNAVAILABLE,
@@ -168,11 +186,12 @@ final class RequestRouter {
     }
 
     private void dispatch() {
-        while (!best.isEmpty() && !waiting.isEmpty() && inFlight.size() < IN_FLIGHT_MAX) {
+        while (!waiting.isEmpty() && canSend()) {
             var pending = waiting.remove();
             var request = pending.request;
-            var host = best.get(Math.floorMod(++lastId, best.size()));
-            if (request.parameters().level().isLocal() && !isNear(host)) {
+            lastId++;
+            var host = preferredHosts.get(Math.floorMod(lastId, preferredHosts.size())); // round robin
+            if (request.parameters().level().isLocal() && !isInLocalDatacenter(host)) {
                 fail(
                         pending,
                         Kind.UNAVAILABLE,
@@ -186,6 +205,10 @@ final class RequestRouter {
         }
     }
 
+    private boolean canSend() {
+        return !preferredHosts.isEmpty() && inFlight.size() < IN_FLIGHT_MAX;
+    }
+
     void onReply(Reply reply) {
         var pending = inFlight.remove(reply.id());
         if (pending == null) {
@@ -196,9 +219,9 @@ final class RequestRouter {
         } else if (reply instanceof GatewayMessage.Failed failed) {
             onFailed(pending, failed);
         } else if (reply instanceof GatewayMessage.Abandoned abandoned && abandoned.started()) {
-            retry(pending, "the coordinator stopped");
+            retryIfIdempotent(pending, "the coordinator stopped");
         } else if (pending.wasAbandoned) {
-            untilNextTick.add(pending); // the host's new status has not arrived yet
+            delayedRetries.add(pending); // the host's new status has not arrived yet
         } else {
             pending.wasAbandoned = true;
             waiting.addFirst(pending);
@@ -207,15 +230,17 @@ final class RequestRouter {
     }
 
     /**
-     * A simulated request can take no time. The clock must still pass its timestamp, or else a conditional write that follows
-     * it, and that takes its timestamp from the clock, would lose against it.
+     * Completes a request, but not before the clock has passed the request's timestamp. In a simulation, a request can
+     * take no time at all. A subsequent conditional write, which takes its timestamp from the clock, would then lose
+     * against this write.
      */
     private void succeed(Pending pending, DirectSession.Page page) {
         var timestamp = Instant.EPOCH.plus(pending.request.parameters().timestamp() + 1, ChronoUnit.MICROS);
         if (clock.instant().isBefore(timestamp)) {
-            scheduler.scheduleOnce(Duration.ofMillis(1), () -> pending.result.complete(page), callbacks);
+            scheduler.scheduleOnce(
+                    Duration.ofMillis(1), () -> pending.request.result().complete(page), callbacks);
         } else {
-            callbacks.execute(() -> pending.result.complete(page));
+            callbacks.execute(() -> pending.request.result().complete(page));
         }
     }
 
@@ -223,37 +248,47 @@ final class RequestRouter {
         boolean isUnavailable = failed.type() == Kind.UNAVAILABLE;
         boolean isRepeatable =
                 pending.request.call().isIdempotent() && (isUnavailable || failed.type() == Kind.TIMEOUT);
-        if (isRepeatable && ((isUnavailable && !wasReady) || pending.retries++ < RETRIES_MAX)) {
-            pending.lost = isUnavailable ? pending.lost : failed.reason();
-            untilNextTick.add(pending);
-        } else {
+        // Until the ring has been ready once, unavailable replicas may still be starting, so only the timeout limits
+        // the retries.
+        boolean isStartingUp = isUnavailable && !wasReady;
+        if (!isRepeatable || (!isStartingUp && pending.retries >= RETRIES_MAX)) {
             fail(pending, failed.type(), failed.reason());
+            return;
         }
+
+        if (!isStartingUp) {
+            pending.retries++;
+        }
+        if (!isUnavailable) {
+            pending.unknownOutcomeReason = failed.reason();
+        }
+        delayedRetries.add(pending);
     }
 
-    private void retry(Pending pending, String reason) {
+    /** Queues a request whose coordinator was lost for another attempt, or fails it if it is not idempotent. */
+    private void retryIfIdempotent(Pending pending, String reason) {
         if (!pending.request.call().isIdempotent()) {
             fail(pending, Kind.TIMEOUT, "the outcome of the statement is unknown: " + reason);
         } else {
-            pending.lost = reason;
+            pending.unknownOutcomeReason = reason;
             waiting.addFirst(pending);
         }
     }
 
     /** Repeats the requests that wait for a retry, and fails those whose timeout has passed. */
     void onTick(Optional<String> notReady) {
-        untilNextTick.forEach(waiting::addFirst);
-        untilNextTick.clear();
+        delayedRetries.forEach(waiting::addFirst);
+        delayedRetries.clear();
         var now = clock.now();
-        var within = " within ringsim.host.request-timeout, " + Amounts.duration(timeout);
+        var withinTimeout = " within ringsim.host.request-timeout, " + Amounts.duration(timeout);
         Predicate<Pending> isLate = pending -> pending.deadline.compareTo(now) <= 0;
-        remove(inFlight.values(), isLate)
-                .forEach(pending -> fail(pending, Kind.TIMEOUT, "the coordinator did not respond" + within));
-        remove(waiting, isLate)
-                .forEach(pending -> fail(
-                        pending,
-                        Kind.UNAVAILABLE,
-                        "no host could serve the request" + within + ": " + notReady.orElse("the ring is overloaded")));
+        for (var pending : remove(inFlight.values(), isLate)) {
+            fail(pending, Kind.TIMEOUT, "the coordinator did not respond" + withinTimeout);
+        }
+        for (var pending : remove(waiting, isLate)) {
+            var reason = notReady.orElse("the ring is overloaded");
+            fail(pending, Kind.UNAVAILABLE, "no host could serve the request" + withinTimeout + ": " + reason);
+        }
         dispatch();
     }
 
@@ -263,12 +298,17 @@ final class RequestRouter {
         return removed;
     }
 
-    /** UNAVAILABLE promises that nothing has changed, which is not known of a write that an earlier host had started. */
+    /**
+     * Fails a request. If an earlier attempt of a write may have been applied, reports TIMEOUT instead of the given
+     * kind, because UNAVAILABLE would promise that nothing has changed.
+     */
     private void fail(Pending pending, Kind kind, String reason) {
         var call = pending.request.call();
-        boolean mayHaveWritten = pending.lost != null && !call.isRead();
-        var message = pending.lost == null ? reason : reason + ". An earlier attempt had no response: " + pending.lost;
+        boolean mayHaveWritten = pending.unknownOutcomeReason != null && !call.isRead();
+        var message = pending.unknownOutcomeReason == null
+                ? reason
+                : reason + ". An earlier attempt had no response: " + pending.unknownOutcomeReason;
         var failure = new RingException(mayHaveWritten ? Kind.TIMEOUT : kind, message, call.isIdempotent());
-        callbacks.execute(() -> pending.result.completeExceptionally(failure));
+        callbacks.execute(() -> pending.request.result().completeExceptionally(failure));
     }
 }

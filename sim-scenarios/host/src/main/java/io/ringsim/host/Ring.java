@@ -7,21 +7,18 @@ import akka.actor.typed.ActorSystem;
 import akka.actor.typed.Extension;
 import akka.actor.typed.ExtensionId;
 import akka.actor.typed.Props;
-import akka.japi.Pair;
 import akka.pattern.Patterns;
 import akka.stream.javadsl.Source;
 import io.ringsim.client.ConsistencyLevel;
 import io.ringsim.cql.server.DirectSession;
 import io.ringsim.cql.server.TimestampGenerator;
 import io.ringsim.cql.type.CqlValue;
-import io.ringsim.data.Bytes;
 import io.ringsim.data.TableId;
 import io.ringsim.host.GatewayMessage.Call;
 import io.ringsim.host.disk.HostDisks;
 import io.ringsim.ring.RingEvent;
 import io.ringsim.spi.SerializationCheck;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
@@ -68,18 +65,22 @@ public final class Ring implements Extension {
     private final TimestampGenerator timestamps;
     private final GatewayOutlet outlet = new GatewayOutlet();
     private final ActorRef<RingGateway.Command> gateway;
-    private final WriteOrder writes;
+    private final WriteOrder writeOrder;
     private final DeclaredTables tables = new DeclaredTables(this);
     private final HostDisks memoryDisks = HostDisks.inMemory();
     private @Nullable RingHost host;
-    private Optional<HostSettings> started = Optional.empty();
-    private int starts;
+
+    /** The settings of the most recently started host; empty until the application starts one. */
+    private Optional<HostSettings> latestSettings = Optional.empty();
+
+    /** The number of hosts that {@link #init} has started, which makes their actor names unique. */
+    private int hostCount;
 
     private Ring(ActorSystem<?> system) {
         HostLinks.requireLocalOrCluster(system);
         this.system = system;
         SerializationCheck.exemptRingSim(system);
-        this.writes = new WriteOrder(system.executionContext());
+        this.writeOrder = new WriteOrder(system.executionContext());
         this.timestamps = new TimestampGenerator(system, "extension");
         var timeout = system.settings().config().getDuration("ringsim.host.request-timeout");
         this.gateway = system.systemActorOf(RingGateway.create(timeout, outlet), "ringsim-gateway", Props.empty());
@@ -111,78 +112,90 @@ public final class Ring implements Extension {
      *
      * @param settings the settings, usually from {@link HostSettings#create}
      * @return the host. If it cannot start, it logs an error, and {@link #ready} and {@link RingHost#whenTerminated} fail.
-     *     If a host from {@link RingHost#create} is running, only the latter fails
+     *     If the cause is a running host from {@link RingHost#create}, only {@link RingHost#whenTerminated} fails
      * @throws IllegalStateException if a host is running with other settings
      */
     public synchronized RingHost init(HostSettings settings) {
         if (host == null || !host.isActive()) {
-            host = RingHost.start(system, settings, "ringsim-host-" + ++starts, gateway);
-            declareTables(settings);
-        } else if (!host.has(settings)) {
+            hostCount++;
+            host = RingHost.start(system, settings, "ringsim-host-" + hostCount, gateway);
+            onHostStarting(settings);
+        } else if (!host.hasSettings(settings)) {
             throw new IllegalStateException("a host is already running with other settings; stop it first");
         }
         return host;
     }
 
-    /** Starts a host with the settings in {@code ringsim.host}, unless the application has started one, even if that has stopped. */
+    /**
+     * Starts a host with the settings in {@code ringsim.host}. Does nothing if the application has ever started a host,
+     * even one that has stopped since.
+     */
     synchronized void initOnce() {
-        if (started.isEmpty()) {
+        if (latestSettings.isEmpty()) {
             init();
         }
     }
 
     /** Returns the settings of the latest host, or else those in {@code ringsim.host}. */
     synchronized HostSettings settings() {
-        return started.orElseGet(() -> HostSettings.create(system));
+        return latestSettings.orElseGet(() -> HostSettings.create(system));
     }
 
-    /** Declares the configured tables, and those of the selected persistence plugins. */
-    synchronized void declareTables(HostSettings settings) {
-        started = Optional.of(settings);
+    /**
+     * Records the settings of a starting host, and begins to create its tables: the configured ones, and those of the
+     * selected persistence plugins.
+     */
+    synchronized void onHostStarting(HostSettings settings) {
+        latestSettings = Optional.of(settings);
         tables.declare(settings.ring());
         var config = system.settings().config();
-        PersistenceTable.Plugin.selected(config).forEach(plugin -> plugin.declare(system, settings, tables));
+        PersistenceTable.Plugin.selectedIn(config).forEach(plugin -> plugin.declare(system, settings, tables));
         PersistenceStart.externalQuery(config)
                 .ifPresent(query -> tables.declare(query, () -> ExternalJournal.createTables(system, query)));
         createMissingTables();
     }
 
-    /** Creates the declared tables that the ring lacks, as soon as it has a quorum. */
+    /** Creates the declared tables that the ring lacks, in the background, as soon as the ring has a quorum. */
     void createMissingTables() {
         if (tables.notReadyReason().isPresent()) {
-            var unused = ready();
+            var unused = ready(); // creates the tables once the ring is ready, and logs any failure
         }
     }
 
     /**
-     * Waits until this member's nodes have joined the ring, have opened their CQL ports, and are voters if they are due to be.
-     * The ring must have enough nodes for QUORUM, and the member must reach a majority of them, or a quorum of every range.
-     * An outage of some ranges therefore leaves the member ready.
-     * Then creates the tables that the ring
-     * lacks: the configured ones, and those of the selected persistence plugins. There is no timeout. Within ten seconds, a warning
-     * with the {@link #notReadyReason} is logged.
+     * Waits until this member's nodes have joined the ring, have opened their CQL ports, and have become voters of the
+     * metadata log if more voters are needed. The ring must have enough nodes for QUORUM, and the member must reach a
+     * majority of them, or a quorum of every range. An outage of some ranges therefore leaves the member ready.
+     *
+     * <p>Then creates the tables that the ring lacks: the configured ones, and those of the selected persistence
+     * plugins. There is no timeout. Within ten seconds, a warning with the {@link #notReadyReason} is logged.
      *
      * @return a stage that completes as soon as the ring is ready, or fails if this member's host has failed
      */
     public CompletionStage<Done> ready() {
         var stage = outlet.<Done>newStage();
         gateway.tell(new RingGateway.AwaitReady(stage));
-        return stage.thenCompose(ready -> tables.ensureAll().exceptionallyCompose(this::afterFailedCreation));
+        return stage.thenCompose(ready -> tables.ensureAll().exceptionallyCompose(this::maybeRetryCreation));
     }
 
-    private CompletionStage<Done> afterFailedCreation(Throwable thrown) {
+    /** Calls {@link #ready} again after a delay, unless the failure to create the tables is permanent. */
+    private CompletionStage<Done> maybeRetryCreation(Throwable thrown) {
         var cause = thrown instanceof CompletionException ? thrown.getCause() : thrown;
         if (outlet.isClosed() || !(cause instanceof RingException failure)) {
             return CompletableFuture.failedFuture(thrown);
         }
         LoggerFactory.getLogger(Ring.class).warn("cannot create the configured tables: {}", failure.getMessage());
-        // The creation is idempotent, and a member that is not ready receives no request that would repeat it.
+        // Retry on a timer, which is safe because the creation is idempotent. A request would retry the creation too,
+        // but a member that is not ready receives no requests.
         return failure.kind() != RingException.Kind.INVALID
                 ? Patterns.after(CREATION_RETRY, system, this::ready)
                 : CompletableFuture.failedFuture(failure);
     }
 
-    /** {@return what {@link #ready} would wait for now, or empty if the ring is ready} {@link RingHealthCheck} is a readiness probe on it. */
+    /**
+     * {@return what {@link #ready} would wait for now, or empty if the ring is ready} {@link RingHealthCheck} offers
+     * this method as a readiness probe.
+     */
     public Optional<String> notReadyReason() {
         return outlet.notReadyReason().or(tables::notReadyReason);
     }
@@ -202,6 +215,7 @@ public final class Ring implements Extension {
         return new Table<>(system, this, name, keys, values);
     }
 
+    /** Parses a name of the form {@code keyspace.table}. */
     static TableId tableId(String name) {
         int dot = name.indexOf('.');
         return new TableId(name.substring(0, dot), name.substring(dot + 1));
@@ -217,34 +231,21 @@ public final class Ring implements Extension {
      * @return all rows of the result, as an unmodifiable list; use {@link #select} for large results
      */
     public CompletionStage<List<CqlRow>> execute(String cql, ConsistencyLevel level, @Nullable Object... values) {
-        return collect(statement(Call.of(cql, false), level, PAGE_SIZE, values));
+        return readAllRows(bindStatement(Call.of(cql, /* isIdempotent= */ false), level, PAGE_SIZE, values));
     }
 
-    /** Like {@link #execute}, but repeats the statement as if it were a request of a {@link Table}. */
+    /**
+     * Like {@link #execute}, but retries the statement if its coordinator is lost, or its replicas are unavailable or
+     * time out.
+     */
     CompletionStage<List<CqlRow>> executeIdempotent(String cql, ConsistencyLevel level, @Nullable Object... values) {
-        return collect(statement(Call.of(cql, true), level, PAGE_SIZE, values));
+        return readAllRows(bindStatement(Call.of(cql, /* isIdempotent= */ true), level, PAGE_SIZE, values));
     }
 
-    private CompletionStage<List<CqlRow>> collect(PageReader reader) {
+    private CompletionStage<List<CqlRow>> readAllRows(PageReader reader) {
         var result = outlet.<List<CqlRow>>newStage();
-        collect(reader, Optional.empty(), new ArrayList<>(), result);
+        reader.readAll(result);
         return result;
-    }
-
-    private static void collect(
-            PageReader reader, Optional<Bytes> from, List<CqlRow> rows, CompletableFuture<List<CqlRow>> result) {
-        reader.read(from).whenComplete((page, failure) -> {
-            if (failure != null) {
-                result.completeExceptionally(failure);
-                return;
-            }
-            rows.addAll(CqlRow.of(page));
-            if (page.next().isPresent()) {
-                collect(reader, page.next(), rows, result);
-            } else {
-                result.complete(List.copyOf(rows));
-            }
-        });
     }
 
     /**
@@ -255,7 +256,8 @@ public final class Ring implements Extension {
      * @return the rows. Each materialization executes the statement again
      */
     public Source<CqlRow, NotUsed> select(String cql, ConsistencyLevel level, @Nullable Object... values) {
-        return pages(statement(Call.of(cql, false), level, PAGE_SIZE, values)).mapConcat(CqlRow::of);
+        return PageReader.pages(bindStatement(Call.of(cql, /* isIdempotent= */ false), level, PAGE_SIZE, values))
+                .mapConcat(CqlRow::of);
     }
 
     /**
@@ -268,32 +270,20 @@ public final class Ring implements Extension {
         return outlet.events();
     }
 
-    /** Reads the page at a paging state, or the first page. */
-    interface PageReader {
-        CompletionStage<DirectSession.Page> read(Optional<Bytes> from);
-    }
-
-    PageReader statement(Call call, ConsistencyLevel level, int pageSize, @Nullable Object... values) {
+    /** Binds the values of a statement. If one has an unsupported class, each read fails as {@code INVALID}. */
+    PageReader bindStatement(Call call, ConsistencyLevel level, int pageSize, @Nullable Object... values) {
         Objects.requireNonNull(call.text(), "the statement");
         Objects.requireNonNull(level, "the consistency level");
         try {
             var bound = Arrays.stream(values).map(CqlValue::of).toList();
-            return from -> submit(call, new DirectSession.Parameters(bound, level, now(), pageSize, from));
+            return from -> submit(call, new DirectSession.Parameters(bound, level, nextTimestamp(), pageSize, from));
         } catch (IllegalArgumentException unsupported) {
             return from -> CompletableFuture.failedFuture(
                     new RingException(RingException.Kind.INVALID, String.valueOf(unsupported.getMessage())));
         }
     }
 
-    static Source<DirectSession.Page, NotUsed> pages(PageReader reader) {
-        return Source.unfoldAsync(
-                Optional.<DirectSession.Page>empty(),
-                previous -> previous.isPresent() && previous.get().next().isEmpty()
-                        ? CompletableFuture.completedFuture(Optional.empty())
-                        : reader.read(previous.flatMap(DirectSession.Page::next))
-                                .thenApply(page -> Optional.of(Pair.create(Optional.of(page), page))));
-    }
-
+    /** Sends the request for one page to the gateway, which passes it to a coordinator. */
     CompletionStage<DirectSession.Page> submit(Call call, DirectSession.Parameters parameters) {
         var stage = outlet.<DirectSession.Page>newStage();
         gateway.tell(new RingGateway.Submit(call, parameters, stage));
@@ -301,12 +291,12 @@ public final class Ring implements Extension {
     }
 
     /** Returns a new timestamp by the caller's clock, in microseconds. */
-    long now() {
+    long nextTimestamp() {
         return timestamps.micros();
     }
 
-    WriteOrder writes() {
-        return writes;
+    WriteOrder writeOrder() {
+        return writeOrder;
     }
 
     /** Returns the disks for {@code ringsim.host.in-memory}, which outlive each host of this actor system. */

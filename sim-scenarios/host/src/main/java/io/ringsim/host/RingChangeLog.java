@@ -33,19 +33,14 @@ final class RingChangeLog {
 
     /** Logs an entry that a node has loaded or learned, unless another node of the host had it first. */
     synchronized void onMetadata(ClusterMetadata entry) {
-        var before = newest;
-        if (!LOG.isInfoEnabled()
-                || before.filter(last -> last.epoch() >= entry.epoch()).isPresent()) {
+        var previous = newest;
+        boolean isNew = previous.isEmpty() || previous.get().epoch() < entry.epoch();
+        if (!LOG.isInfoEnabled() || !isNew) {
             return;
         }
         newest = Optional.of(entry);
-        var text = before.map(entry::changesSince)
-                .orElseGet(() -> "members "
-                        + entry.topology()
-                                .view(RingView.empty(partitioner))
-                                .ring()
-                                .nodes() + "; voters " + entry.voterNames());
-        var skipped = before.filter(last -> last.epoch() + 1 < entry.epoch())
+        var text = previous.map(entry::changesSince).orElseGet(() -> describeMembers(entry));
+        var skipped = previous.filter(last -> last.epoch() + 1 < entry.epoch())
                 .map(last -> " (since epoch " + last.epoch() + ")");
         LOG.info(
                 "{} is at epoch {}{}: {}",
@@ -55,18 +50,23 @@ final class RingChangeLog {
                 CONTROL_CHARACTER.matcher(text).replaceAll("?"));
     }
 
+    private String describeMembers(ClusterMetadata entry) {
+        var ring = entry.topology().view(RingView.empty(partitioner)).ring();
+        return "members " + ring.nodes() + "; voters " + entry.voterNames();
+    }
+
     /**
      * Logs the nodes whose liveness has changed, and returns those that have come up.
      *
-     * @param now the nodes that are up; empty if no node of the host takes part in the ring, so that nothing is known
+     * @param currentlyUp the nodes that are up; empty if no node of the host takes part in the ring, so that nothing is known
      */
-    synchronized List<NodeId> onLiveness(SortedSet<NodeId> now) {
-        if (now.isEmpty()) {
+    synchronized List<NodeId> onLiveness(SortedSet<NodeId> currentlyUp) {
+        if (currentlyUp.isEmpty()) {
             return List.of();
         }
-        var cameUp = now.stream().filter(node -> !up.contains(node)).toList();
-        var wentDown = up.stream().filter(node -> !now.contains(node)).toList();
-        up = now;
+        var cameUp = currentlyUp.stream().filter(node -> !up.contains(node)).toList();
+        var wentDown = up.stream().filter(node -> !currentlyUp.contains(node)).toList();
+        up = currentlyUp;
         if (!wentDown.isEmpty()) {
             LOG.info("{} marks {} DOWN", host, wentDown);
         }

@@ -33,7 +33,7 @@ public final class RingException extends RuntimeException {
     }
 
     RingException(Kind kind, String message, boolean isIdempotent) {
-        super(message, null, true, false);
+        super(message, /* cause= */ null, /* enableSuppression= */ true, /* writableStackTrace= */ false);
         this.kind = kind;
         this.isIdempotent = isIdempotent;
     }
@@ -45,11 +45,16 @@ public final class RingException extends RuntimeException {
 
     /** Returns the outcome of an operation that a failure has ended or prevented. */
     static Operation.Outcome outcomeOf(Throwable failure) {
-        var cause = failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
+        var cause = unwrap(failure);
         var reason = String.valueOf(cause.getMessage());
         return cause instanceof RingException exception && exception.kind == Kind.REFUSED
                 ? new Operation.Refused(reason)
                 : new Operation.Failed(reason, List.of());
+    }
+
+    /** Returns the cause of a {@link CompletionException}, or else the failure itself. */
+    static Throwable unwrap(Throwable failure) {
+        return failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
     }
 
     /** {@return the kind of failure} */

@@ -51,7 +51,9 @@ final class RingGateway extends AbstractBehavior<RingGateway.Command> {
 
     record AwaitReady(CompletableFuture<Done> result) implements Command {}
 
-    /** Gives a member without the role its cluster name and datacenter. */
+    /**
+     * Sets the cluster name and the datacenter for routing, on a member that runs no host because it lacks the role.
+     */
     record Configure(HostSettings settings) implements Command {}
 
     /** Lets a supervisor start its host once all earlier ones have unregistered. */
@@ -82,22 +84,33 @@ final class RingGateway extends AbstractBehavior<RingGateway.Command> {
     private static final ServiceKey<Command> HOSTS = ServiceKey.create(Command.class, "ringsim-hosts");
 
     private static final Duration TICK = Duration.ofSeconds(1);
-    /** The time for the stop of an ancestor to reach the first host, before a second host counts as a mistake. */
+    /**
+     * How many ticks a second host waits before it is refused. The first host may be about to stop because one of its
+     * ancestors is stopping, and that takes time to reach it.
+     */
     private static final int SECOND_HOST_TICKS = 3;
 
+    /** How many ticks the ring must be unready before a new reason is logged. */
     private static final int FIRST_WARNING_TICKS = 9;
+    /** How many ticks pass before the same reason is logged again. */
     private static final int SAME_WARNING_TICKS = 60;
 
-    private final GatewayOutlet published;
+    private final GatewayOutlet outlet;
     private final NodeId self;
     private final Optional<HostNetwork> network;
     private final RequestRouter router;
     private final MemberShutdown shutdown;
+    /** The supervisor of the running host, followed by the supervisors that wait for it to stop. */
     private final Deque<Register> supervisors = new ArrayDeque<>();
+
     private final Set<Execution> executions = new LinkedHashSet<>();
+    /** The members to which this gateway sends the status of its host. */
     private final SortedSet<NodeId> subscribers = new TreeSet<>();
-    private final NavigableSet<NodeId> listed = new TreeSet<>();
-    private final SortedSet<NodeId> subscribed = new TreeSet<>();
+    /** The other members that run a host, according to the receptionist. */
+    private final NavigableSet<NodeId> listedHosts = new TreeSet<>();
+    /** The listed hosts whose status this gateway has requested over the current connection. */
+    private final SortedSet<NodeId> subscribedHosts = new TreeSet<>();
+
     private final List<CompletableFuture<Done>> awaitingReady = new ArrayList<>();
     private HostView view = HostView.STARTING;
     private Optional<LocalCoordinator> coordinator = Optional.empty();
@@ -109,18 +122,18 @@ final class RingGateway extends AbstractBehavior<RingGateway.Command> {
     private int ticksWithTwoHosts;
     private String lastWarning = "";
 
-    static Behavior<Command> create(Duration timeout, GatewayOutlet published) {
+    static Behavior<Command> create(Duration timeout, GatewayOutlet outlet) {
         return Behaviors.setup(context -> Behaviors.withTimers(timers -> {
             timers.startTimerWithFixedDelay(Tick.INSTANCE, TICK);
-            return new RingGateway(context, timeout, published);
+            return new RingGateway(context, timeout, outlet);
         }));
     }
 
-    private RingGateway(ActorContext<Command> context, Duration timeout, GatewayOutlet published) {
+    private RingGateway(ActorContext<Command> context, Duration timeout, GatewayOutlet outlet) {
         super(context);
         context.setLoggerName(Ring.class);
         var system = context.getSystem();
-        this.published = published;
+        this.outlet = outlet;
         this.self = idOf(system.address());
         this.router = new RequestRouter(system, timeout, self, this::send);
         this.shutdown = new MemberShutdown(system);
@@ -131,15 +144,12 @@ final class RingGateway extends AbstractBehavior<RingGateway.Command> {
                         member -> Optional.of(AddressFromURIString.parse(member.value())),
                         HostNetworkSettings.defaults()))
                 : Optional.empty();
-        network.ifPresent(remote -> {
-            remote.attach(
-                    self,
-                    GatewayMessage.CHANNEL,
-                    Inbox.<GatewayMessage, Command>of(context.getSelf(), Received::new, ConnectionLost::new));
-            system.receptionist()
-                    .tell(Receptionist.subscribe(
-                            HOSTS, context.messageAdapter(Receptionist.Listing.class, HostsListed::new)));
-        });
+        if (network.isPresent()) {
+            var inbox = Inbox.<GatewayMessage, Command>of(context.getSelf(), Received::new, ConnectionLost::new);
+            network.get().attach(self, GatewayMessage.CHANNEL, inbox);
+            var listingAdapter = context.messageAdapter(Receptionist.Listing.class, HostsListed::new);
+            system.receptionist().tell(Receptionist.subscribe(HOSTS, listingAdapter));
+        }
     }
 
     static NodeId idOf(Address member) {
@@ -190,7 +200,7 @@ final class RingGateway extends AbstractBehavior<RingGateway.Command> {
         } else if (message instanceof GatewayMessage.Stopping stopping) {
             shutdown.onAnnounced(from, stopping.stage());
             return publish();
-        } else if (message instanceof HostStatus peerStatus && subscribed.contains(from)) {
+        } else if (message instanceof HostStatus peerStatus && subscribedHosts.contains(from)) {
             router.update(from, peerStatus);
             return publish();
         }
@@ -199,7 +209,7 @@ final class RingGateway extends AbstractBehavior<RingGateway.Command> {
 
     private void execute(NodeId client, Execute request) {
         if (!status.isServing()) {
-            send(client, new GatewayMessage.Abandoned(request.id(), false));
+            send(client, new GatewayMessage.Abandoned(request.id(), /* started= */ false));
             return;
         }
         var node = coordinator.orElseThrow();
@@ -260,44 +270,48 @@ final class RingGateway extends AbstractBehavior<RingGateway.Command> {
 
     private Behavior<Command> onHostChanged(HostView next) {
         view = next;
-        var previous = coordinator;
-        coordinator = next.coordinator().map(node -> {
-            var current = previous.filter(existing -> existing.actor().equals(node.actor()))
-                    .orElseGet(() -> new LocalCoordinator(
-                            getContext().getSystem(), supervisors.element().settings(), node, status.isServing()));
-            current.update(node);
-            return current;
-        });
+        coordinator = next.coordinator().map(this::updateCoordinator);
         publish();
         for (var execution : List.copyOf(executions)) {
             if (!next.running().contains(execution.node())) {
-                onExecuted(new Executed(execution, new GatewayMessage.Abandoned(execution.id(), true)));
+                onExecuted(new Executed(execution, new GatewayMessage.Abandoned(execution.id(), /* started= */ true)));
             }
         }
         return this;
     }
 
+    /** Passes the node's state to the current coordinator, or to a new one if another node coordinates now. */
+    private LocalCoordinator updateCoordinator(HostView.Member node) {
+        var updated = coordinator
+                .filter(existing -> existing.actor().equals(node.actor()))
+                .orElseGet(() -> new LocalCoordinator(
+                        getContext().getSystem(), supervisors.element().settings(), node, status.isServing()));
+        updated.update(node);
+        return updated;
+    }
+
     private Behavior<Command> onListing(Receptionist.Listing listing) {
-        listed.clear();
-        listing.getServiceInstances(HOSTS).stream()
-                .map(gateway -> gateway.path().address())
-                .filter(Address::hasGlobalScope)
-                .map(RingGateway::idOf)
-                .forEach(listed::add);
-        listed.remove(self);
-        for (var host : List.copyOf(subscribed)) {
-            if (!listed.contains(host)) {
-                subscribed.remove(host);
-                router.lose(host, host + " is unreachable or has left the cluster");
+        listedHosts.clear();
+        for (var gateway : listing.getServiceInstances(HOSTS)) {
+            var address = gateway.path().address();
+            if (address.hasGlobalScope()) {
+                listedHosts.add(idOf(address));
             }
         }
-        subscribe();
+        listedHosts.remove(self);
+        for (var host : List.copyOf(subscribedHosts)) {
+            if (!listedHosts.contains(host)) {
+                subscribedHosts.remove(host);
+                router.onHostLost(host, host + " is unreachable or has left the cluster");
+            }
+        }
+        subscribeToListedHosts();
         return publish();
     }
 
-    private void subscribe() {
-        for (var host : listed) {
-            if (subscribed.add(host)) {
+    private void subscribeToListedHosts() {
+        for (var host : listedHosts) {
+            if (subscribedHosts.add(host)) {
                 send(host, new GatewayMessage.Subscribe());
                 shutdown.announcement().ifPresent(stopping -> send(host, stopping));
             }
@@ -307,20 +321,20 @@ final class RingGateway extends AbstractBehavior<RingGateway.Command> {
     private Behavior<Command> onConnectionLost(ConnectionLost lost) {
         subscribers.remove(lost.peer());
         shutdown.forget(lost.peer());
-        subscribed.remove(lost.peer());
+        subscribedHosts.remove(lost.peer());
         executions.removeIf(execution -> execution.client().equals(lost.peer()));
-        router.lose(lost.peer(), lost.reason());
+        router.onHostLost(lost.peer(), lost.reason());
         return publish();
     }
 
     private Behavior<Command> onShutdownReached(ShutdownReached reached) {
         shutdown.begin(reached);
-        subscribed.forEach(host -> send(host, shutdown.announcement().orElseThrow()));
+        subscribedHosts.forEach(host -> send(host, shutdown.announcement().orElseThrow()));
         return publish();
     }
 
     private Behavior<Command> onTick() {
-        subscribe();
+        subscribeToListedHosts();
         ticksWithTwoHosts = supervisors.size() > 1 ? ticksWithTwoHosts + 1 : 0;
         if (ticksWithTwoHosts >= SECOND_HOST_TICKS) {
             var second = new HostSupervisor.SecondHost(supervisors.getLast().supervisor());
@@ -329,19 +343,29 @@ final class RingGateway extends AbstractBehavior<RingGateway.Command> {
         publish();
         var reason = notReadyReason();
         router.onTick(reason);
+        logReadiness(reason);
+        return this;
+    }
+
+    /** Warns periodically while a caller or a host waits for the ring, and logs the end of such a wait. */
+    private void logReadiness(Optional<String> notReady) {
         boolean isAwaited = !awaitingReady.isEmpty() || router.hasWaiting() || !supervisors.isEmpty();
-        if (reason.isEmpty() || !isAwaited) {
-            if (reason.isEmpty() && !lastWarning.isEmpty()) {
+        if (notReady.isEmpty() || !isAwaited) {
+            if (notReady.isEmpty() && !lastWarning.isEmpty()) {
                 getContext().getLog().info("the ring is ready");
             }
             ticksWaited = 0;
             lastWarning = "";
-        } else if (++ticksWaited >= (reason.get().equals(lastWarning) ? SAME_WARNING_TICKS : FIRST_WARNING_TICKS)) {
+            return;
+        }
+
+        ticksWaited++;
+        int warningTicks = notReady.get().equals(lastWarning) ? SAME_WARNING_TICKS : FIRST_WARNING_TICKS;
+        if (ticksWaited >= warningTicks) {
             ticksWaited = 0;
-            lastWarning = reason.get();
+            lastWarning = notReady.get();
             getContext().getLog().warn("the ring is not ready: {}", lastWarning);
         }
-        return this;
     }
 
     private Optional<String> startingReason() {
@@ -352,44 +376,58 @@ final class RingGateway extends AbstractBehavior<RingGateway.Command> {
     }
 
     private Optional<String> notReadyReason() {
-        return failure.map(Throwable::getMessage)
-                .or(this::startingReason)
-                .or(() -> coordinator.isPresent() && !status.isServing()
-                        ? status.notReady()
-                        : router.status().notReady())
+        boolean awaitsPeers = coordinator.isPresent() && !status.isServing();
+        return failureOrStartingReason()
+                .or(() -> awaitsPeers ? status.notReady() : router.status().notReady())
                 .or(() -> Readiness.pendingStep(view.nodes()));
     }
 
-    /** Passes the current state to the other members, the application and the supervisor. */
+    private Optional<String> failureOrStartingReason() {
+        return failure.map(Throwable::getMessage).or(this::startingReason);
+    }
+
+    /**
+     * Passes the current state on to the other members, the application and the supervisor, and lets a pending shutdown
+     * continue. The host's status is refreshed first, because all later steps depend on it.
+     */
     private Behavior<Command> publish() {
-        var next = coordinator
-                .map(LocalCoordinator::status)
-                .orElseGet(() -> HostStatus.notServing(failure.map(Throwable::getMessage)
-                        .or(this::startingReason)
-                        .orElse("its nodes have stopped or left the ring")));
-        if (!next.equals(status)) {
-            if (next.isServing() && !status.isServing()) {
-                supervisors.element().supervisor().tell(HostSupervisor.Signal.SETTLED);
-            }
-            status = next;
-            subscribers.forEach(member -> send(member, next));
-            router.update(self, next);
-        }
+        publishHostStatus();
         var reason = notReadyReason();
-        published.update(reason, router.status());
-        if (network.isPresent() && !hasSeenRing && router.status().isServing()) {
-            hasSeenRing = true;
-            getContext()
-                    .getSystem()
-                    .receptionist()
-                    .tell(Receptionist.register(
-                            ClusterFormation.CLIENTS, getContext().getSelf().<Void>unsafeUpcast()));
-        }
+        outlet.update(reason, router.status());
+        maybeRegisterAsClient();
         if (reason.isEmpty() || failure.isPresent()) {
             completeReady(failure);
         }
-        shutdown.proceed(Optional.ofNullable(supervisors.peek()).map(Register::supervisor));
+        shutdown.maybeProceed(Optional.ofNullable(supervisors.peek()).map(Register::supervisor));
         return this;
+    }
+
+    private void publishHostStatus() {
+        var next = coordinator.isPresent()
+                ? coordinator.get().refreshStatus()
+                : HostStatus.notServing(failureOrStartingReason().orElse("its nodes have stopped or left the ring"));
+        if (next.equals(status)) {
+            return;
+        }
+        if (next.isServing() && !status.isServing()) {
+            supervisors.element().supervisor().tell(HostSupervisor.Signal.SETTLED);
+        }
+        status = next;
+        subscribers.forEach(member -> send(member, next));
+        router.update(self, next);
+    }
+
+    /** Registers with the receptionist when a host first serves this member, which shows that the cluster has a ring. */
+    private void maybeRegisterAsClient() {
+        if (network.isEmpty() || hasSeenRing) {
+            return;
+        }
+        if (router.status().isServing()) {
+            hasSeenRing = true;
+            var registration = Receptionist.register(
+                    ClusterFormation.CLIENTS, getContext().getSelf().<Void>unsafeUpcast());
+            getContext().getSystem().receptionist().tell(registration);
+        }
     }
 
     private void completeReady(Optional<RingException> reason) {
@@ -404,8 +442,7 @@ final class RingGateway extends AbstractBehavior<RingGateway.Command> {
     }
 
     private Behavior<Command> onPostStop() {
-        published.close();
-
+        outlet.close();
         network.ifPresent(HostNetwork::close);
         return this;
     }

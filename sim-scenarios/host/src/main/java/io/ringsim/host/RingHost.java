@@ -361,8 +361,12 @@ public final class RingHost {
     private final HostSettings settings;
     private final Optional<ActorRef<Command>> actor;
     private final CompletableFuture<Done> terminated;
+    /** The outcome of the operations that are still running when the host terminates. */
     private final CompletableFuture<Operation.Outcome> stopped;
+
+    /** The failure of a call while no host is running. */
     private final RingException notRunning;
+
     private final Runnable stop;
     private volatile boolean isStopping;
 
@@ -394,7 +398,7 @@ public final class RingHost {
                     settings,
                     Optional.empty(),
                     terminated,
-                    HostSupervisor.lacksRole(settings),
+                    HostSupervisor.missingRoleException(settings),
                     () -> terminated.complete(Done.getInstance()));
         }
         var supervisor = system.systemActorOf(
@@ -435,9 +439,10 @@ public final class RingHost {
     public static Behavior<Command> create(HostSettings settings) {
         return Behaviors.setup(context -> {
             var gateway = Ring.get(context.getSystem()).gateway();
-            // In this order, or the creation of the tables would end with the failure of the previous host.
+            // Register first, which clears the failure of the previous host. That failure would otherwise fail the
+            // creation of the tables.
             gateway.tell(new RingGateway.Register(context.getSelf(), settings));
-            Ring.get(context.getSystem()).declareTables(settings);
+            Ring.get(context.getSystem()).onHostStarting(settings);
             return HostSupervisor.create(settings, gateway, Optional.empty());
         });
     }
@@ -530,7 +535,7 @@ public final class RingHost {
      * @return the operation, which is refused if fewer nodes than a keyspace's replication factor would remain
      */
     public RingOperation leave() {
-        return run(replyTo -> new Leave(false, replyTo));
+        return run(replyTo -> new Leave(/* force= */ false, replyTo));
     }
 
     /**
@@ -582,8 +587,8 @@ public final class RingHost {
         return !isStopping && !terminated.isDone();
     }
 
-    /** Compares all settings but the ports, whose TLS contexts have no equality. */
-    boolean has(HostSettings other) {
+    /** Compares the settings, except the CQL ports and the data channels, whose TLS contexts lack {@code equals}. */
+    boolean hasSettings(HostSettings other) {
         var ports = new ClientPorts("", 0);
         return settings.withoutChannels()
                 .with(ports)

@@ -35,7 +35,7 @@ public final class RingNode {
      * Refused if fewer nodes than a keyspace's replication factor would remain.
      */
     public RingOperation decommission() {
-        return host.operate(new Decommission(node, false));
+        return host.operate(new Decommission(node, /* force= */ false));
     }
 
     /**

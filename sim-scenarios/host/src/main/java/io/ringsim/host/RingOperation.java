@@ -71,9 +71,9 @@ public final class RingOperation {
      * the outcome's reason, and the kind {@code REFUSED} or {@code FAILED}.
      */
     public CompletionStage<Operation.Completed> result() {
-        return published.thenCompose(ended -> ended instanceof Operation.Completed completed
+        return published.thenCompose(finalOutcome -> finalOutcome instanceof Operation.Completed completed
                 ? CompletableFuture.completedFuture(completed)
-                : CompletableFuture.failedFuture(RingException.of(ended)));
+                : CompletableFuture.failedFuture(RingException.of(finalOutcome)));
     }
 
     /** Passes the events of all earlier and later steps to a listener, which must not block, and returns the outcome. */
@@ -97,21 +97,25 @@ public final class RingOperation {
     }
 
     /** Ends the operation, unless it has ended already. */
-    synchronized void end(Operation.Outcome ended) {
-        if (!outcome.complete(ended)) {
+    synchronized void end(Operation.Outcome finalOutcome) {
+        if (!outcome.complete(finalOutcome)) {
             return;
         }
-        if (ended instanceof Operation.Completed) {
+        if (finalOutcome instanceof Operation.Completed) {
             last.next().complete(Optional.empty());
         } else {
-            last.next().completeExceptionally(RingException.of(ended));
+            last.next().completeExceptionally(RingException.of(finalOutcome));
         }
-        callbacks.execute(() -> published.complete(ended));
+        callbacks.execute(() -> published.complete(finalOutcome));
     }
 
-    /** Ends the operation if its host stops first. A host that keeps running does not retain an operation that has ended. */
+    /**
+     * Ends the operation if its host stops first. {@code anyOf} unregisters itself from {@code hostStopped} when the
+     * operation ends, so a long-running host does not accumulate finished operations.
+     */
     void endWhen(CompletableFuture<Operation.Outcome> hostStopped) {
-        var unused = CompletableFuture.anyOf(outcome, hostStopped).thenAccept(first -> end((Operation.Outcome) first));
+        var unused =
+                CompletableFuture.anyOf(outcome, hostStopped).thenAccept(earliest -> end((Operation.Outcome) earliest));
     }
 
     /** Sends the outcome to an actor, exactly once. */

@@ -17,20 +17,20 @@ import java.util.stream.Collectors;
 /**
  * The current problems of a host's stores, described for operators.
  *
- * @param found each problem, with its current description
+ * @param descriptions each problem, with its current description
  * @param space the free space and the directory of each store
  */
-record StoreProblems(SortedMap<Problem, String> found, SortedMap<NodeId, String> space) {
+record StoreProblems(SortedMap<Problem, String> descriptions, SortedMap<NodeId, String> space) {
     private static final int SKIPPED_SECTIONS_SHOWN = 3;
 
     /**
      * The identity of a problem, which stays the same while its description changes.
      *
-     * @param what the kind of problem, such as {@code disk nearly full} or {@code table shop.orders quarantined}
+     * @param kind the kind of problem, such as {@code disk nearly full} or {@code table shop.orders quarantined}
      */
-    record Problem(NodeId node, String what) implements Comparable<Problem> {
+    record Problem(NodeId node, String kind) implements Comparable<Problem> {
         private static final Comparator<Problem> ORDER =
-                Comparator.comparing(Problem::node).thenComparing(Problem::what);
+                Comparator.comparing(Problem::node).thenComparing(Problem::kind);
 
         @Override
         public int compareTo(Problem other) {
@@ -47,40 +47,42 @@ record StoreProblems(SortedMap<Problem, String> found, SortedMap<NodeId, String>
                 .filter(HostDisks.Root::hasCommitLog)
                 .findFirst();
         var problems = new StoreProblems(new TreeMap<>(), new TreeMap<>());
-        stores.forEach((node, store) -> {
+        for (var entry : stores.entrySet()) {
+            var node = entry.getKey();
+            var store = entry.getValue();
             // The free space is that of the fuller of the two directories.
             var place = "in " + settings.directory().resolve(node.value())
                     + separateLog
                             .map(log -> " or " + log.path().resolve(node.value()))
                             .orElse("");
-            var free = Amounts.bytes(store.freeBytes()) + " free " + place;
-            problems.space.put(node, free);
-            problems.inspect(node, store, place, free, settings.warnings());
-        });
+            var freeSpace = Amounts.bytes(store.freeBytes()) + " free " + place;
+            problems.space.put(node, freeSpace);
+            problems.inspect(node, store, place, freeSpace, settings.warnings());
+        }
         return problems;
     }
 
     private void inspect(
-            NodeId node, HostMetrics.Store store, String place, String free, HostSettings.DiskWarnings warnings) {
+            NodeId node, HostMetrics.Store store, String place, String freeSpace, HostSettings.DiskWarnings warnings) {
         if (rejectsWrites(store)) {
             var reason = store.diskError().map(refusal -> ": " + refusal).orElse("");
             // The free space is sampled, so it can be older than the error. It is shown only if it explains the error.
-            var detail = store.freeBytes() < Reserve.FREE_MIN ? ", " + free : " " + place;
+            var detail = store.freeBytes() < Reserve.FREE_MIN ? ", " + freeSpace : " " + place;
             add(node, "disk full or broken", "the disk rejects writes" + detail + reason);
         } else if (store.freeBytes() < warnings.freeBytes()) {
-            add(node, "disk nearly full", "the disk is nearly full, " + free);
+            add(node, "disk nearly full", "the disk is nearly full, " + freeSpace);
         }
         var sync = store.slowestSync();
         if (sync.compareTo(warnings.sync()) >= 0) {
-            add(node, "disk slow", "the disk is slow, an fsync took " + Amounts.duration(sync) + ", " + free);
+            add(node, "disk slow", "the disk is slow, an fsync took " + Amounts.duration(sync) + ", " + freeSpace);
         }
         if (!store.lostAtReplay().isEmpty()) {
-            var which =
+            var sections =
                     store.lostAtReplay().stream().limit(SKIPPED_SECTIONS_SHOWN).collect(Collectors.joining("; "));
             add(
                     node,
                     "commit log damaged",
-                    "the commit log was corrupt, repair this node; skipped " + which
+                    "the commit log was corrupt, repair this node; skipped " + sections
                             + (store.lostAtReplay().size() > SKIPPED_SECTIONS_SHOWN ? "; and more" : ""));
         }
         store.quarantined()
@@ -93,13 +95,13 @@ record StoreProblems(SortedMap<Problem, String> found, SortedMap<NodeId, String>
         return store.freeBytes() < Reserve.FREE_MIN || store.diskError().isPresent();
     }
 
-    private void add(NodeId node, String subject, String text) {
-        found.put(new Problem(node, subject), text);
+    private void add(NodeId node, String kind, String text) {
+        descriptions.put(new Problem(node, kind), text);
     }
 
     /** Returns the problems of a node as one text, which is empty if there are none. */
-    String of(NodeId node) {
-        return found.entrySet().stream()
+    String describe(NodeId node) {
+        return descriptions.entrySet().stream()
                 .filter(problem -> problem.getKey().node().equals(node))
                 .map(Map.Entry::getValue)
                 .collect(Collectors.joining("; "));
@@ -109,18 +111,18 @@ record StoreProblems(SortedMap<Problem, String> found, SortedMap<NodeId, String>
      * Returns a log line for each problem that started or ended since the earlier snapshot. Ignores nodes that have
      * stopped.
      */
-    List<String> since(StoreProblems before) {
+    List<String> changesSince(StoreProblems before) {
         var changes = new ArrayList<String>();
-        found.forEach((problem, text) -> {
-            if (!before.found.containsKey(problem)) {
+        descriptions.forEach((problem, text) -> {
+            if (!before.descriptions.containsKey(problem)) {
                 changes.add(problem.node() + ": " + text);
             }
         });
-        before.found.keySet().forEach(problem -> {
-            if (!found.containsKey(problem) && space.containsKey(problem.node())) {
-                changes.add(problem.node() + ": " + problem.what() + " (resolved), " + space.get(problem.node()));
+        for (var problem : before.descriptions.keySet()) {
+            if (!descriptions.containsKey(problem) && space.containsKey(problem.node())) {
+                changes.add(problem.node() + ": " + problem.kind() + " (resolved), " + space.get(problem.node()));
             }
-        });
+        }
         return changes;
     }
 }

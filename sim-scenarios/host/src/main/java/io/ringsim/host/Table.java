@@ -43,7 +43,7 @@ import java.util.function.Supplier;
  */
 public final class Table<K, V> {
     /**
-     * What the {@code with} methods change.
+     * The settings of one view of the table.
      *
      * @param ttl in seconds, or 0 for the table's default
      */
@@ -57,7 +57,13 @@ public final class Table<K, V> {
     private final Options options;
 
     Table(ActorSystem<?> system, Ring ring, String name, Codec<K> keys, Codec<V> values) {
-        this(system, ring, name, keys, values, new Options(ConsistencyLevel.QUORUM, 0, true));
+        this(
+                system,
+                ring,
+                name,
+                keys,
+                values,
+                new Options(ConsistencyLevel.QUORUM, /* ttl= */ 0, /* readsBeforeWrite= */ true));
     }
 
     private Table(ActorSystem<?> system, Ring ring, String name, Codec<K> keys, Codec<V> values, Options options) {
@@ -69,7 +75,7 @@ public final class Table<K, V> {
         this.options = options;
     }
 
-    private Table<K, V> with(Options changed) {
+    private Table<K, V> withOptions(Options changed) {
         return new Table<>(system, ring, name, keys, values, changed);
     }
 
@@ -79,7 +85,7 @@ public final class Table<K, V> {
      * @param level the level of the calls that name none; QUORUM by default
      */
     public Table<K, V> withConsistency(ConsistencyLevel level) {
-        return with(new Options(
+        return withOptions(new Options(
                 Objects.requireNonNull(level, "the consistency level"), options.ttl(), options.readsBeforeWrite()));
     }
 
@@ -90,11 +96,12 @@ public final class Table<K, V> {
      * @throws IllegalArgumentException if the time is out of range, or has a fraction of a second
      */
     public Table<K, V> withTtl(Duration ttl) {
-        if (ttl.toSeconds() < 1 || ttl.toSeconds() > Cell.MAX_TTL || ttl.toNanosPart() != 0) {
+        boolean isInRange = ttl.toSeconds() >= 1 && ttl.toSeconds() <= Cell.MAX_TTL;
+        if (!isInRange || ttl.toNanosPart() != 0) {
             throw new IllegalArgumentException(
                     "a TTL has whole seconds, from 1 second to 20 years, not " + Units.formatDuration(ttl));
         }
-        return with(new Options(options.level(), (int) ttl.toSeconds(), options.readsBeforeWrite()));
+        return withOptions(new Options(options.level(), (int) ttl.toSeconds(), options.readsBeforeWrite()));
     }
 
     /**
@@ -102,7 +109,7 @@ public final class Table<K, V> {
      * write is acknowledged but has no effect if the key has a higher timestamp. Use it for keys that are written only once.
      */
     public Table<K, V> withoutReadBeforeWrite() {
-        return with(new Options(options.level(), options.ttl(), false));
+        return withOptions(new Options(options.level(), options.ttl(), /* readsBeforeWrite= */ false));
     }
 
     /** {@return the result of {@link #put(Object, Object, ConsistencyLevel)} at the default level} */
@@ -150,10 +157,10 @@ public final class Table<K, V> {
                         Action.PUT_IF,
                         options.level(),
                         () -> List.of(values.encode(system, value), keys.encode(system, key), expected.get()))
-                .thenApply(page -> first(page, Boolean.class));
+                .thenApply(page -> firstValue(page, Boolean.class));
     }
 
-    private static <T> T first(DirectSession.Page page, Class<T> type) {
+    private static <T> T firstValue(DirectSession.Page page, Class<T> type) {
         return type.cast(Objects.requireNonNull(page.rows().get(0).get(0).toJava()));
     }
 
@@ -217,47 +224,48 @@ public final class Table<K, V> {
         if (pageSize < 1) {
             throw new IllegalArgumentException("the page size must be at least 1, not " + pageSize);
         }
-        return Ring.pages(from ->
-                        submit(Action.SCAN, new DirectSession.Parameters(List.of(), level, ring.now(), pageSize, from)))
+        return PageReader.pages(from -> submit(
+                        Action.SCAN,
+                        new DirectSession.Parameters(List.of(), level, ring.nextTimestamp(), pageSize, from)))
                 .mapConcat(DirectSession.Page::rows)
-                .mapConcat(row -> values
-                        .decode(system, row.get(1))
-                        .map(value -> Map.entry(keys.decode(system, row.get(0)).orElseThrow(), value))
-                        .stream()
-                        .toList());
+                .mapConcat(row -> decodeEntry(row).stream().toList());
+    }
+
+    /** Returns the entry of a row with a key and a value, or empty if the value is null. */
+    private Optional<Map.Entry<K, V>> decodeEntry(List<CqlValue> row) {
+        return values.decode(system, row.get(1))
+                .map(value -> Map.entry(keys.decode(system, row.get(0)).orElseThrow(), value));
     }
 
     private CompletionStage<DirectSession.Page> request(
             Action action, ConsistencyLevel level, Supplier<List<CqlValue>> bound) {
-        return encoded(bound, level).thenCompose(values -> submit(action, values, level, ring.now()));
+        return encode(bound, level).thenCompose(encoded -> submit(action, encoded, level, ring.nextTimestamp()));
     }
 
-    /** The key is the last of the bound values. */
     private CompletionStage<Done> write(Action action, ConsistencyLevel level, Supplier<List<CqlValue>> bound) {
         if (!options.readsBeforeWrite()) {
             return request(action, level, bound).thenApply(page -> Done.getInstance());
         }
-        return encoded(bound, level).thenCompose(values -> {
-            var key = values.get(values.size() - 1);
-            long now = ring.now();
-            var stored = submit(
-                            Action.GET_TIMESTAMP,
-                            List.of(key),
-                            level == ConsistencyLevel.ANY ? ConsistencyLevel.ONE : level,
-                            now)
-                    .thenApply(page -> first(page, Long.class));
-            return ring.writes()
-                    .write(
-                            List.of(name, key),
-                            now,
-                            stored,
-                            timestamp ->
-                                    submit(action, values, level, timestamp).thenApply(page -> Done.getInstance()));
-        });
+        return encode(bound, level).thenCompose(encoded -> readTimestampAndWrite(action, encoded, level));
+    }
+
+    /** Writes with a timestamp above the one that the key has. The key is the last of the bound values. */
+    private CompletionStage<Done> readTimestampAndWrite(Action action, List<CqlValue> bound, ConsistencyLevel level) {
+        var key = bound.get(bound.size() - 1);
+        long now = ring.nextTimestamp();
+        var readLevel = level == ConsistencyLevel.ANY ? ConsistencyLevel.ONE : level;
+        var storedTimestamp = submit(Action.GET_TIMESTAMP, List.of(key), readLevel, now)
+                .thenApply(page -> firstValue(page, Long.class));
+        return ring.writeOrder()
+                .write(
+                        List.of(name, key),
+                        now,
+                        storedTimestamp,
+                        timestamp -> submit(action, bound, level, timestamp).thenApply(page -> Done.getInstance()));
     }
 
     /** Runs the application's codecs on the calling thread. Their exceptions fail the stage. */
-    private static CompletionStage<List<CqlValue>> encoded(Supplier<List<CqlValue>> bound, ConsistencyLevel level) {
+    private static CompletionStage<List<CqlValue>> encode(Supplier<List<CqlValue>> bound, ConsistencyLevel level) {
         Objects.requireNonNull(level, "the consistency level");
         return CompletableFuture.completedFuture(bound).thenApply(Supplier::get);
     }
@@ -268,8 +276,9 @@ public final class Table<K, V> {
     }
 
     private CompletionStage<DirectSession.Page> submit(Action action, DirectSession.Parameters parameters) {
+        boolean isIdempotent = action != Action.PUT_IF;
         var call = new GatewayMessage.Call(
-                action, name, action != Action.PUT_IF, options.ttl(), keys.columnTypes(), values.columnTypes());
+                action, name, isIdempotent, options.ttl(), keys.columnTypes(), values.columnTypes());
         return ring.tables().ensure(name).thenCompose(exists -> ring.submit(call, parameters));
     }
 }

@@ -17,6 +17,12 @@ import javax.net.ssl.SSLContext;
 final class TlsKeys {
     static final String INTERNODE = "internode-tls";
 
+    /** Whether a section must name the certificates by which the other end is authenticated. */
+    private enum Trust {
+        REQUIRED,
+        OPTIONAL
+    }
+
     private final HostKeys keys;
     private final String section;
 
@@ -26,12 +32,12 @@ final class TlsKeys {
     }
 
     /** Returns the context for connections between hosts, which always use mutual authentication. */
-    Optional<SSLContext> ofPeers() {
+    Optional<SSLContext> peerContext() {
         var secret = file("secret-file");
         if (secret.isEmpty()) {
-            return read(true);
+            return read(Trust.REQUIRED);
         } else if (!files().isEmpty()) {
-            return invalid("has both a secret-file and certificates", "specify one of them");
+            return reject("has both a secret-file and certificates", "specify one of them");
         }
         return load(List.of(secret.get()), () -> new RenewingTls.Loaded(Tls.ofSecret(secret.get()), Optional.empty()));
     }
@@ -44,32 +50,33 @@ final class TlsKeys {
     /**
      * Returns the TLS settings for clients. Client certificates are required if trusted certificates are configured.
      */
-    Optional<CqlAccessSettings.Tls> ofClients() {
+    Optional<CqlAccessSettings.Tls> clientTls() {
         boolean requiresClientCertificate = has("trusted") || has("trust-store");
-        return read(false).map(context -> new CqlAccessSettings.Tls(context, requiresClientCertificate));
+        return read(Trust.OPTIONAL).map(context -> new CqlAccessSettings.Tls(context, requiresClientCertificate));
     }
 
-    private Optional<SSLContext> read(boolean requiresTrust) {
+    private Optional<SSLContext> read(Trust trust) {
+        boolean requiresTrust = trust == Trust.REQUIRED;
         boolean isPem = has("certificates") || has("key") || has("trusted");
         boolean isStore = has("key-store") || has("trust-store");
         if (isPem && isStore) {
-            return invalid("has both PEM files and a key store", "specify PEM files or key stores, not both");
+            return reject("has both PEM files and a key store", "specify PEM files or key stores, not both");
         } else if (isPem && requiresTrust && !has("trusted")) {
-            return invalid("has certificates, but no trusted certificates", "set trusted too");
+            return reject("has certificates, but no trusted certificates", "set trusted too");
         } else if (isStore && requiresTrust && !has("trust-store")) {
-            return invalid("has a key-store, but no trust-store", "set trust-store too");
+            return reject("has a key-store, but no trust-store", "set trust-store too");
         }
         if (isPem) {
-            return pem();
+            return readPem();
         }
-        return isStore ? store() : Optional.empty();
+        return isStore ? readKeyStores() : Optional.empty();
     }
 
-    private Optional<SSLContext> pem() {
+    private Optional<SSLContext> readPem() {
         var certificates = file("certificates");
         var key = file("key");
         if (certificates.isEmpty() || key.isEmpty()) {
-            return invalid("needs both certificates and key", "specify both files, or neither");
+            return reject("needs both certificates and key", "specify both files, or neither");
         }
         var trusted = file("trusted");
         return load(
@@ -81,10 +88,10 @@ final class TlsKeys {
                         Tls.expiryOfPem(certificates.get())));
     }
 
-    private Optional<SSLContext> store() {
+    private Optional<SSLContext> readKeyStores() {
         var store = file("key-store");
         if (store.isEmpty()) {
-            return invalid("has a trust-store, but no key-store", "set key-store too");
+            return reject("has a trust-store, but no key-store", "set key-store too");
         }
         var password = keys.text(section + ".key-store-password").toCharArray();
         var trusted = file("trust-store");
@@ -102,7 +109,7 @@ final class TlsKeys {
         try {
             return Optional.of(RenewingTls.of(section, files, loader));
         } catch (IOException unusable) {
-            return invalid(
+            return reject(
                     String.valueOf(unusable.getMessage()), "check the paths, permissions and content of the files");
         }
     }
@@ -121,8 +128,8 @@ final class TlsKeys {
         return file(key).isPresent();
     }
 
-    private Optional<SSLContext> invalid(String description, String remedy) {
-        keys.invalid(section, description, remedy);
+    private Optional<SSLContext> reject(String description, String remedy) {
+        keys.reportInvalid(section, description, remedy);
         return Optional.empty();
     }
 }

@@ -13,12 +13,18 @@ import java.util.function.Function;
  * Thread-safe.
  */
 final class WriteOrder {
-    /** Limits the memory for the writes that failed, and so may still be applied, or that were ahead of the clock. */
+    /**
+     * The size limit of {@link #unconfirmed}. The entries of failed writes, and of writes with a timestamp ahead of the
+     * clock, are otherwise removed only by a later write to the same key.
+     */
     private static final int KEYS_MAX = 100_000;
 
     private final Executor executor;
 
-    /** The timestamp of the last write to each key, unless that write has succeeded with the clock's timestamp. These stages never fail. */
+    /**
+     * The timestamp of the last write to each key. An entry is removed once its write has succeeded with the caller's
+     * clock time as its timestamp. These stages never fail.
+     */
     private final Map<Object, CompletableFuture<Long>> unconfirmed = new LinkedHashMap<>();
 
     WriteOrder(Executor executor) {
@@ -34,9 +40,8 @@ final class WriteOrder {
     <T> CompletionStage<T> write(
             Object key, long now, CompletionStage<Long> stored, Function<Long, CompletionStage<T>> write) {
         var chosen = new CompletableFuture<Long>();
-        return replace(key, chosen)
-                .thenCompose(previous -> stored.thenApply(latest -> after(Math.max(previous, latest), now))
-                        .whenComplete((timestamp, failure) -> chosen.complete(failure == null ? timestamp : previous)))
+        return registerWrite(key, chosen)
+                .thenCompose(previous -> chooseTimestamp(previous, stored, now, chosen))
                 .thenCompose(write)
                 .thenApply(result -> {
                     // A timestamp ahead of the clock is kept, because the next read may go to replicas that lack this
@@ -48,7 +53,17 @@ final class WriteOrder {
                 });
     }
 
-    private static long after(long latest, long now) {
+    /**
+     * Returns the timestamp of a write, and completes {@code chosen} with it, which unblocks the next write to the key.
+     * If no timestamp can be chosen, completes {@code chosen} with the timestamp of the previous write.
+     */
+    private static CompletionStage<Long> chooseTimestamp(
+            long previous, CompletionStage<Long> stored, long now, CompletableFuture<Long> chosen) {
+        return stored.thenApply(latest -> nextTimestamp(Math.max(previous, latest), now))
+                .whenComplete((timestamp, failure) -> chosen.complete(failure == null ? timestamp : previous));
+    }
+
+    private static long nextTimestamp(long latest, long now) {
         if (latest == Long.MAX_VALUE) {
             throw new RingException(
                     RingException.Kind.INVALID,
@@ -57,8 +72,12 @@ final class WriteOrder {
         return Math.max(now, latest + 1);
     }
 
-    /** Returns the timestamp of the previous write. It completes on the executor, or a long chain would overflow the stack. */
-    private synchronized CompletionStage<Long> replace(Object key, CompletableFuture<Long> next) {
+    /**
+     * Makes a write the last one of its key, and returns the timestamp of the previous write, or {@code Long.MIN_VALUE}
+     * if there is none. The stage completes on the executor, because a long chain of writes would otherwise overflow
+     * the stack.
+     */
+    private synchronized CompletionStage<Long> registerWrite(Object key, CompletableFuture<Long> next) {
         CompletionStage<Long> previous = unconfirmed.remove(key);
         unconfirmed.put(key, next);
         if (unconfirmed.size() > KEYS_MAX) {

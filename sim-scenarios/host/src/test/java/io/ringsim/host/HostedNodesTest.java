@@ -26,8 +26,8 @@ class HostedNodesTest {
 
     @BeforeEach
     void start() {
-        nodes.started(A, a.getRef());
-        nodes.started(B, b.getRef());
+        nodes.recordStarted(A, a.getRef());
+        nodes.recordStarted(B, b.getRef());
         nodes.onEvent(new Node.ModeChanged(A, Mode.NORMAL));
         nodes.onEvent(new Node.ModeChanged(B, Mode.NORMAL));
     }

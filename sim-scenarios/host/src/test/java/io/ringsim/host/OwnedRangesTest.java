@@ -26,7 +26,7 @@ class OwnedRangesTest {
             List.of(is("a", 0, Status.NORMAL), is("b", 1_000, Status.NORMAL), is("c", 2_000, Status.NORMAL)));
 
     private RingKnowledge knowledge =
-            RingKnowledge.alone(RingView.empty(Partitioner.MURMUR3)).withKeyspaces(replicated(1));
+            RingKnowledge.initial(RingView.empty(Partitioner.MURMUR3)).withKeyspaces(replicated(1));
 
     private static Token token(long token) {
         return Partitioner.MURMUR3.parse(Long.toString(token));

@@ -91,7 +91,7 @@ class ReadinessTest {
         var node = new NodeId("n1");
         var nodes = new HostedNodes(List.of(node), false);
         nodes.onEvent(new Node.Diverged(node, "it has another history"));
-        var drained = List.of(nodes.all().get(0).running(true).with(Mode.DRAINED));
+        var drained = List.of(nodes.all().get(0).withRunning(true).withMode(Mode.DRAINED));
         var host = new RingHost.State(
                 RingHost.Phase.RUNNING, drained, new TreeMap<>(), List.of(), List.of(), host().metrics());
 
@@ -103,8 +103,8 @@ class ReadinessTest {
         var nodes = new ArrayList<HostedNode>();
         for (var mode : modes) {
             nodes.add(HostedNode.of(new NodeId("n" + (nodes.size() + 1)))
-                    .running(true)
-                    .with(mode));
+                    .withRunning(true)
+                    .withMode(mode));
         }
         return new RingHost.State(
                 RingHost.Phase.RUNNING,
@@ -129,7 +129,7 @@ class ReadinessTest {
                     List.<Token>of(Partitioner.MURMUR3.parse(i + "000"))));
         }
         var view = RingView.of(TokenRing.of(Partitioner.MURMUR3, members));
-        var knowledge = RingKnowledge.alone(view)
+        var knowledge = RingKnowledge.initial(view)
                 .withKeyspaces(keyspaces)
                 .withUp(up.stream().map(NodeId::new).toList());
         var n1 = new NodeId("n1");

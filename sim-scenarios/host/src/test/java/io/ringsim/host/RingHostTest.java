@@ -67,7 +67,7 @@ class RingHostTest {
     private final Simulation simulation = Simulation.seeded(1);
     private final HostDisks disks = HostDisks.inMemory();
     private final ActorSystem<RingHost.Command> host =
-            simulation.start("host", HostParts.of(disks, RequestListener.NONE).host(settings()));
+            simulation.start("host", HostParts.of(disks, RequestListener.NONE).hostBehavior(settings()));
 
     private static HostSettings settings() {
         var replication = ReplicationStrategy.of("SimpleStrategy", new TreeMap<>(Map.of("replication_factor", "1")));
@@ -206,14 +206,14 @@ class RingHostTest {
                 .with(EngineSettings.simulated());
         var own = HostDisks.inMemory();
         var before = simulation.start(
-                "before", HostParts.of(own, RequestListener.NONE).host(two));
+                "before", HostParts.of(own, RequestListener.NONE).hostBehavior(two));
         CompletionStage<Operation.Outcome> founded = ask(before, replyTo -> new RingHost.AwaitNode(SECOND, replyTo));
         assertThat(simulation.await(founded, TIMEOUT)).isEqualTo(COMPLETED);
         simulation.stop(before);
 
         own.of(SECOND).disk().delete("node-record");
         var after = simulation.start(
-                "after", HostParts.of(own, RequestListener.NONE).host(two));
+                "after", HostParts.of(own, RequestListener.NONE).hostBehavior(two));
         CompletionStage<Operation.Outcome> restarted = ask(after, replyTo -> new RingHost.AwaitNode(SECOND, replyTo));
 
         assertThat(simulation.await(restarted, TIMEOUT).reason()).contains("replace { h-2 = h-2 }");

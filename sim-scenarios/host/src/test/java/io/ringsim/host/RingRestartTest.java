@@ -48,12 +48,12 @@ class RingRestartTest {
                 await(orders.put("key " + round, "tea", QUORUM));
                 assertThat(await(orders.scan(QUORUM).runWith(Sink.seq(), system)))
                         .hasSize(round + 1);
-                assertThatThrownBy(() -> HostDirectory.take(settings.directorySettings()))
+                assertThatThrownBy(() -> HostDirectory.acquire(settings.directorySettings()))
                         .hasMessageContaining("locked");
                 await(host.stop());
             }
 
-            HostDirectory.take(settings.directorySettings()).close();
+            HostDirectory.acquire(settings.directorySettings()).close();
             kit.createTestProbe().awaitAssert(TIMEOUT, () -> {
                 assertThat(Pattern.compile("-> (ring\\S*|flow-\\S*(?i:unfold)\\S*)")
                                 .matcher(system.printTree())

@@ -52,12 +52,12 @@ class StoreProblemsTest {
                 new TreeMap<>(),
                 List.of());
         return StoreProblems.of(new TreeMap<>(Map.of(NODE, store)), SETTINGS, disks)
-                .of(NODE);
+                .describe(NODE);
     }
 
     @Test
     void freeSpaceThatDoesNotExplainAnErrorIsNotShown() throws IOException {
-        assertThat(problem(274 << 20, HostDisks.in(folder)))
+        assertThat(problem(274 << 20, HostDisks.inDirectory(folder)))
                 .isEqualTo("the disk rejects writes in " + DATA.resolve("h-1") + ": no space left");
     }
 

@@ -9,6 +9,7 @@ import io.ringsim.ring.NodeId;
 import io.ringsim.ring.ReplicationStrategy;
 import io.ringsim.ring.TokenRing;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -26,6 +27,12 @@ import java.util.stream.Collectors;
 public record Availability(String keyspace, List<Level> levels) {
     /** Larger combinations of failures are not enumerated. */
     private static final int MAX_COUNTED_FAILURES = 2;
+
+    /** A larger share counts as all the data, because a sum of shares has rounding errors. */
+    private static final double NEARLY_ALL = 0.999;
+
+    /** A smaller share would be printed as 0.0%. */
+    private static final double MIN_PRINTED_SHARE = 0.0005;
 
     public Availability {
         levels = List.copyOf(levels);
@@ -86,12 +93,11 @@ public record Availability(String keyspace, List<Level> levels) {
             if (breaking == 0) {
                 return name() + " survives any " + tolerates + " node failures" + rack;
             }
-            return name() + " survives any single node failure" + rack + " "
-                    + (breaking == combinations
-                            ? "Any two failures"
-                            : Amounts.count(breaking) + " of " + Amounts.count(combinations) + " two-node failures")
-                    + " break it" + share
-                    + (racks == 1 && maxShare < 0.999 ? ", because all nodes are in one rack." : ".");
+            String pairs = breaking == combinations
+                    ? "Any two failures"
+                    : Amounts.count(breaking) + " of " + Amounts.count(combinations) + " two-node failures";
+            String cause = racks == 1 && maxShare < NEARLY_ALL ? ", because all nodes are in one rack." : ".";
+            return name() + " survives any single node failure" + rack + " " + pairs + " break it" + share + cause;
         }
 
         private String describeCriticalNodes() {
@@ -104,7 +110,7 @@ public record Availability(String keyspace, List<Level> levels) {
         }
 
         private static String percentage(double share) {
-            return share < 0.0005 ? "under 0.1%" : Amounts.percentage(share);
+            return share < MIN_PRINTED_SHARE ? "under 0.1%" : Amounts.percentage(share);
         }
     }
 
@@ -114,7 +120,7 @@ public record Availability(String keyspace, List<Level> levels) {
         var analysis = new Analysis(ring, strategy, liveRanges(ring, strategy, isDown));
         var levels = new ArrayList<Level>();
         for (var level : List.of(ConsistencyLevel.ONE, ConsistencyLevel.QUORUM, ConsistencyLevel.ALL)) {
-            levels.add(analysis.level(level, ""));
+            levels.add(analysis.level(level, /* datacenter= */ ""));
         }
         var replicated = ConsistencyLevel.datacenters(strategy).keySet();
         if (ring.datacenters().size() > 1) {
@@ -124,7 +130,7 @@ public record Availability(String keyspace, List<Level> levels) {
             }
         }
         if (replicated.size() > 1) {
-            levels.add(analysis.level(ConsistencyLevel.EACH_QUORUM, ""));
+            levels.add(analysis.level(ConsistencyLevel.EACH_QUORUM, /* datacenter= */ ""));
         }
         return new Availability(keyspace.name(), levels);
     }
@@ -132,7 +138,7 @@ public record Availability(String keyspace, List<Level> levels) {
     /** Returns the live replicas and the share of each range. */
     private static List<Range> liveRanges(TokenRing ring, ReplicationStrategy strategy, Predicate<NodeId> isDown) {
         var ranges = new ArrayList<Range>();
-        double[] owned = ring.partitioner().owned(ring.tokens());
+        double[] owned = ring.partitioner().ownedFractions(ring.tokens());
         var members = new HashMap<NodeId, Member>();
         for (NodeId node : ring.nodes()) {
             if (!isDown.test(node)) {
@@ -151,21 +157,22 @@ public record Availability(String keyspace, List<Level> levels) {
         return ranges;
     }
 
-    /** Describes each quorum level. If any level fails, {@link #brief} follows. */
+    /** Describes each quorum level. If any level fails, {@link #summary} follows. */
     public List<String> describe() {
         var lines = new ArrayList<String>();
-        levels.stream()
-                .filter(result ->
-                        result.level == ConsistencyLevel.QUORUM || result.level == ConsistencyLevel.LOCAL_QUORUM)
-                .forEach(result -> lines.add(result.describe()));
+        for (Level result : levels) {
+            if (result.level == ConsistencyLevel.QUORUM || result.level == ConsistencyLevel.LOCAL_QUORUM) {
+                lines.add(result.describe());
+            }
+        }
         if (!levels.stream().allMatch(Level::works)) {
-            lines.add("Levels: " + brief() + ".");
+            lines.add("Levels: " + summary() + ".");
         }
         return lines;
     }
 
     /** Lists the levels that work and fail, such as {@code ONE, QUORUM work; ALL fails}. */
-    public String brief() {
+    public String summary() {
         var parts = new ArrayList<String>();
         var names = levels.stream()
                 .collect(Collectors.partitioningBy(Level::works, Collectors.mapping(Level::name, Collectors.toList())));
@@ -180,72 +187,86 @@ public record Availability(String keyspace, List<Level> levels) {
         return String.join("; ", parts);
     }
 
-    /** A live node. Lists of similar names have colliding hash codes, so combinations of nodes use their numbers. */
+    /**
+     * A live node with a unique number. Combinations of failed nodes are keyed by these numbers, because lists of
+     * similar node names have colliding hash codes.
+     */
     private record Member(int number, NodeId node, Location location) {}
 
+    /** The live replicas of a token range, and its share of the ring. */
     private record Range(List<Member> live, double share) {}
 
-    /** The live replicas that count towards a level for a share of the data, of which {@code spare} may fail. */
-    private record Replicas(List<Member> live, int spare, double share) {}
+    /**
+     * The live replicas of one range that count towards a consistency level.
+     *
+     * @param spare how many of these replicas may fail before the level does; negative if too few are alive already
+     * @param share the range's fraction of the ring
+     */
+    private record ReplicaSet(List<Member> live, int spare, double share) {}
 
+    /** Computes the availability of each level from the live replicas of a keyspace's ranges. */
     private record Analysis(TokenRing ring, ReplicationStrategy strategy, List<Range> ranges) {
+        /** Analyses a level. The datacenter is the coordinator's for a local level, and otherwise an empty string. */
         Level level(ConsistencyLevel level, String datacenter) {
             Map<String, Integer> required = requiredReplicas(level, datacenter);
-            var sets = new ArrayList<Replicas>();
+            var sets = new ArrayList<ReplicaSet>();
             var nodes = new LinkedHashMap<Integer, Member>();
             double unavailable = ranges.isEmpty() ? 1 : 0;
             for (var range : ranges) {
                 boolean fails = false;
                 for (var scope : required.entrySet()) {
-                    List<Member> live = in(scope.getKey(), range.live);
+                    List<Member> live = inDatacenter(scope.getKey(), range.live);
                     live.forEach(member -> nodes.put(member.number, member));
-                    sets.add(new Replicas(live, live.size() - scope.getValue(), range.share));
+                    sets.add(new ReplicaSet(live, live.size() - scope.getValue(), range.share));
                     fails |= live.size() < scope.getValue();
                 }
                 unavailable += fails ? range.share : 0;
             }
-            int spare = sets.stream().mapToInt(Replicas::spare).min().orElse(-1);
-            Map<Long, Double> breaking = breaking(sets, spare);
-            var lost = breaking.values().stream()
+            // The range with the fewest spare replicas decides how many failures the level always survives.
+            int spare = sets.stream().mapToInt(ReplicaSet::spare).min().orElse(-1);
+            Map<Long, Double> breaking = breakingCombinations(sets, spare);
+            var lostShares = breaking.values().stream()
                     .mapToDouble(share -> Math.min(1, share))
                     .summaryStatistics();
-            long count = nodes.size();
-            long combinations = spare == 0 ? count : count * (count - 1) / 2;
+            long nodeCount = nodes.size();
+            long combinations = spare == 0 ? nodeCount : nodeCount * (nodeCount - 1) / 2;
+            long racks =
+                    nodes.values().stream().map(Member::location).distinct().count();
             return new Level(
                     level,
                     datacenter,
                     Math.min(1, unavailable),
                     Math.max(0, spare),
-                    spare == 0
-                            ? nodes.values().stream()
-                                    .filter(member -> breaking.containsKey((long) member.number))
-                                    .map(Member::node)
-                                    .sorted()
-                                    .toList()
-                            : List.of(),
+                    spare == 0 ? criticalNodes(nodes.values(), breaking) : List.of(),
                     breaking.size(),
                     breaking.isEmpty() ? 0 : combinations,
-                    breaking.isEmpty() ? 0 : lost.getMin(),
-                    breaking.isEmpty() ? 0 : lost.getMax(),
+                    breaking.isEmpty() ? 0 : lostShares.getMin(),
+                    breaking.isEmpty() ? 0 : lostShares.getMax(),
                     spare > 0 && sets.stream().allMatch(this::survivesRack),
-                    (int) nodes.values().stream()
-                            .map(Member::location)
-                            .distinct()
-                            .count());
+                    (int) racks);
+        }
+
+        private static List<NodeId> criticalNodes(Collection<Member> members, Map<Long, Double> lostShareByNumber) {
+            return members.stream()
+                    .filter(member -> lostShareByNumber.containsKey((long) member.number))
+                    .map(Member::node)
+                    .sorted()
+                    .toList();
         }
 
         /** Returns the number of replicas that a level needs, by datacenter. An empty name stands for the whole ring. */
         private Map<String, Integer> requiredReplicas(ConsistencyLevel level, String datacenter) {
-            boolean isEach = level == ConsistencyLevel.EACH_QUORUM;
+            boolean isEachQuorum = level == ConsistencyLevel.EACH_QUORUM;
             var required = new LinkedHashMap<String, Integer>();
-            for (String scope : isEach ? ConsistencyLevel.datacenters(strategy).keySet() : List.of(datacenter)) {
-                var counted = isEach ? ConsistencyLevel.LOCAL_QUORUM : level;
+            for (String scope :
+                    isEachQuorum ? ConsistencyLevel.datacenters(strategy).keySet() : List.of(datacenter)) {
+                var counted = isEachQuorum ? ConsistencyLevel.LOCAL_QUORUM : level;
                 required.put(scope, Math.max(1, counted.required(strategy, ring, scope)));
             }
             return required;
         }
 
-        private static List<Member> in(String datacenter, List<Member> nodes) {
+        private static List<Member> inDatacenter(String datacenter, List<Member> nodes) {
             return datacenter.isEmpty()
                     ? nodes
                     : nodes.stream()
@@ -253,33 +274,42 @@ public record Availability(String keyspace, List<Level> levels) {
                             .toList();
         }
 
-        private boolean survivesRack(Replicas set) {
+        private boolean survivesRack(ReplicaSet set) {
             var racks = set.live.stream().map(Member::location).toList();
             return racks.stream().allMatch(rack -> Collections.frequency(racks, rack) <= set.spare);
         }
 
-        /** Returns the share that each smallest breaking combination of failures makes unavailable, by the number of its node or pair. */
-        private Map<Long, Double> breaking(List<Replicas> sets, int spare) {
+        /**
+         * Returns the smallest combinations of failures that break the level, each with the share of the data that it
+         * makes unavailable. If no replica is spare, the key is the number of one node. If one replica is spare, the
+         * key is a {@link #pairNumber}. In all other cases, the map is empty.
+         */
+        private Map<Long, Double> breakingCombinations(List<ReplicaSet> sets, int spare) {
             var breaking = new LinkedHashMap<Long, Double>();
             if (spare < 0 || spare >= MAX_COUNTED_FAILURES) {
                 return breaking;
             }
-            for (Replicas set : sets) {
-                for (int i = 0; set.spare == spare && i < set.live.size(); i++) {
+            for (ReplicaSet set : sets) {
+                if (set.spare != spare) {
+                    continue;
+                }
+                for (int i = 0; i < set.live.size(); i++) {
                     long number = set.live.get(i).number;
                     if (spare == 0) {
                         breaking.merge(number, set.share, Double::sum);
                     } else {
                         for (var other : set.live.subList(0, i)) {
-                            long pair = Math.min(number, other.number)
-                                            * ring.nodes().size()
-                                    + Math.max(number, other.number);
-                            breaking.merge(pair, set.share, Double::sum);
+                            breaking.merge(pairNumber(number, other.number), set.share, Double::sum);
                         }
                     }
                 }
             }
             return breaking;
+        }
+
+        /** Returns a number that identifies an unordered pair of nodes. */
+        private long pairNumber(long first, long second) {
+            return Math.min(first, second) * ring.nodes().size() + Math.max(first, second);
         }
     }
 }

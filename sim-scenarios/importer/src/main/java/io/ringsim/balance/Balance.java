@@ -30,22 +30,25 @@ public record Balance(String keyspace, String datacenter, int nodes, double min,
      */
     public static List<String> imbalances(Keyspace keyspace, TokenRing ring) {
         var racks = new TreeMap<String, SortedMap<NodeId, Double>>();
-        ring.ownership(keyspace.replication())
-                .forEach((node, share) -> racks.computeIfAbsent(
-                                ring.location(node).toString(), any -> new TreeMap<>())
-                        .put(node, share));
+        for (var share : ring.ownership(keyspace.replication()).entrySet()) {
+            String rack = ring.location(share.getKey()).toString();
+            racks.computeIfAbsent(rack, any -> new TreeMap<>()).put(share.getKey(), share.getValue());
+        }
+
         var warnings = new ArrayList<String>();
-        racks.forEach((rack, shares) -> {
-            var most = Collections.max(shares.entrySet(), Map.Entry.comparingByValue());
+        for (var rack : racks.entrySet()) {
+            SortedMap<NodeId, Double> shares = rack.getValue();
+            var largest = Collections.max(shares.entrySet(), Map.Entry.comparingByValue());
             double mean = shares.values().stream()
                     .mapToDouble(share -> share)
                     .average()
                     .orElse(0);
-            if (most.getValue() > mean * MAX_SKEW) {
-                warnings.add(most.getKey() + " owns " + Amounts.percentage(most.getValue()) + " of " + keyspace.name()
-                        + ", " + Amounts.decimal(most.getValue() / mean, 2) + " times the mean of rack " + rack + ".");
+            if (largest.getValue() > mean * MAX_SKEW) {
+                warnings.add(largest.getKey() + " owns " + Amounts.percentage(largest.getValue()) + " of "
+                        + keyspace.name() + ", " + Amounts.decimal(largest.getValue() / mean, 2)
+                        + " times the mean of rack " + rack.getKey() + ".");
             }
-        });
+        }
         return warnings;
     }
 
@@ -65,14 +68,16 @@ public record Balance(String keyspace, String datacenter, int nodes, double min,
                 .computeIfAbsent(ring.location(node).datacenter(), any -> new ArrayList<>())
                 .add(share));
         var balances = new ArrayList<Balance>();
-        byDatacenter.forEach((datacenter, owned) -> {
-            double sum = owned.stream().mapToDouble(Double::doubleValue).sum();
-            double min = owned.stream().mapToDouble(Double::doubleValue).min().orElse(0);
-            double max = owned.stream().mapToDouble(Double::doubleValue).max().orElse(0);
-            if (sum > 0) {
-                balances.add(new Balance(keyspace, datacenter, owned.size(), min, sum / owned.size(), max));
+        for (var datacenter : byDatacenter.entrySet()) {
+            var owned = datacenter.getValue().stream()
+                    .mapToDouble(Double::doubleValue)
+                    .summaryStatistics();
+            if (owned.getSum() > 0) {
+                int nodes = datacenter.getValue().size();
+                balances.add(new Balance(
+                        keyspace, datacenter.getKey(), nodes, owned.getMin(), owned.getAverage(), owned.getMax()));
             }
-        });
+        }
         return balances;
     }
 

@@ -68,7 +68,7 @@ public final class Topology {
                 .toList();
     }
 
-    /** Returns each member's effective ownership of the first keyspace. */
+    /** Returns each member's effective ownership of the first user keyspace, or its primary share if there is none. */
     public SortedMap<NodeId, Double> ownership() {
         return userKeyspaces().stream().findFirst().map(this::ownership).orElseGet(ring::ownership);
     }
@@ -88,12 +88,15 @@ public final class Topology {
         double skew = 1;
         for (var keyspace : userKeyspaces()) {
             var racks = new LinkedHashMap<Location, DoubleSummaryStatistics>();
-            ownership(keyspace)
-                    .forEach((node, share) -> racks.computeIfAbsent(
-                                    ring.location(node), any -> new DoubleSummaryStatistics())
-                            .accept(share));
+            for (var share : ownership(keyspace).entrySet()) {
+                Location rack = ring.location(share.getKey());
+                racks.computeIfAbsent(rack, any -> new DoubleSummaryStatistics())
+                        .accept(share.getValue());
+            }
             for (var rack : racks.values()) {
-                skew = rack.getMax() > 0 ? Math.max(skew, rack.getMax() / rack.getAverage()) : skew;
+                if (rack.getMax() > 0) {
+                    skew = Math.max(skew, rack.getMax() / rack.getAverage());
+                }
             }
         }
         return skew;
@@ -101,21 +104,23 @@ public final class Topology {
 
     /** Returns the availability of each user keyspace. */
     public List<Availability> availability() {
-        return userKeyspaces().stream()
-                .map(keyspace -> new Availability(
-                        keyspace.name(),
-                        availability
-                                .computeIfAbsent(
-                                        keyspace.replication(),
-                                        any -> Availability.of(keyspace, ring, node -> !isUp(node)))
-                                .levels()))
-                .toList();
+        return userKeyspaces().stream().map(this::availabilityOf).toList();
+    }
+
+    /** Keyspaces with the same replication share one analysis. */
+    private Availability availabilityOf(Keyspace keyspace) {
+        Availability shared = availability.computeIfAbsent(
+                keyspace.replication(), any -> Availability.of(keyspace, ring, node -> down.contains(node)));
+        return new Availability(keyspace.name(), shared.levels());
     }
 
     /** Describes each user keyspace that has fewer nodes than replicas. */
     public List<String> missingReplicas() {
         var missing = new ArrayList<String>();
-        for (var keyspace : ring.size() == 0 ? List.<Keyspace>of() : userKeyspaces()) {
+        if (ring.size() == 0) {
+            return missing;
+        }
+        for (var keyspace : userKeyspaces()) {
             int copies =
                     keyspace.replication().replicas(ring, ring.tokens().get(0)).size();
             int factor = keyspace.replication().replicationFactor(ring);
@@ -153,7 +158,7 @@ public final class Topology {
         return List.of();
     }
 
-    /** Returns the nodes that replicate some range of a user keyspace here, and do not in a later topology. */
+    /** Returns the nodes that lose a range of a user keyspace when this topology changes into the later one. */
     public SortedSet<NodeId> losersIn(Topology later) {
         var losers = new TreeSet<NodeId>();
         if (ring.equals(later.ring) && keyspaces.equals(later.keyspaces)) {
@@ -187,11 +192,14 @@ public final class Topology {
             var location = request instanceof Join join ? join.location() : ((Bootstrap) request).location();
             boolean areFree = !tokens.isEmpty() && tokens.stream().allMatch(token -> ring.holder(token) == null);
             next = areFree && !ring.isMember(node) ? ring.with(node, location, tokens) : ring;
-        } else if (ring.isMember(request.dead().orElse(node))
-                && !(request instanceof Move move && ring.holder(move.token()) != null)) {
-            next = request.after(ring);
+        } else if (ring.isMember(request.deadNode().orElse(node)) && !movesToOccupiedToken(request)) {
+            next = request.ringAfter(ring);
         }
         return next.equals(ring) ? this : new Topology(next, keyspaces, down);
+    }
+
+    private boolean movesToOccupiedToken(Request request) {
+        return request instanceof Move move && ring.holder(move.token()) != null;
     }
 
     /** Returns a topology with other dead nodes, or this instance with its computed values if they are the same. */

@@ -22,13 +22,19 @@ import java.util.stream.Stream;
  * grew in the same order have the same ring, rotated.
  */
 final class AllocatorReplay {
-    /** A replay takes quadratic time, and one decimal of Owns cannot distinguish the nodes of a larger datacenter. */
+    /**
+     * The number of tokens above which a datacenter is not replayed. A replay takes quadratic time, and the Owns column
+     * of nodetool, which has one decimal, cannot distinguish the nodes of a larger datacenter.
+     */
     private static final int MAX_TOKENS = 4_096;
 
     /** The number of tokens that all replays of a datacenter may allocate. */
     private static final int TOKEN_BUDGET = 6_000;
 
     private static final int RANDOM_ORDERS = 20;
+
+    /** Owns is printed in steps of 0.1%. */
+    private static final int OWNS_STEPS = 1000;
 
     /** Host names and addresses tend to be numbered in the order of joining. */
     private static final Comparator<NodeId> BY_NUMBER =
@@ -48,22 +54,24 @@ final class AllocatorReplay {
                 .sorted(Comparator.comparing(ImportedNode::node, BY_NUMBER))
                 .toList();
         var racks = new ArrayList<>(racks(numbered));
-        var orders = new ArrayList<>(List.of(inTurns(racks), numbered));
+        var orders = new ArrayList<>(List.of(roundRobin(racks), numbered));
         var random = Randomness.of(0);
         for (int i = 0; i < RANDOM_ORDERS; i++) {
-            orders.add(inTurns(racks));
-            // One seed node per rack and then rack by rack, or rack by rack from the start.
+            orders.add(roundRobin(racks));
+            // The first node of each rack joins as a seed, and then the racks are filled one after another.
             orders.add(Stream.concat(
                             racks.stream().map(rack -> rack.get(0)),
                             racks.stream().flatMap(rack -> rack.stream().skip(1)))
                     .toList());
+            // The racks are filled one after another from the start.
             orders.add(racks.stream().flatMap(List::stream).toList());
             random.shuffle(racks);
         }
+        // Orders with the same pattern of racks lead to the same ring.
         var distinct = new LinkedHashMap<List<Integer>, List<ImportedNode>>();
         for (var order : orders) {
-            var places = order.stream().map(ImportedNode::location).toList();
-            distinct.putIfAbsent(places.stream().map(places::indexOf).toList(), order);
+            var locations = order.stream().map(ImportedNode::location).toList();
+            distinct.putIfAbsent(locations.stream().map(locations::indexOf).toList(), order);
         }
         return distinct.values().stream().limit(TOKEN_BUDGET / tokens).toList();
     }
@@ -74,14 +82,20 @@ final class AllocatorReplay {
                 .values());
     }
 
-    private static List<ImportedNode> inTurns(List<List<ImportedNode>> racks) {
-        return IntStream.range(0, racks.stream().mapToInt(List::size).max().orElse(0))
-                .boxed()
-                .flatMap(turn ->
-                        racks.stream().flatMap(rack -> rack.stream().skip(turn).limit(1)))
-                .toList();
+    private static List<ImportedNode> roundRobin(List<List<ImportedNode>> racks) {
+        int largestRack = racks.stream().mapToInt(List::size).max().orElse(0);
+        var order = new ArrayList<ImportedNode>();
+        for (int turn = 0; turn < largestRack; turn++) {
+            for (var rack : racks) {
+                if (turn < rack.size()) {
+                    order.add(rack.get(turn));
+                }
+            }
+        }
+        return order;
     }
 
+    /** Returns the ring that results if the nodes join in order, and allocate tokens for the replication factor. */
     static TokenRing replay(Partitioner partitioner, List<ImportedNode> order, int factor, Randomness random) {
         TokenRing ring = TokenRing.empty(partitioner);
         for (ImportedNode node : order) {
@@ -97,25 +111,25 @@ final class AllocatorReplay {
     }
 
     /**
-     * Exchanges tokens among racks of the same shape, and among the nodes of a rack, so that the shares are closest to
-     * Owns. Without Owns, the fuller nodes get the larger shares.
+     * Reassigns the token sets of a ring so that each node's share is closest to its value in the Owns column. Token
+     * sets are exchanged only among the nodes of a rack, and among racks whose nodes have the same token counts. If
+     * Owns is unknown, the nodes with more load get the larger shares.
      */
     static TokenRing assign(TokenRing ring, List<ImportedNode> nodes, ReplicationStrategy strategy) {
         var shares = ring.ownership(strategy);
         ToDoubleFunction<ImportedNode> share = node -> shares.getOrDefault(node.node(), 0.0);
-        var free = new ArrayList<>(racks(sorted(nodes, node -> Math.rint(share.applyAsDouble(node) * 1000))));
+        var byShare = sortBySize(nodes, node -> Math.rint(share.applyAsDouble(node) * OWNS_STEPS));
+        var byReportedSize = sortBySize(
+                nodes, node -> node.owns().orElse((double) node.load().orElse(0)));
+        var unassignedRacks = new ArrayList<>(racks(byShare));
+
         var members = new ArrayList<TokenRing.Member>();
-        for (var rack : racks(sorted(
-                nodes, node -> node.owns().orElse((double) node.load().orElse(0))))) {
-            var closest = free.stream()
-                    .filter(other -> tokenCounts(other).equals(tokenCounts(rack)))
-                    .min(Comparator.comparingDouble(other -> IntStream.range(0, rack.size())
-                            .mapToDouble(i -> Math.abs(share.applyAsDouble(other.get(i))
-                                    - rack.get(i).owns().orElse(0)))
-                            .max()
-                            .orElse(0)))
+        for (var rack : racks(byReportedSize)) {
+            var closest = unassignedRacks.stream()
+                    .filter(candidate -> tokenCounts(candidate).equals(tokenCounts(rack)))
+                    .min(Comparator.comparingDouble(candidate -> maxDeviation(candidate, rack, share)))
                     .orElseThrow();
-            free.remove(closest);
+            unassignedRacks.remove(closest);
             for (int i = 0; i < rack.size(); i++) {
                 members.add(new TokenRing.Member(
                         rack.get(i).node(),
@@ -126,11 +140,21 @@ final class AllocatorReplay {
         return TokenRing.of(ring.partitioner(), members);
     }
 
+    /** Returns the largest difference between the share of a candidate node and Owns of the node at the same index. */
+    private static double maxDeviation(
+            List<ImportedNode> candidates, List<ImportedNode> rack, ToDoubleFunction<ImportedNode> share) {
+        return IntStream.range(0, rack.size())
+                .mapToDouble(i -> Math.abs(share.applyAsDouble(candidates.get(i))
+                        - rack.get(i).owns().orElse(0)))
+                .max()
+                .orElse(0);
+    }
+
     private static List<Integer> tokenCounts(List<ImportedNode> nodes) {
         return nodes.stream().map(ImportedNode::tokenCount).toList();
     }
 
-    private static List<ImportedNode> sorted(List<ImportedNode> nodes, ToDoubleFunction<ImportedNode> size) {
+    private static List<ImportedNode> sortBySize(List<ImportedNode> nodes, ToDoubleFunction<ImportedNode> size) {
         return nodes.stream()
                 .sorted(Comparator.comparingInt(ImportedNode::tokenCount)
                         .thenComparingDouble(size)

@@ -20,40 +20,50 @@ public record CassandraVersion(String profile, String evidence) {
             return new CassandraVersion(profileOf(release), "version " + release);
         }
         var configured = files.config().map(CassandraVersion::of).filter(version -> !version.equals(DEFAULT));
-        if (ring.style().hasOldUnits()
-                && configured
-                        .filter(version -> version.profile.compareTo("4") > 0)
-                        .isEmpty()) {
+        boolean hasNewConfig =
+                configured.isPresent() && configured.get().profile.compareTo("4") > 0;
+        if (ring.style().hasOldUnits() && !hasNewConfig) {
             return new CassandraVersion("2.1", "sizes in KB, MB or GB mean 3.0 or older, or ScyllaDB");
         }
-        // 4.0 kept the old key names, so an excerpt with only those does not rule it out.
-        boolean isExcerpt = files.config().filter(CassandraVersion::isExcerpt).isPresent();
-        if (isExcerpt && ring.members().stream().allMatch(node -> node.tokenCount() < OLD_NUM_TOKENS)) {
-            configured = configured.map(version ->
-                    version.profile.equals("3.11") ? new CassandraVersion("4.0", version.evidence) : version);
+        if (configured.isEmpty()) {
+            return ring.members().stream().allMatch(node -> node.tokenCount() >= OLD_NUM_TOKENS)
+                    ? new CassandraVersion("3.11", OLD_NUM_TOKENS + " random tokens were the default before 4.0")
+                    : DEFAULT;
         }
-        return configured.orElse(
-                ring.members().stream().allMatch(node -> node.tokenCount() >= OLD_NUM_TOKENS)
-                        ? new CassandraVersion("3.11", OLD_NUM_TOKENS + " random tokens were the default before 4.0")
-                        : DEFAULT);
+
+        // 4.0 kept the old key names, so an excerpt with only those does not rule it out.
+        CassandraVersion version = configured.get();
+        boolean isAmbiguous =
+                version.profile.equals("3.11") && isExcerpt(files.config().orElseThrow());
+        boolean hasFewTokens = ring.members().stream().allMatch(node -> node.tokenCount() < OLD_NUM_TOKENS);
+        return isAmbiguous && hasFewTokens ? new CassandraVersion("4.0", version.evidence) : version;
     }
 
     /** Detects the version from the key names of a {@code cassandra.yaml}. */
     public static CassandraVersion of(NodeConfig config) {
         List<String> keys = config.topology().keys();
+        String profileWithNewNames = isExcerpt(config) ? "5.0" : "4.1";
         return byKey(keys, "5.0", "storage_compatibility_mode|default_compaction|sstable|cidr_authorizer")
                 .or(() -> byKey(
                         keys,
-                        isExcerpt(config) ? "5.0" : "4.1",
+                        profileWithNewNames,
                         ".*_throughput(_outbound)?|commitlog_sync_period|read_request_timeout|max_hint_window"))
-                .or(() -> byKey(keys, "3.11", ".*_(in_ms|in_mb|per_sec)")
-                        .map(old -> byKey(
-                                        keys,
-                                        "4.0",
-                                        "allocate_tokens_for_local_.*|stream_entire_sstables|network_authorizer|audit_logging_options")
-                                .or(() -> byKey(keys, "2.1", "max_streaming_retries|streaming_socket_timeout_in_ms"))
-                                .orElse(old)))
+                .or(() -> byOldKeyNames(keys))
                 .orElse(DEFAULT);
+    }
+
+    /** Detects a version before 4.1, whose key names end with a unit. */
+    private static Optional<CassandraVersion> byOldKeyNames(List<String> keys) {
+        var byUnitSuffix = byKey(keys, "3.11", ".*_(in_ms|in_mb|per_sec)");
+        if (byUnitSuffix.isEmpty()) {
+            return Optional.empty();
+        }
+        return byKey(
+                        keys,
+                        "4.0",
+                        "allocate_tokens_for_local_.*|stream_entire_sstables|network_authorizer|audit_logging_options")
+                .or(() -> byKey(keys, "2.1", "max_streaming_retries|streaming_socket_timeout_in_ms"))
+                .or(() -> byUnitSuffix);
     }
 
     private static String profileOf(String release) {

@@ -26,6 +26,8 @@ public final class CassandraYaml {
     /** Up to version 4.0, Cassandra counted a megabit as 1024 * 1024 bits. */
     private static final long BYTES_PER_MEGABIT = 1024 * 1024 / 8;
 
+    private static final int MAX_NUM_TOKENS = 4_096;
+    private static final int MAX_ALLOCATION_FACTOR = 100;
     private static final String HINT_WINDOW = "max_hint_window";
     private static final String HINT_THROTTLE = "hinted_handoff_throttle";
 
@@ -50,8 +52,8 @@ public final class CassandraYaml {
     /**
      * Parses the file.
      *
-     * @param settings the node settings to read, by their names in scenarios. Each has a check of a value in the syntax of
-     *     scenarios, which throws {@link MalformedTextException}
+     * @param settings the node settings to read. Each key is the name of a setting in scenarios. Each value validates
+     *     a text in the syntax of scenarios, and throws {@link MalformedTextException} if the text is invalid
      * @throws io.ringsim.input.BadInputException with all errors in the file
      */
     public static NodeConfig read(Source source, Map<String, Consumer<String>> settings) {
@@ -74,56 +76,69 @@ public final class CassandraYaml {
     }
 
     private static NodeConfig config(Keys keys, Map<String, Consumer<String>> settings, Problems problems) {
-        List<String> names = keys.unread();
+        // Reading a key removes it from the unread keys. So this first call returns all keys of the file, and the last
+        // call below returns the keys that a scenario has no use for.
+        List<String> allKeys = keys.unreadKeys();
         return new NodeConfig(
-                optional(keys, "cluster_name").orElse(""),
-                optional(keys, "partitioner").orElse(""),
-                number(keys, "num_tokens", 1, 4_096),
-                optional(keys, "initial_token")
-                        .map(text -> Arrays.stream(text.split(",", -1))
-                                .map(String::strip)
-                                .toList())
+                optionalText(keys, "cluster_name").orElse(""),
+                optionalText(keys, "partitioner").orElse(""),
+                readCount(keys, "num_tokens", 1, MAX_NUM_TOKENS),
+                optionalText(keys, "initial_token")
+                        .map(CassandraYaml::splitAtCommas)
                         .orElse(List.of()),
                 seeds(keys, problems),
                 settings(keys, settings),
-                phi(keys),
-                sync(keys),
-                Optional.empty(),
-                List.of(),
+                readPhi(keys),
+                readSyncMode(keys),
+                /* gcGrace= */ Optional.empty(),
+                /* keyspaces= */ List.of(),
                 new NodeConfig.Topology(
-                        names,
-                        number(keys, "allocate_tokens_for_local_replication_factor", 1, 100),
-                        optional(keys, "allocate_tokens_for_keyspace").orElse(""),
-                        keys.peek("default_compaction")
-                                .filter(Yaml.Mapping.class::isInstance)
-                                .flatMap(any -> keys.map("default_compaction"))
-                                .flatMap(map -> map.text("class_name"))
-                                .orElse("")
-                                .replaceFirst(".*\\.", "")),
-                keys.unread());
+                        allKeys,
+                        readCount(keys, "allocate_tokens_for_local_replication_factor", 1, MAX_ALLOCATION_FACTOR),
+                        optionalText(keys, "allocate_tokens_for_keyspace").orElse(""),
+                        defaultCompaction(keys)),
+                keys.unreadKeys());
+    }
+
+    private static List<String> splitAtCommas(String text) {
+        return Arrays.stream(text.split(",", -1)).map(String::strip).toList();
+    }
+
+    /** Returns the simple class name in {@code default_compaction}, or an empty string. */
+    private static String defaultCompaction(Keys keys) {
+        if (!(keys.peek("default_compaction").orElse(null) instanceof Yaml.Mapping)) {
+            return "";
+        }
+        String className = keys.map("default_compaction")
+                .flatMap(map -> map.text("class_name"))
+                .orElse("");
+        return className.replaceFirst(".*\\.", "");
     }
 
     private static Map<String, String> settings(Keys keys, Map<String, Consumer<String>> checks) {
         var settings = new LinkedHashMap<String, String>();
-        checks.forEach((name, check) -> value(keys, RENAMED.getOrDefault(name, name), text -> {
-                    check.accept(text);
-                    return text;
-                })
-                .ifPresent(text -> settings.put(name, text)));
-        if (!value(keys, "hinted_handoff_enabled", Units::flag).orElse(true)) {
+        for (var check : checks.entrySet()) {
+            String name = check.getKey();
+            Function<String, String> validate = text -> {
+                check.getValue().accept(text);
+                return text;
+            };
+            readSetting(keys, RENAMED.getOrDefault(name, name), validate).ifPresent(text -> settings.put(name, text));
+        }
+        if (!readSetting(keys, "hinted_handoff_enabled", Units::flag).orElse(true)) {
             settings.put(HINT_WINDOW, "0s");
         }
         return settings;
     }
 
     /** Reads a setting under its current or its older key. The parser gets the value in the syntax of scenarios. */
-    private static <T> Optional<T> value(Keys keys, String name, Function<String, T> parser) {
-        Function<String, T> translating = text -> parser.apply(translated(name, text));
-        if (optional(keys, name).isPresent()) {
+    private static <T> Optional<T> readSetting(Keys keys, String name, Function<String, T> parser) {
+        Function<String, T> translating = text -> parser.apply(toScenarioSyntax(name, text));
+        if (optionalText(keys, name).isPresent()) {
             return keys.read(name, translating);
         }
         for (var suffix : SUFFIXES) {
-            if (optional(keys, name + suffix.text()).isPresent()) {
+            if (optionalText(keys, name + suffix.text()).isPresent()) {
                 return keys.read(
                         name + suffix.text(),
                         text -> translating.apply(suffix.withUnit().apply(text)));
@@ -132,8 +147,11 @@ public final class CassandraYaml {
         return Optional.empty();
     }
 
-    /** Cassandra uses the booleans of YAML 1.1, a rate of zero for no limit, and a size for the throttle of hints. */
-    private static String translated(String name, String text) {
+    /**
+     * Translates a value into the syntax of scenarios. Cassandra differs in three ways: it accepts the booleans of YAML
+     * 1.1, it writes the hint throttle as a size rather than a rate, and it uses a rate of zero for no limit.
+     */
+    private static String toScenarioSyntax(String name, String text) {
         if (text.matches("(?i)true|yes|on|false|no|off")) {
             return Boolean.toString(text.matches("(?i)true|yes|on"));
         }
@@ -141,10 +159,10 @@ public final class CassandraYaml {
         return value.matches("0+(\\.0+)?\\s*[A-Za-z]+/s") ? "unlimited" : value;
     }
 
-    private static Optional<SyncMode> sync(Keys keys) {
-        var period = value(keys, "commitlog_sync_period", Units::time);
-        var window = value(keys, "commitlog_sync_group_window", Units::time);
-        if (optional(keys, "commitlog_sync").isEmpty()) {
+    private static Optional<SyncMode> readSyncMode(Keys keys) {
+        var period = readSetting(keys, "commitlog_sync_period", Units::time);
+        var window = readSetting(keys, "commitlog_sync_group_window", Units::time);
+        if (optionalText(keys, "commitlog_sync").isEmpty()) {
             if (period.filter(Duration::isZero).isPresent()) {
                 keys.error(
                         keys.has("commitlog_sync_period") ? "commitlog_sync_period" : "commitlog_sync_period_in_ms",
@@ -165,21 +183,19 @@ public final class CassandraYaml {
     }
 
     /** Returns a key's value, treating a blank value as absent, because many files list keys without a value. */
-    private static Optional<String> optional(Keys keys, String key) {
-        boolean blank = keys.value(key)
-                .filter(value -> value instanceof Yaml.Scalar scalar
-                        && (scalar.isNull() || scalar.text().isBlank()))
-                .isPresent();
-        return blank ? Optional.empty() : keys.text(key);
+    private static Optional<String> optionalText(Keys keys, String key) {
+        boolean isBlank = keys.value(key).orElse(null) instanceof Yaml.Scalar scalar
+                && (scalar.isNull() || scalar.text().isBlank());
+        return isBlank ? Optional.empty() : keys.text(key);
     }
 
-    private static OptionalInt number(Keys keys, String key, int min, int max) {
-        return value(keys, key, text -> OptionalInt.of(Units.count(text, min, max)))
+    private static OptionalInt readCount(Keys keys, String key, int min, int max) {
+        return readSetting(keys, key, text -> OptionalInt.of(Units.count(text, min, max)))
                 .orElse(OptionalInt.empty());
     }
 
-    private static OptionalDouble phi(Keys keys) {
-        return value(keys, "phi_convict_threshold", text -> OptionalDouble.of(NodeConfig.phi(text)))
+    private static OptionalDouble readPhi(Keys keys) {
+        return readSetting(keys, "phi_convict_threshold", text -> OptionalDouble.of(NodeConfig.parsePhi(text)))
                 .orElse(OptionalDouble.empty());
     }
 
@@ -194,13 +210,11 @@ public final class CassandraYaml {
                 if (parameters instanceof Yaml.Mapping list) {
                     new Keys(list, "parameters", problems)
                             .text("seeds")
-                            .ifPresent(text -> Arrays.stream(text.split(",", -1))
-                                    .map(String::strip)
-                                    .filter(seed -> !seed.isEmpty())
-                                    .forEach(seeds::add));
+                            .ifPresent(text -> seeds.addAll(splitAtCommas(text)));
                 }
             }
         }
+        seeds.removeIf(String::isEmpty);
         return seeds;
     }
 }

@@ -26,17 +26,21 @@ import java.util.regex.Matcher;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The files that supplement a ring: schema, {@code cassandra.yaml}, and the outputs of tablestats, listsnapshots, ls, df and version. */
+/**
+ * The files that supplement a ring: a schema, {@code cassandra.yaml}, and the outputs of tablestats, listsnapshots, ls,
+ * df and version. {@link TableEstimate} derives the size of each table on each node from them.
+ */
 public final class ClusterFiles {
-    private static final double STALE_LOAD = 1.25;
-    private static final String DEFAULT_TABLE = "data";
+    private static final double STALE_LOAD_TOLERANCE = 1.25;
 
     private final Map<String, Keyspace> keyspaces = new LinkedHashMap<>();
+    /** The text of the CREATE and ALTER statements of each table. */
     private final SortedMap<TableId, String> statements = new TreeMap<>();
+
     private final SortedMap<TableId, TableStats> stats = new TreeMap<>();
     private final SortedMap<NodeId, DiskSpace> disks = new TreeMap<>();
-    private final List<String> names = new ArrayList<>();
-    private final List<String> taken = new ArrayList<>();
+    private final List<String> schemaKeyspaceNames = new ArrayList<>();
+    private final List<String> summaries = new ArrayList<>();
     private final List<String> warnings = new ArrayList<>();
     private List<String> dataDirectories = List.of();
     private Optional<NodeConfig> config = Optional.empty();
@@ -60,41 +64,47 @@ public final class ClusterFiles {
             List<Source> sources, ImportedRing ring, List<String> selected, Map<String, Consumer<String>> settings) {
         var files = new ClusterFiles(ring);
         var problems = new Problems();
-        List<Source> plain = sources.stream().map(PastedOutput::unquoted).toList();
+        List<Source> plain = sources.stream().map(PastedOutput::unquote).toList();
         for (Source source : plain) {
             try {
                 files.add(source, ring, selected, settings);
-            } catch (BadInputException bad) {
-                bad.problems().forEach(problems::add);
+            } catch (BadInputException invalid) {
+                invalid.problems().forEach(problems::add);
             }
         }
         problems.throwIfAny();
         files.listings.stats().forEach((table, listed) -> files.stats.merge(table, listed, TableStats::withMaximaOf));
         files.requireFilesWithinLoads(ring);
-        List<Source> df = plain.stream().filter(InputFileType.DF::isIn).toList();
-        if (!df.isEmpty()) {
-            var free = DiskFree.read(
-                    df, ring.nodes().stream().map(ImportedNode::node).toList(), files.dataDirectories);
-            files.disks.putAll(free.disks());
-            files.taken.add(df.stream().map(Source::name).collect(Collectors.joining(", ")) + ": " + free.summary());
-        }
+        files.readDisks(plain.stream().filter(InputFileType.DF::isIn).toList(), ring);
         return files;
+    }
+
+    /** Reads the outputs of df. They come last, because cassandra.yaml selects the mounts. */
+    private void readDisks(List<Source> sources, ImportedRing ring) {
+        if (sources.isEmpty()) {
+            return;
+        }
+        var free = DiskFree.read(
+                sources, ring.nodes().stream().map(ImportedNode::node).toList(), dataDirectories);
+        disks.putAll(free.disks());
+        summaries.add(sources.stream().map(Source::name).collect(Collectors.joining(", ")) + ": " + free.summary());
     }
 
     private void requireFilesWithinLoads(ImportedRing ring) {
         long highest = ring.loads().values().stream().max(Long::compare).orElse(Long.MAX_VALUE);
-        listings.totals()
-                .forEach((node, bytes) -> requireWithin(
-                        "the listing of " + node.map(NodeId::value).orElse("an unnamed node"),
-                        bytes,
-                        node.map(named -> ring.loads().get(named)).orElse(highest)));
+        for (var listing : listings.totals().entrySet()) {
+            Optional<NodeId> node = listing.getKey();
+            long load = node.map(id -> ring.loads().get(id)).orElse(highest);
+            requireWithin(
+                    "the listing of " + node.map(NodeId::value).orElse("an unnamed node"), listing.getValue(), load);
+        }
         stats.forEach((table, ofTable) ->
                 requireWithin("the largest SSTable of " + table, ofTable.maxSSTableBytes(), highest));
     }
 
-    /** A load is gossiped once a minute, so it may be somewhat lower than the files. */
+    /** Rejects files that exceed the load. There is a tolerance, because a load is gossiped only once a minute. */
     private static void requireWithin(String subject, long bytes, long load) {
-        if (bytes > STALE_LOAD * load) {
+        if (bytes > STALE_LOAD_TOLERANCE * load) {
             throw BadInputException.in(
                     "--with",
                     subject + " has " + Amounts.bytes(bytes) + ", but the load is at most " + Amounts.bytes(load),
@@ -106,23 +116,18 @@ public final class ClusterFiles {
         return listings;
     }
 
+    /** Reads every output that the file contains, except that of df, and records a summary of the file. */
     private void add(Source source, ImportedRing ring, List<String> selected, Map<String, Consumer<String>> settings) {
         var facts = new ArrayList<String>();
         InputFileType type = InputFileType.of(source);
         if (type == InputFileType.CASSANDRA_YAML) {
-            if (config.isPresent()) {
-                throw BadInputException.in(
-                        source.name(), "is a second cassandra.yaml", "provide one; it applies to every node");
-            }
-            config = Optional.of(CassandraYaml.read(PastedOutput.withoutCommands(source), settings));
-            dataDirectories = CassandraYaml.dataDirectories(PastedOutput.withoutCommands(source));
-            facts.add(config.get().summary());
+            facts.add(addConfig(source, settings));
         } else if (InputFileType.SCHEMA.isIn(source)) {
             facts.addAll(addSchema(source, ring, selected));
         }
         if (InputFileType.TABLESTATS.isIn(source)) {
             var tables = TableStats.read(source);
-            tables.forEach((id, table) -> stats.merge(id, table, TableStats::larger));
+            tables.forEach((id, table) -> stats.merge(id, table, TableStats::mergeLarger));
             facts.add("relative sizes and SSTable counts of " + Amounts.count(tables.size(), "table"));
         }
         if (InputFileType.SNAPSHOTS.isIn(source)) {
@@ -137,15 +142,27 @@ public final class ClusterFiles {
             facts.add("version " + version.group(1));
         }
         if (!facts.isEmpty()) {
-            taken.add(source.name() + ": " + String.join("; ", facts));
+            summaries.add(source.name() + ": " + String.join("; ", facts));
         } else if (!InputFileType.DF.isIn(source)) {
             throw BadInputException.in(
                     source.name(),
                     "is " + type + ", which --with does not read",
                     type == InputFileType.NETSTATS
-                            ? "use ringsim progress " + ShellWord.quoted(source.name())
+                            ? "use ringsim progress " + ShellWord.quote(source.name())
                             : "provide a cassandra.yaml, or the output of DESCRIBE KEYSPACE, df, ls -l, or nodetool tablestats, listsnapshots, status or version");
         }
+    }
+
+    /** Reads a cassandra.yaml. Returns a phrase that says what was read. */
+    private String addConfig(Source source, Map<String, Consumer<String>> settings) {
+        if (config.isPresent()) {
+            throw BadInputException.in(
+                    source.name(), "is a second cassandra.yaml", "provide one; it applies to every node");
+        }
+        Source yaml = PastedOutput.withoutCommands(source);
+        config = Optional.of(CassandraYaml.read(yaml, settings));
+        dataDirectories = CassandraYaml.dataDirectories(yaml);
+        return config.get().summary();
     }
 
     /** Adds the keyspaces and tables of a schema. Returns phrases that say what was read. */
@@ -157,7 +174,7 @@ public final class ClusterFiles {
             keyspaces.put(keyspace.name(), keyspace);
             facts.add("keyspace " + keyspace.name() + " with " + ReportedOwnership.describe(keyspace.replication()));
         }
-        names.addAll(schema.names());
+        schemaKeyspaceNames.addAll(schema.names());
         statements.putAll(schema.tables());
         facts.add(
                 schema.tables().isEmpty()
@@ -179,7 +196,7 @@ public final class ClusterFiles {
         return config.map(NodeConfig::partitioner)
                 .filter(name -> !name.isEmpty() && !ring.hasTokens())
                 .map(name -> new ImportedRing(
-                        Partitioner.named(name), ring.nodes(), ring.described(), ring.style(), ring.warnings()))
+                        Partitioner.forName(name), ring.nodes(), ring.described(), ring.style(), ring.warnings()))
                 .orElse(ring);
     }
 
@@ -193,8 +210,8 @@ public final class ClusterFiles {
     }
 
     /** Returns one line per file that says what was read from it. */
-    public List<String> taken() {
-        return List.copyOf(taken);
+    public List<String> summaries() {
+        return List.copyOf(summaries);
     }
 
     List<String> warnings() {
@@ -214,7 +231,7 @@ public final class ClusterFiles {
 
     /** Returns the application keyspaces that any file mentions. */
     public List<String> keyspaceNames() {
-        return Stream.concat(names.stream(), tableIds().map(TableId::keyspace))
+        return Stream.concat(schemaKeyspaceNames.stream(), tableIds().map(TableId::keyspace))
                 .filter(name -> !DescribedSchema.isSystem(name))
                 .distinct()
                 .toList();
@@ -224,74 +241,39 @@ public final class ClusterFiles {
         return stats.values().stream().anyMatch(table -> table.bytes() > 0);
     }
 
-    private Stream<TableId> tableIds() {
+    /** Returns the tables that any file mentions. */
+    Stream<TableId> tableIds() {
         return Stream.concat(statements.keySet().stream(), stats.keySet().stream())
                 .distinct();
     }
 
-    /**
-     * Divides each member's load among the tables that it replicates: in the proportions of tablestats, or else evenly.
-     * An unknown load is estimated from ownership.
-     */
+    /** Returns the tables of the selected keyspaces, with each member's load divided among them. */
     List<ClusterTable> tables(TokenRing ring, List<Keyspace> selected, SortedMap<NodeId, Long> loads) {
-        var weights = new LinkedHashMap<TableId, SortedMap<NodeId, Double>>();
-        var totals = new TreeMap<NodeId, Double>();
-        boolean isSized = hasTableSizes();
-        for (Keyspace keyspace : selected) {
-            var shares = ring.ownership(keyspace.replication());
-            double mean = shares.values().stream()
-                    .mapToDouble(share -> share)
-                    .filter(share -> share > 0)
-                    .average()
-                    .orElse(1);
-            List<TableId> named = tableIds()
-                    .filter(id -> id.keyspace().equals(keyspace.name()))
-                    .toList();
-            for (TableId id : named.isEmpty() ? List.of(new TableId(keyspace.name(), DEFAULT_TABLE)) : named) {
-                double size = isSized ? statsOf(id).bytes() : 1.0 / Math.max(1, named.size());
-                var weight = new TreeMap<NodeId, Double>();
-                shares.forEach((node, share) -> weight.put(node, size * share / mean));
-                weight.forEach((node, part) -> totals.merge(node, part, Double::sum));
-                weights.put(id, weight);
-            }
-        }
-        double selectedPart = isSized ? bytesOf(weights.keySet()) / bytesOf(stats.keySet()) : 1;
-        List<NodeId> measuredNodes = loads.keySet().stream()
-                .filter(node -> totals.getOrDefault(node, 0.0) > 0)
-                .toList();
-        double measuredBytes = measuredNodes.stream()
-                .mapToDouble(node -> loads.getOrDefault(node, 0L))
-                .sum();
-        double measuredWeight = measuredNodes.stream()
-                .mapToDouble(node -> totals.getOrDefault(node, 0.0))
-                .sum();
-        double defaultScale = isSized ? 1 : 0;
-        double typical = measuredNodes.isEmpty() ? defaultScale : selectedPart * measuredBytes / measuredWeight;
-        var scales = new TreeMap<NodeId, Double>();
-        measuredNodes.forEach(
-                node -> scales.put(node, selectedPart * loads.getOrDefault(node, 0L) / totals.getOrDefault(node, 1.0)));
         var tables = new ArrayList<ClusterTable>();
-        weights.forEach((id, weight) -> {
-            var bytes = new TreeMap<NodeId, Long>();
-            weight.forEach((node, part) -> bytes.put(node, Math.round(part * scales.getOrDefault(node, typical))));
-            // The only keyspace may have a placeholder name too.
-            boolean isPlaceholder = !statements.containsKey(id) && !stats.containsKey(id);
-            Predicate<TableId> standsFor = isPlaceholder
-                    ? real -> selected.size() == 1 || real.keyspace().equals(id.keyspace())
-                    : id::equals;
-            var files = new TreeMap<NodeId, InitialFiles>();
-            bytes.forEach((node, load) -> files.put(
-                    node, listings.of(node, id, standsFor, load, statsOf(id).snapshotBytes())));
-            String defaultCompaction =
-                    config.map(yaml -> yaml.topology().defaultCompaction()).orElse("");
-            tables.add(new ClusterTable(
-                    id,
-                    bytes,
-                    statsOf(id),
-                    DescribedSchema.options(statements.getOrDefault(id, ""), defaultCompaction),
-                    files));
-        });
+        new TableEstimate(this)
+                .divideLoads(ring, selected, loads)
+                .forEach((id, bytesByNode) -> tables.add(createTable(id, bytesByNode, selected)));
         return tables;
+    }
+
+    private ClusterTable createTable(TableId id, SortedMap<NodeId, Long> bytes, List<Keyspace> selected) {
+        // A placeholder table gets the snapshots of all real tables of its keyspace. If there is only one keyspace,
+        // the name of that keyspace may be a placeholder too, so the names are not compared.
+        boolean isPlaceholder = !statements.containsKey(id) && !stats.containsKey(id);
+        Predicate<TableId> standsFor =
+                isPlaceholder ? real -> selected.size() == 1 || real.keyspace().equals(id.keyspace()) : id::equals;
+        var files = new TreeMap<NodeId, InitialFiles>();
+        bytes.forEach((node, load) -> files.put(
+                node, listings.filesOf(node, id, standsFor, load, statsOf(id).snapshotBytes())));
+        String defaultCompaction =
+                config.map(yaml -> yaml.topology().defaultCompaction()).orElse("");
+        var options = DescribedSchema.options(statements.getOrDefault(id, ""), defaultCompaction);
+        return new ClusterTable(id, bytes, statsOf(id), options, files);
+    }
+
+    /** Returns the fraction of the listed bytes that belongs to the given tables. Requires {@link #hasTableSizes}. */
+    double fractionOfListedBytes(Set<TableId> tables) {
+        return bytesOf(tables) / bytesOf(stats.keySet());
     }
 
     /** Returns the bytes that tablestats lists for one node. */
@@ -303,7 +285,7 @@ public final class ClusterFiles {
         return hasTableSizes() && !stats.containsKey(table);
     }
 
-    private TableStats statsOf(TableId id) {
+    TableStats statsOf(TableId id) {
         return stats.getOrDefault(id, TableStats.UNKNOWN);
     }
 

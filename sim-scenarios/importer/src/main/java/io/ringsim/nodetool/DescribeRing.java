@@ -22,7 +22,7 @@ record DescribeRing(Source source, List<DescribedRange> ranges) {
     /** The start of a range in Scylla's output, which has the same fields as JSON. */
     private static final String BEGIN_JSON = "{\"";
 
-    private static final Pattern MEMBER =
+    private static final Pattern JSON_MEMBER =
             Pattern.compile("\"(start_token|end_token|host|datacenter|rack)\":\\s*\"([^\"]*)\"");
 
     DescribeRing {
@@ -43,13 +43,13 @@ record DescribeRing(Source source, List<DescribedRange> ranges) {
 
     static DescribeRing read(Source source, Problems problems) {
         var ranges = new ArrayList<DescribedRange>();
-        for (int number = 1; number <= source.lines().size(); number++) {
-            String line = source.line(number);
+        for (int lineNumber = 1; lineNumber <= source.lines().size(); lineNumber++) {
+            String line = source.line(lineNumber);
             String text = line.strip();
             if (text.startsWith(BEGIN)) {
-                new Reader(source, number, line, problems).read(ranges);
+                new Reader(source, lineNumber, line, problems).read().ifPresent(ranges::add);
             } else if (text.startsWith(BEGIN_JSON) && !problems.hasErrors()) {
-                json(source, number, problems).ifPresent(ranges::add);
+                parseJsonRange(source, lineNumber, problems).ifPresent(ranges::add);
             }
         }
         if (ranges.isEmpty() && !problems.hasErrors()) {
@@ -58,20 +58,19 @@ record DescribeRing(Source source, List<DescribedRange> ranges) {
         return new DescribeRing(source, ranges);
     }
 
-    private static Optional<DescribedRange> json(Source source, int number, Problems problems) {
-        String line = source.line(number);
+    /** Parses a range in JSON. Each complete set of host, datacenter and rack, in any order, is one replica. */
+    private static Optional<DescribedRange> parseJsonRange(Source source, int lineNumber, Problems problems) {
+        String line = source.line(lineNumber);
         Map<String, Text> members = new HashMap<>();
         var replicas = new ArrayList<Replica>();
-        Matcher member = MEMBER.matcher(line);
+        Matcher member = JSON_MEMBER.matcher(line);
         while (member.find()) {
             String text = member.group(2).strip();
             if (text.isEmpty()) {
+                var place = new SourceSpan(
+                        source, lineNumber, member.start() + 1, member.group().length());
                 problems.error(
-                        new SourceSpan(
-                                source,
-                                number,
-                                member.start() + 1,
-                                member.group().length()),
+                        place,
                         "the " + member.group(1).replace('_', ' ')
                                 + " is empty, as in the output of some Scylla versions",
                         "use the output of nodetool ring instead");
@@ -79,7 +78,7 @@ record DescribeRing(Source source, List<DescribedRange> ranges) {
             }
             members.put(
                     member.group(1),
-                    new Text(text, new SourceSpan(source, number, member.start(2) + 1, text.length())));
+                    new Text(text, new SourceSpan(source, lineNumber, member.start(2) + 1, text.length())));
             Text host = members.get("host");
             Text datacenter = members.get("datacenter");
             Text rack = members.get("rack");
@@ -92,7 +91,7 @@ record DescribeRing(Source source, List<DescribedRange> ranges) {
         Text end = members.get("end_token");
         if (start == null || end == null || !line.stripTrailing().endsWith("}")) {
             problems.error(
-                    new SourceSpan(source, number, 1, line.length()),
+                    new SourceSpan(source, lineNumber, 1, line.length()),
                     "the range is incomplete",
                     "check whether the line was truncated");
             return Optional.empty();
@@ -100,64 +99,66 @@ record DescribeRing(Source source, List<DescribedRange> ranges) {
         return Optional.of(new DescribedRange(start, end, replicas));
     }
 
+    /** Parses one {@code TokenRange(...)} line. Only the first error is reported; later reads return empty text. */
     private static final class Reader {
         private final Source source;
-        private final int number;
+        private final int lineNumber;
         private final String line;
         private final Problems problems;
-        private int at;
-        private boolean failed;
+        private int position;
+        private boolean hasFailed;
 
-        Reader(Source source, int number, String line, Problems problems) {
+        Reader(Source source, int lineNumber, String line, Problems problems) {
             this.source = source;
-            this.number = number;
+            this.lineNumber = lineNumber;
             this.line = line;
             this.problems = problems;
-            at = line.indexOf(BEGIN) + BEGIN.length();
+            position = line.indexOf(BEGIN) + BEGIN.length();
         }
 
-        void read(List<DescribedRange> ranges) {
+        /** Returns the range, or reports an error and returns empty. */
+        Optional<DescribedRange> read() {
             expect("start_token:");
-            Text start = token(", end_token:");
-            Text end = token(", endpoints:[");
-            String endpoints = until("]");
-            until("endpoint_details:[");
-            SortedMap<String, Replica> details = details();
-            if (!failed && line.indexOf(')', at) < 0) {
+            Text start = readToken(", end_token:");
+            Text end = readToken(", endpoints:[");
+            String endpoints = readUntil("]");
+            readUntil("endpoint_details:[");
+            SortedMap<String, Replica> details = readDetails();
+            if (!hasFailed && line.indexOf(')', position) < 0) {
                 fail("the closing parenthesis is missing");
             }
             var replicas = new ArrayList<Replica>();
             for (String endpoint : endpoints.isBlank() ? new String[0] : endpoints.split(",\\s*", -1)) {
                 Replica replica = details.get(host(endpoint));
-                if (replica == null && !failed) {
+                if (replica == null && !hasFailed) {
                     fail("endpoint_details has no entry for " + endpoint);
                 }
                 replicas.add(replica == null ? new Replica(endpoint, "?", "?") : replica);
             }
-            if (!failed) {
-                ranges.add(new DescribedRange(start, end, replicas));
-            }
+            return hasFailed ? Optional.empty() : Optional.of(new DescribedRange(start, end, replicas));
         }
 
-        private Text token(String after) {
-            int column = at + 1;
-            String text = until(after);
-            return new Text(text, new SourceSpan(source, number, column, Math.max(1, text.length())));
+        private Text readToken(String after) {
+            int column = position + 1;
+            String text = readUntil(after);
+            return new Text(text, new SourceSpan(source, lineNumber, column, Math.max(1, text.length())));
         }
 
-        private SortedMap<String, Replica> details() {
+        private SortedMap<String, Replica> readDetails() {
             var details = new TreeMap<String, Replica>();
-            while (!failed && line.startsWith("EndpointDetails(", at)) {
+            while (!hasFailed && line.startsWith("EndpointDetails(", position)) {
                 expect("EndpointDetails(host:");
-                String host = host(until(", datacenter:"));
-                String datacenter = until(", rack:");
-                String rack = until(")");
-                if (!failed && (host.isEmpty() || host.contains(" ") || datacenter.isEmpty() || rack.isEmpty())) {
+                String host = host(readUntil(", datacenter:"));
+                String datacenter = readUntil(", rack:");
+                String rack = readUntil(")");
+                boolean isHostValid = !host.isEmpty() && !host.contains(" ");
+                boolean hasLocation = !datacenter.isEmpty() && !rack.isEmpty();
+                if (!isHostValid || !hasLocation) {
                     fail("the host, datacenter or rack is missing before this position");
                 }
                 details.put(host, new Replica(host, datacenter, rack));
-                if (line.startsWith(", ", at)) {
-                    at += 2;
+                if (line.startsWith(", ", position)) {
+                    position += 2;
                 }
             }
             return details;
@@ -169,31 +170,31 @@ record DescribeRing(Source source, List<DescribedRange> ranges) {
         }
 
         private void expect(String word) {
-            if (!failed && line.startsWith(word, at)) {
-                at += word.length();
+            if (!hasFailed && line.startsWith(word, position)) {
+                position += word.length();
             } else {
                 fail("'" + word + "' is missing");
             }
         }
 
-        private String until(String word) {
-            int wordStart = failed ? -1 : line.indexOf(word, at);
+        private String readUntil(String word) {
+            int wordStart = hasFailed ? -1 : line.indexOf(word, position);
             if (wordStart < 0) {
                 fail("'" + word + "' is missing");
                 return "";
             }
-            String text = line.substring(at, wordStart);
-            at = wordStart + word.length();
+            String text = line.substring(position, wordStart);
+            position = wordStart + word.length();
             return text.strip();
         }
 
         private void fail(String description) {
-            if (!failed) {
-                failed = true;
-                int column = Math.min(at, line.length()) + 1;
+            if (!hasFailed) {
+                hasFailed = true;
+                int column = Math.min(position, line.length()) + 1;
                 problems.error(
                         source,
-                        number,
+                        lineNumber,
                         column,
                         line.length() - column + 1,
                         description,

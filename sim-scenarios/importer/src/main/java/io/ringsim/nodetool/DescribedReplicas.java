@@ -24,8 +24,8 @@ public record DescribedReplicas(SortedMap<Token, List<NodeId>> byEnd) {
 
     /** Returns the replicas of the range that contains the token. */
     public List<NodeId> replicas(Token token) {
-        SortedMap<Token, List<NodeId>> from = byEnd.tailMap(token);
-        return byEnd.getOrDefault(from.isEmpty() ? byEnd.firstKey() : from.firstKey(), List.of());
+        SortedMap<Token, List<NodeId>> laterRanges = byEnd.tailMap(token);
+        return byEnd.getOrDefault(laterRanges.isEmpty() ? byEnd.firstKey() : laterRanges.firstKey(), List.of());
     }
 
     /**
@@ -46,22 +46,22 @@ public record DescribedReplicas(SortedMap<Token, List<NodeId>> byEnd) {
     private record Candidate(String className, SortedMap<String, String> options) {}
 
     private List<Candidate> candidates(TokenRing ring) {
-        var factor = new TreeMap<String, String>();
+        var simpleOptions = new TreeMap<String, String>();
         var perDatacenter = new TreeMap<String, Integer>();
         int maxReplicas = 0;
         for (List<NodeId> replicas : byEnd.values()) {
             maxReplicas = Math.max(maxReplicas, replicas.size());
-            var actual = new TreeMap<String, Integer>();
-            replicas.forEach(node -> actual.merge(ring.location(node).datacenter(), 1, Integer::sum));
-            actual.forEach((datacenter, count) -> perDatacenter.merge(datacenter, count, Math::max));
+            var counts = new TreeMap<String, Integer>();
+            replicas.forEach(node -> counts.merge(ring.location(node).datacenter(), 1, Integer::sum));
+            counts.forEach((datacenter, count) -> perDatacenter.merge(datacenter, count, Math::max));
         }
-        factor.put("replication_factor", Integer.toString(maxReplicas));
-        var factors = new TreeMap<String, String>();
-        perDatacenter.forEach((datacenter, count) -> factors.put(datacenter, Integer.toString(count)));
+        simpleOptions.put("replication_factor", Integer.toString(maxReplicas));
+        var datacenterOptions = new TreeMap<String, String>();
+        perDatacenter.forEach((datacenter, count) -> datacenterOptions.put(datacenter, Integer.toString(count)));
         var candidates = new ArrayList<Candidate>();
-        candidates.add(new Candidate("SimpleStrategy", factor));
-        candidates.add(new Candidate("NetworkTopologyStrategy", factors));
-        candidates.add(new Candidate("OldNetworkTopologyStrategy", factor));
+        candidates.add(new Candidate("SimpleStrategy", simpleOptions));
+        candidates.add(new Candidate("NetworkTopologyStrategy", datacenterOptions));
+        candidates.add(new Candidate("OldNetworkTopologyStrategy", simpleOptions));
         candidates.add(new Candidate("EverywhereStrategy", new TreeMap<>()));
         return candidates;
     }

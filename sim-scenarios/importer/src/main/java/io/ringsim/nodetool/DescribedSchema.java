@@ -24,12 +24,19 @@ import java.util.regex.Pattern;
  * The keyspaces and tables in the output of {@code DESCRIBE}, or in a CQL script.
  *
  * @param names the names of all keyspaces, selected or not
- * @param tables the text of the statements for each table, the last one first
+ * @param tables the concatenated text of the statements for each table. The latest statement comes first, so that a
+ *     search for an option finds its latest value
  */
 public record DescribedSchema(List<String> names, List<Keyspace> keyspaces, SortedMap<TableId, String> tables) {
+    /**
+     * Matches the start of a CREATE, ALTER or USE statement. For CREATE and ALTER, group 1 is the kind of object, group
+     * 2 is the first part of its name, and group 3 is the second part if the name is qualified. For USE, only group 4
+     * is set, to the keyspace.
+     */
     private static final Pattern STATEMENT = Pattern.compile(
             "(?i)\\b(?:(?:CREATE|ALTER)\\s+(KEYSPACE|TABLE|COLUMNFAMILY|MATERIALIZED\\s+VIEW)\\s+(?:IF\\s+(?:NOT\\s+)?EXISTS\\s+)?"
                     + "\"?(\\w+)\"?(?:\\.\"?(\\w+))?|USE\\s+\"?(\\w+)\"?;)");
+
     private static final Pattern COMMENT =
             Pattern.compile("(?ims)\\bcomment\\s*=\\s*'[^']*'|/\\*.*?\\*/|^ *(--|//)[^\\n]*");
     private static final Pattern WITHOUT_CLUSTERING =
@@ -42,7 +49,7 @@ public record DescribedSchema(List<String> names, List<Keyspace> keyspaces, Sort
      *
      * @throws MalformedTextException if the text is not a map
      */
-    public static SortedMap<String, String> map(String text) {
+    public static SortedMap<String, String> parseMap(String text) {
         String remedy = "use a map such as {'class': 'NetworkTopologyStrategy', 'dc1': '3'}";
         int start = text.indexOf('{');
         int end = text.indexOf('}', start);
@@ -50,9 +57,8 @@ public record DescribedSchema(List<String> names, List<Keyspace> keyspaces, Sort
             throw new MalformedTextException("the map has no closing brace", remedy);
         }
         var map = new TreeMap<String, String>();
-        for (String part : text.substring(start + 1, end)
-                .replaceAll("['\"\u2018\u2019\u201C\u201D]", "")
-                .split(",", -1)) {
+        String unquoted = text.substring(start + 1, end).replaceAll("['\"\u2018\u2019\u201C\u201D]", "");
+        for (String part : unquoted.split(",", -1)) {
             Matcher entry = ENTRY.matcher(part);
             if (!entry.matches() || map.put(entry.group(1), entry.group(2)) != null) {
                 throw new MalformedTextException(
@@ -78,29 +84,29 @@ public record DescribedSchema(List<String> names, List<Keyspace> keyspaces, Sort
      */
     static DescribedSchema read(
             Source source, List<String> datacenters, Predicate<String> isSelected, List<String> warnings) {
+        // Comments become spaces, so that errors keep their line numbers.
         String text = COMMENT.matcher(String.join("\n", source.lines()))
                 .replaceAll(match -> match.group().replaceAll("[^\\n]", " "));
         List<MatchResult> statements = STATEMENT.matcher(text).results().toList();
         var keyspaces = new LinkedHashMap<String, Keyspace>();
         var tables = new TreeMap<TableId, String>();
         var names = new ArrayList<String>();
-        String current = "";
+        String currentKeyspace = "";
         for (int i = 0; i < statements.size(); i++) {
             MatchResult statement = statements.get(i);
-            String body = text.substring(
-                    statement.end(),
-                    i + 1 < statements.size() ? statements.get(i + 1).start() : text.length());
+            int end = i + 1 < statements.size() ? statements.get(i + 1).start() : text.length();
+            String body = text.substring(statement.end(), end);
             try {
                 if (statement.group(4) != null) {
-                    current = statement.group(4);
+                    currentKeyspace = statement.group(4);
                 } else if (statement.group(1).equalsIgnoreCase("KEYSPACE")) {
-                    current = statement.group(2);
-                    names.add(current);
-                    if (isImported(current, isSelected)) {
-                        keyspaces.put(current, keyspace(current, body, datacenters, warnings));
+                    currentKeyspace = statement.group(2);
+                    names.add(currentKeyspace);
+                    if (isImported(currentKeyspace, isSelected)) {
+                        keyspaces.put(currentKeyspace, parseKeyspace(currentKeyspace, body, datacenters, warnings));
                     }
                 } else {
-                    TableId table = table(statement, current);
+                    TableId table = table(statement, currentKeyspace);
                     if (!isSystem(table.keyspace())) {
                         tables.merge(table, body, (before, after) -> after + before);
                     }
@@ -122,15 +128,15 @@ public record DescribedSchema(List<String> names, List<Keyspace> keyspaces, Sort
         return (int) text.chars().limit(offset).filter(c -> c == '\n').count() + 1;
     }
 
-    private static TableId table(MatchResult statement, String current) {
+    private static TableId table(MatchResult statement, String currentKeyspace) {
         if (statement.group(3) != null) {
             return new TableId(statement.group(2), statement.group(3));
         }
-        if (current.isEmpty()) {
+        if (currentKeyspace.isEmpty()) {
             throw new MalformedTextException(
                     "table " + statement.group(2) + " has no keyspace", "provide the output of DESCRIBE KEYSPACE");
         }
-        return new TableId(current, statement.group(2));
+        return new TableId(currentKeyspace, statement.group(2));
     }
 
     /** Returns the options in an element of {@link #tables}. */
@@ -138,19 +144,19 @@ public record DescribedSchema(List<String> names, List<Keyspace> keyspaces, Sort
         String map = option("compaction", body)
                 .filter(text -> text.contains("class"))
                 .orElse("");
-        long ttl = number("default_time_to_live", body).orElse(0L);
-        var gcGrace = number("gc_grace_seconds", body)
+        long ttl = findNumber("default_time_to_live", body).orElse(0L);
+        var gcGrace = findNumber("gc_grace_seconds", body)
                 .map(Duration::ofSeconds)
                 .orElse(TableOptions.defaults().gcGrace());
         return new ClusterTable.Options(
                 map.isEmpty() ? defaultCompaction : map.replaceFirst("(?s).*?class\\W+(?:\\w+\\.)*(\\w+).*", "$1"),
                 ttl == 0 ? Duration.ZERO : gcGrace.plusSeconds(ttl),
-                number("sstable_size_in_mb", map).orElse(0L) << 20,
-                number("min_sstable_size", map).orElse(0L),
+                findNumber("sstable_size_in_mb", map).orElse(0L) << 20,
+                findNumber("min_sstable_size", map).orElse(0L),
                 WITHOUT_CLUSTERING.matcher(body).find());
     }
 
-    private static Optional<Long> number(String option, String text) {
+    private static Optional<Long> findNumber(String option, String text) {
         return Pattern.compile("(?i)\\b" + option + "\\W+(\\d{1,12})\\b")
                 .matcher(text)
                 .results()
@@ -158,6 +164,7 @@ public record DescribedSchema(List<String> names, List<Keyspace> keyspaces, Sort
                 .map(match -> Long.parseLong(match.group(1)));
     }
 
+    /** Returns the text of an option whose value is a map, such as {@code compaction = {...}}, including its name. */
     private static Optional<String> option(String name, String body) {
         return Pattern.compile("(?i)\\b" + name + "\\s*=\\s*\\{[^}]*\\}?")
                 .matcher(body)
@@ -166,23 +173,22 @@ public record DescribedSchema(List<String> names, List<Keyspace> keyspaces, Sort
                 .findFirst();
     }
 
-    private static Keyspace keyspace(String name, String body, List<String> datacenters, List<String> warnings) {
-        if (option("tablets", body)
-                .filter(map -> !map.matches("(?is).*enabled\\W+false.*"))
-                .isPresent()) {
+    private static Keyspace parseKeyspace(String name, String body, List<String> datacenters, List<String> warnings) {
+        Optional<String> tablets = option("tablets", body);
+        if (tablets.isPresent() && !tablets.get().matches("(?is).*enabled\\W+false.*")) {
             throw new MalformedTextException(
                     "keyspace " + name
                             + " uses ScyllaDB tablets, which the token ring does not place, so no plan applies to it",
                     "select a keyspace without tablets with --keyspace");
         }
-        SortedMap<String, String> options = map(option("replication", body)
+        SortedMap<String, String> options = parseMap(option("replication", body)
                 .orElseThrow(() -> new MalformedTextException(
                         "keyspace " + name + " has no replication map", "provide the complete statement")));
         String className = String.valueOf(options.remove("class"));
         for (String key : List.copyOf(options.keySet())) {
-            if (className.matches("(.*\\.)?NetworkTopologyStrategy")
-                    && !key.equals("replication_factor")
-                    && !datacenters.contains(key)) {
+            boolean isDatacenter =
+                    className.matches("(.*\\.)?NetworkTopologyStrategy") && !key.equals("replication_factor");
+            if (isDatacenter && !datacenters.contains(key)) {
                 options.remove(key);
                 warnings.add("Keyspace " + name + " names datacenter '" + key + "', but the ring has only "
                         + String.join(", ", datacenters) + ". Those replicas are left out. Names are case-sensitive.");

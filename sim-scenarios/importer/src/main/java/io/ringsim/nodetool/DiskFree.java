@@ -22,13 +22,21 @@ import java.util.stream.Collectors;
  */
 record DiskFree(SortedMap<NodeId, DiskSpace> disks, String summary) {
     private static final String SIZE = "(\\d[\\d.,]{0,17}[kKMGTP]?[iB]{0,2}) +";
+    /** Captures the size (1), the used space (2), the available space (3) and the mount point (4) of a row. */
     static final String ROW_PATTERN = "(?<!\\S)" + SIZE + SIZE + SIZE + "\\d+ ?%[^/]*(/.*)";
 
     private static final Pattern ROW = Pattern.compile(ROW_PATTERN);
     private static final Pattern BLOCKS = Pattern.compile("\\b(\\d{1,7}[kKMGT]?)B?-[bB]l");
     private static final Pattern VIRTUAL = Pattern.compile("\\b(\\w*tmpfs|udev|devfs|shm|efivarfs)\\b|/dev/loop");
 
+    private static final long DEFAULT_BLOCK_SIZE = 1024;
+
     private record Mount(String path, DiskSpace space) {
+        /** Returns whether the paths differ only in their numbers, as {@code /data1} and {@code /data2} do. */
+        boolean isNumberedSiblingOf(Mount other) {
+            return !path.equals(other.path) && path.replaceAll("\\d+", "0").equals(other.path.replaceAll("\\d+", "0"));
+        }
+
         /** Returns a higher number for a path that is more likely to hold the data directory. */
         int rank() {
             if (path.matches(".*(log|backup|hints|caches|/etc/|/boot).*")) {
@@ -38,22 +46,23 @@ record DiskFree(SortedMap<NodeId, DiskSpace> disks, String summary) {
         }
     }
 
+    /** One output of df, with the node that it belongs to if the text names one. */
     private record Output(String file, Optional<NodeId> node, List<Mount> mounts) {
-        Mount data(List<String> directories) {
-            List<Mount> used = directories.isEmpty()
-                    ? likelyData()
-                    : directories.stream().map(this::holding).distinct().toList();
-            return new Mount(
-                    used.stream().map(Mount::path).collect(Collectors.joining(" and "))
-                            + (used.size() > 1 ? " together" : ""),
-                    new DiskSpace(
-                            used.stream()
-                                    .mapToLong(mount -> mount.space.capacity())
-                                    .sum(),
-                            used.stream().mapToLong(mount -> mount.space.free()).sum()));
+        /** Returns the sum of the mounts that hold the data directories. */
+        Mount dataMount(List<String> directories) {
+            List<Mount> dataMounts = directories.isEmpty()
+                    ? likelyDataMounts()
+                    : directories.stream().map(this::mountOf).distinct().toList();
+            String paths = dataMounts.stream().map(Mount::path).collect(Collectors.joining(" and "));
+            long capacity = dataMounts.stream()
+                    .mapToLong(mount -> mount.space.capacity())
+                    .sum();
+            long free =
+                    dataMounts.stream().mapToLong(mount -> mount.space.free()).sum();
+            return new Mount(paths + (dataMounts.size() > 1 ? " together" : ""), new DiskSpace(capacity, free));
         }
 
-        private Mount holding(String directory) {
+        private Mount mountOf(String directory) {
             return mounts.stream()
                     .filter(mount -> mount.path.equals("/") || (directory + "/").startsWith(mount.path + "/"))
                     .max(Comparator.comparingInt(mount -> mount.path.length()))
@@ -64,30 +73,34 @@ record DiskFree(SortedMap<NodeId, DiskSpace> disks, String summary) {
         }
 
         /** Returns the most likely data mount and its numbered siblings. */
-        private List<Mount> likelyData() {
+        private List<Mount> likelyDataMounts() {
             Mount best = Collections.max(
                     mounts, Comparator.comparingInt(Mount::rank).thenComparingLong(mount -> mount.space.capacity()));
-            String family = best.path.replaceAll("\\d+", "0");
             return mounts.stream()
-                    .filter(mount -> mount.equals(best)
-                            || (!mount.path.equals(best.path)
-                                    && mount.path.replaceAll("\\d+", "0").equals(family)))
+                    .filter(mount -> mount.equals(best) || mount.isNumberedSiblingOf(best))
                     .distinct()
                     .toList();
         }
     }
 
+    /**
+     * Reads the outputs of df, and finds the data disk in each.
+     *
+     * @param directories the data directories of cassandra.yaml, or an empty list to guess the mounts by their paths
+     */
     static DiskFree read(List<Source> sources, List<NodeId> nodes, List<String> directories) {
         var names = new NodeNames(nodes);
         List<Output> outputs = sources.stream()
-                .flatMap(source -> outputs(source, names).stream())
+                .flatMap(source -> parseOutputs(source, names).stream())
                 .toList();
         Mount fullest = outputs.stream()
-                .map(output -> output.data(directories))
+                .map(output -> output.dataMount(directories))
                 .min(Comparator.comparingLong(mount -> mount.space.free()))
                 .orElseThrow();
         var disks = new TreeMap<NodeId, DiskSpace>();
-        outputs.forEach(output -> output.node.ifPresent(node -> disks.put(node, output.data(directories).space)));
+        for (Output output : outputs) {
+            output.node.ifPresent(node -> disks.put(node, output.dataMount(directories).space));
+        }
         int named = disks.size();
         nodes.forEach(node -> disks.putIfAbsent(node, fullest.space));
         return new DiskFree(
@@ -107,10 +120,11 @@ record DiskFree(SortedMap<NodeId, DiskSpace> disks, String summary) {
                 : ", also assumed for " + Amounts.count(allNodes - namedNodes, "unlisted node");
     }
 
-    private static List<Output> outputs(Source source, NodeNames names) {
+    /** Splits a file into its outputs. Rows that name the same node form one output, even if they are not adjacent. */
+    private static List<Output> parseOutputs(Source source, NodeNames names) {
         var outputs = new ArrayList<Output>();
         var current = new Output(source.name(), Optional.empty(), new ArrayList<>());
-        long block = 1024;
+        long blockSize = DEFAULT_BLOCK_SIZE;
         for (int number = 1; number <= source.lines().size(); number++) {
             String line = source.line(number);
             if (line.contains("Inodes")) {
@@ -118,7 +132,7 @@ record DiskFree(SortedMap<NodeId, DiskSpace> disks, String summary) {
             }
             Matcher blocks = BLOCKS.matcher(line);
             if (blocks.find()) {
-                block = bytes(blocks.group(1), 1, source, number);
+                blockSize = bytes(blocks.group(1), /* blockSize= */ 1, source, number);
             }
             Matcher row = ROW.matcher(line);
             boolean isRow = row.find();
@@ -133,11 +147,9 @@ record DiskFree(SortedMap<NodeId, DiskSpace> disks, String summary) {
                 if (current.mounts.isEmpty()) {
                     outputs.add(current);
                 }
-                current.mounts.add(new Mount(
-                        row.group(4).strip(),
-                        new DiskSpace(
-                                bytes(row.group(1), block, source, number),
-                                bytes(row.group(3), block, source, number))));
+                long capacity = bytes(row.group(1), blockSize, source, number);
+                long free = bytes(row.group(3), blockSize, source, number);
+                current.mounts.add(new Mount(row.group(4).strip(), new DiskSpace(capacity, free)));
             }
         }
         if (outputs.isEmpty()) {
@@ -154,12 +166,13 @@ record DiskFree(SortedMap<NodeId, DiskSpace> disks, String summary) {
                 : line.contains("Filesystem") && !current.mounts.isEmpty();
     }
 
-    private static long bytes(String text, long block, Source source, int line) {
+    /** Parses a size. A number without a unit counts blocks. */
+    private static long bytes(String text, long blockSize, Source source, int line) {
         String number = text.replaceAll("[A-Za-z]", "");
         String prefix = text.replaceAll("[^kKMGTP]", "");
         long bytes = LoadSize.bytes(number, prefix + "B")
                 .orElseThrow(() ->
                         BadInputException.at(source.name(), line, "'" + text + "' is not a valid size", "use df -h"));
-        return number.equals(text) ? bytes * block : bytes;
+        return number.equals(text) ? bytes * blockSize : bytes;
     }
 }

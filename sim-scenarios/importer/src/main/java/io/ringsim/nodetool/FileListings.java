@@ -23,13 +23,15 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The listings of data files and the outputs of {@code nodetool listsnapshots}. An output belongs to the node that the last
- * line before it names. An output without a name gives all other nodes its snapshots, or its largest SSTable.
+ * The listings of data files and the outputs of {@code nodetool listsnapshots}. An output belongs to the node that
+ * was last named before it, for example in a shell prompt. If no node was named, the output is assumed for every node
+ * that has none of its own: its snapshots are used as they are, and its files contribute only to {@link #stats}.
  */
 final class FileListings {
     static final String SNAPSHOTS_PATTERN = "Snapshot Details:|Snapshot name +Keyspace name|There are no snapshots";
     static final String FILE_PATTERN = "(?<!\\S)\\S*\\w-Data\\.db\\s*$";
 
+    /** Captures the keyspace, the table, and a subdirectory whose files are not the table's live SSTables. */
     private static final Pattern DIRECTORY =
             Pattern.compile("(\\w+)/(\\w+)-\\p{XDigit}{32}(/snapshots|/backups|/\\.)?");
 
@@ -40,22 +42,30 @@ final class FileListings {
     private static final String SIZE = " +(\\d[\\d.,]* ?(?:bytes|[KMGTP]?i?B))";
     private static final Pattern SNAPSHOT = Pattern.compile("\\S +(\\w+) +(\\w+)" + SIZE + SIZE);
 
-    /** The snapshots of a table on a node: the bytes of live SSTables that they link, and those of other files. */
-    private record Snapshot(long links, long space) {
+    /**
+     * The snapshots of a table on a node.
+     *
+     * @param linkedBytes the size of the hard links to live SSTables, which take no additional space
+     * @param exclusiveBytes the size of the files that only snapshots hold, which nodetool calls the true size
+     */
+    private record Snapshot(long linkedBytes, long exclusiveBytes) {
         static final Snapshot NONE = new Snapshot(0, 0);
 
         Snapshot plus(Snapshot other) {
-            return new Snapshot(links + other.links, space + other.space);
+            return new Snapshot(linkedBytes + other.linkedBytes, exclusiveBytes + other.exclusiveBytes);
         }
 
-        /** Snapshots share most of their files. */
+        /** Combines two snapshots of one table. Their sizes are not added, because they share most of their files. */
         Snapshot max(Snapshot other) {
-            return new Snapshot(Math.max(links, other.links), Math.max(space, other.space));
+            return new Snapshot(
+                    Math.max(linkedBytes, other.linkedBytes), Math.max(exclusiveBytes, other.exclusiveBytes));
         }
     }
 
     private final NodeNames names;
+    /** The SSTable sizes by node and table. Here and in {@link #snapshots}, the empty key stands for an unnamed node. */
     private final Map<Optional<NodeId>, SortedMap<TableId, List<Long>>> files = new LinkedHashMap<>();
+
     private final Map<Optional<NodeId>, Map<TableId, Snapshot>> snapshots = new LinkedHashMap<>();
 
     FileListings(List<NodeId> nodes) {
@@ -70,9 +80,11 @@ final class FileListings {
         for (int number = 1; number <= source.lines().size(); number++) {
             String line = source.line(number).strip();
             node = nodeOf(line, node);
-            var named = DIRECTORY.matcher(line).results().findFirst();
-            directory = named.isPresent() ? named : directory;
-            if (!InputFileType.DATA_FILES.isIn(line) || line.contains("*")) {
+            Matcher tableDirectory = DIRECTORY.matcher(line);
+            if (tableDirectory.find()) {
+                directory = Optional.of(tableDirectory.toMatchResult());
+            }
+            if (!isFileLine(line)) {
                 continue;
             }
             Matcher size = FILE_SIZE.matcher(line);
@@ -117,10 +129,17 @@ final class FileListings {
         return "snapshots " + describe(owners);
     }
 
-    /** Paths and owners can look like host names, so a line with a file names its node only as a prefix. */
+    /**
+     * Returns the node that the line names, or else the previous node. In a line that lists a file, only the first word
+     * is searched, because the file's path and owner can look like host names.
+     */
     private Optional<NodeId> nodeOf(String line, Optional<NodeId> previous) {
-        boolean isFile = InputFileType.DATA_FILES.isIn(line) && !line.contains("*");
-        return names.lastIn(isFile ? line.split(" ", 2)[0] : line).or(() -> previous);
+        return names.lastIn(isFileLine(line) ? line.split(" ", 2)[0] : line).or(() -> previous);
+    }
+
+    /** A line with a wildcard is the command, not one of the listed files. */
+    private static boolean isFileLine(String line) {
+        return InputFileType.DATA_FILES.isIn(line) && !line.contains("*");
     }
 
     private static String describe(Set<Optional<NodeId>> owners) {
@@ -140,22 +159,30 @@ final class FileListings {
     /** Returns the highest size of each table, and of its SSTables, in any listing. */
     SortedMap<TableId, TableStats> stats() {
         var stats = new TreeMap<TableId, TableStats>();
-        files.values()
-                .forEach(tables -> tables.forEach((table, sstables) -> {
-                    var sizes = sstables.stream().mapToLong(Long::longValue).summaryStatistics();
-                    stats.merge(
-                            table,
-                            new TableStats(sizes.getSum(), sstables.size(), sizes.getMax(), 0, 0, 0),
-                            TableStats::larger);
-                }));
+        for (var tables : files.values()) {
+            for (var table : tables.entrySet()) {
+                var sizes = table.getValue().stream().mapToLong(Long::longValue).summaryStatistics();
+                var listed = new TableStats(
+                        sizes.getSum(),
+                        table.getValue().size(),
+                        sizes.getMax(),
+                        /* snapshotBytes= */ 0,
+                        /* compressionRatio= */ 0,
+                        /* partitions= */ 0);
+                stats.merge(table.getKey(), listed, TableStats::mergeLarger);
+            }
+        }
         return stats;
     }
 
     /** Returns the bytes of each listing, by its node. */
     Map<Optional<NodeId>, Long> totals() {
         var totals = new LinkedHashMap<Optional<NodeId>, Long>();
-        files.forEach((node, tables) ->
-                tables.values().forEach(sstables -> sstables.forEach(bytes -> totals.merge(node, bytes, Long::sum))));
+        for (var listing : files.entrySet()) {
+            for (List<Long> sizes : listing.getValue().values()) {
+                sizes.forEach(bytes -> totals.merge(listing.getKey(), bytes, Long::sum));
+            }
+        }
         return totals;
     }
 
@@ -163,20 +190,27 @@ final class FileListings {
      * Returns the files of a table on a node.
      *
      * @param standsFor selects the real tables whose snapshots belong to the table
-     * @param snapshotSpace the value of tablestats. Without listsnapshots, such snapshots are assumed to link the whole load.
+     * @param snapshotSpace the space used by snapshots according to tablestats. It applies only if listsnapshots does
+     *     not cover the node, and the snapshots are then assumed to link all live SSTables
      */
-    InitialFiles of(NodeId node, TableId table, Predicate<TableId> standsFor, long load, long snapshotSpace) {
+    InitialFiles filesOf(NodeId node, TableId table, Predicate<TableId> standsFor, long load, long snapshotSpace) {
         var sizes = Optional.ofNullable(files.get(Optional.of(node)))
                 .map(tables -> tables.get(table))
                 .orElse(List.of());
-        var snapshot = Optional.ofNullable(
-                        snapshots.getOrDefault(Optional.of(node), snapshots.get(Optional.<NodeId>empty())))
-                .map(tables -> tables.entrySet().stream()
-                        .filter(entry -> standsFor.test(entry.getKey()))
-                        .map(Map.Entry::getValue)
-                        .reduce(Snapshot.NONE, Snapshot::plus))
-                .orElse(snapshotSpace > 0 ? new Snapshot(load, snapshotSpace) : Snapshot.NONE);
+        var listed = snapshots.getOrDefault(Optional.of(node), snapshots.get(Optional.<NodeId>empty()));
+        Snapshot snapshot = Snapshot.NONE;
+        if (listed != null) {
+            for (var entry : listed.entrySet()) {
+                if (standsFor.test(entry.getKey())) {
+                    snapshot = snapshot.plus(entry.getValue());
+                }
+            }
+        } else if (snapshotSpace > 0) {
+            snapshot = new Snapshot(load, snapshotSpace);
+        }
         return new InitialFiles(
-                sizes.stream().sorted(Comparator.reverseOrder()).toList(), snapshot.links, snapshot.space);
+                sizes.stream().sorted(Comparator.reverseOrder()).toList(),
+                snapshot.linkedBytes,
+                snapshot.exclusiveBytes);
     }
 }

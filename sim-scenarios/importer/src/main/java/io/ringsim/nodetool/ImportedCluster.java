@@ -24,15 +24,22 @@ public final class ImportedCluster {
     /** The name of the keyspace if no input names one. */
     public static final String DEFAULT_KEYSPACE = "ks";
 
-    /** The factor by which ownership that Owns does not confirm may be wrong. */
-    private static final double UNCONFIRMED = 1.35;
+    /** The factor by which the computed ownership may be wrong if nodetool's Owns column does not confirm it. */
+    private static final double UNCONFIRMED_UNCERTAINTY = 1.35;
 
+    private static final double SHARE_TOLERANCE = 1e-9;
+
+    /** The command that lists the data files of a node. */
+    static final String LIST_FILES = "ls -l DATA_DIRECTORY/*/*/*-Data.db";
+
+    /** The ring as the input shows it. Unlike {@link #ring}, it may lack tokens. */
     private final ImportedRing reported;
+
     private final ClusterFiles files;
     private final List<Keyspace> keyspaces;
     private final Optional<TokenEstimate> estimate;
     private final ImportedRing ring;
-    private final TokenRing tokens;
+    private final TokenRing tokenRing;
     private final Set<String> assumptions = new LinkedHashSet<>();
 
     /**
@@ -69,49 +76,59 @@ public final class ImportedCluster {
                 : Optional.of(
                         new TokenEstimate(file, reported, allocationFactor(choices.allocatesTokens), choices.seed));
         ring = estimate.map(estimated -> estimated.sample(0)).orElse(reported);
-        tokens = ring.view().ring();
+        tokenRing = ring.view().ring();
         tokenOrigin().ifPresent(assumptions::add);
     }
 
-    private OptionalInt allocationFactor(boolean byDefault) {
-        Optional<NodeConfig> config = files.config();
-        boolean allocates = config.map(yaml -> !yaml.hasRandomTokens()
-                        && (byDefault || !yaml.topology().allocationKeyspace().isEmpty()))
-                .orElse(byDefault);
-        return allocates
-                ? OptionalInt.of(config.map(yaml -> yaml.topology().allocationFactor())
-                        .orElse(OptionalInt.empty())
-                        .orElse(CassandraTokenAllocator.DEFAULT_REPLICATION_FACTOR))
+    /** Returns the replication factor for which tokens are allocated, or empty if they are random. */
+    private OptionalInt allocationFactor(boolean allocatesByDefault) {
+        int defaultFactor = CassandraTokenAllocator.DEFAULT_REPLICATION_FACTOR;
+        if (files.config().isEmpty()) {
+            return allocatesByDefault ? OptionalInt.of(defaultFactor) : OptionalInt.empty();
+        }
+        NodeConfig config = files.config().get();
+        boolean hasAllocator =
+                allocatesByDefault || !config.topology().allocationKeyspace().isEmpty();
+        return hasAllocator && !config.hasRandomTokens()
+                ? OptionalInt.of(config.topology().allocationFactor().orElse(defaultFactor))
                 : OptionalInt.empty();
     }
 
+    /**
+     * Returns the selected keyspaces, or all known ones if none is selected. A keyspace that the schema does not define
+     * gets its replication from {@link #assumeReplication}, and is left out if that finds none.
+     */
     private List<Keyspace> inferKeyspaces(List<String> selected) {
         List<String> knownKeyspaces = files.keyspaceNames();
         List<String> defaultNames = knownKeyspaces.isEmpty() ? List.of(DEFAULT_KEYSPACE) : knownKeyspaces;
         var inferred = new ArrayList<Keyspace>();
         for (String name : new LinkedHashSet<>(selected.isEmpty() ? defaultNames : selected)) {
             files.keyspace(name)
-                    .or(() -> inferReplication().map(strategy -> new Keyspace(name, strategy)))
+                    .or(() -> assumeReplication().map(strategy -> new Keyspace(name, strategy)))
                     .ifPresent(inferred::add);
         }
         return List.copyOf(inferred);
     }
 
-    private Optional<ReplicationStrategy> inferReplication() {
+    /** Infers the replication from describering or Owns, and records in {@link #assumptions} what it had to assume. */
+    private Optional<ReplicationStrategy> assumeReplication() {
         if (reported.described().isPresent()) {
             return reported.described().get().strategyOn(reported.view().ring());
         }
-        boolean isDoubtful = ReportedOwnership.mayBeOfSystemKeyspace(reported);
-        var shown = ReportedOwnership.replication(reported).filter(any -> !isDoubtful);
-        var strategy = shown.isPresent() || (reported.hasTokens() && !isDoubtful)
-                ? shown
-                : Optional.of(ReportedOwnership.usual(reported));
-        strategy.ifPresent(chosen -> assumptions.add(ReportedOwnership.describe(chosen)
-                + (chosen instanceof SimpleStrategy ? " with SimpleStrategy" : "")
-                + (shown.isPresent()
-                        ? " (from Owns)"
-                        : " (a guess, because Owns does not show it: use --replication)")));
-        return strategy;
+        boolean mayBeOfSystemKeyspace = ReportedOwnership.mayBeOfSystemKeyspace(reported);
+        var fromOwns = ReportedOwnership.replication(reported).filter(any -> !mayBeOfSystemKeyspace);
+        // The replication is guessed only if the tokens are unknown, or if Owns may describe a system keyspace.
+        boolean needsNoGuess = reported.hasTokens() && !mayBeOfSystemKeyspace;
+        if (fromOwns.isEmpty() && needsNoGuess) {
+            return Optional.empty();
+        }
+        ReplicationStrategy strategy = fromOwns.orElseGet(() -> ReportedOwnership.defaultReplication(reported));
+        String origin =
+                fromOwns.isPresent() ? " (from Owns)" : " (a guess, because Owns does not show it: use --replication)";
+        assumptions.add(ReportedOwnership.describe(strategy)
+                + (strategy instanceof SimpleStrategy ? " with SimpleStrategy" : "")
+                + origin);
+        return Optional.of(strategy);
     }
 
     /** Returns the ring with its real tokens, or else with the most likely tokens. */
@@ -134,7 +151,7 @@ public final class ImportedCluster {
 
     /** Returns a phrase that says how the tokens were estimated, or empty if the input listed them. */
     public Optional<String> tokenOrigin() {
-        return estimate.map(estimated -> estimated.describe(tokens));
+        return estimate.map(estimated -> estimated.describe(tokenRing));
     }
 
     /** Returns true if the input listed the tokens. */
@@ -144,10 +161,12 @@ public final class ImportedCluster {
 
     /** Returns true if the ring's ownership of the keyspace is real rather than an artefact of estimated tokens. */
     public boolean knowsOwnership(Keyspace keyspace) {
-        return estimate.map(estimated -> estimated.reflects(keyspace.replication()))
-                        .orElse(true)
-                || tokens.ownership(keyspace.replication()).values().stream()
-                        .allMatch(share -> Math.abs(share - Math.rint(share)) < 1e-9);
+        if (estimate.isEmpty() || estimate.get().reflects(keyspace.replication())) {
+            return true;
+        }
+        // If each node owns all or nothing, the tokens do not matter.
+        return tokenRing.ownership(keyspace.replication()).values().stream()
+                .allMatch(share -> Math.abs(share - Math.rint(share)) < SHARE_TOLERANCE);
     }
 
     public ClusterFiles files() {
@@ -161,7 +180,7 @@ public final class ImportedCluster {
 
     /** Returns the tables of all keyspaces, with each member's load divided among them. */
     public List<ClusterTable> tables() {
-        return files.tables(tokens, keyspaces, reported.loads());
+        return files.tables(tokenRing, keyspaces, reported.loads());
     }
 
     /** Returns phrases that say what was assumed about replication, tokens and sizes. */
@@ -186,22 +205,35 @@ public final class ImportedCluster {
     /** Returns sentences about inputs that contradict each other. */
     public List<String> warnings() {
         var warnings = new ArrayList<>(files.warnings());
-        var shown = ReportedOwnership.replication(reported);
-        boolean isExplained =
-                keyspaces.stream().anyMatch(keyspace -> ReportedOwnership.explains(keyspace.replication(), reported));
-        if (!isExplained && ReportedOwnership.mayBeOfSystemKeyspace(reported)) {
+        addOwnsWarning(warnings);
+        addTableSizeWarnings(warnings);
+        warnings.addAll(LoadCheck.warnings(tokenRing, keyspaces, reported.loads(), ownershipUncertainty()));
+        return warnings;
+    }
+
+    /** Adds a warning if the replication of no keyspace explains the Owns column. */
+    private void addOwnsWarning(List<String> warnings) {
+        var fromOwns = ReportedOwnership.replication(reported);
+        if (keyspaces.stream().anyMatch(keyspace -> ReportedOwnership.explains(keyspace.replication(), reported))) {
+            return;
+        }
+        if (ReportedOwnership.mayBeOfSystemKeyspace(reported)) {
             warnings.add("The cluster is empty and the command names no keyspace, so Owns may describe a system"
                     + " keyspace. Provide the output of nodetool " + (reported.hasTokens() ? "ring" : "status")
                     + " KEYSPACE.");
-        } else if (shown.isPresent() && !isExplained && !keyspaces.isEmpty()) {
+        } else if (fromOwns.isPresent() && !keyspaces.isEmpty()) {
             Keyspace first = keyspaces.get(0);
-            warnings.add("The replication of " + first.name() + " (" + spelled(first.replication())
-                    + ") contradicts Owns, which shows " + spelled(shown.get())
+            warnings.add("The replication of " + first.name() + " (" + describeInFull(first.replication())
+                    + ") contradicts Owns, which shows " + describeInFull(fromOwns.get())
                     + ". The former is used. Check it, unless nodetool showed another keyspace or an earlier state.");
-        } else if (shown.isEmpty() && !isExplained && reported.hasOwns() && !ReportedOwnership.isPrimary(reported)) {
+        } else if (fromOwns.isEmpty() && reported.hasOwns() && !ReportedOwnership.isPrimary(reported)) {
             warnings.add("Owns adds up to " + Amounts.percentage(ReportedOwnership.sum(reported.members()))
                     + " and fits no replication of these nodes. Check that no row is missing.");
         }
+    }
+
+    /** Adds warnings if the known table sizes omit tables, or explain too little of the load. */
+    private void addTableSizeWarnings(List<String> warnings) {
         List<TableId> unsized = tables().stream()
                 .map(ClusterTable::id)
                 .filter(files::lacksSizeOf)
@@ -218,26 +250,22 @@ public final class ImportedCluster {
                             + Amounts.bytes(leastLoad)
                             + ". The listed tables are scaled up to the load. Run nodetool tablestats without arguments, or list all data files.");
         }
+    }
+
+    private double ownershipUncertainty() {
         // With several keyspaces, the expected load depends on their sizes.
         boolean isExact =
                 keyspaces.stream().map(Keyspace::replication).distinct().count() == 1
                         && knowsOwnership(keyspaces.get(0));
-        warnings.addAll(LoadCheck.warnings(
-                tokens,
-                keyspaces,
-                reported.loads(),
-                isExact ? estimate.map(TokenEstimate::uncertainty).orElse(1.0) : UNCONFIRMED));
-        return warnings;
+        return isExact ? estimate.map(TokenEstimate::uncertainty).orElse(1.0) : UNCONFIRMED_UNCERTAINTY;
     }
 
-    private static String spelled(ReplicationStrategy strategy) {
+    private static String describeInFull(ReplicationStrategy strategy) {
         String factors = ReportedOwnership.describe(strategy);
         var named = ConsistencyLevel.datacenters(strategy);
         return factors + (named.size() == 1 && strategy.options().size() == 1 ? " in " + named.firstKey() : "")
                 + " with " + strategy.name();
     }
-
-    static final String LIST_FILES = "ls -l DATA_DIRECTORY/*/*/*-Data.db";
 
     /** A property of the cluster that no input shows. {@link #toString} also names the option and the command that supply it. */
     public enum Unknown {
@@ -281,10 +309,10 @@ public final class ImportedCluster {
         if (!files.hasTableSizes()) {
             unknowns.add(Unknown.TABLE_SIZES);
         }
-        if (!tokens.nodes().stream().allMatch(files.listings()::hasFilesOf)) {
+        if (!tokenRing.nodes().stream().allMatch(files.listings()::hasFilesOf)) {
             unknowns.add(Unknown.SSTABLE_SIZES);
         }
-        if (!tokens.nodes().stream().allMatch(files.listings()::hasSnapshotsOf)) {
+        if (!tokenRing.nodes().stream().allMatch(files.listings()::hasSnapshotsOf)) {
             unknowns.add(Unknown.SNAPSHOTS);
         }
         if (tables.stream().anyMatch(ClusterTable::hasWidePartitions)) {

@@ -38,6 +38,9 @@ public record ImportedRing(
      * @param lacksKeyspace whether the paste shows the command, and the command names no keyspace
      */
     public record Style(boolean saysEffective, boolean hasOldUnits, boolean lacksKeyspace) {
+        /** The style of an output that has none of the traits. */
+        static final Style NONE = new Style(false, false, false);
+
         Style or(Style other) {
             return new Style(
                     saysEffective || other.saysEffective,
@@ -89,20 +92,21 @@ public record ImportedRing(
         RingView view = RingView.of(TokenRing.of(partitioner, members));
         for (ImportedNode node : nodes) {
             if (node.state() == NodetoolState.JOINING) {
-                view = view.with(endpoint(node, Status.BOOT));
+                view = view.withEndpoint(endpoint(node, Status.BOOT));
             } else if (node.state() == NodetoolState.LEAVING) {
-                view = view.with(endpoint(node, Status.LEAVING));
+                view = view.withEndpoint(endpoint(node, Status.LEAVING));
             }
         }
         return view;
     }
 
+    /** Returns the gossip state of a node. Its generation and version are placeholders, which nodetool does not show. */
     private static Endpoint endpoint(ImportedNode node, Status status) {
         return new Endpoint(
                 node.node(),
                 node.location(),
-                1,
-                1,
+                /* generation= */ 1,
+                /* version= */ 1,
                 status,
                 node.tokens(),
                 List.of(),

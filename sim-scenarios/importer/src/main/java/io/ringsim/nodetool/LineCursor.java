@@ -13,31 +13,31 @@ import java.util.OptionalLong;
  */
 final class LineCursor {
     private final Source source;
-    private final int number;
+    private final int lineNumber;
     /** The text being read: one line, or two joined lines if a terminal wrapped the row. */
     private final String line;
 
-    private final int lengthOfFirst;
-    private int at;
-    private int failedAt = 1;
+    private final int firstLineLength;
+    private int position;
+    private int failedColumn = 1;
     private String failedWord = "";
     private String failureMessage = "";
     private String remedy = "";
 
-    LineCursor(Source source, int number) {
-        this(source, number, source.line(number));
+    LineCursor(Source source, int lineNumber) {
+        this(source, lineNumber, source.line(lineNumber));
     }
 
-    private LineCursor(Source source, int number, String line) {
+    private LineCursor(Source source, int lineNumber, String line) {
         this.source = source;
-        this.number = number;
+        this.lineNumber = lineNumber;
         this.line = line;
-        lengthOfFirst = source.line(number).length();
+        firstLineLength = source.line(lineNumber).length();
     }
 
     /** Returns a cursor over the given line joined with the next line. */
-    static LineCursor overTwoLines(Source source, int number) {
-        return new LineCursor(source, number, source.line(number) + " " + source.line(number + 1));
+    static LineCursor overTwoLines(Source source, int lineNumber) {
+        return new LineCursor(source, lineNumber, source.line(lineNumber) + " " + source.line(lineNumber + 1));
     }
 
     String line() {
@@ -47,93 +47,99 @@ final class LineCursor {
     /** Returns the source location of text that starts at the given column. */
     SourceSpan place(int column, String text) {
         int length = Math.max(1, text.length());
-        return column <= lengthOfFirst + 1
-                ? new SourceSpan(source, number, column, length)
-                : new SourceSpan(source, number + 1, column - lengthOfFirst - 1, length);
+        return column <= firstLineLength + 1
+                ? new SourceSpan(source, lineNumber, column, length)
+                : new SourceSpan(source, lineNumber + 1, column - firstLineLength - 1, length);
     }
 
     /** Returns the 1-based column at which the next word starts. */
     int column() {
         skipBlanks();
-        return at + 1;
+        return position + 1;
     }
 
     boolean isAtEnd() {
         skipBlanks();
-        return at == line.length();
+        return position == line.length();
     }
 
     /** Consumes and returns the next word, or returns an empty string at the end of the line. */
-    String word() {
+    String readWord() {
         skipBlanks();
-        int start = at;
-        while (at < line.length() && line.charAt(at) != ' ') {
-            at++;
+        int start = position;
+        while (position < line.length() && line.charAt(position) != ' ') {
+            position++;
         }
-        return line.substring(start, at);
+        return line.substring(start, position);
     }
 
     /** Returns the next word without consuming it. */
     String peek() {
         skipBlanks();
-        int saved = at;
-        String next = word();
-        at = saved;
+        int saved = position;
+        String next = readWord();
+        position = saved;
         return next;
     }
 
     /** Consumes the rest of the line and returns it without surrounding spaces. */
-    String rest() {
+    String readRest() {
         skipBlanks();
-        String rest = line.substring(at).stripTrailing();
-        at = line.length();
+        String rest = line.substring(position).stripTrailing();
+        position = line.length();
         return rest;
     }
 
     void moveTo(int column) {
-        at = column - 1;
+        position = column - 1;
     }
 
     /**
-     * Parses the Load column, which has one or two words: {@code 223.29 MiB} or {@code ?}. Returns empty on a parse
-     * error. Some Cassandra versions print negative loads, which are treated as unknown.
+     * Parses the Load column, which has one or two words: {@code 223.29 MiB} or {@code ?}. Some Cassandra versions
+     * print negative loads. Such a load is treated as unknown, and the problem is stored for {@link #reportAsWarning}.
+     *
+     * @return empty on a parse error; otherwise the load in bytes, which is itself empty if the load is unknown
      */
-    Optional<OptionalLong> load() {
+    Optional<OptionalLong> readLoad() {
         int start = column();
-        String word = word();
+        String word = readWord();
         if (word.equals("?")) {
             return Optional.of(OptionalLong.empty());
         }
-        String number = word.startsWith("-") ? word.substring(1) : word;
+        String unsigned = word.startsWith("-") ? word.substring(1) : word;
         int digits = 0;
-        while (digits < number.length() && "0123456789.,".indexOf(number.charAt(digits)) >= 0) {
+        while (digits < unsigned.length() && "0123456789.,".indexOf(unsigned.charAt(digits)) >= 0) {
             digits++;
         }
-        boolean hasAttachedUnit = digits < number.length();
-        String unit = hasAttachedUnit ? number.substring(digits) : word();
-        OptionalLong bytes = LoadSize.bytes(number.substring(0, digits), unit);
-        String seen = (word + (hasAttachedUnit ? "" : " " + unit)).strip();
-        if (bytes.isPresent() && word.equals(number)) {
+        boolean hasAttachedUnit = digits < unsigned.length();
+        String unit = hasAttachedUnit ? unsigned.substring(digits) : readWord();
+        OptionalLong bytes = LoadSize.bytes(unsigned.substring(0, digits), unit);
+        String loadText = (word + (hasAttachedUnit ? "" : " " + unit)).strip();
+        if (bytes.isPresent() && word.equals(unsigned)) {
             return Optional.of(bytes);
         }
         if (bytes.isPresent()) {
-            fail(start, seen, "negative load " + seen, "the load is treated as unknown");
+            fail(start, loadText, "negative load " + loadText, "the load is treated as unknown");
             return Optional.of(OptionalLong.empty());
         }
         return fail(
                 start,
-                seen,
-                seen.isEmpty() ? "the line ends before the load" : "'" + seen + "' is not a valid load",
+                loadText,
+                loadText.isEmpty() ? "the line ends before the load" : "'" + loadText + "' is not a valid load",
                 "a load is a number with its unit (512 bytes, 30.9 KiB, 1.2 TB), or ?");
     }
 
-    /** Parses the Owns column, {@code 72.78%} or {@code ?}, as a fraction. Returns empty on a parse error. */
-    Optional<OptionalDouble> owns() {
+    /**
+     * Parses the Owns column: {@code 72.78%} or {@code ?}.
+     *
+     * @return empty on a parse error; otherwise the fraction, which is itself empty if the ownership is unknown
+     */
+    Optional<OptionalDouble> readOwns() {
         int start = column();
-        String word = word();
-        String number = word.endsWith("%") ? word.substring(0, word.length() - 1) : "";
-        if (LoadSize.isDecimal(number)) {
-            return Optional.of(OptionalDouble.of(Double.parseDouble(number.replace(',', '.')) / 100));
+        String word = readWord();
+        String percent = word.endsWith("%") ? word.substring(0, word.length() - 1) : "";
+        if (LoadSize.isDecimal(percent)) {
+            return Optional.of(OptionalDouble.of(Double.parseDouble(percent.replace(',', '.')) / 100));
         }
         if (word.equals("NaN%") || word.equals("?") || word.equals("\uFFFD%")) {
             return Optional.of(OptionalDouble.empty());
@@ -147,27 +153,28 @@ final class LineCursor {
 
     /** Stores the reason why the line is not a valid row, and returns empty. */
     <T> Optional<T> fail(int column, String word, String problem, String suggestion) {
-        failedAt = column;
+        failedColumn = column;
         failedWord = word;
         failureMessage = problem;
         remedy = suggestion;
         return Optional.empty();
     }
 
-    void report(Problems problems) {
-        problems.error(place(failedAt, failedWord), failureMessage, remedy);
+    /** Reports the problem that {@link #fail} has stored as an error. */
+    void reportAsError(Problems problems) {
+        problems.error(place(failedColumn, failedWord), failureMessage, remedy);
     }
 
     /** Reports the stored problem, if any, as a warning. */
-    void warn(Problems problems) {
+    void reportAsWarning(Problems problems) {
         if (!failureMessage.isEmpty()) {
-            problems.warning(place(failedAt, failedWord), failureMessage, remedy);
+            problems.warning(place(failedColumn, failedWord), failureMessage, remedy);
         }
     }
 
     private void skipBlanks() {
-        while (at < line.length() && line.charAt(at) == ' ') {
-            at++;
+        while (position < line.length() && line.charAt(position) == ' ') {
+            position++;
         }
     }
 }

@@ -12,11 +12,18 @@ import java.util.Optional;
 
 /** Parses the tokens of a listing and detects duplicates. */
 final class ListedTokenParser {
-    private record Seen(NodeId node, int line) {}
+    private static final String MAX_LONG = "9223372036854775807";
+
+    /** A token of RandomPartitioner has up to 39 digits, and only rarely as few as 30. */
+    private static final int MAX_DIGITS = 40;
+
+    private static final int MIN_RANDOM_DIGITS = 31;
+
+    private record Occurrence(NodeId node, int line) {}
 
     private final Partitioner partitioner;
     private final Problems problems;
-    private final Map<Token, Seen> seen = new HashMap<>();
+    private final Map<Token, Occurrence> occurrences = new HashMap<>();
 
     ListedTokenParser(Partitioner partitioner, Problems problems) {
         this.partitioner = partitioner;
@@ -26,7 +33,7 @@ final class ListedTokenParser {
     /**
      * Parses a token. Reports an error and returns empty if the token is invalid for the partitioner or is a duplicate.
      */
-    Optional<Token> token(String text, NodeId node, SourceSpan place) {
+    Optional<Token> parseUnique(String text, NodeId node, SourceSpan place) {
         Token token;
         try {
             token = parse(text);
@@ -34,13 +41,13 @@ final class ListedTokenParser {
             problems.error(place, String.valueOf(invalid.getMessage()), "or select another --partitioner");
             return Optional.empty();
         }
-        Seen before = seen.putIfAbsent(token, new Seen(node, place.line()));
-        if (before != null) {
+        Occurrence earlier = occurrences.putIfAbsent(token, new Occurrence(node, place.line()));
+        if (earlier != null) {
             problems.error(
                     place,
                     "token " + text + " of " + node + " is already listed for "
-                            + (before.node().equals(node) ? "the same node" : before.node()) + " in line "
-                            + before.line(),
+                            + (earlier.node().equals(node) ? "the same node" : earlier.node()) + " in line "
+                            + earlier.line(),
                     "each token must belong to exactly one node");
             return Optional.empty();
         }
@@ -51,7 +58,7 @@ final class ListedTokenParser {
         if (partitioner == Partitioner.MURMUR3) {
             try {
                 return new Token.LongToken(Long.parseLong(text));
-            } catch (NumberFormatException none) {
+            } catch (NumberFormatException notALong) {
                 return partitioner.parse(text);
             }
         }
@@ -71,35 +78,39 @@ final class ListedTokenParser {
      */
     static Partitioner partitionerOf(List<String> tokens) {
         int numbers = 0;
-        boolean negative = false;
-        boolean large = false;
-        boolean padded = false;
+        boolean hasNegative = false;
+        boolean hasLarge = false;
+        boolean hasLeadingZero = false;
         for (String token : tokens) {
-            boolean minus = token.startsWith("-");
-            if (isNumber(token, minus ? 1 : 0)) {
+            boolean isNegative = token.startsWith("-");
+            if (isNumber(token, isNegative ? 1 : 0)) {
                 numbers++;
-                padded |= token.length() > 1 && token.startsWith("0");
-                negative |= minus;
-                large |= !minus
-                        && (token.length() > 19
-                                || (token.length() == 19 && token.compareTo("9223372036854775807") > 0));
+                hasLeadingZero |= token.length() > 1 && token.startsWith("0");
+                hasNegative |= isNegative;
+                hasLarge |= !isNegative && exceedsLong(token);
             }
         }
-        if (padded && !negative) {
+        if (hasLeadingZero && !hasNegative) {
             return Partitioner.BYTE_ORDERED;
         }
         if (numbers > tokens.size() / 2) {
-            return large && !negative ? Partitioner.RANDOM : Partitioner.MURMUR3;
+            return hasLarge && !hasNegative ? Partitioner.RANDOM : Partitioner.MURMUR3;
         }
-        return Partitioner.inferredFrom(
+        return Partitioner.inferFrom(
                 tokens.stream().map(ListedTokenParser::unwrap).toList());
     }
 
     /** Returns true if ByteOrderedPartitioner tokens look as if they were computed for RandomPartitioner. */
-    static boolean areForRandom(Partitioner partitioner, List<String> tokens) {
+    static boolean resembleRandomTokens(Partitioner partitioner, List<String> tokens) {
         return partitioner == Partitioner.BYTE_ORDERED
                 && tokens.stream().allMatch(token -> isNumber(token, 0))
-                && tokens.stream().anyMatch(token -> token.length() > 30);
+                && tokens.stream().anyMatch(token -> token.length() >= MIN_RANDOM_DIGITS);
+    }
+
+    private static boolean exceedsLong(String digits) {
+        return digits.length() == MAX_LONG.length()
+                ? digits.compareTo(MAX_LONG) > 0
+                : digits.length() > MAX_LONG.length();
     }
 
     private static boolean isNumber(String text, int from) {
@@ -108,6 +119,6 @@ final class ListedTokenParser {
                 return false;
             }
         }
-        return text.length() > from && text.length() <= 40;
+        return text.length() > from && text.length() <= MAX_DIGITS;
     }
 }

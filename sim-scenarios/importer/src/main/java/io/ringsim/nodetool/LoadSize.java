@@ -8,21 +8,23 @@ import java.util.OptionalLong;
  */
 final class LoadSize {
     private static final String PREFIXES = "KMGTP";
-    /** A six-digit number times one tebibyte still fits in a {@code long}. */
-    private static final int SHORT_NUMBER = 6;
+    /** The longest number that is converted without {@link BigDecimal}. Six digits times 1 TiB fit in a {@code long}. */
+    private static final int MAX_FAST_LENGTH = 6;
 
-    private static final long SMALL_UNIT = 1L << 40;
+    private static final int MAX_NUMBER_LENGTH = 18;
+    private static final long MAX_FAST_UNIT_BYTES = 1L << 40;
     private static final long[] POWERS_OF_TEN = {1, 10, 100, 1_000, 10_000, 100_000, 1_000_000};
 
     private LoadSize() {}
 
     /** Returns the number of bytes in a unit, or 0 if the text is not a unit. */
-    static long unit(String unit) {
+    static long unitBytes(String unit) {
         if (unit.equals("bytes") || unit.equals("byte") || unit.equals("B")) {
             return 1;
         }
-        boolean binary = unit.length() == 3 && unit.charAt(1) == 'i';
-        if (unit.length() < 2 || unit.length() > 3 || (unit.length() == 3 && !binary) || !unit.endsWith("B")) {
+        boolean hasUnitSuffix =
+                (unit.length() == 2 && unit.endsWith("B")) || (unit.length() == 3 && unit.endsWith("iB"));
+        if (!hasUnitSuffix) {
             return 0;
         }
         int prefix = PREFIXES.indexOf(Character.toUpperCase(unit.charAt(0)));
@@ -36,26 +38,20 @@ final class LoadSize {
     }
 
     static OptionalLong bytes(String number, String unit) {
-        long factor = unit(unit);
+        long factor = unitBytes(unit);
         if (factor == 0 || !isDecimal(number)) {
             return OptionalLong.empty();
         }
         int point = Math.max(number.indexOf('.'), number.indexOf(','));
-        if (number.length() <= SHORT_NUMBER && factor <= SMALL_UNIT) {
+        if (number.length() <= MAX_FAST_LENGTH && factor <= MAX_FAST_UNIT_BYTES) {
             long digits = Long.parseLong(point < 0 ? number : number.substring(0, point) + number.substring(point + 1));
             return OptionalLong.of(digits * factor / POWERS_OF_TEN[point < 0 ? 0 : number.length() - point - 1]);
         }
-        try {
-            return OptionalLong.of(new BigDecimal(number.replace(',', '.'))
-                    .multiply(BigDecimal.valueOf(factor))
-                    .longValueExact());
-        } catch (ArithmeticException fraction) {
-            return OptionalLong.of(new BigDecimal(number.replace(',', '.'))
-                    .multiply(BigDecimal.valueOf(factor))
-                    .longValue());
-        }
+        BigDecimal bytes = new BigDecimal(number.replace(',', '.')).multiply(BigDecimal.valueOf(factor));
+        return OptionalLong.of(bytes.longValue());
     }
 
+    /** Returns whether the text consists of digits with at most one decimal point or comma. */
     static boolean isDecimal(String text) {
         int points = 0;
         for (int i = 0; i < text.length(); i++) {
@@ -66,6 +62,6 @@ final class LoadSize {
                 return false;
             }
         }
-        return points <= 1 && text.length() > points && text.length() <= 18;
+        return points <= 1 && text.length() > points && text.length() <= MAX_NUMBER_LENGTH;
     }
 }

@@ -11,7 +11,8 @@ final class MaskedAddress {
 
     private MaskedAddress() {}
 
-    static boolean is(String address) {
+    /** Returns whether the address contains a placeholder. Several nodes may then share it. */
+    static boolean isMasked(String address) {
         return MASK.matcher(address).find();
     }
 }

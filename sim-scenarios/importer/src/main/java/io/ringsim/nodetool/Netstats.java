@@ -26,8 +26,10 @@ record Netstats(
     private static final Pattern PEER =
             Pattern.compile(" *(?:([\\w.-]*)/([^\\s/]+)|([\\w*-]+\\.[\\w.:*-]+))(?: \\(using .*\\))? *");
     private static final Pattern BEGINNING = Pattern.compile("\\b(Receiving|Sending) \\d+ files");
+    /** Captures the direction, the total files and size, and then the completed files and size if the line has them. */
     private static final Pattern TOTALS = Pattern.compile(
             "(Receiving|Sending) (\\d{1,9}) files, (\\S+ ?\\w*) total(?:\\. Already \\w+ (\\d{1,9}) files(?: \\([^)]*\\))?, (\\S+ ?\\w*) total|$)");
+
     private static final Pattern FILE = Pattern.compile(" (\\d{1,18})/(\\d{1,18}) bytes ?\\(");
     private static final Pattern CLOCK =
             Pattern.compile("(?<![\\d:])([01]?\\d|2[0-3]):([0-5]\\d):([0-5]\\d)(?![\\d:])( [AP]M)?");
@@ -61,22 +63,25 @@ record Netstats(
             int doneFiles,
             long doneBytes,
             long inWholeFiles) {
-        /** Identifies the transfer across outputs. The size distinguishes peers whose addresses are masked. */
+        /**
+         * Returns a copy without progress, which identifies the transfer across outputs. The copy keeps the total size,
+         * which distinguishes peers whose addresses are masked.
+         */
         Transfer key() {
-            return withDone(0, 0);
+            return withDone(/* newFiles= */ 0, /* newBytes= */ 0);
         }
 
         Transfer withDone(int newFiles, long newBytes) {
-            return new Transfer(plan, peer, direction, files, bytes, newFiles, newBytes, 0);
+            return new Transfer(plan, peer, direction, files, bytes, newFiles, newBytes, /* inWholeFiles= */ 0);
         }
 
         /**
          * Adds a listed file.
          *
-         * @param addsToTotals whether the session's own line shows no progress
+         * @param addsToTotals whether to add the file to the progress, because the session's line does not show any
          */
-        Transfer withFile(long done, long size, boolean addsToTotals) {
-            boolean isWhole = done == size;
+        Transfer withFile(long transferred, long size, boolean addsToTotals) {
+            boolean isWhole = transferred == size;
             return new Transfer(
                     plan,
                     peer,
@@ -84,16 +89,16 @@ record Netstats(
                     files,
                     bytes,
                     doneFiles + (addsToTotals && isWhole ? 1 : 0),
-                    doneBytes + (addsToTotals ? done : 0),
-                    inWholeFiles + (isWhole ? done : 0));
+                    doneBytes + (addsToTotals ? transferred : 0),
+                    inWholeFiles + (isWhole ? transferred : 0));
         }
     }
 
     /** Reads all outputs in a paste, in order. */
     static List<Netstats> read(Source pasted) {
-        var reader = new Reader(PastedOutput.unquoted(pasted));
-        for (int number = 1; number <= reader.source.lines().size(); number++) {
-            reader.line(number, reader.source.line(number));
+        var reader = new Reader(PastedOutput.unquote(pasted));
+        for (int lineNumber = 1; lineNumber <= reader.source.lines().size(); lineNumber++) {
+            reader.readLine(lineNumber, reader.source.line(lineNumber));
         }
         if (reader.outputs.isEmpty()) {
             throw BadInputException.in(
@@ -102,37 +107,35 @@ record Netstats(
         return reader.outputs;
     }
 
+    /** Collects the outputs line by line. It remembers the plan and the peer, which precede the lines of a transfer. */
     private static final class Reader {
         private final Source source;
         private final List<Netstats> outputs = new ArrayList<>();
+        /** The last time that was printed since the current output began. It belongs to the next output. */
         private Optional<Time> time = Optional.empty();
+
         private String plan = "";
         private String peer = "?";
-        /** Before 2.1, only the lines of the files show progress. */
-        private boolean sumsFiles;
+        /** Whether the progress of the last transfer is the sum of its files. Before 2.1, a session shows none itself. */
+        private boolean takesProgressFromFiles;
 
         Reader(Source source) {
             this.source = source;
         }
 
-        void line(int number, String line) {
+        void readLine(int lineNumber, String line) {
             Matcher mode = MODE.matcher(line);
             Matcher planLine = PLAN.matcher(line);
             Matcher peerLine = PEER.matcher(line);
             Matcher file = FILE.matcher(line);
             if (mode.find()) {
-                begin(number, mode.group(1));
+                beginOutput(lineNumber, mode.group(1));
             } else if (BEGINNING.matcher(line).find()) {
-                transfer(number);
+                readTransfer(lineNumber);
             } else if (file.find()) {
-                List<Transfer> transfers = outputs.isEmpty() ? List.of() : outputs.get(outputs.size() - 1).transfers;
-                if (!transfers.isEmpty()) {
-                    Transfer last = transfers.remove(transfers.size() - 1);
-                    transfers.add(
-                            last.withFile(Long.parseLong(file.group(1)), Long.parseLong(file.group(2)), sumsFiles));
-                }
+                addFile(Long.parseLong(file.group(1)), Long.parseLong(file.group(2)));
             } else if (planLine.find()) {
-                List<String> plans = current(number).plans;
+                List<String> plans = getOrBeginOutput(lineNumber).plans;
                 plan = planLine.group(1) + " " + planLine.group(2);
                 plans.add(plan);
             } else if (peerLine.matches()) {
@@ -142,60 +145,71 @@ record Netstats(
             }
         }
 
-        private void begin(int number, String mode) {
-            outputs.add(new Netstats(source, number, time, mode, new ArrayList<>(), new ArrayList<>()));
+        private void beginOutput(int lineNumber, String mode) {
+            outputs.add(new Netstats(source, lineNumber, time, mode, new ArrayList<>(), new ArrayList<>()));
             time = Optional.empty();
             plan = "";
-            sumsFiles = false;
+            takesProgressFromFiles = false;
         }
 
         /** Returns the output being read. If grep has removed the Mode lines, a time separates two outputs. */
-        private Netstats current(int number) {
+        private Netstats getOrBeginOutput(int lineNumber) {
             if (outputs.isEmpty()
                     || (time.isPresent() && outputs.get(outputs.size() - 1).mode.isEmpty())) {
-                begin(number, "");
+                beginOutput(lineNumber, /* mode= */ "");
             }
             return outputs.get(outputs.size() - 1);
         }
 
-        private void transfer(int number) {
-            Matcher totals = TOTALS.matcher(source.line(number).strip());
-            String unwrapped =
-                    source.line(number).strip() + " " + source.line(number + 1).strip();
-            if (!totals.find()
-                    && (BEGINNING.matcher(source.line(number + 1)).find()
-                            || !totals.reset(unwrapped).find())) {
+        private void addFile(long transferred, long size) {
+            List<Transfer> transfers = outputs.isEmpty() ? List.of() : outputs.get(outputs.size() - 1).transfers;
+            if (!transfers.isEmpty()) {
+                int last = transfers.size() - 1;
+                transfers.set(last, transfers.get(last).withFile(transferred, size, takesProgressFromFiles));
+            }
+        }
+
+        private void readTransfer(int lineNumber) {
+            String line = source.line(lineNumber).strip();
+            String next = source.line(lineNumber + 1);
+            Matcher totals = TOTALS.matcher(line);
+            boolean isComplete = totals.find();
+            if (!isComplete && !BEGINNING.matcher(next).find()) {
+                // The terminal may have wrapped the line.
+                isComplete = totals.reset(line + " " + next.strip()).find();
+            }
+            if (!isComplete) {
                 throw BadInputException.at(
                         source.name(),
-                        number,
+                        lineNumber,
                         "the totals of this session are incomplete",
                         "provide the complete line");
             }
-            List<Transfer> transfers = current(number).transfers;
-            sumsFiles = totals.group(4) == null;
+            List<Transfer> transfers = getOrBeginOutput(lineNumber).transfers;
+            takesProgressFromFiles = totals.group(4) == null;
             transfers.add(new Transfer(
                     plan,
                     peer,
                     totals.group(1).toLowerCase(Locale.ROOT),
                     Integer.parseInt(totals.group(2)),
-                    bytes(totals.group(3), number),
-                    sumsFiles ? 0 : Integer.parseInt(totals.group(4)),
-                    sumsFiles ? 0 : bytes(totals.group(5), number),
-                    0));
+                    bytes(totals.group(3), lineNumber),
+                    takesProgressFromFiles ? 0 : Integer.parseInt(totals.group(4)),
+                    takesProgressFromFiles ? 0 : bytes(totals.group(5), lineNumber),
+                    /* inWholeFiles= */ 0));
         }
 
-        private long bytes(String text, int number) {
+        private long bytes(String text, int lineNumber) {
             return LoadSize.bytes(text)
                     .orElseThrow(() -> BadInputException.at(
                             source.name(),
-                            number,
+                            lineNumber,
                             "'" + text + "' is not a valid size",
                             "provide the unedited output"));
         }
 
         private static Optional<Time> timeIn(String line) {
             if (line.strip().matches("\\d{10}")) {
-                return Optional.of(new Time(Long.parseLong(line.strip()), true));
+                return Optional.of(new Time(Long.parseLong(line.strip()), /* hasDate= */ true));
             }
             Matcher clock = CLOCK.matcher(line);
             if (!clock.find()) {
@@ -215,13 +229,13 @@ record Netstats(
             if (iso.find()) {
                 return Optional.of(epochDay(iso.group(1), Integer.parseInt(iso.group(2)) - 1, iso.group(3)));
             }
-            return NAMED_DATE.matcher(line).results().findFirst().map(date -> {
-                boolean monthFirst = date.group(1) != null;
-                return epochDay(
-                        date.group(5),
-                        MONTHS.indexOf(date.group(monthFirst ? 1 : 4)) / 4,
-                        date.group(monthFirst ? 2 : 3));
-            });
+            Matcher date = NAMED_DATE.matcher(line);
+            if (!date.find()) {
+                return Optional.empty();
+            }
+            boolean isMonthFirst = date.group(1) != null;
+            int month = MONTHS.indexOf(date.group(isMonthFirst ? 1 : 4)) / "Jan|".length();
+            return Optional.of(epochDay(date.group(5), month, date.group(isMonthFirst ? 2 : 3)));
         }
 
         private static long epochDay(String year, int monthsAfterJanuary, String day) {

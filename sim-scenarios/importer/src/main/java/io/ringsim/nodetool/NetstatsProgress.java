@@ -8,6 +8,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.stream.Stream;
@@ -82,47 +83,76 @@ public record NetstatsProgress(String mode, List<Peer> peers, Optional<Duration>
             throw BadInputException.in(
                     "--interval", "there is no earlier output with streams", "add one, or omit the option");
         }
-        var before = new LinkedHashMap<Netstats.Transfer, Long>();
-        first.ifPresent(output ->
-                output.transfers().forEach(transfer -> before.merge(transfer.key(), transfer.doneBytes(), Math::min)));
-        var now = new ArrayList<>(last.transfers());
-        if (first.isPresent()
-                && !now.isEmpty()
-                && Collections.disjoint(first.get().plans(), last.plans())
-                && now.stream().noneMatch(transfer -> before.containsKey(transfer.key()))) {
-            throw error(
-                    last,
-                    "this output has no stream in common with the first",
-                    "take both on the same node during the same operation");
+        var bytesBefore = new LinkedHashMap<Netstats.Transfer, Long>();
+        if (first.isPresent()) {
+            for (Netstats.Transfer transfer : first.get().transfers()) {
+                bytesBefore.merge(transfer.key(), transfer.doneBytes(), Math::min);
+            }
+            requireCommonStream(first.get(), last, bytesBefore);
         }
-        // netstats omits the totals of a finished session while its plan is running.
-        before.keySet().stream()
-                .filter(key -> last.plans().contains(key.plan())
-                        && last.transfers().stream()
-                                .noneMatch(transfer -> transfer.key().equals(key)))
-                .forEach(key ->
-                        now.add(key.withDone(key.files(), Math.max(key.bytes(), before.getOrDefault(key, 0L)))));
-        Optional<Duration> elapsed = interval.or(() ->
-                first.flatMap(Netstats::time).flatMap(start -> last.time().map(end -> end.since(start))));
-        if (elapsed.filter(time -> time.toMillis() <= 0).isPresent()) {
+
+        Optional<Duration> elapsed = interval.or(() -> first.flatMap(start -> timeBetween(start, last)));
+        if (elapsed.isPresent() && elapsed.get().toMillis() <= 0) {
             throw error(
                     last,
                     "this output is not later than the first",
                     "put the older output first, or use a positive --interval");
         }
-        boolean isSending = now.stream()
-                .anyMatch(transfer -> transfer.direction().equals(SENDING)
-                        && transfer.doneBytes() < transfer.bytes()
-                        && transfer.doneBytes() > before.getOrDefault(transfer.key(), 0L));
+        return new NetstatsProgress(last.mode(), measurePeers(last, bytesBefore, elapsed), elapsed);
+    }
+
+    private static void requireCommonStream(Netstats first, Netstats last, Map<Netstats.Transfer, Long> bytesBefore) {
+        boolean hasCommonStream = !Collections.disjoint(first.plans(), last.plans())
+                || last.transfers().stream().anyMatch(transfer -> bytesBefore.containsKey(transfer.key()));
+        if (!hasCommonStream && !last.transfers().isEmpty()) {
+            throw error(
+                    last,
+                    "this output has no stream in common with the first",
+                    "take both on the same node during the same operation");
+        }
+    }
+
+    private static Optional<Duration> timeBetween(Netstats first, Netstats last) {
+        return first.time().flatMap(start -> last.time().map(end -> end.since(start)));
+    }
+
+    /**
+     * Returns the transfers of the last output, followed by those that have finished since the first output. Netstats
+     * omits the totals of a finished transfer, even while its stream plan is still running.
+     */
+    private static List<Netstats.Transfer> allTransfers(Netstats last, Map<Netstats.Transfer, Long> bytesBefore) {
+        var transfers = new ArrayList<>(last.transfers());
+        for (var earlier : bytesBefore.entrySet()) {
+            Netstats.Transfer key = earlier.getKey();
+            boolean isListed = last.transfers().stream()
+                    .anyMatch(transfer -> transfer.key().equals(key));
+            if (!isListed && last.plans().contains(key.plan())) {
+                transfers.add(key.withDone(key.files(), Math.max(key.bytes(), earlier.getValue())));
+            }
+        }
+        return transfers;
+    }
+
+    private static List<Peer> measurePeers(
+            Netstats last, Map<Netstats.Transfer, Long> bytesBefore, Optional<Duration> elapsed) {
+        List<Netstats.Transfer> transfers = allTransfers(last, bytesBefore);
+        boolean isSending = transfers.stream()
+                .anyMatch(transfer -> hasBytesToSend(transfer)
+                        && transfer.doneBytes() > bytesBefore.getOrDefault(transfer.key(), 0L));
         var peers = new ArrayList<Peer>();
-        for (Netstats.Transfer transfer : now) {
-            long moved = transfer.doneBytes() - before.getOrDefault(transfer.key(), 0L);
-            if (moved < 0) {
+        for (Netstats.Transfer transfer : transfers) {
+            long movedBytes = transfer.doneBytes() - bytesBefore.getOrDefault(transfer.key(), 0L);
+            if (movedBytes < 0) {
                 throw error(
                         last,
                         transfer.peer() + " shows fewer bytes here than in the first output",
                         "put the older output first");
             }
+            boolean isIdleBetweenFiles = movedBytes == 0 && transfer.doneBytes() == transfer.inWholeFiles();
+            boolean isWaiting = isSending && hasBytesToSend(transfer) && isIdleBetweenFiles;
+            OptionalDouble rate = elapsed.stream()
+                    .mapToDouble(time -> movedBytes * 1e3 / time.toMillis())
+                    .findFirst();
             peers.add(new Peer(
                     transfer.plan().isEmpty() ? "Streaming" : transfer.plan().replaceFirst(" \\S+$", ""),
                     transfer.peer(),
@@ -131,16 +161,14 @@ public record NetstatsProgress(String mode, List<Peer> peers, Optional<Duration>
                     transfer.files(),
                     transfer.doneBytes(),
                     transfer.bytes(),
-                    elapsed.stream()
-                            .mapToDouble(time -> moved * 1e3 / time.toMillis())
-                            .findFirst(),
-                    isSending
-                            && moved == 0
-                            && transfer.direction().equals(SENDING)
-                            && transfer.doneBytes() < transfer.bytes()
-                            && transfer.doneBytes() == transfer.inWholeFiles()));
+                    rate,
+                    isWaiting));
         }
-        return new NetstatsProgress(last.mode(), peers, elapsed);
+        return peers;
+    }
+
+    private static boolean hasBytesToSend(Netstats.Transfer transfer) {
+        return transfer.direction().equals(SENDING) && transfer.doneBytes() < transfer.bytes();
     }
 
     private static BadInputException error(Netstats output, String description, String remedy) {
@@ -164,19 +192,25 @@ public record NetstatsProgress(String mode, List<Peer> peers, Optional<Duration>
     /** Returns the time until the slowest session completes, or empty if a rate is unknown or zero. */
     public Optional<Duration> remaining() {
         var times = new ArrayList<Optional<Duration>>();
-        peers.stream().filter(peer -> !peer.waiting).forEach(peer -> times.add(peer.remaining()));
+        for (Peer peer : peers) {
+            if (!peer.waiting) {
+                times.add(peer.remaining());
+            }
+        }
         if (peers.stream().anyMatch(Peer::waiting)) {
             // The waiting sessions inherit the rate of those that finish.
             times.add(timeFor(
-                    sending().mapToLong(Peer::remainingBytes).sum(),
-                    sending().mapToDouble(peer -> peer.bytesPerSecond.orElse(0)).sum()));
+                    sendingPeers().mapToLong(Peer::remainingBytes).sum(),
+                    sendingPeers()
+                            .mapToDouble(peer -> peer.bytesPerSecond.orElse(0))
+                            .sum()));
         }
         return times.contains(Optional.<Duration>empty())
                 ? Optional.empty()
                 : times.stream().flatMap(Optional::stream).max(Comparator.naturalOrder());
     }
 
-    private Stream<Peer> sending() {
+    private Stream<Peer> sendingPeers() {
         return peers.stream().filter(peer -> peer.direction.equals(SENDING));
     }
 
@@ -185,8 +219,10 @@ public record NetstatsProgress(String mode, List<Peer> peers, Optional<Duration>
         if (hasUnknownSize()) {
             return Optional.empty();
         }
-        long sending = sending().mapToLong(Peer::remainingBytes).sum();
-        return timeFor(peers.stream().mapToLong(Peer::remainingBytes).reduce(sending, Math::max), (double) throughput);
+        // The sending sessions share this node's throughput, while each receiving session has a sender to itself.
+        long bytesToSend = sendingPeers().mapToLong(Peer::remainingBytes).sum();
+        long maxBytesPerSender = peers.stream().mapToLong(Peer::remainingBytes).reduce(bytesToSend, Math::max);
+        return timeFor(maxBytesPerSender, (double) throughput);
     }
 
     private static Optional<Duration> timeFor(long bytes, double rate) {

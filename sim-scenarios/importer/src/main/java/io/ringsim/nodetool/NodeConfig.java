@@ -35,7 +35,7 @@ public record NodeConfig(
         Topology topology,
         List<String> withoutEffect) {
     /** The settings that affect a plan. */
-    private static final Pattern PLANNED = Pattern.compile(".*throughput.*|stream_entire_sstables");
+    private static final Pattern AFFECTS_PLAN = Pattern.compile(".*throughput.*|stream_entire_sstables");
 
     public NodeConfig {
         settings = Collections.unmodifiableMap(new LinkedHashMap<>(settings));
@@ -50,7 +50,7 @@ public record NodeConfig(
      *
      * @throws MalformedTextException if the text is not a number in that range
      */
-    public static double phi(String text) {
+    public static double parsePhi(String text) {
         double phi;
         try {
             phi = Double.parseDouble(text);
@@ -88,12 +88,14 @@ public record NodeConfig(
         }
     }
 
-    /** Returns true if the file has no allocator key, and is more than an excerpt that omits the token settings. */
+    /**
+     * Returns true if the file shows that tokens are random, because it has no {@code allocate_tokens_*} key. A file
+     * with neither {@code num_tokens} nor {@code cluster_name} is taken for an excerpt, which shows nothing.
+     */
     public boolean hasRandomTokens() {
-        return !topology.keys.isEmpty()
-                && (numTokens.isPresent() || !clusterName.isEmpty())
-                && topology.allocationFactor.isEmpty()
-                && topology.allocationKeyspace.isEmpty();
+        boolean coversTokens = !topology.keys.isEmpty() && (numTokens.isPresent() || !clusterName.isEmpty());
+        boolean hasAllocatorKey = topology.allocationFactor.isPresent() || !topology.allocationKeyspace.isEmpty();
+        return coversTokens && !hasAllocatorKey;
     }
 
     /** Lists the settings that affect a plan. */
@@ -108,7 +110,7 @@ public record NodeConfig(
             parts.add("random tokens (no allocate_tokens key)");
         }
         settings.forEach((name, value) -> {
-            if (PLANNED.matcher(name).matches()) {
+            if (AFFECTS_PLAN.matcher(name).matches()) {
                 parts.add(name + " " + value);
             }
         });

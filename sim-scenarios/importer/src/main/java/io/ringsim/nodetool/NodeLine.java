@@ -7,6 +7,8 @@ import java.util.OptionalLong;
 /**
  * One row of {@code nodetool ring} or {@code nodetool status}.
  *
+ * <p>The components follow nodetool's columns, of which each command and version prints a subset.
+ *
  * @param place the source location of the address
  * @param datacenter the datacenter, or an empty string if the output omits it
  * @param token the unparsed token, or an empty string if the output omits it

@@ -15,15 +15,19 @@ final class NodeNames {
     NodeNames(List<NodeId> nodes) {
         for (NodeId node : nodes) {
             names.put(node.value(), node);
-            boolean isNumeric = Character.isDigit(node.value().charAt(0));
-            names.putIfAbsent(
-                    isNumeric
-                            ? "ip-" + node.value().replace('.', '-')
-                            : node.value().split("\\.", -1)[0],
-                    node);
+            names.putIfAbsent(shortHostName(node.value()), node);
         }
     }
 
+    /** Returns the name that a prompt shows: {@code ip-10-0-0-1} for an address, as on EC2, or else the first label. */
+    private static String shortHostName(String address) {
+        if (Character.isDigit(address.charAt(0))) {
+            return "ip-" + address.replace('.', '-');
+        }
+        return address.split("\\.", -1)[0];
+    }
+
+    /** Returns the last node that the text names, because the target of an ssh command follows the host in the prompt. */
     Optional<NodeId> lastIn(String text) {
         return Arrays.stream(text.split("[^\\w.-]+", -1))
                 .flatMap(word -> Stream.ofNullable(names.get(word)))

@@ -32,7 +32,7 @@ record NodetoolListing(Source source, boolean isRing, List<NodeLine> rows) {
     /**
      * Parses the nodetool output in the source, ignoring the text around it.
      *
-     * @param source a source that has been cleaned with {@link PastedOutput#plain}
+     * @param source a source that has been cleaned with {@link PastedOutput#clean}
      */
     static NodetoolListing read(Source source, Problems problems) {
         return new Reader(source, problems).read();
@@ -49,20 +49,20 @@ record NodetoolListing(Source source, boolean isRing, List<NodeLine> rows) {
         Map<String, String> datacenterByAddress = new HashMap<>();
         other.ifPresent(
                 listing -> listing.rows.forEach(row -> datacenterByAddress.put(row.address(), row.datacenter())));
-        Set<String> taken = new HashSet<>();
-        rows.forEach(row -> taken.add(row.datacenter()));
-        String fallback = taken.contains(DEFAULT_DATACENTER) ? "unnamed" : DEFAULT_DATACENTER;
+        Set<String> usedNames = new HashSet<>();
+        rows.forEach(row -> usedNames.add(row.datacenter()));
+        String fallback = usedNames.contains(DEFAULT_DATACENTER) ? "unnamed" : DEFAULT_DATACENTER;
         var named = new ArrayList<NodeLine>();
-        Optional<NodeLine> guessed = Optional.empty();
+        Optional<NodeLine> firstGuess = Optional.empty();
         for (NodeLine row : rows) {
             String datacenter =
                     row.datacenter().isEmpty() ? datacenterByAddress.getOrDefault(row.address(), "") : row.datacenter();
             if (datacenter.isEmpty()) {
-                guessed = guessed.or(() -> Optional.of(row));
+                firstGuess = firstGuess.or(() -> Optional.of(row));
             }
             named.add(row.withDatacenter(datacenter.isEmpty() ? fallback : datacenter));
         }
-        guessed.ifPresent(row -> problems.warning(
+        firstGuess.ifPresent(row -> problems.warning(
                 row.place(),
                 "this table has no 'Datacenter:' line, so its datacenter is assumed to be " + fallback,
                 "add the line if the datacenter has another name"));
@@ -70,23 +70,33 @@ record NodetoolListing(Source source, boolean isRing, List<NodeLine> rows) {
     }
 
     ImportedRing.Style style() {
-        return new ImportedRing.Style(
-                source.lines().stream()
-                        .anyMatch(line -> line.contains("(effective)") || line.contains("Effective-Own")),
-                rows.stream()
-                        .filter(row -> row.load().orElse(0) >= 1024)
-                        .limit(1)
-                        .anyMatch(row -> source.line(row.place().line()).matches(".*\\d ?[KMGT]B\\b.*")),
-                // Cassandra 1.1, which prints this header, has no replicated system keyspace.
-                source.lines().stream().noneMatch(line -> line.contains("Effective-Own"))
-                        && source.lines().stream()
-                                .anyMatch(line -> line.contains("nodetool")
-                                        && WITHOUT_KEYSPACE.matcher(line).find()));
+        boolean hasOldHeader = source.lines().stream().anyMatch(line -> line.contains("Effective-Own"));
+        boolean saysEffective = hasOldHeader || source.lines().stream().anyMatch(line -> line.contains("(effective)"));
+        boolean omitsKeyspace = source.lines().stream()
+                .anyMatch(line -> line.contains("nodetool")
+                        && WITHOUT_KEYSPACE.matcher(line).find());
+        // Cassandra 1.1, which prints the old header, has no replicated system keyspace.
+        return new ImportedRing.Style(saysEffective, hasOldUnits(), omitsKeyspace && !hasOldHeader);
     }
 
+    /**
+     * Returns whether loads are printed in units such as KB rather than KiB. The first load of at least 1 KiB decides,
+     * because all versions print smaller loads in bytes.
+     */
+    private boolean hasOldUnits() {
+        for (NodeLine row : rows) {
+            if (row.load().orElse(0) >= 1024) {
+                return source.line(row.place().line()).matches(".*\\d ?[KMGT]B\\b.*");
+            }
+        }
+        return false;
+    }
+
+    /** Reads the tables line by line. Each datacenter has a table, whose header selects the {@link RowReader}. */
     private static final class Reader {
         private static final Pattern ELLIPSIS = Pattern.compile("\\W*(\\.{2,}|\u2026)\\W*");
-        private static final Pattern MORE_COLUMNS = Pattern.compile("(Owns|\\(effective\\)|Host ID|Token|Rack|\\s)+");
+        private static final Pattern HEADER_CONTINUATION =
+                Pattern.compile("(Owns|\\(effective\\)|Host ID|Token|Rack|\\s)+");
         /**
          * The maximum number of words that a wrapped row continues with on the next line: ownership, host ID or token,
          * and rack.
@@ -98,7 +108,7 @@ record NodetoolListing(Source source, boolean isRing, List<NodeLine> rows) {
         private final boolean isRing;
         private final List<NodeLine> rows = new ArrayList<>();
         /** The first line of each datacenter's table that has been read so far. */
-        private final Map<String, Integer> read = new HashMap<>();
+        private final Map<String, Integer> tableLineByDatacenter = new HashMap<>();
 
         /**
          * The nodes already checked for warnings. {@code nodetool ring} lists a node once per token, but one warning is
@@ -107,16 +117,30 @@ record NodetoolListing(Source source, boolean isRing, List<NodeLine> rows) {
         private final Set<String> checkedForWarnings = new HashSet<>();
 
         private String datacenter = "";
-        private Optional<RowReader> reader = Optional.empty();
-        private int tableLine;
-        private int headerLine;
-        /** Whether the next line is expected to be a row of the table. */
-        private boolean isOpen;
+        /** The parser for the columns of the latest header; empty before the first header. */
+        private Optional<RowReader> rowReader = Optional.empty();
 
+        /** The line at which the current table begins. Line numbers are 1-based, and 0 means no such line yet. */
+        private int tableLine;
+
+        private int headerLine;
+
+        /** Whether the next line is expected to be a row of the table. */
+        private boolean expectsRow;
+
+        /** Whether an error was found after which the rest of the source is not read. */
         private boolean isAborted;
+
+        /** The last line that was reported as ignored. Only one such line is reported for each table. */
         private int lastIgnoredLine;
-        private String lastToken = "";
-        private int lastTokenLine;
+
+        /**
+         * The highest token, which {@code nodetool ring} announces on a line of its own below the header. The table is
+         * complete once a row has this token. The string is empty if the current table has no announcement.
+         */
+        private String announcedToken = "";
+
+        private int announcementLine;
 
         Reader(Source source, Problems problems) {
             this.source = source;
@@ -125,11 +149,11 @@ record NodetoolListing(Source source, boolean isRing, List<NodeLine> rows) {
         }
 
         NodetoolListing read() {
-            int number = 1;
-            while (number <= source.lines().size() && !isAborted) {
-                number += line(number, source.line(number));
+            int lineNumber = 1;
+            while (lineNumber <= source.lines().size() && !isAborted) {
+                lineNumber += readLine(lineNumber, source.line(lineNumber));
             }
-            endOfTable();
+            endTable();
             if (rows.isEmpty() && !problems.hasErrors()) {
                 reportNoRows();
             }
@@ -137,173 +161,179 @@ record NodetoolListing(Source source, boolean isRing, List<NodeLine> rows) {
         }
 
         /** Parses a line and returns the number of lines consumed. */
-        private int line(int number, String line) {
+        private int readLine(int lineNumber, String line) {
             String text = line.strip();
             if (text.isEmpty()) {
-                isOpen = false;
-            } else if (reader.isPresent() && reader.get().begins(line)) {
-                return row(number);
+                expectsRow = false;
+            } else if (rowReader.isPresent() && rowReader.get().startsRow(line)) {
+                return readRow(lineNumber);
             } else if (text.startsWith(DATACENTER)) {
-                begin(number, text.substring(DATACENTER.length()).strip());
+                beginTable(lineNumber, text.substring(DATACENTER.length()).strip());
             } else if (InputFileType.RING.isIn(line) || InputFileType.STATUS.isIn(line)) {
-                header(number, line);
-            } else if (reader.isEmpty()) {
-                beforeTable(number, line);
-            } else if (isAnnouncement(number, line)) {
-                lastToken = text;
-                lastTokenLine = number;
-            } else if (!isDecoration(number, text)) {
-                other(number, text);
+                readHeader(lineNumber, line);
+            } else if (rowReader.isEmpty()) {
+                rejectRowBeforeHeader(lineNumber, line);
+            } else if (isAnnouncement(lineNumber, line)) {
+                announcedToken = text;
+                announcementLine = lineNumber;
+            } else if (!isDecoration(lineNumber, text)) {
+                readNonRow(lineNumber, text);
             }
             return 1;
         }
 
-        private void begin(int number, String name) {
-            endOfTable();
+        private void beginTable(int lineNumber, String name) {
+            endTable();
             datacenter = name;
-            tableLine = number;
-            Integer before = read.get(name);
+            tableLine = lineNumber;
+            Integer before = tableLineByDatacenter.get(name);
             if (before != null) {
                 isAborted = true;
                 problems.error(
-                        new SourceSpan(source, number, 1, source.line(number).length()),
+                        new SourceSpan(
+                                source, lineNumber, 1, source.line(lineNumber).length()),
                         "a second output begins here" + (name.isEmpty() ? "" : " with datacenter " + name)
                                 + "; the first began at line " + before,
                         "keep only one of them");
             }
         }
 
-        private void header(int number, String line) {
+        private void readHeader(int lineNumber, String line) {
             if (InputFileType.RING.isIn(line) != isRing) {
                 isAborted = true;
                 problems.error(
-                        new SourceSpan(source, number, 1, line.length()),
+                        new SourceSpan(source, lineNumber, 1, line.length()),
                         (isRing ? InputFileType.STATUS : InputFileType.RING) + " begins here, but the text above is "
                                 + (isRing ? InputFileType.RING : InputFileType.STATUS),
                         "put each in a separate file, and pass the status file with --status");
                 return;
             }
-            if (tableLine == 0 || tableLine < lastRowLine()) {
-                begin(number, "");
+            boolean lacksDatacenterLine = tableLine == 0 || tableLine < lastRowLine();
+            if (lacksDatacenterLine) {
+                beginTable(lineNumber, /* name= */ "");
             }
-            headerLine = number;
-            isOpen = true;
-            String next = source.line(number + 1);
-            String columns = isMoreColumns(next) ? line + " " + next : line;
-            boolean counts = columns.contains(" Tokens");
-            reader = Optional.of(
+            headerLine = lineNumber;
+            expectsRow = true;
+            String next = source.line(lineNumber + 1);
+            String columns = isHeaderContinuation(next) ? line + " " + next : line;
+            boolean hasTokenCount = columns.contains(" Tokens");
+            rowReader = Optional.of(
                     isRing
                             ? new RingRows(columns.contains(" DC "))
-                            : new StatusRows(counts, !counts && columns.contains(" Token")));
+                            : new StatusRows(hasTokenCount, !hasTokenCount && columns.contains(" Token")));
         }
 
-        private static boolean isMoreColumns(String line) {
-            return !line.isBlank() && MORE_COLUMNS.matcher(line).matches();
+        private static boolean isHeaderContinuation(String line) {
+            return !line.isBlank() && HEADER_CONTINUATION.matcher(line).matches();
         }
 
         private int lastRowLine() {
             return rows.isEmpty() ? 0 : rows.get(rows.size() - 1).place().line();
         }
 
-        private void beforeTable(int number, String line) {
-            if (new RingRows(false).begins(line) || new StatusRows(true, false).begins(line)) {
+        private void rejectRowBeforeHeader(int lineNumber, String line) {
+            if (RingRows.isRow(line) || StatusRows.isRow(line)) {
                 isAborted = true;
                 problems.error(
-                        new SourceSpan(source, number, 1, line.length()),
+                        new SourceSpan(source, lineNumber, 1, line.length()),
                         "a node row appears before the column headers",
                         "the beginning is missing: provide the complete output");
             }
         }
 
-        private int row(int number) {
-            var cursor = new LineCursor(source, number);
-            Optional<NodeLine> row = reader.orElseThrow().read(cursor, datacenter);
-            if (row.isEmpty() && cursor.isAtEnd() && isRestOfRow(source.line(number + 1))) {
-                var both = LineCursor.overTwoLines(source, number);
-                Optional<NodeLine> whole = reader.get().read(both, datacenter);
-                if (whole.isPresent()) {
-                    add(whole.get(), both);
+        /** Parses a row and returns the number of lines consumed: two if the terminal wrapped the row. */
+        private int readRow(int lineNumber) {
+            var cursor = new LineCursor(source, lineNumber);
+            Optional<NodeLine> row = rowReader.orElseThrow().read(cursor, datacenter);
+            if (row.isEmpty() && cursor.isAtEnd() && isRestOfRow(source.line(lineNumber + 1))) {
+                var joinedLines = LineCursor.overTwoLines(source, lineNumber);
+                Optional<NodeLine> unwrappedRow = rowReader.get().read(joinedLines, datacenter);
+                if (unwrappedRow.isPresent()) {
+                    addRow(unwrappedRow.get(), joinedLines);
                     return 2;
                 }
             }
-            row.ifPresentOrElse(complete -> add(complete, cursor), () -> cursor.report(problems));
+            row.ifPresentOrElse(complete -> addRow(complete, cursor), () -> cursor.reportAsError(problems));
             return 1;
         }
 
         private boolean isRestOfRow(String next) {
             return !next.isBlank()
-                    && !reader.orElseThrow().begins(next)
+                    && !rowReader.orElseThrow().startsRow(next)
                     && !TerminalNoise.isNoise(next)
                     && !next.contains(DATACENTER)
                     && next.strip().split(" +", -1).length <= MAX_WRAPPED_WORDS;
         }
 
-        private void add(NodeLine row, LineCursor cursor) {
+        private void addRow(NodeLine row, LineCursor cursor) {
             rows.add(row);
-            read.putIfAbsent(datacenter, tableLine);
-            isOpen = lastToken.isEmpty() || !row.token().equals(lastToken);
+            tableLineByDatacenter.putIfAbsent(datacenter, tableLine);
+            expectsRow = announcedToken.isEmpty() || !row.token().equals(announcedToken);
             if (checkedForWarnings.add(row.address())) {
-                cursor.warn(problems);
+                cursor.reportAsWarning(problems);
             }
         }
 
         /** Returns true for the line below the column headers in which {@code nodetool ring} repeats the last token. */
-        private boolean isAnnouncement(int number, String line) {
-            return isRing
-                    && headerLine > lastRowLine()
-                    && lastToken.isEmpty()
-                    && !isMoreColumns(line)
-                    && (number == headerLine + 1 || number == headerLine + 2)
-                    && (line.startsWith("   ", source.line(headerLine).indexOf("Address"))
-                            || !line.strip().contains(" "));
+        private boolean isAnnouncement(int lineNumber, String line) {
+            boolean awaitsAnnouncement = isRing && headerLine > lastRowLine() && announcedToken.isEmpty();
+            boolean followsHeader = lineNumber == headerLine + 1 || lineNumber == headerLine + 2;
+            if (!awaitsAnnouncement || !followsHeader || isHeaderContinuation(line)) {
+                return false;
+            }
+            boolean lacksAddress =
+                    line.startsWith("   ", source.line(headerLine).indexOf("Address"));
+            return lacksAddress || !line.strip().contains(" ");
         }
 
-        private boolean isDecoration(int number, String text) {
+        private boolean isDecoration(int lineNumber, String text) {
             return text.chars().allMatch(c -> c == '=')
                     || text.startsWith("Status=")
                     || text.startsWith("|/ State=")
-                    || (number == headerLine + 1 && isMoreColumns(text));
+                    || (lineNumber == headerLine + 1 && isHeaderContinuation(text));
         }
 
         /** Handles a line in or after a table that is not a node row. */
-        private void other(int number, String text) {
-            var place = new SourceSpan(source, number, source.line(number).indexOf(text) + 1, text.length());
-            if (isOpen && ELLIPSIS.matcher(text).matches()) {
+        private void readNonRow(int lineNumber, String text) {
+            var place =
+                    new SourceSpan(source, lineNumber, source.line(lineNumber).indexOf(text) + 1, text.length());
+            if (expectsRow && ELLIPSIS.matcher(text).matches()) {
                 problems.error(place, "rows were omitted here", "provide the complete output");
             } else if (TerminalNoise.isNoise(text)) {
-                isOpen = false;
-            } else if (isOpen) {
-                var cursor = new LineCursor(source, number);
-                reader.orElseThrow().read(cursor, datacenter);
-                cursor.report(problems);
+                expectsRow = false;
+            } else if (expectsRow) {
+                // The line is not a row. It is parsed only so that the cursor stores the reason.
+                var cursor = new LineCursor(source, lineNumber);
+                rowReader.orElseThrow().read(cursor, datacenter);
+                cursor.reportAsError(problems);
             } else if (lastIgnoredLine < headerLine) {
-                lastIgnoredLine = number;
+                lastIgnoredLine = lineNumber;
                 problems.warning(
                         place, "this line is not part of the table and was ignored", "check that no node is missing");
             }
         }
 
         /** Reports truncated output if the table does not end with the token that its first line announced. */
-        private void endOfTable() {
-            if (!lastToken.isEmpty() && !rows.isEmpty() && !problems.hasErrors()) {
+        private void endTable() {
+            if (!announcedToken.isEmpty() && !rows.isEmpty() && !problems.hasErrors()) {
                 NodeLine last = rows.get(rows.size() - 1);
-                if (!last.token().equals(lastToken)) {
+                if (!last.token().equals(announcedToken)) {
                     problems.error(
                             last.tokenPlace(),
-                            "the list ends with token " + last.token() + " but line " + lastTokenLine + " gives "
-                                    + lastToken + " as the highest token",
+                            "the list ends with token " + last.token() + " but line " + announcementLine + " gives "
+                                    + announcedToken + " as the highest token",
                             "the output is truncated: provide the complete output");
                 }
             }
-            lastToken = "";
+            announcedToken = "";
         }
 
         private void reportNoRows() {
-            for (int number = 1; number <= source.lines().size(); number++) {
-                String text = source.line(number).strip();
+            for (int lineNumber = 1; lineNumber <= source.lines().size(); lineNumber++) {
+                String text = source.line(lineNumber).strip();
                 if (text.startsWith("Error:") || text.startsWith("error:") || text.startsWith("nodetool:")) {
                     problems.error(
-                            new SourceSpan(source, number, 1, text.length()),
+                            new SourceSpan(source, lineNumber, 1, text.length()),
                             "this is an error message from nodetool",
                             "run nodetool again");
                     return;

@@ -37,10 +37,10 @@ public enum NodetoolState {
     }
 
     /** Returns true if the word at the given index of the line is a state. */
-    static boolean isAt(String line, int at) {
+    static boolean isAt(String line, int index) {
         for (NodetoolState state : ALL) {
-            int end = at + state.word.length();
-            if (line.startsWith(state.word, at) && (end == line.length() || line.charAt(end) == ' ')) {
+            int end = index + state.word.length();
+            if (line.startsWith(state.word, index) && (end == line.length() || line.charAt(end) == ' ')) {
                 return true;
             }
         }

@@ -14,6 +14,7 @@ import java.util.Map;
 
 /** Moves the tokens of a ring, keeping their order, until each node owns a given share. */
 final class OwnershipFit {
+    private static final int MIN_ROUNDS = 20;
     private static final int MAX_ROUNDS = 2_000;
     private static final int MAX_RANGE_UPDATES = 3_000_000;
     private static final double PRECISION = 1e-5;
@@ -26,7 +27,7 @@ final class OwnershipFit {
      * Fits by iterative scaling. The order of the tokens determines the replicas, so ownership is linear in the widths
      * of the ranges. Rings of an order-preserving partitioner are returned unchanged.
      */
-    static TokenRing of(TokenRing ring, ReplicationStrategy strategy, Map<NodeId, Double> shares) {
+    static TokenRing fit(TokenRing ring, ReplicationStrategy strategy, Map<NodeId, Double> shares) {
         if (ring.partitioner().preservesOrder() || strategy.replicationFactor() == 0) {
             return ring;
         }
@@ -40,15 +41,27 @@ final class OwnershipFit {
         double[] targets = ring.nodes().stream()
                 .mapToDouble(node -> Math.max(ReportedOwnership.ROUNDING / 2, shares.getOrDefault(node, 0.0)))
                 .toArray();
-        double[] widths = ring.partitioner().owned(ring.tokens());
-        int rounds = Math.max(20, Math.min(MAX_ROUNDS, MAX_RANGE_UPDATES / widths.length));
-        while (rounds > 0 && scale(widths, replicas, targets) > PRECISION) {
-            rounds--;
+        double[] widths = ring.partitioner().ownedFractions(ring.tokens());
+        int rounds = Math.max(MIN_ROUNDS, Math.min(MAX_ROUNDS, MAX_RANGE_UPDATES / widths.length));
+        for (int round = 0; round < rounds; round++) {
+            double change = scale(widths, replicas, targets);
+            boolean isStillMoving = change > PRECISION;
+            if (!isStillMoving) {
+                break;
+            }
         }
         return withWidths(ring, widths);
     }
 
-    /** Scales each range by the mean shortfall of its replicas, and returns the largest relative change. */
+    /**
+     * Runs one round, which updates {@code widths} in place. Each range is scaled by the ratios of target share to
+     * current share of its replicas, and the widths are then normalized to a sum of 1.
+     *
+     * @param widths the fraction of the ring that each range covers
+     * @param replicas the replicas of each range, as indexes into {@code targets}
+     * @param targets the share that each node should own
+     * @return the largest relative change of a width
+     */
     private static double scale(double[] widths, int[][] replicas, double[] targets) {
         var owned = new double[targets.length];
         for (int range = 0; range < widths.length; range++) {
@@ -73,6 +86,7 @@ final class OwnershipFit {
         return change;
     }
 
+    /** Places the tokens one after another, each at the given width from its predecessor. */
     private static TokenRing withWidths(TokenRing ring, double[] widths) {
         boolean isMurmur3 = ring.partitioner().equals(Partitioner.MURMUR3);
         BigInteger size = BigInteger.ONE.shiftLeft(isMurmur3 ? 64 : 127);
@@ -80,8 +94,9 @@ final class OwnershipFit {
         var tokens = new HashMap<NodeId, List<Token>>();
         int range = 0;
         for (Token old : ring.tokens()) {
-            position = position.add(new BigDecimal(widths[range++] * size.doubleValue()).toBigInteger())
-                    .mod(size);
+            BigInteger width = new BigDecimal(widths[range] * size.doubleValue()).toBigInteger();
+            position = position.add(width).mod(size);
+            range++;
             tokens.computeIfAbsent(ring.owner(old), any -> new ArrayList<>())
                     .add(isMurmur3 ? new Token.LongToken(position.longValue()) : new Token.BigIntegerToken(position));
         }

@@ -24,11 +24,12 @@ final class PastedOutput {
 
     private PastedOutput() {}
 
-    static Source plain(Source pasted) {
+    /** Returns the source without emphasis, and without the prefix that precedes its table header. */
+    static Source clean(Source pasted) {
         var lines = new ArrayList<String>(pasted.lines().size());
-        pasted.limitedTo(Source.MAX_BYTES, MAX_LINE_LENGTH)
-                .lines()
-                .forEach(line -> lines.add(ascii(withoutEmphasis(line))));
+        for (String line : pasted.checkLimits(Source.MAX_BYTES, MAX_LINE_LENGTH).lines()) {
+            lines.add(normalizeCharacters(withoutEmphasis(line)));
+        }
         String prefix = prefix(lines);
         if (!prefix.isBlank()) {
             lines.replaceAll(line -> withoutPrefix(line, prefix));
@@ -36,11 +37,11 @@ final class PastedOutput {
         return new Source(pasted.name(), pasted.text(), lines);
     }
 
-    /** Like {@link #plain}, for text without a table header that would reveal the prefix. Removes email quoting. */
-    static Source unquoted(Source pasted) {
+    /** Like {@link #clean}, for text without a table header that would reveal the prefix. Removes email quoting. */
+    static Source unquote(Source pasted) {
         return Source.of(
                 pasted.name(),
-                plain(pasted).lines().stream()
+                clean(pasted).lines().stream()
                         .map(line -> QUOTE.matcher(line).replaceFirst(match -> " ".repeat(match.end())))
                         .collect(Collectors.joining("\n")));
     }
@@ -51,14 +52,15 @@ final class PastedOutput {
     }
 
     private static String withoutEmphasis(String line) {
-        return line.indexOf('*') < 0 && line.indexOf('`') < 0 && line.indexOf('\u001B') < 0
-                ? line
-                : EMPHASIS.matcher(line)
-                        .replaceAll(match -> " ".repeat(match.group().length()));
+        boolean mayHaveMarkup = line.indexOf('*') >= 0 || line.indexOf('`') >= 0 || line.indexOf('\u001B') >= 0;
+        return mayHaveMarkup
+                ? EMPHASIS.matcher(line)
+                        .replaceAll(match -> " ".repeat(match.group().length()))
+                : line;
     }
 
     /** Replaces all kinds of whitespace with spaces, and the dashes that word processors insert with minus signs. */
-    private static String ascii(String line) {
+    private static String normalizeCharacters(String line) {
         if (line.chars().allMatch(c -> c >= ' ' && c < 0x7F)) {
             return line;
         }

@@ -28,16 +28,17 @@ public final class ReportedOwnership {
         var factors = strategy instanceof NetworkTopologyStrategy topology
                 ? topology.datacenters()
                 : ConsistencyLevel.datacenters(strategy);
+        if (factors.size() < 2) {
+            return "RF " + strategy.replicationFactor();
+        }
         return "RF "
-                + (factors.size() < 2
-                        ? String.valueOf(strategy.replicationFactor())
-                        : factors.entrySet().stream()
-                                .map(factor -> factor.getValue() + " in " + factor.getKey())
-                                .collect(Collectors.joining(", ")));
+                + factors.entrySet().stream()
+                        .map(factor -> factor.getValue() + " in " + factor.getKey())
+                        .collect(Collectors.joining(", "));
     }
 
     /** Returns the replication that is assumed if no input shows it: three replicas in each datacenter that is large enough. */
-    public static ReplicationStrategy usual(ImportedRing ring) {
+    public static ReplicationStrategy defaultReplication(ImportedRing ring) {
         var factors = new TreeMap<String, Integer>();
         byDatacenter(ring.members()).forEach((name, nodes) -> factors.put(name, Math.min(USUAL_FACTOR, nodes.size())));
         return new NetworkTopologyStrategy(factors);
@@ -45,10 +46,8 @@ public final class ReportedOwnership {
 
     /** Returns true if the column shows the shares of primary ranges, as it does without a keyspace before 2.1. */
     static boolean isPrimary(ImportedRing ring) {
-        return ring.hasOwns()
-                && ring.style().hasOldUnits()
-                && !ring.style().saysEffective()
-                && addsUpTo(ring.members(), 1);
+        boolean mayBePrimary = ring.style().hasOldUnits() && !ring.style().saysEffective();
+        return ring.hasOwns() && mayBePrimary && addsUpTo(ring.members(), 1);
     }
 
     /**
@@ -57,11 +56,11 @@ public final class ReportedOwnership {
      */
     static boolean mayBeOfSystemKeyspace(ImportedRing ring) {
         var loads = ring.loads().values();
-        return ring.style().lacksKeyspace()
-                && ring.members().size() > 1
-                && replication(ring).isPresent()
-                && !loads.isEmpty()
-                && loads.stream().allMatch(load -> load < EMPTY_BYTES);
+        if (!ring.style().lacksKeyspace() || ring.members().size() <= 1) {
+            return false;
+        }
+        boolean isClusterEmpty = !loads.isEmpty() && loads.stream().allMatch(load -> load < EMPTY_BYTES);
+        return replication(ring).isPresent() && isClusterEmpty;
     }
 
     /** Returns the replication that explains the column, or empty if the column is missing, primary or incomplete. */
@@ -72,8 +71,8 @@ public final class ReportedOwnership {
         var factors = new TreeMap<String, Integer>();
         byDatacenter(ring.members()).forEach((name, nodes) -> factors.put(name, (int) Math.round(sum(nodes))));
 
-        return Stream.<ReplicationStrategy>of(new NetworkTopologyStrategy(factors), new SimpleStrategy(Math.max(1, (int)
-                        Math.round(sum(ring.members())))))
+        int totalFactor = Math.max(1, (int) Math.round(sum(ring.members())));
+        return Stream.<ReplicationStrategy>of(new NetworkTopologyStrategy(factors), new SimpleStrategy(totalFactor))
                 .filter(strategy -> explains(strategy, ring))
                 .findFirst();
     }
@@ -83,10 +82,7 @@ public final class ReportedOwnership {
         List<ImportedNode> members = ring.members();
         if (ring.hasTokens()) {
             var shares = ring.view().ring().ownership(strategy);
-            return members.stream()
-                    .allMatch(node -> Math.abs(shares.getOrDefault(node.node(), 0.0)
-                                    - node.owns().orElse(0))
-                            <= ROUNDING);
+            return members.stream().allMatch(node -> matchesOwns(node, shares.getOrDefault(node.node(), 0.0)));
         }
         if (!(strategy instanceof NetworkTopologyStrategy)) {
             return addsUpTo(members, Math.min(members.size(), strategy.replicationFactor()));
@@ -95,14 +91,24 @@ public final class ReportedOwnership {
                 .allMatch(local -> isSpreadOverRacks(local.getValue(), strategy.replicationFactor(local.getKey())));
     }
 
+    private static boolean matchesOwns(ImportedNode node, double share) {
+        return Math.abs(share - node.owns().orElse(0)) <= ROUNDING;
+    }
+
     /** A rack gets a second replica only when every rack has one ({@code NetworkTopologyStrategy#calculateNaturalReplicas}). */
     private static boolean isSpreadOverRacks(List<ImportedNode> nodes, int factor) {
         var racks = nodes.stream()
                 .collect(Collectors.groupingBy(node -> node.location().rack(), TreeMap::new, Collectors.toList()));
         return addsUpTo(nodes, Math.min(nodes.size(), factor))
-                && racks.values().stream()
-                        .allMatch(rack ->
-                                addsUpTo(rack, 1) || (sum(rack) > 1 ? racks.size() < factor : racks.size() > factor));
+                && racks.values().stream().allMatch(rack -> isPlausibleRack(rack, racks.size(), factor));
+    }
+
+    /** A rack owns more than one replica only if there are fewer racks than replicas, and less only if there are more. */
+    private static boolean isPlausibleRack(List<ImportedNode> rack, int racks, int factor) {
+        if (addsUpTo(rack, 1)) {
+            return true;
+        }
+        return sum(rack) > 1 ? racks < factor : racks > factor;
     }
 
     static SortedMap<String, List<ImportedNode>> byDatacenter(List<ImportedNode> nodes) {

@@ -32,48 +32,48 @@ public final class RingFiles {
      */
     public static ImportedRing read(Source ring, Optional<Source> status, Optional<Partitioner> partitioner) {
         var problems = new Problems();
-        Source plain = PastedOutput.plain(ring);
-        Optional<NodetoolListing> second =
-                status.map(pasted -> NodetoolListing.read(PastedOutput.plain(pasted), problems));
+        Source plain = PastedOutput.clean(ring);
+        Optional<NodetoolListing> statusListing =
+                status.map(pasted -> NodetoolListing.read(PastedOutput.clean(pasted), problems));
         ImportedRing imported = InputFileType.of(plain) == InputFileType.DESCRIBERING
                 ? fromDescribeRing(DescribeRing.read(plain, problems), partitioner, problems)
-                : fromListing(NodetoolListing.read(plain, problems), second, partitioner, problems);
+                : fromListing(NodetoolListing.read(plain, problems), statusListing, partitioner, problems);
         problems.throwIfAny();
-        if (second.isEmpty()) {
+        if (statusListing.isEmpty()) {
             return imported;
         }
-        List<ImportedNode> merged = new StatusMerge(ring, second.get(), problems).merge(imported.nodes());
+        List<ImportedNode> merged = new StatusMerge(ring, statusListing.get(), problems).merge(imported.nodes());
         problems.throwIfAny();
         return new ImportedRing(
                 imported.partitioner(),
                 merged,
                 imported.described(),
-                imported.style().or(second.get().style()),
+                imported.style().or(statusListing.get().style()),
                 problems.warnings());
     }
 
     private static ImportedRing fromListing(
-            NodetoolListing read,
+            NodetoolListing parsed,
             Optional<NodetoolListing> other,
             Optional<Partitioner> explicitPartitioner,
             Problems problems) {
-        NodetoolListing listing = read.withDatacenters(other, problems);
-        List<String> texts = listing.rows().stream()
+        NodetoolListing listing = parsed.withDatacenters(other, problems);
+        List<String> tokenTexts = listing.rows().stream()
                 .map(NodeLine::token)
                 .filter(text -> !text.isEmpty())
                 .toList();
-        Partitioner partitioner = explicitPartitioner.orElseGet(() -> ListedTokenParser.partitionerOf(texts));
-        if (ListedTokenParser.areForRandom(partitioner, texts)) {
+        Partitioner partitioner = explicitPartitioner.orElseGet(() -> ListedTokenParser.partitionerOf(tokenTexts));
+        if (ListedTokenParser.resembleRandomTokens(partitioner, tokenTexts)) {
             problems.warning(
                     listing.source(),
                     "some tokens begin with 0, which implies ByteOrderedPartitioner, but they look as if computed for"
                             + " RandomPartitioner",
                     "with ByteOrderedPartitioner such tokens do not divide the ring evenly");
         }
-        var tokens = new ListedTokenParser(partitioner, problems);
+        var tokenParser = new ListedTokenParser(partitioner, problems);
         Map<String, NodeRows> nodes = new LinkedHashMap<>();
         for (NodeLine row : listing.rows()) {
-            nodes.computeIfAbsent(row.address(), address -> new NodeRows(row)).add(row, tokens, problems);
+            nodes.computeIfAbsent(row.address(), address -> new NodeRows(row)).add(row, tokenParser, problems);
         }
         List<ImportedNode> imported =
                 nodes.values().stream().map(NodeRows::node).toList();
@@ -99,18 +99,20 @@ public final class RingFiles {
             id = new NodeId(first.address());
         }
 
-        void add(NodeLine row, ListedTokenParser texts, Problems problems) {
+        /** Adds the token of a row, which may be the first row. Reports an error if it contradicts the first row. */
+        void add(NodeLine row, ListedTokenParser parser, Problems problems) {
             boolean isOtherNode = row.tokens() > 0
                     || !row.load().equals(first.load())
                     || !row.rack().equals(first.rack());
-            if (isOtherNode && !row.place().equals(first.place()) && MaskedAddress.is(row.address())) {
+            boolean isLaterRow = !row.place().equals(first.place());
+            if (isLaterRow && isOtherNode && MaskedAddress.isMasked(row.address())) {
                 if (!problems.hasErrors()) {
                     reportConflict(
                             row, problems, "is a masked address that also stands for the node", MaskedAddress.REMEDY);
                 }
                 return;
             }
-            if (!row.place().equals(first.place()) && row.token().isEmpty()) {
+            if (isLaterRow && row.token().isEmpty()) {
                 reportConflict(row, problems, "is listed twice, first", "each node must be listed once");
                 return;
             }
@@ -130,7 +132,7 @@ public final class RingFiles {
                         "a node must have one state");
             }
             if (!row.token().isEmpty()) {
-                texts.token(row.token(), id, row.tokenPlace()).ifPresent(tokens::add);
+                parser.parseUnique(row.token(), id, row.tokenPlace()).ifPresent(tokens::add);
             }
         }
 
@@ -159,15 +161,15 @@ public final class RingFiles {
      */
     private static ImportedRing fromDescribeRing(
             DescribeRing listing, Optional<Partitioner> explicitPartitioner, Problems problems) {
-        List<String> texts =
+        List<String> tokenTexts =
                 listing.ranges().stream().map(range -> range.end().text()).toList();
-        Partitioner partitioner = explicitPartitioner.orElseGet(() -> ListedTokenParser.partitionerOf(texts));
-        var ends = new ListedTokenParser(partitioner, problems);
-        var starts = new ListedTokenParser(partitioner, problems);
-        Map<DescribeRing.Replica, List<Token>> nodes = new LinkedHashMap<>();
-        Map<String, DescribeRing.Replica> places = new HashMap<>();
+        Partitioner partitioner = explicitPartitioner.orElseGet(() -> ListedTokenParser.partitionerOf(tokenTexts));
+        var endParser = new ListedTokenParser(partitioner, problems);
+        var startParser = new ListedTokenParser(partitioner, problems);
+        Map<DescribeRing.Replica, List<Token>> tokensByNode = new LinkedHashMap<>();
+        Map<String, DescribeRing.Replica> replicaByHost = new HashMap<>();
         var replicas = new TreeMap<Token, List<NodeId>>();
-        var startOf = new TreeMap<Token, Token>();
+        var startByEnd = new TreeMap<Token, Token>();
         for (DescribeRing.DescribedRange range : listing.ranges()) {
             if (range.replicas().isEmpty()) {
                 problems.error(
@@ -175,42 +177,46 @@ public final class RingFiles {
                 continue;
             }
             for (DescribeRing.Replica replica : range.replicas()) {
-                nodes.computeIfAbsent(replica, any -> new ArrayList<>());
-                DescribeRing.Replica before = places.putIfAbsent(replica.host(), replica);
-                if (before != null && !before.equals(replica)) {
-                    problems.error(
-                            range.start().place(),
-                            replica.host() + " is in " + replica.datacenter() + ":" + replica.rack()
-                                    + " here, but an earlier range lists it in " + before.datacenter()
-                                    + ":" + before.rack(),
-                            "a node must have one datacenter and rack");
-                }
+                tokensByNode.computeIfAbsent(replica, any -> new ArrayList<>());
+                checkLocation(replica, range, replicaByHost, problems);
             }
             DescribeRing.Replica owner = range.replicas().get(0);
             var id = new NodeId(owner.host());
-            Optional<Token> start =
-                    starts.token(range.start().text(), id, range.start().place());
-            Optional<Token> end = ends.token(range.end().text(), id, range.end().place());
+            Optional<Token> start = startParser.parseUnique(
+                    range.start().text(), id, range.start().place());
+            Optional<Token> end =
+                    endParser.parseUnique(range.end().text(), id, range.end().place());
             if (start.isPresent() && end.isPresent()) {
-                nodes.getOrDefault(owner, List.of()).add(end.get());
-                startOf.put(end.get(), start.get());
-                replicas.put(
-                        end.get(),
-                        range.replicas().stream()
-                                .map(replica -> new NodeId(replica.host()))
-                                .toList());
+                tokensByNode.getOrDefault(owner, List.of()).add(end.get());
+                startByEnd.put(end.get(), start.get());
+                List<NodeId> hosts = range.replicas().stream()
+                        .map(replica -> new NodeId(replica.host()))
+                        .toList();
+                replicas.put(end.get(), hosts);
             }
         }
-        checkContiguous(listing, startOf, problems);
-        List<ImportedNode> imported = nodes.entrySet().stream()
+        checkContiguous(listing, startByEnd, problems);
+        List<ImportedNode> imported = tokensByNode.entrySet().stream()
                 .map(entry -> describedNode(entry.getKey(), entry.getValue(), listing, problems))
                 .toList();
-        return new ImportedRing(
-                partitioner,
-                imported,
-                Optional.of(new DescribedReplicas(replicas)),
-                new ImportedRing.Style(false, false, false),
-                problems.warnings());
+        var described = Optional.of(new DescribedReplicas(replicas));
+        return new ImportedRing(partitioner, imported, described, ImportedRing.Style.NONE, problems.warnings());
+    }
+
+    /** Records the first location of each host, and reports a later range that lists the host elsewhere. */
+    private static void checkLocation(
+            DescribeRing.Replica replica,
+            DescribeRing.DescribedRange range,
+            Map<String, DescribeRing.Replica> replicaByHost,
+            Problems problems) {
+        DescribeRing.Replica before = replicaByHost.putIfAbsent(replica.host(), replica);
+        if (before != null && !before.equals(replica)) {
+            problems.error(
+                    range.start().place(),
+                    replica.host() + " is in " + replica.datacenter() + ":" + replica.rack()
+                            + " here, but an earlier range lists it in " + before.datacenter() + ":" + before.rack(),
+                    "a node must have one datacenter and rack");
+        }
     }
 
     private static ImportedNode describedNode(
@@ -230,16 +236,17 @@ public final class RingFiles {
                 UpOrDown.UNKNOWN,
                 OptionalLong.empty(),
                 OptionalDouble.empty(),
-                "");
+                /* hostId= */ "");
     }
 
     /** Checks that the ranges cover the ring contiguously. A gap means that lines are missing. */
-    private static void checkContiguous(DescribeRing listing, NavigableMap<Token, Token> startOf, Problems problems) {
-        if (problems.hasErrors() || startOf.isEmpty()) {
+    private static void checkContiguous(
+            DescribeRing listing, NavigableMap<Token, Token> startByEnd, Problems problems) {
+        if (problems.hasErrors() || startByEnd.isEmpty()) {
             return;
         }
-        Token previous = startOf.lastKey();
-        for (Map.Entry<Token, Token> range : startOf.entrySet()) {
+        Token previous = startByEnd.lastKey();
+        for (Map.Entry<Token, Token> range : startByEnd.entrySet()) {
             if (!range.getValue().equals(previous)) {
                 problems.error(
                         listing.source(),

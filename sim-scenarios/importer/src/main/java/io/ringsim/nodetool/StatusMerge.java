@@ -12,6 +12,8 @@ import java.util.Map;
  * Merges the output of {@code nodetool status} into an imported ring, and reports each contradiction with both sources.
  */
 final class StatusMerge {
+    private static final String SAME_TIME_REMEDY = "capture both outputs at the same time";
+
     private final Source ring;
     private final NodetoolListing status;
     private final Problems problems;
@@ -23,7 +25,7 @@ final class StatusMerge {
         this.problems = problems;
         for (NodeLine row : status.rows()) {
             NodeLine before = rows.putIfAbsent(row.address(), row);
-            if (before != null && MaskedAddress.is(row.address())) {
+            if (before != null && MaskedAddress.isMasked(row.address())) {
                 error(
                         row,
                         "the addresses are masked, so several nodes are named " + row.address(),
@@ -38,6 +40,10 @@ final class StatusMerge {
         }
     }
 
+    /**
+     * Returns the nodes with the liveness, load, ownership and host ID of their status rows. Reports the nodes and rows
+     * that have no counterpart. Consumes the rows, so it can be called only once.
+     */
     List<ImportedNode> merge(List<ImportedNode> nodes) {
         var merged = new ArrayList<ImportedNode>();
         for (ImportedNode node : nodes) {
@@ -60,7 +66,7 @@ final class StatusMerge {
         return merged;
     }
 
-    private ImportedNode merge(ImportedNode node, NodeLine row) {
+    private void checkLocationAndTokens(ImportedNode node, NodeLine row) {
         NodeId id = node.node();
         String datacenter = node.location().datacenter();
         if (!row.datacenter().isEmpty() && !row.datacenter().equals(datacenter)) {
@@ -81,6 +87,11 @@ final class StatusMerge {
                     id + " has " + row.tokens() + " tokens here but " + node.tokenCount() + " in " + ring.name(),
                     SAME_TIME_REMEDY + ", and provide the complete output");
         }
+    }
+
+    private ImportedNode merge(ImportedNode node, NodeLine row) {
+        checkLocationAndTokens(node, row);
+        NodeId id = node.node();
         if (row.state() != node.state()) {
             problems.warning(
                     row.place(),
@@ -98,8 +109,6 @@ final class StatusMerge {
         }
         return node.withStatus(node.state(), liveness, row.load(), row.owns(), row.hostId());
     }
-
-    private static final String SAME_TIME_REMEDY = "capture both outputs at the same time";
 
     private void error(NodeLine row, String description, String remedy) {
         problems.error(row.place(), description, remedy);

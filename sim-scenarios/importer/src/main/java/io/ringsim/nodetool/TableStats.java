@@ -29,14 +29,17 @@ public record TableStats(
             "(?<!Old )\\b(Keyspace|Table \\(index\\)|Table|Column Family|SSTable count|Max SSTable size|Space used \\(live\\)"
                     + "|Space used by snapshots|SSTable Compression Ratio|Number of)(?: \\(total\\)| \\w+ \\(estimate\\))?(?:, bytes)? ?: *(\\S.*)");
 
-    /** With -H, sizes are rounded. */
+    /** The factor by which an SSTable may seem larger than its table, because {@code tablestats -H} rounds sizes. */
     private static final double ROUNDING = 1.01;
 
     private record Field(String text, int line) {}
 
     /** The lines of one table. */
     private record Block(Source source, String keyspace, String table, Map<String, Field> fields) {
-        /** With --sort, nodetool prints keyspace.table and no Keyspace line. */
+        /**
+         * Returns the table, or empty if the block has no size, or describes an index or a system table. With {@code
+         * --sort}, nodetool prints no Keyspace line, and the Table line has the form {@code keyspace.table}.
+         */
         Optional<TableId> applicationTable() {
             var live = fields.get(LIVE);
             if (live == null) {
@@ -93,6 +96,20 @@ public record TableStats(
 
     /** Reads all tables except indexes and system tables. A table that is listed repeatedly gets its largest sizes. */
     static SortedMap<TableId, TableStats> read(Source source) {
+        var tables = new TreeMap<TableId, TableStats>();
+        for (Block block : splitIntoBlocks(source)) {
+            block.applicationTable().ifPresent(id -> tables.merge(id, block.stats(), TableStats::mergeLarger));
+        }
+        if (tables.isEmpty()) {
+            throw BadInputException.in(
+                    source.name(),
+                    "has no 'Space used (live)' line of an application table",
+                    "provide the complete output of nodetool tablestats");
+        }
+        return tables;
+    }
+
+    private static List<Block> splitIntoBlocks(Source source) {
         var blocks = new ArrayList<>(List.of(new Block(source, "", "", new HashMap<>())));
         for (int number = 1; number <= source.lines().size(); number++) {
             Matcher field = FIELD.matcher(source.line(number));
@@ -108,19 +125,11 @@ public record TableStats(
                 }
             }
         }
-        var tables = new TreeMap<TableId, TableStats>();
-        blocks.forEach(
-                block -> block.applicationTable().ifPresent(id -> tables.merge(id, block.stats(), TableStats::larger)));
-        if (tables.isEmpty()) {
-            throw BadInputException.in(
-                    source.name(),
-                    "has no 'Space used (live)' line of an application table",
-                    "provide the complete output of nodetool tablestats");
-        }
-        return tables;
+        return blocks;
     }
 
-    TableStats larger(TableStats other) {
+    /** Returns the statistics with more live bytes, extended by the maxima of the other. */
+    TableStats mergeLarger(TableStats other) {
         return other.bytes > bytes ? other.withMaximaOf(this) : withMaximaOf(other);
     }
 

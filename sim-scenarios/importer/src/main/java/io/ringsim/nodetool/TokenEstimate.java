@@ -23,23 +23,30 @@ import java.util.stream.Stream;
 
 /**
  * Tokens for the output of {@code nodetool status}, which lists only their number. Each datacenter gets the tokens of
- * Cassandra's allocator if they reproduce Owns, and otherwise tokens that are fitted to Owns.
+ * Cassandra's allocator if they reproduce the Owns column, and otherwise tokens that are fitted to that column. Many
+ * rings can fit the column, so the estimate consists of several rings, called samples.
  */
 final class TokenEstimate {
+    private static final int MIN_SAMPLES = 3;
     private static final int MAX_SAMPLES = 9;
     private static final int MAX_TOKENS = 2_000_000;
     /** Large rings get fewer samples, so that all samples together have about this many tokens. */
     private static final int SAMPLED_TOKENS = 20_000;
 
     private final ImportedRing reported;
+    /** The replication that explains Owns, or a default if Owns is missing or fits no replication. */
     private final ReplicationStrategy strategy;
-    private final boolean usesOwns;
+
+    private final boolean isStrategyFromOwns;
     private final OptionalInt allocationFactor;
     private final long seed;
     private final long tokenCount;
     private final SortedMap<String, List<ImportedNode>> datacenters;
     private final Map<NodeId, Double> owns = new TreeMap<>();
+    /** The allocator's ring for each datacenter: the one that matches Owns, or else the most likely one. */
     private final Map<String, TokenRing> replayed = new TreeMap<>();
+
+    /** The datacenters whose replayed ring matches Owns. */
     private final Set<String> matched = new TreeSet<>();
 
     /**
@@ -53,40 +60,39 @@ final class TokenEstimate {
         this.seed = seed;
         tokenCount =
                 reported.nodes().stream().mapToLong(ImportedNode::tokenCount).sum();
-        if (tokenCount > MAX_TOKENS || reported.nodes().stream().anyMatch(node -> node.tokenCount() == 0)) {
-            throw BadInputException.in(
-                    file,
-                    tokenCount > MAX_TOKENS
-                            ? "lists more than " + Amounts.count(MAX_TOKENS, "token")
-                            : "lists a node with 0 tokens",
-                    "check the Tokens column, and remove the rows of nodes without tokens");
+        String remedy = "check the Tokens column, and remove the rows of nodes without tokens";
+        if (tokenCount > MAX_TOKENS) {
+            throw BadInputException.in(file, "lists more than " + Amounts.count(MAX_TOKENS, "token"), remedy);
         }
-        Optional<ReplicationStrategy> shown = ReportedOwnership.isPrimary(reported)
+        if (reported.nodes().stream().anyMatch(node -> node.tokenCount() == 0)) {
+            throw BadInputException.in(file, "lists a node with 0 tokens", remedy);
+        }
+        Optional<ReplicationStrategy> fromOwns = ReportedOwnership.isPrimary(reported)
                 ? Optional.of(new SimpleStrategy(1))
                 : ReportedOwnership.replication(reported);
-        usesOwns = shown.isPresent();
-        strategy = shown.orElseGet(() -> ReportedOwnership.usual(reported));
+        isStrategyFromOwns = fromOwns.isPresent();
+        strategy = fromOwns.orElseGet(() -> ReportedOwnership.defaultReplication(reported));
         datacenters = ReportedOwnership.byDatacenter(reported.members());
         reported.members().forEach(node -> owns.put(node.node(), node.owns().orElse(0)));
         this.allocationFactor.ifPresent(factor -> datacenters.forEach((name, nodes) -> replay(name, nodes, factor)));
     }
 
-    private void replay(String datacenter, List<ImportedNode> nodes, int configured) {
-        for (int factor : IntStream.of(configured, strategy.replicationFactor(datacenter))
+    /**
+     * Tries replication factors and orders of joining until the allocator reproduces Owns, and records the result in
+     * {@link #replayed} and {@link #matched}. If Owns cannot be compared for this datacenter alone, the first ring is kept.
+     */
+    private void replay(String datacenter, List<ImportedNode> nodes, int configuredFactor) {
+        int[] factors = IntStream.of(configuredFactor, strategy.replicationFactor(datacenter))
                 .filter(candidate -> candidate > 0)
                 .distinct()
-                .toArray()) {
+                .toArray();
+        for (int factor : factors) {
             for (var order : AllocatorReplay.orders(nodes)) {
-                TokenRing ring = AllocatorReplay.assign(
-                        AllocatorReplay.replay(
-                                reported.partitioner(),
-                                order,
-                                factor,
-                                Randomness.of(seed).fork(datacenter)),
-                        nodes,
-                        strategy);
+                Randomness random = Randomness.of(seed).fork(datacenter);
+                TokenRing allocated = AllocatorReplay.replay(reported.partitioner(), order, factor, random);
+                TokenRing ring = AllocatorReplay.assign(allocated, nodes, strategy);
                 replayed.putIfAbsent(datacenter, ring);
-                if (!usesOwns || !isPerDatacenter()) {
+                if (!isStrategyFromOwns || !isPerDatacenter()) {
                     return;
                 }
                 if (deviation(ring) <= ReportedOwnership.ROUNDING) {
@@ -98,10 +104,12 @@ final class TokenEstimate {
         }
     }
 
+    /** Returns whether the ownership in a datacenter depends only on the tokens of that datacenter. */
     private boolean isPerDatacenter() {
         return strategy instanceof NetworkTopologyStrategy || datacenters.size() == 1;
     }
 
+    /** Returns the largest difference between a node's share of the ring and its value in Owns. */
     private double deviation(TokenRing ring) {
         return ring.ownership(strategy).entrySet().stream()
                 .mapToDouble(share -> Math.abs(share.getValue() - owns.getOrDefault(share.getKey(), 0.0)))
@@ -111,27 +119,26 @@ final class TokenEstimate {
 
     /** Returns true if the tokens have the real ownership under the given replication. */
     boolean reflects(ReplicationStrategy other) {
-        return (usesOwns && ReportedOwnership.explains(other, reported)) || (isTestable() && samples() == 1);
+        return (isStrategyFromOwns && ReportedOwnership.explains(other, reported))
+                || (ownsDependsOnTokens() && samples() == 1);
     }
 
     /** Returns false if Owns is missing, or would be the same with any tokens. */
-    private boolean isTestable() {
-        return usesOwns && owns.values().stream().anyMatch(share -> share > 0 && share < 1);
+    private boolean ownsDependsOnTokens() {
+        return isStrategyFromOwns && owns.values().stream().anyMatch(share -> share > 0 && share < 1);
     }
 
     /** Returns the factor by which the ratio of two fitted shares may be wrong, because Owns is rounded. */
     double uncertainty() {
-        return 1
-                + 2
-                        * ReportedOwnership.ROUNDING
-                        / owns.values().stream().filter(share -> share > 0).reduce(1.0, Math::min);
+        double smallestShare = owns.values().stream().filter(share -> share > 0).reduce(1.0, Math::min);
+        return 1 + 2 * ReportedOwnership.ROUNDING / smallestShare;
     }
 
     /** Returns the number of samples: 1 if the allocator reproduced every datacenter. */
     int samples() {
         return matched.size() == datacenters.size()
                 ? 1
-                : (int) Math.max(3, Math.min(MAX_SAMPLES, SAMPLED_TOKENS / tokenCount));
+                : (int) Math.max(MIN_SAMPLES, Math.min(MAX_SAMPLES, SAMPLED_TOKENS / tokenCount));
     }
 
     /** Returns one of the rings that are consistent with the output. Sample 0 is the most likely. */
@@ -139,18 +146,16 @@ final class TokenEstimate {
         Randomness random = Randomness.of(seed).fork("sample " + index);
         var members = new ArrayList<TokenRing.Member>();
         datacenters.forEach((name, nodes) ->
-                members.addAll(sample(name, nodes, index, random).members()));
-        TokenRing joined = TokenRing.of(reported.partitioner(), members);
-        TokenRing ring = isPerDatacenter() ? joined : OwnershipFit.of(joined, strategy, owns);
+                members.addAll(sampleDatacenter(name, nodes, index, random).members()));
+        TokenRing allDatacenters = TokenRing.of(reported.partitioner(), members);
+        TokenRing ring = isPerDatacenter() ? allDatacenters : OwnershipFit.fit(allDatacenters, strategy, owns);
         var nodes = new ArrayList<ImportedNode>();
         for (ImportedNode node : reported.nodes()) {
             if (!node.isMember()) {
-                ring = ring.with(
-                        node.node(),
-                        node.location(),
-                        allocationFactor.isPresent()
-                                ? AllocatorReplay.allocate(ring, node, allocationFactor.getAsInt(), random)
-                                : randomTokens(node, random));
+                List<Token> tokens = allocationFactor.isPresent()
+                        ? AllocatorReplay.allocate(ring, node, allocationFactor.getAsInt(), random)
+                        : randomTokens(node, random);
+                ring = ring.with(node.node(), node.location(), tokens);
             }
             nodes.add(node.withTokens(ring.tokensOf(node.node())));
         }
@@ -158,33 +163,37 @@ final class TokenEstimate {
                 reported.partitioner(), nodes, reported.described(), reported.style(), reported.warnings());
     }
 
-    private TokenRing sample(String datacenter, List<ImportedNode> nodes, int index, Randomness random) {
+    /**
+     * Returns the tokens of one datacenter for a sample. Unless the replayed ring matches Owns, sample 0 starts from the
+     * replayed ring if there is one, and other samples start from random tokens. The tokens are then fitted to Owns, or,
+     * if Owns is unusable and tokens are allocated, to the shares that the allocator would produce.
+     */
+    private TokenRing sampleDatacenter(String datacenter, List<ImportedNode> nodes, int index, Randomness random) {
         TokenRing allocated = replayed.get(datacenter);
-        if (allocated != null && (matched.contains(datacenter) || (index == 0 && !usesOwns))) {
+        boolean needsNoFitting = matched.contains(datacenter) || (index == 0 && !isStrategyFromOwns);
+        if (allocated != null && needsNoFitting) {
             return allocated;
         }
-        TokenRing ring = allocated != null && index == 0
-                ? allocated
-                : AllocatorReplay.assign(
-                        TokenRing.of(
-                                reported.partitioner(),
-                                nodes.stream()
-                                        .map(node -> new TokenRing.Member(
-                                                node.node(), node.location(), randomTokens(node, random)))
-                                        .toList()),
-                        nodes,
-                        strategy);
-        if (usesOwns) {
+        TokenRing ring = allocated != null && index == 0 ? allocated : randomRing(nodes, random);
+        if (isStrategyFromOwns) {
             return isPerDatacenter() && strategy.replicationFactor(datacenter) > 0
-                    ? OwnershipFit.of(ring, strategy, owns)
+                    ? OwnershipFit.fit(ring, strategy, owns)
                     : ring;
         }
-        var even = new TreeMap<NodeId, Double>();
-        nodes.forEach(node -> even.put(node.node(), (double) node.tokenCount()));
+        var evenShares = new TreeMap<NodeId, Double>();
+        nodes.forEach(node -> evenShares.put(node.node(), (double) node.tokenCount()));
         if (allocationFactor.isEmpty()) {
             return ring;
         }
-        return OwnershipFit.of(ring, strategy, allocated == null ? even : allocated.ownership(strategy));
+        return OwnershipFit.fit(ring, strategy, allocated == null ? evenShares : allocated.ownership(strategy));
+    }
+
+    private TokenRing randomRing(List<ImportedNode> nodes, Randomness random) {
+        var members = new ArrayList<TokenRing.Member>();
+        for (ImportedNode node : nodes) {
+            members.add(new TokenRing.Member(node.node(), node.location(), randomTokens(node, random)));
+        }
+        return AllocatorReplay.assign(TokenRing.of(reported.partitioner(), members), nodes, strategy);
     }
 
     private List<Token> randomTokens(ImportedNode node, Randomness random) {
@@ -197,7 +206,7 @@ final class TokenEstimate {
     /** Returns a phrase that says where the tokens of a sample come from. */
     String describe(TokenRing sample) {
         String kind = allocationFactor.isPresent() ? "allocated tokens" : "random tokens";
-        if (!isTestable()) {
+        if (!ownsDependsOnTokens()) {
             return kind + " (Owns cannot confirm them)";
         }
         if (samples() == 1) {

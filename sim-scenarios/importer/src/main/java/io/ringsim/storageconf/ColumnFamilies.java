@@ -32,7 +32,10 @@ final class ColumnFamilies {
 
     /** A cache size: a number of entries, or a fraction of the rows if that is more. */
     private record CacheSize(int entries, double fraction) {
-        /** As in 0.6, a relative capacity is at least 1. The schema holds this minimum, and so shows that the cache is on. */
+        /**
+         * Returns a size that is a fraction of the rows. As in Cassandra 0.6, such a cache has at least one entry. The
+         * schema stores only this minimum, which shows that the cache is enabled.
+         */
         static CacheSize relative(double fraction) {
             return new CacheSize(fraction > 0 ? 1 : 0, fraction);
         }
@@ -55,20 +58,14 @@ final class ColumnFamilies {
 
     private Optional<StorageConf.ColumnFamily> read(String keyspace) {
         checkAttributes();
-        var type = text("ColumnType", "Standard");
-        if (!type.equals("Standard") && !type.equals("Super")) {
-            error("ColumnType", "ColumnType '" + type + "' of " + name + " is not known", "use Standard or Super");
-        } else if (type.equals("Standard") && element.attributes().containsKey("CompareSubcolumnsWith")) {
-            error(
-                    "CompareSubcolumnsWith",
-                    name + " has no subcolumns",
-                    "remove CompareSubcolumnsWith, or set ColumnType=\"Super\"");
-        }
-        var order = attribute("CompareWith", "BytesType", this::comparator);
-        var inner = attribute("CompareSubcolumnsWith", "BytesType", this::comparator);
+        String type = readColumnType();
+        var columnOrder = attribute("CompareWith", "BytesType", this::parseComparator);
+        var subcolumnOrder = attribute("CompareSubcolumnsWith", "BytesType", this::parseComparator);
         var keysName = element.attributes().containsKey("KeysCached") ? "KeysCached" : "KeysCachedFraction";
-        var keys = attribute(keysName, "200000", text -> cache(text, keysName.equals("KeysCachedFraction")));
-        var rows = attribute("RowsCached", "0", text -> cache(text, false));
+        Function<String, CacheSize> keysParser =
+                keysName.equals("KeysCached") ? this::parseCacheSize : this::parseCacheFraction;
+        CacheSize keys = attribute(keysName, "200000", keysParser);
+        CacheSize rows = attribute("RowsCached", "0", this::parseCacheSize);
         if (name.isEmpty()) {
             error("Name", "a column family has no name", "use <ColumnFamily Name=\"...\">");
             return Optional.empty();
@@ -77,14 +74,28 @@ final class ColumnFamilies {
             return Optional.empty();
         }
         var id = new TableId(keyspace, name);
-        var table =
-                type.equals("Super") ? TableMetadata.superFamily(id, order, inner) : TableMetadata.standard(id, order);
+        var table = type.equals("Super")
+                ? TableMetadata.superFamily(id, columnOrder, subcolumnOrder)
+                : TableMetadata.standard(id, columnOrder);
         return Optional.of(new StorageConf.ColumnFamily(
-                table.with(TableOptions.defaults().withCaches(keys.entries(), rows.entries())),
+                table.withOptions(TableOptions.defaults().withCaches(keys.entries(), rows.entries())),
                 new CacheFractions(keys.fraction(), rows.fraction()),
-                "ColumnType=" + type + " CompareWith=" + order.className()
-                        + (table.isSuper() ? " CompareSubcolumnsWith=" + inner.className() : "")
+                "ColumnType=" + type + " CompareWith=" + columnOrder.className()
+                        + (table.isSuper() ? " CompareSubcolumnsWith=" + subcolumnOrder.className() : "")
                         + " KeysCached=" + text(keysName, "200000") + " RowsCached=" + text("RowsCached", "0")));
+    }
+
+    private String readColumnType() {
+        String type = text("ColumnType", "Standard");
+        if (!type.equals("Standard") && !type.equals("Super")) {
+            error("ColumnType", "ColumnType '" + type + "' of " + name + " is not known", "use Standard or Super");
+        } else if (type.equals("Standard") && element.attributes().containsKey("CompareSubcolumnsWith")) {
+            error(
+                    "CompareSubcolumnsWith",
+                    name + " has no subcolumns",
+                    "remove CompareSubcolumnsWith, or set ColumnType=\"Super\"");
+        }
+        return type;
     }
 
     private void checkAttributes() {
@@ -94,7 +105,7 @@ final class ColumnFamilies {
             } else if (attribute.equals("KeysCachedFraction")) {
                 problems.warning(
                         element.placeOf(attribute), "KeysCachedFraction is deprecated", "use KeysCached instead");
-            } else if (SAVE_PERIODS.contains(attribute) && attribute(attribute, "0", ColumnFamilies::period) > 0) {
+            } else if (SAVE_PERIODS.contains(attribute) && attribute(attribute, "0", ColumnFamilies::parsePeriod) > 0) {
                 problems.warning(
                         element.placeOf(attribute),
                         attribute + " has no effect",
@@ -126,22 +137,29 @@ final class ColumnFamilies {
         problems.error(element.placeOf(attribute), description, remedy);
     }
 
-    private static int period(String text) {
+    private static int parsePeriod(String text) {
         StorageConfElement.atLeast(0).accept(text);
         return Integer.parseInt(text);
     }
 
-    private ComparatorType comparator(String text) {
-        var simple = text.replaceFirst("^org\\.apache\\.cassandra\\.db\\.marshal\\.", "");
-        if (!COMPARATORS.contains(simple)) {
+    private ComparatorType parseComparator(String text) {
+        var simpleName = text.replaceFirst("^org\\.apache\\.cassandra\\.db\\.marshal\\.", "");
+        if (!COMPARATORS.contains(simpleName)) {
             throw new MalformedTextException(
-                    "comparator '" + text + "' of " + name + " is not known", Suggestion.remedy(simple, COMPARATORS));
+                    "comparator '" + text + "' of " + name + " is not known",
+                    Suggestion.remedy(simpleName, COMPARATORS));
         }
-        return ComparatorType.named(simple);
+        return ComparatorType.forClassName(simpleName);
     }
 
-    /** Parses a cache size: a number of entries, a fraction below 1 (or 1 in the deprecated attribute), or a percentage. */
-    private CacheSize cache(String text, boolean oneIsAll) {
+    /** Parses the deprecated {@code KeysCachedFraction}. Unlike in other cache sizes, 1 means all keys. */
+    private CacheSize parseCacheFraction(String text) {
+        CacheSize size = parseCacheSize(text);
+        return !text.endsWith("%") && Double.parseDouble(text) == 1 ? CacheSize.relative(1) : size;
+    }
+
+    /** Parses a cache size: a number of entries, a fraction below 1, or a percentage. */
+    private CacheSize parseCacheSize(String text) {
         if (!text.matches("(\\d{1,18}(\\.\\d*)?|\\.\\d+)%?")) {
             throw new MalformedTextException(
                     "'" + text + "' is not a valid cache size for " + name,
@@ -151,6 +169,6 @@ final class ColumnFamilies {
         if (text.endsWith("%")) {
             return CacheSize.relative(number / 100);
         }
-        return number < 1 || (oneIsAll && number == 1) ? CacheSize.relative(number) : new CacheSize((int) number, 0);
+        return number < 1 ? CacheSize.relative(number) : new CacheSize((int) number, 0);
     }
 }

@@ -95,14 +95,16 @@ public final class StorageConf {
      * @throws BadInputException if the file is not XML with the root element {@code Storage}
      */
     public static StorageConf parse(Source source, Problems problems) {
-        var root = XmlElement.parse(source.limitedTo(Source.MAX_SETTINGS_BYTES, Source.MAX_SETTINGS_BYTES), problems);
-        root.filter(element -> !element.name().equals("Storage"))
-                .ifPresent(element -> problems.error(
-                        element.tag(),
-                        "<" + element.name() + "> is not the root of storage-conf.xml",
-                        "the root element must be <Storage>"));
+        var root = XmlElement.parse(source.checkLimits(Source.MAX_SETTINGS_BYTES, Source.MAX_SETTINGS_BYTES), problems);
+        if (root.isPresent() && !root.get().name().equals("Storage")) {
+            problems.error(
+                    root.get().tag(),
+                    "<" + root.get().name() + "> is not the root of storage-conf.xml",
+                    "the root element must be <Storage>");
+        }
         problems.throwIfAny();
         var conf = new StorageConf(root.orElseThrow(), problems);
+        // The elements come first, because the checks of the directories, the sync mode and the token use their values.
         conf.readElements();
         conf.readKeyspaces();
         conf.readDirectories();
@@ -127,16 +129,16 @@ public final class StorageConf {
         var knownElements = new ArrayList<>(List.of("Keyspaces", "DataFileDirectories", "Seeds"));
         for (var element : StorageConfElement.values()) {
             knownElements.add(element.xml());
-            child(root, element.xml())
-                    .flatMap(child -> checked(child, element::check))
+            readChild(root, element.xml())
+                    .flatMap(child -> readValue(child, element::check))
                     .ifPresent(value -> values.put(element, value));
         }
-        warnOfOthers(root, knownElements);
+        warnOfUnknownChildren(root, knownElements);
         require(root, StorageConfElement.PARTITIONER.xml(), "org.apache.cassandra.dht.RandomPartitioner");
         require(root, StorageConfElement.COMMIT_LOG.xml(), "/var/lib/cassandra/commitlog");
         require(root, StorageConfElement.COMMIT_LOG_SYNC.xml(), "periodic");
-        for (var seed : group("Seeds", "Seed", "<Seed>127.0.0.1</Seed>")) {
-            listed(seed, text -> {}).ifPresent(seeds::add);
+        for (var seed : readList("Seeds", "Seed", "<Seed>127.0.0.1</Seed>")) {
+            readListMember(seed, text -> {}).ifPresent(seeds::add);
         }
         if (integer(StorageConfElement.COMMIT_LOG_ROTATION) > LARGEST_SEGMENT_MIB) {
             problems.warning(
@@ -146,17 +148,20 @@ public final class StorageConf {
         }
     }
 
-    /** Returns the first child with the name, unless it is empty. */
-    private Optional<XmlElement> child(XmlElement parent, String name) {
+    /** Returns the first child with the name, unless it is empty. Warns of duplicates and of nested elements. */
+    private Optional<XmlElement> readChild(XmlElement parent, String name) {
         var matches = parent.children(name);
-        matches.stream()
-                .skip(1)
-                .forEach(again -> problems.warning(
-                        again.tag(), "<" + name + "> appears twice, and only the first applies", "remove one of them"));
-        matches.forEach(match -> warnOfOthers(match, List.of()));
+        for (int i = 1; i < matches.size(); i++) {
+            problems.warning(
+                    matches.get(i).tag(),
+                    "<" + name + "> appears twice, and only the first applies",
+                    "remove one of them");
+        }
+        matches.forEach(match -> warnOfUnknownChildren(match, List.of()));
         return matches.stream().findFirst().filter(first -> !first.text().isEmpty());
     }
 
+    /** Reports an error if the first child with the name is missing or empty. */
     private void require(XmlElement parent, String name, String example) {
         var first = parent.children(name).stream().findFirst();
         if (first.filter(element -> !element.text().isEmpty()).isEmpty()) {
@@ -168,9 +173,9 @@ public final class StorageConf {
     }
 
     /** Returns the members of a list such as {@code <Seeds>}, which needs at least one. */
-    private List<XmlElement> group(String group, String member, String example) {
+    private List<XmlElement> readList(String group, String member, String example) {
         var groups = root.children(group);
-        groups.forEach(groupElement -> warnOfOthers(groupElement, List.of(member)));
+        groups.forEach(groupElement -> warnOfUnknownChildren(groupElement, List.of(member)));
         var members = groups.stream()
                 .flatMap(groupElement -> groupElement.children(member).stream())
                 .toList();
@@ -183,15 +188,15 @@ public final class StorageConf {
         return members;
     }
 
-    private Optional<Value> listed(XmlElement member, Consumer<String> rule) {
+    private Optional<Value> readListMember(XmlElement member, Consumer<String> rule) {
         if (member.text().isEmpty()) {
             problems.error(member.tag(), "<" + member.name() + "> is empty", "give it a value, or remove it");
             return Optional.empty();
         }
-        return checked(member, rule);
+        return readValue(member, rule);
     }
 
-    private Optional<Value> checked(XmlElement element, Consumer<String> rule) {
+    private Optional<Value> readValue(XmlElement element, Consumer<String> rule) {
         try {
             rule.accept(element.text());
             return Optional.of(new Value(element.text(), element.content()));
@@ -201,7 +206,7 @@ public final class StorageConf {
         }
     }
 
-    private void warnOfOthers(XmlElement parent, List<String> knownElements) {
+    private void warnOfUnknownChildren(XmlElement parent, List<String> knownElements) {
         for (var child : parent.children()) {
             if (!knownElements.contains(child.name())) {
                 problems.warning(
@@ -213,23 +218,26 @@ public final class StorageConf {
     }
 
     private void readKeyspaces() {
-        for (var element : group("Keyspaces", "Keyspace", "<Keyspace Name=\"...\">...</Keyspace>")) {
-            warnOfOthers(element, List.of("ColumnFamily", STRATEGY, FACTOR, SNITCH));
+        for (var element : readList("Keyspaces", "Keyspace", "<Keyspace Name=\"...\">...</Keyspace>")) {
+            warnOfUnknownChildren(element, List.of("ColumnFamily", STRATEGY, FACTOR, SNITCH));
             var name = element.attributes().getOrDefault("Name", "");
-            boolean isValid = checkKeyspaceName(name, element.placeOf("Name"));
+            boolean isValid = validateKeyspaceName(name, element.placeOf("Name"));
             var keyspace = new Keyspace(
                     name,
-                    part(element, STRATEGY, "org.apache.cassandra.locator.RackUnawareStrategy", STRATEGIES),
-                    part(element, FACTOR, "1", StorageConf::checkFactor),
-                    part(element, SNITCH, "org.apache.cassandra.locator.EndPointSnitch", SNITCHES),
-                    families(isValid ? name : "invalid", element));
+                    readRequiredChild(
+                            element, STRATEGY, "org.apache.cassandra.locator.RackUnawareStrategy", STRATEGIES),
+                    readRequiredChild(element, FACTOR, "1", StorageConf::checkFactor),
+                    readRequiredChild(element, SNITCH, "org.apache.cassandra.locator.EndPointSnitch", SNITCHES),
+                    // The column families of an invalid keyspace are read only to report their errors.
+                    readFamilies(isValid ? name : "invalid", element));
             if (isValid) {
                 keyspaces.add(keyspace);
             }
         }
     }
 
-    private boolean checkKeyspaceName(String name, SourceSpan place) {
+    /** Returns true if the name is valid and not yet taken. Otherwise, reports an error. */
+    private boolean validateKeyspaceName(String name, SourceSpan place) {
         if (name.isBlank()) {
             problems.error(place, "a keyspace has no name", "use <Keyspace Name=\"...\">");
         } else if (name.matches("(?i)system(_(schema|auth|traces|distributed|views|virtual_schema))?")) {
@@ -252,55 +260,56 @@ public final class StorageConf {
         }
     }
 
-    private Value part(XmlElement keyspace, String name, String example, Consumer<String> rule) {
+    private Value readRequiredChild(XmlElement keyspace, String name, String example, Consumer<String> rule) {
         require(keyspace, name, example);
-        return child(keyspace, name)
-                .flatMap(element -> checked(element, rule))
+        return readChild(keyspace, name)
+                .flatMap(element -> readValue(element, rule))
                 .orElseGet(() -> new Value("", keyspace.content()));
     }
 
-    private List<ColumnFamily> families(String keyspace, XmlElement parent) {
+    private List<ColumnFamily> readFamilies(String keyspace, XmlElement parent) {
         var families = new ArrayList<ColumnFamily>();
         for (var element : parent.children("ColumnFamily")) {
-            warnOfOthers(element, List.of("Comment"));
-            ColumnFamilies.read(keyspace, element, problems).ifPresent(family -> {
-                var id = family.table().id();
-                if (families.stream().anyMatch(other -> other.table().id().equals(id))) {
-                    problems.error(
-                            element.placeOf("Name"),
-                            "column family " + id.table() + " is defined twice",
-                            "remove one of them");
-                }
-                families.add(family);
-            });
+            warnOfUnknownChildren(element, List.of("Comment"));
+            Optional<ColumnFamily> family = ColumnFamilies.read(keyspace, element, problems);
+            if (family.isEmpty()) {
+                continue;
+            }
+            var id = family.get().table().id();
+            if (families.stream().anyMatch(other -> other.table().id().equals(id))) {
+                problems.error(
+                        element.placeOf("Name"),
+                        "column family " + id.table() + " is defined twice",
+                        "remove one of them");
+            }
+            families.add(family.get());
         }
         return families;
     }
 
     private void readDirectories() {
-        var commitLog = text(StorageConfElement.COMMIT_LOG);
-        for (var element : group(
-                "DataFileDirectories",
-                "DataFileDirectory",
-                "<DataFileDirectory>/var/lib/cassandra/data</DataFileDirectory>")) {
-            listed(element, StorageConfElement::directory).ifPresent(directory -> {
-                if (!commitLog.isEmpty() && isSamePath(directory.text(), commitLog)) {
-                    problems.error(
-                            directory.place(),
-                            "'" + directory.text() + "' is also the commit log directory",
-                            "use separate directories for data and the commit log");
-                } else if (directories.stream().anyMatch(other -> isSamePath(other.text(), directory.text()))) {
-                    problems.warning(
-                            directory.place(), "'" + directory.text() + "' is listed twice", "remove one of them");
-                } else {
-                    directories.add(directory);
-                }
-            });
+        String example = "<DataFileDirectory>/var/lib/cassandra/data</DataFileDirectory>";
+        for (var element : readList("DataFileDirectories", "DataFileDirectory", example)) {
+            readListMember(element, StorageConfElement::checkDirectory).ifPresent(this::addDirectory);
         }
     }
 
-    private static boolean isSamePath(String one, String other) {
-        return Path.of(one)
+    private void addDirectory(Value directory) {
+        String commitLog = text(StorageConfElement.COMMIT_LOG);
+        if (!commitLog.isEmpty() && isSamePath(directory.text(), commitLog)) {
+            problems.error(
+                    directory.place(),
+                    "'" + directory.text() + "' is also the commit log directory",
+                    "use separate directories for data and the commit log");
+        } else if (directories.stream().anyMatch(other -> isSamePath(other.text(), directory.text()))) {
+            problems.warning(directory.place(), "'" + directory.text() + "' is listed twice", "remove one of them");
+        } else {
+            directories.add(directory);
+        }
+    }
+
+    private static boolean isSamePath(String first, String other) {
+        return Path.of(first)
                 .toAbsolutePath()
                 .normalize()
                 .equals(Path.of(other).toAbsolutePath().normalize());
@@ -312,25 +321,24 @@ public final class StorageConf {
             return;
         }
         boolean isBatch = mode.equals("batch");
-        var wanted = isBatch ? StorageConfElement.COMMIT_LOG_SYNC_WINDOW : StorageConfElement.COMMIT_LOG_SYNC_PERIOD;
-        var unwanted = isBatch ? StorageConfElement.COMMIT_LOG_SYNC_PERIOD : StorageConfElement.COMMIT_LOG_SYNC_WINDOW;
-        if (root.children(wanted.xml()).stream()
-                .limit(1)
-                .allMatch(element -> element.text().isEmpty())) {
+        var required = isBatch ? StorageConfElement.COMMIT_LOG_SYNC_WINDOW : StorageConfElement.COMMIT_LOG_SYNC_PERIOD;
+        var forbidden = isBatch ? StorageConfElement.COMMIT_LOG_SYNC_PERIOD : StorageConfElement.COMMIT_LOG_SYNC_WINDOW;
+        List<XmlElement> elements = root.children(required.xml());
+        if (elements.isEmpty() || elements.get(0).text().isEmpty()) {
             problems.error(
                     place(StorageConfElement.COMMIT_LOG_SYNC),
-                    mode + " needs <" + wanted.xml() + ">",
+                    mode + " needs <" + required.xml() + ">",
                     "add it, for example with the value " + (isBatch ? "1" : "10000"));
         }
-        if (isSet(unwanted)) {
-            problems.error(place(unwanted), mode + " does not allow <" + unwanted.xml() + ">", "remove it");
+        if (isSet(forbidden)) {
+            problems.error(place(forbidden), mode + " does not allow <" + forbidden.xml() + ">", "remove it");
         }
     }
 
     private void checkInitialToken() {
         if (isSet(StorageConfElement.INITIAL_TOKEN) && isSet(StorageConfElement.PARTITIONER)) {
             try {
-                var unused = Partitioner.named(text(StorageConfElement.PARTITIONER))
+                var unused = Partitioner.forName(text(StorageConfElement.PARTITIONER))
                         .parse(text(StorageConfElement.INITIAL_TOKEN));
             } catch (IllegalArgumentException invalid) {
                 problems.error(
@@ -416,17 +424,20 @@ public final class StorageConf {
                 OptionalDouble.of(decimal(StorageConfElement.PHI)),
                 Optional.of(sync()),
                 Optional.of(Duration.ofSeconds(integer(StorageConfElement.GC_GRACE))),
-                keyspaces.stream()
-                        .map(keyspace -> new NodeConfig.KeyspaceConfig(
-                                keyspace.name(),
-                                keyspace.strategy().text(),
-                                keyspace.replicationFactor().text(),
-                                keyspace.families().stream()
-                                        .map(family -> family.table().id().table())
-                                        .toList()))
-                        .toList(),
+                keyspaces.stream().map(StorageConf::toConfig).toList(),
                 NodeConfig.Topology.NONE,
                 leftOut.toList());
+    }
+
+    private static NodeConfig.KeyspaceConfig toConfig(Keyspace keyspace) {
+        List<String> tables = keyspace.families().stream()
+                .map(family -> family.table().id().table())
+                .toList();
+        return new NodeConfig.KeyspaceConfig(
+                keyspace.name(),
+                keyspace.strategy().text(),
+                keyspace.replicationFactor().text(),
+                tables);
     }
 
     private Map<String, String> settings() {

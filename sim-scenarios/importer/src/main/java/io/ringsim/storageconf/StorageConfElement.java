@@ -15,25 +15,25 @@ import java.util.stream.Stream;
  */
 @SuppressWarnings("ImmutableEnumChecker") // the rules are stateless
 public enum StorageConfElement {
-    CLUSTER_NAME("ClusterName", "Test Cluster", StorageConfElement::oneLine),
-    AUTO_BOOTSTRAP("AutoBootstrap", "false", StorageConfElement::flag),
-    HINTED_HANDOFF("HintedHandoffEnabled", "true", StorageConfElement::flag),
+    CLUSTER_NAME("ClusterName", "Test Cluster", StorageConfElement::checkOneLine),
+    AUTO_BOOTSTRAP("AutoBootstrap", "false", StorageConfElement::checkFlag),
+    HINTED_HANDOFF("HintedHandoffEnabled", "true", StorageConfElement::checkFlag),
     INDEX_INTERVAL("IndexInterval", "128", atLeast(1)),
     AUTHENTICATOR(
             "Authenticator",
             "org.apache.cassandra.auth.AllowAllAuthenticator",
             className("auth", "AllowAllAuthenticator", "SimpleAuthenticator")),
-    PARTITIONER("Partitioner", "", StorageConfElement::partitioner),
-    INITIAL_TOKEN("InitialToken", "", StorageConfElement::any),
-    SAVED_CACHES("SavedCachesDirectory", "", StorageConfElement::any),
-    COMMIT_LOG("CommitLogDirectory", "", StorageConfElement::directory),
+    PARTITIONER("Partitioner", "", StorageConfElement::checkPartitioner),
+    INITIAL_TOKEN("InitialToken", "", StorageConfElement::acceptAny),
+    SAVED_CACHES("SavedCachesDirectory", "", StorageConfElement::acceptAny),
+    COMMIT_LOG("CommitLogDirectory", "", StorageConfElement::checkDirectory),
     RPC_TIMEOUT("RpcTimeoutInMillis", "2000", atLeast(1)),
     COMMIT_LOG_ROTATION("CommitLogRotationThresholdInMB", "128", between(1, 2047)),
-    LISTEN_ADDRESS("ListenAddress", "", StorageConfElement::ownAddress),
-    STORAGE_PORT("StoragePort", "7000", StorageConfElement::port),
-    THRIFT_ADDRESS("ThriftAddress", "", StorageConfElement::any),
-    THRIFT_PORT("ThriftPort", "9160", StorageConfElement::port),
-    THRIFT_FRAMED("ThriftFramedTransport", "false", StorageConfElement::flag),
+    LISTEN_ADDRESS("ListenAddress", "", StorageConfElement::checkListenAddress),
+    STORAGE_PORT("StoragePort", "7000", StorageConfElement::checkPort),
+    THRIFT_ADDRESS("ThriftAddress", "", StorageConfElement::acceptAny),
+    THRIFT_PORT("ThriftPort", "9160", StorageConfElement::checkPort),
+    THRIFT_FRAMED("ThriftFramedTransport", "false", StorageConfElement::checkFlag),
     /** Cassandra 0.6 requires this element. It is optional here, because data files are always memory-mapped. */
     DISK_ACCESS("DiskAccessMode", "auto", oneOf("auto", "mmap", "mmap_index_only", "standard")),
     ROW_WARNING("RowWarningThresholdInMB", "512", atLeast(1)),
@@ -49,13 +49,13 @@ public enum StorageConfElement {
     CONCURRENT_WRITES("ConcurrentWrites", "32", atLeast(2)),
     COMMIT_LOG_SYNC("CommitLogSync", "", oneOf("periodic", "batch")),
     COMMIT_LOG_SYNC_PERIOD("CommitLogSyncPeriodInMS", "", atLeast(1)),
-    COMMIT_LOG_SYNC_WINDOW("CommitLogSyncBatchWindowInMS", "", StorageConfElement::window),
+    COMMIT_LOG_SYNC_WINDOW("CommitLogSyncBatchWindowInMS", "", StorageConfElement::checkWindow),
     GC_GRACE("GCGraceSeconds", "864000", atLeast(0)),
-    CONSISTENCY_CHECKS("DoConsistencyChecksBoolean", "true", StorageConfElement::flag),
-    PHI("PhiConvictThreshold", "8", NodeConfig::phi),
-    SNAPSHOT_BEFORE_COMPACTION("SnapshotBeforeCompaction", "false", StorageConfElement::flag),
-    JOB_TRACKER("JobTrackerHost", "", StorageConfElement::any),
-    JOB_JAR("JobJarFileLocation", "", StorageConfElement::any);
+    CONSISTENCY_CHECKS("DoConsistencyChecksBoolean", "true", StorageConfElement::checkFlag),
+    PHI("PhiConvictThreshold", "8", NodeConfig::parsePhi),
+    SNAPSHOT_BEFORE_COMPACTION("SnapshotBeforeCompaction", "false", StorageConfElement::checkFlag),
+    JOB_TRACKER("JobTrackerHost", "", StorageConfElement::acceptAny),
+    JOB_JAR("JobJarFileLocation", "", StorageConfElement::acceptAny);
 
     private final String xml;
     private final String fallback;
@@ -86,22 +86,22 @@ public enum StorageConfElement {
         rule.accept(value);
     }
 
-    private static void any(String value) {}
+    private static void acceptAny(String value) {}
 
-    private static void oneLine(String value) {
+    private static void checkOneLine(String value) {
         if (value.lines().count() > 1) {
             throw new MalformedTextException("the value has several lines", "write it on one line");
         }
     }
 
-    private static void flag(String value) {
+    private static void checkFlag(String value) {
         if (!value.equalsIgnoreCase("true") && !value.equalsIgnoreCase("false")) {
             throw new MalformedTextException("'" + value + "' is neither true nor false", "use true or false");
         }
     }
 
-    static void directory(String value) {
-        oneLine(value);
+    static void checkDirectory(String value) {
+        checkOneLine(value);
         try {
             var unused = Path.of(value);
         } catch (InvalidPathException invalid) {
@@ -110,21 +110,21 @@ public enum StorageConfElement {
         }
     }
 
-    private static void port(String value) {
+    private static void checkPort(String value) {
         long port = parseInteger(value);
         if (port < 1 || port > 65_535) {
             throw new MalformedTextException("'" + value + "' is not a valid port", "use a number from 1 to 65535");
         }
     }
 
-    private static void ownAddress(String value) {
+    private static void checkListenAddress(String value) {
         if (value.equals("0.0.0.0")) {
             throw new MalformedTextException(
                     "other nodes cannot reach 0.0.0.0", "use an address at which they can reach this node");
         }
     }
 
-    private static void partitioner(String value) {
+    private static void checkPartitioner(String value) {
         if (value.endsWith("CollatingOrderPreservingPartitioner")) {
             throw new MalformedTextException(
                     "CollatingOrderPreservingPartitioner is not supported",
@@ -138,17 +138,17 @@ public enum StorageConfElement {
         var prefix = "org.apache.cassandra." + subpackage + ".";
         return value -> {
             if (Stream.of(supportedClasses).noneMatch(name -> value.equals(prefix + name))) {
-                var simple = value.substring(value.lastIndexOf('.') + 1);
+                var simpleName = value.substring(value.lastIndexOf('.') + 1);
                 throw new MalformedTextException(
                         "the class '" + value + "' is not known",
-                        List.of(supportedClasses).contains(simple)
-                                ? "use " + prefix + simple
+                        List.of(supportedClasses).contains(simpleName)
+                                ? "use " + prefix + simpleName
                                 : "use one of " + String.join(", ", supportedClasses) + ", with the prefix " + prefix);
             }
         };
     }
 
-    private static void window(String value) {
+    private static void checkWindow(String value) {
         if (parseDecimal(value) != 0) {
             positive(Integer.MAX_VALUE).accept(value);
         }

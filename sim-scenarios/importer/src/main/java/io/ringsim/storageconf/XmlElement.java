@@ -41,11 +41,11 @@ record XmlElement(
             while (xml.hasNext()) {
                 int event = xml.next();
                 if (event == XMLStreamConstants.DTD) {
-                    var at = xml.getLocation();
+                    var location = xml.getLocation();
                     problems.error(
                             source,
-                            at.getLineNumber(),
-                            at.getColumnNumber(),
+                            location.getLineNumber(),
+                            location.getColumnNumber(),
                             1,
                             "document type declarations are not supported",
                             "remove <!DOCTYPE ...>");
@@ -57,11 +57,11 @@ record XmlElement(
             xml.close();
             return root;
         } catch (XMLStreamException invalid) {
-            var at = invalid.getLocation();
+            var location = invalid.getLocation();
             problems.error(
                     source,
-                    at == null ? 1 : Math.max(1, at.getLineNumber()),
-                    at == null ? 1 : Math.max(1, at.getColumnNumber()),
+                    location == null ? 1 : Math.max(1, location.getLineNumber()),
+                    location == null ? 1 : Math.max(1, location.getColumnNumber()),
                     1,
                     "invalid XML: " + String.valueOf(invalid.getMessage()).replaceFirst("(?s).*Message: ", ""),
                     "check the element that begins or ends there");
@@ -91,28 +91,28 @@ record XmlElement(
                 name, attributes, value, children, new SourceSpan(source, line, column, Math.max(1, value.length())));
     }
 
-    List<XmlElement> children(String named) {
-        return children.stream().filter(child -> child.name.equals(named)).toList();
+    List<XmlElement> children(String childName) {
+        return children.stream().filter(child -> child.name.equals(childName)).toList();
     }
 
     /** Returns the position of the start tag. */
     SourceSpan tag() {
-        return inTag(Pattern.compile("^(<" + Pattern.quote(name) + ")")).orElse(content);
+        return findInTag(Pattern.compile("^(<" + Pattern.quote(name) + ")")).orElse(content);
     }
 
     /** Returns the position of an attribute, or of the start tag if the attribute is absent. */
     SourceSpan placeOf(String attribute) {
-        return inTag(Pattern.compile("\\b(" + Pattern.quote(attribute) + "\\s*=\\s*(\"[^\"]*\"|'[^']*'))"))
+        return findInTag(Pattern.compile("\\b(" + Pattern.quote(attribute) + "\\s*=\\s*(\"[^\"]*\"|'[^']*'))"))
                 .orElseGet(this::tag);
     }
 
     /** The parser reports only where a start tag ends, so this method searches its lines backwards. */
-    private Optional<SourceSpan> inTag(Pattern wanted) {
+    private Optional<SourceSpan> findInTag(Pattern pattern) {
         for (int line = content.line(); line > 0; line--) {
-            var whole = content.source().line(line);
-            int end = line == content.line() ? Math.min(whole.length(), content.column() - 1) : whole.length();
-            int start = whole.lastIndexOf('<', end - 1);
-            var matcher = wanted.matcher(whole).region(Math.max(0, start), end);
+            var lineText = content.source().line(line);
+            int end = line == content.line() ? Math.min(lineText.length(), content.column() - 1) : lineText.length();
+            int start = lineText.lastIndexOf('<', end - 1);
+            var matcher = pattern.matcher(lineText).region(Math.max(0, start), end);
             if (matcher.find()) {
                 return Optional.of(new SourceSpan(
                         content.source(),

@@ -17,7 +17,7 @@ public final class InlineYaml {
 
     /** Adds an entry with a string value, which is quoted if necessary. */
     public InlineYaml text(String key, String text) {
-        return put(key, YamlText.quoted(text));
+        return put(key, YamlText.quoteIfNeeded(text));
     }
 
     void forEach(BiConsumer<String, String> action) {

@@ -16,12 +16,19 @@ import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 
-/** Reads a YAML mapping key by key. {@link #finish} then reports every key that was never requested as unknown. */
+/**
+ * A reader of a YAML mapping that detects unknown keys. Not thread-safe.
+ *
+ * <p>There is no separate list of valid keys. Instead, every method that tests or reads a key marks that key as
+ * requested, whether or not the mapping contains it, and {@link #finish} reports the keys that were never requested.
+ * The {@code peek} and {@code place} methods do not mark keys. An invalid value is reported to the {@link Problems},
+ * and is returned as empty.
+ */
 public final class Keys {
     private final Yaml.Mapping mapping;
     private final String path;
     private final Problems problems;
-    private final Set<String> requested = new LinkedHashSet<>();
+    private final Set<String> requestedKeys = new LinkedHashSet<>();
 
     /**
      * Creates a reader for a mapping.
@@ -47,7 +54,7 @@ public final class Keys {
     /** Returns a new reader in which the key has the given value, at the position of its current value. */
     public Keys with(String key, String text) {
         var entries = new LinkedHashMap<>(mapping.entries());
-        entries.put(key, new Yaml.Entry(placeOf(key), new Yaml.Scalar(placeOfValue(key), text, false, false, false)));
+        entries.put(key, new Yaml.Entry(placeOf(key), Yaml.Scalar.ofText(placeOfValue(key), text)));
         return copy(entries);
     }
 
@@ -60,7 +67,7 @@ public final class Keys {
 
     private Keys copy(Map<String, Yaml.Entry> entries) {
         var copy = new Keys(new Yaml.Mapping(mapping.place(), entries), path, problems);
-        copy.requested.addAll(requested);
+        copy.requestedKeys.addAll(requestedKeys);
         return copy;
     }
 
@@ -75,31 +82,34 @@ public final class Keys {
 
     /** Like {@link #peek}, for a single value. Returns empty, without an error, for any other value. */
     public Optional<String> peekText(String key) {
-        return peek(key).orElse(null) instanceof Yaml.Scalar scalar
-                        && !scalar.isNull()
-                        && !scalar.text().isBlank()
+        return peek(key).orElse(null) instanceof Yaml.Scalar scalar && hasText(scalar)
                 ? Optional.of(scalar.text())
                 : Optional.empty();
+    }
+
+    private static boolean hasText(Yaml.Scalar scalar) {
+        return !scalar.isNull() && !scalar.text().isBlank();
     }
 
     public SourceSpan place() {
         return mapping.place();
     }
 
+    /** Marks the key as requested, and returns whether the mapping contains it. */
     public boolean has(String key) {
-        requested.add(key);
+        requestedKeys.add(key);
         return mapping.entries().containsKey(key);
     }
 
-    /** Returns the given keys that the mapping contains. */
-    public List<String> present(List<String> keys) {
+    /** Marks all given keys as requested, and returns those that the mapping contains. */
+    public List<String> presentKeys(List<String> keys) {
         return keys.stream().filter(this::has).toList();
     }
 
-    /** Returns the key's value, or empty if the key is absent. */
+    /** Marks the key as requested, and returns its value, or empty if the key is absent. */
     public Optional<Yaml> value(String key) {
-        requested.add(key);
-        return Optional.ofNullable(mapping.entries().get(key)).map(Yaml.Entry::value);
+        requestedKeys.add(key);
+        return peek(key);
     }
 
     /** Returns the source location of the key, or of the mapping if the key is absent. */
@@ -119,11 +129,11 @@ public final class Keys {
         if (has(key)) {
             return true;
         }
-        problems.error(mapping.place(), missing(key), remedy);
+        problems.error(mapping.place(), describeMissing(key), remedy);
         return false;
     }
 
-    private String missing(String key) {
+    private String describeMissing(String key) {
         return key + " is missing" + inPath();
     }
 
@@ -157,7 +167,7 @@ public final class Keys {
     /** Visits every entry, for mappings whose keys are user-defined names. */
     public void forEach(BiConsumer<String, Yaml> consumer) {
         for (Map.Entry<String, Yaml.Entry> entry : mapping.entries().entrySet()) {
-            requested.add(entry.getKey());
+            requestedKeys.add(entry.getKey());
             consumer.accept(entry.getKey(), entry.getValue().value());
         }
     }
@@ -173,39 +183,42 @@ public final class Keys {
 
     /** Reports every key that was never requested as unknown. A misspelled key is not also reported as missing. */
     public void finish() {
-        unread().forEach(key -> reportUnknown(key, requested));
+        unreadKeys().forEach(key -> reportUnknown(key, requestedKeys));
     }
 
     /**
-     * Reports a key that is not one of the valid keys. Never suggests a key that the mapping already has, unless that
-     * key is from another source: an option or an extending file may mean to override it.
+     * Reports a key that is not one of the valid keys, and suggests the closest valid key. If the suggested key was
+     * reported as missing, that error is retracted.
+     *
+     * <p>A key that the same source already sets is not suggested. A key that another source sets may be suggested,
+     * because a command-line option or an extending file can override it.
      */
     public void reportUnknown(String key, Collection<String> valid) {
         var source = placeOf(key).source();
         var usable = new ArrayList<>(valid);
         usable.removeIf(
                 other -> peek(other).isPresent() && placeOf(other).source().equals(source));
-        var meant = Suggestion.closest(key, usable);
-        meant.ifPresent(suggestion -> problems.retract(place(), missing(suggestion)));
-        var remedy = meant.isPresent()
+        var intendedKey = Suggestion.findClosest(key, usable);
+        intendedKey.ifPresent(suggestion -> problems.retract(place(), describeMissing(suggestion)));
+        var remedy = intendedKey.isPresent()
                 ? Suggestion.remedy(key, usable)
-                : Suggestion.closest(key, valid)
+                : Suggestion.findClosest(key, valid)
                         .map(present -> "remove it, because " + present + " is already set")
                         .orElseGet(() -> Suggestion.remedy(key, valid));
         problems.error(placeOf(key), key + ": unknown key" + inPath(), remedy);
     }
 
     /** Returns the first key that has not been requested, and probably stands for one of the given keys. */
-    public Optional<String> misspelled(Collection<String> keys) {
-        return unread().stream()
-                .filter(key -> Suggestion.closest(key, keys).isPresent())
+    public Optional<String> findMisspelled(Collection<String> keys) {
+        return unreadKeys().stream()
+                .filter(key -> Suggestion.findClosest(key, keys).isPresent())
                 .findFirst();
     }
 
     /** Returns the keys that have not been requested, in the order of the file. */
-    public List<String> unread() {
+    public List<String> unreadKeys() {
         return mapping.entries().keySet().stream()
-                .filter(key -> !requested.contains(key))
+                .filter(key -> !requestedKeys.contains(key))
                 .toList();
     }
 
@@ -225,34 +238,38 @@ public final class Keys {
         return List.of(value);
     }
 
+    /** Returns the text of a scalar. Reports an error and returns empty if the value is blank or not a scalar. */
     public static Optional<String> text(Yaml value, String name, Problems problems) {
         if (!(value instanceof Yaml.Scalar scalar)) {
             problems.error(value.place(), name + " must be a single value", "use " + name + ": value");
             return Optional.empty();
         }
-        if (scalar.isNull() || scalar.text().isBlank()) {
+        if (!hasText(scalar)) {
             problems.error(value.place(), name + " has no value", "use " + name + ": value");
             return Optional.empty();
         }
         return Optional.of(scalar.text());
     }
 
+    /** Parses a scalar. Reports an error and returns empty if the parser throws {@link IllegalArgumentException}. */
     public static <T> Optional<T> read(Yaml value, String name, Function<String, T> parser, Problems problems) {
-        return text(value, name, problems).flatMap(text -> {
-            try {
-                return Optional.of(parser.apply(text));
-            } catch (MalformedTextException invalid) {
-                problems.error(value.place(), name + ": " + invalid.description(), invalid.remedy());
-            } catch (IllegalArgumentException invalid) {
-                problems.error(value.place(), name + ": " + invalid.getMessage(), "");
-            }
+        Optional<String> text = text(value, name, problems);
+        if (text.isEmpty()) {
             return Optional.empty();
-        });
+        }
+        try {
+            return Optional.of(parser.apply(text.get()));
+        } catch (MalformedTextException invalid) {
+            problems.error(value.place(), name + ": " + invalid.description(), invalid.remedy());
+        } catch (IllegalArgumentException invalid) {
+            problems.error(value.place(), name + ": " + invalid.getMessage(), "");
+        }
+        return Optional.empty();
     }
 
     /** Returns the values at a dotted {@link YamlPath}, without marking their keys as read. */
     public List<Yaml> peekAll(String dotted) {
         var path = YamlPath.dotted(dotted);
-        return peek(path.keys().get(0)).stream().flatMap(path.rest()::in).toList();
+        return peek(path.keys().get(0)).stream().flatMap(path.rest()::valuesIn).toList();
     }
 }

@@ -34,24 +34,30 @@ final class LimitedYamlParser implements Parser {
     /** The maximum line length. SnakeYAML needs quadratic time for a long scalar. */
     private static final int MAX_LINE_LENGTH = 1 << 20;
 
-    /** The maximum size of all that aliases stand for: one for each node, plus the characters of the scalars. */
+    /**
+     * The maximum total size of the nodes that aliases refer to. In this class, a size is the number of nodes plus the
+     * number of characters in scalars.
+     */
     private static final long MAX_EXPANSION = 200_000;
 
     private record OpenCollection(Optional<Anchor> anchor, long start) {}
 
     private final Source source;
     private final Parser parser;
-    private final Deque<OpenCollection> open = new ArrayDeque<>();
+    private final Deque<OpenCollection> openCollections = new ArrayDeque<>();
 
-    /** The expanded size of each anchored node. An unfinished node counts as too large, since an alias of it is endless. */
-    private final Map<Anchor, Long> sizes = new LinkedHashMap<>();
+    /** The expanded size of each anchored node. An open collection counts as too large, since it cannot contain itself. */
+    private final Map<Anchor, Long> anchorSizes = new LinkedHashMap<>();
 
-    private long nodes;
+    private long nodeCount;
+    /** The size of the document so far, with its aliases expanded. */
     private long size;
+
+    /** The part of {@link #size} that comes from aliases. */
     private long expansion;
 
     LimitedYamlParser(LoadSettings settings, Source source) {
-        this.source = source.limitedTo(MAX_CHARACTERS, MAX_LINE_LENGTH);
+        this.source = source.checkLimits(MAX_CHARACTERS, MAX_LINE_LENGTH);
         this.parser = new ParserImpl(settings, new StreamReader(settings, source.text()));
     }
 
@@ -73,10 +79,15 @@ final class LimitedYamlParser implements Parser {
     @Override
     public Event next() {
         var event = parser.next();
-        if (event instanceof NodeEvent && ++nodes > MAX_NODES) {
-            throw tooLarge(event, "the document has more than " + MAX_NODES + " values", "specify another file");
-        } else if (event instanceof AliasEvent alias) {
-            long expanded = sizes.getOrDefault(alias.getAlias(), 0L);
+        if (event instanceof NodeEvent) {
+            nodeCount++;
+            if (nodeCount > MAX_NODES) {
+                throw tooLarge(event, "the document has more than " + MAX_NODES + " values", "specify another file");
+            }
+        }
+
+        if (event instanceof AliasEvent alias) {
+            long expanded = anchorSizes.getOrDefault(alias.getAlias(), 0L);
             size += expanded;
             expansion += expanded;
             if (expansion > MAX_EXPANSION) {
@@ -88,17 +99,18 @@ final class LimitedYamlParser implements Parser {
         } else if (event instanceof ScalarEvent scalar) {
             long scalarSize = 1L + scalar.getValue().length();
             size += scalarSize;
-            scalar.getAnchor().ifPresent(anchor -> sizes.put(anchor, scalarSize));
+            scalar.getAnchor().ifPresent(anchor -> anchorSizes.put(anchor, scalarSize));
         } else if (event instanceof CollectionStartEvent start) {
-            if (open.size() > Yaml.Reader.MAX_DEPTH) {
+            if (openCollections.size() > Yaml.Reader.MAX_DEPTH) {
                 throw tooLarge(event, "is nested too deeply", "the maximum is " + Yaml.Reader.MAX_DEPTH + " levels");
             }
-            open.push(new OpenCollection(start.getAnchor(), size++));
-            start.getAnchor().ifPresent(anchor -> sizes.put(anchor, MAX_EXPANSION + 1));
+            openCollections.push(new OpenCollection(start.getAnchor(), size));
+            size++;
+            start.getAnchor().ifPresent(anchor -> anchorSizes.put(anchor, MAX_EXPANSION + 1));
         } else if (event instanceof CollectionEndEvent) {
-            var closed = open.pop();
+            var closed = openCollections.pop();
             // If a nested node has redefined the anchor, this overestimates its size.
-            closed.anchor().ifPresent(anchor -> sizes.put(anchor, size - closed.start()));
+            closed.anchor().ifPresent(anchor -> anchorSizes.put(anchor, size - closed.start()));
         }
         return event;
     }

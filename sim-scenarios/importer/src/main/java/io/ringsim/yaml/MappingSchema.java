@@ -27,17 +27,17 @@ public record MappingSchema(Map<String, String> keys, List<String> required, Lis
 
     /** Returns a copy with an additional required key. */
     public MappingSchema requiredKey(String key, String type) {
-        return new MappingSchema(optionalKey(key, type).keys, with(required, key), rules);
+        return new MappingSchema(optionalKey(key, type).keys, append(required, key), rules);
     }
 
     /** Returns a copy with an additional constraint, such as {@code exactlyOne("at", "when")}. */
     public MappingSchema where(String rule) {
-        return new MappingSchema(keys, required, with(rules, rule));
+        return new MappingSchema(keys, required, append(rules, rule));
     }
 
-    private static List<String> with(List<String> names, String another) {
+    private static List<String> append(List<String> names, String name) {
         var extended = new ArrayList<>(names);
-        extended.add(another);
+        extended.add(name);
         return List.copyOf(extended);
     }
 
@@ -53,26 +53,26 @@ public record MappingSchema(Map<String, String> keys, List<String> required, Lis
 
     /** Returns a constraint that requires exactly one of the keys. */
     public static String exactlyOne(String... keys) {
-        return "{ \"oneOf\": " + present(keys) + " }";
+        return "{ \"oneOf\": " + requireEach(keys) + " }";
     }
 
     /** Returns a constraint that requires at least one of the keys. */
     public static String anyOf(String... keys) {
-        return "{ \"anyOf\": " + present(keys) + " }";
+        return "{ \"anyOf\": " + requireEach(keys) + " }";
     }
 
-    private static String present(String... keys) {
-        return list(Stream.of(keys).map(key -> "{ \"required\": " + texts(List.of(key)) + " }"));
+    private static String requireEach(String... keys) {
+        return jsonArray(Stream.of(keys).map(key -> "{ \"required\": " + stringArray(List.of(key)) + " }"));
     }
 
     /** Returns an enum type with the given values. */
     public static String enumOf(List<String> words) {
-        return "{ \"enum\": " + texts(words) + " }";
+        return "{ \"enum\": " + stringArray(words) + " }";
     }
 
     /** Returns a type that accepts the values of both types. */
     public static String either(String type, String other) {
-        return "{ \"anyOf\": " + list(Stream.of(type(type), type(other))) + " }";
+        return "{ \"anyOf\": " + jsonArray(Stream.of(type(type), type(other))) + " }";
     }
 
     /** Returns a type that accepts one value of the given type, or a list of at least one. */
@@ -80,11 +80,11 @@ public record MappingSchema(Map<String, String> keys, List<String> required, Lis
         return either(type, "{ \"type\": \"array\", \"minItems\": 1, \"items\": " + type(type) + " }");
     }
 
-    private static String texts(List<String> texts) {
-        return list(texts.stream().map(text -> "\"" + text + "\""));
+    private static String stringArray(List<String> texts) {
+        return jsonArray(texts.stream().map(text -> "\"" + text + "\""));
     }
 
-    private static String list(Stream<String> items) {
+    private static String jsonArray(Stream<String> items) {
         return items.collect(Collectors.joining(", ", "[ ", " ]"));
     }
 
@@ -92,8 +92,8 @@ public record MappingSchema(Map<String, String> keys, List<String> required, Lis
     public String json() {
         var properties = properties();
         var schema = "{ \"type\": \"object\", \"additionalProperties\": false, \"properties\": { " + properties
-                + " }, \"required\": " + texts(required);
-        return schema + (rules.isEmpty() ? "" : ", \"allOf\": " + list(rules.stream())) + " }";
+                + " }, \"required\": " + stringArray(required);
+        return schema + (rules.isEmpty() ? "" : ", \"allOf\": " + jsonArray(rules.stream())) + " }";
     }
 
     /** Returns the members of the schema's {@code properties} object, without braces. */

@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
 /** Applies command-line overrides, such as {@code model.ring_delay=10s}, to a YAML document. */
 public final class Overrides {
     /** The paths of the maps whose keys are user-defined names, in which no reader can recognize a typo. */
-    private static final Pattern NAMED =
+    private static final Pattern MAPS_OF_NAMES =
             Pattern.compile("workloads|ring\\.datacenters|keyspaces|keyspaces\\.[^.]+\\.tables");
 
     private Overrides() {}
@@ -29,22 +29,23 @@ public final class Overrides {
     /** Applies one override, whose text is {@code KEY=VALUE}. */
     public static Yaml apply(Yaml root, Source source, Problems problems) {
         var setting = source.text();
-        int equals = setting.indexOf('=');
-        if (equals <= 0) {
+        int separator = setting.indexOf('=');
+        if (separator <= 0) {
             problems.error(source, "is not of the form KEY=VALUE", "use for example --set model.ring_delay=10s");
             return root;
         }
-        var padded = Source.of(source.name(), " ".repeat(equals + 1) + setting.substring(equals + 1));
+        // The spaces keep the columns of errors in the value.
+        var padded = Source.of(source.name(), " ".repeat(separator + 1) + setting.substring(separator + 1));
 
+        var keyPlace = new SourceSpan(source, 1, 1, separator);
         return Yaml.read(padded, problems)
-                .map(value ->
-                        set(root, setting.substring(0, equals), value, new SourceSpan(source, 1, 1, equals), problems))
+                .map(value -> set(root, setting.substring(0, separator), value, keyPlace, problems))
                 .orElse(root);
     }
 
     /** Returns the document with a value at a dotted path. Errors in the path are reported at {@code place}. */
     public static Yaml set(Yaml root, String path, Yaml value, SourceSpan place, Problems problems) {
-        return replaced(root, keysOf(path, root), 0, value, place, problems);
+        return replace(root, keysOf(path, root), 0, value, place, problems);
     }
 
     /** Splits a path at its dots, except within the names that the document has, such as the datacenter {@code eu.west}. */
@@ -61,42 +62,46 @@ public final class Overrides {
         return keys;
     }
 
-    private static Yaml replaced(
-            Yaml in, List<String> path, int depth, Yaml value, SourceSpan place, Problems problems) {
+    /** Returns a copy of the node with the value at the part of the path that starts at {@code depth}. */
+    private static Yaml replace(
+            Yaml node, List<String> path, int depth, Yaml value, SourceSpan place, Problems problems) {
         if (depth == path.size()) {
             return value;
         }
         String key = path.get(depth);
-        if (in instanceof Yaml.Sequence sequence && key.matches("\\d{1,6}")) {
+        if (node instanceof Yaml.Sequence sequence && key.matches("\\d{1,6}")) {
             int index = Integer.parseInt(key);
             if (index < sequence.items().size()) {
                 var items = new ArrayList<>(sequence.items());
-                items.set(index, replaced(items.get(index), path, depth + 1, value, place, problems));
+                items.set(index, replace(items.get(index), path, depth + 1, value, place, problems));
                 return new Yaml.Sequence(sequence.place(), items);
             }
         }
-        boolean isEmpty = in instanceof Yaml.Scalar scalar && scalar.isNull();
-        if (!(in instanceof Yaml.Mapping) && !isEmpty) {
-            problems.error(place, "the scenario has no entry " + key, remedyForMissingEntry(in));
-            return in;
+        boolean isEmpty = node instanceof Yaml.Scalar scalar && scalar.isNull();
+        if (!(node instanceof Yaml.Mapping) && !isEmpty) {
+            problems.error(place, "the scenario has no entry " + key, remedyForMissingEntry(node));
+            return node;
         }
         var entries = new LinkedHashMap<String, Yaml.Entry>();
-        if (in instanceof Yaml.Mapping mapping) {
+        if (node instanceof Yaml.Mapping mapping) {
             entries.putAll(mapping.entries());
         }
-        Yaml.Entry before = entries.get(key);
+        Yaml.Entry existing = entries.get(key);
         String parent = String.join(".", path.subList(0, depth));
-        if (before == null && depth + 1 < path.size() && NAMED.matcher(parent).matches()) {
-            String add = "to add it, set the whole entry: " + parent + "." + key + "={...}";
+        boolean descendsIntoNewEntry = existing == null && depth + 1 < path.size();
+        if (descendsIntoNewEntry && MAPS_OF_NAMES.matcher(parent).matches()) {
+            String howToAdd = "to add it, set the whole entry: " + parent + "." + key + "={...}";
             problems.error(
                     place,
                     parent + " has no entry '" + key + "'",
-                    entries.isEmpty() ? add : Suggestion.remedy(key, List.copyOf(entries.keySet())) + " (" + add + ")");
-            return in;
+                    entries.isEmpty()
+                            ? howToAdd
+                            : Suggestion.remedy(key, List.copyOf(entries.keySet())) + " (" + howToAdd + ")");
+            return node;
         }
-        Yaml old = before == null ? new Yaml.Scalar(place, "", true, false, false) : before.value();
-        entries.put(key, new Yaml.Entry(place, replaced(old, path, depth + 1, value, place, problems)));
-        return new Yaml.Mapping(in.place(), entries);
+        Yaml old = existing == null ? Yaml.Scalar.ofNull(place) : existing.value();
+        entries.put(key, new Yaml.Entry(place, replace(old, path, depth + 1, value, place, problems)));
+        return new Yaml.Mapping(node.place(), entries);
     }
 
     private static String remedyForMissingEntry(Yaml parent) {

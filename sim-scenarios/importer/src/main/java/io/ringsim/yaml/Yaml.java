@@ -60,9 +60,20 @@ public sealed interface Yaml {
      * @param text the value as written, without quotes
      * @param isNull whether the value is empty or {@code null}
      */
-    record Scalar(SourceSpan place, String text, boolean isNull, boolean isNumber, boolean isBoolean) implements Yaml {}
+    record Scalar(SourceSpan place, String text, boolean isNull, boolean isNumber, boolean isBoolean) implements Yaml {
+        static Scalar ofText(SourceSpan place, String text) {
+            return new Scalar(place, text, /* isNull= */ false, /* isNumber= */ false, /* isBoolean= */ false);
+        }
 
-    /** A generated value in flow style, as its key's type has formatted it. Readers see it only {@link #located}. */
+        static Scalar ofNull(SourceSpan place) {
+            return new Scalar(place, "", /* isNull= */ true, /* isNumber= */ false, /* isBoolean= */ false);
+        }
+    }
+
+    /**
+     * A value of a generated document that is already formatted in flow style. {@link Keys} cannot read such a value, so
+     * {@link #withLocations} must first replace it with parsed nodes.
+     */
     record Flow(String text) implements Yaml {
         @Override
         public SourceSpan place() {
@@ -70,12 +81,14 @@ public sealed interface Yaml {
         }
     }
 
+    /** A list of values. */
     record Sequence(SourceSpan place, List<Yaml> items) implements Yaml {
         public Sequence {
             items = List.copyOf(items);
         }
     }
 
+    /** A mapping whose entries keep the order of the document. */
     record Mapping(SourceSpan place, Map<String, Entry> entries) implements Yaml {
         public static final Mapping EMPTY = new Mapping(GENERATED, Collections.emptyMap());
 
@@ -87,44 +100,44 @@ public sealed interface Yaml {
         public Mapping with(YamlPath path, Yaml value) {
             var key = path.keys().get(0);
             var changed = new LinkedHashMap<>(entries);
-            changed.put(
-                    key,
-                    new Entry(
-                            value.place(),
-                            path.keys().size() == 1 ? value : child(key).with(path.rest(), value)));
+            Yaml newValue = path.keys().size() == 1 ? value : child(key).with(path.rest(), value);
+            changed.put(key, new Entry(value.place(), newValue));
             return new Mapping(place, changed);
         }
 
         /** Returns a copy without the values at a path, and without the mappings that this empties. */
         public Mapping without(YamlPath path) {
-            return reduced(
+            return prune(
                     (key, value) -> path.keys().size() == 1 && path.startsWith(key),
                     (key, child) -> path.startsWith(key) ? child.without(path.rest()) : child);
         }
 
         /** Returns a copy without the values that another generated mapping has at the same paths. A list is one value. */
         public Mapping minus(Mapping other) {
-            return reduced(
+            return prune(
                     (key, value) -> new Entry(GENERATED, value).equals(other.entries.get(key)),
                     (key, child) -> child.minus(other.child(key)));
         }
 
-        private Mapping reduced(BiPredicate<String, Yaml> isRemoved, BiFunction<String, Mapping, Mapping> reduceChild) {
-            var kept = new LinkedHashMap<String, Entry>();
-            entries.forEach((key, entry) -> {
+        /** Returns a copy without the removed entries, and without the nested mappings that {@code pruneChild} empties. */
+        private Mapping prune(BiPredicate<String, Yaml> isRemoved, BiFunction<String, Mapping, Mapping> pruneChild) {
+            var remaining = new LinkedHashMap<String, Entry>();
+            for (var keyed : entries.entrySet()) {
+                String key = keyed.getKey();
+                Entry entry = keyed.getValue();
                 if (isRemoved.test(key, entry.value())) {
-                    return;
+                    continue;
                 }
                 if (child(key).entries.isEmpty()) {
-                    kept.put(key, entry);
-                    return;
+                    remaining.put(key, entry);
+                    continue;
                 }
-                var rest = reduceChild.apply(key, child(key));
-                if (!rest.entries.isEmpty()) {
-                    kept.put(key, new Entry(entry.key(), rest));
+                Mapping pruned = pruneChild.apply(key, child(key));
+                if (!pruned.entries.isEmpty()) {
+                    remaining.put(key, new Entry(entry.key(), pruned));
                 }
-            });
-            return new Mapping(place, kept);
+            }
+            return new Mapping(place, remaining);
         }
 
         /** Returns the mapping under a key, or else an empty one. */
@@ -134,66 +147,47 @@ public sealed interface Yaml {
         }
     }
 
+    /** A value of a mapping, with the source location of its key. */
     record Entry(SourceSpan key, Yaml value) {}
 
     /**
-     * Returns a generated document in the form that readers need: its flow values are parsed, and each place is a path.
+     * Returns a copy of a generated document that {@link Keys} can read. Each {@link Flow} value is parsed. A generated
+     * document has no lines, so the source location of each node is its path of keys.
      *
      * @throws BadInputException if a flow value is not valid YAML
      */
-    default Yaml located(String name) {
-        return located(Source.of(name, ""), YamlPath.of());
+    default Yaml withLocations(String name) {
+        return withLocations(Source.of(name, ""), YamlPath.of());
     }
 
-    private Yaml located(Source source, YamlPath path) {
+    private Yaml withLocations(Source source, YamlPath path) {
         var place = new SourceSpan(source, 0, 0, 0, path.keys());
         if (this instanceof Flow flow) {
             var problems = new Problems();
             var parsed = read(Source.of(source.name(), flow.text()), problems);
             problems.throwIfAny();
-            return parsed.orElseThrow().located(source, path);
+            return parsed.orElseThrow().withLocations(source, path);
         } else if (this instanceof Scalar scalar) {
             return new Scalar(place, scalar.text(), scalar.isNull(), scalar.isNumber(), scalar.isBoolean());
         } else if (this instanceof Sequence sequence) {
             var items = new ArrayList<Yaml>();
-            sequence.items()
-                    .forEach(item -> items.add(item.located(source, path.child(Integer.toString(items.size())))));
+            for (int i = 0; i < sequence.items().size(); i++) {
+                items.add(sequence.items().get(i).withLocations(source, path.child(Integer.toString(i))));
+            }
             return new Sequence(place, items);
         }
         var entries = new LinkedHashMap<String, Entry>();
-        ((Mapping) this).entries().forEach((key, entry) -> {
-            var value = entry.value().located(source, path.child(key));
-            entries.put(key, new Entry(value.place(), value));
-        });
+        for (var entry : ((Mapping) this).entries().entrySet()) {
+            Yaml value = entry.getValue().value().withLocations(source, path.child(entry.getKey()));
+            entries.put(entry.getKey(), new Entry(value.place(), value));
+        }
         return new Mapping(place, entries);
     }
 
     /** Parses a document. If the source is not valid YAML, reports an error and returns empty. */
     static Optional<Yaml> read(Source source, Problems problems) {
-        var settings = LoadSettings.builder()
-                .setLabel(source.name())
-                .setUseMarks(true)
-                .setMaxAliasesForCollections(Reader.MAX_ALIASES)
-                .setCodePointLimit((int) Source.MAX_BYTES)
-                .build();
         try {
-            var documents = new Composer(settings, new LimitedYamlParser(settings, source));
-            if (!documents.hasNext()) {
-                problems.error(source, "contains no YAML document", "add the missing content");
-                return Optional.empty();
-            }
-            Node root = documents.next();
-            if (!documents.hasNext()) {
-                return Optional.of(new Reader(source, problems).convert(root, 0));
-            }
-            int line = documents.next().getStartMark().orElseThrow().getLine() + 1;
-            problems.error(
-                    source,
-                    line,
-                    1,
-                    1,
-                    "a second YAML document begins here",
-                    "remove the line ---, or move the document to another file");
+            return new Reader(source, problems).readDocument();
         } catch (BadInputException tooLarge) {
             tooLarge.problems().forEach(problems::add);
         } catch (MarkedYamlEngineException invalid) {
@@ -225,14 +219,42 @@ public sealed interface Yaml {
             this.problems = problems;
         }
 
-        Yaml convert(Node node, int depth) {
+        /** Converts the only document of the source. Reports an error and returns empty if there is none, or a second one. */
+        Optional<Yaml> readDocument() {
+            var settings = LoadSettings.builder()
+                    .setLabel(source.name())
+                    .setUseMarks(true)
+                    .setMaxAliasesForCollections(MAX_ALIASES)
+                    .setCodePointLimit((int) Source.MAX_BYTES)
+                    .build();
+            var documents = new Composer(settings, new LimitedYamlParser(settings, source));
+            if (!documents.hasNext()) {
+                problems.error(source, "contains no YAML document", "add the missing content");
+                return Optional.empty();
+            }
+            Node root = documents.next();
+            if (documents.hasNext()) {
+                int line = documents.next().getStartMark().orElseThrow().getLine() + 1;
+                problems.error(
+                        source,
+                        line,
+                        1,
+                        1,
+                        "a second YAML document begins here",
+                        "remove the line ---, or move the document to another file");
+                return Optional.empty();
+            }
+            return Optional.of(convert(root, 0));
+        }
+
+        private Yaml convert(Node node, int depth) {
             SourceSpan place = place(node);
             if (depth > MAX_DEPTH) {
                 error(place, "is nested too deeply", "the maximum is " + MAX_DEPTH + " levels");
-                return new Scalar(place, "", true, false, false);
+                return Scalar.ofNull(place);
             }
             if (node instanceof MappingNode mapping) {
-                return mapping(mapping, place, depth);
+                return convertMapping(mapping, place, depth);
             }
             if (node instanceof SequenceNode sequence) {
                 var items = new ArrayList<Yaml>();
@@ -250,9 +272,10 @@ public sealed interface Yaml {
                     tag.equals(Tag.BOOL));
         }
 
-        private Yaml mapping(MappingNode mapping, SourceSpan place, int depth) {
+        private Yaml convertMapping(MappingNode mapping, SourceSpan place, int depth) {
             var entries = new LinkedHashMap<String, Entry>();
-            String open = "";
+            // The key whose value has an unclosed parenthesis, and so continues in the following keys.
+            String unclosedKey = "";
             for (NodeTuple tuple : mapping.getValue()) {
                 SourceSpan key = place(tuple.getKeyNode());
                 if (!(tuple.getKeyNode() instanceof ScalarNode name)) {
@@ -260,9 +283,9 @@ public sealed interface Yaml {
                     continue;
                 }
                 Yaml value = convert(tuple.getValueNode(), depth + 1);
-                if (!open.isEmpty() && value instanceof Scalar rest && rest.isNull()) {
-                    entries.computeIfPresent(open, (any, partial) -> joined(partial, name.getValue()));
-                    open = isOpen(entries.get(open)) ? open : "";
+                if (!unclosedKey.isEmpty() && value instanceof Scalar rest && rest.isNull()) {
+                    entries.computeIfPresent(unclosedKey, (any, partial) -> appendText(partial, name.getValue()));
+                    unclosedKey = isUnclosed(entries.get(unclosedKey)) ? unclosedKey : "";
                     continue;
                 }
                 Entry before = entries.get(name.getValue());
@@ -276,13 +299,13 @@ public sealed interface Yaml {
                 }
                 var entry = new Entry(key, value);
                 entries.put(name.getValue(), entry);
-                open = isOpen(entry) ? name.getValue() : "";
+                unclosedKey = isUnclosed(entry) ? name.getValue() : "";
             }
-            return new Mapping(place, merged(entries));
+            return new Mapping(place, applyMergeKey(entries));
         }
 
         /** Applies the merge key {@code <<}. Own keys win over merged keys, and earlier mappings over later ones. */
-        private Map<String, Entry> merged(Map<String, Entry> explicitEntries) {
+        private Map<String, Entry> applyMergeKey(Map<String, Entry> explicitEntries) {
             Entry merge = explicitEntries.remove("<<");
             if (merge == null) {
                 return explicitEntries;
@@ -303,23 +326,17 @@ public sealed interface Yaml {
          * Returns true if the value has an unclosed parenthesis. In a flow mapping, a comma ends a plain scalar, so
          * {@code f(a=1, b=2)} is parsed as two entries that must be rejoined.
          */
-        private static boolean isOpen(@Nullable Entry entry) {
+        private static boolean isUnclosed(@Nullable Entry entry) {
             return entry != null
                     && entry.value() instanceof Scalar scalar
                     && scalar.text().lastIndexOf('(') > scalar.text().lastIndexOf(')');
         }
 
-        private static Entry joined(Entry partial, String rest) {
+        private static Entry appendText(Entry partial, String rest) {
             SourceSpan place = partial.value().place();
             String text = ((Scalar) partial.value()).text() + ", " + rest;
-            return new Entry(
-                    partial.key(),
-                    new Scalar(
-                            new SourceSpan(place.source(), place.line(), place.column(), text.length()),
-                            text,
-                            false,
-                            false,
-                            false));
+            var extendedPlace = new SourceSpan(place.source(), place.line(), place.column(), text.length());
+            return new Entry(partial.key(), Scalar.ofText(extendedPlace, text));
         }
 
         private SourceSpan place(Node node) {

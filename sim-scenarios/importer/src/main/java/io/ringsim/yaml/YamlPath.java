@@ -34,17 +34,17 @@ public record YamlPath(List<String> keys) {
     }
 
     /** Returns the values at this path, in the order of the document. */
-    public Stream<Yaml> in(Yaml parent) {
+    public Stream<Yaml> valuesIn(Yaml parent) {
         if (keys.isEmpty()) {
             return Stream.of(parent);
         }
         if (parent instanceof Yaml.Mapping mapping) {
             return mapping.entries().entrySet().stream()
                     .filter(entry -> startsWith(entry.getKey()))
-                    .flatMap(entry -> rest().in(entry.getValue().value()));
+                    .flatMap(entry -> rest().valuesIn(entry.getValue().value()));
         }
         return parent instanceof Yaml.Sequence list && startsWith(ANY)
-                ? list.items().stream().flatMap(rest()::in)
+                ? list.items().stream().flatMap(rest()::valuesIn)
                 : Stream.empty();
     }
 }

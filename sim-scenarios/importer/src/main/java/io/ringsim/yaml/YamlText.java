@@ -1,6 +1,7 @@
 package io.ringsim.yaml;
 
 import java.util.List;
+import java.util.Locale;
 import java.util.regex.Pattern;
 
 /** Prints YAML. */
@@ -20,35 +21,37 @@ public final class YamlText {
     }
 
     private static void print(Yaml.Mapping mapping, String indent, StringBuilder text) {
-        mapping.entries().forEach((key, entry) -> {
-            text.append(indent).append(quoted(key)).append(':');
-            if (entry.value() instanceof Yaml.Mapping child && !child.entries().isEmpty()) {
-                print(child, indent + "  ", text.append('\n'));
-            } else if (entry.value() instanceof Yaml.Sequence list
-                    && !list.items().isEmpty()) {
+        for (var entry : mapping.entries().entrySet()) {
+            Yaml value = entry.getValue().value();
+            text.append(indent).append(quoteIfNeeded(entry.getKey())).append(':');
+            if (value instanceof Yaml.Mapping child && !child.entries().isEmpty()) {
+                text.append('\n');
+                print(child, indent + "  ", text);
+            } else if (value instanceof Yaml.Sequence list && !list.items().isEmpty()) {
                 text.append('\n');
                 list.items().forEach(item -> text.append(indent + "  - " + item.inline() + "\n"));
             } else {
-                text.append(' ').append(entry.value().inline()).append('\n');
+                text.append(' ').append(value.inline()).append('\n');
             }
-        });
+        }
     }
 
     /** Returns the string as a YAML scalar: plain if that is unambiguous, and quoted otherwise. */
-    public static String quoted(String value) {
-        if (PLAIN.matcher(value).matches() && !RESERVED_WORDS.contains(value.toLowerCase(java.util.Locale.ROOT))) {
+    public static String quoteIfNeeded(String value) {
+        if (PLAIN.matcher(value).matches() && !RESERVED_WORDS.contains(value.toLowerCase(Locale.ROOT))) {
             return value;
         }
         var quoted = new StringBuilder("\"");
-        value.chars().forEach(c -> {
+        for (int i = 0; i < value.length(); i++) {
+            char c = value.charAt(i);
             if (c == '"' || c == '\\') {
-                quoted.append('\\').append((char) c);
+                quoted.append('\\').append(c);
             } else if (Character.isISOControl(c)) {
-                quoted.append(String.format("\\u%04x", c));
+                quoted.append(String.format("\\u%04x", (int) c));
             } else {
-                quoted.append((char) c);
+                quoted.append(c);
             }
-        });
+        }
         return quoted.append('"').toString();
     }
 

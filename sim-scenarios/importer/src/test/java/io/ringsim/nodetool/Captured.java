@@ -16,7 +16,7 @@ final class Captured {
 
     static Source source(String name) {
         try (InputStream stream = Captured.class.getResourceAsStream("/cassandra-5.0.5/" + name)) {
-            return Source.decoded(name, Objects.requireNonNull(stream, name).readAllBytes());
+            return Source.fromBytes(name, Objects.requireNonNull(stream, name).readAllBytes());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -16,9 +16,15 @@ import java.util.OptionalInt;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/** Calls the ring's classes in the {@link EngineClassLoader}, which all rings of a JVM share. Only JDK types are passed. */
+/**
+ * The gateway to the classes that implement a ring. These classes live in an {@link EngineClassLoader} that all rings of
+ * a JVM share, so this package cannot refer to them. It calls them through reflective proxies, and passes only JDK types.
+ */
 final class Engine {
-    /** The static methods of {@code io.ringsim.host.local.TestRingBridge}. */
+    /**
+     * The static methods of {@code io.ringsim.host.local.TestRingBridge}, which documents them. Each {@code ring}
+     * parameter is an object that {@link #start} has returned.
+     */
     interface Bridge {
         Object start(List<String> datacenters, int racks, int vnodes, Map<String, String> users);
 
@@ -88,16 +94,17 @@ final class Engine {
 
     private Engine() {}
 
+    /** Returns the bridge. The first call unpacks the nested jars and creates the class loader. */
     static synchronized Bridge bridge() {
         if (bridge == null) {
             try {
-                bridge = bind(
-                        Bridge.class, new EngineClassLoader().loadClass("io.ringsim.host.local.TestRingBridge"), null);
-            } catch (IOException | ClassNotFoundException failed) {
+                var bridgeClass = new EngineClassLoader().loadClass("io.ringsim.host.local.TestRingBridge");
+                bridge = bind(Bridge.class, bridgeClass, /* target= */ null);
+            } catch (IOException | ClassNotFoundException cause) {
                 throw new IllegalStateException(
                         "cannot unpack the ring's classes into " + System.getProperty("java.io.tmpdir")
                                 + "; set java.io.tmpdir to a writable directory with 50 MB of free space",
-                        failed);
+                        cause);
             }
         }
         return bridge;
@@ -107,7 +114,12 @@ final class Engine {
         return bind(Nodes.class, ring.getClass(), ring);
     }
 
-    /** Resolves all methods at once, so that any test detects a signature that no longer matches. */
+    /**
+     * Returns a proxy that forwards each method of {@code api} to the method of {@code type} with the same signature.
+     * All methods are resolved at once, so that any test detects a signature that no longer matches.
+     *
+     * @param target the object that receives the calls, or null if the methods are static
+     */
     private static <T> T bind(Class<T> api, Class<?> type, @Nullable Object target) {
         var methods = new HashMap<Method, Method>();
         for (var method : api.getMethods()) {
@@ -125,7 +137,10 @@ final class Engine {
                         : method.invoke(type, arguments)));
     }
 
-    /** Threads that the ring starts inherit the context class loader, through which libraries find their configuration. */
+    /**
+     * Calls a method with the ring's class loader as the context class loader, and unwraps its exception. Threads that
+     * the ring starts inherit the context class loader, through which libraries find their configuration.
+     */
     private static Object invoke(Method method, @Nullable Object target, Object[] arguments) throws Throwable {
         var thread = Thread.currentThread();
         var applicationLoader = thread.getContextClassLoader();
@@ -133,8 +148,8 @@ final class Engine {
         try {
             return method.invoke(target, arguments);
         } catch (InvocationTargetException thrown) {
-            throw thrown.getCause() instanceof IOException failed
-                    ? new UncheckedIOException(failed)
+            throw thrown.getCause() instanceof IOException cause
+                    ? new UncheckedIOException(cause)
                     : thrown.getTargetException();
         } finally {
             thread.setContextClassLoader(applicationLoader);

@@ -49,17 +49,20 @@ final class EngineClassLoader extends ClassLoader {
         return stream;
     }
 
-    /** The file is unlinked once it is open, so that even a killed JVM leaves nothing behind. */
+    /**
+     * Copies a nested jar to a temporary file and opens it. The file is unlinked once it is open, so that even a killed
+     * JVM leaves nothing behind.
+     */
     private static JarFile extract(String name) throws IOException {
         var file = Files.createTempFile("ringsim-", ".jar");
         try (var in = openNested(name);
                 var out = Files.newOutputStream(file)) {
             in.transferTo(out);
-        } catch (IOException failed) {
+        } catch (IOException cause) {
             Files.delete(file);
-            throw failed;
+            throw cause;
         }
-        return new JarFile(file.toFile(), false, ZipFile.OPEN_READ | ZipFile.OPEN_DELETE);
+        return new JarFile(file.toFile(), /* verify= */ false, ZipFile.OPEN_READ | ZipFile.OPEN_DELETE);
     }
 
     @Override
@@ -81,20 +84,21 @@ final class EngineClassLoader extends ClassLoader {
 
     @Override
     protected @Nullable URL findResource(String name) {
-        return find(name).findFirst().orElse(null);
+        return resourceUrls(name).findFirst().orElse(null);
     }
 
     @Override
     protected Enumeration<URL> findResources(String name) {
-        return Collections.enumeration(find(name).toList());
+        return Collections.enumeration(resourceUrls(name).toList());
     }
 
-    private Stream<URL> find(String name) {
+    private Stream<URL> resourceUrls(String name) {
         return Stream.concat(
                 Stream.ofNullable(EngineClassLoader.class.getResource(DIRECTORY + name)),
                 jars.stream().filter(jar -> jar.getEntry(name) != null).map(jar -> url(jar, name)));
     }
 
+    /** Returns a URL that reads an entry from the open jar. A {@code jar:} URL cannot, because the file is unlinked. */
     private URL url(JarFile jar, String name) {
         var handler = new URLStreamHandler() {
             @Override
@@ -111,7 +115,7 @@ final class EngineClassLoader extends ClassLoader {
             }
         };
         try {
-            return new URL("ringsim", "", -1, "/" + jars.indexOf(jar) + "/" + name, handler);
+            return new URL("ringsim", /* host= */ "", /* port= */ -1, "/" + jars.indexOf(jar) + "/" + name, handler);
         } catch (MalformedURLException impossible) {
             throw new IllegalStateException(impossible);
         }

@@ -26,8 +26,10 @@ import org.junit.jupiter.api.extension.ReflectiveInvocationContext;
 /**
  * A {@link TestRing} as a JUnit Jupiter extension. This class is loaded only if the application has Jupiter.
  *
- * <p>JUnit cannot report that a class is the last to use a ring: build tools may launch it once per class, and Spring keeps its
- * contexts until the JVM exits. So a ring keeps running, unless it evidently belongs to one test class or instance.
+ * <p>JUnit cannot report that a test class is the last to use a ring: build tools may launch JUnit once per class, and
+ * Spring keeps its contexts until the JVM exits. A ring is therefore considered shared, and keeps running, unless an
+ * initializer of the test class that uses it has created it. A ring that is not shared becomes idle when its tests have
+ * ended. The oldest idle ring is closed when there are more than {@link #MAX_IDLE_RINGS}.
  */
 final class JupiterRing extends TestRing
         implements BeforeAllCallback,
@@ -38,7 +40,10 @@ final class JupiterRing extends TestRing
                 ParameterResolver {
     private static final int MAX_IDLE_RINGS = 4;
 
-    /** The unshared rings whose tests have ended, oldest first. Also guards the usage fields of all rings. */
+    /**
+     * The unshared rings whose tests have ended, oldest first. The monitor of this queue also guards
+     * {@link #activeContextIds} and {@link #isShared} of all rings.
+     */
     private static final Deque<JupiterRing> IDLE_RINGS = new ArrayDeque<>();
 
     private static final AtomicLong LOCK_ORDER = new AtomicLong();
@@ -48,9 +53,15 @@ final class JupiterRing extends TestRing
     private final ReentrantLock lock = new ReentrantLock();
 
     private final long lockOrder = LOCK_ORDER.incrementAndGet();
+    /** The constructor or static initializer that created the ring, if any. */
     private final Optional<StackWalker.StackFrame> initializer;
+
+    /** The JUnit ids of the test classes and tests that are using the ring. */
     private final Set<String> activeContextIds = new HashSet<>();
+    /** Whether the ring may outlive the test class that uses it, so that it is never closed as an idle ring. */
     private boolean isShared;
+
+    /** Switches the sessions back to the keyspaces that they had before the current test. Guarded by {@link #lock}. */
     private Runnable restoreKeyspaces = () -> {};
 
     private JupiterRing(RingDefinition definition, Optional<StackWalker.StackFrame> initializer) {
@@ -85,6 +96,7 @@ final class JupiterRing extends TestRing
                 : frame.getDeclaringClass().equals(test);
     }
 
+    /** Starts the ring and marks it as shared, because a caller that starts a ring also decides when to close it. */
     @Override
     public TestRing start() {
         synchronized (IDLE_RINGS) {
@@ -94,7 +106,11 @@ final class JupiterRing extends TestRing
         return super.start();
     }
 
-    private void enter(ExtensionContext context) {
+    /**
+     * Registers a test class or test as a user of the ring, and starts the ring unless it is running. The ring becomes
+     * shared if it is used again after it was idle, or by a class that did not create it.
+     */
+    private void startForContext(ExtensionContext context) {
         synchronized (IDLE_RINGS) {
             boolean wasIdle = IDLE_RINGS.remove(this);
             isShared |= wasIdle || !belongsTo(context.getRequiredTestClass());
@@ -103,7 +119,8 @@ final class JupiterRing extends TestRing
         super.start();
     }
 
-    private void leave(ExtensionContext context) {
+    /** Unregisters a test class or test, and closes the oldest idle ring if there are now too many idle rings. */
+    private void releaseFromContext(ExtensionContext context) {
         synchronized (IDLE_RINGS) {
             boolean wasActive = activeContextIds.remove(context.getUniqueId());
             boolean wasLastUser = wasActive && activeContextIds.isEmpty();
@@ -116,7 +133,10 @@ final class JupiterRing extends TestRing
         }
     }
 
-    /** A test may have several rings. Locking them in one global order prevents deadlocks. */
+    /**
+     * Locks this ring for the current thread, which may already hold the locks of other rings. If this ring is busy, the
+     * thread releases those locks and acquires all of them in one global order, which prevents deadlocks.
+     */
     private void lock() {
         var lockedRings = LOCKED_RINGS.get();
         if (lock.tryLock()) {
@@ -137,15 +157,15 @@ final class JupiterRing extends TestRing
 
     @Override
     public void beforeAll(ExtensionContext context) {
-        enter(context);
+        startForContext(context);
     }
 
     @Override
     public void beforeEach(ExtensionContext context) {
         lock();
-        enter(context);
+        startForContext(context);
         clearAsked();
-        restoreKeyspaces = running().saveKeyspaces();
+        restoreKeyspaces = startedRing().saveKeyspaces();
     }
 
     @Override
@@ -161,13 +181,13 @@ final class JupiterRing extends TestRing
             }
         } finally {
             unlock();
-            leave(context);
+            releaseFromContext(context);
         }
     }
 
     @Override
     public void afterAll(ExtensionContext context) {
-        leave(context);
+        releaseFromContext(context);
     }
 
     @Override

@@ -18,7 +18,9 @@ final class RingDefinition {
     int racks = 1;
     int vnodes = 1;
     String keyspace = "test";
+    /** The replication factor in each datacenter, or empty if all nodes are replicas. */
     OptionalInt replicas = OptionalInt.empty();
+
     final List<String> scripts = new ArrayList<>();
     /** Passwords by user name. */
     final Map<String, String> users = new LinkedHashMap<>();

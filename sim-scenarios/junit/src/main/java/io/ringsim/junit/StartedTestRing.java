@@ -24,7 +24,7 @@ final class StartedTestRing {
 
     final Engine.Nodes nodes;
     private final RingDefinition definition;
-    private final Map<Integer, InetSocketAddress> addresses = new TreeMap<>();
+    private final Map<Integer, InetSocketAddress> addressesByNumber = new TreeMap<>();
     private @Nullable TestSessions sessions;
 
     private StartedTestRing(RingDefinition definition) {
@@ -32,31 +32,32 @@ final class StartedTestRing {
         this.handle =
                 Engine.bridge().start(definition.datacenters, definition.racks, definition.vnodes, definition.users);
         this.nodes = Engine.nodes(handle);
-        nodes.contactPoints().forEach(address -> addresses.put(addresses.size() + 1, address));
+        nodes.contactPoints().forEach(address -> addressesByNumber.put(addressesByNumber.size() + 1, address));
     }
 
+    /** Starts the nodes, creates the default keyspace and runs the scripts. Stops the nodes again if a step fails. */
     static StartedTestRing start(RingDefinition definition) {
         var applicationLoader = Objects.requireNonNullElse(
                 Thread.currentThread().getContextClassLoader(), StartedTestRing.class.getClassLoader());
         var driverWarmUp = HAS_DRIVER ? TestSessions.loadInBackground() : CompletableFuture.completedFuture(null);
         var ring = new StartedTestRing(definition);
         try {
-            boolean isCreated = Engine.bridge()
+            boolean isKeyspaceCreatedByRing = Engine.bridge()
                     .initialize(
                             ring.handle,
                             definition.keyspace,
                             definition.replication(),
                             definition.scripts,
                             name -> readScript(applicationLoader, name));
-            if (!isCreated && definition.replicas.isPresent()) {
+            if (!isKeyspaceCreatedByRing && definition.replicas.isPresent()) {
                 throw new IllegalArgumentException("a script creates the keyspace " + definition.keyspace
                         + ", so replicationFactor(...) has no effect; remove one of the two");
             }
             driverWarmUp.join();
             return ring;
-        } catch (RuntimeException failed) {
+        } catch (RuntimeException failure) {
             ring.nodes.close();
-            throw failed;
+            throw failure;
         }
     }
 
@@ -77,6 +78,7 @@ final class StartedTestRing {
         }
     }
 
+    /** Returns the holder of the driver sessions, which is created on first use. Opens no connection. */
     synchronized TestSessions sessions() {
         if (!HAS_DRIVER) {
             throw new IllegalStateException(
@@ -94,36 +96,44 @@ final class StartedTestRing {
     }
 
     synchronized InetSocketAddress address(int number) {
-        return Objects.requireNonNull(addresses.get(number));
+        return Objects.requireNonNull(addressesByNumber.get(number));
     }
 
     /** Returns the numbers of the members that have one of these addresses. */
-    synchronized List<Integer> numbers(List<InetSocketAddress> members) {
-        return addresses.keySet().stream()
+    synchronized List<Integer> nodeNumbers(List<InetSocketAddress> members) {
+        return addressesByNumber.keySet().stream()
                 .filter(number -> members.contains(address(number)))
                 .toList();
     }
 
-    synchronized int add() {
+    synchronized int addNode() {
         int number = nodes.add();
         var contactPoints = nodes.contactPoints();
-        addresses.put(number, contactPoints.get(contactPoints.size() - 1));
-        awaitSessions(number, true);
+        addressesByNumber.put(number, contactPoints.get(contactPoints.size() - 1));
+        awaitConnected(number);
         return number;
     }
 
-    /** Blocks until the sessions can use a node, or until they have lost their connections to it. */
-    synchronized void awaitSessions(int number, boolean isRunning) {
+    /** Blocks until the sessions can use a node. */
+    synchronized void awaitConnected(int number) {
         if (sessions != null) {
-            sessions.await(address(number), isRunning);
+            sessions.awaitConnected(address(number));
         }
     }
 
+    /** Blocks until the sessions have lost their connections to a node. */
+    synchronized void awaitDisconnected(int number) {
+        if (sessions != null) {
+            sessions.awaitDisconnected(address(number));
+        }
+    }
+
+    /** Implements {@link TestRing#reset}. Rules that never fired are reported last, so that all faults are cleared. */
     synchronized void reset() {
         var unfiredRules = Engine.bridge().clearRules(handle);
         nodes.resetClock();
         nodes.recover();
-        numbers(nodes.contactPoints()).forEach(number -> awaitSessions(number, true));
+        nodeNumbers(nodes.contactPoints()).forEach(this::awaitConnected);
         checkAllFired(unfiredRules);
     }
 

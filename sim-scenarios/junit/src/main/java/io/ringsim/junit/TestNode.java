@@ -25,7 +25,7 @@ public final class TestNode {
 
     /** {@return the CQL address of the node, which stays the same across restarts} */
     public InetSocketAddress address() {
-        return ring.running().address(number);
+        return ring.startedRing().address(number);
     }
 
     /**
@@ -33,8 +33,8 @@ public final class TestNode {
      * peers mark it DOWN. Does nothing if the node is not running.
      */
     public void stop() {
-        ring.running().nodes.stop(number);
-        ring.running().awaitSessions(number, false);
+        ring.startedRing().nodes.stop(number);
+        ring.startedRing().awaitDisconnected(number);
     }
 
     /**
@@ -42,8 +42,8 @@ public final class TestNode {
      * seconds as in Cassandra; other replicas keep theirs. Does nothing if the node is not running.
      */
     public void crash() {
-        ring.running().nodes.crash(number);
-        ring.running().awaitSessions(number, false);
+        ring.startedRing().nodes.crash(number);
+        ring.startedRing().awaitDisconnected(number);
     }
 
     /**
@@ -53,8 +53,8 @@ public final class TestNode {
      * @throws UncheckedIOException if another process has taken the port
      */
     public void start() {
-        ring.running().nodes.restart(number);
-        ring.running().awaitSessions(number, true);
+        ring.startedRing().nodes.restart(number);
+        ring.startedRing().awaitConnected(number);
     }
 
     /**
@@ -63,7 +63,7 @@ public final class TestNode {
      * @throws IllegalStateException if the node is not running
      */
     public void pause() {
-        ring.running().nodes.pause(number);
+        ring.startedRing().nodes.pause(number);
     }
 
     /**
@@ -72,12 +72,12 @@ public final class TestNode {
      * @param latency the additional latency, with millisecond precision
      */
     public void delay(Duration latency) {
-        ring.running().nodes.slow(number, latency);
+        ring.startedRing().nodes.slow(number, latency);
     }
 
     /** Cancels {@link #pause} and {@link #delay}, and delivers the messages that were held back. */
     public void resume() {
-        ring.running().nodes.resume(number);
+        ring.startedRing().nodes.resume(number);
     }
 
     /**
@@ -87,8 +87,8 @@ public final class TestNode {
      *     remain
      */
     public void decommission() {
-        ring.running().nodes.decommission(number);
-        ring.running().awaitSessions(number, false);
+        ring.startedRing().nodes.decommission(number);
+        ring.startedRing().awaitDisconnected(number);
     }
 
     @Override

@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  */
 public sealed class TestRing implements AutoCloseable permits JupiterRing {
     private final RingDefinition definition;
-    private @Nullable StartedTestRing running;
+    private @Nullable StartedTestRing startedRing;
     private boolean isClosed;
 
     TestRing(RingDefinition definition) {
@@ -42,7 +42,7 @@ public sealed class TestRing implements AutoCloseable permits JupiterRing {
 
     static boolean isOnClassPath(String className) {
         try {
-            Class.forName(className, false, TestRing.class.getClassLoader());
+            Class.forName(className, /* initialize= */ false, TestRing.class.getClassLoader());
             return true;
         } catch (ClassNotFoundException absent) {
             return false;
@@ -67,7 +67,7 @@ public sealed class TestRing implements AutoCloseable permits JupiterRing {
         return new TestRing(new RingDefinition()).datacenter(name, nodes);
     }
 
-    private TestRing with(Consumer<RingDefinition> change) {
+    private TestRing copyWith(Consumer<RingDefinition> change) {
         if (isRunning()) {
             throw new IllegalStateException("the ring is already running; configure it before its first use");
         }
@@ -95,7 +95,7 @@ public sealed class TestRing implements AutoCloseable permits JupiterRing {
             throw new IllegalArgumentException("datacenters need distinct, non-blank names, not '" + name + "'");
         }
         var newNodes = Collections.nCopies(requirePositive("nodes", nodes), name);
-        return with(copy -> copy.datacenters =
+        return copyWith(copy -> copy.datacenters =
                 Stream.concat(copy.datacenters.stream(), newNodes.stream()).toList());
     }
 
@@ -107,7 +107,7 @@ public sealed class TestRing implements AutoCloseable permits JupiterRing {
      * @throws IllegalArgumentException if the count is less than 1
      */
     public TestRing racks(int count) {
-        return with(copy -> copy.racks = requirePositive("racks", count));
+        return copyWith(copy -> copy.racks = requirePositive("racks", count));
     }
 
     /**
@@ -117,7 +117,7 @@ public sealed class TestRing implements AutoCloseable permits JupiterRing {
      * @throws IllegalArgumentException if the count is less than 1
      */
     public TestRing numTokens(int count) {
-        return with(copy -> copy.vnodes = requirePositive("numTokens", count));
+        return copyWith(copy -> copy.vnodes = requirePositive("numTokens", count));
     }
 
     /**
@@ -126,7 +126,7 @@ public sealed class TestRing implements AutoCloseable permits JupiterRing {
      * @param name the case-sensitive name; {@code test} by default
      */
     public TestRing keyspace(String name) {
-        return with(copy -> copy.keyspace = name);
+        return copyWith(copy -> copy.keyspace = name);
     }
 
     /**
@@ -136,7 +136,7 @@ public sealed class TestRing implements AutoCloseable permits JupiterRing {
      * @throws IllegalArgumentException if the factor is less than 1
      */
     public TestRing replicationFactor(int factor) {
-        return with(copy -> copy.replicas = OptionalInt.of(requirePositive("the replication factor", factor)));
+        return copyWith(copy -> copy.replicas = OptionalInt.of(requirePositive("the replication factor", factor)));
     }
 
     /**
@@ -146,17 +146,18 @@ public sealed class TestRing implements AutoCloseable permits JupiterRing {
      * @param scripts class path resources or, failing that, paths of files, in UTF-8
      */
     public TestRing schema(String... scripts) {
-        return with(copy -> copy.scripts.addAll(List.of(scripts)));
+        return copyWith(copy -> copy.scripts.addAll(List.of(scripts)));
     }
 
     /** {@return a copy that requires authentication, with one more superuser} Sessions log in as the first user. */
     public TestRing login(String user, String password) {
-        return with(copy -> copy.users.put(user, password));
+        return copyWith(copy -> copy.users.put(user, password));
     }
 
     /**
-     * Starts the nodes and runs the scripts, unless the ring is running. Blocks until all nodes serve clients. The ring then runs until
-     * {@link #close} or the end of the JVM, which it does not delay. After {@code close}, starts an empty ring on a new port.
+     * Starts the nodes and runs the scripts, unless the ring is running. Blocks until all nodes serve clients. The ring
+     * then runs until {@link #close} or until the JVM exits; it does not keep the JVM alive. After {@code close}, this
+     * method starts an empty ring on a new port.
      *
      * @throws IllegalArgumentException if a script is missing or fails; the message has its name and line
      * @throws java.io.UncheckedIOException if a node cannot listen
@@ -164,36 +165,38 @@ public sealed class TestRing implements AutoCloseable permits JupiterRing {
     public TestRing start() {
         synchronized (this) {
             isClosed = false;
-            running();
+            startedRing();
         }
         return this;
     }
 
-    synchronized StartedTestRing running() {
+    /** Returns the running ring, and starts it on first use. */
+    synchronized StartedTestRing startedRing() {
         if (isClosed) {
             throw new IllegalStateException(
                     "the ring is closed; call start() to run it again, or to keep it running after its test class");
         }
-        if (running == null) {
-            running = StartedTestRing.start(definition);
+        if (startedRing == null) {
+            startedRing = StartedTestRing.start(definition);
         }
-        return running;
+        return startedRing;
     }
 
     /** Returns true if the ring has started and is not closed. Does not start the ring. */
     synchronized boolean isRunning() {
-        return running != null;
+        return startedRing != null;
     }
 
     /**
-     * Clears all injected faults: removes the rules and the recorded statements, heals the partition, and resumes and restarts all
-     * nodes. Sets the clock back to the real time. Blocks until the nodes serve clients. Data and members stay. Does nothing unless the ring is running.
+     * Clears all injected faults: removes the {@linkplain TestStatements rules} and the recorded statements, heals the
+     * partition, and resumes and restarts all nodes. Sets the clock back to the real time. Blocks until the nodes serve
+     * clients. The data and the membership of the ring are unchanged. Does nothing unless the ring is running.
      *
      * @throws AssertionError if a rule never fired; the faults are cleared anyway
      */
     public void reset() {
         if (isRunning()) {
-            running().reset();
+            startedRing().reset();
         }
     }
 
@@ -204,17 +207,17 @@ public sealed class TestRing implements AutoCloseable permits JupiterRing {
      */
     @Override
     public synchronized void close() {
-        var startedRing = running;
-        running = null;
+        var ringToClose = startedRing;
+        startedRing = null;
         isClosed = true;
-        if (startedRing != null) {
-            startedRing.close();
+        if (ringToClose != null) {
+            ringToClose.close();
         }
     }
 
     /** {@return the CQL addresses of all nodes, running or not, in the order of their numbers} The list is unmodifiable. */
     public List<InetSocketAddress> contactPoints() {
-        return running().nodes.contactPoints();
+        return startedRing().nodes.contactPoints();
     }
 
     /**
@@ -223,7 +226,7 @@ public sealed class TestRing implements AutoCloseable permits JupiterRing {
      * @throws IllegalArgumentException if the ring has no such datacenter
      */
     public List<InetSocketAddress> contactPoints(String datacenter) {
-        return running().nodes.contactPoints(datacenter);
+        return startedRing().nodes.contactPoints(datacenter);
     }
 
     /** {@return the CQL address of the first node as text, such as {@code 127.0.0.1:34567}} */
@@ -251,7 +254,7 @@ public sealed class TestRing implements AutoCloseable permits JupiterRing {
      * @throws IllegalStateException if the class path lacks Java driver 4.6 or newer
      */
     public CqlSession session(String datacenter) {
-        return running().sessions().get(datacenter);
+        return startedRing().sessions().get(datacenter);
     }
 
     /**
@@ -261,18 +264,18 @@ public sealed class TestRing implements AutoCloseable permits JupiterRing {
      * @throws IllegalArgumentException if a statement fails
      */
     public void execute(String cql) {
-        running().nodes.execute(cql, definition.keyspace);
+        startedRing().nodes.execute(cql, definition.keyspace);
     }
 
     /**
      * Removes all rows from the tables of all user keyspaces, including the rows of scripts. Blocks until all running nodes have done so.
      *
      * @param except the tables that keep their rows, such as {@code flyway_schema_history}, {@code shop.countries} or {@code shop.*}
-     * @throws IllegalArgumentException if an exception matches no table
+     * @throws IllegalArgumentException if an element of {@code except} matches no table
      * @throws IllegalStateException if a node is paused, delayed or partitioned, or no majority is running
      */
     public void truncateAll(String... except) {
-        running().nodes.truncateAll(except);
+        startedRing().nodes.truncateAll(except);
     }
 
     /**
@@ -282,7 +285,7 @@ public sealed class TestRing implements AutoCloseable permits JupiterRing {
      * @throws IllegalArgumentException if the ring has no such node; the message lists the names
      */
     public TestNode node(String name) {
-        return new TestNode(this, running().nodes.nodeNumber(name));
+        return new TestNode(this, startedRing().nodes.nodeNumber(name));
     }
 
     /** {@return all nodes, running or not, in the order of their numbers} The list is unmodifiable. */
@@ -300,7 +303,7 @@ public sealed class TestRing implements AutoCloseable permits JupiterRing {
     }
 
     private List<TestNode> nodesAt(List<InetSocketAddress> addresses) {
-        return running().numbers(addresses).stream()
+        return startedRing().nodeNumbers(addresses).stream()
                 .map(number -> new TestNode(this, number))
                 .toList();
     }
@@ -312,7 +315,7 @@ public sealed class TestRing implements AutoCloseable permits JupiterRing {
      * @throws IllegalStateException if the bootstrap is rejected or fails, for example because a replica is down
      */
     public TestNode bootstrap() {
-        return new TestNode(this, running().add());
+        return new TestNode(this, startedRing().addNode());
     }
 
     /**
@@ -331,12 +334,12 @@ public sealed class TestRing implements AutoCloseable permits JupiterRing {
         if (numbers.isEmpty()) {
             throw new IllegalArgumentException("a partition needs nodes on both sides; name the nodes of one side");
         }
-        running().nodes.partition(numbers);
+        startedRing().nodes.partition(numbers);
     }
 
     /** Ends the partition, if there is one. Blocks until all running nodes have marked each other UP. */
     public void heal() {
-        running().nodes.heal();
+        startedRing().nodes.heal();
     }
 
     /**
@@ -349,12 +352,12 @@ public sealed class TestRing implements AutoCloseable permits JupiterRing {
      */
     public TestStatements statements(String selector) {
         Engine.bridge().checkSelector(selector);
-        return new TestStatements(this, selector, OptionalInt.empty(), OptionalInt.empty());
+        return new TestStatements(this, selector, /* node= */ OptionalInt.empty(), /* times= */ OptionalInt.empty());
     }
 
     /** Discards the recorded statements, so that {@link TestStatements#asked} omits those that set up the test. */
     public void clearAsked() {
-        Engine.bridge().clearRecorded(running().handle);
+        Engine.bridge().clearRecorded(startedRing().handle);
     }
 
     /**
@@ -364,21 +367,21 @@ public sealed class TestRing implements AutoCloseable permits JupiterRing {
      * @throws IllegalArgumentException if the time is negative, or the clock would reach the year 2038
      */
     public void advanceClock(Duration time) {
-        running().nodes.advanceClock(time);
+        startedRing().nodes.advanceClock(time);
     }
 
     /** {@return the time on the nodes' clock} */
     public Instant now() {
-        return running().nodes.now();
+        return startedRing().nodes.now();
     }
 
     /** Flushes the memtables of all running nodes, so that their writes survive a crash. Blocks until the flushes complete. */
     public void flush() {
-        running().nodes.flush();
+        startedRing().nodes.flush();
     }
 
     /** Flushes and compacts all running nodes, which purges tombstones older than {@code gc_grace_seconds}. Blocks until done. */
     public void compact() {
-        running().nodes.compact();
+        startedRing().nodes.compact();
     }
 }

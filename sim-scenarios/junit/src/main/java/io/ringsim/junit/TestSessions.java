@@ -19,6 +19,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 
 /** The Java driver sessions of a ring, tuned for tests. This class is loaded only if the application has the driver. Thread-safe. */
 final class TestSessions {
@@ -40,16 +42,17 @@ final class TestSessions {
      * initialize the driver's classes in different orders can deadlock. A failure is left for {@link #get} to report.
      */
     static CompletableFuture<?> loadInBackground() {
-        return CompletableFuture.runAsync(
-                        () -> {
-                            OptionsMap.driverDefaults();
-                            CodecRegistry.DEFAULT.codecFor(DataTypes.TEXT);
-                            CqlSession.builder();
-                        },
-                        task -> new Thread(task, "ringsim-warm-up").start())
-                .handle((loaded, failure) -> true);
+        return CompletableFuture.runAsync(TestSessions::loadDriver, task -> new Thread(task, "ringsim-warm-up").start())
+                .handle((result, failure) -> true);
     }
 
+    private static void loadDriver() {
+        OptionsMap.driverDefaults();
+        CodecRegistry.DEFAULT.codecFor(DataTypes.TEXT);
+        CqlSession.builder();
+    }
+
+    /** Returns the session for a datacenter. Connects, and blocks, if there is no session yet or it has been closed. */
     synchronized CqlSession get(String datacenter) {
         byDatacenter.values().removeIf(CqlSession::isClosed);
         return byDatacenter.computeIfAbsent(
@@ -103,13 +106,14 @@ final class TestSessions {
         options.put(TypedDriverOption.TIMESTAMP_GENERATOR_FORCE_JAVA_CLOCK, true);
         options.put(TypedDriverOption.NETTY_IO_SIZE, 1);
         options.put(TypedDriverOption.NETTY_IO_SHUTDOWN_QUIET_PERIOD, 0);
-        // With 0, closing the session races with the termination of its thread, and sometimes prints a stack trace.
+        // With a quiet period of 0, closing the session races with the termination of its thread, and sometimes prints
+        // a stack trace.
         options.put(TypedDriverOption.NETTY_ADMIN_SHUTDOWN_UNIT, "MILLISECONDS");
         options.put(TypedDriverOption.NETTY_ADMIN_SHUTDOWN_QUIET_PERIOD, 50);
         options.put(TypedDriverOption.NETTY_ADMIN_SHUTDOWN_TIMEOUT, 15_000);
         options.put(TypedDriverOption.RECONNECTION_BASE_DELAY, RECONNECTION_DELAY);
         options.put(TypedDriverOption.RECONNECTION_MAX_DELAY, Duration.ofSeconds(1));
-        options.put(TypedDriverOption.REQUEST_TIMEOUT, Duration.ofSeconds(25)); // after the nodes' own timeouts
+        options.put(TypedDriverOption.REQUEST_TIMEOUT, Duration.ofSeconds(25)); // longer than the nodes' timeouts
         options.put(TypedDriverOption.METADATA_SCHEMA_REQUEST_TIMEOUT, Duration.ofSeconds(10));
         options.put(TypedDriverOption.CONNECTION_SET_KEYSPACE_TIMEOUT, Duration.ofSeconds(10));
         options.put(TypedDriverOption.CONNECTION_INIT_QUERY_TIMEOUT, Duration.ofSeconds(10));
@@ -118,34 +122,59 @@ final class TestSessions {
     }
 
     /**
-     * Blocks until the session of a running node's datacenter can use the node, or until no session has a connection to a stopped one.
+     * Blocks until the session of a running node's datacenter can use the node.
      *
      * @throws IllegalStateException after 60 seconds
      */
-    synchronized void await(InetSocketAddress address, boolean isRunning) {
-        long deadline = System.nanoTime() + TIMEOUT.toNanos();
+    synchronized void awaitConnected(InetSocketAddress address) {
+        long deadlineNanos = System.nanoTime() + TIMEOUT.toNanos();
         byDatacenter.forEach((datacenter, session) -> {
-            boolean isAffected = !isRunning || nodes.contactPoints(datacenter).contains(address);
-            while (isAffected && !session.isClosed() && !hasNoticed(session, address, isRunning)) {
-                if (System.nanoTime() - deadline > 0) {
-                    throw new IllegalStateException(
-                            "the session has not " + (isRunning ? "reconnected to " : "disconnected from ") + address
-                                    + " after " + TIMEOUT.toSeconds() + "s; see the driver's log");
-                }
-                LockSupport.parkNanos(POLL_INTERVAL.toNanos());
+            if (nodes.contactPoints(datacenter).contains(address)) {
+                await(session, () -> isConnected(session, address), deadlineNanos, "reconnected to " + address);
             }
         });
     }
 
-    private static boolean hasNoticed(CqlSession session, InetSocketAddress address, boolean isRunning) {
-        var driverNodes = session.getMetadata().getNodes().values().stream()
-                .filter(node -> node.getEndPoint().resolve().equals(address));
-        return isRunning
-                ? driverNodes.anyMatch(node -> isUsable(session, node))
-                : driverNodes.allMatch(node -> node.getOpenConnections() == 0);
+    /**
+     * Blocks until no session has a connection to a stopped node.
+     *
+     * @throws IllegalStateException after 60 seconds
+     */
+    synchronized void awaitDisconnected(InetSocketAddress address) {
+        long deadlineNanos = System.nanoTime() + TIMEOUT.toNanos();
+        for (CqlSession session : byDatacenter.values()) {
+            await(session, () -> isDisconnected(session, address), deadlineNanos, "disconnected from " + address);
+        }
     }
 
-    /** The node's state alone is not enough: the control connection may be open before the pool. */
+    /** Polls until the condition holds or the session is closed. The description completes the error message. */
+    private static void await(CqlSession session, BooleanSupplier condition, long deadlineNanos, String description) {
+        while (!session.isClosed() && !condition.getAsBoolean()) {
+            if (System.nanoTime() - deadlineNanos > 0) {
+                throw new IllegalStateException("the session has not " + description + " after " + TIMEOUT.toSeconds()
+                        + "s; see the driver's log");
+            }
+            LockSupport.parkNanos(POLL_INTERVAL.toNanos());
+        }
+    }
+
+    private static boolean isConnected(CqlSession session, InetSocketAddress address) {
+        return driverNodesAt(session, address).anyMatch(node -> isUsable(session, node));
+    }
+
+    private static boolean isDisconnected(CqlSession session, InetSocketAddress address) {
+        return driverNodesAt(session, address).allMatch(node -> node.getOpenConnections() == 0);
+    }
+
+    private static Stream<Node> driverNodesAt(CqlSession session, InetSocketAddress address) {
+        return session.getMetadata().getNodes().values().stream()
+                .filter(node -> node.getEndPoint().resolve().equals(address));
+    }
+
+    /**
+     * Returns whether the node is UP and answers a probe query. The state alone is not enough, because the driver may
+     * open its control connection to the node before the connection pool.
+     */
     private static boolean isUsable(CqlSession session, Node node) {
         if (node.getState() != NodeState.UP) {
             return false;

@@ -15,7 +15,9 @@ import java.util.OptionalInt;
 public final class TestStatements {
     private final TestRing ring;
     private final String selector;
+    /** The number of the selected coordinator, or empty for all nodes. */
     private final OptionalInt node;
+    /** The number of requests to which a rule applies, or empty for no limit. */
     private final OptionalInt times;
 
     TestStatements(TestRing ring, String selector, OptionalInt node, OptionalInt times) {
@@ -85,7 +87,7 @@ public final class TestStatements {
     }
 
     private void addRule(String effect, Duration delay) {
-        Engine.bridge().addRule(ring.running().handle, selector, node, times, effect, delay);
+        Engine.bridge().addRule(ring.startedRing().handle, selector, node, times, effect, delay);
     }
 
     /**
@@ -98,7 +100,7 @@ public final class TestStatements {
      *     {@link TestRing#clearAsked}
      */
     public List<ReceivedStatement> asked() {
-        return Engine.bridge().recorded(ring.running().handle, selector, node, ReceivedStatement.UNSET).stream()
+        return Engine.bridge().recorded(ring.startedRing().handle, selector, node, ReceivedStatement.UNSET).stream()
                 .map(ReceivedStatement::of)
                 .toList();
     }

@@ -18,7 +18,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** The nodes, data and metadata entries among the facts of a failed assertion. Reading them sends no message. */
+/**
+ * Converts a failed assertion into a {@link Violation}. The <em>facts</em> of an assertion are the arguments of its
+ * message, from which this class extracts the nodes, keys, tables and epochs. It sends no message to any node, and so
+ * does not change the run.
+ */
 final class AssertionFacts {
     private final Set<NodeId> nodes = new LinkedHashSet<>();
     private final Set<Key> keys = new LinkedHashSet<>();
@@ -32,7 +36,7 @@ final class AssertionFacts {
      *
      * @param owner the node whose code evaluated the assertion, if any
      */
-    static Violation violation(RingInspector ring, AssertionFailedException failure, Optional<NodeId> owner) {
+    static Violation toViolation(RingInspector ring, AssertionFailedException failure, Optional<NodeId> owner) {
         var facts = new AssertionFacts();
         owner.ifPresent(facts::add);
         facts.add(failure.facts());
@@ -41,9 +45,9 @@ final class AssertionFacts {
                 + rule.sentence() + "\" in docs/design/" + rule.page() + ".md";
         var violation = Violation.of(ViolationKind.ASSERTION_FAILED, message, List.copyOf(facts.nodes))
                 .withSubject(rule.toString())
-                .withKeys(facts.keys.stream().map(DataLocation::name).toList())
+                .withKeys(facts.keys.stream().map(DataLocation::nameOf).toList())
                 .withEpochs(facts.epochs.toArray(Long[]::new));
-        return facts.location(ring).map(violation::at).orElse(violation);
+        return facts.locate(ring).map(violation::withLocation).orElse(violation);
     }
 
     private void add(Object fact) {
@@ -52,7 +56,7 @@ final class AssertionFacts {
         } else if (fact instanceof Key key) {
             keys.add(key);
         } else if (fact instanceof TableId table) {
-            tables.add(table.named());
+            tables.add(table.withoutIncarnation());
         } else if (fact instanceof Partition partition) {
             keys.add(partition.key());
         } else if (fact instanceof PartitionId partition) {
@@ -61,31 +65,31 @@ final class AssertionFacts {
             mutation.updates().forEach(update -> add(List.of(update.table(), update.partition())));
         } else if (fact instanceof ClusterMetadata entry) {
             epochs.add(entry.epoch());
-        } else if (fact instanceof Iterable<?> several) {
-            several.forEach(this::add);
+        } else if (fact instanceof Iterable<?> collection) {
+            collection.forEach(this::add);
         }
     }
 
     /** Returns the location of the first key that has a history: a key of the initial rows or of a workload. */
-    private Optional<DataLocation> location(RingInspector ring) {
+    private Optional<DataLocation> locate(RingInspector ring) {
         var candidates = new ArrayList<>(ring.workloadTables());
         ring.design().rowTables().forEach(table -> candidates.add(table.id()));
-        candidates.removeIf(table -> !tables.isEmpty() && !tables.contains(table.named()));
+        candidates.removeIf(table -> !tables.isEmpty() && !tables.contains(table.withoutIncarnation()));
         for (var key : keys) {
             for (var table : candidates) {
                 if (ring.keys(table).contains(key)) {
-                    return Optional.of(location(ring, table, key));
+                    return Optional.of(locate(ring, table, key));
                 }
             }
         }
         return Optional.empty();
     }
 
-    /** Places a key in the ring that the first of the nodes knows, or else in the initial ring. */
-    private DataLocation location(RingInspector ring, TableId table, Key key) {
+    /** Locates a key by the ring view of the first node among the facts, or by the initial ring if there is no such view. */
+    private DataLocation locate(RingInspector ring, TableId table, Key key) {
         var members = ring.design().ring();
         var replication = ring.design().replicationOf(table.keyspace());
-        var state = nodes.stream().findFirst().flatMap(ring::find).flatMap(ring::peek);
+        var state = nodes.stream().findFirst().flatMap(ring::find).flatMap(ring::peekState);
         if (state.isPresent() && state.get().knowledge().view().ring().size() > 0) {
             members = state.get().knowledge().view().ring();
             var keyspace = state.get().schema().keyspace(table.keyspace());

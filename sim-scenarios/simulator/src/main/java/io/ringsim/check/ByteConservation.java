@@ -4,8 +4,10 @@ import io.ringsim.data.TableId;
 import io.ringsim.operation.Cleanup;
 import io.ringsim.operation.OperationKind.Effect;
 import io.ringsim.process.RingInspector;
+import io.ringsim.process.TrackedOperation;
 import io.ringsim.ring.Keyspace;
 import io.ringsim.ring.NodeId;
+import io.ringsim.ring.ReplicationStrategy;
 import io.ringsim.ring.Token;
 import io.ringsim.ring.TokenRange;
 import io.ringsim.ring.TokenRing;
@@ -28,16 +30,18 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 
 /**
- * Checks that streams, cleanups and compactions neither lose nor invent initial data of size-only tables. A node that has
- * some of it in a range must have all of it, at the size that an initial replica had, and in no more copies than were
- * streamed. A range that is missing altogether is left to {@link RingInvariants#replicasHoldTheirRanges}.
+ * Checks that streams, cleanups and compactions neither lose nor invent the initial data of size-only tables.
+ *
+ * <p>The ring is split at the initial and the current tokens, so that each range has one set of replicas in both rings. If a
+ * node stores any initial data in such a range, the size must match that on the initial replicas, and the node must have at most
+ * one copy per stream source. {@link RingInvariants#replicasHoldTheirRanges} finds the ranges that are missing altogether.
  */
 final class ByteConservation {
     /** The relative error of sizes in floating point. */
-    private static final double ROUNDING = 1e-4;
+    private static final double RELATIVE_TOLERANCE = 1e-4;
 
-    /** The sections that round to no byte, and so are not streamed, add up to less than this. */
-    private static final long UNSTREAMED_BYTES = 100;
+    /** An upper bound for the total size of the SSTable sections that round to zero bytes, and so are not streamed. */
+    private static final long ABSOLUTE_TOLERANCE_BYTES = 100;
 
     /**
      * The initial data of one table that a node stores now.
@@ -70,27 +74,38 @@ final class ByteConservation {
     private final TokenRing initialRing;
     private final TokenRing members;
     private final boolean mayHaveDuplicates;
+
+    /** The tokens of the initial and the current ring. */
     private final NavigableSet<Token> splitTokens = new TreeSet<>();
+
     private final Map<SizedTable, SizedData> initialDataCache = new HashMap<>();
     private final CheckTally tally = new CheckTally();
 
     private ByteConservation(RingInspector ring, TokenRing members, Map<NodeId, SizedStore> initialStores) {
-        this.members = members;
         this.ring = ring;
+        this.members = members;
         this.initialStores = initialStores;
         this.initialRing = ring.design().ring();
+        this.mayHaveDuplicates = mayStreamRangeTwice(ring);
         splitTokens.addAll(initialRing.tokens());
         splitTokens.addAll(members.tokens());
-        var streaming = ring.operations().stream()
-                .filter(operation -> operation.isBegun() && !operation.isRestart() && !operation.is(Cleanup.class))
+    }
+
+    /**
+     * Returns whether a node may have received a range that it already had. That requires a rebuild, a repair, or more than
+     * one streaming operation.
+     */
+    private static boolean mayStreamRangeTwice(RingInspector ring) {
+        var streamingOperations = ring.operations().stream()
+                .filter(TrackedOperation::hasBegun)
+                .filter(operation -> !operation.isRestart() && !operation.hasRequestType(Cleanup.class))
                 .toList();
-        // only a second operation, a rebuild or a repair can bring a range to a node that has it already
-        this.mayHaveDuplicates = streaming.size() > 1
-                || streaming.stream().anyMatch(operation -> operation.has(Effect.REFILLS_REPLICAS));
+        return streamingOperations.size() > 1
+                || streamingOperations.stream().anyMatch(operation -> operation.hasEffect(Effect.REFILLS_REPLICAS));
     }
 
     /** Checks the tables of all members, given the initial store of each initial member. */
-    static CheckResult of(RingInspector ring, TokenRing members, Map<NodeId, SizedStore> initialStores) {
+    static CheckResult check(RingInspector ring, TokenRing members, Map<NodeId, SizedStore> initialStores) {
         var conservation = new ByteConservation(ring, members, initialStores);
         for (var node : members.nodes()) {
             var store = ring.node(node).sizedDisk().store();
@@ -102,51 +117,59 @@ final class ByteConservation {
     }
 
     private void checkTable(NodeId node, Keyspace keyspace, SizedTable table) {
-        long oldestUnexpired = ring.node(node).sizedDisk().unexpired(table.id()).oldest();
+        long oldestUnexpired =
+                ring.node(node).sizedDisk().unexpiredTimes(table.id()).oldest();
+        // The initial data was written before the run, which starts at time 0.
         var times = WriteTimes.between(Math.max(WriteTimes.PAST.oldest(), oldestUnexpired), 0);
         if (table.sstables().isEmpty() || times.isEmpty()) {
             return;
         }
-        tally.examined(1);
+        tally.addExamined(1);
         if (table.equals(initialTable(node, table.id()))) {
-            return;
+            return; // nothing has changed the table
         }
 
         var sstables = table.sstables().stream()
                 .map(sstable -> sstable.data().during(times))
                 .toList();
         var stored = new StoredData(node, keyspace, table.id(), times, table.dataDuring(times), sstables);
-        firstViolation(stored).ifPresent(tally::violation);
+        firstViolation(stored).ifPresent(tally::addViolation);
     }
 
     /** Returns the violation of the first range in which the node has lost or invented bytes. */
     private Optional<Violation> firstViolation(StoredData stored) {
         boolean hasUnexpectedDuplicates = stored.hasDuplicates() && !mayHaveDuplicates;
-        var isPartlyCleaned = partlyCleaned(stored.node(), stored.keyspace().name());
-        for (var range : split(stored.distinct().coverage())) {
+        var isPartlyCleaned =
+                partlyCleanedTokens(stored.node(), stored.keyspace().name());
+        for (var range : splitAtTokens(stored.distinct().coverage())) {
             var coverage = Coverage.of(List.of(range));
             var initialSizes = initialSizes(stored, range);
             if (initialSizes.isEmpty() || coverage.width().signum() == 0) {
                 continue;
             }
 
-            var sources = ring.streams().sources(stored.keyspace().name(), range.right(), stored.node());
+            var sources = ring.streams().sourcesOf(stored.keyspace().name(), range.right(), stored.node());
             long distinctBytes = stored.distinct().within(coverage).bytes();
             long storedBytes = hasUnexpectedDuplicates ? stored.bytesWithDuplicates(coverage) : distinctBytes;
 
-            boolean isLost =
+            boolean isTooSmall =
                     exceeds(Collections.min(initialSizes), distinctBytes) && !isPartlyCleaned.test(range.right());
-            boolean isInvented = exceeds(distinctBytes, Collections.max(initialSizes))
-                    || exceeds(storedBytes, distinctBytes * Math.max(1, sources.size()));
-            if (isLost || isInvented) {
-                var locator = new DataLocator(ring, members, stored.keyspace().replication(), stored.table());
-                var message = stored.node() + " has " + storedBytes + " bytes of " + stored.table() + " in " + range
-                        + ", but the initial replicas of that range had " + initialSizes;
-                return Optional.of(Violation.of(ViolationKind.BYTES_CHANGED, message, stored.node())
-                        .at(locator.of(range).sentBy(sources, stored.node())));
+            boolean isTooLarge = exceeds(distinctBytes, Collections.max(initialSizes));
+            boolean hasTooManyCopies = exceeds(storedBytes, distinctBytes * Math.max(1, sources.size()));
+            if (isTooSmall || isTooLarge || hasTooManyCopies) {
+                return Optional.of(wrongSize(stored, range, storedBytes, initialSizes, sources));
             }
         }
         return Optional.empty();
+    }
+
+    private Violation wrongSize(
+            StoredData stored, TokenRange range, long storedBytes, List<Long> initialSizes, List<NodeId> sources) {
+        var locator = new DataLocator(ring, members, stored.keyspace().replication(), stored.table());
+        var message = stored.node() + " has " + storedBytes + " bytes of " + stored.table() + " in " + range
+                + ", but the initial replicas of that range had " + initialSizes;
+        return Violation.of(ViolationKind.BYTES_CHANGED, message, stored.node())
+                .withLocation(locator.locate(range).withSender(sources, stored.node()));
     }
 
     /** Returns the unexpired bytes that each initial replica of a range had in that range. */
@@ -158,8 +181,9 @@ final class ByteConservation {
                 .toList();
     }
 
+    /** Returns whether a size is above a limit by more than the tolerances. */
     private static boolean exceeds(long bytes, long limit) {
-        return bytes > (1 + ROUNDING) * limit + UNSTREAMED_BYTES;
+        return bytes > (1 + RELATIVE_TOLERANCE) * limit + ABSOLUTE_TOLERANCE_BYTES;
     }
 
     private SizedTable initialTable(NodeId node, TableId table) {
@@ -171,8 +195,8 @@ final class ByteConservation {
                 initialTable(replica, table), stored -> stored.dataDuring(WriteTimes.PAST));
     }
 
-    /** Splits some ranges at the initial and the present tokens. */
-    private List<TokenRange> split(Coverage coverage) {
+    /** Splits the ranges of a coverage at the initial and the current tokens. */
+    private List<TokenRange> splitAtTokens(Coverage coverage) {
         var parts = new ArrayList<TokenRange>();
         for (var range : coverage.ranges()) {
             var left = range.left();
@@ -189,21 +213,28 @@ final class ByteConservation {
     }
 
     /**
-     * Returns a test for the tokens of which the node may have only a part. A cleanup rewrites one SSTable after the other, so
-     * one that is cut short leaves parts of the ranges that the node no longer replicates.
+     * Returns a predicate for the tokens whose range an unfinished cleanup may have partly removed from the node. A cleanup
+     * rewrites one SSTable at a time, so an interrupted cleanup leaves parts of the ranges that the node no longer replicates.
      */
-    private Predicate<Token> partlyCleaned(NodeId node, String keyspace) {
-        boolean isCutShort = ring.operations().stream()
-                .anyMatch(operation -> operation.is(Cleanup.class)
-                        && operation.node().equals(node)
-                        && operation.isBegun()
-                        && !operation.isCompleted());
-        var current = ring.keyspaces().stream()
-                .filter(candidate -> candidate.name().equals(keyspace))
-                .toList();
-        return token -> isCutShort
-                && current.stream()
-                        .noneMatch(candidate ->
-                                candidate.replication().replicas(members, token).contains(node));
+    private Predicate<Token> partlyCleanedTokens(NodeId node, String keyspaceName) {
+        boolean isCleanupUnfinished = hasUnfinishedCleanup(node);
+        var currentReplication = ring.keyspaces().stream()
+                .filter(keyspace -> keyspace.name().equals(keyspaceName))
+                .findFirst()
+                .map(Keyspace::replication);
+        return token -> isCleanupUnfinished && !isReplica(node, token, currentReplication);
+    }
+
+    private boolean hasUnfinishedCleanup(NodeId node) {
+        return ring.operations().stream()
+                .filter(operation -> operation.hasRequestType(Cleanup.class)
+                        && operation.node().equals(node))
+                .anyMatch(cleanup -> cleanup.hasBegun() && !cleanup.isCompleted());
+    }
+
+    /** Returns whether the node replicates the token now. The replication is empty if the keyspace has been dropped. */
+    private boolean isReplica(NodeId node, Token token, Optional<ReplicationStrategy> replication) {
+        return replication.isPresent()
+                && replication.get().replicas(members, token).contains(node);
     }
 }

@@ -35,18 +35,29 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Follows each topology change through the entries of the log, and asserts that its barriers and its streams have preceded
- * its next step. After a fork or a recovery, the log has no single order, and nothing more is asserted.
+ * Follows each topology change through the entries of the metadata log, and asserts that each step of the change was safe
+ * when it was logged.
+ *
+ * <p>A change has up to three steps: the <em>start</em> announces the pending ranges, the <em>switch</em> makes reads use
+ * the new replicas too, and the <em>finish</em> changes the ring. Between the steps, the node that joins, leaves or moves
+ * (the <em>mover</em>) sends a <em>barrier</em>, to which a replica responds by confirming that it knows the latest step.
+ * The switch and the finish require enough confirmations, and that all gained ranges have been streamed.
+ *
+ * <p>After a fork or a recovery of the log, its entries have no single order, so this class stops asserting.
  */
 final class ChangeAssertions implements RingObserver {
-    /** A completed transfer, with the state of its operation's node when the streaming began. */
+    /** A value below every epoch. */
+    private static final long NO_EPOCH = -1;
+
+    /** A completed transfer, with the ring knowledge from which the streaming node planned it. */
     private record CompletedTransfer(Transfer transfer, RingKnowledge planned) {}
 
     /**
      * A change that has started.
      *
-     * @param epoch the entry of its latest step
-     * @param keyspaces the keyspaces that have existed since the start
+     * @param epoch the epoch of the change's latest step
+     * @param keyspaces the names of the keyspaces that have existed ever since the change started
+     * @param streamed the transfers that have completed so far
      */
     private record Change(
             NodePlacement placement, long epoch, Set<String> keyspaces, List<CompletedTransfer> streamed) {}
@@ -65,18 +76,19 @@ final class ChangeAssertions implements RingObserver {
     /** The generation of each node whose last operation was refused. */
     private final Map<NodeId, Integer> refusedGenerations = new TreeMap<>();
 
-    /** The nodes with a failed operation, whose entry may be chosen at any later time. */
+    /** The nodes with a failed operation. The voters may still choose the entry that such an operation has proposed. */
     private final Set<NodeId> nodesWithFailedOperation = new TreeSet<>();
 
-    /** The epoch of the ring's topology from each time on. */
-    private final NavigableMap<Duration, Long> epochs = new TreeMap<>();
+    /** The epoch of the ring's topology, keyed by the time at which an entry was chosen. */
+    private final NavigableMap<Duration, Long> topologyEpochsByTime = new TreeMap<>();
 
-    private @Nullable ClusterMetadata newest;
+    private @Nullable ClusterMetadata newestEntry;
     private @Nullable RingView newestView;
 
     /** The epoch of the latest entry that changed the version of the ring. */
-    private long versionEpoch;
+    private long lastRingChangeEpoch;
 
+    /** Whether a chosen entry did not directly follow the previous one, as happens after a fork or a recovery. */
     private boolean hasForked;
 
     ChangeAssertions(RingInspector ring, boolean isStrict) {
@@ -89,62 +101,68 @@ final class ChangeAssertions implements RingObserver {
         confirmedEpochs.merge(new BarrierPeers(replica, mover), epoch, Math::max);
     }
 
-    /** The network does not show the messages of a node to itself. */
+    /**
+     * Returns whether a replica has confirmed at least the given epoch to the mover. The mover itself always counts as having
+     * confirmed, because the network does not show the messages that a node sends to itself.
+     */
     private boolean hasConfirmed(NodeId replica, NodeId mover, long epoch) {
-        return replica.equals(mover) || confirmedEpochs.getOrDefault(new BarrierPeers(replica, mover), -1L) >= epoch;
+        return replica.equals(mover)
+                || confirmedEpochs.getOrDefault(new BarrierPeers(replica, mover), NO_EPOCH) >= epoch;
     }
 
+    /** Checks the steps that a newly chosen entry takes in the pending changes, and tracks the changes that it starts. */
     void onChosen(ClusterMetadata entry, RingView view) {
-        var base = newest;
-        var baseView = newestView;
-        newest = entry;
+        var previous = newestEntry;
+        var previousView = newestView;
+        newestEntry = entry;
         newestView = view;
-        hasForked |= base != null && entry.epoch() != base.epoch() + 1;
-        if (base == null || baseView == null || hasForked) {
+        hasForked |= previous != null && entry.epoch() != previous.epoch() + 1;
+        if (previous == null || previousView == null || hasForked) {
             return;
         }
 
-        epochs.put(ring.now(), entry.topology().epoch());
+        topologyEpochsByTime.put(ring.now(), entry.topology().epoch());
         var keyspaces = entry.keyspaces().stream().map(Keyspace::name).toList();
         for (var change : List.copyOf(pendingChanges.values())) {
-            advance(change, base, baseView, entry);
+            advance(change, previous, previousView, entry);
             change.keyspaces().retainAll(keyspaces);
         }
-        if (changesRing(base, entry)) {
-            versionEpoch = entry.epoch();
+        if (changesRing(previous, entry)) {
+            lastRingChangeEpoch = entry.epoch();
         }
-        addStartedChanges(base, entry, keyspaces);
+        addStartedChanges(previous, entry, keyspaces);
     }
 
-    private static boolean changesRing(ClusterMetadata base, ClusterMetadata entry) {
-        return entry.topology().version() != base.topology().version();
+    private static boolean changesRing(ClusterMetadata previous, ClusterMetadata entry) {
+        return entry.topology().version() != previous.topology().version();
     }
 
     /** Checks and records the step that an entry takes in a pending change, if it takes one. */
-    private void advance(Change change, ClusterMetadata base, RingView baseView, ClusterMetadata entry) {
+    private void advance(Change change, ClusterMetadata previous, RingView previousView, ClusterMetadata entry) {
         var node = change.placement().node();
         var next = entry.topology()
                 .placementOf(node)
                 .filter(placement -> placement.state().equals(change.placement().state()));
         if (next.isEmpty()) {
-            boolean isFinished = changesRing(base, entry) && !isRemoved(entry, node);
+            boolean isFinished = changesRing(previous, entry) && !isRemoved(entry, node);
             if (isFinished) {
-                checkStep(change, base, baseView, entry);
+                checkStep(change, previous, previousView, entry);
             }
             pendingChanges.remove(node);
         } else if (!next.get().equals(change.placement())) {
-            checkStep(change, base, baseView, entry);
+            checkStep(change, previous, previousView, entry);
             pendingChanges.put(node, new Change(next.get(), entry.epoch(), change.keyspaces(), change.streamed()));
         }
     }
 
-    private void addStartedChanges(ClusterMetadata base, ClusterMetadata entry, List<String> keyspaces) {
+    /** Tracks the changes that an entry starts, and asserts that none of them was reported to the operator as refused. */
+    private void addStartedChanges(ClusterMetadata previous, ClusterMetadata entry, List<String> keyspaces) {
         for (var started : entry.topology().placements()) {
             var node = started.node();
-            boolean isOwnChange = started.status() != Status.NORMAL && started.status() != Status.REMOVING;
-            if (isOwnChange
-                    && !pendingChanges.containsKey(node)
-                    && !base.topology().placements().contains(started)) {
+            boolean isRunByNode = started.status() != Status.NORMAL && started.status() != Status.REMOVING;
+            boolean isNew = !pendingChanges.containsKey(node)
+                    && !previous.topology().placements().contains(started);
+            if (isRunByNode && isNew) {
                 pendingChanges.put(
                         node, new Change(started, entry.epoch(), new TreeSet<>(keyspaces), new ArrayList<>()));
                 boolean wasRefused = refusedGenerations.getOrDefault(node, -1)
@@ -162,36 +180,50 @@ final class ChangeAssertions implements RingObserver {
                 .isPresent();
     }
 
-    /** Checks a switch or a finish. A change whose sources need not lose their ranges waits only for live nodes. */
-    private void checkStep(Change change, ClusterMetadata base, RingView view, ClusterMetadata entry) {
+    /**
+     * Checks the switch or the finish of a decommission, or of a bootstrap or move with consistent range movement. Other
+     * changes are not checked, because they wait only for the replicas that are up.
+     */
+    private void checkStep(Change change, ClusterMetadata previous, RingView view, ClusterMetadata entry) {
         var node = change.placement().node();
         var status = change.placement().status();
         boolean isStrictMovement = isStrict && (status == Status.BOOT || status == Status.MOVING);
         if (status != Status.LEAVING && !isStrictMovement) {
             return;
         }
-        long epoch = Math.max(change.epoch(), versionEpoch);
-        for (var keyspace : base.keyspaces()) {
+        long epoch = Math.max(change.epoch(), lastRingChangeEpoch);
+        for (var keyspace : previous.keyspaces()) {
             if (!change.keyspaces().contains(keyspace.name())) {
                 continue;
             }
-            for (var moved : ReplicaChange.between(view.ring(), ringAfterChange(view, node), keyspace.replication())) {
-                checkConfirmations(moved, node, epoch, entry);
-                for (var gaining : moved.gaining()) {
-                    boolean isStreamed = moved.before().isEmpty() || hasStreamed(change, keyspace, moved, gaining);
+            for (var replicaChange :
+                    ReplicaChange.between(view.ring(), ringAfterChange(view, node), keyspace.replication())) {
+                checkConfirmations(replicaChange, node, epoch, entry);
+                for (var gaining : replicaChange.gaining()) {
+                    boolean isStreamed =
+                            replicaChange.before().isEmpty() || hasStreamed(change, keyspace, replicaChange, gaining);
                     Assertion.GAINED_RANGES_ARE_STREAMED.check(
-                            isStreamed, "%s lacks %s of %s at %s", gaining, moved.range(), keyspace.name(), entry);
+                            isStreamed,
+                            "%s lacks %s of %s at %s",
+                            gaining,
+                            replicaChange.range(),
+                            keyspace.name(),
+                            entry);
                 }
             }
         }
     }
 
-    /** The old replicas that have not confirmed must be no majority, or must all keep the range. */
-    private void checkConfirmations(ReplicaChange moved, NodeId mover, long epoch, ClusterMetadata entry) {
-        var unaware = moved.before().stream()
+    /**
+     * Asserts that enough old replicas of a range have confirmed the epoch. The replicas that have not confirmed may form a
+     * majority only if none of them loses the range.
+     */
+    private void checkConfirmations(ReplicaChange replicaChange, NodeId mover, long epoch, ClusterMetadata entry) {
+        var unaware = replicaChange.before().stream()
                 .filter(replica -> !hasConfirmed(replica, mover, epoch))
                 .toList();
-        boolean isFenced = 2 * unaware.size() <= moved.before().size() || Collections.disjoint(unaware, moved.losing());
+        boolean isFenced = 2 * unaware.size() <= replicaChange.before().size()
+                || Collections.disjoint(unaware, replicaChange.losing());
         Assertion.OLD_REPLICAS_CONFIRM.check(
                 isFenced, "%s had not confirmed epoch %s before %s", unaware, epoch, entry);
     }
@@ -200,31 +232,47 @@ final class ChangeAssertions implements RingObserver {
         return view.futureRings().getOrDefault(node, view.ring());
     }
 
-    /** Returns whether a node has received a range, by transfers that were planned for its present old and new replicas. */
-    private static boolean hasStreamed(Change change, Keyspace keyspace, ReplicaChange moved, NodeId gaining) {
+    /**
+     * Returns whether the gaining node has received the whole range. A transfer counts only if its plan is still valid; see
+     * {@link #wasPlannedFor}.
+     */
+    private static boolean hasStreamed(Change change, Keyspace keyspace, ReplicaChange replicaChange, NodeId gaining) {
         var received = new ArrayList<TokenRange>();
         for (var streamed : change.streamed()) {
             var transfer = streamed.transfer();
-            if (transfer.to().equals(gaining) && transfer.keyspace().equals(keyspace.name())) {
-                var view = streamed.planned().view();
-                var end = transfer.range().right(); // the range may have had several parts in that ring
-                if (streamed.planned().keyspaces().contains(keyspace)
-                        && keyspace.replication().replicas(view.ring(), end).containsAll(moved.before())
-                        && keyspace.replication()
-                                .replicas(
-                                        ringAfterChange(view, change.placement().node()), end)
-                                .containsAll(moved.after())) {
-                    received.add(transfer.range());
-                }
+            boolean isToGainingNode =
+                    transfer.to().equals(gaining) && transfer.keyspace().equals(keyspace.name());
+            if (isToGainingNode
+                    && wasPlannedFor(
+                            streamed,
+                            keyspace,
+                            replicaChange,
+                            change.placement().node())) {
+                received.add(transfer.range());
             }
         }
-        return moved.range().subtract(received).isEmpty();
+        return replicaChange.range().subtract(received).isEmpty();
+    }
+
+    /**
+     * Returns whether a transfer was planned with the current definition of the keyspace, and with a ring view that included
+     * all of the range's current old and new replicas.
+     */
+    private static boolean wasPlannedFor(
+            CompletedTransfer streamed, Keyspace keyspace, ReplicaChange replicaChange, NodeId mover) {
+        var view = streamed.planned().view();
+        var replication = keyspace.replication();
+        // The transfer's own end token is used, because the planning view may have split the range into several parts.
+        var end = streamed.transfer().range().right();
+        return streamed.planned().keyspaces().contains(keyspace)
+                && replication.replicas(view.ring(), end).containsAll(replicaChange.before())
+                && replication.replicas(ringAfterChange(view, mover), end).containsAll(replicaChange.after());
     }
 
     @Override
     public void onEvent(Duration now, Node.Event event) {
         if (event instanceof Node.OperationProgressed progress) {
-            ring.find(progress.node()).flatMap(ring::peek).ifPresent(state -> onOperation(progress, state));
+            ring.find(progress.node()).flatMap(ring::peekState).ifPresent(state -> onOperation(progress, state));
         }
     }
 
@@ -243,34 +291,41 @@ final class ChangeAssertions implements RingObserver {
         } else if (progress.event() instanceof Operation.Ended ended) {
             onEnded(progress.request(), ended.outcome(), state);
         } else if (progress.event() instanceof Operation.Streaming streaming && change != null) {
-            if (streaming.event() instanceof RangeStreamer.Prepared session
-                    && !change.placement().isSwitching()) {
-                boolean areAware = hasConfirmed(session.peer(), node, change.epoch());
-                Assertion.BOTH_ENDS_CONFIRM.check(
-                        areAware, "%s streams before epoch %s", session.peer(), change.epoch());
-            } else if (streaming.event() instanceof RangeStreamer.SessionEnded session) {
-                var planned = knowledgeAtLastStep.getOrDefault(node, state.knowledge());
-                session.result()
-                        .done()
-                        .forEach(transfer -> change.streamed().add(new CompletedTransfer(transfer, planned)));
-            }
+            onStreaming(node, streaming, change, state);
         }
     }
 
+    /** Checks that the peer of a new session knows the change, and records the transfers of a session that has ended. */
+    private void onStreaming(NodeId node, Operation.Streaming streaming, Change change, Node.State state) {
+        if (streaming.event() instanceof RangeStreamer.Prepared session
+                && !change.placement().isSwitching()) {
+            boolean isPeerAware = hasConfirmed(session.peer(), node, change.epoch());
+            Assertion.BOTH_ENDS_CONFIRM.check(
+                    isPeerAware, "%s streams before epoch %s", session.peer(), change.epoch());
+        } else if (streaming.event() instanceof RangeStreamer.SessionEnded session) {
+            var planned = knowledgeAtLastStep.getOrDefault(node, state.knowledge());
+            session.result()
+                    .done()
+                    .forEach(transfer -> change.streamed().add(new CompletedTransfer(transfer, planned)));
+        }
+    }
+
+    /** Records a refused or failed operation, and checks the postconditions of a completed one. */
     private void onEnded(Request request, Operation.Outcome outcome, Node.State state) {
         var node = state.node();
         var knowledge = state.knowledge();
         if (request instanceof Decommission && outcome instanceof Operation.Completed) {
-            long hints = ring.requests().pendingHints(node);
-            Assertion.DECOMMISSION_LEAVES_NO_HINTS.check(hints == 0, "%s has %s hints", node, hints);
+            long hintCount = ring.coordinatorReports().pendingHints(node);
+            Assertion.DECOMMISSION_LEAVES_NO_HINTS.check(hintCount == 0, "%s has %s hints", node, hintCount);
         }
         if (outcome instanceof Operation.Refused) {
             refusedGenerations.put(node, state.record().generation());
         } else if (outcome instanceof Operation.Failed) {
             nodesWithFailedOperation.add(node);
         } else if (request instanceof Cleanup) {
-            var chosen = ring.node(node).operation().map(cleanup -> epochs.lowerEntry(cleanup.started()));
-            long epoch = chosen.map(Map.Entry::getValue).orElse(0L);
+            var epochAtStart =
+                    ring.node(node).operation().map(cleanup -> topologyEpochsByTime.lowerEntry(cleanup.startedAt()));
+            long epoch = epochAtStart.map(Map.Entry::getValue).orElse(0L);
             Assertion.CLEANUP_FOLLOWS_CONFIRMATION.check(
                     knowledge.topologyEpoch() >= epoch, "%s lacks epoch %s", node, epoch);
         } else if (!request.statuses().isEmpty() && !(request instanceof Drain)) {
@@ -279,15 +334,15 @@ final class ChangeAssertions implements RingObserver {
     }
 
     private void checkChangeIsInLog(Request request) {
-        if (newest == null || newestView == null) {
+        if (newestEntry == null || newestView == null) {
             return;
         }
         var node = request.node();
         boolean isInRing = newestView.ring().isMember(node) && !pendingChanges.containsKey(node);
         boolean hasDeparted = !newestView.knows(node)
-                || newest.topology().departureOf(node, -1).isPresent();
+                || newestEntry.topology().departureOf(node, NO_EPOCH).isPresent();
         boolean isDeparture = request.statuses().stream().anyMatch(Status::hasLeft);
         Assertion.COMPLETED_CHANGE_IN_LOG.check(
-                isDeparture ? hasDeparted : isInRing, "%s is not in %s", request, newest);
+                isDeparture ? hasDeparted : isInRing, "%s is not in %s", request, newestEntry);
     }
 }

@@ -14,17 +14,17 @@ import java.util.Set;
 public final class CheckTally {
     private final List<Violation> violations = new ArrayList<>();
     private final List<CheckResult.Tolerated> tolerated = new ArrayList<>();
-    private final Set<String> skipped = new LinkedHashSet<>();
-    private long examined;
-    private String inapplicable = "";
+    private final Set<String> skipReasons = new LinkedHashSet<>();
+    private long examinedCount;
+    private String inapplicableReason = "";
 
-    /** Counts things that the check has judged, whatever it found. Things that are exempt do not count. */
-    public CheckTally examined(long count) {
-        examined += count;
+    /** Adds to the number of items that the check has examined, whether they passed or failed. Exempt items do not count. */
+    public CheckTally addExamined(long count) {
+        examinedCount += count;
         return this;
     }
 
-    public CheckTally violation(Violation violation) {
+    public CheckTally addViolation(Violation violation) {
         violations.add(violation);
         return this;
     }
@@ -39,28 +39,28 @@ public final class CheckTally {
     public CheckTally add(Violation violation, Optional<Exemption> exemption) {
         return exemption.isPresent()
                 ? tolerate(violation.kind(), violation.message(), exemption.get())
-                : violation(violation);
+                : addViolation(violation);
     }
 
     /** Records that the check left something out. Each distinct reason is reported once. */
     public CheckTally skip(String reason) {
-        skipped.add(reason);
+        skipReasons.add(reason);
         return this;
     }
 
     /** Adds the result of one more evaluation of the check. */
     public CheckTally add(CheckResult result) {
-        examined += result.examined();
+        examinedCount += result.examined();
         violations.addAll(result.violations());
         tolerated.addAll(result.tolerated());
-        skipped.addAll(result.skipped());
-        if (inapplicable.isEmpty()) {
-            inapplicable = result.inapplicable();
+        skipReasons.addAll(result.skipped());
+        if (inapplicableReason.isEmpty()) {
+            inapplicableReason = result.inapplicable();
         }
         return this;
     }
 
     public CheckResult result() {
-        return new CheckResult(examined, violations, tolerated, List.copyOf(skipped), inapplicable);
+        return new CheckResult(examinedCount, violations, tolerated, List.copyOf(skipReasons), inapplicableReason);
     }
 }

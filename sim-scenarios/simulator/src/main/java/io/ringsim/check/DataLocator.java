@@ -5,6 +5,7 @@ import io.ringsim.data.Key;
 import io.ringsim.data.TableId;
 import io.ringsim.operation.Replace;
 import io.ringsim.process.RingInspector;
+import io.ringsim.process.TrackedOperation;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.ReplicationStrategy;
 import io.ringsim.ring.Token;
@@ -22,8 +23,10 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
- * Finds the {@link DataLocation} for a failure message. It does not query the nodes, because a check that only waits for
- * data must not change the trace.
+ * Finds missing and foreign data of one table, and describes where data belongs: its {@link DataLocation} and the nodes
+ * that should have sent it. <em>Foreign</em> data is data outside the ranges that a node replicates.
+ *
+ * <p>The locator reads the disks directly and sends no message, so that polling a check does not change the run's trace.
  *
  * @param members the token ring that the check uses
  */
@@ -32,15 +35,15 @@ public record DataLocator(RingInspector ring, TokenRing members, ReplicationStra
 
     /** A check of one table on the disk of a node that replicates the given ranges. */
     interface DiskCheck {
-        Optional<Violation> violation(DataLocator table, NodeId node, Coverage owned);
+        Optional<Violation> findViolation(DataLocator locator, NodeId node, Coverage owned);
     }
 
-    public DataLocation of(Key key) {
+    public DataLocation locate(Key key) {
         return DataLocation.of(table, key, members, replication.replicas(members, key.token()));
     }
 
-    /** Returns the location of the last part of a range that has one set of replicas. */
-    public DataLocation of(TokenRange range) {
+    /** Returns the location of a range. If the range spans several ranges of the ring, only its last part is located. */
+    public DataLocation locate(TokenRange range) {
         var part = range.intersection(members.primaryRange(range.right())).stream()
                 .filter(candidate -> candidate.right().equals(range.right()))
                 .findFirst()
@@ -53,56 +56,60 @@ public record DataLocator(RingInspector ring, TokenRing members, ReplicationStra
      * other replicas. Returns no node if the replica has had the token from the start.
      */
     public List<NodeId> sources(Token token, NodeId replica) {
-        var streamed = ring.streams().sources(table.keyspace(), token, replica);
-        var first = firstReplication().replicas(ring.design().ring(), token);
-        boolean isReplaced = ring.operations().stream()
-                .anyMatch(operation -> operation.is(Replace.class)
-                        && operation.isBegun()
-                        && operation.node().equals(replica));
-        if (!streamed.isEmpty() || (first.contains(replica) && !isReplaced)) {
-            return streamed;
+        var streamSources = ring.streams().sourcesOf(table.keyspace(), token, replica);
+        var initialReplicas = initialReplication().replicas(ring.design().ring(), token);
+        boolean isReplaced = ring.operations().stream().anyMatch(operation -> isReplacementBy(replica, operation));
+        if (!streamSources.isEmpty() || (initialReplicas.contains(replica) && !isReplaced)) {
+            return streamSources;
         }
-        var current = replication.replicas(members, token);
-        return current.size() > 1 ? current : first;
+        var currentReplicas = replication.replicas(members, token);
+        return currentReplicas.size() > 1 ? currentReplicas : initialReplicas;
     }
 
     /** Returns whether a replica should have got a write from its coordinator, and not by a later stream. */
     public boolean isDueFromCoordinator(Attempt write, NodeId replica) {
         return write.wasKnownReplica(replica)
                 && ring.operations().stream()
-                        .noneMatch(operation -> operation.is(Replace.class)
-                                && operation.isBegun()
-                                && operation.node().equals(replica)
-                                && operation.started().compareTo(write.began()) > 0);
+                        .filter(operation -> isReplacementBy(replica, operation))
+                        .noneMatch(replacement -> replacement.startedAt().compareTo(write.began()) > 0);
+    }
+
+    private static boolean isReplacementBy(NodeId node, TrackedOperation operation) {
+        return operation.hasRequestType(Replace.class)
+                && operation.hasBegun()
+                && operation.node().equals(node);
     }
 
     /** Returns the violation for the initial data that a node lacks in its ranges, if there is any. */
-    public Optional<Violation> missing(NodeId node, Coverage owned) {
-        return DiskContents.missing(ring.node(node).disk(), table, owned).map(finding -> {
-            var token = finding.key()
-                    .map(Key::token)
-                    .orElseGet(() -> rangesWidestFirst(finding).get(0).right());
-            return Violation.of(ViolationKind.RANGE_MISSING, describe(node, finding), node)
-                    .at(of(finding).sentBy(sources(token, node), node));
-        });
+    public Optional<Violation> findMissingData(NodeId node, Coverage owned) {
+        return DiskContents.findMissing(ring.node(node).disk(), table, owned)
+                .map(finding -> rangeMissing(node, finding));
+    }
+
+    private Violation rangeMissing(NodeId node, DataLocation.Finding finding) {
+        var token = finding.key()
+                .map(Key::token)
+                .orElseGet(() -> rangesWidestFirst(finding).get(0).right());
+        return Violation.of(ViolationKind.RANGE_MISSING, describe(node, finding), node)
+                .withLocation(locate(finding).withSender(sources(token, node), node));
     }
 
     /** Returns whether a node lacks initial data in some ranges. */
     public boolean lacksData(NodeId node, Coverage ranges) {
-        return DiskContents.missing(ring.node(node).disk(), table, ranges).isPresent();
+        return DiskContents.findMissing(ring.node(node).disk(), table, ranges).isPresent();
     }
 
     /** Returns the violation for the data that a node has outside its ranges, if there is any. */
-    Optional<Violation> foreign(NodeId node, Coverage owned, Predicate<Key> isChecked) {
-        return DiskContents.foreign(ring.node(node).disk(), table, owned, isChecked)
+    Optional<Violation> findForeignData(NodeId node, Coverage owned, Predicate<Key> isChecked) {
+        return DiskContents.findForeign(ring.node(node).disk(), table, owned, isChecked)
                 .map(finding -> Violation.of(ViolationKind.FOREIGN_DATA, describe(node, finding), node)
-                        .at(of(finding)));
+                        .withLocation(locate(finding)));
     }
 
-    private DataLocation of(DataLocation.Finding finding) {
+    private DataLocation locate(DataLocation.Finding finding) {
         return finding.key()
-                .map(this::of)
-                .orElseGet(() -> of(rangesWidestFirst(finding).get(0)));
+                .map(this::locate)
+                .orElseGet(() -> locate(rangesWidestFirst(finding).get(0)));
     }
 
     private String describe(NodeId node, DataLocation.Finding finding) {
@@ -131,13 +138,11 @@ public record DataLocator(RingInspector ring, TokenRing members, ReplicationStra
                 .mapToLong(store -> store.table(table).bytesIn(ranges))
                 .sum();
         var token = ranges.ranges().get(0).right();
-        return totalBytes
-                / Math.max(
-                        1,
-                        firstReplication().replicas(ring.design().ring(), token).size());
+        int copies = initialReplication().replicas(ring.design().ring(), token).size();
+        return totalBytes / Math.max(1, copies);
     }
 
-    ReplicationStrategy firstReplication() {
+    ReplicationStrategy initialReplication() {
         return ring.design().replicationOf(table.keyspace());
     }
 }

@@ -37,32 +37,35 @@ public record DiskChecks(RingInspector ring, RunLog log, InvariantChecks invaria
      * @param faultFreeSince the time since which no fault has been active; zero if there was none
      */
     public void checkCleanups(RunHistory history, Optional<Duration> faultFreeSince) {
-        var lastMove = ring.operations().stream()
-                .filter(operation -> operation.isBegun() && operation.movesRanges())
-                .map(operation -> operation.ended().orElseGet(ring::now))
+        var lastMoveEnd = ring.operations().stream()
+                .filter(operation -> operation.hasBegun() && operation.movesRanges())
+                .map(operation -> operation.endedAt().orElseGet(ring::now))
                 .max(Duration::compareTo);
-        var cleaned = new LinkedHashMap<NodeInspector, Optional<Exemption>>();
-        var lastRequest = history.lastRequest();
+        // Each cleaned node is mapped to the reason, if any, why it may have foreign data nevertheless.
+        var cleanedNodes = new LinkedHashMap<NodeInspector, Optional<Exemption>>();
+        var lastRequest = history.lastRequestEnd();
         for (var node : ring.nodes()) {
-            var start = lastCleanup(node.id());
+            var cleanupStart = lastCleanupStart(node.id());
             boolean isMember = node.mode() == Mode.NORMAL && node.isPresent();
-            if (start.isEmpty() || !isMember) {
+            if (cleanupStart.isEmpty() || !isMember) {
                 continue;
             }
-            boolean hasMovedSince =
-                    lastMove.filter(end -> end.compareTo(start.get()) >= 0).isPresent();
+            boolean hasMovedSince = lastMoveEnd
+                    .filter(end -> end.compareTo(cleanupStart.get()) >= 0)
+                    .isPresent();
             if (!hasMovedSince) {
-                cleaned.put(
+                cleanedNodes.put(
                         node,
-                        lastMove.flatMap(end -> rules().earlyCleanup(start.get(), lastRequest, end, faultFreeSince)));
+                        lastMoveEnd.flatMap(end ->
+                                rules().excuseEarlyCleanup(cleanupStart.get(), lastRequest, end, faultFreeSince)));
             }
         }
-        invariants.report(Check.ONLY_REPLICAS_HOLD_DATA, checkCleanedNodes(cleaned));
+        invariants.report(Check.ONLY_REPLICAS_HOLD_DATA, checkCleanedNodes(cleanedNodes));
     }
 
-    private CheckResult checkCleanedNodes(Map<NodeInspector, Optional<Exemption>> cleaned) {
+    private CheckResult checkCleanedNodes(Map<NodeInspector, Optional<Exemption>> cleanedNodes) {
         var tally = new CheckTally();
-        if (cleaned.isEmpty()) {
+        if (cleanedNodes.isEmpty()) {
             return tally.result();
         }
         var reference = RingInvariants.members(ring).stream()
@@ -72,13 +75,13 @@ public record DiskChecks(RingInspector ring, RunLog log, InvariantChecks invaria
             return RingInvariants.noRunningMember();
         }
         for (var keyspace : reference.get().keyspaces()) {
-            checkKeyspace(cleaned, keyspace, reference.get(), tally);
+            checkKeyspace(cleanedNodes, keyspace, reference.get(), tally);
         }
         return tally.result();
     }
 
     private void checkKeyspace(
-            Map<NodeInspector, Optional<Exemption>> cleaned,
+            Map<NodeInspector, Optional<Exemption>> cleanedNodes,
             Keyspace keyspace,
             Node.State reference,
             CheckTally tally) {
@@ -87,17 +90,20 @@ public record DiskChecks(RingInspector ring, RunLog log, InvariantChecks invaria
                 .schema()
                 .tables(keyspace.name())
                 .forEach(table -> tables.add(table.metadata().id()));
-        var ranges = PlacementCheck.ranges(keyspace, reference.ring());
+        var ranges = PlacementCheck.rangesByNode(keyspace, reference.ring());
         for (var table : tables) {
             var locator = new DataLocator(ring, reference.ring(), keyspace.replication(), table);
-            cleaned.forEach((node, exemption) -> {
+            cleanedNodes.forEach((node, exemption) -> {
                 var owned = Coverage.of(ranges.getOrDefault(node.id(), List.of()));
                 tally.add(checkTable(locator, node, owned, exemption));
             });
         }
     }
 
-    /** No client writes size-only tables or the initial rows, so the exemption of a node does not apply to them. */
+    /**
+     * Checks that a cleaned node has no data of a table outside its ranges. The node's exemption covers only client writes
+     * that arrived after the cleanup. It does not cover the initial rows or size-only tables, which no client writes.
+     */
     private static CheckResult checkTable(
             DataLocator locator, NodeInspector node, Coverage owned, Optional<Exemption> exemption) {
         if (node.disk().damage().isPresent()) {
@@ -107,11 +113,12 @@ public record DiskChecks(RingInspector ring, RunLog log, InvariantChecks invaria
                 ? rows.initialRows(locator.table()).map(TableRows::keys).orElse(List.of())
                 : List.<Key>of();
 
-        var tally = new CheckTally().examined(1);
-        var anyData = locator.foreign(node.id(), owned, key -> true);
-        if (anyData.isPresent()) {
-            var initialData = locator.foreign(node.id(), owned, key -> Collections.binarySearch(initialKeys, key) >= 0);
-            initialData.ifPresentOrElse(tally::violation, () -> tally.add(anyData.get(), exemption));
+        var tally = new CheckTally().addExamined(1);
+        var foreignData = locator.findForeignData(node.id(), owned, key -> true);
+        if (foreignData.isPresent()) {
+            var foreignInitialData =
+                    locator.findForeignData(node.id(), owned, key -> Collections.binarySearch(initialKeys, key) >= 0);
+            foreignInitialData.ifPresentOrElse(tally::addViolation, () -> tally.add(foreignData.get(), exemption));
         }
         return tally.result();
     }
@@ -120,11 +127,12 @@ public record DiskChecks(RingInspector ring, RunLog log, InvariantChecks invaria
         return new DiskRules(ring, log.faults());
     }
 
-    private Optional<Duration> lastCleanup(NodeId node) {
+    private Optional<Duration> lastCleanupStart(NodeId node) {
         return ring.operations().stream()
-                .filter(operation ->
-                        operation.is(Cleanup.class) && operation.node().equals(node) && operation.isCompleted())
-                .map(TrackedOperation::started)
+                .filter(operation -> operation.hasRequestType(Cleanup.class)
+                        && operation.node().equals(node))
+                .filter(TrackedOperation::isCompleted)
+                .map(TrackedOperation::startedAt)
                 .max(Duration::compareTo);
     }
 
@@ -139,20 +147,20 @@ public record DiskChecks(RingInspector ring, RunLog log, InvariantChecks invaria
                     .damage()
                     .map(problem -> Violation.of(
                             ViolationKind.FILE_CORRUPT, node + " has a corrupt file: " + problem, node.id()));
-            var cause = rules().corruptFile(node.id());
-            damage.ifPresent(violation -> tally.add(violation, cause));
-            if (damage.isEmpty() && cause.isPresent()) {
-                tally.skip(cause.get().evidence());
+            var exemption = rules().excuseCorruptFile(node.id());
+            damage.ifPresent(violation -> tally.add(violation, exemption));
+            if (damage.isEmpty() && exemption.isPresent()) {
+                tally.skip(exemption.get().evidence());
             }
-            tally.examined(cause.isEmpty() ? 1 : 0);
+            tally.addExamined(exemption.isEmpty() ? 1 : 0);
         }
         invariants.report(Check.FILES_ARE_INTACT, tally.result());
     }
 
-    /** Checks the indexes of each running node. A query at QUORUM would hide the gap in the index of one replica. */
+    /** Checks the indexes of each running node. The disks are read directly, because a QUORUM query would hide a gap on one replica. */
     public void checkIndexes() {
         if (ring.storesRows()) {
-            ring.nodes().forEach(node -> ring.peek(node).ifPresent(state -> checkIndexes(node, state)));
+            ring.nodes().forEach(node -> ring.peekState(node).ifPresent(state -> checkIndexes(node, state)));
         }
     }
 
@@ -173,10 +181,10 @@ public record DiskChecks(RingInspector ring, RunLog log, InvariantChecks invaria
     }
 
     private CheckResult checkTableIndexes(NodeInspector node, DataLocator locator) {
-        var violation = DiskContents.unindexed(
+        var violation = DiskContents.findUnindexed(
                         node.disk(), locator.table(), ring.design().partitioner())
                 .map(gap -> Violation.of(ViolationKind.INDEX_INCOMPLETE, node.id() + " " + gap.text(), node.id())
-                        .at(locator.of(gap.key().orElseThrow())));
-        return CheckResult.of(1, violation.stream().toList());
+                        .withLocation(locator.locate(gap.key().orElseThrow())));
+        return CheckResult.of(/* examined= */ 1, violation.stream().toList());
     }
 }

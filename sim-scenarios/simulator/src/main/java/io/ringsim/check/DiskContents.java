@@ -31,24 +31,24 @@ final class DiskContents {
     private DiskContents() {}
 
     /** Finds the initial data that the disk lacks in the ranges that its node replicates. */
-    static Optional<DataLocation.Finding> missing(NodeDisk disk, TableId table, Coverage owned) {
+    static Optional<DataLocation.Finding> findMissing(NodeDisk disk, TableId table, Coverage owned) {
         if (disk instanceof RowsNodeDisk withRows && withRows.initialRows(table).isPresent()) {
             var rows = withRows.initialRows(table).orElseThrow();
-            return withRows.readTable(table, store -> missingRows(store, rows, owned));
+            return withRows.readTable(table, store -> findMissingRows(store, rows, owned));
         }
         return covers(disk.sized(), table, owned)
                 ? Optional.empty()
                 : Optional.of(DataLocation.Finding.of(
-                        "lacks data of " + table, owned, disk.sized().held(table)));
+                        "lacks data of " + table, owned, disk.sized().initialDataRanges(table)));
     }
 
-    private static Optional<DataLocation.Finding> missingRows(TableStore store, TableRows rows, Coverage owned)
+    private static Optional<DataLocation.Finding> findMissingRows(TableStore store, TableRows rows, Coverage owned)
             throws IOException {
         var table = store.table().id();
         var keys = rows.keysIn(owned);
         var missing = new ArrayList<Key>();
         for (var key : keys) {
-            if (!rows.isIn(store.read(PartitionQuery.all(table, key), Tracing.NONE), key)) {
+            if (!rows.isInitialPartition(store.read(PartitionQuery.all(table, key), Tracing.NONE), key)) {
                 missing.add(key);
             }
         }
@@ -56,22 +56,29 @@ final class DiskContents {
                 ? Optional.empty()
                 : Optional.of(DataLocation.Finding.of(
                         "lacks " + missing.size() + " of its " + keys.size() + " rows of " + table
-                                + ", starting with key " + DataLocation.name(missing.get(0)),
+                                + ", starting with key " + DataLocation.nameOf(missing.get(0)),
                         missing.get(0)));
     }
 
-    /** A range too narrow to hold one byte, such as from token 0 to 100, is not streamed and does not count as missing. */
+    /**
+     * Returns whether a size-only table has its initial data in all owned ranges, or whether that data has expired. A range
+     * that is too narrow to hold one byte, such as from token 0 to 100, is not streamed and does not count as missing.
+     */
     private static boolean covers(SizedNodeDisk disk, TableId table, Coverage owned) {
-        var held = disk.held(table).intersect(owned);
-        var lacking = owned.width().subtract(held.width());
-        boolean hasExpired = disk.disk().unexpired(table).oldest() >= 0;
-        return hasExpired
-                || held.equals(owned)
-                || lacking.multiply(BigInteger.valueOf(disk.bytes())).compareTo(held.width()) < 0;
+        var stored = disk.initialDataRanges(table).intersect(owned);
+        var missingWidth = owned.width().subtract(stored.width());
+        // The initial data was written before the run, which starts at time 0.
+        boolean hasExpired = disk.disk().unexpiredTimes(table).oldest() >= 0;
+        return hasExpired || stored.equals(owned) || isBelowOneByte(missingWidth, stored, disk);
+    }
+
+    /** Returns whether a width of tokens holds less than one byte, even if all data of the disk were in the stored ranges. */
+    private static boolean isBelowOneByte(BigInteger width, Coverage stored, SizedNodeDisk disk) {
+        return width.multiply(BigInteger.valueOf(disk.bytes())).compareTo(stored.width()) < 0;
     }
 
     /** Finds the data that the disk has outside the ranges that its node replicates. */
-    static Optional<DataLocation.Finding> foreign(
+    static Optional<DataLocation.Finding> findForeign(
             NodeDisk disk, TableId table, Coverage owned, Predicate<Key> isChecked) {
         if (disk instanceof RowsNodeDisk withRows && withRows.hasRows(table)) {
             var keys = new ArrayList<Key>();
@@ -80,46 +87,47 @@ final class DiskContents {
                     .filter(key -> !owned.contains(key.token()) && isChecked.test(key))
                     .findFirst()
                     .map(key -> DataLocation.Finding.of(
-                            "has a row with key " + DataLocation.name(key) + " in " + table
+                            "has a row with key " + DataLocation.nameOf(key) + " in " + table
                                     + ", but is not a replica of that key",
                             key));
         }
-        var held = disk.sized().held(table);
-        return held.intersect(owned).equals(held)
+        var stored = disk.sized().initialDataRanges(table);
+        return stored.intersect(owned).equals(stored)
                 ? Optional.empty()
                 : Optional.of(
-                        DataLocation.Finding.of("has data of " + table + " that it does not replicate", held, owned));
+                        DataLocation.Finding.of("has data of " + table + " that it does not replicate", stored, owned));
     }
 
     /** Finds a partition that an index of the table does not list under one of its values. */
-    static Optional<DataLocation.Finding> unindexed(NodeDisk disk, TableId table, Partitioner partitioner) {
+    static Optional<DataLocation.Finding> findUnindexed(NodeDisk disk, TableId table, Partitioner partitioner) {
         if (!(disk instanceof RowsNodeDisk withRows)) {
             return Optional.empty();
         }
         var partitions = new ArrayList<Partition>();
         withRows.scan(table, partitions::add);
-        return withRows.readTable(table, store -> unindexed(store, partitions, partitioner));
+        return withRows.readTable(table, store -> findUnindexed(store, partitions, partitioner));
     }
 
-    private static Optional<DataLocation.Finding> unindexed(
+    private static Optional<DataLocation.Finding> findUnindexed(
             TableStore store, List<Partition> partitions, Partitioner partitioner) throws IOException {
         var fullScan = RangeQuery.all(store.table().id(), partitioner, Integer.MAX_VALUE);
         for (var index : store.table().indexed()) {
+            // Collect the keys that the index should list under each term, and then remove those that it does list.
             var unlisted = new TreeMap<Long, SortedSet<Key>>();
             for (var partition : partitions) {
-                LongConsumer add = term ->
+                LongConsumer addTerm = term ->
                         unlisted.computeIfAbsent(term, any -> new TreeSet<>()).add(partition.key());
-                index.termsOf(partition.key(), partition.staticRow(), add);
-                partition.rows().forEach(row -> index.termsOf(partition.key(), row, add));
+                index.forEachTerm(partition.key(), partition.staticRow(), addTerm);
+                partition.rows().forEach(row -> index.forEachTerm(partition.key(), row, addTerm));
             }
             for (var term : unlisted.entrySet()) {
                 var keys = term.getValue();
-                store.read(fullScan.among(new Candidates.Indexed(index, term.getKey())), Tracing.NONE)
+                store.read(fullScan.withCandidates(new Candidates.Indexed(index, term.getKey())), Tracing.NONE)
                         .partitions()
                         .forEach(listed -> keys.remove(listed.key()));
                 if (!keys.isEmpty()) {
                     return Optional.of(DataLocation.Finding.of(
-                            "has a value of " + index.column().toUtf8() + " in key " + DataLocation.name(keys.first())
+                            "has a value of " + index.column().toUtf8() + " in key " + DataLocation.nameOf(keys.first())
                                     + ", which its index " + index.name() + " does not list",
                             keys.first()));
                 }

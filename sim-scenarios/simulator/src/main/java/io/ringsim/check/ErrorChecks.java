@@ -19,13 +19,14 @@ public final class ErrorChecks {
     private ErrorChecks() {}
 
     /**
-     * Checks the actors that no parent watches, such as those of client requests, for exceptions. A store that cannot be
-     * opened is a modelled fault, and {@link AssertionCheck} reports a failed assertion.
+     * Checks the actors that no parent watches, such as those of client requests, for exceptions. Two causes are
+     * ignored: a store that cannot be opened, which is a modelled fault, and a failed assertion, which
+     * {@link AssertionCheck} reports.
      */
-    public static CheckResult noActorThrows(RingInspector ring) {
+    public static CheckResult checkActorFailures(RingInspector ring) {
         var violations = ring.actorFailures().stream()
                 .filter(failure -> !isHandledElsewhere(failure.cause()))
-                .map(failure -> thrown(failure.cause()))
+                .map(failure -> exceptionViolation(failure.cause()))
                 .distinct()
                 .toList();
         return CheckResult.of(ring.trace().events(), violations);
@@ -38,20 +39,20 @@ public final class ErrorChecks {
     }
 
     /** Returns the violation of an exception. The message of a plug-in's exception also names the plug-in. */
-    public static Violation thrown(Throwable failure) {
-        var thrown = Violation.thrown(failure);
-        return PluginException.in(failure)
+    public static Violation exceptionViolation(Throwable failure) {
+        var violation = Violation.ofException(failure);
+        return PluginException.findInCauses(failure)
                 .map(Throwable::getMessage)
-                .map(thrown::withMessage)
-                .orElse(thrown);
+                .map(violation::withMessage)
+                .orElse(violation);
     }
 
-    public static Violation unreadable(UnreadableDiskException failure) {
+    public static Violation unreadableDiskViolation(UnreadableDiskException failure) {
         return Violation.of(ViolationKind.FILE_UNREADABLE, String.valueOf(failure.getMessage()));
     }
 
     /** Returns the violation of the first disk that background writes have filled, if there is one. */
-    public static Optional<Violation> filledDisk(RingInspector ring) {
+    public static Optional<Violation> findFullDisk(RingInspector ring) {
         return ring.traffic()
                 .failure()
                 .map(full -> Violation.of(
@@ -61,8 +62,9 @@ public final class ErrorChecks {
                         full.node()));
     }
 
-    /** Returns a violation if a disk has had enough space only because of the SSTable sizes that the seed has drawn. */
-    public static Optional<Violation> mayFill(OperationFacts.Disk required) {
-        return required.shortage().map(message -> Violation.of(ViolationKind.DISK_MAY_FILL, message, required.node()));
+    /** Returns a violation if a disk has had enough space only because of the SSTable sizes that this seed happened to generate. */
+    public static Optional<Violation> findDiskShortage(OperationFacts.Disk required) {
+        return required.describeShortage()
+                .map(message -> Violation.of(ViolationKind.DISK_MAY_FILL, message, required.node()));
     }
 }

@@ -14,13 +14,13 @@ import io.ringsim.verdict.CheckResult;
 import io.ringsim.verdict.Violation;
 import io.ringsim.verdict.ViolationKind;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 
 /** Collects the results of all checks of a run. A check may report any number of times, and its results add up. */
 public final class InvariantChecks {
@@ -28,11 +28,11 @@ public final class InvariantChecks {
     private final RunLog log;
     private final Scenario scenario;
     private final Map<Check, CheckTally> tallies = new EnumMap<>(Check.class);
-    private final Map<Check, Long> evaluations = new EnumMap<>(Check.class);
+    private final Map<Check, Long> evaluationCounts = new EnumMap<>(Check.class);
     private final Map<CustomInvariant, Invariant> customInvariants = new LinkedHashMap<>();
     private final Map<String, CheckTally> customTallies = new LinkedHashMap<>();
     private Optional<Violation> firstViolation = Optional.empty();
-    private Optional<String> failedFirst = Optional.empty();
+    private Optional<String> firstFailedCheck = Optional.empty();
     private boolean hasFatalViolation;
     private boolean hasClients;
     private boolean hasStatements;
@@ -57,7 +57,10 @@ public final class InvariantChecks {
         }
     }
 
-    /** Takes a result from ahead of the check at the end of the run. Only a violation is recorded, and it ends the run. */
+    /**
+     * Records a preliminary result of a check that will be evaluated again at the end of the run. A result without violations
+     * is discarded, so that it is not counted twice. A violation ends the run.
+     */
     public void reportEarly(Check check, CheckResult result) {
         if (!result.violations().isEmpty()) {
             reportAlways(check, result);
@@ -73,34 +76,35 @@ public final class InvariantChecks {
     public void report(Check check, CheckResult result, Duration at) {
         tallies.computeIfAbsent(check, any -> new CheckTally()).add(result);
         if (result.examined() > 0 || !result.violations().isEmpty()) {
-            evaluations.merge(check, 1L, Long::sum);
+            evaluationCounts.merge(check, 1L, Long::sum);
         }
-        logViolations(at, check.title(), result);
+        recordViolations(at, check.title(), result);
     }
 
     /** Evaluates a custom invariant, unless it has already failed. A violation fails the run, which continues. */
-    public void check(CustomInvariant entry, SimulatedRing readOnly) {
+    public void check(CustomInvariant entry, SimulatedRing readOnlyRing) {
         var tally = customTallies.computeIfAbsent(entry.name(), any -> new CheckTally());
         if (!tally.result().violations().isEmpty()) {
             return;
         }
         Invariant invariant =
                 customInvariants.computeIfAbsent(entry, any -> entry.plugin().get());
-        var violations = invariant.violations(readOnly).stream()
+        var violations = invariant.violations(readOnlyRing).stream()
                 .map(message ->
                         Violation.of(ViolationKind.CUSTOM_INVARIANT, message).withSubject(entry.name()))
                 .toList();
-        var result = CheckResult.of(1, violations);
+        var result = CheckResult.of(/* examined= */ 1, violations);
         tally.add(result);
-        logViolations(ring.now(), entry.name(), result);
+        recordViolations(ring.now(), entry.name(), result);
     }
 
-    private void logViolations(Duration at, String title, CheckResult result) {
+    /** Logs the violations of a result, and remembers the run's first unexpected violation. */
+    private void recordViolations(Duration at, String title, CheckResult result) {
         for (var violation : result.violations()) {
-            log.violated(at, title, violation);
+            log.logViolation(at, title, violation);
             if (firstViolation.isEmpty() && !isExpectedToFail(title)) {
                 firstViolation = Optional.of(violation);
-                failedFirst = Optional.of(title);
+                firstFailedCheck = Optional.of(title);
             }
         }
     }
@@ -132,16 +136,17 @@ public final class InvariantChecks {
     }
 
     private boolean applies(Check check) {
-        return check.scope() != Check.Scope.CLIENTS || hasClients || (hasStatements && check == Check.REQUESTS_END);
+        boolean hasRequestsToCheck = hasClients || (hasStatements && check == Check.REQUESTS_END);
+        return check.scope() != Check.Scope.CLIENTS || hasRequestsToCheck;
     }
 
     /** Enables the checks that need clients. */
-    public void clientsStarted() {
+    public void onClientsStarted() {
         hasClients = true;
     }
 
     /** Enables the check for requests that stay in flight. */
-    public void statementsStarted() {
+    public void onStatementsStarted() {
         hasStatements = true;
     }
 
@@ -151,7 +156,7 @@ public final class InvariantChecks {
     }
 
     /** Returns the results so far, keyed by the title of the check. */
-    public Map<String, CheckResult> soFar() {
+    public Map<String, CheckResult> currentResults() {
         var results = new LinkedHashMap<String, CheckResult>();
         tallies.forEach((check, tally) -> results.put(check.title(), tally.result()));
         customTallies.forEach((name, tally) -> results.put(name, tally.result()));
@@ -169,8 +174,8 @@ public final class InvariantChecks {
     }
 
     /** Returns the title of the check that found the {@link #firstViolation}. */
-    public Optional<String> failedFirst() {
-        return failedFirst;
+    public Optional<String> firstFailedCheck() {
+        return firstFailedCheck;
     }
 
     /** Returns the {@link #firstViolation}, if a violation has ended the run. */
@@ -184,28 +189,30 @@ public final class InvariantChecks {
      * @param earlyEnd why the run ended before the ring had settled; empty if it did not
      */
     public List<RunResult.InvariantRun> results(Optional<String> earlyEnd) {
-        var builtIn = Stream.of(Check.values())
-                .map(check -> RunResult.InvariantRun.of(
-                        check,
-                        evaluations.getOrDefault(check, 0L),
-                        result(check, earlyEnd),
-                        isExpectedToFail(check.title())));
-        var unchecked = CheckResult.skipped("the run ended early: " + earlyEnd.orElse(""));
-        var plugins = scenario.invariants().stream()
+        var runs = new ArrayList<RunResult.InvariantRun>();
+        for (var check : Check.values()) {
+            long evaluationCount = evaluationCounts.getOrDefault(check, 0L);
+            runs.add(RunResult.InvariantRun.of(
+                    check, evaluationCount, result(check, earlyEnd), isExpectedToFail(check.title())));
+        }
+        var customNames = scenario.invariants().stream()
                 .map(CustomInvariant::name)
                 .distinct()
-                .map(name -> RunResult.InvariantRun.ofCustom(
-                        name,
-                        Optional.ofNullable(customTallies.get(name))
-                                .map(CheckTally::result)
-                                .filter(result -> result.examined() > 0)
-                                .orElse(unchecked),
-                        isExpectedToFail(name)));
-        return Stream.concat(builtIn, plugins)
-                .map(check -> failedFirst.equals(Optional.of(check.name())) ? check.asFailedFirst() : check)
+                .toList();
+        for (var name : customNames) {
+            runs.add(RunResult.InvariantRun.ofCustom(name, customResult(name, earlyEnd), isExpectedToFail(name)));
+        }
+        return runs.stream()
+                .map(run -> firstFailedCheck.equals(Optional.of(run.name())) ? run.asFailedFirst() : run)
                 .toList();
     }
 
+    private CheckResult customResult(String name, Optional<String> earlyEnd) {
+        var result = customTallies.getOrDefault(name, new CheckTally()).result();
+        return result.examined() > 0 ? result : CheckResult.skipped("the run ended early: " + earlyEnd.orElse(""));
+    }
+
+    /** Returns the accumulated result of a check. If the check examined nothing and gave no reason, supplies a reason. */
     private CheckResult result(Check check, Optional<String> earlyEnd) {
         var result = tallies.getOrDefault(check, new CheckTally()).result();
         if (result.status() != CheckResult.Status.NOT_APPLICABLE

@@ -10,6 +10,7 @@ import io.ringsim.node.Mode;
 import io.ringsim.operation.Cleanup;
 import io.ringsim.operation.OperationKind.Effect;
 import io.ringsim.operation.TopologyProtocol;
+import io.ringsim.process.TrackedOperation;
 import io.ringsim.ring.NodeId;
 import io.ringsim.verdict.CheckResult;
 import io.ringsim.verdict.DataLocation;
@@ -20,7 +21,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 
 /**
  * Checks that no topology change has lost the last copy of an acknowledged, live row. The other checks excuse such a loss
@@ -32,21 +32,25 @@ public record LastCopies(RunHistory history) {
     public CheckResult check(Supplier<List<AcknowledgedWrite>> liveWrites) {
         var ring = history.ring();
         var tally = new CheckTally();
-        boolean mayHaveLostCopies = ring.storesRows()
-                && ring.settings().operations().topologyProtocol() == TopologyProtocol.LOG
-                && history.operations().stream()
-                        .anyMatch(operation -> operation.dead().isPresent() || operation.has(Effect.SKIPS_STREAMING));
-        if (mayHaveLostCopies) {
-            history.rings().watch();
-            for (var write : Stream.concat(initialRows().stream(), liveWrites.get().stream())
-                    .toList()) {
-                tally.examined(1);
-                findLostCopy(write).ifPresent(tally::violation);
+        boolean isApplicable =
+                ring.storesRows() && ring.settings().operations().topologyProtocol() == TopologyProtocol.LOG;
+        if (isApplicable && history.operations().stream().anyMatch(LastCopies::mayLoseCopies)) {
+            history.rings().startWatching(); // findLostCopy needs the ring views of the nodes
+            var writes = new ArrayList<>(initialRows());
+            writes.addAll(liveWrites.get());
+            for (var write : writes) {
+                tally.addExamined(1);
+                findLostCopy(write).ifPresent(tally::addViolation);
             }
         }
         return tally.result();
     }
 
+    private static boolean mayLoseCopies(TrackedOperation operation) {
+        return operation.deadNode().isPresent() || operation.hasEffect(Effect.SKIPS_STREAMING);
+    }
+
+    /** Returns the rows with which the ring started, as writes that all replicas acknowledged at time zero. */
     private List<AcknowledgedWrite> initialRows() {
         var design = history.ring().design();
         var members = design.ring();
@@ -61,62 +65,75 @@ public record LastCopies(RunHistory history) {
                 writes.add(new AcknowledgedWrite(
                         new PartitionId(table.id(), key),
                         ConsistencyLevel.ALL,
-                        Optional.empty(),
-                        Duration.ZERO,
-                        Duration.ZERO,
-                        replicas,
-                        replicas,
-                        copy -> rows.isIn(copy, key)));
+                        /* coordinator= */ Optional.empty(),
+                        /* began= */ Duration.ZERO,
+                        /* ended= */ Duration.ZERO,
+                        /* acknowledgedBy= */ replicas,
+                        /* sentTo= */ replicas,
+                        copy -> rows.isInitialPartition(copy, key)));
             }
         }
         return writes;
     }
 
+    /**
+     * Returns a violation if the write has not survived, although an intact member once stored it. The member has then either
+     * deleted its copy, or is the only surviving replica and does not serve its copy.
+     */
     private Optional<Violation> findLostCopy(AcknowledgedWrite write) {
-        // A quorum of one or two replicas is all of them.
-        boolean needsAll = write.acknowledgedBy().isEmpty()
+        // The client may not know which replicas acknowledged the write. With at most two replicas, a quorum is all of
+        // them.
+        boolean isKnownOnAllReplicas = write.acknowledgedBy().isEmpty()
                 && write.isOnQuorum()
                 && write.sentTo().size() <= 2;
-        var holder = (needsAll ? write.sentTo() : write.acknowledgedBy())
-                .stream().filter(node -> isIntact(node, write)).findFirst();
+        var knownHolders = isKnownOnAllReplicas ? write.sentTo() : write.acknowledgedBy();
+        var holder = knownHolders.stream()
+                .filter(node -> shouldStillHave(node, write))
+                .findFirst();
         if (holder.isEmpty() || write.survives(history)) {
             return Optional.empty();
         }
         var node = holder.get();
         var partition = write.partition();
-        boolean isKept =
-                diskOf(node).contents(partition).map(write.isIn()::test).orElse(true)
+        boolean hasCopy =
+                diskOf(node).readContents(partition).map(write.isIn()::test).orElse(true)
                         || diskOf(node).hasInOldCopy(partition, write.isIn());
         boolean isOnlySurvivor = history.rings().replicas(partition).contains(node)
                 && history.rings().replicasSince(write.began(), partition).stream()
                         .flatMap(List::stream)
                         .allMatch(other -> other.equals(node) || isEvicted(other));
-        if (isKept && !isOnlySurvivor) {
+        if (hasCopy && !isOnlySurvivor) {
             return Optional.empty();
         }
 
-        var message = node + (isKept ? " does not serve" : " has deleted") + " its copy of key "
-                + DataLocation.name(partition.key()) + " of " + partition.table() + ", which no other replica has";
+        var message = node + (hasCopy ? " does not serve" : " has deleted") + " its copy of key "
+                + DataLocation.nameOf(partition.key()) + " of " + partition.table() + ", which no other replica has";
         return Optional.of(Violation.of(ViolationKind.LAST_COPY_LOST, message, node));
     }
 
-    /** Returns whether neither a fault nor the operator has taken a write from a member. */
-    private boolean isIntact(NodeId node, AcknowledgedWrite write) {
+    /** Returns whether the node is still a member, and neither a fault nor a cleanup can have removed the write from it. */
+    private boolean shouldStillHave(NodeId node, AcknowledgedWrite write) {
         boolean isCleanedUp = history.operations().stream()
-                .anyMatch(operation -> operation.is(Cleanup.class)
-                        && operation.node().equals(node)
-                        && operation.ended().orElse(write.began()).compareTo(write.began()) >= 0);
-        return history.rings().latest().isMember(node)
-                && !isCleanedUp
-                && history.losses().of(node, Loss.Kind.DISK_LOSS, write.began()).isEmpty()
-                && history.losses().of(node, Loss.Kind.POWER_LOSS, write.began()).stream()
-                        .noneMatch(loss -> loss.hasDestroyed(write.partition(), write.isIn()));
+                .filter(operation -> operation.hasRequestType(Cleanup.class)
+                        && operation.node().equals(node))
+                .anyMatch(cleanup -> cleanup.endedAt().orElse(write.began()).compareTo(write.began()) >= 0);
+        return history.rings().latestRing().isMember(node) && !isCleanedUp && !isDestroyedByFault(node, write);
     }
 
+    private boolean isDestroyedByFault(NodeId node, AcknowledgedWrite write) {
+        boolean hasLostDisk = !history.losses()
+                .lossesSince(node, Loss.Kind.DISK_LOSS, write.began())
+                .isEmpty();
+        return hasLostDisk
+                || history.losses().lossesSince(node, Loss.Kind.POWER_LOSS, write.began()).stream()
+                        .anyMatch(loss -> loss.hasDestroyed(write.partition(), write.isIn()));
+    }
+
+    /** Returns whether a node was removed or replaced, rather than decommissioned. */
     private boolean isEvicted(NodeId node) {
-        return !history.rings().latest().isMember(node)
+        return !history.rings().latestRing().isMember(node)
                 && history.operations().stream()
-                        .anyMatch(operation -> operation.dead().equals(Optional.of(node)))
+                        .anyMatch(operation -> operation.deadNode().equals(Optional.of(node)))
                 && history.ring().node(node).mode() != Mode.DECOMMISSIONED;
     }
 

@@ -24,16 +24,17 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Asserts the rules of the metadata log that concern several nodes, or what a node has really fsynced. The first node that
- * learns an entry shows that it was chosen.
+ * Asserts the rules of the metadata log that a node cannot assert by itself, because they concern several nodes or the data
+ * that has really been fsynced. An entry counts as chosen as soon as any node reports it as committed.
  */
 public final class LogAssertions implements RingObserver, NetworkObserver {
+    /** An entry that the voters have chosen, and the ring view that derives from it. */
     private record Chosen(ClusterMetadata entry, RingView view) {}
 
     private final RingInspector ring;
     private final ChangeAssertions changes;
     private final Map<Link, Chosen> chosenEntries = new TreeMap<>();
-    private final Map<NodeId, SavedMetadata> onDisk = new TreeMap<>();
+    private final Map<NodeId, SavedMetadata> metadataOnDisk = new TreeMap<>();
 
     /** The nodes that have fsynced their acceptance of each entry as voters. */
     private final Map<Link, Set<NodeId>> acceptors = new TreeMap<>();
@@ -50,7 +51,7 @@ public final class LogAssertions implements RingObserver, NetworkObserver {
         this.ring = ring;
         this.changes = new ChangeAssertions(ring, isStrict);
         for (var node : ring.nodes()) {
-            ring.peek(node)
+            ring.peekState(node)
                     .ifPresent(state -> onStep(
                             node.id(), MetadataStep.LOADED, state.record().metadata()));
         }
@@ -62,6 +63,10 @@ public final class LogAssertions implements RingObserver, NetworkObserver {
         onStep(node, step, state);
     }
 
+    /**
+     * Records the node's committed entry as chosen. If the state was loaded or saved, also records it as the contents of the
+     * node's disk. If the node has learned of its own departure, asserts that it no longer acts as a member.
+     */
     private void onStep(NodeId node, MetadataStep step, SavedMetadata state) {
         var entry = state.committed().orElse(null);
         if (entry == null || step == MetadataStep.FAILED) {
@@ -73,15 +78,14 @@ public final class LogAssertions implements RingObserver, NetworkObserver {
             onChosen(new Chosen(entry, entry.topology().view(RingView.empty(partitioner))));
         }
         if (step != MetadataStep.LEARNED) {
-            onDisk.put(node, state);
+            metadataOnDisk.put(node, state);
             var accepted = state.vote().accepted().flatMap(Proposal::value);
             if (accepted.isPresent() && state.isVoter(node)) {
                 acceptors
                         .computeIfAbsent(accepted.get().history().newest(), any -> new TreeSet<>())
                         .add(node);
             }
-        } else if (entry.topology().departureOf(node, -1).isPresent()
-                && entry.topology().placementOf(node).isEmpty()) {
+        } else if (hasDeparted(node, entry)) {
             boolean isMember = stateOf(node)
                     .filter(nodeState -> nodeState.record().isMember())
                     .isPresent();
@@ -89,27 +93,36 @@ public final class LogAssertions implements RingObserver, NetworkObserver {
         }
     }
 
+    private static boolean hasDeparted(NodeId node, ClusterMetadata entry) {
+        return entry.topology().departureOf(node, /* epochOfNode= */ -1).isPresent()
+                && entry.topology().placementOf(node).isEmpty();
+    }
+
+    /**
+     * Records a chosen entry, and asserts that a majority of the previous entry's voters has accepted it. The first entry of
+     * an incarnation of the log is exempt, because it is created without a vote.
+     */
     private void onChosen(Chosen next) {
         var history = next.entry().history();
         chosenEntries.put(history.newest(), next);
         boolean isVoted = !history.incarnation().equals(history.newest());
-        var base =
+        var previous =
                 isVoted ? chosenEntries.get(history.links().get(history.links().size() - 2)) : null;
-        if (base != null) {
+        if (previous != null) {
             var accepted = acceptors.getOrDefault(history.newest(), new TreeSet<>());
-            boolean isMajority = 2 * accepted.size() > base.entry().voters().size();
+            boolean isMajority = 2 * accepted.size() > previous.entry().voters().size();
             Assertion.VOTERS_CHOOSE_NEXT_ENTRY.check(isMajority, "only %s accepted %s", accepted, next.entry());
         }
         changes.onChosen(next.entry(), next.view());
     }
 
     private Optional<Node.State> stateOf(NodeId node) {
-        return ring.find(node).flatMap(ring::peek);
+        return ring.find(node).flatMap(ring::peekState);
     }
 
     @Override
-    public void sent(NodeId from, NodeId to, Channel<?> channel, WireMessage message) {
-        var saved = onDisk.get(from);
+    public void onSent(NodeId from, NodeId to, Channel<?> channel, WireMessage message) {
+        var saved = metadataOnDisk.get(from);
         if (saved == null || !hasReports) {
             return; // the node has no entry yet, or its subsystems do not report their fsyncs
         }
@@ -146,33 +159,35 @@ public final class LogAssertions implements RingObserver, NetworkObserver {
                 stamp >= senderEpoch, "%s of %s has epoch %s, not %s", message.kind(), from, stamp, senderEpoch);
     }
 
-    /** The transfer of hints, and traces, depend on no ring. */
+    /** Returns whether a message must carry its sender's epoch. Hint delivery and traces do not depend on the ring. */
     private static boolean needsEpoch(StorageMessage message) {
         return !(message instanceof StorageMessage.Hint
                 || message instanceof StorageMessage.HintStored
                 || message instanceof StorageMessage.StoreTrace);
     }
 
-    /** A node that confirms an epoch must use the view of that entry, or of a later one. */
-    private void checkView(Node.State state, long confirmed) {
+    /** Asserts that a node that confirms an epoch uses the ring view of that epoch's entry, or of a later entry. */
+    private void checkView(Node.State state, long confirmedEpoch) {
         var view = state.knowledge().view();
-        boolean isDerived = false;
-        for (var link :
-                state.record().metadata().committed().orElseThrow().history().links()) {
-            var chosenEntry = link.epoch() >= confirmed ? chosenEntries.get(link) : null;
-            isDerived |= chosenEntry != null
-                    && chosenEntry.view().ring().equals(view.ring())
-                    && chosenEntry.view().futureRings().equals(view.futureRings());
-        }
+        var links =
+                state.record().metadata().committed().orElseThrow().history().links();
+        boolean isDerived = links.stream().anyMatch(link -> link.epoch() >= confirmedEpoch && isViewOf(link, view));
         Assertion.VIEW_DERIVES_FROM_ENTRY.check(
-                isDerived, "%s confirms epoch %s with the view %s", state.node(), confirmed, view);
+                isDerived, "%s confirms epoch %s with the view %s", state.node(), confirmedEpoch, view);
+    }
+
+    private boolean isViewOf(Link link, RingView view) {
+        var chosenEntry = chosenEntries.get(link);
+        return chosenEntry != null
+                && chosenEntry.view().ring().equals(view.ring())
+                && chosenEntry.view().futureRings().equals(view.futureRings());
     }
 
     @Override
     public void onEvent(Duration now, Node.Event event) {}
 
-    /** Returns the observer of the operations, for a ring whose changes are in the log. */
-    RingObserver changes() {
+    /** Returns the observer for {@link ChangeAssertions}. Register it only if the ring logs its topology changes. */
+    RingObserver changeObserver() {
         return (now, event) -> {
             if (hasReports) {
                 changes.onEvent(now, event);

@@ -32,6 +32,9 @@ import java.util.function.Function;
 
 /** Checks the metadata log: each entry when a node gets it, each vote when it is sent, and the voters and schemas of a settled ring. */
 public final class MetadataChecks implements RingObserver, NetworkObserver {
+    /** A value below every epoch. */
+    private static final long NO_EPOCH = -1;
+
     private record ObservedEntry(NodeId node, ClusterMetadata entry) {}
 
     private record Fsync(long epoch, Duration at) {}
@@ -40,14 +43,14 @@ public final class MetadataChecks implements RingObserver, NetworkObserver {
     private final InvariantChecks invariants;
 
     /** The first entry that was seen for each ring and epoch. */
-    private final Map<String, ObservedEntry> entries = new TreeMap<>();
+    private final Map<String, ObservedEntry> firstEntries = new TreeMap<>();
 
     /** The hashes of the conflicting entries, so that each is reported once. */
     private final Set<Long> reportedConflicts = new TreeSet<>();
 
     private final Map<NodeId, Long> learnedEpochs = new TreeMap<>();
     private final Map<NodeId, Fsync> lastFsyncs = new TreeMap<>();
-    private final Map<NodeId, SavedMetadata> onDisk = new TreeMap<>();
+    private final Map<NodeId, SavedMetadata> metadataOnDisk = new TreeMap<>();
 
     /** The first epoch on which each ballot was based. */
     private final Map<Ballot, Long> baseEpochs = new TreeMap<>();
@@ -56,13 +59,14 @@ public final class MetadataChecks implements RingObserver, NetworkObserver {
     public MetadataChecks(RingInspector ring, InvariantChecks invariants) {
         this.ring = ring;
         this.invariants = invariants;
-        ring.nodes().stream()
-                .flatMap(node -> ring.peek(node).stream())
-                .forEach(state -> onMetadata(
-                        ring.now(),
-                        state.node(),
-                        MetadataStep.LOADED,
-                        state.record().metadata()));
+        for (var node : ring.nodes()) {
+            ring.peekState(node)
+                    .ifPresent(state -> onMetadata(
+                            ring.now(),
+                            state.node(),
+                            MetadataStep.LOADED,
+                            state.record().metadata()));
+        }
     }
 
     @Override
@@ -74,19 +78,21 @@ public final class MetadataChecks implements RingObserver, NetworkObserver {
             return;
         }
         if (step != MetadataStep.LEARNED) {
-            onDisk.put(node, state);
+            metadataOnDisk.put(node, state);
         }
         if (step == MetadataStep.SAVED) {
             lastFsyncs.put(node, new Fsync(state.epoch(), now));
             return;
         }
-        long minimumEpoch = step == MetadataStep.LOADED ? durableEpoch(node) : learnedEpochs.getOrDefault(node, -1L);
+        // A restarted node may lose the entries that it had not fsynced. A running node must never go back.
+        long minimumEpoch =
+                step == MetadataStep.LOADED ? durableEpoch(node) : learnedEpochs.getOrDefault(node, NO_EPOCH);
         learnedEpochs.put(node, state.epoch());
 
-        var tally = new CheckTally().examined(1);
+        var tally = new CheckTally().addExamined(1);
         if (state.epoch() < minimumEpoch) {
             var message = node + " went back from epoch " + minimumEpoch + " to epoch " + state.epoch();
-            tally.violation(
+            tally.addViolation(
                     Violation.of(ViolationKind.EPOCH_WENT_BACK, message, node).withEpochs(minimumEpoch, state.epoch()));
         }
         invariants.reportAlways(Check.EPOCH_NEVER_GOES_BACK, tally.result());
@@ -94,7 +100,7 @@ public final class MetadataChecks implements RingObserver, NetworkObserver {
     }
 
     @Override
-    public void sent(NodeId from, NodeId to, Channel<?> channel, WireMessage message) {
+    public void onSent(NodeId from, NodeId to, Channel<?> channel, WireMessage message) {
         if (message instanceof MetadataMessage.Prepare prepare) {
             baseEpochs.putIfAbsent(prepare.ballot(), prepare.epoch());
         } else if (message instanceof MetadataMessage.Promise promise) {
@@ -104,54 +110,60 @@ public final class MetadataChecks implements RingObserver, NetworkObserver {
         }
     }
 
-    /** A vote is obsolete, and need not be on disk, once the voter has fsynced the entry that it was about. */
+    /**
+     * Checks that a voter has fsynced its vote before it sends the vote. Once the voter has fsynced the entry that the ballot
+     * was to decide, the vote is obsolete and need not be on disk.
+     *
+     * @param storedBallot extracts the promised or the accepted ballot from the voter's state on disk
+     */
     private void checkVote(
             NodeId voter,
             MetadataMessage.FromVoter vote,
-            Function<PaxosState<ClusterMetadata>, Optional<Ballot>> stored) {
+            Function<PaxosState<ClusterMetadata>, Optional<Ballot>> storedBallot) {
         if (!lastFsyncs.containsKey(voter)) {
             return; // custom subsystems need not report their fsyncs
         }
-        var state = onDisk.getOrDefault(voter, SavedMetadata.NONE);
-        boolean isDurable = state.epoch() > baseEpochs.getOrDefault(vote.ballot(), -1L)
-                || stored.apply(state.vote())
+        var state = metadataOnDisk.getOrDefault(voter, SavedMetadata.NONE);
+        boolean isDurable = state.epoch() > baseEpochs.getOrDefault(vote.ballot(), NO_EPOCH)
+                || storedBallot
+                        .apply(state.vote())
                         .filter(ballot -> ballot.compareTo(vote.ballot()) >= 0)
                         .isPresent();
 
-        var tally = new CheckTally().examined(1);
+        var tally = new CheckTally().addExamined(1);
         if (!isDurable) {
             var message = voter + " sent " + vote.kind() + " for the entry after epoch " + state.epoch()
                     + " before its fsync had ended";
-            tally.violation(
+            tally.addViolation(
                     Violation.of(ViolationKind.VOTE_NOT_DURABLE, message, voter).withEpochs(state.epoch()));
         }
         invariants.reportAlways(Check.VOTES_ARE_DURABLE, tally.result());
     }
 
-    /** Returns the epoch that the node has fsynced on its current disk, or -1. */
+    /** Returns the epoch that the node has fsynced on its current disk, or {@link #NO_EPOCH}. */
     private long durableEpoch(NodeId node) {
         var last = lastFsyncs.get(node);
         if (last == null) {
-            return -1;
+            return NO_EPOCH;
         }
         boolean hasLostDiskSince = ring.node(node)
                 .lastDiskLoss()
                 .filter(at -> at.compareTo(last.at()) >= 0)
                 .isPresent();
-        return hasLostDiskSince ? -1 : last.epoch();
+        return hasLostDiskSince ? NO_EPOCH : last.epoch();
     }
 
     private void checkEntry(NodeId node, ClusterMetadata entry) {
-        var first = entries.computeIfAbsent(
+        var first = firstEntries.computeIfAbsent(
                 entry.history().ring() + " " + entry.epoch(), any -> new ObservedEntry(node, entry));
         long hash = entry.history().newest().hash();
 
-        var tally = new CheckTally().examined(1);
+        var tally = new CheckTally().addExamined(1);
         if (!first.entry().equals(entry) && !reportedConflicts.contains(hash)) {
             reportedConflicts.add(hash);
             var message = first.node() + " and " + node + " have different histories at epoch " + entry.epoch() + ": "
                     + first.node() + " has " + first.entry() + ", and " + node + " has " + entry;
-            tally.violation(Violation.of(ViolationKind.METADATA_DIVERGED, message, node, first.node())
+            tally.addViolation(Violation.of(ViolationKind.METADATA_DIVERGED, message, node, first.node())
                     .withEpochs(entry.epoch()));
         }
         invariants.reportAlways(Check.ONE_ENTRY_PER_EPOCH, tally.result());
@@ -160,19 +172,19 @@ public final class MetadataChecks implements RingObserver, NetworkObserver {
     /** Returns whether the last entry has spread, so that {@link #finish} would find no violation. */
     public boolean hasSpread() {
         return checkVoters().violations().isEmpty()
-                && schemas(ring).violations().isEmpty();
+                && checkSchemas(ring).violations().isEmpty();
     }
 
     /** Checks the voters and the schemas. */
     public void finish() {
         invariants.report(Check.VOTERS_ARE_MEMBERS, checkVoters());
-        invariants.report(Check.SCHEMAS_AGREE, schemas(ring));
+        invariants.report(Check.SCHEMAS_AGREE, checkSchemas(ring));
     }
 
     private static List<Node.State> servingNodes(RingInspector ring) {
         return ring.nodes().stream()
                 .filter(node -> node.acceptsClients() && node.isPresent())
-                .flatMap(node -> ring.peek(node).stream())
+                .flatMap(node -> ring.peekState(node).stream())
                 .toList();
     }
 
@@ -183,7 +195,7 @@ public final class MetadataChecks implements RingObserver, NetworkObserver {
         var entry =
                 newest.flatMap(state -> state.record().metadata().committed()).orElse(null);
         if (entry == null) {
-            return CheckResult.of(0, List.of());
+            return CheckResult.of(/* examined= */ 0, List.of());
         }
         var members = newest.orElseThrow().knowledge().view().ring();
         var violations = entry.voterNames().stream()
@@ -207,13 +219,13 @@ public final class MetadataChecks implements RingObserver, NetworkObserver {
     }
 
     /** Compares the schemas of the nodes that accept clients. */
-    public static CheckResult schemas(RingInspector ring) {
+    public static CheckResult checkSchemas(RingInspector ring) {
         var schemas = new TreeMap<NodeId, Schema>();
         servingNodes(ring).forEach(state -> schemas.put(state.node(), state.schema()));
-        return CheckResult.of(schemas.size(), differentSchemas(schemas));
+        return CheckResult.of(schemas.size(), findSchemaDifferences(schemas));
     }
 
-    static List<Violation> differentSchemas(NavigableMap<NodeId, Schema> schemas) {
+    static List<Violation> findSchemaDifferences(NavigableMap<NodeId, Schema> schemas) {
         var first = schemas.firstEntry();
         return schemas.entrySet().stream()
                 .filter(other -> !other.getValue().equals(first.getValue()))

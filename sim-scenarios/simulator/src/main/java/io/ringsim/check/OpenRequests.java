@@ -19,7 +19,7 @@ final class OpenRequests {
 
     private OpenRequests() {}
 
-    static List<Violation> of(RingInspector ring) {
+    static List<Violation> findLeaks(RingInspector ring) {
         var violations = new ArrayList<Violation>();
         for (var node : ring.nodes()) {
             if (node.isRunning() && !node.isPaused()) {

@@ -24,20 +24,20 @@ import java.util.function.Function;
 /** Checks write targets and range ownership against the reference implementation {@link NaiveReplicas}. */
 final class PlacementCheck {
     /** The number of tokens sampled, spread over the ring. Different seeds sample different tokens. */
-    private static final int TOKENS_MAX = 64;
+    private static final int SAMPLE_SIZE = 64;
 
     /**
-     * The largest ring for the naive computation, which is too slow beyond that. Its results equal those of the
-     * replication strategies.
+     * The largest number of tokens for which {@link NaiveReplicas} is fast enough. For a larger ring, write targets are not
+     * checked, and ranges are computed by the replication strategy itself.
      */
-    private static final int CHECKED_TOKENS_MAX = 4_096;
+    private static final int MAX_NAIVE_RING_TOKENS = 4_096;
 
     private PlacementCheck() {}
 
     /** Returns the ranges that each node replicates. */
-    static Map<NodeId, List<TokenRange>> ranges(Keyspace keyspace, TokenRing ring) {
-        if (ring.size() <= CHECKED_TOKENS_MAX) {
-            return NaiveReplicas.in(ring).ranges(keyspace.replication());
+    static Map<NodeId, List<TokenRange>> rangesByNode(Keyspace keyspace, TokenRing ring) {
+        if (ring.size() <= MAX_NAIVE_RING_TOKENS) {
+            return NaiveReplicas.forRing(ring).ranges(keyspace.replication());
         }
         var ranges = new LinkedHashMap<NodeId, List<TokenRange>>();
         ring.nodes().forEach(node -> ranges.put(node, keyspace.replication().rangesOf(ring, node)));
@@ -54,40 +54,42 @@ final class PlacementCheck {
      *
      * @param ringsAfter returns the rings that a view's changes lead to, or empty if the view cannot be checked
      */
-    static CheckResult missedWrites(
+    static CheckResult checkWriteTargets(
             RingInspector ring, Function<RingView, Optional<Collection<TokenRing>>> ringsAfter, Targets targets) {
-        var views = new LinkedHashMap<RingView, NodeId>();
+        var firstNodeByView = new LinkedHashMap<RingView, NodeId>();
         RingInvariants.members(ring)
-                .forEach(state -> views.putIfAbsent(state.knowledge().view(), state.node()));
+                .forEach(state -> firstNodeByView.putIfAbsent(state.knowledge().view(), state.node()));
         var keyspaces = ring.keyspaces();
         var tally = new CheckTally();
-        views.forEach((view, node) -> {
-            if (view.ring().size() > CHECKED_TOKENS_MAX) {
-                tally.skip("the ring has more than " + CHECKED_TOKENS_MAX + " tokens");
-                return;
+        for (var entry : firstNodeByView.entrySet()) {
+            var view = entry.getKey();
+            if (view.ring().size() > MAX_NAIVE_RING_TOKENS) {
+                tally.skip("the ring has more than " + MAX_NAIVE_RING_TOKENS + " tokens");
+                continue;
             }
             var rings = ringsAfter.apply(view);
             if (rings.isEmpty()) {
                 tally.skip("a view had no pending range movement, or several");
-                return;
+                continue;
             }
-            tally.examined(1);
+            tally.addExamined(1);
             for (var after : rings.get()) {
                 for (var keyspace : keyspaces) {
-                    findOmittedTarget(node, view, after, keyspace, targets).ifPresent(tally::violation);
+                    findOmittedTarget(entry.getValue(), view, after, keyspace, targets)
+                            .ifPresent(tally::addViolation);
                 }
             }
-        });
+        }
         return tally.result();
     }
 
     private static Optional<Violation> findOmittedTarget(
             NodeId node, RingView view, TokenRing after, Keyspace keyspace, Targets writeTargets) {
-        var currentReplicas = NaiveReplicas.in(view.ring());
-        var futureReplicas = NaiveReplicas.in(after);
+        var currentReplicas = NaiveReplicas.forRing(view.ring());
+        var futureReplicas = NaiveReplicas.forRing(after);
         for (var token : sample(view.ring(), after)) {
-            var expected = new TreeSet<>(currentReplicas.of(keyspace.replication(), token));
-            expected.addAll(futureReplicas.of(keyspace.replication(), token));
+            var expected = new TreeSet<>(currentReplicas.replicas(keyspace.replication(), token));
+            expected.addAll(futureReplicas.replicas(keyspace.replication(), token));
             var targets = writeTargets.of(view, keyspace, token);
             if (!targets.containsAll(expected)) {
                 return Optional.of(Violation.of(
@@ -105,10 +107,10 @@ final class PlacementCheck {
         var changed = new TreeSet<Token>(Comparator.naturalOrder());
         changed.addAll(after.tokens());
         changed.removeAll(before.tokens());
-        var newTokens = new ArrayList<>(changed).subList(0, Math.min(TOKENS_MAX, changed.size()));
+        var newTokens = new ArrayList<>(changed).subList(0, Math.min(SAMPLE_SIZE, changed.size()));
         var sample = new ArrayList<>(newTokens);
         var existingTokens = before.tokens();
-        int step = Math.max(1, existingTokens.size() / TOKENS_MAX);
+        int step = Math.max(1, existingTokens.size() / SAMPLE_SIZE);
         for (int i = 0; i < existingTokens.size(); i += step) {
             sample.add(existingTokens.get(i));
         }

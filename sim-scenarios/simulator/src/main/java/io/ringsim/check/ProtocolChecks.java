@@ -21,6 +21,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /** The checks of pending ranges, which differ with the ring's {@link TopologyProtocol}. */
 public sealed interface ProtocolChecks {
@@ -45,48 +46,44 @@ public sealed interface ProtocolChecks {
     void checkPendingRanges(NodeId mover, BooleanSupplier isGossipTimely, InvariantChecks invariants);
 
     /** Checks that every node, by its own ring view, sends writes to all current and pending replicas. */
-    CheckResult writesReachAllReplicas();
+    CheckResult checkWriteTargets();
 
-    /** The checks of the metadata log, which apply under all faults and to each of several changes. */
+    /** The checks of the metadata log, which apply under all faults, and also to concurrent changes. */
     record Logged(RingInspector ring) implements ProtocolChecks {
         @Override
         public List<RingObserver> observers(LogAssertions log, InvariantChecks invariants) {
             return ring.settings().operations().quorumSources()
-                    ? List.of(log.changes(), new RestoredRanges(ring, invariants))
-                    : List.of(log.changes());
+                    ? List.of(log.changeObserver(), new RestoredRanges(ring, invariants))
+                    : List.of(log.changeObserver());
         }
 
-        /** Of the replicas that the node regards as up, those that lose a range must know, and the rest must be no quorum. */
+        /**
+         * Considers the old replicas of each range that the mover sees as up. Every replica that loses the range must know of
+         * the change, and the replicas that do not know of it must not form a quorum.
+         */
         @Override
         public void checkPendingRanges(NodeId mover, BooleanSupplier isGossipTimely, InvariantChecks invariants) {
-            invariants.checkAlways(Check.PENDING_RANGES_ARE_KNOWN, () -> unconfirmedRanges(ring.nodeStates(), mover));
+            invariants.checkAlways(
+                    Check.PENDING_RANGES_ARE_KNOWN, () -> checkReplicasKnowChange(ring.nodeStates(), mover));
         }
 
         @Override
-        public CheckResult writesReachAllReplicas() {
-            return PlacementCheck.missedWrites(
-                    ring, view -> Optional.of(view.futureRings().values()), RequestTargets::inAllRings);
+        public CheckResult checkWriteTargets() {
+            return PlacementCheck.checkWriteTargets(
+                    ring, view -> Optional.of(view.futureRings().values()), RequestTargets::writeTargetsInAllRings);
         }
 
         /** Returns a violation for each group of replicas that could still serve a request as if the node's change had not begun. */
-        private static CheckResult unconfirmedRanges(List<Node.State> states, NodeId mover) {
+        private static CheckResult checkReplicasKnowChange(List<Node.State> states, NodeId mover) {
             var byNode = new TreeMap<NodeId, RingKnowledge>();
             states.forEach(state -> byNode.put(state.node(), state.knowledge()));
             var moverKnowledge = byNode.get(mover);
-            var started = moverKnowledge == null ? Optional.<Endpoint>empty() : stateIn(moverKnowledge, mover);
-            if (moverKnowledge == null || started.isEmpty()) {
-                return CheckResult.of(0, List.of());
+            var moverState = moverKnowledge == null ? Optional.<Endpoint>empty() : stateIn(moverKnowledge, mover);
+            if (moverKnowledge == null || moverState.isEmpty()) {
+                return CheckResult.of(/* examined= */ 0, List.of());
             }
-            long epoch = moverKnowledge.topologyEpoch();
-            Predicate<NodeId> isUnaware = node -> {
-                var peer = byNode.get(node);
-                return moverKnowledge.up().contains(node)
-                        && peer != null
-                        && !stateIn(peer, mover).equals(started)
-                        && peer.topology()
-                                .filter(topology -> topology.epoch() < epoch)
-                                .isPresent();
-            };
+            Predicate<NodeId> isUnaware =
+                    node -> moverKnowledge.up().contains(node) && lacksChange(byNode.get(node), moverKnowledge, mover);
 
             var ring = moverKnowledge.view().ring();
             var violations = new LinkedHashSet<Violation>();
@@ -96,8 +93,8 @@ public sealed interface ProtocolChecks {
                 for (var change : ReplicaChange.between(ring, after, strategy)) {
                     var unaware =
                             change.before().stream().filter(isUnaware).sorted().toList();
-                    if (unaware.size() > change.before().size() / 2
-                            || change.losing().stream().anyMatch(isUnaware)) {
+                    boolean isUnawareQuorum = unaware.size() > change.before().size() / 2;
+                    if (isUnawareQuorum || change.losing().stream().anyMatch(isUnaware)) {
                         violations.add(Violation.of(
                                 ViolationKind.PENDING_RANGES_UNKNOWN,
                                 mover + " streams, but the replicas " + unaware + " do not know its pending ranges",
@@ -108,6 +105,16 @@ public sealed interface ProtocolChecks {
             return CheckResult.of(states.size(), List.copyOf(violations));
         }
 
+        /** Returns whether a running peer is at an older epoch than the mover, in which the mover has another state. */
+        private static boolean lacksChange(@Nullable RingKnowledge peer, RingKnowledge moverKnowledge, NodeId mover) {
+            if (peer == null || stateIn(peer, mover).equals(stateIn(moverKnowledge, mover))) {
+                return false;
+            }
+            return peer.topology()
+                    .filter(topology -> topology.epoch() < moverKnowledge.topologyEpoch())
+                    .isPresent();
+        }
+
         private static Optional<Endpoint> stateIn(RingKnowledge knowledge, NodeId node) {
             return knowledge.placementOf(node).map(RingTopology.NodePlacement::state);
         }
@@ -115,27 +122,30 @@ public sealed interface ProtocolChecks {
 
     /** The checks of gossip, which apply only while it is timely, and to changes whose order does not matter. */
     record Gossiped(RingInspector ring) implements ProtocolChecks {
-        /** Every running member must know. A same-name replacement must be marked down instead. */
+        /**
+         * Requires every running member to know of the change. A node that replaces a dead node of the same name has no
+         * pending ranges, so every member must see that node as down instead.
+         */
         @Override
         public void checkPendingRanges(NodeId mover, BooleanSupplier isGossipTimely, InvariantChecks invariants) {
             if (isGossipTimely.getAsBoolean()) {
                 invariants.checkAlways(
                         Check.PENDING_RANGES_ARE_KNOWN,
-                        () -> unknownPendingRanges(RingInvariants.members(ring), mover));
+                        () -> checkMembersKnowChange(RingInvariants.members(ring), mover));
             } else {
                 invariants.skip(Check.PENDING_RANGES_ARE_KNOWN, "a recent fault may have delayed gossip");
             }
         }
 
         @Override
-        public CheckResult writesReachAllReplicas() {
-            return PlacementCheck.missedWrites(
+        public CheckResult checkWriteTargets() {
+            return PlacementCheck.checkWriteTargets(
                     ring,
-                    view -> NaiveReplicas.after(view).map(List::of),
+                    view -> NaiveReplicas.ringAfterChanges(view).map(List::of),
                     (view, keyspace, token) -> view.writeTargets(keyspace.replication(), token));
         }
 
-        private static CheckResult unknownPendingRanges(List<Node.State> members, NodeId mover) {
+        private static CheckResult checkMembersKnowChange(List<Node.State> members, NodeId mover) {
             var violations = members.stream()
                     .filter(state -> !knowsPendingChange(state.knowledge(), mover))
                     .map(state -> Violation.of(

@@ -39,11 +39,12 @@ public final class Quarantines implements RingObserver {
     }
 
     /**
-     * Covers a node that crashed before it announced any status: peers remove such a node from gossip without an event.
+     * Returns whether a node that has not joined was recently stopped. If it had not announced any status, its peers remove
+     * it from gossip without an event, so it does not appear in {@link #removedAt}.
      */
     private boolean wasDownBeforeItJoined(NodeId node) {
         return ring.node(node).disk().stage() != NodeRecord.Stage.COMPLETED
-                && log.faults().any(fault -> fault.had(Impact.STOPPED, node) && isRecent(fault.ended()));
+                && log.faults().anyMatch(fault -> fault.hadImpactOn(Impact.STOPPED, node) && isRecent(fault.endedAt()));
     }
 
     private boolean isRecent(Duration time) {

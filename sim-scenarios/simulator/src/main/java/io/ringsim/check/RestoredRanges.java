@@ -17,15 +17,14 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Checks that a replacement or removal has streamed each range of the dead node from half of its replicas, rounded up. Fewer
- * need not have every write that a quorum has acknowledged. A keyspace is exempt if the operation reports missing data.
+ * Checks that a replacement or removal has streamed each range of the dead node from half of its replicas, rounded up. A
+ * smaller set of sources might miss a write that a quorum has acknowledged. A keyspace is exempt if the operation reports missing data.
  */
 public final class RestoredRanges implements RingObserver {
     private final RingInspector ring;
@@ -44,48 +43,56 @@ public final class RestoredRanges implements RingObserver {
     @Override
     public void onEvent(Duration now, Node.Event event) {
         if (!(event instanceof Node.OperationProgressed progress)
-                || progress.request().dead().isEmpty()) {
+                || progress.request().deadNode().isEmpty()) {
             return;
         }
-        var dead = progress.request().dead().orElseThrow();
+        var dead = progress.request().deadNode().orElseThrow();
         if (progress.event() instanceof Operation.Step step) {
             step.missing().forEach(data -> incompleteKeyspaces.add(data.keyspace()));
-            ring.peek(ring.node(progress.node()))
+            ring.peekState(ring.node(progress.node()))
                     .map(Node.State::knowledge)
                     .filter(knowledge -> knowledge.view().ring().isMember(dead))
                     .ifPresent(knowledge -> lastRingWithNode.put(dead, knowledge));
         } else if (progress.event() instanceof Operation.Ended ended
-                && ended.outcome() instanceof Operation.Completed
-                && lastRingWithNode.containsKey(dead)) {
-            var before = Objects.requireNonNull(lastRingWithNode.remove(dead));
-            var replacement = Optional.of(progress.node()).filter(any -> progress.request() instanceof Replace);
-            ring.design().keyspaces().stream()
-                    .filter(keyspace ->
-                            before.keyspaces().contains(keyspace) && !incompleteKeyspaces.contains(keyspace.name()))
-                    .forEach(keyspace -> checkSources(keyspace, before.view().ring(), dead, replacement));
+                && ended.outcome() instanceof Operation.Completed) {
+            onCompleted(dead, progress.request() instanceof Replace ? Optional.of(progress.node()) : Optional.empty());
+        }
+    }
+
+    /** Checks the keyspaces after a replacement, or after a removal if there is no replacement node. */
+    private void onCompleted(NodeId dead, Optional<NodeId> replacement) {
+        var before = lastRingWithNode.remove(dead);
+        if (before == null) {
+            return;
+        }
+        for (var keyspace : ring.design().keyspaces()) {
+            if (before.keyspaces().contains(keyspace) && !incompleteKeyspaces.contains(keyspace.name())) {
+                checkSources(keyspace, before.view().ring(), dead, replacement);
+            }
         }
     }
 
     private void checkSources(Keyspace keyspace, TokenRing before, NodeId dead, Optional<NodeId> replacement) {
-        var oldPlacement = NaiveReplicas.in(before);
-        var newPlacement = NaiveReplicas.in(before.without(dead));
+        var oldPlacement = NaiveReplicas.forRing(before);
+        var newPlacement = NaiveReplicas.forRing(before.without(dead));
         var tally = new CheckTally();
         for (var token : before.tokens()) {
-            var replicas = oldPlacement.of(keyspace.replication(), token);
+            var replicas = oldPlacement.replicas(keyspace.replication(), token);
             if (!replicas.contains(dead)) {
                 continue;
             }
-            var gaining = new ArrayList<>(newPlacement.of(keyspace.replication(), token));
+            var gaining = new ArrayList<>(newPlacement.replicas(keyspace.replication(), token));
             gaining.removeAll(replicas);
-            int required = Math.min((replicas.size() + 1) / 2, replicas.size() - 1);
+            int requiredSourceCount = Math.min((replicas.size() + 1) / 2, replicas.size() - 1);
             for (var node : replacement.map(List::of).orElse(gaining)) {
-                var sources = ring.streams().sources(keyspace.name(), token, node);
-                tally.examined(1);
-                if (sources.size() < required) {
-                    tally.violation(Violation.of(
+                var sources = ring.streams().sourcesOf(keyspace.name(), token, node);
+                tally.addExamined(1);
+                if (sources.size() < requiredSourceCount) {
+                    tally.addViolation(Violation.of(
                             ViolationKind.TOO_FEW_SOURCES,
                             node + " streamed the range of " + keyspace.name() + " that ends at token " + token
-                                    + " from " + sources + ", but needs " + required + " of its replicas " + replicas
+                                    + " from " + sources + ", but needs " + requiredSourceCount + " of its replicas "
+                                    + replicas
                                     + " to replace " + dead,
                             node,
                             dead));

@@ -19,11 +19,11 @@ import java.util.Map;
 
 /**
  * Checks that the bytes in flight stay within the window. An ordinary chunk must fit into the credit that the receiver
- * has returned, which never exceeds one window. The chunk of a large step stands for many windows, so the receiver must
- * have granted credit for that whole step.
+ * has returned, which never exceeds one window. To speed up a simulation, a single <em>paced</em> chunk can
+ * represent many windows of data. The receiver must then have granted paced credit for the whole of that chunk.
  */
 public final class SendWindows implements NetworkObserver {
-    /** The two kinds of credit are not interchangeable. */
+    /** The credit account of a flow. Paced and ordinary credit are not interchangeable, so each has its own account. */
     private record Window(Flow flow, boolean isPaced) {}
 
     private final RingInspector ring;
@@ -33,7 +33,7 @@ public final class SendWindows implements NetworkObserver {
     /** The first violation of each window. */
     private final Map<Window, Violation> violations = new LinkedHashMap<>();
 
-    private long chunks;
+    private long chunkCount;
 
     public SendWindows(RingInspector ring) {
         this.ring = ring;
@@ -41,7 +41,7 @@ public final class SendWindows implements NetworkObserver {
     }
 
     @Override
-    public void sent(NodeId from, NodeId to, Channel<?> channel, WireMessage message) {
+    public void onSent(NodeId from, NodeId to, Channel<?> channel, WireMessage message) {
         if (message instanceof Credit credit) {
             var window = new Window(new Flow(credit.session(), to, from), credit.isPaced());
             long total = unusedCredit.getOrDefault(window, 0L) + credit.bytes();
@@ -52,7 +52,7 @@ public final class SendWindows implements NetworkObserver {
     }
 
     private void onChunk(Flow flow, Chunk chunk) {
-        chunks++;
+        chunkCount++;
         var window = new Window(flow, chunk.isPaced());
         long remainingCredit = unusedCredit.merge(window, -chunk.length(), Long::sum);
         if (remainingCredit < 0 && !violations.containsKey(window)) {
@@ -64,6 +64,6 @@ public final class SendWindows implements NetworkObserver {
     }
 
     CheckResult result() {
-        return CheckResult.of(chunks, List.copyOf(violations.values()));
+        return CheckResult.of(chunkCount, List.copyOf(violations.values()));
     }
 }

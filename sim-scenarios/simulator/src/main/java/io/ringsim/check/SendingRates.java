@@ -43,7 +43,7 @@ public final class SendingRates implements NetworkObserver {
             return new Sent(bytes, session.started(), session.ended());
         }
 
-        private Sent and(Sent other) {
+        private Sent plus(Sent other) {
             return new Sent(
                     bytes + other.bytes,
                     from.compareTo(other.from) < 0 ? from : other.from,
@@ -61,8 +61,8 @@ public final class SendingRates implements NetworkObserver {
     private record Flow(Period period, SessionId session, NodeId to) {}
 
     private final RingInspector ring;
-    private final Map<Period, Sent> periods = new LinkedHashMap<>();
-    private final Set<Flow> flows = new HashSet<>();
+    private final Map<Period, Sent> sentByPeriod = new LinkedHashMap<>();
+    private final Set<Flow> seenFlows = new HashSet<>();
 
     public SendingRates(RingInspector ring) {
         this.ring = ring;
@@ -70,18 +70,18 @@ public final class SendingRates implements NetworkObserver {
 
     /** The first chunk of a session in a period does not count, because it may have passed the previous throttle. */
     @Override
-    public void sent(NodeId from, NodeId to, Channel<?> channel, WireMessage message) {
+    public void onSent(NodeId from, NodeId to, Channel<?> channel, WireMessage message) {
         if (message instanceof StreamMessage.Chunk chunk) {
             var now = ring.now();
             var period = new Period(from, ring.node(from).tunings(now, now).firstKey());
-            boolean isFirst = flows.add(new Flow(period, chunk.session(), to));
-            periods.merge(period, new Sent(isFirst ? 0 : chunk.length(), now, now), Sent::and);
+            boolean isFirst = seenFlows.add(new Flow(period, chunk.session(), to));
+            sentByPeriod.merge(period, new Sent(isFirst ? 0 : chunk.length(), now, now), Sent::plus);
         }
     }
 
-    List<Violation> violations(List<SessionRun> sessions) {
-        var violations = new ArrayList<>(tooFast(sessions, this::highestLimit));
-        periods.forEach((period, sent) -> {
+    List<Violation> findViolations(List<SessionRun> sessions) {
+        var violations = new ArrayList<>(findExcessiveRates(sessions, this::highestLimit));
+        sentByPeriod.forEach((period, sent) -> {
             if (ring.node(period.node()).tunings(Duration.ZERO, ring.now()).size() > 1) {
                 checkRate(period.node(), sent, highestLimit(period.node(), sent))
                         .ifPresent(violations::add);
@@ -97,22 +97,24 @@ public final class SendingRates implements NetworkObserver {
                 .orElseThrow();
     }
 
-    /** Returns the most that a node may send. Entire SSTables with a separate limit do not count against the other one. */
+    /** Returns the most that a node may send. If entire SSTables have a separate limit, the two limits add up. */
     static Rate limit(Tuning tuning) {
         var limits = tuning.streaming().throughput();
-        return new Rate(limits.entire()
-                .filter(any -> tuning.engine().streamEntireSSTables())
-                .map(entire ->
-                        entire.outbound() == 0 || limits.outbound() == 0 ? 0 : entire.outbound() + limits.outbound())
-                .orElse(limits.outbound()));
+        var entireLimits = limits.entire().filter(any -> tuning.engine().streamEntireSSTables());
+        if (entireLimits.isEmpty()) {
+            return new Rate(limits.outbound());
+        }
+        // A limit of 0 means unlimited.
+        boolean isUnlimited = entireLimits.get().outbound() == 0 || limits.outbound() == 0;
+        return new Rate(isUnlimited ? 0 : entireLimits.get().outbound() + limits.outbound());
     }
 
     /** Returns one violation per node that exceeded its limit. */
-    static List<Violation> tooFast(List<SessionRun> sessions, BiFunction<NodeId, Sent, Rate> limits) {
+    static List<Violation> findExcessiveRates(List<SessionRun> sessions, BiFunction<NodeId, Sent, Rate> limits) {
         SortedMap<NodeId, Sent> sent = new TreeMap<>();
         for (var session : sessions) {
-            sent.merge(session.node(), Sent.of(session, session.bytesSent()), Sent::and);
-            sent.merge(session.peer(), Sent.of(session, session.bytesReceived()), Sent::and);
+            sent.merge(session.node(), Sent.of(session, session.bytesSent()), Sent::plus);
+            sent.merge(session.peer(), Sent.of(session, session.bytesReceived()), Sent::plus);
         }
         var violations = new ArrayList<Violation>();
         sent.forEach((node, total) ->

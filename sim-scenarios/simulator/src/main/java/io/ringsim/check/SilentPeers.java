@@ -23,12 +23,12 @@ final class SilentPeers {
      *
      * @param timeout the socket timeout, or zero if it is disabled
      */
-    static List<Violation> tooLong(List<Silence> silences, FaultHistory faults, Duration timeout) {
+    static List<Violation> findExcessiveWaits(List<Silence> silences, FaultHistory faults, Duration timeout) {
         var limit = Duration.ofMillis((long) (DETECTION_FACTOR * timeout.toMillis()))
                 .plus(DETECTION_SLACK);
         return silences.stream()
                 .filter(silence -> !timeout.isZero() && silence.duration().compareTo(limit) > 0)
-                .filter(silence -> !faults.any(fault -> explains(fault, silence)))
+                .filter(silence -> !faults.anyMatch(fault -> explains(fault, silence)))
                 .map(silence -> Violation.of(
                         ViolationKind.STREAM_HUNG,
                         silence.node() + " received nothing from " + silence.peer() + " for "
@@ -41,6 +41,6 @@ final class SilentPeers {
     }
 
     private static boolean explains(FaultHistory.Period fault, Silence silence) {
-        return fault.had(Impact.PAUSED, silence.node()) && fault.overlaps(silence.from(), silence.until());
+        return fault.hadImpactOn(Impact.PAUSED, silence.node()) && fault.overlaps(silence.from(), silence.until());
     }
 }

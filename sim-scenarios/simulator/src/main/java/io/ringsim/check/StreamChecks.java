@@ -10,23 +10,24 @@ import io.ringsim.operation.Replace;
 import io.ringsim.process.NodeInspector;
 import io.ringsim.process.RingInspector;
 import io.ringsim.process.TrackedOperation;
+import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Status;
 import io.ringsim.scenario.Scenario;
 import io.ringsim.verdict.Check;
 import io.ringsim.verdict.CheckResult;
 import io.ringsim.verdict.Violation;
 import io.ringsim.verdict.ViolationKind;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** Checks the streaming invariants at the end of a run. */
 public record StreamChecks(
         Scenario scenario, RingInspector ring, RunLog log, StreamHistory streams, InvariantChecks invariants) {
     public void check(SendingRates rates, SendWindows windows) {
-        var ended = log.endedSessions();
-        invariants.report(Check.STREAMS_FAIL_ONLY_AFTER_FAULTS, checkFailures(ended));
-        invariants.report(Check.STREAMS_TIME_OUT, checkTimeouts(ended));
-        invariants.report(Check.THROUGHPUT_IS_LIMITED, checkThroughput(ended, rates));
+        var endedSessions = log.endedSessions();
+        invariants.report(Check.STREAMS_FAIL_ONLY_AFTER_FAULTS, checkFailures(endedSessions));
+        invariants.report(Check.STREAMS_TIME_OUT, checkTimeouts(endedSessions));
+        invariants.report(Check.THROUGHPUT_IS_LIMITED, checkThroughput(endedSessions, rates));
         invariants.report(Check.WINDOW_IS_RESPECTED, windows.result());
     }
 
@@ -36,17 +37,20 @@ public record StreamChecks(
             return CheckResult.notApplicable("streaming_socket_timeout is disabled");
         }
         return CheckResult.of(
-                sessions.size(), SilentPeers.tooLong(log.sessions().silences(), log.faults(), timeout));
+                sessions.size(), SilentPeers.findExcessiveWaits(log.sessions().silences(), log.faults(), timeout));
     }
 
     private CheckResult checkThroughput(List<RunResult.SessionRun> sessions, SendingRates rates) {
         if (scenario.tunings().allMatch(tuning -> SendingRates.limit(tuning).isUnlimited())) {
             return CheckResult.notApplicable("stream throughput is unlimited");
         }
-        return CheckResult.of(sessions.size(), rates.violations(sessions));
+        return CheckResult.of(sessions.size(), rates.findViolations(sessions));
     }
 
-    /** Checks that a rule covers each failed session. A retry of the operation would otherwise hide such failures. */
+    /**
+     * Checks that one of the {@link StreamRules} explains each failed session. The outcome of an operation does not reveal
+     * such failures, because the operation may retry and succeed.
+     */
     private CheckResult checkFailures(List<RunResult.SessionRun> sessions) {
         var tuning = scenario.model().tuning();
         var rules = new StreamRules(
@@ -56,20 +60,20 @@ public record StreamChecks(
                 ring.deployment().usesDataChannels(),
                 ProtocolRules.of(ring).causesOfOutdatedRing(),
                 tuning.engine().streamsSurviveSchemaChanges());
-        var tally = new CheckTally().examined(sessions.size());
+        var tally = new CheckTally().addExamined(sessions.size());
         for (var session : sessions) {
             if (session.failure().isEmpty()) {
                 continue;
             }
-            var failed = "the stream session of " + session.node() + " with " + session.peer() + " failed at "
+            var description = "the stream session of " + session.node() + " with " + session.peer() + " failed at "
                     + Amounts.timestamp(session.ended());
             var failure = streams.failureOf(session);
-            var exemption = rules.of(failure);
+            var exemption = rules.excuseFailure(failure);
             if (exemption.isPresent()) {
-                tally.tolerate(ViolationKind.STREAM_FAILED, failed + ": " + session.failure(), exemption.get());
+                tally.tolerate(ViolationKind.STREAM_FAILED, description + ": " + session.failure(), exemption.get());
             } else {
-                var message = failed + ", but no fault affected it: " + session.failure();
-                tally.violation(Violation.of(ViolationKind.STREAM_FAILED, message, session.node(), session.peer())
+                var message = description + ", but no fault affected it: " + session.failure();
+                tally.addViolation(Violation.of(ViolationKind.STREAM_FAILED, message, session.node(), session.peer())
                         .withCause(failure.causes().toString()));
             }
         }
@@ -77,24 +81,27 @@ public record StreamChecks(
     }
 
     private List<StreamRules.Operation> operations() {
-        var begun = new ArrayList<StreamRules.Operation>();
-        for (var operation : ring.operations()) {
-            if (operation.isBegun()) {
-                var restarted =
-                        operation.isRestart() ? ring.node(operation.node()).sharingProcess() : List.<NodeInspector>of();
-                var aborted = ring.operations().stream()
-                        .filter(other -> operation.leadsTo(Status.REMOVED)
-                                && other.is(Replace.class)
-                                && other.dead().equals(operation.dead()))
-                        .map(TrackedOperation::node)
-                        .toList();
-                begun.add(new StreamRules.Operation(
-                        operation.started(),
-                        operation.ended().orElseGet(ring::now),
-                        restarted.stream().map(NodeInspector::id).toList(),
-                        aborted));
-            }
-        }
-        return begun;
+        return ring.operations().stream()
+                .filter(TrackedOperation::hasBegun)
+                .map(this::summarize)
+                .toList();
+    }
+
+    private StreamRules.Operation summarize(TrackedOperation operation) {
+        var restarted = operation.isRestart() ? ring.node(operation.node()).nodesInProcess() : List.<NodeInspector>of();
+        var aborted = operation.leadsTo(Status.REMOVED) ? replacementsOf(operation.deadNode()) : List.<NodeId>of();
+        return new StreamRules.Operation(
+                operation.startedAt(),
+                operation.endedAt().orElseGet(ring::now),
+                restarted.stream().map(NodeInspector::id).toList(),
+                aborted);
+    }
+
+    private List<NodeId> replacementsOf(Optional<NodeId> dead) {
+        return ring.operations().stream()
+                .filter(operation -> operation.hasRequestType(Replace.class)
+                        && operation.deadNode().equals(dead))
+                .map(TrackedOperation::node)
+                .toList();
     }
 }

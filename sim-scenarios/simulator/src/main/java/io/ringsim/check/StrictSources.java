@@ -72,9 +72,11 @@ public final class StrictSources implements RingObserver {
     }
 
     /**
-     * Judges the joiners that have reached a step, and records their views.
+     * Handles the joining nodes that have reached a new step. For each, first checks the transfers since its previous step
+     * against the previous plan, and then records its current ring view as the plan for the following transfers.
      *
-     * @param deliverPending lets the nodes process their messages, by which one may reach its next step
+     * @param deliverPending lets the nodes process their pending messages. A node may thereby reach a further step, so this
+     *     method repeats until no node has.
      */
     public void poll(Runnable deliverPending) {
         while (!joinersAtNewStep.isEmpty()) {
@@ -82,11 +84,11 @@ public final class StrictSources implements RingObserver {
             joinersAtNewStep.clear();
             joiners.forEach(this::checkJoiner);
             deliverPending.run();
-            readViews(joiners);
+            recordPlans(joiners);
         }
     }
 
-    private void readViews(List<NodeId> joiners) {
+    private void recordPlans(List<NodeId> joiners) {
         for (var state : ring.nodeStates()) {
             if (joiners.contains(state.node())) {
                 plans.put(
@@ -132,23 +134,23 @@ public final class StrictSources implements RingObserver {
             List<Keyspace> keyspaces,
             List<Transfer> transfers,
             TopologyRules rules) {
-        var oldPlacement = NaiveReplicas.in(before);
-        var newPlacement = NaiveReplicas.in(after);
+        var oldPlacement = NaiveReplicas.forRing(before);
+        var newPlacement = NaiveReplicas.forRing(after);
         var tally = new CheckTally();
         for (var keyspace : keyspaces) {
             for (var transfer : transfers) {
                 if (!transfer.keyspace().equals(keyspace.name())) {
                     continue;
                 }
-                var losers = new ArrayList<>(
-                        oldPlacement.of(keyspace.replication(), transfer.range().right()));
-                var exemption = StreamRules.mayUseAnySource(
-                        rules, losers.size(), keyspace.replication().replicationFactor(before));
-                losers.removeAll(
-                        newPlacement.of(keyspace.replication(), transfer.range().right()));
-                tally.examined(losers.isEmpty() ? 0 : 1);
-                if (!losers.isEmpty() && !losers.contains(transfer.from())) {
-                    tally.add(wrongSource(transfer, losers.get(0)), exemption);
+                var losingReplicas = new ArrayList<>(oldPlacement.replicas(
+                        keyspace.replication(), transfer.range().right()));
+                var exemption = StreamRules.excuseAnySource(
+                        rules, losingReplicas.size(), keyspace.replication().replicationFactor(before));
+                losingReplicas.removeAll(newPlacement.replicas(
+                        keyspace.replication(), transfer.range().right()));
+                tally.addExamined(losingReplicas.isEmpty() ? 0 : 1);
+                if (!losingReplicas.isEmpty() && !losingReplicas.contains(transfer.from())) {
+                    tally.add(wrongSource(transfer, losingReplicas.get(0)), exemption);
                 }
             }
         }

@@ -17,7 +17,7 @@ public final class Baseline {
     /** The metrics of a whole run, without those that mostly repeat another, such as {@code disk_used.end}. */
     private static final String OVERALL_METRICS = "(?!streamed_out|skew)[^.]+(\\.(?!end|mean|max|availability)[^.]+)?";
 
-    private final List<ScenarioResult> scenarios;
+    private final List<ScenarioResult> baselineScenarios;
     final Tolerances tolerances;
     private final List<String> files;
 
@@ -26,7 +26,11 @@ public final class Baseline {
      *
      * @param regressions the regressions of each scenario that has any
      * @param otherSeeds the scenarios that ran with other seeds, so that their metrics also differ at random
-     * @param notes the scenarios that have each undecided change, and each change of settings without a regression
+     * @param fixed the scenarios that pass now, and had failures in the baseline
+     * @param added the scenarios that have no finished run in the baseline
+     * @param missing the scenarios that only the baseline has
+     * @param notes for each remark, the scenarios to which it applies. A remark describes either a change that cannot be
+     *     judged, or changed settings that have caused no regression.
      */
     public record Comparison(
             Map<String, List<String>> regressions,
@@ -38,7 +42,7 @@ public final class Baseline {
 
     /** Creates a baseline for the given scenario files, which include the files that a filter leaves out. */
     public Baseline(SuiteResult earlier, Tolerances tolerances, List<String> files) {
-        this.scenarios = earlier.scenarios();
+        this.baselineScenarios = earlier.scenarios();
         this.tolerances = tolerances;
         this.files = files;
     }
@@ -54,34 +58,36 @@ public final class Baseline {
                 new TreeMap<>());
         var filteredOut = new ArrayList<>(files);
         filteredOut.removeAll(results.stream().map(ScenarioResult::file).toList());
-        scenarios.stream()
+        baselineScenarios.stream()
                 .filter(old -> !filteredOut.contains(old.file()))
                 .forEach(old -> comparison.missing().add(old.name()));
         for (var result : results) {
             var old = find(result);
             old.ifPresent(previous -> comparison.missing().remove(previous.name()));
-            if (old.isEmpty() || old.get().finished() == 0) {
+            if (old.isEmpty() || old.get().finishedRuns() == 0) {
                 comparison.added().add(result.name());
             } else {
-                compare(old.get(), result, comparison);
+                addDifferences(old.get(), result, comparison);
             }
         }
         return comparison;
     }
 
-    private void compare(ScenarioResult old, ScenarioResult result, Comparison comparison) {
+    /** Compares the two results of one scenario, and adds the differences to the comparison. */
+    private void addDifferences(ScenarioResult old, ScenarioResult result, Comparison comparison) {
         var regressions = new ArrayList<String>();
         var notes = new ArrayList<String>();
         describeNewFailures(old, result).ifPresent(regressions::add);
 
-        var comparedMetrics = result.measured().filter(metric -> Double.isFinite(tolerance(old, result, metric)));
+        var comparedMetrics =
+                result.measuredMetrics().filter(metric -> Double.isFinite(tolerance(old, result, metric)));
         for (var metric : comparedMetrics.toList()) {
-            var change = change(old, result, metric, tolerances.of(metric));
+            var change = change(old, result, metric, tolerances.percentFor(metric));
             if (change.verdict() == Verdict.REGRESSED) {
                 regressions.add(change.describe(metric.name()));
                 continue;
             }
-            regressions.addAll(slowerOperations(old, result, metric));
+            regressions.addAll(describeSlowerOperations(old, result, metric));
             if (change.verdict() != Verdict.ACCEPTED && change.isWorse()) {
                 notes.add(metric.name() + " is " + change.verdict().text);
             }
@@ -113,27 +119,31 @@ public final class Baseline {
             return Optional.empty();
         }
         return Optional.of(Amounts.count(seeds.size(), "new failure") + ", first with seed " + seeds.first()
-                + "; in the baseline, " + old.outcomes());
+                + "; in the baseline, " + old.formatOutcomes());
     }
 
-    /** Describes the single operations of a kind that have regressed. */
-    private List<String> slowerOperations(ScenarioResult old, ScenarioResult result, Metric kind) {
+    /** Describes each individual operation that has regressed, among those whose mean duration is the given metric. */
+    private List<String> describeSlowerOperations(ScenarioResult old, ScenarioResult result, Metric operationMetric) {
         var lines = new ArrayList<String>();
         for (var operation : result.operations()) {
             var metric = operation.metric();
-            if (metric.name().equals(kind.name())) {
-                old.operations().stream()
-                        .filter(before -> before.metric().equals(metric))
-                        .map(before -> new RegressionRule(metric, old, before.values(), result, operation.values()))
-                        .map(rule -> rule.judge(tolerances.of(kind), Noise.SINGLE_OPERATION))
-                        .filter(change -> change.verdict() == Verdict.REGRESSED)
-                        .forEach(change -> lines.add(change.describe(metric.description())));
+            if (!metric.name().equals(operationMetric.name())) {
+                continue;
+            }
+            for (var oldOperation : old.operations()) {
+                if (oldOperation.metric().equals(metric)) {
+                    var rule = new RegressionRule(metric, old, oldOperation.values(), result, operation.values());
+                    MetricChange change = rule.judge(tolerances.percentFor(operationMetric), Noise.SINGLE_OPERATION);
+                    if (change.verdict() == Verdict.REGRESSED) {
+                        lines.add(change.describe(metric.description()));
+                    }
+                }
             }
         }
         return lines;
     }
 
-    /** Returns the change of a metric. A scenario that the baseline lacks has no values in it. */
+    /** Returns the change of a metric. The change has no values if the baseline lacks the scenario. */
     public MetricChange change(ScenarioResult result, Metric metric) {
         return find(result)
                 .map(old -> change(old, result, metric, tolerance(old, result, metric)))
@@ -144,16 +154,19 @@ public final class Baseline {
         return new RegressionRule(metric, from, from.values(metric), to, to.values(metric)).judge(tolerance);
     }
 
-    /** The metrics of runs that ended early are not comparable. */
+    /**
+     * Returns the tolerance of a metric in percent. It is infinite, which disables the comparison, unless both results have
+     * passed, because a failed run may have ended early.
+     */
     private double tolerance(ScenarioResult old, ScenarioResult result, Metric metric) {
         boolean isComparable = old.outcome() == Status.PASSED && result.outcome() == Status.PASSED;
-        return isComparable ? tolerances.of(metric) : Double.POSITIVE_INFINITY;
+        return isComparable ? tolerances.percentFor(metric) : Double.POSITIVE_INFINITY;
     }
 
     /** Returns the metrics that have regressed, and the overall metrics that differ beyond the noise in either direction. */
-    List<Metric> notablyChanged(ScenarioResult result) {
+    List<Metric> notablyChangedMetrics(ScenarioResult result) {
         var old = find(result).orElse(result);
-        return result.measured()
+        return result.measuredMetrics()
                 .filter(metric ->
                         change(result, metric).verdict() == Verdict.REGRESSED || differsOverall(old, result, metric))
                 .toList();
@@ -172,10 +185,10 @@ public final class Baseline {
 
     /** Finds a scenario by its file, or else by its name, because the baseline may come from another directory. */
     private Optional<ScenarioResult> find(ScenarioResult result) {
-        return scenarios.stream()
+        return baselineScenarios.stream()
                 .filter(old -> old.file().equals(result.file()) && old.variant().equals(result.variant()))
                 .findFirst()
-                .or(() -> scenarios.stream()
+                .or(() -> baselineScenarios.stream()
                         .filter(old -> old.name().equals(result.name()) && !files.contains(old.file()))
                         .findFirst());
     }

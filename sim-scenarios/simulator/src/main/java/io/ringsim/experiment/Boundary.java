@@ -12,7 +12,10 @@ import java.util.SortedMap;
 import java.util.StringJoiner;
 import java.util.TreeMap;
 
-/** The sentence that answers a search over one quantity: which values pass, and why the nearest other one does not. */
+/**
+ * Describes the result of a <em>search</em>, which is an experiment that varies a numeric key to find the values with
+ * which a scenario passes. The description names the passing values, and why the nearest other values fail.
+ */
 public final class Boundary {
 
     /** A value of the quantity, and why it does not pass. */
@@ -57,7 +60,10 @@ public final class Boundary {
         return reason(trials.get(0)) + (trials.size() > 1 ? reason(trials.get(trials.size() - 1)) : "");
     }
 
-    /** Returns a sentence for each combination of the other keys of an experiment, if it varies a quantity and has a bound or a failure. */
+    /**
+     * Returns one sentence for each combination of the keys other than the searched one, followed by the caveats. Returns
+     * an empty list if the experiment is not a search with a definite result.
+     */
     static List<String> of(ResultTable table) {
         var axis = searchAxis(table);
         if (axis.isEmpty() || !isDecidedSearch(table)) {
@@ -86,6 +92,7 @@ public final class Boundary {
                 .toList();
     }
 
+    /** Returns whether the table is of one file, has a bound or a failure, and every row has either passed or failed. */
     private static boolean isDecidedSearch(ResultTable table) {
         boolean hasCriterion = table.rows.stream()
                 .anyMatch(row -> !row.bounds().isEmpty() || !row.failures().isEmpty());

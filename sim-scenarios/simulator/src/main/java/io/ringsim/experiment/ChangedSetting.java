@@ -14,6 +14,7 @@ import java.util.stream.Collectors;
 /** A dotted key of a scenario that differs between two results, and its value in each result that has the key. */
 public record ChangedSetting(String key, Optional<String> first, Optional<String> second) {
     private static final int LISTED_MAX = 8;
+    private static final int HASH_LENGTH = 6;
 
     /** Returns the settings that differ, in the order of the files. */
     public static List<ChangedSetting> between(ScenarioResult old, ScenarioResult result) {
@@ -59,12 +60,12 @@ public record ChangedSetting(String key, Optional<String> first, Optional<String
 
     private static void flatten(String path, Yaml value, Map<String, String> settings) {
         if (value instanceof Yaml.Mapping nodes && path.matches("ring\\..*\\.nodes")) {
-            settings.put(path, summary(nodes.entries().size(), nodes));
+            settings.put(path, abbreviate(nodes.entries().size(), nodes));
         } else if (value instanceof Yaml.Mapping mapping) {
             mapping.entries()
                     .forEach((key, entry) -> flatten(path.isEmpty() ? key : path + "." + key, entry.value(), settings));
         } else if (value instanceof Yaml.Sequence list && path.endsWith(".tokens")) {
-            settings.put(path, summary(list.items().size(), list));
+            settings.put(path, abbreviate(list.items().size(), list));
         } else if (value instanceof Yaml.Sequence list
                 && list.items().stream().anyMatch(Yaml.Mapping.class::isInstance)) {
             for (int i = 0; i < list.items().size(); i++) {
@@ -76,7 +77,7 @@ public record ChangedSetting(String key, Optional<String> first, Optional<String
     }
 
     /** Abbreviates nodes or tokens. Thousands of generated tokens would hide the other differences. */
-    private static String summary(int count, Yaml items) {
-        return count + " (hash " + FolderFiles.digest(items.inline()).substring(0, 6) + ")";
+    private static String abbreviate(int count, Yaml items) {
+        return count + " (hash " + FolderFiles.digest(items.inline()).substring(0, HASH_LENGTH) + ")";
     }
 }

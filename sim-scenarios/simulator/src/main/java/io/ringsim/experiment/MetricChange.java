@@ -49,10 +49,10 @@ public record MetricChange(Metric metric, Optional<Double> first, Optional<Doubl
 
     /** Formats the change with its sign and unit, or returns an empty string if it is missing or negligible. */
     String absoluteText() {
-        return percent().isPresent() && percentText().isEmpty() ? "" : formatSigned(absolute(), this::amount);
+        return percent().isPresent() && percentText().isEmpty() ? "" : formatSigned(absolute(), this::formatAmount);
     }
 
-    private String amount(double value) {
+    private String formatAmount(double value) {
         return metric.format(value).replace("%", " points");
     }
 
@@ -66,7 +66,8 @@ public record MetricChange(Metric metric, Optional<Double> first, Optional<Doubl
     /** Describes a change that has both values: {@code streamed changed from 2 MiB to 3 MiB (+1 MiB, +50%)}. */
     String describe(String subject) {
         return subject + " changed from " + firstText() + " to " + metric.format(second.orElseThrow()) + " ("
-                + formatSigned(absolute(), this::amount) + (percentText().isEmpty() ? "" : ", " + percentText()) + ")";
+                + formatSigned(absolute(), this::formatAmount) + (percentText().isEmpty() ? "" : ", " + percentText())
+                + ")";
     }
 
     private static String formatSigned(Optional<Double> change, Function<Double, String> format) {

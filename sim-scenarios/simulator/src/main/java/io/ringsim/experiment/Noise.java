@@ -27,10 +27,13 @@ final class Noise {
     /** The number of requests that must be slower than a percentile. With fewer, single outliers decide its value. */
     private static final int TAIL_REQUESTS = 10;
 
-    /** In seconds: of several operations, a different one may have to flush a memtable or to stream a recent write. */
+    /**
+     * The noise in the duration of one individual operation, in seconds. Which of several operations has to flush a
+     * memtable or to stream a recent write differs between runs.
+     */
     static final double SINGLE_OPERATION = 0.5;
 
-    /** In seconds: the round trips and fsyncs of an operation. */
+    /** The noise that round trips and fsyncs cause in the duration of an operation, in seconds. */
     private static final double OPERATION = 0.05;
 
     /** The random delays of a longer operation add up to this factor times the square root of its seconds. */
@@ -39,26 +42,32 @@ final class Noise {
     /** The fraction by which a very short operation is slower in all seeds if the clients leave it more to flush. */
     private static final double FLUSH_BIAS = 0.18;
 
-    /** In seconds: how often a repair meets a write depends on the clients, and so is the same in all seeds. */
+    /**
+     * The systematic noise in the duration of a repair, in seconds. How often a repair overlaps with a write depends on the
+     * workload rather than on the seed, so more seeds do not average it out.
+     */
     private static final double REPAIR_BIAS = 0.1;
 
-    /** In seconds: a repair also opens stream sessions if a write happens to be in flight during its validation. */
+    /**
+     * The random noise in the duration of a repair, in seconds. A repair opens additional stream sessions if a write
+     * happens to be in flight during its validation.
+     */
     private static final double REPAIR = 0.15;
 
-    /** In seconds: the same for a run that has streamed between datacenters, where each round trip is far longer. */
+    /** Replaces {@link #REPAIR} if the run has streamed between datacenters, where each round trip is far longer. */
     private static final double REMOTE_REPAIR = 0.7;
 
-    /** In seconds: any other time can depend on a round of gossip, or on a condition that is polled. */
+    /** The noise in any other time, in seconds. Such a time can depend on a round of gossip or on a polling interval. */
     private static final double GOSSIP_ROUND = 1;
 
-    /** In seconds: a node that joins by gossip waits for a few rounds, whose phase depends on when it starts. */
+    /** The noise in the duration of a join, in seconds. The node waits for gossip rounds, whose phase is random. */
     private static final double GOSSIP_JOIN = 1.5;
 
-    /** Whether a few rows are flushed or repaired depends on the timing of single writes. */
-    private static final double BYTES = 1 << 20;
+    /** The noise in a number of bytes. Whether a few rows are flushed or repaired depends on the timing of writes. */
+    private static final double BYTE_NOISE = 1 << 20;
 
-    /** In percentage points: a single flush or compaction shifts a utilization. */
-    private static final double POINTS = 1;
+    /** The noise in a utilization, in percentage points, which a single flush or compaction can cause. */
+    private static final double PERCENTAGE_POINTS = 1;
 
     /** The standard errors that a count may differ by. */
     private static final double COUNT_ERRORS = 3;
@@ -71,34 +80,37 @@ final class Noise {
 
     private Noise() {}
 
-    /** Returns a run's share of the noise. The shares of the two runs that are compared add up as squares. */
+    /**
+     * Returns the noise that one run contributes to a comparison. The contributions of two runs combine as the root of the
+     * sum of their squares, so a constant that was measured between two runs is divided by the square root of 2.
+     */
     static double of(Metric metric, ScenarioResult result, long seed, double value) {
-        double requests = sibling(metric, REQUESTS, result, seed);
-        if (requests > 0 && quantile(metric) > 0) {
-            return PERCENTILE_ERRORS * value * relativeError(metric, result, seed, requests);
+        double requestCount = siblingValue(metric, REQUESTS, result, seed);
+        if (requestCount > 0 && quantile(metric) > 0) {
+            return PERCENTILE_ERRORS * value * relativeError(metric, result, seed, requestCount);
         }
-        if (requests > 0 && TABLE.statisticOf(metric).orElseThrow() == STALE_RATE) {
+        if (requestCount > 0 && TABLE.statisticOf(metric).orElseThrow() == STALE_RATE) {
             // The denominator of this rate is the reads, not all requests.
-            return COUNT_ERRORS * value / Math.sqrt(Math.max(1, sibling(metric, STALE_READS, result, seed)));
+            return COUNT_ERRORS * value / Math.sqrt(Math.max(1, siblingValue(metric, STALE_READS, result, seed)));
         }
-        if (requests > 0 && metric.unit() == Metric.Unit.PERCENT) {
-            return COUNT_ERRORS * 100 * Math.sqrt(sibling(metric, FAILED, result, seed)) / requests;
+        if (requestCount > 0 && metric.unit() == Metric.Unit.PERCENT) {
+            return COUNT_ERRORS * 100 * Math.sqrt(siblingValue(metric, FAILED, result, seed)) / requestCount;
         }
         return switch (metric.unit()) {
             case COUNT -> COUNT_ERRORS * Math.sqrt(value);
             case SECONDS -> granularity(metric, result, seed, value) / Math.sqrt(2);
-            case BYTES -> BYTES / Math.sqrt(2);
-            case PERCENT -> POINTS / Math.sqrt(2);
+            case BYTES -> BYTE_NOISE / Math.sqrt(2);
+            case PERCENT -> PERCENTAGE_POINTS / Math.sqrt(2);
             default -> 0;
         };
     }
 
     /** Returns the noise that does not shrink with the number of seeds, given the mean in the baseline. */
-    static double systematic(Metric metric, double mean) {
+    static double systematicNoise(Metric metric, double mean) {
         if (isRepair(metric)) {
             return REPAIR_BIAS;
         }
-        return MetricSelection.isOperation(metric) ? Math.min(OPERATION, FLUSH_BIAS * mean) : 0;
+        return MetricSelection.isOperationDuration(metric) ? Math.min(OPERATION, FLUSH_BIAS * mean) : 0;
     }
 
     private static boolean isRepair(Metric metric) {
@@ -108,11 +120,11 @@ final class Noise {
     /** Returns whether the metric is a percentile, and the run has too few requests for it. */
     static boolean hasTooFewRequests(Metric metric, ScenarioResult result, long seed) {
         return quantile(metric) > 0
-                && sibling(metric, REQUESTS, result, seed) < Math.round(TAIL_REQUESTS / (1 - quantile(metric)));
+                && siblingValue(metric, REQUESTS, result, seed) < Math.round(TAIL_REQUESTS / (1 - quantile(metric)));
     }
 
     private static double granularity(Metric metric, ScenarioResult result, long seed, double seconds) {
-        if (!MetricSelection.isOperation(metric)) {
+        if (!MetricSelection.isOperationDuration(metric)) {
             return GOSSIP_ROUND;
         }
         boolean usesGossip =
@@ -128,25 +140,26 @@ final class Noise {
      * Returns the standard error of a sample quantile as a fraction of its value. The density is that of a log-normal
      * distribution through the median and the next higher percentile.
      */
-    private static double relativeError(Metric metric, ScenarioResult result, long seed, double requests) {
+    private static double relativeError(Metric metric, ScenarioResult result, long seed, double requestCount) {
         var higherPercentile = Stream.of(RequestStatistic.values())
                 .filter(statistic -> statistic.quantile() > quantile(metric))
                 .findFirst()
                 .orElse(P999);
-        double median = sibling(metric, P50, result, seed);
-        double spread = median > 0 ? Math.log(sibling(metric, higherPercentile, result, seed) / median) : 0;
+        double median = siblingValue(metric, P50, result, seed);
+        double spread = median > 0 ? Math.log(siblingValue(metric, higherPercentile, result, seed) / median) : 0;
         double sigma = spread / NORMAL.inverseCumulativeProbability(higherPercentile.quantile());
         double quantile = quantile(metric);
         double density = NORMAL.density(NORMAL.inverseCumulativeProbability(quantile));
-        return sigma * Math.sqrt(quantile * (1 - quantile) / requests) / density;
+        return sigma * Math.sqrt(quantile * (1 - quantile) / requestCount) / density;
     }
 
+    /** Returns the quantile of a percentile metric, such as 0.99 for p99, or 0 if the metric is not a percentile. */
     private static double quantile(Metric metric) {
         return TABLE.statisticOf(metric).map(RequestStatistic::quantile).orElse(0.0);
     }
 
     /** Returns another statistic of the same group of requests, or 0 if the run lacks it. */
-    private static double sibling(Metric metric, RequestStatistic statistic, ScenarioResult result, long seed) {
+    private static double siblingValue(Metric metric, RequestStatistic statistic, ScenarioResult result, long seed) {
         return TABLE.statisticOf(metric).isPresent()
                 ? value(TABLE.siblingOf(metric, statistic).name(), result, seed)
                 : 0;

@@ -14,7 +14,7 @@ import org.apache.commons.math3.stat.descriptive.SummaryStatistics;
 
 /** The statistical test that decides whether a metric has regressed: its change must exceed the tolerance and the noise. */
 final class RegressionRule {
-    /** One-sided. A suite makes hundreds of comparisons, so the usual 95 % would fail it at random. */
+    /** The one-sided confidence level. A suite makes hundreds of comparisons, so 95 % would cause random failures. */
     private static final double CONFIDENCE = 0.999;
 
     /** The relative difference that is assumed between two single runs of different seeds, whose tokens may differ. */
@@ -48,7 +48,13 @@ final class RegressionRule {
         }
     }
 
-    /** Pairs the seeds that both sides have, and then ignores the others. Without such seeds, all seeds are compared. */
+    /**
+     * Creates the test for one metric. If the two results have seeds in common, only those seeds are compared, in pairs.
+     * Otherwise all seeds are compared as independent samples.
+     *
+     * @param from the value of the metric for each seed of the old result
+     * @param to the value of the metric for each seed of the new result
+     */
     RegressionRule(
             Metric metric, ScenarioResult old, Map<Long, Double> from, ScenarioResult result, Map<Long, Double> to) {
         this.metric = metric;
@@ -60,58 +66,60 @@ final class RegressionRule {
     /**
      * Returns the change and its verdict.
      *
-     * @param tolerance in percent; infinite if the metric is not judged
+     * @param tolerancePercent in percent; infinite if the metric is not judged
      */
-    MetricChange judge(double tolerance) {
-        return judge(tolerance, Noise.systematic(metric, before.mean().orElse(0.0)));
+    MetricChange judge(double tolerancePercent) {
+        return judge(
+                tolerancePercent, Noise.systematicNoise(metric, before.mean().orElse(0.0)));
     }
 
     /** Judges with a given lower bound of the noise. */
-    MetricChange judge(double tolerance, double minNoise) {
-        return new MetricChange(metric, before.mean(), after.mean(), verdict(tolerance, minNoise));
+    MetricChange judge(double tolerancePercent, double minNoise) {
+        return new MetricChange(metric, before.mean(), after.mean(), verdict(tolerancePercent, minNoise));
     }
 
-    private Verdict verdict(double tolerance, double minNoise) {
+    private Verdict verdict(double tolerancePercent, double minNoise) {
         if (before.values.isEmpty() || after.values.isEmpty()) {
             return Verdict.ACCEPTED;
         }
         if (hasTooFewRequests(before) || hasTooFewRequests(after)) {
             return Verdict.TOO_FEW_REQUESTS;
         }
-        if (Double.isInfinite(tolerance) || !exceeds(before, after, tolerance, 0)) {
+        if (Double.isInfinite(tolerancePercent) || !exceeds(before, after, tolerancePercent, /* noise= */ 0)) {
             return Verdict.ACCEPTED;
         }
         double noise = Math.max(minNoise, noiseWithinRuns(before, after));
-        // The t-test has no power with two or three seeds, and must not hide what each of them shows by itself.
-        if (!isPaired || !regressesInEverySeed(tolerance)) {
+        // With two or three seeds, the margin of the t-test is so wide that it would hide almost any regression. The
+        // margin is therefore ignored if every pair of runs shows the regression by itself.
+        if (!isPaired || !regressesInEverySeed(tolerancePercent)) {
             noise = Math.max(noise, isPaired ? pairedMargin() : unpairedMargin());
         }
-        return exceeds(before, after, tolerance, noise) ? Verdict.REGRESSED : Verdict.WITHIN_NOISE;
+        return exceeds(before, after, tolerancePercent, noise) ? Verdict.REGRESSED : Verdict.WITHIN_NOISE;
     }
 
     private boolean hasTooFewRequests(Side side) {
         return side.values.keySet().stream().anyMatch(seed -> Noise.hasTooFewRequests(metric, side.result, seed));
     }
 
-    private boolean exceeds(Side from, Side to, double tolerance, double noise) {
+    private boolean exceeds(Side from, Side to, double tolerancePercent, double noise) {
         double old = from.statistics().getMean();
         double increase = to.statistics().getMean() - old;
         double worsening = metric.direction() == Metric.Direction.LOWER_IS_BETTER ? increase : -increase;
-        return worsening > noise && 100 * worsening > tolerance * old;
+        return worsening > noise && 100 * worsening > tolerancePercent * old;
     }
 
-    private boolean regressesInEverySeed(double tolerance) {
+    private boolean regressesInEverySeed(double tolerancePercent) {
         for (long seed : before.values.keySet()) {
             var from = new Side(before.result, Collections.singletonMap(seed, before.value(seed)));
             var to = new Side(after.result, Collections.singletonMap(seed, after.value(seed)));
-            if (!exceeds(from, to, tolerance, noiseWithinRuns(from, to))) {
+            if (!exceeds(from, to, tolerancePercent, noiseWithinRuns(from, to))) {
                 return false;
             }
         }
         return true;
     }
 
-    /** Returns the noise that the single runs give the difference of the means. It shrinks with the number of seeds. */
+    /** Returns the {@link Noise} of the individual runs, propagated to the difference between the two means. */
     private double noiseWithinRuns(Side from, Side to) {
         double squares = 0;
         for (var side : List.of(from, to)) {
@@ -122,7 +130,7 @@ final class RegressionRule {
         return Math.sqrt(squares);
     }
 
-    /** Returns the margin of the paired t-test. What a seed decides on both sides, such as its tokens, cancels out. */
+    /** Returns the margin of the paired t-test. Effects of the seed itself, such as its tokens, cancel out. */
     private double pairedMargin() {
         var differences = new SummaryStatistics();
         before.values.forEach((seed, value) -> differences.addValue(after.value(seed) - value));

@@ -36,7 +36,7 @@ public final class ResultStore {
     private final Path folder;
     private final byte[] fingerprint;
 
-    /** Opens the store, and creates its directory. {@code build} is the result of {@link #build}. */
+    /** Opens the store, and creates its directory. {@code build} is the result of {@link #buildFingerprint}. */
     public ResultStore(VariantFolder variant, String build) {
         folder = variant.path().resolve(".results");
         fingerprint = FolderFiles.digest(
@@ -46,7 +46,7 @@ public final class ResultStore {
     }
 
     /** Identifies everything besides the scenario and the seed that can change a result: code, plug-ins, JDK and configuration. */
-    public static String build() {
+    public static String buildFingerprint() {
         var parts = new TreeSet<>(List.of(Runtime.version().toString(), PluginJars.fingerprint()));
         System.getProperties().stringPropertyNames().stream()
                 .filter(name -> name.matches(RELEVANT_PROPERTIES))
@@ -54,11 +54,11 @@ public final class ResultStore {
         Stream.of(System.getProperty("java.class.path", "").split(File.pathSeparator, -1))
                 .map(Path::of)
                 .filter(Files::exists)
-                .forEach(entry -> parts.addAll(versions(entry)));
+                .forEach(entry -> parts.addAll(describeFiles(entry)));
         return FolderFiles.digest(parts.toString());
     }
 
-    private static List<String> versions(Path classPathEntry) {
+    private static List<String> describeFiles(Path classPathEntry) {
         try (var files = Files.walk(classPathEntry)) {
             return files.map(Path::toFile)
                     .filter(file -> Stream.of(".jar", ".class", ".conf").anyMatch(file.getName()::endsWith))

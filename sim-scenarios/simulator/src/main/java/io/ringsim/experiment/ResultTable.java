@@ -23,12 +23,15 @@ import java.util.stream.Stream;
 /** The table that the terminal and the results page show for a sweep, an experiment, a suite or a comparison. */
 public final class ResultTable {
     /** The default table has at most this many columns for operations, for steps and for levels. */
-    private static final int MAX_OF_A_KIND = 2;
+    private static final int MAX_COLUMNS_PER_GROUP = 2;
 
     /** The factor by which two means must differ to be worth a column. */
     private static final double NOTABLE_RATIO = 1.02;
 
-    /** From this percentage, disks are shown in percent, and the scenarios of a suite with the fullest first. */
+    /**
+     * If any disk is at least this many percent full, the table shows disk usage in percent rather than in bytes, and a
+     * suite lists the scenario with the fullest disk first.
+     */
     private static final double NOTABLE_FULLNESS = 10;
 
     private static final int MIN_HEADING_LENGTH = 5;
@@ -41,10 +44,11 @@ public final class ResultTable {
     /** The dotted paths of the varied keys. */
     final List<String> keys;
 
-    /** The metrics that at least one row has, and those of them that the table shows. */
+    /** The metrics that at least one row has. */
     final List<Metric> metrics;
 
-    final List<Metric> shown;
+    /** The metrics that the table shows. */
+    final List<Metric> shownMetrics;
 
     private final MetricSelection selection;
 
@@ -61,7 +65,7 @@ public final class ResultTable {
         diskColumn = MetricTable.PEAK_DISK + (hasFullDisk ? "_percent" : "_bytes");
         keys = suite.keys();
         metrics = suite.metrics();
-        shown = selection.patterns().isEmpty() ? mainMetrics() : selection.orAll(metrics);
+        shownMetrics = selection.patterns().isEmpty() ? mainMetrics() : selection.select(metrics);
     }
 
     private static double fullness(ScenarioResult row) {
@@ -95,10 +99,10 @@ public final class ResultTable {
                 .filter(this::hasPositiveMean)
                 .forEach(mainMetrics::add);
         metricsMatching("balance", "clients.throughput").stream()
-                .filter(this::differs)
+                .filter(this::differsNotably)
                 .forEach(mainMetrics::add);
         if (isPlain()) {
-            baseline.ifPresent(earlier -> mainMetrics.addAll(earlier.notablyChanged(rows.get(0))));
+            baseline.ifPresent(earlier -> mainMetrics.addAll(earlier.notablyChangedMetrics(rows.get(0))));
         }
 
         var byName = new LinkedHashMap<String, Metric>();
@@ -106,11 +110,15 @@ public final class ResultTable {
         return mainMetrics.isEmpty() ? metricsMatching("run_time") : List.copyOf(byName.values());
     }
 
-    /** Returns the duration of each kind of operation if there are few, and their total unless it repeats the first. */
+    /**
+     * Returns the duration of each kind of operation, followed by the total duration unless it equals that of the first
+     * kind. Returns only the total if there are too many kinds.
+     */
     private List<Metric> durationMetrics() {
-        var kinds = metrics.stream().filter(MetricSelection::isOperation).toList();
+        var kinds =
+                metrics.stream().filter(MetricSelection::isOperationDuration).toList();
         var total = metricsMatching("operations.duration");
-        if (kinds.isEmpty() || kinds.size() > MAX_OF_A_KIND) {
+        if (kinds.isEmpty() || kinds.size() > MAX_COLUMNS_PER_GROUP) {
             return total;
         }
         var newTotal = total.stream().filter(metric -> !means(metric).equals(means(kinds.get(0))));
@@ -121,7 +129,8 @@ public final class ResultTable {
     private List<Metric> clientMetrics() {
         var steps = metricsMatching("clients.during.*.p99");
         boolean areShared = steps.stream().allMatch(step -> means(step).size() == rows.size());
-        if (areShared && !steps.isEmpty() && steps.size() <= MAX_OF_A_KIND) {
+        boolean hasFewSteps = !steps.isEmpty() && steps.size() <= MAX_COLUMNS_PER_GROUP;
+        if (areShared && hasFewSteps) {
             var errorRates = metricsMatching("clients.during.*.error_rate").stream()
                     .filter(this::hasPositiveMean)
                     .toList();
@@ -131,11 +140,11 @@ public final class ResultTable {
         }
         String levels = "clients.level.*.error_rate";
         return metricsMatching(
-                "clients.p99", metricsMatching(levels).size() == MAX_OF_A_KIND ? levels : "clients.error_rate");
+                "clients.p99", metricsMatching(levels).size() == MAX_COLUMNS_PER_GROUP ? levels : "clients.error_rate");
     }
 
     private List<Metric> metricsMatching(String... patterns) {
-        return new MetricSelection(List.of(patterns)).orAll(metrics);
+        return new MetricSelection(List.of(patterns)).select(metrics);
     }
 
     /** Returns the mean of a metric in each row that has the metric. */
@@ -150,15 +159,15 @@ public final class ResultTable {
         return Collections.max(means(metric)) > 0;
     }
 
-    private boolean differs(Metric metric) {
+    private boolean differsNotably(Metric metric) {
         return rows.size() == 1 || Collections.max(means(metric)) > NOTABLE_RATIO * Collections.min(means(metric));
     }
 
     /** Returns the patterns of {@code --metric} and {@code --tolerance} for which no run has a value. */
-    public List<String> unmatched() {
+    public List<String> unmatchedPatterns() {
         var patterns = new ArrayList<>(selection.patterns());
         baseline.ifPresent(earlier -> patterns.addAll(earlier.tolerances.patterns()));
-        return new MetricSelection(patterns).unmatched(metrics);
+        return new MetricSelection(patterns).unmatchedPatterns(metrics);
     }
 
     /** Returns whether there is only one scenario without varied keys. Its table has a row for each metric. */
@@ -167,7 +176,7 @@ public final class ResultTable {
     }
 
     /** Returns the table as text, in which {@code outcomes} gives the cells that count the runs. */
-    public DataTable<?> text(Function<ScenarioResult, String> outcomes) {
+    public DataTable<?> toTextTable(Function<ScenarioResult, String> outcomes) {
         return isPlain() ? rowPerMetric() : withMetrics(labels().text("Runs", outcomes));
     }
 
@@ -186,7 +195,7 @@ public final class ResultTable {
     /** Adds a column for each metric, followed by its change against the baseline. */
     DataTable<ScenarioResult> withMetrics(DataTable<ScenarioResult> labels) {
         var table = labels;
-        for (var metric : shown) {
+        for (var metric : shownMetrics) {
             table = table.number(title(metric), row -> row.format(metric));
             if (baseline.isPresent()) {
                 table = table.text("Change", row -> changeText(change(row, metric)))
@@ -200,7 +209,7 @@ public final class ResultTable {
 
     DataTable<Metric> rowPerMetric() {
         var row = rows.get(0);
-        var table = DataTable.of(shown).text("Metric", this::title);
+        var table = DataTable.of(shownMetrics).text("Metric", this::title);
         if (baseline.isPresent()) {
             return table.number("Baseline", metric -> change(row, metric).firstText())
                     .number("Result", row::format)
@@ -245,15 +254,15 @@ public final class ResultTable {
         if (isPlain() && selection.patterns().isEmpty()) {
             rows.get(0).limitedBy().ifPresent(limit -> legend.add("Limited by: " + limit + "."));
         }
-        if (rows.stream().anyMatch(row -> row.finished() > 1)) {
+        if (rows.stream().anyMatch(row -> row.finishedRuns() > 1)) {
             legend.add(
                     "Values are means +/- their 95% confidence intervals; n counts the runs with a value, if some have none.");
         }
         if (baseline.isPresent() && !isPlain()) {
             legend.add("Changes are against the baseline; ? marks an undecided one.");
         }
-        if (metrics.size() > shown.size() && selection.patterns().isEmpty()) {
-            legend.add("Left out: " + Amounts.count(metrics.size() - shown.size(), "metric")
+        if (metrics.size() > shownMetrics.size() && selection.patterns().isEmpty()) {
+            legend.add("Left out: " + Amounts.count(metrics.size() - shownMetrics.size(), "metric")
                     + "; --metric '*' shows all.");
         }
         return legend;
@@ -261,15 +270,15 @@ public final class ResultTable {
 
     /** Returns whether the table would have neither metrics nor variants. */
     public boolean isEmpty() {
-        return isPlain() && shown.isEmpty();
+        return isPlain() && shownMetrics.isEmpty();
     }
 
     /** Returns the last part of a key, or the whole key if that part is ambiguous or too short to be understood. */
     String heading(String key) {
         String last = key.substring(key.lastIndexOf('.') + 1);
-        long uses = keys.stream()
+        long keysWithSameEnding = keys.stream()
                 .filter(other -> ("." + other).endsWith("." + last))
                 .count();
-        return last.length() >= MIN_HEADING_LENGTH && uses <= 1 ? last : key;
+        return last.length() >= MIN_HEADING_LENGTH && keysWithSameEnding <= 1 ? last : key;
     }
 }

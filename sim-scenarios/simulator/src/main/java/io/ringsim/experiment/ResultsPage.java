@@ -34,10 +34,10 @@ public final class ResultsPage {
 
     private final SuiteResult suite;
     private final ResultTable table;
-    private final String root;
+    private final String outputUri;
     private final List<Metric> metrics;
 
-    /** The input of the script. Metrics are referred to by their index, and the first {@code shown} are plotted initially. */
+    /** The JSON input of the script that draws the plots. Metrics are referred to by their index, and the first {@code shown} are plotted initially. */
     record Plots(List<KeyAxis> keys, List<Metric> metrics, int shown, List<PlottedVariant> variants) {}
 
     record PlottedVariant(
@@ -59,11 +59,11 @@ public final class ResultsPage {
     /** The seed is a string, because JavaScript would round a large number. */
     record PlottedRun(String seed, Status outcome, Optional<String> link) {}
 
-    private ResultsPage(ResultTable table, String root) {
+    private ResultsPage(ResultTable table, String outputUri) {
         suite = table.suite;
         this.table = table;
-        this.root = root;
-        metrics = Stream.concat(table.shown.stream(), table.metrics.stream())
+        this.outputUri = outputUri;
+        metrics = Stream.concat(table.shownMetrics.stream(), table.metrics.stream())
                 .distinct()
                 .toList();
     }
@@ -71,10 +71,10 @@ public final class ResultsPage {
     /**
      * Returns the page.
      *
-     * @param root the URI of the output directory as seen from the page: empty, or ending with a slash
+     * @param outputUri the URI of the output directory as seen from the page: empty, or ending with a slash
      */
-    public static String html(ResultTable table, String root) {
-        return new ResultsPage(table, root).html();
+    public static String html(ResultTable table, String outputUri) {
+        return new ResultsPage(table, outputUri).html();
     }
 
     private String html() {
@@ -83,17 +83,17 @@ public final class ResultsPage {
         body.add(header(title));
         suite.findings().forEach(finding -> body.add(article(finding)));
         body.add(element("h2").text("Results"));
-        body.add(results());
+        body.add(resultsTable());
         body.add(element("p", "note").text(String.join(" ", table.legend())));
         String css = StyleSheet.read("ring.css") + StyleSheet.read("report.css") + StyleSheet.read(RESOURCE + ".css");
         if (table.isPlain() && table.rows.get(0).runs() == 1) {
-            body.add(runs(table.rows.get(0)));
+            body.add(runDetails(table.rows.get(0)));
             return HtmlPage.of(title, css, body);
         }
         body.add(element("h2").text("Plots"));
         body.add(element("section", suite.isSuite() ? "suite" : "experiment").with("id", "plots"));
         body.add(element("h2").text("Runs"));
-        table.rows.forEach(row -> body.add(runs(row)));
+        table.rows.forEach(row -> body.add(runDetails(row)));
         body.add(element("script")
                 .with("id", "data")
                 .with("type", "application/json")
@@ -102,7 +102,7 @@ public final class ResultsPage {
     }
 
     private Element header(String title) {
-        String style = style(suite.passed(), suite.warnings());
+        String style = style(suite.hasPassed(), suite.warnings());
         var header = element("header", style).add(element("h1").text(title));
         if (!suite.isSuite()) {
             var first = table.rows.get(0);
@@ -110,7 +110,7 @@ public final class ResultsPage {
                     table.rows.stream().allMatch(row -> row.description().equals(first.description()));
             header = header.add(
                     element("p").text(isShared ? first.description() : ""),
-                    element("p", style).text(table.isPlain() ? outcomes(first) : suite.totals()));
+                    element("p", style).text(table.isPlain() ? describeOutcomes(first) : suite.totals()));
         }
         return header.add(element("ul")
                 .add(Stream.concat(table.boundaries().stream(), suite.notes().stream())
@@ -119,42 +119,42 @@ public final class ResultsPage {
     }
 
     private Element article(SuiteResult.Finding finding) {
-        var report = finding.failure()
-                .flatMap(failure -> report(finding.scenario(), failure.seeds().get(0)));
+        var reportUri = finding.failure()
+                .flatMap(
+                        failure -> reportUri(finding.scenario(), failure.seeds().get(0)));
         var commands = finding.failure().map(ScenarioResult.Failure::commands).orElse(List.of());
         return element("article")
                 .add(
-                        element("h3").add(link(report, finding.heading())),
+                        element("h3").add(link(reportUri, finding.heading())),
                         element("p").text(finding.text()))
                 .add(commands.stream()
                         .map(command -> element("p").add(element("code").text(command)))
                         .toList());
     }
 
-    private Element results() {
+    private Element resultsTable() {
         if (table.isPlain()) {
-            return HtmlTable.of(Amounts.count(table.shown.size(), "metric"), table.rowPerMetric());
+            return HtmlTable.of(Amounts.count(table.shownMetrics.size(), "metric"), table.rowPerMetric());
         }
-        var labels = table.labels()
-                .text("Runs", this::outcomes)
-                .html((row, text) -> element("td")
-                        .add(element("a", style(hasPassed(row), row.warnings()))
-                                .with("href", target(row))
-                                .text(text)));
+        var labels = table.labels().text("Runs", this::describeOutcomes).html(this::outcomesCell);
         return HtmlTable.of(
                 Amounts.count(table.rows.size(), suite.isSuite() ? "scenario" : "variant"), table.withMetrics(labels));
     }
 
-    private Element runs(ScenarioResult row) {
+    private Element outcomesCell(ScenarioResult row, String text) {
+        var link = element("a", style(hasPassed(row), row.warnings())).with("href", runsUri(row));
+        return element("td").add(link.text(text));
+    }
 
+    private Element runDetails(ScenarioResult row) {
         var details = element("details")
                 .with("id", anchor(row))
                 .add(element("summary")
                         .text(row.name() + ": ")
                         .add(element("span", style(hasPassed(row), row.warnings()))
-                                .text(outcomes(row))))
+                                .text(describeOutcomes(row))))
                 .add(element("p").text(table.isPlain() ? "" : row.description()));
-        long finished = row.finished();
+        long finished = row.finishedRuns();
         if (row.storedSeeds().size() < finished) {
             details = details.add(element("p")
                     .text("This page has the values of " + row.storedSeeds().size() + " of " + finished
@@ -174,11 +174,11 @@ public final class ResultsPage {
         seeds.addAll(row.reports().keySet());
         var runs = DataTable.of(List.copyOf(seeds))
                 .text("Run", seed -> "seed " + seed)
-                .html((seed, text) -> element("td").add(link(report(row, seed), text)))
-                .text("Outcome", seed -> RunJson.word(row.outcomeOf(seed)))
+                .html((seed, text) -> element("td").add(link(reportUri(row, seed), text)))
+                .text("Outcome", seed -> RunJson.lowerCaseName(row.outcomeOf(seed)))
                 .html((seed, text) -> element("td", row.outcomeOf(seed) == Status.PASSED ? "" : "bad")
                         .text(text));
-        for (var metric : table.shown) {
+        for (var metric : table.shownMetrics) {
             var values = row.values(metric);
             runs = runs.number(
                     table.title(metric), seed -> values.containsKey(seed) ? metric.format(values.get(seed)) : "-");
@@ -186,7 +186,7 @@ public final class ResultsPage {
         return HtmlTable.of(Amounts.count(seeds.size(), "run"), runs);
     }
 
-    /** A suite is plotted by scenario, and an experiment by its keys. */
+    /** Returns the data of the plots. The axes are the scenarios of a suite, or the varied keys of an experiment. */
     private Plots plots() {
         var variants = table.rows.stream().map(this::plottedVariant).toList();
         var names = suite.isSuite() ? List.of("scenario") : table.keys;
@@ -196,31 +196,32 @@ public final class ResultsPage {
             var values = variants.stream().map(variant -> variant.values().get(index));
             axes.add(KeyAxis.of(table.heading(name), values.distinct().toList()));
         }
-        return new Plots(axes, metrics, table.shown.size(), variants);
+        return new Plots(axes, metrics, table.shownMetrics.size(), variants);
     }
 
     private PlottedVariant plottedVariant(ScenarioResult row) {
         var means = new TreeMap<Integer, PlottedMean>();
         row.samples().forEach(sample -> means.put(metrics.indexOf(sample.metric()), plottedMean(row, sample)));
         var runs = row.storedSeeds().stream()
-                .map(seed -> new PlottedRun(Long.toString(seed), row.outcomeOf(seed), report(row, seed)))
+                .map(seed -> new PlottedRun(Long.toString(seed), row.outcomeOf(seed), reportUri(row, seed)))
                 .toList();
         var labels = suite.isSuite()
                 ? List.of(row.name())
                 : List.copyOf(row.variant().values());
-        return new PlottedVariant(labels, row.outcomes(), row.outcome() == Status.PASSED, target(row), means, runs);
+        return new PlottedVariant(
+                labels, row.formatOutcomes(), row.outcome() == Status.PASSED, runsUri(row), means, runs);
     }
 
     private PlottedMean plottedMean(ScenarioResult row, MetricSample sample) {
         Metric metric = sample.metric();
         boolean isLarge = (long) row.storedSeeds().size() * table.rows.size() * metrics.size() > MAX_RUN_VALUES;
         var values = new TreeMap<Long, Float>();
-        if (!isLarge || table.shown.contains(metric)) {
+        if (!isLarge || table.shownMetrics.contains(metric)) {
             sample.values().forEach((seed, value) -> values.put(seed, value.floatValue()));
         }
 
         var mean = sample.summary();
-        String text = mean.format(metric, row.finished()).replace("+/-", "±");
+        String text = mean.format(metric, row.finishedRuns()).replace("+/-", "±");
         var baseline =
                 table.baseline.flatMap(earlier -> earlier.change(row, metric).first());
         var bounds = row.bounds().stream()
@@ -231,30 +232,30 @@ public final class ResultsPage {
     }
 
     /** Returns the link to the report of a single run, or else to the list of runs. */
-    private String target(ScenarioResult row) {
+    private String runsUri(ScenarioResult row) {
         boolean isSingle = row.runs() == 1 && row.reports().size() == 1;
-        return isSingle ? root + row.reports().values().iterator().next() : "#" + anchor(row);
+        return isSingle ? outputUri + row.reports().values().iterator().next() : "#" + anchor(row);
     }
 
     private String anchor(ScenarioResult row) {
         return "variant-" + table.rows.indexOf(row);
     }
 
-    private Optional<String> report(ScenarioResult row, long seed) {
-        return Optional.ofNullable(row.reports().get(seed)).map(report -> root + report);
+    private Optional<String> reportUri(ScenarioResult row, long seed) {
+        return Optional.ofNullable(row.reports().get(seed)).map(relativeUri -> outputUri + relativeUri);
     }
 
-    private static Element link(Optional<String> target, String text) {
-        return target.map(href -> element("a").with("href", href))
+    private static Element link(Optional<String> uri, String text) {
+        return uri.map(href -> element("a").with("href", href))
                 .orElse(element("span"))
                 .text(text);
     }
 
-    private String outcomes(ScenarioResult row) {
+    private String describeOutcomes(ScenarioResult row) {
         String warnings = row.warnings().isEmpty()
                 ? ""
                 : ", " + Amounts.count(row.warnings().size(), "warning");
-        return (suite.status(row) == Status.REGRESSED ? "regressed" : row.outcomes()) + warnings;
+        return (suite.status(row) == Status.REGRESSED ? "regressed" : row.formatOutcomes()) + warnings;
     }
 
     private boolean hasPassed(ScenarioResult row) {

@@ -10,7 +10,7 @@ import io.ringsim.input.Source;
 import io.ringsim.metric.Bound;
 import io.ringsim.metric.Metric;
 import io.ringsim.metric.SampleMean;
-import io.ringsim.report.Answer;
+import io.ringsim.report.OperationLimits;
 import io.ringsim.report.RunJson;
 import io.ringsim.report.StoredRun;
 import io.ringsim.scenario.Expectation;
@@ -45,7 +45,8 @@ import java.util.stream.Stream;
  * @param settings the value of each dotted key of the scenario, including defaults
  * @param storedSeeds the seeds whose values are in the samples: all that have ended, or the first of a large sweep
  * @param operations the duration of each single operation; the description names it
- * @param limitedBy the main limit of the operations in the first run
+ * @param limitedBy the bottleneck of the slowest operation in the first run
+ * @param bounds the limits that the scenario's expectations set on metrics
  */
 public record ScenarioResult(
         String name,
@@ -107,9 +108,9 @@ public record ScenarioResult(
     /**
      * Summarizes the runs of a variant.
      *
-     * @param variants the number of variants of the whole command
+     * @param variantCount the number of variants of the whole command
      */
-    public static ScenarioResult of(VariantResult result, Path out, int variants) {
+    public static ScenarioResult of(VariantResult result, Path out, int variantCount) {
         var folder = result.folder();
         List<Failure> failures = failuresOf(result);
         long notRun = folder.seeds().count()
@@ -118,13 +119,12 @@ public record ScenarioResult(
 
         var values = new TreeMap<Long, Map<Metric, Double>>();
         var operations = new TreeMap<Long, Map<Metric, Double>>();
-        result.runs()
-                .filter(run -> !isInterrupted(run))
-                .limit(Math.max(MIN_STORED_SEEDS, STORED_RUNS / variants))
-                .forEach(run -> {
-                    values.put(run.seed(), result.metricsOf(run));
-                    operations.put(run.seed(), singleOperations(run));
-                });
+        int maxStoredSeeds = Math.max(MIN_STORED_SEEDS, STORED_RUNS / variantCount);
+        var storedRuns = result.runs().filter(run -> !isInterrupted(run)).limit(maxStoredSeeds);
+        storedRuns.forEach(run -> {
+            values.put(run.seed(), result.metricsOf(run));
+            operations.put(run.seed(), durationsByOperation(run));
+        });
         var samples = MetricSample.of(result.means(), values);
 
         var seeds = folder.seeds();
@@ -153,35 +153,41 @@ public record ScenarioResult(
                 firstRun.map(RunResult::bounds).orElse(List.of()));
     }
 
-    /** Summarizes a run folder, whose report is relative to that folder. Results with the same name are compared. */
+    /**
+     * Summarizes a single stored run. The link to its report is relative to the run's folder.
+     *
+     * @param name the name of the result; a baseline is compared with the result that has the same name
+     */
     public static ScenarioResult of(StoredRun stored, String name) {
         var run = stored.result();
         long notRun = isInterrupted(run) ? 1 : 0;
         List<Failure> failures = notRun > 0 || run.outcome() == RunResult.Verdict.PASSED
                 ? List.of()
                 : List.of(failure(
-                        new FailureGroup(run, List.of(run.seed())), stored.replay(), Optional.of(stored.folder())));
-        var samples = MetricSample.ofCommon(Collections.singletonMap(run.seed(), run.values()));
+                        new FailureGroup(run, List.of(run.seed())),
+                        stored.replayCommand(),
+                        Optional.of(stored.folder())));
+        var samples = MetricSample.ofCommon(Collections.singletonMap(run.seed(), run.metricValues()));
         return new ScenarioResult(
                 name,
-                name,
-                Collections.emptyMap(),
+                /* file= */ name,
+                /* variant= */ Collections.emptyMap(),
                 worstOutcome(failures, notRun),
                 run.seed() + ".." + run.seed(),
-                1,
+                /* runs= */ 1,
                 notRun,
                 run.wallTime(),
-                stored.replay(),
+                stored.replayCommand(),
                 failures,
                 byColumn(samples),
                 Collections.singletonMap(run.seed(), "report.html"),
-                name,
-                "",
+                /* scenario= */ name,
+                /* description= */ "",
                 run.warnings(),
-                ChangedSetting.valuesOf(Source.read(stored.lock())),
+                ChangedSetting.valuesOf(Source.read(stored.lockFile())),
                 List.of(run.seed()),
                 samples,
-                MetricSample.ofCommon(Collections.singletonMap(run.seed(), singleOperations(run))),
+                MetricSample.ofCommon(Collections.singletonMap(run.seed(), durationsByOperation(run))),
                 limitOf(run),
                 run.bounds());
     }
@@ -192,9 +198,10 @@ public record ScenarioResult(
         for (var group : result.totals().failures()) {
             var firstRun = group.first();
             if (!isInterrupted(firstRun)) {
-                var runFolder =
-                        folder.holds(firstRun) ? Optional.of(folder.run(firstRun.seed())) : Optional.<Path>empty();
-                failures.add(failure(group, folder.replay(firstRun), runFolder));
+                var runFolder = folder.hasReportOf(firstRun)
+                        ? Optional.of(folder.runFolder(firstRun.seed()))
+                        : Optional.<Path>empty();
+                failures.add(failure(group, folder.replayCommand(firstRun), runFolder));
             }
         }
         return failures;
@@ -202,7 +209,7 @@ public record ScenarioResult(
 
     private static Map<String, String> settingsOf(VariantFolder folder) {
         var settings =
-                ChangedSetting.valuesOf(ScenarioWriter.toTree(folder.scenario()).located(folder.file()));
+                ChangedSetting.valuesOf(ScenarioWriter.toTree(folder.scenario()).withLocations(folder.file()));
         var seeds = folder.seeds();
         settings.put("seed", seeds.first() + (seeds.count() > 1 ? ".." + seeds.last() : ""));
         return settings;
@@ -211,15 +218,16 @@ public record ScenarioResult(
     private static Map<Long, String> reportLinks(VariantResult result, Path out) {
         var folder = result.folder();
         var links = new TreeMap<Long, String>();
-        result.runs().filter(folder::holds).forEach(run -> {
-            var report = folder.run(run.seed()).resolve("report.html");
+        result.runs().filter(folder::hasReportOf).forEach(run -> {
+            var report = folder.runFolder(run.seed()).resolve("report.html");
             links.put(run.seed(), out.toUri().relativize(report.toUri()).toString());
         });
         return links;
     }
 
     private static Optional<String> limitOf(RunResult run) {
-        return Answer.slowest(run).map(operation -> operation.limits().get(0).brief());
+        return OperationLimits.slowestOperation(run)
+                .map(operation -> operation.limits().get(0).briefCause());
     }
 
     private static Status worstOutcome(List<Failure> failures, long notRun) {
@@ -236,8 +244,11 @@ public record ScenarioResult(
         return means;
     }
 
-    /** The metric of a kind of operation is a mean, which would hide that one of several operations is slower. */
-    private static Map<Metric, Double> singleOperations(RunResult run) {
+    /**
+     * Returns the duration of each completed operation in seconds. The ordinary metric is the mean over all operations of a
+     * kind, which would hide that one of them has become slower.
+     */
+    private static Map<Metric, Double> durationsByOperation(RunResult run) {
         var durations = new LinkedHashMap<Metric, Double>();
         for (var operation : run.operations()) {
             if (operation.outcome() == Expectation.Outcome.COMPLETED) {
@@ -254,15 +265,15 @@ public record ScenarioResult(
     }
 
     static boolean isInterrupted(RunResult run) {
-        return run.isPartial() && !run.endedBy(EarlyEnd.Kind.ERROR);
+        return run.isPartial() && !run.wasEndedBy(EarlyEnd.Kind.ERROR);
     }
 
     private static Failure failure(FailureGroup group, String replay, Optional<Path> folder) {
         var run = group.first();
-        var status = run.endedBy(EarlyEnd.Kind.ERROR)
+        var status = run.wasEndedBy(EarlyEnd.Kind.ERROR)
                 ? Status.ERROR
                 : Status.valueOf(run.outcome().name());
-        var explain = Offender.hasExplanation(run) ? folder.map(StoredRun::explain) : Optional.<String>empty();
+        var explain = Offender.hasExplanation(run) ? folder.map(StoredRun::explainCommand) : Optional.<String>empty();
         return new Failure(status, run.summary(), run.reason(), group.seeds(), replay, explain, missedBound(run));
     }
 
@@ -286,28 +297,30 @@ public record ScenarioResult(
     }
 
     /** Returns the number of runs that have ended. */
-    long finished() {
+    long finishedRuns() {
         return runs - notRun;
     }
 
     /** Formats the number of runs with each outcome: {@code 5 passed, 1 failed}. */
-    public String outcomes() {
-        return outcomes(List.of(this));
+    public String formatOutcomes() {
+        return formatOutcomes(List.of(this));
     }
 
-    static String outcomes(List<ScenarioResult> results) {
+    static String formatOutcomes(List<ScenarioResult> results) {
         var counts = new LinkedHashMap<String, Long>();
         for (var result : results) {
-            counts.merge("passed", result.finished() - result.failedSeeds().size(), Long::sum);
+            counts.merge("passed", result.finishedRuns() - result.failedSeeds().size(), Long::sum);
             result.failures.forEach(failure -> counts.merge(
-                    RunJson.word(failure.outcome()), (long) failure.seeds().size(), Long::sum));
+                    RunJson.lowerCaseName(failure.outcome()),
+                    (long) failure.seeds().size(),
+                    Long::sum));
         }
         counts.put("not run", results.stream().mapToLong(ScenarioResult::notRun).sum());
-        return counts(counts);
+        return formatCounts(counts);
     }
 
     /** Formats the counts that are not zero, each followed by its word. */
-    static String counts(Map<String, Long> counts) {
+    static String formatCounts(Map<String, Long> counts) {
         return counts.entrySet().stream()
                 .filter(count -> count.getValue() > 0)
                 .map(count -> count.getValue() + " " + count.getKey())
@@ -325,7 +338,7 @@ public record ScenarioResult(
     }
 
     /** Returns the metrics that at least one run has. */
-    Stream<Metric> measured() {
+    Stream<Metric> measuredMetrics() {
         return samples.stream().map(MetricSample::metric);
     }
 
@@ -347,6 +360,6 @@ public record ScenarioResult(
 
     /** Formats the mean of a metric, or returns a dash if no run has the metric. */
     String format(Metric metric) {
-        return summary(metric).map(mean -> mean.format(metric, finished())).orElse("-");
+        return summary(metric).map(mean -> mean.format(metric, finishedRuns())).orElse("-");
     }
 }

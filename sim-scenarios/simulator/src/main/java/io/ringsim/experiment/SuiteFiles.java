@@ -38,8 +38,8 @@ public final class SuiteFiles {
             for (String name : List.of(PAGE, JUNIT, SUMMARY, SuiteResult.FILE)) {
                 Files.deleteIfExists(out.resolve(name));
             }
-        } catch (IOException failed) {
-            throw new UncheckedIOException(failed);
+        } catch (IOException cause) {
+            throw new UncheckedIOException(cause);
         }
     }
 
@@ -52,8 +52,8 @@ public final class SuiteFiles {
             Files.writeString(out.resolve(JUNIT), files.junit(variants));
             Files.writeString(out.resolve(SUMMARY), files.summary(table));
             Files.writeString(out.resolve(PAGE), ResultsPage.html(table, ""));
-        } catch (IOException failed) {
-            throw new UncheckedIOException(failed);
+        } catch (IOException cause) {
+            throw new UncheckedIOException(cause);
         }
     }
 
@@ -79,7 +79,8 @@ public final class SuiteFiles {
                 .forEach(run -> cases.add(JunitXml.testcase(name, run, scenario.command() + " --seed " + run.seed())
                         .with("file", scenario.file())));
         if (scenario.notRun() > 0) {
-            cases.add(testcase(name, "remaining runs", suite.interrupted() ? "error" : "skipped", scenario.outcomes()));
+            cases.add(testcase(
+                    name, "remaining runs", suite.interrupted() ? "error" : "skipped", scenario.formatOutcomes()));
         }
         if (!suite.regressions(scenario).isEmpty()) {
             // A run that did not pass already counts as a failure.
@@ -100,7 +101,7 @@ public final class SuiteFiles {
         table.boundaries().forEach(boundary -> text.append(escapeMarkdown(boundary) + "\n\n"));
         suite.notes().forEach(note -> text.append(escapeMarkdown(note) + "\n\n"));
         for (var finding : suite.findings()) {
-            // The reader of a job summary has the scenario file, but not the lock file.
+            // The command names the scenario file, because the reader of a CI job summary does not have the lock file.
             String replay = finding.failure()
                     .map(failure -> "\n" + finding.scenario().command() + " --seed "
                             + failure.seeds().get(0))
@@ -113,14 +114,15 @@ public final class SuiteFiles {
 
     private String markdownTable(ResultTable table) {
         var text = new StringBuilder("| Outcome | Scenario | Runs | ");
-        table.shown.forEach(metric -> text.append(escapeMarkdown(table.title(metric)) + " | "));
-        text.append("Limited by | Wall time |\n|---|---|---|" + "--:|".repeat(table.shown.size()) + "---|--:|\n");
+        table.shownMetrics.forEach(metric -> text.append(escapeMarkdown(table.title(metric)) + " | "));
+        text.append(
+                "Limited by | Wall time |\n|---|---|---|" + "--:|".repeat(table.shownMetrics.size()) + "---|--:|\n");
         var worstFirst =
                 table.rows.stream().sorted(Comparator.comparing(suite::status)).toList();
         for (var row : worstFirst) {
-            text.append("| " + RunJson.word(suite.status(row)) + " | " + escapeMarkdown(row.name()) + " | "
-                    + row.outcomes() + " | ");
-            table.shown.forEach(metric -> text.append(row.format(metric) + " | "));
+            text.append("| " + RunJson.lowerCaseName(suite.status(row)) + " | " + escapeMarkdown(row.name()) + " | "
+                    + row.formatOutcomes() + " | ");
+            table.shownMetrics.forEach(metric -> text.append(row.format(metric) + " | "));
             text.append(
                     escapeMarkdown(row.limitedBy().orElse("-")) + " | " + Amounts.duration(row.wallTime()) + " |\n");
         }

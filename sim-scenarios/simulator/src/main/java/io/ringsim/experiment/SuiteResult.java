@@ -83,7 +83,7 @@ public record SuiteResult(
         return scenarios.stream().map(ScenarioResult::file).distinct().count() > 1;
     }
 
-    List<ScenarioResult> worstFirst() {
+    List<ScenarioResult> scenariosWorstFirst() {
         return scenarios.stream().sorted(Comparator.comparing(this::status)).toList();
     }
 
@@ -91,15 +91,15 @@ public record SuiteResult(
     public List<Finding> findings() {
         boolean isSuite = isSuite();
         var findings = new ArrayList<Finding>();
-        for (var scenario : worstFirst()) {
+        for (var scenario : scenariosWorstFirst()) {
             String place = (isSuite ? scenario.file() : scenario.scenario())
                     + scenario.name().substring(scenario.scenario().length());
             for (var failure : scenario.failures()) {
                 long first = failure.seeds().get(0);
                 String seeds = failure.seeds().size() == 1
                         ? "seed " + first
-                        : failure.seeds().size() + " of " + scenario.finished() + " seeds, first " + first;
-                String heading = place + ", " + seeds + ": " + RunJson.word(failure.outcome());
+                        : failure.seeds().size() + " of " + scenario.finishedRuns() + " seeds, first " + first;
+                String heading = place + ", " + seeds + ": " + RunJson.lowerCaseName(failure.outcome());
                 findings.add(new Finding(scenario, heading, failure.summary(), Optional.of(failure)));
             }
             if (!regressions(scenario).isEmpty()) {
@@ -154,7 +154,7 @@ public record SuiteResult(
                 notes,
                 "Warning: the baseline has other seeds, so fewer changes can be detected:",
                 changes.otherSeeds());
-        var largeSweeps = names(scenario -> scenario.storedSeeds().size() < scenario.finished());
+        var largeSweeps = names(scenario -> scenario.storedSeeds().size() < scenario.finishedRuns());
         addNote(notes, "Metrics are compared only for the first seeds of", largeSweeps);
         addNote(notes, "Not in the baseline (new):", changes.added());
         addNote(notes, "Only in the baseline (missing):", changes.missing());
@@ -177,11 +177,11 @@ public record SuiteResult(
 
     /** Returns the number of scenarios with each outcome: {@code 5 scenarios: 1 failed, 4 passed (50 runs)}. */
     public String totals() {
-        long runs = scenarios.stream().mapToLong(ScenarioResult::finished).sum();
+        long runs = scenarios.stream().mapToLong(ScenarioResult::finishedRuns).sum();
         var counts = new LinkedHashMap<String, Long>();
-        worstFirst().forEach(scenario -> counts.merge(RunJson.word(status(scenario)), 1L, Long::sum));
+        scenariosWorstFirst().forEach(scenario -> counts.merge(RunJson.lowerCaseName(status(scenario)), 1L, Long::sum));
         return (interrupted ? "Interrupted. " : "") + Amounts.count(scenarios.size(), "scenario") + ": "
-                + ScenarioResult.counts(counts) + " (" + Amounts.count(runs, "run") + ")";
+                + ScenarioResult.formatCounts(counts) + " (" + Amounts.count(runs, "run") + ")";
     }
 
     /** Returns the size and the outcomes of one file's sweep: {@code 2 variants, 6 runs, 5 passed, 1 failed}. */
@@ -190,7 +190,7 @@ public record SuiteResult(
         String size = scenarios.get(0).variant().isEmpty()
                 ? Amounts.count(runs, "seed")
                 : Amounts.count(scenarios.size(), "variant") + ", " + Amounts.count(runs, "run");
-        return size + ", " + ScenarioResult.outcomes(scenarios);
+        return size + ", " + ScenarioResult.formatOutcomes(scenarios);
     }
 
     /** Returns whether a check has failed in any run. */
@@ -200,7 +200,7 @@ public record SuiteResult(
     }
 
     /** Returns whether all runs have ended and passed, and no scenario has regressed. */
-    public boolean passed() {
+    public boolean hasPassed() {
         return !interrupted && scenarios.stream().allMatch(scenario -> status(scenario) == Status.PASSED);
     }
 
@@ -223,6 +223,9 @@ public record SuiteResult(
 
     /** Returns the metrics that at least one run has. */
     public List<Metric> metrics() {
-        return scenarios.stream().flatMap(ScenarioResult::measured).distinct().toList();
+        return scenarios.stream()
+                .flatMap(ScenarioResult::measuredMetrics)
+                .distinct()
+                .toList();
     }
 }

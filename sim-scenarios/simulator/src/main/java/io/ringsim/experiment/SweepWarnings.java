@@ -18,21 +18,22 @@ public final class SweepWarnings {
         }
     }
 
-    private final Map<Warning.Group, WorstCase> groups = new LinkedHashMap<>();
+    private final Map<Warning.Group, WorstCase> worstCases = new LinkedHashMap<>();
     private int runs;
 
     public void add(RunResult run, Scenario scenario) {
         runs++;
         for (var warning : run.warnings()) {
             if (isReported(warning, scenario)) {
-                groups.merge(warning.group(), new WorstCase(warning, run.seed(), 1), WorstCase::plus);
+                worstCases.merge(warning.group(), new WorstCase(warning, run.seed(), 1), WorstCase::plus);
             }
         }
     }
 
     /**
-     * Omits the trouble that the generators intend. Random operations make requests fail. Random faults also overload nodes
-     * and fill disks, and many of them match no message. The validation has reported idle plug-ins.
+     * Returns whether a warning is worth reporting. Problems that randomly generated steps are meant to cause are not:
+     * random operations make requests fail, and random faults also overload nodes, fill disks, and often match no
+     * message. Idle plug-ins are omitted because they were reported when the scenario was read.
      */
     private static boolean isReported(Warning warning, Scenario scenario) {
         if (warning.kind() == WarningKind.UNMATCHED_FAULT && scenario.faults().isPresent()) {
@@ -47,9 +48,9 @@ public final class SweepWarnings {
         };
     }
 
-    /** Returns the warnings by rank. Of several runs, each names its seed. */
-    public List<Warning> ranked() {
-        return groups.values().stream()
+    /** Returns the warnings by rank. If there were several runs, each warning names its seed. */
+    public List<Warning> rankedWarnings() {
+        return worstCases.values().stream()
                 .map(this::withSeed)
                 .sorted(Warning.BY_RANK)
                 .toList();

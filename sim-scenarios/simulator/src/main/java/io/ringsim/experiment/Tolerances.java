@@ -15,7 +15,10 @@ public final class Tolerances {
     private static final Pattern OPTION = Pattern.compile("(?:(.+)=)?(?:(\\d+(?:\\.\\d+)?)%|off)");
     static final double DEFAULT_PERCENT = 10;
 
-    /** Compared besides the operations. The run and its steps are not, because the timeline dictates their times. */
+    /**
+     * The metrics that are compared by default, in addition to the durations of operations. The durations of the run and
+     * of its steps are not compared, because the timeline dictates them.
+     */
     private static final List<String> DEFAULT_METRICS =
             List.of("streamed", "disk_used.peak", "clients.p50", "clients.p99", "clients.error_rate");
 
@@ -45,7 +48,7 @@ public final class Tolerances {
                 generalPercent = percent;
             } else {
                 var metrics = new MetricSelection(List.of(parts.group(1)));
-                metrics.requireAmong(knownMetrics, "--tolerance");
+                metrics.requireMatches(knownMetrics, "--tolerance");
                 rules.add(0, new Rule(metrics, percent));
             }
         }
@@ -57,13 +60,13 @@ public final class Tolerances {
     }
 
     /** Returns the tolerance of a metric in percent, which is infinite if the metric is not compared. */
-    double of(Metric metric) {
+    double percentFor(Metric metric) {
         for (var rule : rules) {
-            if (!rule.metrics().orAll(List.of(metric)).isEmpty()) {
+            if (!rule.metrics().select(List.of(metric)).isEmpty()) {
                 return rule.percent();
             }
         }
-        boolean isDefault = MetricSelection.isOperation(metric) || DEFAULT_METRICS.contains(metric.name());
+        boolean isDefault = MetricSelection.isOperationDuration(metric) || DEFAULT_METRICS.contains(metric.name());
         return isDefault ? generalPercent : Double.POSITIVE_INFINITY;
     }
 }

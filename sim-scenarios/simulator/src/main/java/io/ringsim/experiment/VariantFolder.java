@@ -30,19 +30,19 @@ public record VariantFolder(String file, Variant variant, SeedRange seeds, Path 
     }
 
     /** Returns the run folder of a seed, which may not exist. */
-    public Path run(long seed) {
+    public Path runFolder(long seed) {
         return path.resolve(Long.toString(seed));
     }
 
     /** Returns whether the run has a run folder with a report. */
-    public boolean holds(RunResult result) {
-        return RunFolder.holds(run(result.seed()), scenario(), result);
+    public boolean hasReportOf(RunResult result) {
+        return RunFolder.hasReportOf(runFolder(result.seed()), scenario(), result);
     }
 
     /** Returns the shell command that repeats a run: from its lock file if it has a run folder. */
-    public String replay(RunResult result) {
-        return holds(result)
-                ? StoredRun.replay(run(result.seed()), result.seed())
+    public String replayCommand(RunResult result) {
+        return hasReportOf(result)
+                ? StoredRun.replayCommand(runFolder(result.seed()), result.seed())
                 : command + " --seed " + result.seed();
     }
 }

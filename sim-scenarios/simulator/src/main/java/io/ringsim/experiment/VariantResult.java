@@ -24,34 +24,39 @@ import org.apache.commons.math3.stat.descriptive.SummaryStatistics;
 public final class VariantResult {
     private final VariantFolder folder;
     private final List<Long> seeds;
-    private final LongFunction<RunResult> results;
+    private final LongFunction<RunResult> resultLoader;
     private final SweepResult totals = new SweepResult();
     private final Map<Metric, SampleMean> means = new LinkedHashMap<>();
     private final SweepWarnings warnings = new SweepWarnings();
 
-    /** A hash of the trace, outcome and metrics of each seed; empty without runs. A trace omits background traffic. */
+    /**
+     * A hash of the trace, outcome and metrics of each seed, or an empty string if there are no runs. The trace alone would
+     * not show every difference, because it omits background traffic.
+     */
     private String digest = "";
 
     /**
      * Computes the statistics.
      *
      * @param seeds the seeds that have a result, in ascending order
-     * @param results loads the result of a seed
+     * @param resultLoader loads the result of a seed
      */
-    public VariantResult(VariantFolder folder, List<Long> seeds, LongFunction<RunResult> results) {
+    public VariantResult(VariantFolder folder, List<Long> seeds, LongFunction<RunResult> resultLoader) {
         this.folder = folder;
         this.seeds = List.copyOf(seeds);
-        this.results = results;
+        this.resultLoader = resultLoader;
         var samples = new LinkedHashMap<Metric, SummaryStatistics>();
-        runs().forEach(run -> {
-            totals.add(run);
-            warnings.add(run, folder.scenario());
-            var metrics = metricsOf(run);
-            digest = FolderFiles.digest(digest + List.of(run.seed(), run.traceHash(), run.outcome(), metrics));
-            metrics.forEach((metric, value) -> samples.computeIfAbsent(metric, any -> new SummaryStatistics())
-                    .addValue(value));
-        });
+        runs().forEach(run -> accumulate(run, samples));
         samples.forEach((metric, sample) -> means.put(metric, SampleMean.of(sample)));
+    }
+
+    private void accumulate(RunResult run, Map<Metric, SummaryStatistics> samples) {
+        totals.add(run);
+        warnings.add(run, folder.scenario());
+        Map<Metric, Double> metrics = metricsOf(run);
+        digest = FolderFiles.digest(digest + List.of(run.seed(), run.traceHash(), run.outcome(), metrics));
+        metrics.forEach((metric, value) ->
+                samples.computeIfAbsent(metric, any -> new SummaryStatistics()).addValue(value));
     }
 
     public VariantFolder folder() {
@@ -60,12 +65,12 @@ public final class VariantResult {
 
     /** Returns the results in seed order. */
     public Stream<RunResult> runs() {
-        return seeds.stream().map(results::apply);
+        return seeds.stream().map(resultLoader::apply);
     }
 
     /** Returns the metrics of one of the runs. */
     public Map<Metric, Double> metricsOf(RunResult run) {
-        return ScenarioMetrics.of(run, folder.scenario());
+        return ScenarioMetrics.valuesOf(run, folder.scenario());
     }
 
     public SweepResult totals() {
@@ -74,7 +79,7 @@ public final class VariantResult {
 
     /** Returns the warnings of the runs; see {@link SweepWarnings}. */
     public List<Warning> warnings() {
-        return warnings.ranked();
+        return warnings.rankedWarnings();
     }
 
     /** Returns the mean of each metric that at least one run has. */
@@ -108,7 +113,7 @@ public final class VariantResult {
         return warnings;
     }
 
-    /** Returns the warnings of one scenario's variants. One that all variants have appears once, with the scenario's name. */
+    /** Returns the warnings of one scenario's variants. A warning that all variants share appears only once. */
     private static List<Warning> labeledWarnings(String scenario, List<VariantResult> variants) {
         var commonWarnings = new ArrayList<>(variants.get(0).warnings());
         variants.forEach(variant -> commonWarnings.retainAll(variant.warnings()));
@@ -116,7 +121,7 @@ public final class VariantResult {
         for (var variant : variants) {
             for (var warning : variant.warnings()) {
                 boolean isCommon = variants.size() > 1 && commonWarnings.contains(warning);
-                labeledWarnings.add(warning.prefixed((isCommon ? scenario : variant.folder.label()) + ": "));
+                labeledWarnings.add(warning.withPrefix((isCommon ? scenario : variant.folder.label()) + ": "));
             }
         }
         return List.copyOf(labeledWarnings);
@@ -124,15 +129,15 @@ public final class VariantResult {
 
     /** Returns whether the variants of a scenario that differ only in the key have the same results. */
     private static boolean hasNoEffect(String key, List<VariantResult> variants) {
-        var digests = new LinkedHashMap<Map<String, String>, String>();
+        var digestsByOtherKeys = new LinkedHashMap<Map<String, String>, String>();
         for (var variant : variants) {
             var otherKeys = new TreeMap<>(variant.folder.variant().values());
             otherKeys.remove(key);
-            String first = digests.computeIfAbsent(otherKeys, any -> variant.digest);
+            String first = digestsByOtherKeys.computeIfAbsent(otherKeys, any -> variant.digest);
             if (first.isEmpty() || !first.equals(variant.digest)) {
                 return false;
             }
         }
-        return digests.size() < variants.size();
+        return digestsByOtherKeys.size() < variants.size();
     }
 }

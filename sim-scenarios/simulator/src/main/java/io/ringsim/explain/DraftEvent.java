@@ -21,7 +21,7 @@ final class DraftEvent {
     String detail;
     String value = "";
     Optional<Long> timestamp = Optional.empty();
-    Optional<String> holds = Optional.empty();
+    Optional<String> heldData = Optional.empty();
     Optional<Duration> until = Optional.empty();
     Optional<Mark> mark = Optional.empty();
 
@@ -32,7 +32,7 @@ final class DraftEvent {
     boolean isSuccess;
 
     /** Whether the event is about data, and there is none. */
-    boolean isEmpty;
+    boolean hasNoData;
 
     boolean hasCounter;
 
@@ -58,22 +58,22 @@ final class DraftEvent {
         return event;
     }
 
-    void about(StoredValues data) {
+    void setData(StoredValues data) {
         value = data.toString();
         timestamp = data.timestamp();
-        isEmpty = data.isEmpty();
+        hasNoData = data.isEmpty();
         hasCounter = data.hasCounter();
     }
 
-    void mark(Mark newMark) {
+    void setMark(Mark newMark) {
         mark = Optional.of(newMark);
     }
 
-    boolean has(Mark expectedMark) {
+    boolean hasMark(Mark expectedMark) {
         return mark.equals(Optional.of(expectedMark));
     }
 
-    boolean is(KeyRequests.Type type) {
+    boolean hasRequestType(KeyRequests.Type type) {
         return request.map(KeyRequests.Request::type).equals(Optional.of(type));
     }
 
@@ -83,6 +83,6 @@ final class DraftEvent {
     }
 
     KeyHistory.Entry toEntry(Optional<Focus> focus) {
-        return new KeyHistory.Entry(at, node, kind, value, timestamp, holds, detail, until, mark, focus);
+        return new KeyHistory.Entry(at, node, kind, value, timestamp, heldData, detail, until, mark, focus);
     }
 }

@@ -25,21 +25,25 @@ import java.util.stream.Stream;
  * Chooses the events that explain the first failure of a history. It reads the fields of the {@link Violation} and of
  * the events, and never their text.
  *
- * <p>A violation names requests or metadata entries: the suspect, which went wrong, and an earlier one that the
- * suspect contradicts. The decisive event is the last loss of the contradicted data between the two, or else the suspect's
- * response. The rest of the excerpt is filled by category, with the events nearest to the decisive one first.
+ * <p>A violation names up to two requests or metadata entries. The <em>suspect</em> is the one whose result is wrong,
+ * such as a stale read. The <em>contradicted</em> one is the earlier request that the suspect conflicts with, such as the
+ * write that the read has missed.
+ *
+ * <p>The <em>decisive</em> event is the last loss of the contradicted request's data between those two requests. If no
+ * data was lost, it is the suspect's response. The rest of the excerpt is filled category by category, starting with the
+ * events that are nearest to the decisive event.
  */
 final class Excerpt {
     /** With the heading and the legend, this fills one screen. */
     private static final int MAX_EVENTS = 18;
 
-    /** The limit for the causes, and for the events of the lost data, so that neither crowds out the rest. */
+    /** The maximum number of causes, and of events of the lost data, so that neither category fills the excerpt. */
     private static final int MAX_PER_CATEGORY = 7;
 
     /** The limit for the faults and operations that are in progress at the start. */
     private static final int MAX_IN_PROGRESS = 2;
 
-    /** The number of metadata entries before a failed assertion that its probes cannot crowd out. */
+    /** The number of events that are reserved for the last metadata entries before a failed assertion. */
     private static final int MAX_METADATA_ENTRIES = 3;
 
     private static final Set<ViolationKind> COUNTER_VIOLATIONS =
@@ -57,10 +61,10 @@ final class Excerpt {
      * The course of a failure, as indexes of events.
      *
      * @param start the first event that can have caused the failure
-     * @param center the decisive event, or else the failure
+     * @param decisive the decisive event; empty if no data was lost and there is no suspect
      * @param timestamp the write timestamp of the contradicted data, if it is known
      */
-    private record Course(int start, int center, Optional<Long> timestamp) {}
+    private record Course(int start, Optional<Integer> decisive, Optional<Long> timestamp) {}
 
     private final List<DraftEvent> events;
 
@@ -75,7 +79,7 @@ final class Excerpt {
     }
 
     /** Returns the events, of which the chosen ones have a {@link Focus}. Without a failure these are the last ones. */
-    static List<Entry> mark(List<DraftEvent> events) {
+    static List<Entry> toFocusedEntries(List<DraftEvent> events) {
         int failure = events.stream().map(event -> event.kind).toList().indexOf(Kind.FAILED);
         var excerpt = new Excerpt(events, failure);
         if (failure < 0) {
@@ -88,34 +92,64 @@ final class Excerpt {
                 .toList();
     }
 
+    /** Gives a focus to the failure, the requests that it names, the decisive event, and the surrounding events. */
     private void explain(Violation violation) {
         var namedSpans = namedSpans(violation);
         focusByIndex.put(failureIndex, Focus.CONTEXT);
         namedSpans.forEach(span -> focusByIndex.put(span.from(), Focus.CONTEXT));
         namedSpans.forEach(span -> focusByIndex.put(span.to(), Focus.NAMED));
 
-        boolean namesSeveral = namedSpans.size() > 1;
-        // An assertion fails at the event that is wrong, so no earlier event is the suspect.
-        var suspect = namedSpans.stream()
-                .findFirst()
-                .filter(span -> !violation.isOfAssertion() && (namesSeveral || isAnswered(span)));
-        var contradicted = namedSpans.stream()
-                .reduce((first, second) -> second)
-                .filter(span -> isAnswered(span) && (namesSeveral || !isRead(span)));
+        var suspect = findSuspect(violation, namedSpans);
+        var contradicted = findContradicted(namedSpans);
+        var course = traceCourse(violation, suspect, contradicted, namedSpans.size());
+        course.decisive().ifPresent(index -> focusByIndex.put(index, Focus.DECISIVE));
 
-        var timestamp = contradicted.flatMap(this::timestamp);
-        int end = suspect.filter(span -> namesSeveral || isRead(span))
+        chooseContext(violation, namedSpans, course);
+        if (contradicted.isEmpty()) {
+            // No particular data is known to be lost, so any notable event may explain the failure.
+            chooseNearest(indexesWhere(course.start(), failureIndex, Excerpt::isNotable), centerOf(course), MAX_EVENTS);
+        }
+    }
+
+    /**
+     * Returns the first of the named spans. A sole span is the suspect only if it is a request that was answered. A failed
+     * assertion has no suspect, because it fails at the very event that is wrong.
+     */
+    private Optional<Span> findSuspect(Violation violation, List<Span> namedSpans) {
+        return namedSpans.stream()
+                .findFirst()
+                .filter(span -> !violation.isOfAssertion() && (namedSpans.size() > 1 || isAnswered(span)));
+    }
+
+    /**
+     * Returns the last of the named spans, if it is a request that was answered. A sole request is the contradicted one
+     * only if it is a write, whose data was then lost.
+     */
+    private Optional<Span> findContradicted(List<Span> namedSpans) {
+        return namedSpans.stream()
+                .reduce((first, second) -> second)
+                .filter(span -> isAnswered(span) && (namedSpans.size() > 1 || !isRead(span)));
+    }
+
+    /**
+     * Searches for the decisive event. The search starts at the contradicted request, or else at the last successful
+     * quorum read. It ends at the suspect's response. If there is no suspect, or the suspect is the only named request and a write,
+     * the search ends at the failure instead.
+     */
+    private Course traceCourse(
+            Violation violation, Optional<Span> suspect, Optional<Span> contradicted, int namedSpanCount) {
+        var timestamp = contradicted.flatMap(this::timestampOf);
+        int end = suspect.filter(span -> namedSpanCount > 1 || isRead(span))
                 .map(Span::to)
                 .orElse(failureIndex);
         int start = contradicted.map(Span::from).orElseGet(() -> lastReadBefore(end));
         var decisive = lastLoss(violation, start, end, timestamp).or(() -> suspect.map(Span::to));
-        decisive.ifPresent(index -> focusByIndex.put(index, Focus.DECISIVE));
+        return new Course(start, decisive, timestamp);
+    }
 
-        int center = decisive.orElse(failureIndex);
-        chooseContext(violation, namedSpans, new Course(start, center, timestamp));
-        if (contradicted.isEmpty()) {
-            chooseNearest(indexesWhere(start, failureIndex, Excerpt::isNotable), center, MAX_EVENTS);
-        }
+    /** Returns the index of the event around which the excerpt is filled. */
+    private int centerOf(Course course) {
+        return course.decisive().orElse(failureIndex);
     }
 
     /** Returns the last loss of the data that is not restored before the end. */
@@ -139,7 +173,7 @@ final class Excerpt {
 
         var causes =
                 indexesWhere(start, failureIndex, event -> CAUSES.contains(event.kind) || isLoss(event, timestamp));
-        chooseNearest(causes, course.center(), MAX_PER_CATEGORY);
+        chooseNearest(causes, centerOf(course), MAX_PER_CATEGORY);
 
         if (violation.isOfAssertion()) {
             var metadataEntries = indexesWhere(start, failureIndex, event -> event.kind == Kind.CHOSEN);
@@ -154,17 +188,17 @@ final class Excerpt {
 
         var requestEvents =
                 namedSpans.stream().flatMap(span -> indexesWhere(span.from(), span.to(), Excerpt::isNotable));
-        chooseNearest(requestEvents, course.center(), MAX_EVENTS);
+        chooseNearest(requestEvents, centerOf(course), MAX_EVENTS);
     }
 
     private static boolean isNotable(DraftEvent event) {
         return !ROUTINE.contains(event.kind);
     }
 
-    /** Returns what the failure names: first what went wrong, and last what that contradicts. */
+    /** Returns the requests and metadata entries that the violation names: the suspect first, the contradicted last. */
     private List<Span> namedSpans(Violation violation) {
         var namedSpans = new ArrayList<Span>();
-        violation.requests().forEach(request -> find(request).ifPresent(namedSpans::add));
+        violation.requests().forEach(request -> findSpan(request).ifPresent(namedSpans::add));
         indexesWhere(
                         0,
                         failureIndex,
@@ -174,28 +208,31 @@ final class Excerpt {
         return namedSpans;
     }
 
-    /** Finds the first request that the coordinator received after it was sent. A range read has only a response. */
-    private Optional<Span> find(RequestRef request) {
+    /**
+     * Finds the events of a request. They begin with the first request that its coordinator received at or after the time
+     * at which the client sent it. For a range read, the history has only the response.
+     */
+    private Optional<Span> findSpan(RequestRef request) {
         Predicate<DraftEvent> isAtCoordinator =
                 event -> event.request.isPresent() && event.node.equals(Optional.of(request.coordinator()));
         Predicate<DraftEvent> isFirstEvent =
-                event -> event.kind == Kind.REQUESTED || event.is(KeyRequests.Type.RANGE_READ);
-        return indexesWhere(
-                        0,
-                        failureIndex,
-                        isAtCoordinator.and(isFirstEvent).and(event -> event.at.compareTo(request.sent()) >= 0))
+                event -> event.kind == Kind.REQUESTED || event.hasRequestType(KeyRequests.Type.RANGE_READ);
+        Predicate<DraftEvent> isAfterSend = event -> event.at.compareTo(request.sent()) >= 0;
+        return indexesWhere(0, failureIndex, isAtCoordinator.and(isFirstEvent).and(isAfterSend))
                 .findFirst()
-                .map(this::span);
+                .map(this::spanOf);
     }
 
     /** Pairs a request with its response: the next one of the same type and coordinator. */
-    private Span span(int index) {
+    private Span spanOf(int index) {
         var requestEvent = events.get(index);
         var type = requestEvent.request.map(KeyRequests.Request::type).orElseThrow();
         var responses = indexesWhere(
                 index,
                 failureIndex,
-                event -> event.kind == Kind.ANSWERED && event.node.equals(requestEvent.node) && event.is(type));
+                event -> event.kind == Kind.ANSWERED
+                        && event.node.equals(requestEvent.node)
+                        && event.hasRequestType(type));
         return new Span(index, responses.findFirst().orElse(index));
     }
 
@@ -203,10 +240,13 @@ final class Excerpt {
         return events.get(span.to()).kind == Kind.ANSWERED;
     }
 
-    /** Returns the timestamp of a request's data. The response to a conditional write has only the previous value. */
-    private Optional<Long> timestamp(Span request) {
+    /**
+     * Returns the write timestamp of a request's data. The response to a conditional write contains the previous value, so
+     * its timestamp is taken from the coordinator's last Paxos proposal instead.
+     */
+    private Optional<Long> timestampOf(Span request) {
         var response = events.get(request.to());
-        if (!response.is(KeyRequests.Type.CONDITIONAL_WRITE)) {
+        if (!response.hasRequestType(KeyRequests.Type.CONDITIONAL_WRITE)) {
             return response.timestamp;
         }
         return indexesWhere(request.from(), request.to(), event -> event.proposer.equals(response.node))
@@ -218,38 +258,41 @@ final class Excerpt {
 
     private boolean isRead(Span request) {
         var event = events.get(request.to());
-        return event.is(KeyRequests.Type.READ) || event.is(KeyRequests.Type.RANGE_READ);
+        return event.hasRequestType(KeyRequests.Type.READ) || event.hasRequestType(KeyRequests.Type.RANGE_READ);
     }
 
     /** Returns the last successful quorum read before an event, or else the first event. */
-    private int lastReadBefore(int suspect) {
+    private int lastReadBefore(int end) {
         Predicate<DraftEvent> isAtQuorum =
                 event -> QUORUMS.contains(event.request.orElseThrow().level());
         return indexesWhere(
                         0,
-                        suspect,
-                        event -> event.isSuccess && event.is(KeyRequests.Type.READ) && isAtQuorum.test(event))
+                        end,
+                        event -> event.isSuccess
+                                && event.hasRequestType(KeyRequests.Type.READ)
+                                && isAtQuorum.test(event))
                 .max(Integer::compare)
                 .orElse(0);
     }
 
     /** Returns whether a replica loses or misses the data that has the timestamp, or any data if that is unknown. */
     private static boolean isLoss(DraftEvent event, Optional<Long> timestamp) {
+        // Positive if the event's data is newer than the wanted data; 0 if it is that data, or if either is unknown.
         int order = timestamp
                 .flatMap(expected -> event.timestamp.map(other -> other.compareTo(expected)))
                 .orElse(0);
         return switch (event.kind) {
-            case LOST, CLEANED -> order == 0 || (order > 0 && event.holds.isPresent());
+            case LOST, CLEANED -> order == 0 || (order > 0 && event.heldData.isPresent());
             case UNHINTED -> order == 0 && timestamp.isPresent();
-            case STREAMED -> event.isEmpty;
-            default -> order == 0 && (event.has(Mark.TOMBSTONE_PURGED) || event.has(Mark.TOMBSTONE_OMITTED));
+            case STREAMED -> event.hasNoData;
+            default -> order == 0 && (event.hasMark(Mark.TOMBSTONE_PURGED) || event.hasMark(Mark.TOMBSTONE_OMITTED));
         };
     }
 
     /** Returns whether the node of a loss stores the same data again before the end. */
     private boolean isRestored(int loss, int end) {
         var lossEvent = events.get(loss);
-        Predicate<DraftEvent> storesData = event -> event.kind != Kind.LOST && event.holds.isPresent();
+        Predicate<DraftEvent> storesData = event -> event.kind != Kind.LOST && event.heldData.isPresent();
         Predicate<DraftEvent> isSameCopy =
                 event -> event.node.equals(lossEvent.node) && event.value.equals(lossEvent.value);
         return lossEvent.kind == Kind.LOST

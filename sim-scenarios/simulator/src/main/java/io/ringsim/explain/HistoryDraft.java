@@ -33,7 +33,7 @@ final class HistoryDraft {
     /** Adds an event about a partition, or about no data if it is empty. */
     DraftEvent add(NodeId node, Kind kind, Optional<Partition> data, String detail) {
         var event = add(node, kind, detail);
-        data.map(StoredValues::of).ifPresent(event::about);
+        data.map(StoredValues::of).ifPresent(event::setData);
         return event;
     }
 

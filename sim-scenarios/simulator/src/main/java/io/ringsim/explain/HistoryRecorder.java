@@ -36,7 +36,7 @@ import org.jspecify.annotations.Nullable;
  * anything. The recorder sends no message and uses no disk time, so the replay has the trace hash of the stored run.
  */
 public final class HistoryRecorder implements RunListener {
-    private final RunResult stored;
+    private final RunResult storedResult;
     private final String keyText;
     private final String tableText;
     private final List<RunEvent.InvariantViolated> violations = new ArrayList<>();
@@ -45,19 +45,19 @@ public final class HistoryRecorder implements RunListener {
     /**
      * Creates a recorder. If the run has no such key or table, the replay throws {@link BadInputException} before its first step.
      *
-     * @param stored the result of the run that is replayed
+     * @param storedResult the result of the run that is replayed
      * @param key a key, or a range or token of a size-only table, as failures print it; empty for the run's {@link Offender}
      * @param table the table, with or without its keyspace; empty for the table that has the key
      */
-    public HistoryRecorder(RunResult stored, String key, String table) {
-        this.stored = stored;
+    public HistoryRecorder(RunResult storedResult, String key, String table) {
+        this.storedResult = storedResult;
         this.keyText = key;
         this.tableText = table;
     }
 
     @Override
     public void onRing(RingInspector ring) {
-        observation = new Observation(ring, HistorySubject.of(ring, stored, keyText, tableText));
+        observation = new Observation(ring, HistorySubject.of(ring, storedResult, keyText, tableText));
     }
 
     @Override
@@ -78,8 +78,9 @@ public final class HistoryRecorder implements RunListener {
         var unrelatedNodes = new TreeSet<>(
                 observation.ring.nodes().stream().map(NodeInspector::id).toList());
         unrelatedNodes.removeAll(involvedNodes);
+        // A fault is omitted only if it targets some nodes, and none of them is involved with the data.
         var faults = replay.faults().stream()
-                .filter(fault -> targets(fault, involvedNodes) || !targets(fault, unrelatedNodes))
+                .filter(fault -> targetsAnyOf(fault, involvedNodes) || !targetsAnyOf(fault, unrelatedNodes))
                 .toList();
         var operations = replay.operations().stream()
                 .filter(operation -> !unrelatedNodes.contains(operation.node()))
@@ -87,14 +88,9 @@ public final class HistoryRecorder implements RunListener {
         int unrelatedCount =
                 replay.faults().size() - faults.size() + replay.operations().size() - operations.size();
 
+        var events = listCausesFirst(recordedEvents, faults, operations, replay.virtualTime());
+        events.addAll(failuresAt(location, replay));
         // The sort is stable, so at equal times a cause precedes its effects.
-        var events = new ArrayList<DraftEvent>();
-        recordedEvents.stream().filter(entry -> entry.kind == Kind.LOADED).forEach(events::add);
-        faults.forEach(fault -> events.addAll(entries(fault, replay.virtualTime())));
-        operations.forEach(operation -> events.add(beginning(operation)));
-        recordedEvents.stream().filter(entry -> entry.kind != Kind.LOADED).forEach(events::add);
-        operations.forEach(operation -> events.add(ending(operation)));
-        events.addAll(failures(location, replay));
         events.sort(Comparator.comparing(event -> event.at));
 
         return new KeyHistory(
@@ -104,26 +100,46 @@ public final class HistoryRecorder implements RunListener {
                 location,
                 holders(location, recordedEvents),
                 replay.virtualTime(),
-                Excerpt.mark(events),
+                Excerpt.toFocusedEntries(events),
                 unrelatedCount);
+    }
+
+    /** Returns a mutable list of all events: the initial data, the faults, the starts of operations, the nodes' events, and the ends. */
+    private static List<DraftEvent> listCausesFirst(
+            List<DraftEvent> recordedEvents,
+            List<RunResult.FaultRun> faults,
+            List<RunResult.OperationRun> operations,
+            Duration runEnd) {
+        var events = new ArrayList<DraftEvent>();
+        events.addAll(recordedEvents.stream()
+                .filter(event -> event.kind == Kind.LOADED)
+                .toList());
+        faults.forEach(fault -> events.addAll(faultEvents(fault, runEnd)));
+        operations.forEach(operation -> events.add(operationStartEvent(operation)));
+        events.addAll(recordedEvents.stream()
+                .filter(event -> event.kind != Kind.LOADED)
+                .toList());
+        operations.forEach(operation -> events.add(operationEndEvent(operation)));
+        return events;
     }
 
     /** Returns the nodes that hold, held or should hold the data, sorted by name. */
     private static List<NodeId> holders(DataLocation location, List<DraftEvent> events) {
         var holders = new TreeSet<>(location.replicas());
         for (var event : events) {
-            if (event.holds.isPresent() || event.kind == Kind.PLANNED) {
+            if (event.heldData.isPresent() || event.kind == Kind.PLANNED) {
                 event.node.ifPresent(holders::add);
             }
         }
         return List.copyOf(holders);
     }
 
-    private static boolean targets(RunResult.FaultRun fault, Set<NodeId> nodes) {
+    private static boolean targetsAnyOf(RunResult.FaultRun fault, Set<NodeId> nodes) {
         return fault.target().nodes().stream().anyMatch(nodes::contains);
     }
 
-    static List<DraftEvent> entries(RunResult.FaultRun fault, Duration end) {
+    /** Returns the start of a fault, and its end unless the fault took no time or lasted until the end of the run. */
+    static List<DraftEvent> faultEvents(RunResult.FaultRun fault, Duration end) {
         String text = fault.fault() + " " + fault.detail();
         var startEvent = new DraftEvent(fault.started(), Optional.empty(), Kind.FAULT, text);
         startEvent.until = Optional.of(fault.ended()).filter(time -> !time.equals(fault.started()));
@@ -136,31 +152,29 @@ public final class HistoryRecorder implements RunListener {
                 Optional.empty(),
                 Kind.FAULT,
                 "ended: " + text + ", which began at " + Amounts.timestamp(fault.started()));
-        endEvent.mark(Mark.FAULT_ENDED);
+        endEvent.setMark(Mark.FAULT_ENDED);
         return List.of(startEvent, endEvent);
     }
 
-    static DraftEvent beginning(RunResult.OperationRun operation) {
+    static DraftEvent operationStartEvent(RunResult.OperationRun operation) {
         var event = new DraftEvent(
                 operation.started(), Optional.of(operation.node()), Kind.OPERATION, operation.operation());
         event.until = Optional.of(operation.ended());
         return event;
     }
 
-    static DraftEvent ending(RunResult.OperationRun operation) {
+    static DraftEvent operationEndEvent(RunResult.OperationRun operation) {
         String text = operation.operation() + " " + operation.outcome().word()
                 + (operation.reason().isEmpty() ? "" : ": " + operation.reason());
         return new DraftEvent(operation.ended(), Optional.of(operation.node()), Kind.OPERATION, text);
     }
 
     /** Returns the failures that name the data. An expectation is added only if no invariant has reported the data. */
-    private List<DraftEvent> failures(DataLocation location, RunResult replay) {
+    private List<DraftEvent> failuresAt(DataLocation location, RunResult replay) {
         var failures = new ArrayList<DraftEvent>();
         for (var failure : failures(violations, replay)) {
-            if (failure.violation
-                    .flatMap(Violation::location)
-                    .filter(location::hasSameData)
-                    .isPresent()) {
+            var failureLocation = failure.violation.flatMap(Violation::location);
+            if (failureLocation.filter(location::hasSameData).isPresent()) {
                 failures.add(failure);
             }
         }
@@ -175,7 +189,10 @@ public final class HistoryRecorder implements RunListener {
         return failures;
     }
 
-    /** Returns an event for each logged violation. Each finding of a check is logged once, and in order. */
+    /**
+     * Returns an event for each logged violation. A log entry names only its check. Each finding of a check is logged once
+     * and in order, so the n-th entry of a check corresponds to its n-th finding in the result.
+     */
     static List<DraftEvent> failures(List<RunEvent.InvariantViolated> loggedViolations, RunResult replay) {
         var findingsByCheck = new TreeMap<String, Iterator<Violation>>();
         replay.invariants()
@@ -190,7 +207,10 @@ public final class HistoryRecorder implements RunListener {
         return failures;
     }
 
-    /** Connects the recorders of the subject to a ring. */
+    /**
+     * Subscribes to a ring's disks, network and messages, and passes their events to the recorders of the key or range. It
+     * also tracks the ring's members and the keyspace's replication, which determine the replicas.
+     */
     private static final class Observation {
         private final RingInspector ring;
         private final HistorySubject subject;
@@ -216,23 +236,26 @@ public final class HistoryRecorder implements RunListener {
                             ? copies.get()
                             : new RangeCopies(subject.table(), subject.range(), draft, streams));
             ring.trace().observe(this::onMessage);
-            ring.listen((now, event) -> {
-                if (event instanceof Node.Streamed streamed
-                        && streamed.event() instanceof RangeStreamer.SessionEnded ended) {
-                    streams.onEnded(streamed.node(), ended);
-                }
-            });
+            ring.listen((now, event) -> onNodeEvent(event));
+        }
+
+        private void onNodeEvent(Node.Event event) {
+            if (event instanceof Node.Streamed streamed
+                    && streamed.event() instanceof RangeStreamer.SessionEnded ended) {
+                streams.onEnded(streamed.node(), ended);
+            }
         }
 
         DataLocation location() {
-            return subject.in(members, replication);
+            return subject.locationIn(members, replication);
         }
 
         private void onMessage(ActorPath recipient, Object message) {
             if (message instanceof RangeStreamer.Stream plan) {
                 streams.onPlan(plan);
             } else if (message instanceof Node.State state && state.mode() == Mode.NORMAL) {
-                // Asking the nodes would change the trace, so this uses their replies to the run's own checks.
+                // Querying the nodes would change the trace, so their replies to the run's own checks are observed
+                // instead.
                 members = state.knowledge().view().ring();
                 state.schema()
                         .keyspace(subject.table().keyspace())

@@ -35,19 +35,19 @@ record HistorySubject(TableId table, Optional<Key> key, TokenRange range) {
      * @throws BadInputException if the run has no such table or key, or no offender that supplies a missing key
      */
     static HistorySubject of(RingInspector ring, RunResult run, String keyText, String tableText) {
-        var tables = tables(ring, tableText);
+        var tables = findTables(ring, tableText);
         var offender = findOffender(run, tables, keyText);
         if (offender.isEmpty() && keyText.isEmpty()) {
             throw BadInputException.in(
                     "--key",
                     "no data check of this run names a key" + (tableText.isEmpty() ? "" : " of " + tableText)
                             + ", so there is nothing to explain",
-                    "use for example --key " + ShellWord.quoted(example(ring, tables)));
+                    "use for example --key " + ShellWord.quote(exampleKey(ring, tables)));
         }
 
         String text = offender.map(DataLocation::subject).orElse(keyText);
         var candidates =
-                offender.map(location -> tables(ring, location.table())).orElse(tables);
+                offender.map(location -> findTables(ring, location.table())).orElse(tables);
         var tablesWithRows =
                 candidates.stream().filter(table -> !ring.keys(table).isEmpty()).toList();
         var sizeOnlyTables = candidates.stream()
@@ -80,13 +80,13 @@ record HistorySubject(TableId table, Optional<Key> key, TokenRange range) {
     }
 
     /** Returns the location of the data in a ring. */
-    DataLocation in(TokenRing ring, ReplicationStrategy replication) {
+    DataLocation locationIn(TokenRing ring, ReplicationStrategy replication) {
         var replicas = replication.replicas(ring, token());
         return key.map(partitionKey -> DataLocation.of(table, partitionKey, ring, replicas))
                 .orElseGet(() -> DataLocation.of(table, range, replicas));
     }
 
-    private static List<TableId> tables(RingInspector ring, String text) {
+    private static List<TableId> findTables(RingInspector ring, String text) {
         var design = ring.design();
         var declaredTables = design.keyspaces().stream().flatMap(keyspace -> design.tablesOf(keyspace.name()).stream());
         var allTables = Stream.concat(declaredTables, ring.workloadTables().stream())
@@ -109,11 +109,11 @@ record HistorySubject(TableId table, Optional<Key> key, TokenRange range) {
         return matchingTables;
     }
 
-    private static String example(RingInspector ring, List<TableId> tables) {
+    private static String exampleKey(RingInspector ring, List<TableId> tables) {
         return tables.stream()
                 .flatMap(table -> ring.keys(table).stream())
                 .findFirst()
-                .map(DataLocation::name)
+                .map(DataLocation::nameOf)
                 .orElseGet(() -> ring.design().ring().ranges().get(0).toString());
     }
 
@@ -123,7 +123,7 @@ record HistorySubject(TableId table, Optional<Key> key, TokenRange range) {
                 tables.stream().filter(table -> ring.keys(table).contains(key)).toList();
         if (tablesWithKey.isEmpty()) {
             throw BadInputException.in(
-                    "--table", "key " + DataLocation.name(key) + " is not in " + tables.get(0), "omit --table");
+                    "--table", "key " + DataLocation.nameOf(key) + " is not in " + tables.get(0), "omit --table");
         }
         return new HistorySubject(
                 requireSingle(tablesWithKey),
@@ -137,19 +137,19 @@ record HistorySubject(TableId table, Optional<Key> key, TokenRange range) {
         TokenRange range;
         try {
             range = ends.matches()
-                    ? new TokenRange(token(partitioner, ends.group(1)), token(partitioner, ends.group(2)))
-                    : ring.design().ring().primaryRange(token(partitioner, text));
+                    ? new TokenRange(parseToken(partitioner, ends.group(1)), parseToken(partitioner, ends.group(2)))
+                    : ring.design().ring().primaryRange(parseToken(partitioner, text));
         } catch (IllegalArgumentException notAToken) {
             throw BadInputException.in(
                     "--key",
                     "'" + text + "' is neither a token nor a range, and the tables of this run model only sizes",
-                    "use for example --key " + ShellWord.quoted(example(ring, tables)),
+                    "use for example --key " + ShellWord.quote(exampleKey(ring, tables)),
                     notAToken);
         }
         return new HistorySubject(requireSingle(tables), Optional.empty(), range);
     }
 
-    private static Token token(Partitioner partitioner, String text) {
+    private static Token parseToken(Partitioner partitioner, String text) {
         return text.equals(partitioner.minimum().toString()) ? partitioner.minimum() : partitioner.parse(text);
     }
 
@@ -158,7 +158,7 @@ record HistorySubject(TableId table, Optional<Key> key, TokenRange range) {
             throw BadInputException.in(
                     "--table",
                     "several tables match: " + tables,
-                    "use for example --table " + ShellWord.quoted(tables.get(0).toString()));
+                    "use for example --table " + ShellWord.quote(tables.get(0).toString()));
         }
         return tables.get(0);
     }

@@ -33,6 +33,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedSet;
+import java.util.StringJoiner;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Supplier;
@@ -40,7 +41,11 @@ import java.util.stream.Collectors;
 
 /** Records the requests and messages for one key, and passes the events of each node's disk to its {@link KeyCopy}. */
 final class KeyCopies implements DiskObserver, NetworkObserver, KeyRequests.Listener {
-    /** A message whose event says that it was never delivered, until the delivery amends the event to {@code detail}. */
+    /**
+     * A message that has been sent but not yet delivered. Its event initially says that it was never delivered.
+     *
+     * @param detail the text with which the event is amended when the message arrives
+     */
     private record InFlight(NodeId to, WireMessage message, DraftEvent event, String detail) {}
 
     /** A write that a replica has missed. Its event says that there is no hint, until a hint amends the event. */
@@ -56,8 +61,8 @@ final class KeyCopies implements DiskObserver, NetworkObserver, KeyRequests.List
     private final List<InFlight> inFlight = new ArrayList<>();
     private final List<MissedWrite> unhintedWrites = new ArrayList<>();
 
-    /** The rows that the key has had. A range read of other rows says nothing about the key. */
-    private final SortedSet<Bytes> rows = new TreeSet<>();
+    /** The clustering keys of all rows that the partition has had. A range read that selects none is not recorded. */
+    private final SortedSet<Bytes> knownClusterings = new TreeSet<>();
 
     KeyCopies(
             TableId table,
@@ -82,20 +87,20 @@ final class KeyCopies implements DiskObserver, NetworkObserver, KeyRequests.List
     }
 
     void rememberRows(Partition version) {
-        version.rows().forEach(row -> rows.add(row.clustering()));
+        version.rows().forEach(row -> knownClusterings.add(row.clustering()));
     }
 
     /** Returns the key's data in a replica's page, or empty if the page does not cover the key. */
-    Optional<Partition> inPage(RangeQuery query, RangePage page) {
+    Optional<Partition> findInPage(RangeQuery query, RangePage page) {
         return isSelectedBy(query)
-                ? requests.inPage(page.partitions(), page.end().map(query::from))
+                ? requests.findInPage(page.partitions(), page.end().map(query::resumeAfter))
                 : Optional.empty();
     }
 
     @Override
     public boolean isSelectedBy(RangeQuery query) {
-        boolean scansTable =
-                query.table().named().equals(table) && query.candidates().isEmpty();
+        boolean scansTable = query.table().withoutIncarnation().equals(table)
+                && query.candidates().isEmpty();
         return scansTable
                 && query.remainingRanges().stream().anyMatch(range -> isUnreadIn(range, query))
                 && query.slices().stream().anyMatch(this::hasRowIn);
@@ -109,60 +114,67 @@ final class KeyCopies implements DiskObserver, NetworkObserver, KeyRequests.List
                         .isEmpty();
     }
 
+    /** Returns whether a page that ended at the given position has already returned the whole observed partition. */
     private boolean isPast(RangeQuery.PagingPosition end) {
         return end.key().equals(key) ? end.clustering().isEmpty() : end.key().compareTo(key) > 0;
     }
 
     private boolean hasRowIn(Slice slice) {
-        return rows.stream()
+        return knownClusterings.stream()
                 .map(Position::of)
                 .anyMatch(row -> slice.from().compareTo(row, ComparatorType.BYTES) < 0
                         && row.compareTo(slice.to(), ComparatorType.BYTES) < 0);
     }
 
     @Override
-    public void opened(NodeId node, StorageEngine engine, SimulatedDisk disk) {
-        copyOn(node).opened(engine, disk);
+    public void onOpened(NodeId node, StorageEngine engine, SimulatedDisk disk) {
+        copyOn(node).onOpened(engine, disk);
     }
 
     @Override
-    public void loaded(NodeId node, SizedStore store) {
+    public void onLoaded(NodeId node, SizedStore store) {
         // Size-only tables on the same disk have no keys.
     }
 
     @Override
-    public void resized(NodeId node, SizedStore store, Optional<ReceiveId> received) {
+    public void onResized(NodeId node, SizedStore store, Optional<ReceiveId> received) {
         // Size-only tables on the same disk have no keys.
     }
 
     @Override
-    public void crashed(NodeId node) {
-        copyOn(node).crashed();
+    public void onCrashed(NodeId node) {
+        copyOn(node).onCrashed();
     }
 
     @Override
-    public void erased(NodeId node) {
-        copyOn(node).erased();
+    public void onErased(NodeId node) {
+        copyOn(node).onErased();
     }
 
     @Override
-    public void requested(
+    public void onRequest(
             NodeId coordinator,
             KeyRequests.Request request,
             Optional<Partition> update,
             Coordinator.RingSnapshot ring) {
-        var naturalReplicas = replication.get().replicas(ring.view().ring(), key.token());
-        String replicas = ring.view().writeTargets(replication.get(), key.token()).stream()
-                .map(node -> node
-                        + (naturalReplicas.contains(node) ? "" : " (pending)")
-                        + (node.equals(coordinator) || ring.up().contains(node) ? "" : " (down)"))
-                .collect(Collectors.joining(", "));
-        var event = draft.add(coordinator, Kind.REQUESTED, update, request + "; replicas " + replicas);
+        var event = draft.add(
+                coordinator, Kind.REQUESTED, update, request + "; replicas " + describeReplicas(coordinator, ring));
         event.request = Optional.of(request);
     }
 
+    /** Lists the key's write targets in the coordinator's view, and marks those that are pending or down. */
+    private String describeReplicas(NodeId coordinator, Coordinator.RingSnapshot ring) {
+        var naturalReplicas = replication.get().replicas(ring.view().ring(), key.token());
+        var replicas = new StringJoiner(", ");
+        for (var node : ring.view().writeTargets(replication.get(), key.token())) {
+            boolean isUp = node.equals(coordinator) || ring.up().contains(node);
+            replicas.add(node + (naturalReplicas.contains(node) ? "" : " (pending)") + (isUp ? "" : " (down)"));
+        }
+        return replicas.toString();
+    }
+
     @Override
-    public void answered(
+    public void onResponse(
             NodeId coordinator,
             KeyRequests.Request request,
             RequestListener.Outcome outcome,
@@ -190,29 +202,30 @@ final class KeyCopies implements DiskObserver, NetworkObserver, KeyRequests.List
     }
 
     @Override
-    public void sent(NodeId from, NodeId to, Channel<?> channel, WireMessage message) {
+    public void onSent(NodeId from, NodeId to, Channel<?> channel, WireMessage message) {
         requests.onSent(from, to, message);
     }
 
     @Override
-    public void sent(NodeId from, NodeId to, WireMessage message, String purpose, Partition update) {
+    public void onUpdateSent(NodeId from, NodeId to, WireMessage message, String purpose, Partition update) {
         String detail = purpose + " to " + to;
         var event = draft.add(from, Kind.SENT, Optional.of(update), detail + ", never delivered");
         inFlight.add(new InFlight(to, message, event, detail));
     }
 
     @Override
-    public void dropped(NodeId from, NodeId to, Channel<?> channel, WireMessage message, String reason) {
+    public void onDropped(NodeId from, NodeId to, Channel<?> channel, WireMessage message, String reason) {
         findInFlight(to, message)
                 .ifPresent(sent -> sent.event().amend(Kind.SENT, sent.detail() + ", never delivered (" + reason + ")"));
     }
 
     @Override
-    public void delivered(NodeId from, NodeId to, Channel<?> channel, WireMessage message) {
-        findInFlight(to, message).ifPresent(sent -> {
-            sent.event().amend(Kind.SENT, sent.detail());
-            inFlight.remove(sent);
-        });
+    public void onDelivered(NodeId from, NodeId to, Channel<?> channel, WireMessage message) {
+        var sentMessage = findInFlight(to, message).orElse(null);
+        if (sentMessage != null) {
+            sentMessage.event().amend(Kind.SENT, sentMessage.detail());
+            inFlight.remove(sentMessage);
+        }
     }
 
     private Optional<InFlight> findInFlight(NodeId to, WireMessage message) {
@@ -222,13 +235,13 @@ final class KeyCopies implements DiskObserver, NetworkObserver, KeyRequests.List
     }
 
     @Override
-    public void applying(NodeId node, NodeId from, String purpose, Partition update) {
+    public void onApply(NodeId node, NodeId from, String purpose, Partition update) {
         var kind = purpose.equals(KeyRequests.READ_REPAIR) ? Kind.REPAIRED : Kind.LOGGED;
-        copyOn(node).applying(update, kind, purpose + " from " + from);
+        copyOn(node).onApply(update, kind, purpose + " from " + from);
     }
 
     @Override
-    public void missed(NodeId coordinator, NodeId replica, Partition update) {
+    public void onWriteMissed(NodeId coordinator, NodeId replica, Partition update) {
         var event = draft.add(
                 coordinator,
                 Kind.UNHINTED,
@@ -238,26 +251,27 @@ final class KeyCopies implements DiskObserver, NetworkObserver, KeyRequests.List
     }
 
     @Override
-    public void hinted(NodeId coordinator, NodeId replica, Partition update) {
+    public void onHint(NodeId coordinator, NodeId replica, Partition update) {
         var missedWrite = unhintedWrites.stream()
                 .filter(write -> write.coordinator().equals(coordinator)
                         && write.replica().equals(replica))
                 .filter(write -> write.update().equals(update))
-                .findFirst();
-        missedWrite.ifPresent(write -> {
-            write.event().amend(Kind.HINTED, "for " + replica);
-            unhintedWrites.remove(write);
-        });
+                .findFirst()
+                .orElse(null);
+        if (missedWrite != null) {
+            missedWrite.event().amend(Kind.HINTED, "for " + replica);
+            unhintedWrites.remove(missedWrite);
+        }
     }
 
     @Override
-    public void promised(NodeId replica, boolean isGranted, long ballot, NodeId proposer) {
+    public void onPromise(NodeId replica, boolean isGranted, long ballot, NodeId proposer) {
         var event = draft.add(replica, isGranted ? Kind.PROMISED : Kind.REJECTED, "Paxos ballot of " + proposer);
         event.timestamp = Optional.of(ballot);
     }
 
     @Override
-    public void accepted(NodeId replica, boolean isGranted, long ballot, NodeId proposer, Optional<Partition> update) {
+    public void onAccept(NodeId replica, boolean isGranted, long ballot, NodeId proposer, Optional<Partition> update) {
         var event = draft.add(replica, isGranted ? Kind.ACCEPTED : Kind.REJECTED, "Paxos proposal of " + proposer);
         event.value =
                 update.map(proposal -> StoredValues.of(proposal).toString()).orElse("no update");

@@ -7,7 +7,6 @@ import io.ringsim.data.Partition;
 import io.ringsim.data.RangePage;
 import io.ringsim.data.RangeQuery;
 import io.ringsim.data.TableId;
-import io.ringsim.data.UnfilteredRows;
 import io.ringsim.explain.KeyHistory.Kind;
 import io.ringsim.explain.KeyHistory.Mark;
 import io.ringsim.ring.NodeId;
@@ -20,17 +19,12 @@ import io.ringsim.storage.sstable.SSTableReader;
 import io.ringsim.storage.table.TableObserver;
 import io.ringsim.storage.table.TableStore;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
-import java.util.SortedSet;
-import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -41,8 +35,10 @@ import org.jspecify.annotations.Nullable;
 final class KeyCopy {
     private record UnsyncedWrite(Partition update, CommitLogPosition position) {}
 
+    /** The kind and the detail of the event that an update causes when it is logged. */
     private record Purpose(Kind kind, String detail) {}
 
+    /** Consecutive compactions with the same output, which share one event. */
     private record Rewrites(DraftEvent event, StoredValues output, int count) {
         boolean hasOutput(StoredValues values) {
             return values.without(output).isEmpty() && output.without(values).isEmpty();
@@ -66,15 +62,23 @@ final class KeyCopy {
     private final RangeStreams streams;
     private final KeyCopies copies;
     private final IdentityHashMap<Partition, Purpose> purposes = new IdentityHashMap<>();
+    /** The provisional LOST event of each update that the node has received, but its storage engine has not. */
     private final IdentityHashMap<Partition, DraftEvent> unloggedUpdates = new IdentityHashMap<>();
+
     private final List<UnsyncedWrite> unsyncedWrites = new ArrayList<>();
+    /** What the node's memtables and SSTables held at the last inspection. */
     private StoredValues heldValues;
+
     private boolean hasEvents;
+
+    /** The time at which the node crashed; empty once the table has been opened again. */
     private Optional<Duration> crashedAt = Optional.empty();
+
+    /** The observer of the running process; null before the table is opened, and after a crash. */
     private @Nullable OpenTable currentTable;
 
     /** The last event, if it is a compaction that purges nothing. */
-    private @Nullable Rewrites rewrites;
+    private @Nullable Rewrites lastRewrites;
 
     KeyCopy(NodeId node, TableId table, Key key, HistoryDraft draft, RangeStreams streams, KeyCopies copies) {
         this.node = node;
@@ -86,82 +90,87 @@ final class KeyCopy {
         this.heldValues = StoredValues.of(Partition.empty(key));
     }
 
-    /** Remembers why the node is about to apply an update, which counts as lost until the storage engine has it. */
-    void applying(Partition update, Kind kind, String detail) {
+    /**
+     * Remembers why the node is about to apply an update. Also adds a provisional LOST event, which is removed as soon as
+     * the storage engine logs or rejects the update.
+     */
+    void onApply(Partition update, Kind kind, String detail) {
         purposes.put(update, new Purpose(kind, detail));
         unloggedUpdates.computeIfAbsent(
                 update, any -> draft.add(node, Kind.LOST, Optional.of(update), detail + " was never logged"));
     }
 
-    void opened(StorageEngine engine, SimulatedDisk disk) {
-        engine.tables().observe(store -> {
-            if (store.table().id().named().equals(table)) {
-                var opened = new OpenTable(store, disk);
-                currentTable = opened;
-                store.observe(opened);
-                engine.log().observe(opened);
-                opened.start();
-            }
-        });
+    void onOpened(StorageEngine engine, SimulatedDisk disk) {
+        engine.tables().observe(store -> onTableOpened(store, engine, disk));
     }
 
-    void crashed() {
+    private void onTableOpened(TableStore store, StorageEngine engine, SimulatedDisk disk) {
+        if (store.table().id().withoutIncarnation().equals(table)) {
+            var openTable = new OpenTable(store, disk);
+            currentTable = openTable;
+            store.setObserver(openTable);
+            engine.log().observe(openTable);
+            openTable.start();
+        }
+    }
+
+    void onCrashed() {
         currentTable = null;
         crashedAt = crashedAt.or(() -> Optional.of(draft.now()));
     }
 
-    void erased() {
+    void onErased() {
         var before = heldValues;
         heldValues = StoredValues.of(Partition.empty(key));
         unsyncedWrites.clear();
         if (!before.isEmpty()) {
-            add(Kind.LOST, before, "the disk is replaced with an empty one");
+            addEvent(Kind.LOST, before, "the disk is replaced with an empty one");
         }
     }
 
-    private DraftEvent add(Kind kind, StoredValues values, String detail) {
+    /** Adds an event about some values. The event also shows the current {@link #heldValues}. */
+    private DraftEvent addEvent(Kind kind, StoredValues values, String detail) {
         hasEvents = true;
-        rewrites = null;
-        // The newest value does not show which older writes were lost or brought along.
-        boolean isTransfer = kind == Kind.LOST || kind == Kind.STREAMED || kind == Kind.REPAIRED;
-        String writes = values.writes()
-                .filter(any -> isTransfer)
+        lastRewrites = null;
+        // An event shows only the newest value, so a loss or transfer also lists the older writes that it includes.
+        boolean isLossOrTransfer = kind == Kind.LOST || kind == Kind.STREAMED || kind == Kind.REPAIRED;
+        String writes = values.describeWrites()
+                .filter(any -> isLossOrTransfer)
                 .map(numbers -> "; " + numbers)
                 .orElse("");
         var event = draft.add(node, kind, detail + writes);
-        event.about(values);
-        event.holds = Optional.of(heldValues.visible());
+        event.setData(values);
+        event.heldData = Optional.of(heldValues.describeVisible());
         return event;
     }
 
-    /** The table in one process. After a crash the process may still run for an instant, which is ignored. */
+    /**
+     * Observes the table during the lifetime of one process. A process can keep running for an instant after its crash, so
+     * each callback is ignored unless this instance is still the {@link #currentTable}.
+     */
     private final class OpenTable implements TableObserver, CommitLogObserver {
         private final TableStore store;
-        private final SimulatedDisk disk;
-
-        /** The key's data in each live SSTable that has been read. */
-        private SortedMap<SSTableId, Optional<Partition>> sstables = new TreeMap<>();
-
-        private final SortedSet<SSTableId> corruptSSTables = new TreeSet<>();
+        private final StoredPartition stored;
 
         OpenTable(TableStore store, SimulatedDisk disk) {
             this.store = store;
-            this.disk = disk;
+            this.stored = new StoredPartition(key, store, disk);
         }
 
+        /** Records the initial data, or after a restart the data that the crash has lost and the data that remains. */
         void start() {
             var before = heldValues;
-            var change = refresh();
+            var change = refreshHeldValues();
             if (crashedAt.isEmpty() && !heldValues.isEmpty()) {
-                add(Kind.LOADED, heldValues, "initial data in " + names(change.added()));
+                addEvent(Kind.LOADED, heldValues, "initial data in " + formatSSTables(change.added()));
             }
             if (crashedAt.isPresent() && hasEvents) {
                 addCrashLosses(
                         crashedAt.get(),
                         change.vanished(),
-                        !heldValues.without(before).isEmpty());
-                var location = change.added().isEmpty() ? "" : "; in " + names(change.added());
-                add(Kind.RESTARTED, heldValues, "commit log replayed" + location);
+                        /* hasReappeared= */ !heldValues.without(before).isEmpty());
+                var location = change.added().isEmpty() ? "" : "; in " + formatSSTables(change.added());
+                addEvent(Kind.RESTARTED, heldValues, "commit log replayed" + location);
             }
             crashedAt = Optional.empty();
             unsyncedWrites.clear();
@@ -172,170 +181,197 @@ final class KeyCopy {
          * table is observed, so the crash is blamed for such a tombstone only if older data has reappeared.
          */
         private void addCrashLosses(Duration crash, StoredValues vanished, boolean hasReappeared) {
-            var updates =
-                    merge(unsyncedWrites.stream().map(UnsyncedWrite::update).toList());
-            var durable = vanished.without(
-                    StoredValues.of(Partition.of(hasReappeared ? updates : updates.purge(store.readPurge()))));
+            var unsyncedUpdates = stored.merge(
+                    unsyncedWrites.stream().map(UnsyncedWrite::update).toList());
+            var unsyncedValues = StoredValues.of(
+                    Partition.of(hasReappeared ? unsyncedUpdates : unsyncedUpdates.purge(store.readPurge())));
+            var durable = vanished.without(unsyncedValues);
             var notSynced = vanished.without(durable);
             if (!notSynced.isEmpty()) {
-                var event = add(Kind.LOST, notSynced, "in the crash: the commit log was not synced");
+                var event = addEvent(Kind.LOST, notSynced, "in the crash: the commit log was not synced");
                 event.at = crash;
             }
-            if (durable.isEmpty()) {
-                return;
+            if (!durable.isEmpty()) {
+                addDurableLoss(durable);
             }
+        }
 
-            var damage = store.quarantined()
+        /** Explains values that are gone after a restart, although the crash alone cannot have lost them. */
+        private void addDurableLoss(StoredValues durable) {
+            var damage = store.quarantineCause()
                     .map(file -> "the table is quarantined: " + file.getMessage())
-                    .or(() -> corruptSSTables.stream().findFirst().map(id -> "SSTable " + id + " is corrupt"));
+                    .or(() -> stored.corruptSSTables().stream().findFirst().map(id -> "SSTable " + id + " is corrupt"));
             boolean hasOnlyTombstones = durable.without(durable.tombstones()).isEmpty();
             if (damage.isEmpty() && hasOnlyTombstones) {
-                add(Kind.COMPACTED, durable, "tombstone purged or lost before the node had started")
-                        .mark(Mark.TOMBSTONE_PURGED);
+                addEvent(Kind.COMPACTED, durable, "tombstone purged or lost before the node had started")
+                        .setMark(Mark.TOMBSTONE_PURGED);
             } else {
-                add(Kind.LOST, durable, damage.orElse("missing after the restart, although an fsync had been issued"));
+                addEvent(
+                        Kind.LOST,
+                        durable,
+                        damage.orElse("missing after the restart, although an fsync had been issued"));
             }
         }
 
         @Override
-        public void logged(Partition update, CommitLogPosition position) {
+        public void onLogged(Partition update, CommitLogPosition position) {
             if (isObserved(update)) {
-                refresh();
+                refreshHeldValues();
                 unsyncedWrites.add(new UnsyncedWrite(update, position));
-                var purpose = onArrived(update);
-                add(purpose.kind(), StoredValues.of(update), purpose.detail());
+                var purpose = markArrived(update);
+                addEvent(purpose.kind(), StoredValues.of(update), purpose.detail());
             }
         }
 
         @Override
-        public void rejected(Partition update, IOException reason) {
+        public void onRejected(Partition update, IOException reason) {
             if (isObserved(update)) {
-                add(Kind.REJECTED, StoredValues.of(update), onArrived(update).detail() + ": " + reason.getMessage());
+                addEvent(
+                        Kind.REJECTED,
+                        StoredValues.of(update),
+                        markArrived(update).detail() + ": " + reason.getMessage());
             }
         }
 
-        /** Returns the purpose of an update that has reached the storage engine. */
-        private Purpose onArrived(Partition update) {
+        /** Removes the provisional LOST event of an update that has reached the storage engine, and returns its purpose. */
+        private Purpose markArrived(Partition update) {
             Optional.ofNullable(unloggedUpdates.remove(update)).ifPresent(draft::remove);
             return purposes.getOrDefault(update, new Purpose(Kind.LOGGED, ""));
         }
 
         @Override
-        public void synced(CommitLogPosition durable) {
+        public void onSynced(CommitLogPosition durable) {
             var syncedWrites = unsyncedWrites.stream()
                     .filter(write -> !write.position().isAfter(durable))
                     .toList();
             if (isCurrent() && !syncedWrites.isEmpty()) {
                 unsyncedWrites.removeIf(write -> !write.position().isAfter(durable));
                 var updates = syncedWrites.stream().map(UnsyncedWrite::update).toList();
-                add(Kind.SYNCED, values(updates), updates.size() == 1 ? "" : updates.size() + " writes");
+                addEvent(
+                        Kind.SYNCED,
+                        stored.mergedValues(updates),
+                        updates.size() == 1 ? "" : updates.size() + " writes");
             }
         }
 
         @Override
-        public void flushed(List<SSTableReader> written) {
+        public void onFlushed(List<SSTableReader> written) {
             if (isCurrent()) {
-                var change = refresh();
+                var change = refreshHeldValues();
                 if (!change.added().isEmpty()) {
-                    add(Kind.FLUSHED, values(change.added().values()), "to " + names(change.added()));
+                    addEvent(
+                            Kind.FLUSHED,
+                            stored.mergedValues(change.added().values()),
+                            "to " + formatSSTables(change.added()));
                 }
-                addLoss(change.vanished(), "in a flush");
+                maybeAddLoss(change.vanished(), "in a flush");
             }
         }
 
         @Override
-        public void oldCopyChanged() {
+        public void onOldCopyChanged() {
             if (!isCurrent()) {
                 return;
             }
-            var change = refresh();
+            var change = refreshHeldValues();
             var added = change.added();
             var removed = change.removed();
             if (!removed.isEmpty()) {
-                add(Kind.CLEANED, values(removed.values()), "set aside as an old copy in " + names(removed));
+                addEvent(
+                        Kind.CLEANED,
+                        stored.mergedValues(removed.values()),
+                        "set aside as an old copy in " + formatSSTables(removed));
             } else if (!added.isEmpty()) {
-                addRewrite(values(added.values()), "restored from the old copy in " + names(added));
+                addOrExtendRewrite(
+                        stored.mergedValues(added.values()), "restored from the old copy in " + formatSSTables(added));
             }
         }
 
         @Override
-        public void compacted(boolean isCleanup) {
+        public void onCompacted(boolean isCleanup) {
             if (!isCurrent()) {
                 return;
             }
-            var change = refresh();
+            var change = refreshHeldValues();
             var added = change.added();
             var removed = change.removed();
             if (removed.isEmpty()) {
                 return;
             }
             if (isCleanup && added.isEmpty()) {
-                add(Kind.CLEANED, values(removed.values()), "removed from " + names(removed) + " by cleanup");
+                addEvent(
+                        Kind.CLEANED,
+                        stored.mergedValues(removed.values()),
+                        "removed from " + formatSSTables(removed) + " by cleanup");
                 return;
             }
 
             var purged = change.vanished().tombstones();
-            String detail = names(removed) + (added.isEmpty() ? "" : " to " + names(added));
+            String detail = formatSSTables(removed) + (added.isEmpty() ? "" : " to " + formatSSTables(added));
             if (purged.isEmpty()) {
-                addRewrite(values(added.values()), detail);
+                addOrExtendRewrite(stored.mergedValues(added.values()), detail);
             } else {
-                add(Kind.COMPACTED, purged, "tombstone purged; " + detail).mark(Mark.TOMBSTONE_PURGED);
+                addEvent(Kind.COMPACTED, purged, "tombstone purged; " + detail).setMark(Mark.TOMBSTONE_PURGED);
             }
-            addLoss(change.vanished().without(purged), "in a compaction");
+            maybeAddLoss(change.vanished().without(purged), "in a compaction");
         }
 
         /** Adds a compaction that purges nothing. Consecutive ones with the same output share an event. */
-        private void addRewrite(StoredValues output, String detail) {
-            var previous = rewrites;
+        private void addOrExtendRewrite(StoredValues output, String detail) {
+            var previous = lastRewrites;
             if (previous != null && previous.hasOutput(output)) {
                 int count = previous.count() + 1;
-                rewrites = new Rewrites(previous.event(), output, count);
+                lastRewrites = new Rewrites(previous.event(), output, count);
                 var summary = count + " times until " + Amounts.timestamp(draft.now()) + ", last " + detail;
                 previous.event().amend(Kind.COMPACTED, summary);
             } else {
-                rewrites = new Rewrites(add(Kind.COMPACTED, output, detail), output, 1);
+                lastRewrites = new Rewrites(addEvent(Kind.COMPACTED, output, detail), output, 1);
             }
         }
 
-        private void addLoss(StoredValues vanished, String detail) {
+        private void maybeAddLoss(StoredValues vanished, String detail) {
             if (!vanished.isEmpty()) {
-                add(
+                addEvent(
                         Kind.LOST,
                         vanished,
-                        corruptSSTables.isEmpty() ? detail : "SSTable " + corruptSSTables.last() + " is corrupt");
+                        stored.corruptSSTables().isEmpty()
+                                ? detail
+                                : "SSTable " + stored.corruptSSTables().last() + " is corrupt");
             }
         }
 
         @Override
-        public void received(String plan, NodeId peer) {
+        public void onStreamReceived(String plan, NodeId peer) {
             if (isCurrent()) {
-                var added = refresh().added();
+                var added = refreshHeldValues().added();
                 if (!added.isEmpty()) {
-                    add(
-                            streams.delivered(plan, peer, node),
-                            values(added.values()),
-                            streams.describe(plan, peer) + " to " + names(added));
+                    addEvent(
+                            streams.recordDelivery(plan, peer, node),
+                            stored.mergedValues(added.values()),
+                            streams.describe(plan, peer) + " to " + formatSSTables(added));
                 }
             }
         }
 
         @Override
-        public void read(Partition result) {
+        public void onRead(Partition result) {
             if (isObserved(result)) {
-                addRead(result, false);
+                addRead(result, /* isRange= */ false);
             }
         }
 
         @Override
-        public void read(RangeQuery query, RangePage result) {
+        public void onRead(RangeQuery query, RangePage result) {
             if (isCurrent()) {
-                copies.inPage(query, result).ifPresent(partition -> addRead(partition, true));
+                copies.findInPage(query, result).ifPresent(partition -> addRead(partition, /* isRange= */ true));
             }
         }
 
+        /** Adds a READ event, and marks it if the result omits a tombstone that the node holds but may already purge. */
         private void addRead(Partition result, boolean isRange) {
             var returnedValues = StoredValues.of(result);
-            var readableValues = StoredValues.of(Partition.of(merge(versions()).purge(store.readPurge())));
+            var readableValues =
+                    StoredValues.of(Partition.of(stored.merge(stored.versions()).purge(store.readPurge())));
             var details = new ArrayList<String>();
             boolean omitsTombstone = !heldValues
                     .visibleTombstones()
@@ -348,9 +384,9 @@ final class KeyCopy {
             if (isRange) {
                 details.add("range read");
             }
-            var event = add(Kind.READ, returnedValues, String.join("; ", details));
+            var event = addEvent(Kind.READ, returnedValues, String.join("; ", details));
             if (omitsTombstone) {
-                event.mark(Mark.TOMBSTONE_OMITTED);
+                event.setMark(Mark.TOMBSTONE_OMITTED);
             }
         }
 
@@ -362,74 +398,20 @@ final class KeyCopy {
             return isCurrent() && partition.key().equals(key);
         }
 
-        /** Reads what the node holds now, and returns the change since the previous call. */
-        private Change refresh() {
-            var live = new TreeMap<SSTableId, Optional<Partition>>();
-            for (var sstable : store.liveSSTables()) {
-                var cached = sstables.get(sstable.id());
-                if (sstable.isLive(key)) {
-                    live.put(sstable.id(), cached == null ? disk.inspect(() -> find(sstable)) : cached);
-                }
-            }
-            var added = onlyIn(live, sstables);
-            var removed = onlyIn(sstables, live);
-            sstables = live;
-
-            var versions = versions();
+        /** Reads the table again, updates {@link #heldValues}, and returns the change since the previous call. */
+        private Change refreshHeldValues() {
+            var sstables = stored.refreshSSTables();
+            var versions = stored.versions();
             versions.forEach(copies::rememberRows);
             var before = heldValues;
-            heldValues = values(versions);
-            return new Change(added, removed, before.without(heldValues));
-        }
-
-        private List<Partition> versions() {
-            var versions = new ArrayList<>(store.inMemtables(key));
-            sstables.values().forEach(version -> version.ifPresent(versions::add));
-            return versions;
-        }
-
-        /** Scans for the key. A lookup would replace the chunk that the thread has cached, and so change disk times. */
-        private Optional<Partition> find(SSTableReader sstable) {
-            if (!sstable.mayContain(key)) {
-                return Optional.empty();
-            }
-            try {
-                for (var partitions = sstable.scan(List.of()); partitions.hasNext(); ) {
-                    var partition = partitions.next();
-                    if (partition.key().compareTo(key) >= 0) {
-                        return partition.key().equals(key) ? Optional.of(Partition.of(partition)) : Optional.empty();
-                    }
-                }
-            } catch (IOException | UncheckedIOException unreadable) {
-                corruptSSTables.add(sstable.id());
-            }
-            return Optional.empty();
-        }
-
-        private StoredValues values(Collection<Partition> versions) {
-            return StoredValues.of(Partition.of(merge(versions)));
-        }
-
-        /** Merges versions of the partition. A merge drops shadowed data only if it has at least two sources. */
-        private UnfilteredRows merge(Collection<Partition> versions) {
-            var sources = new ArrayList<>(List.of(UnfilteredRows.empty(key, false), UnfilteredRows.empty(key, false)));
-            versions.forEach(version -> sources.add(version.read(store.table())));
-            return UnfilteredRows.merge(sources, store.table());
+            heldValues = stored.mergedValues(versions);
+            return new Change(sstables.added(), sstables.removed(), before.without(heldValues));
         }
     }
 
-    private static SortedMap<SSTableId, Partition> onlyIn(
-            SortedMap<SSTableId, Optional<Partition>> sstables,
-            SortedMap<SSTableId, Optional<Partition>> otherSSTables) {
-        var difference = new TreeMap<SSTableId, Partition>();
-        sstables.forEach((id, version) -> version.filter(any -> !otherSSTables.containsKey(id))
-                .ifPresent(partition -> difference.put(id, partition)));
-        return difference;
-    }
-
-    private static String names(SortedMap<SSTableId, Partition> sstables) {
-        return sstables.keySet().stream()
+    private static String formatSSTables(SortedMap<SSTableId, Partition> dataBySSTable) {
+        return dataBySSTable.keySet().stream()
                 .map(SSTableId::toString)
-                .collect(Collectors.joining(", ", sstables.size() == 1 ? "SSTable " : "SSTables ", ""));
+                .collect(Collectors.joining(", ", dataBySSTable.size() == 1 ? "SSTable " : "SSTables ", ""));
     }
 }

@@ -125,7 +125,7 @@ public record KeyHistory(
             Optional<Duration> until,
             Optional<Mark> mark,
             Optional<Focus> focus) {
-        public boolean has(Mark expectedMark) {
+        public boolean hasMark(Mark expectedMark) {
             return mark.equals(Optional.of(expectedMark));
         }
     }

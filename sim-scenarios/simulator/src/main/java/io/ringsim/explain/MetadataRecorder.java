@@ -52,6 +52,7 @@ public final class MetadataRecorder implements RunListener {
         }
     }
 
+    /** A probe that a node has reached. */
     private record Visit(NodeId node, Probe probe) {
         DraftEvent asEvent(Duration at) {
             return new DraftEvent(at, Optional.of(node), KeyHistory.Kind.REACHED, probe + ": " + probe.description());
@@ -77,23 +78,28 @@ public final class MetadataRecorder implements RunListener {
 
             @Override
             public void onMetadata(Duration now, NodeId node, MetadataStep step, SavedMetadata state) {
-                state.committed().ifPresent(entry -> add(now, node, entry));
+                state.committed().ifPresent(entry -> maybeAddEntry(now, node, entry));
             }
         });
     }
 
-    /** The clock is reset when the first members are up, so what they learned before has the time 0. */
+    /**
+     * Starts to observe the probes. The run resets its clock once the initial members are up, so the entries that were
+     * recorded before that point get the time 0.
+     */
     @Override
     public void onRing(RingInspector ring) {
-        ring.probes().observeProbes((probe, node) -> {
-            if (node.isPresent() && !hasAssertionFailed) {
-                var visit = new Visit(node.get(), probe);
-                visits.remove(visit);
-                visits.put(visit, ring.now());
-            }
-        });
-        entries.replaceAll(early ->
-                new Entry(Duration.ZERO, early.epoch(), early.hash(), early.parent(), early.node(), early.change()));
+        ring.probes().observeProbes((probe, node) -> node.ifPresent(id -> onProbe(ring.now(), new Visit(id, probe))));
+        entries.replaceAll(entry ->
+                new Entry(Duration.ZERO, entry.epoch(), entry.hash(), entry.parent(), entry.node(), entry.change()));
+    }
+
+    private void onProbe(Duration now, Visit visit) {
+        if (!hasAssertionFailed) {
+            // Removing the visit first moves it to the end of the map.
+            visits.remove(visit);
+            visits.put(visit, now);
+        }
     }
 
     @Override
@@ -104,7 +110,7 @@ public final class MetadataRecorder implements RunListener {
         }
     }
 
-    private void add(Duration now, NodeId node, ClusterMetadata entry) {
+    private void maybeAddEntry(Duration now, NodeId node, ClusterMetadata entry) {
         var link = entry.history().newest();
         if (metadataByLink.containsKey(link)) {
             return;
@@ -128,20 +134,24 @@ public final class MetadataRecorder implements RunListener {
     /** Returns the log after the replay. */
     public Log log(RunResult replay) {
         var events = new ArrayList<DraftEvent>();
-        replay.faults().forEach(fault -> events.addAll(HistoryRecorder.entries(fault, replay.virtualTime())));
-        replay.operations().forEach(operation -> events.add(HistoryRecorder.beginning(operation)));
+        replay.faults().forEach(fault -> events.addAll(HistoryRecorder.faultEvents(fault, replay.virtualTime())));
+        replay.operations().forEach(operation -> events.add(HistoryRecorder.operationStartEvent(operation)));
         entries.forEach(entry -> events.add(entry.asEvent()));
-        var assertionNodes = replay.failure().filter(Violation::isOfAssertion).map(Violation::nodes);
-        visits.forEach((visit, at) -> {
-            if (assertionNodes.orElse(List.of()).contains(visit.node())) {
-                events.add(visit.asEvent(at));
+        var assertionNodes = replay.failure()
+                .filter(Violation::isOfAssertion)
+                .map(Violation::nodes)
+                .orElse(List.of());
+        for (var visit : visits.entrySet()) {
+            if (assertionNodes.contains(visit.getKey().node())) {
+                events.add(visit.getKey().asEvent(visit.getValue()));
             }
-        });
-        replay.operations().forEach(operation -> events.add(HistoryRecorder.ending(operation)));
+        }
+        replay.operations().forEach(operation -> events.add(HistoryRecorder.operationEndEvent(operation)));
         failure(replay).ifPresent(events::add);
         events.sort(Comparator.comparing(event -> event.at));
 
-        return new Log(SCHEMA, replay.scenario(), replay.seed(), List.copyOf(entries), Excerpt.mark(events));
+        return new Log(
+                SCHEMA, replay.scenario(), replay.seed(), List.copyOf(entries), Excerpt.toFocusedEntries(events));
     }
 
     /** Returns the failure of the run, or else its first expected violation. */

@@ -26,7 +26,7 @@ public record Offender(String check, @JsonUnwrapped DataLocation location) {
     }
 
     /** Returns whether the run failed because of something that names no data. */
-    public static boolean isMissing(RunResult run) {
+    public static boolean hasFailedWithoutOffender(RunResult run) {
         boolean failedFirstWithoutData = run.invariants().stream()
                 .anyMatch(check ->
                         check.failedFirst() && locations(check).findAny().isEmpty());

@@ -34,12 +34,12 @@ final class RangeCopies implements DiskObserver {
     }
 
     @Override
-    public void opened(NodeId node, StorageEngine engine, SimulatedDisk disk) {
+    public void onOpened(NodeId node, StorageEngine engine, SimulatedDisk disk) {
         // The engine stores only the tables with rows.
     }
 
     @Override
-    public void loaded(NodeId node, SizedStore store) {
+    public void onLoaded(NodeId node, SizedStore store) {
         long bytes = initialBytes(store);
         if (bytes > 0) {
             recordChange(node, Kind.LOADED, bytes, "initial data");
@@ -47,13 +47,16 @@ final class RangeCopies implements DiskObserver {
     }
 
     @Override
-    public void resized(NodeId node, SizedStore store, Optional<ReceiveId> received) {
+    public void onResized(NodeId node, SizedStore store, Optional<ReceiveId> received) {
         long bytes = initialBytes(store);
         long oldBytes = bytesByNode.getOrDefault(node, 0L);
         if (received.isPresent() && bytes != oldBytes) {
             var id = received.get();
             recordChange(
-                    node, streams.delivered(id.plan(), id.peer(), node), bytes, streams.describe(id.plan(), id.peer()));
+                    node,
+                    streams.recordDelivery(id.plan(), id.peer(), node),
+                    bytes,
+                    streams.describe(id.plan(), id.peer()));
             return;
         }
 
@@ -66,12 +69,12 @@ final class RangeCopies implements DiskObserver {
     }
 
     @Override
-    public void crashed(NodeId node) {
+    public void onCrashed(NodeId node) {
         // Committed files of a size-only disk are durable.
     }
 
     @Override
-    public void erased(NodeId node) {
+    public void onErased(NodeId node) {
         if (bytesByNode.getOrDefault(node, 0L) > 0) {
             recordChange(node, Kind.LOST, 0, "the disk is replaced with an empty one");
         }
@@ -82,10 +85,13 @@ final class RangeCopies implements DiskObserver {
         bytesByNode.put(node, bytes);
         var event = draft.add(node, kind, detail);
         event.value = Amounts.bytes(changedBytes);
-        event.holds = Optional.of(bytes == 0 ? StoredValues.NOTHING : Amounts.bytes(bytes));
+        event.heldData = Optional.of(bytes == 0 ? StoredValues.NOTHING : Amounts.bytes(bytes));
     }
 
-    /** Background writes and the compaction of duplicates change the size without an event, so neither counts. */
+    /**
+     * Returns how many bytes of the range's initial data a node holds. Background writes and duplicates are not counted,
+     * because they change the size without an event in the history.
+     */
     private long initialBytes(SizedStore store) {
         return store.table(table).dataDuring(WriteTimes.PAST).within(range).bytes();
     }

@@ -42,7 +42,7 @@ final class RangeStreams {
     }
 
     /** Records that a session has delivered the data, and returns the kind of that event. */
-    Kind delivered(String plan, NodeId from, NodeId to) {
+    Kind recordDelivery(String plan, NodeId from, NodeId to) {
         undeliveredTransfers.remove(new PlannedTransfer(plan, from, to));
         return RangeStreamer.REPAIR.equals(operationsByPlan.get(plan)) ? Kind.REPAIRED : Kind.STREAMED;
     }
@@ -58,7 +58,7 @@ final class RangeStreams {
             String end = result.completed() ? " completed without this data" : " failed: " + result.failure();
             var event = draft.add(node, Kind.STREAMED, describe(session.plan(), result.peer()) + end);
             event.value = StoredValues.NOTHING;
-            event.isEmpty = true;
+            event.hasNoData = true;
         }
     }
 }

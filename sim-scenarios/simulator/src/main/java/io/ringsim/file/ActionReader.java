@@ -27,7 +27,7 @@ final class ActionReader {
 
     /** Returns the action, or reports an error and returns empty. */
     Optional<? extends Step.Action> read(Keys step) {
-        List<String> actionKeys = step.present(List.of("do", "fault"));
+        List<String> actionKeys = step.presentKeys(List.of("do", "fault"));
         if (actionKeys.size() != 1) {
             symbols.problems()
                     .error(
@@ -36,12 +36,12 @@ final class ActionReader {
                                     ? "the step has neither do nor fault"
                                     : "the step has both do and fault",
                             actionKeys.isEmpty() ? "use do: bootstrap or fault: crash" : "split it into two steps");
-            skipRemainingKeys(step);
+            markAllKeysKnown(step);
             return Optional.empty();
         }
 
         for (String name : ClientStep.NAMES) {
-            if (TimelineReader.is(step, "do", name)) {
+            if (TimelineReader.hasValue(step, "do", name)) {
                 return ClientStepReader.read(name, step, symbols);
             }
         }
@@ -49,6 +49,7 @@ final class ActionReader {
             return readFault(step);
         }
         var name = step.text("do").orElse("");
+        // Some faults are deliberate actions of an operator, and are therefore written with do: rather than fault:.
         if (Faults.keyOf(name).equals("do")) {
             if (step.has("retry")) {
                 step.error("retry", "a " + name + " step cannot be retried", "remove retry");
@@ -67,7 +68,7 @@ final class ActionReader {
                     "fault '" + name.get() + "' is not known",
                     "use do: " + operation.get()
                             + (operation.get().equals("restart") ? ", or do: start for a node that is down" : ""));
-            skipRemainingKeys(step);
+            markAllKeysKnown(step);
             return Optional.empty();
         }
         return name.flatMap(kind -> Faults.read(kind, step, symbols));
@@ -78,23 +79,24 @@ final class ActionReader {
         if (name.isEmpty()) {
             return Optional.empty();
         }
-        if (TimelineReader.runs(step, OperationKind.RESTART) || name.get().equals(TimelineReader.ROLLING_RESTART)) {
-            var down = step.read("down", Units::time).orElse(OperatorAction.DrainAndRestart.DEFAULT_DOWNTIME);
-            return readNode(step).map(node -> new OperatorAction.DrainAndRestart(node, down));
+        if (TimelineReader.runsOperation(step, OperationKind.RESTART) || TimelineReader.isRollingRestart(step)) {
+            var downtime = step.read("down", Units::time).orElse(OperatorAction.DrainAndRestart.DEFAULT_DOWNTIME);
+            return readNode(step).map(node -> new OperatorAction.DrainAndRestart(node, downtime));
         }
         if (!OperatorAction.NAMES.contains(name.get())) {
             step.error("do", "operation '" + name.get() + "' is not known", StepNames.operationRemedy(name.get()));
-            skipRemainingKeys(step);
+            markAllKeysKnown(step);
             return Optional.empty();
         }
-        if (TimelineReader.runs(step, OperationKind.REMOVE)
+        if (TimelineReader.runsOperation(step, OperationKind.REMOVE)
                 && step.bool("force").orElse(false)) {
             return readNode(step).map(OperatorAction.ForceRemoval::new);
         }
-        var form = RequestForms.named(name.get());
+        var form = RequestForms.findByName(name.get());
         return form.isPresent() ? readRequest(step, form.get()) : readResume(step);
     }
 
+    /** Reads {@code do: resume}, which resumes a failed bootstrap, replacement or decommission. */
     private Optional<OperatorAction> readResume(Keys step) {
         var key = "reset_bootstrap_progress";
         var reset = step.bool(key);
@@ -109,13 +111,13 @@ final class ActionReader {
     /** Reads an operation and the fields that its form defines. */
     private Optional<OperatorAction> readRequest(Keys step, RequestForm form) {
         Optional<NodeId> coordinator = form.isRunByAnotherNode()
-                ? step.value("by").flatMap(value -> symbols.node(value, "by"))
+                ? step.value("by").flatMap(value -> symbols.resolveNode(value, "by"))
                 : Optional.empty();
         Optional<NodeId> node = readNode(step);
         var formValues = new FormValues(
                 symbols.ring().partitioner(),
-                symbols.datacenters(),
-                TimelineReader.runs(step, OperationKind.ALTER)
+                symbols.datacenterNames(),
+                TimelineReader.runsOperation(step, OperationKind.ALTER)
                         ? symbols.alterableKeyspaces()
                         : symbols.keyspaceNames());
 
@@ -126,29 +128,32 @@ final class ActionReader {
                 isValid &= step.require(field.name(), "use " + field.name() + ": " + field.example());
             }
             boolean isGiven = step.value(field.name()).isPresent();
-            Optional<String> value = step.read(field.name(), text -> {
-                if (field.kind() == RequestForm.Kind.DATACENTER) {
-                    field.items(text).forEach(symbols::datacenter);
-                }
-                return formValues.validate(field, text);
-            });
+            Optional<String> value = step.read(field.name(), text -> validateField(field, text, formValues));
+            // A flag that is false is stored in the same way as an absent flag.
             value.filter(text -> field.kind() != RequestForm.Kind.FLAG || text.equals("true"))
                     .ifPresent(text -> values.put(field.name(), text));
-            isValid &= value.isPresent() == isGiven;
+            isValid &= !isGiven || value.isPresent();
         }
         return isValid
                 ? node.map(id -> new OperatorAction.Requested(formValues.read(form, id, values), values, coordinator))
                 : Optional.empty();
     }
 
+    private String validateField(RequestForm.Field field, String text, FormValues formValues) {
+        if (field.kind() == RequestForm.Kind.DATACENTER) {
+            field.items(text).forEach(symbols::requireDatacenter);
+        }
+        return formValues.validate(field, text);
+    }
+
     private Optional<NodeId> readNode(Keys step) {
         return step.require("node", "use node: n1")
-                ? step.value("node").flatMap(value -> symbols.node(value, "node"))
+                ? step.value("node").flatMap(value -> symbols.resolveNode(value, "node"))
                 : Optional.empty();
     }
 
     /** Marks all keys as read, so that a step with an unknown action causes no further errors. */
-    private static void skipRemainingKeys(Keys step) {
+    private static void markAllKeysKnown(Keys step) {
         step.forEach((key, value) -> {});
     }
 }

@@ -43,22 +43,23 @@ final class BaseFiles {
         var file = keys.read(KEY, path -> folder.toAbsolutePath().resolve(path).normalize());
         problems.throwIfAny();
         var base = read(file.orElseThrow(), keys);
-        return merge(inherited(base, mapping), without(mapping, KEY));
+        return merge(inheritedPart(base, mapping), withoutKeys(mapping, KEY));
     }
 
-    /** Returns the base without its identity, and without the sweeps over what the file sets to one value. */
-    private static Yaml inherited(Yaml.Mapping base, Yaml.Mapping child) {
+    /** Returns the base without its name and description, and without the seeds and varied keys that the child sets itself. */
+    private static Yaml inheritedPart(Yaml.Mapping base, Yaml.Mapping child) {
         boolean hasSeeds = isSet(child, "seed") || isSet(child, "seeds");
-        var entries = new LinkedHashMap<>(without(base, "name", "description").entries());
+        var entries =
+                new LinkedHashMap<>(withoutKeys(base, "name", "description").entries());
         if (hasSeeds) {
             List.of("seed", "seeds").forEach(entries::remove);
         }
         var vary = entries.get("vary");
-        if (vary != null && vary.value() instanceof Yaml.Mapping sweeps) {
-            var fixedPaths = sweeps.entries().keySet().stream()
+        if (vary != null && vary.value() instanceof Yaml.Mapping variedKeys) {
+            var fixedPaths = variedKeys.entries().keySet().stream()
                     .filter(path -> isSet(child, path))
                     .toArray(String[]::new);
-            entries.put("vary", new Yaml.Entry(vary.key(), without(sweeps, fixedPaths)));
+            entries.put("vary", new Yaml.Entry(vary.key(), withoutKeys(variedKeys, fixedPaths)));
         }
         return new Yaml.Mapping(base.place(), entries);
     }
@@ -69,15 +70,17 @@ final class BaseFiles {
         return entry != null && (parts.length == 1 || isSet(entry.value(), parts[1]));
     }
 
+    /** Reads a base file and resolves its own base. Errors are reported at the {@code extends} key of the child. */
     private Yaml.Mapping read(Path file, Keys child) {
         var workingDirectory = Path.of("").toAbsolutePath();
         var displayPath = file.startsWith(workingDirectory) && !file.equals(workingDirectory)
                 ? workingDirectory.relativize(file)
                 : file;
-        int first = visitedFiles.indexOf(displayPath);
+        int firstVisit = visitedFiles.indexOf(displayPath);
         visitedFiles.add(displayPath);
-        if (first >= 0) {
-            var cycle = visitedFiles.stream().skip(first).map(Path::toString).collect(Collectors.joining(" -> "));
+        if (firstVisit >= 0) {
+            var cycle =
+                    visitedFiles.stream().skip(firstVisit).map(Path::toString).collect(Collectors.joining(" -> "));
             throw BadInputException.at(
                     child.placeOfValue(KEY),
                     "the files extend each other in a cycle: " + cycle,
@@ -85,7 +88,7 @@ final class BaseFiles {
         }
 
         var document = Yaml.read(readScenarioSource(displayPath, child), problems);
-        document.ifPresent(root -> Keys.of(root, "a base file", problems));
+        document.ifPresent(root -> Keys.of(root, "a base file", problems)); // reports a root that is not a mapping
         problems.throwIfAny();
 
         var folder = file.resolve("..").normalize();
@@ -113,7 +116,10 @@ final class BaseFiles {
         return source;
     }
 
-    /** Returns whether a file declares the format or has only its keys. Errors must not quote any other file, which may be private. */
+    /**
+     * Returns whether a file has {@code ringsim: <version>}, or has only the top-level keys of a scenario. Any other file
+     * is rejected before its errors are reported, because they would quote its content, which may be private.
+     */
     private static boolean isScenario(Source source) {
         return VERSION.matcher(source.text()).find()
                 || (Yaml.read(source, new Problems()).orElse(null) instanceof Yaml.Mapping root
@@ -121,43 +127,44 @@ final class BaseFiles {
                                 .containsAll(root.entries().keySet()));
     }
 
+    /** Resolves the paths under {@code import:} against the base's directory, which may differ from the child's. */
     private Yaml withAbsoluteImports(Yaml.Mapping base, Path folder) {
         var imports = base.entries().get("import");
         if (imports == null || !(imports.value() instanceof Yaml.Mapping files)) {
             return base;
         }
         var keys = new Keys(files, "import", problems);
-        Yaml changed = base;
+        Yaml document = base;
         for (var key : ImportReader.FILE_KEYS) {
             var path = keys.peekText(key).flatMap(any -> keys.read(key, folder::resolve));
             if (path.isPresent()) {
-                var value = new Yaml.Scalar(keys.placeOfValue(key), path.get().toString(), false, false, false);
-                changed = Overrides.set(changed, "import." + key, value, keys.placeOf(key), problems);
+                var value = Scalars.string(keys.placeOfValue(key), path.get().toString());
+                document = Overrides.set(document, "import." + key, value, keys.placeOf(key), problems);
             }
         }
-        return changed;
+        return document;
     }
 
     /** Merges mappings at any depth. Null removes an inherited key, and any other value replaces the base's. */
     static Yaml merge(Yaml base, Yaml child) {
-        if (!(base instanceof Yaml.Mapping inherited) || !(child instanceof Yaml.Mapping changes)) {
+        if (!(base instanceof Yaml.Mapping baseMapping) || !(child instanceof Yaml.Mapping changes)) {
             return child;
         }
-        var entries = new LinkedHashMap<>(inherited.entries());
+        var entries = new LinkedHashMap<>(baseMapping.entries());
         changes.entries().forEach((key, change) -> {
-            var old = entries.get(key);
-            if (old == null) {
+            var baseEntry = entries.get(key);
+            if (baseEntry == null) {
                 entries.put(key, change);
             } else if (change.value() instanceof Yaml.Scalar scalar && scalar.isNull()) {
                 entries.remove(key);
             } else {
-                entries.put(key, new Yaml.Entry(change.key(), merge(old.value(), change.value())));
+                entries.put(key, new Yaml.Entry(change.key(), merge(baseEntry.value(), change.value())));
             }
         });
         return new Yaml.Mapping(child.place(), entries);
     }
 
-    static Yaml.Mapping without(Yaml.Mapping mapping, String... keys) {
+    static Yaml.Mapping withoutKeys(Yaml.Mapping mapping, String... keys) {
         var entries = new LinkedHashMap<>(mapping.entries());
         List.of(keys).forEach(entries::remove);
         return new Yaml.Mapping(mapping.place(), entries);

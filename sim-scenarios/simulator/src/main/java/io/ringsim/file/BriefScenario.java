@@ -24,14 +24,15 @@ public final class BriefScenario {
         var emptyLists = new BlockYaml();
         emptyLists.list("timeline", List.of(), Object::toString);
         emptyLists.list("expect", List.of(), Object::toString);
-        var full = ScenarioWriter.toTree(scenario).minus(emptyLists.toTree());
-        // The scenario may be invalid without its model, and a default may follow another setting.
-        var brief = read(full.without(MODEL))
-                .map(plain -> Yaml.Mapping.EMPTY.with(
-                        MODEL, ScenarioWriter.toTree(plain).child("model")))
-                .map(full::minus)
-                .filter(document -> read(document).equals(read(full)));
-        return YamlText.print(brief.orElse(full));
+        var fullDocument = ScenarioWriter.toTree(scenario).minus(emptyLists.toTree());
+        // The defaults are found by reading the scenario without its model. The full document is the fallback if that
+        // read fails, or if omitting a setting changes the scenario because its default depends on another setting.
+        var briefDocument = read(fullDocument.without(MODEL))
+                .map(defaultScenario -> Yaml.Mapping.EMPTY.with(
+                        MODEL, ScenarioWriter.toTree(defaultScenario).child("model")))
+                .map(fullDocument::minus)
+                .filter(document -> read(document).equals(read(fullDocument)));
+        return YamlText.print(briefDocument.orElse(fullDocument));
     }
 
     private static Optional<Scenario> read(Yaml.Mapping document) {

@@ -13,13 +13,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Reads the steps {@code read}, {@code write}, {@code wait} and {@code readMove-clients}. */
+/** Reads the steps {@code read}, {@code write}, {@code wait} and {@code move-clients}. */
 final class ClientStepReader {
     private static final int TEXT_MAX = 200;
 
     private ClientStepReader() {}
 
-    static MappingSchema shape(String name) {
+    static MappingSchema schema(String name) {
         if (name.equals("wait")) {
             return MappingSchema.EMPTY;
         }
@@ -31,7 +31,7 @@ final class ClientStepReader {
                 .requiredKey("node", "nodes")
                 .requiredKey("key", text)
                 .optionalKey("table", "word")
-                .optionalKey("consistency", MappingSchema.enumOf(levels(name)));
+                .optionalKey("consistency", MappingSchema.enumOf(allowedLevels(name)));
         return name.equals("write") ? shape.requiredKey("value", text) : shape;
     }
 
@@ -46,7 +46,7 @@ final class ClientStepReader {
             return readMove(step, symbols);
         }
         step.require("node", "name the coordinator, such as node: n1");
-        var node = step.value("node").flatMap(value -> symbols.node(value, "node"));
+        var node = step.value("node").flatMap(value -> symbols.resolveNode(value, "node"));
         var key = readText(step, "key");
         var value = name.equals("write") ? readText(step, "value") : Optional.<String>empty();
         var level = step.read("consistency", text -> parseLevel(name, text)).orElse(ConsistencyLevel.QUORUM);
@@ -58,10 +58,11 @@ final class ClientStepReader {
 
     private static Optional<ClientStep> readMove(Keys step, ScenarioSymbols symbols) {
         step.require("dc", "name the datacenter to move to, such as dc: dc2");
-        var datacenter = step.read("dc", symbols::datacenter);
+        var datacenter = step.read("dc", symbols::requireDatacenter);
         var move = new ClientStep.Move(step.text("workload"), datacenter.orElse(""));
         var names = symbols.workloads().stream().map(Workload::name).toList();
-        var movedWorkloads = symbols.workloads().stream().filter(move::moves).toList();
+        var movedWorkloads =
+                symbols.workloads().stream().filter(move::appliesTo).toList();
         if (!symbols.hasClients()) {
             step.error("do", "the scenario has no clients to move", "add workload: { dc: dc1 }");
         } else if (movedWorkloads.isEmpty() && !names.isEmpty()) {
@@ -72,7 +73,7 @@ final class ClientStepReader {
             step.error("do", "clients with fixed coordinators cannot move", "use dc in place of coordinators");
         }
         // Resolving the datacenter reports it if no node is ever in it.
-        datacenter.ifPresent(name -> symbols.target(step.value("dc").orElseThrow(), "dc"));
+        datacenter.ifPresent(name -> symbols.resolveTarget(step.value("dc").orElseThrow(), "dc"));
         return datacenter.map(name -> move);
     }
 
@@ -86,7 +87,7 @@ final class ClientStepReader {
         });
     }
 
-    private static List<String> levels(String name) {
+    private static List<String> allowedLevels(String name) {
         return Stream.of(ConsistencyLevel.values())
                 .filter(level -> name.equals("write") || level != ConsistencyLevel.ANY)
                 .map(ConsistencyLevel::name)
@@ -95,21 +96,21 @@ final class ClientStepReader {
     }
 
     private static ConsistencyLevel parseLevel(String name, String text) {
-        return Suggestion.sameWord(text, levels(name))
+        return Suggestion.findSameWord(text, allowedLevels(name))
                 .map(ConsistencyLevel::valueOf)
                 .orElseThrow(() -> new MalformedTextException(
                         "a " + name + " step cannot use consistency level " + text,
-                        "use " + String.join(", ", levels(name))));
+                        "use " + String.join(", ", allowedLevels(name))));
     }
 
     private static Optional<TableId> readTable(Keys step, List<TableId> tables) {
         var name = step.text("table");
-        var matching = tables.stream()
+        var matchingTable = tables.stream()
                 .filter(table -> name.map(table.toString()::equals).orElse(true))
                 .findFirst();
         if (tables.isEmpty()) {
             step.error("do", "a request needs a table of rows", "add a table such as users: { rows: 100, row: 1KiB }");
-        } else if (matching.isEmpty()) {
+        } else if (matchingTable.isEmpty()) {
             step.error(
                     "table",
                     name.orElseThrow() + " is not a table of rows",
@@ -117,6 +118,6 @@ final class ClientStepReader {
                             name.orElseThrow(),
                             tables.stream().map(TableId::toString).toList()));
         }
-        return matching;
+        return matchingTable;
     }
 }

@@ -21,7 +21,7 @@ final class CqlStepReader {
 
     private CqlStepReader() {}
 
-    static MappingSchema shape(CqlStep.Kind kind) {
+    static MappingSchema schema(CqlStep.Kind kind) {
         var keys = MappingSchema.EMPTY.requiredKey("table", "word").requiredKey("node", "word");
         if (kind.changesRows()) {
             return keys.requiredKey("rows", "count").optionalKey("first", "count");
@@ -29,7 +29,11 @@ final class CqlStepReader {
         return kind.changesTable() ? keys.optionalKey("retry", "time") : keys;
     }
 
-    /** Returns the kind of a step that is a statement. Other steps of the same name alter a keyspace, or use one key. */
+    /**
+     * Returns the kind of CQL statement that a step sends, or empty if it is another kind of step. The name alone does not
+     * decide: {@code alter} without a table changes a keyspace, and {@code read} or {@code write} with a key is a
+     * {@code ClientStep}.
+     */
     static Optional<CqlStep.Kind> kindOf(Keys step) {
         var name = step.peek("do").orElse(null) instanceof Yaml.Scalar word ? word.text() : "";
         return Stream.of(CqlStep.Kind.values())
@@ -65,11 +69,11 @@ final class CqlStepReader {
         step.require("node", "name the coordinator, such as node: n1");
         var table = step.read("table", name -> parseTable(name, symbols));
         var node = step.value("node")
-                .flatMap(value -> symbols.target(value, "node").stream().findFirst());
+                .flatMap(value -> symbols.resolveTarget(value, "node").stream().findFirst());
         var rows = kind.changesRows() && step.require("rows", "use rows: 100")
                 ? step.read("rows", text -> Units.count(text, 1, ROWS_MAX))
                 : Optional.of(0);
-        int first = kind.changesRows()
+        int firstKey = kind.changesRows()
                 ? step.read("first", text -> Units.count(text, 0, ROWS_MAX)).orElse(0)
                 : 0;
         if (table.isEmpty() || node.isEmpty() || rows.isEmpty()) {
@@ -77,17 +81,17 @@ final class CqlStepReader {
         }
 
         boolean ownsKeyspace = !symbols.isKeyspace(table.get().keyspace());
-        return Optional.of(new CqlStep(kind, table.get(), ownsKeyspace, node.get(), first, rows.get()));
+        return Optional.of(new CqlStep(kind, table.get(), ownsKeyspace, node.get(), firstKey, rows.get()));
     }
 
     /** A keyspace that the step creates needs a name that CQL accepts. */
-    private static boolean isUsable(@Nullable String keyspace, ScenarioSymbols symbols) {
+    private static boolean isValidKeyspace(@Nullable String keyspace, ScenarioSymbols symbols) {
         return keyspace == null || symbols.isKeyspace(keyspace) || keyspace.matches("[A-Za-z]\\w{0,47}");
     }
 
     private static TableId parseTable(String name, ScenarioSymbols symbols) {
         var parts = TABLE.matcher(name);
-        if (!parts.matches() || symbols.keyspaceNames().isEmpty() || !isUsable(parts.group(1), symbols)) {
+        if (!parts.matches() || symbols.keyspaceNames().isEmpty() || !isValidKeyspace(parts.group(1), symbols)) {
             throw new MalformedTextException(
                     "'" + name + "' is not a valid table name", "use up to 32 lower-case letters, digits and '_'");
         }

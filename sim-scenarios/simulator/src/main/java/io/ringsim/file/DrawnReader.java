@@ -19,7 +19,10 @@ import io.ringsim.yaml.YamlPath;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Reads {@code drawn:}, the keys whose values the seed chooses. A key that the file or {@code --set} gives is never drawn. */
+/**
+ * Reads {@code drawn:}, which lists the settings whose values are generated randomly from the seed. Such a setting is
+ * called <em>drawn</em>. A setting to which the file or {@code --set} gives a value is never drawn.
+ */
 final class DrawnReader {
 
     private final Keys root;
@@ -28,19 +31,19 @@ final class DrawnReader {
         this.root = root;
     }
 
-    /** Returns the keys that are requested and have no value. Random faults request the scheduling. */
+    /** Returns the keys that are requested and have no value. A scenario with random faults implicitly requests {@code scheduling}. */
     static List<String> read(Keys root, Problems problems) {
         var reader = new DrawnReader(root);
-        var requested = new ArrayList<String>();
+        var requestedKeys = new ArrayList<String>();
         for (var item : root.list("drawn")) {
-            Keys.read(item, "drawn", DrawnReader::expand, problems).ifPresent(requested::addAll);
+            Keys.read(item, "drawn", DrawnReader::expand, problems).ifPresent(requestedKeys::addAll);
         }
 
         if (root.peek("faults").isPresent()) {
-            requested.add(ConfigurationGenerator.SCHEDULING);
+            requestedKeys.add(ConfigurationGenerator.SCHEDULING);
         }
         return ConfigurationGenerator.KEYS.stream()
-                .filter(requested::contains)
+                .filter(requestedKeys::contains)
                 .filter(reader::isDrawn)
                 .toList();
     }
@@ -69,6 +72,7 @@ final class DrawnReader {
         };
     }
 
+    /** Returns whether the rest of the file allows the key to be generated, and gives it no explicit value. */
     private boolean isDrawn(String key) {
         boolean isDrawable = switch (key) {
             case DATACENTERS ->
@@ -84,7 +88,7 @@ final class DrawnReader {
     /** Returns whether the file only counts its nodes. Named nodes, tokens and steps that add nodes fix the layout. */
     private boolean onlyCountsNodes() {
         boolean addsNodes = root.peekAll("timeline.*.do").stream()
-                .flatMap(name -> OperationKind.named(name.inline()).stream())
+                .flatMap(name -> OperationKind.findByName(name.inline()).stream())
                 .anyMatch(kind -> kind.has(OperationKind.Effect.JOINS));
         return has("ring") && !has("ring.datacenters.*.nodes.*") && !has("ring.datacenters.*.tokens") && !addsNodes;
     }
@@ -93,10 +97,10 @@ final class DrawnReader {
         return !root.peekAll(path).isEmpty();
     }
 
-    /** Removes the drawn keys from a written scenario, because a reader would take them as given. */
-    static Yaml.Mapping withoutPlaceholders(Yaml.Mapping written, List<String> drawn) {
-        var document = written;
-        for (var key : drawn) {
+    /** Removes the drawn keys from a written scenario. Their placeholder values would otherwise be read as explicit. */
+    static Yaml.Mapping withoutPlaceholders(Yaml.Mapping fullDocument, List<String> drawnKeys) {
+        var document = fullDocument;
+        for (var key : drawnKeys) {
             for (var path : pathsOf(key)) {
                 document = document.without(YamlPath.dotted(path));
             }

@@ -21,7 +21,7 @@ public record Experiment(List<Variant> variants, Optional<SeedRange> seeds) {
     }
 
     /** Returns the scenario of the first variant. */
-    public Scenario first() {
+    public Scenario firstScenario() {
         return variants.get(0).scenario();
     }
 
@@ -33,16 +33,17 @@ public record Experiment(List<Variant> variants, Optional<SeedRange> seeds) {
 
     /** Returns the seeds of each variant. */
     public SeedRange seedRange() {
-        return seeds.orElse(new SeedRange(first().seed(), first().seed()));
+        return seeds.orElse(
+                new SeedRange(firstScenario().seed(), firstScenario().seed()));
     }
 
     /** Returns the number of runs. */
-    public long runs() {
+    public long runCount() {
         return variants.size() * seedRange().count();
     }
 
     /** Returns a copy in which the scenario of each variant is changed. */
-    public Experiment map(UnaryOperator<Scenario> change) {
+    public Experiment mapScenarios(UnaryOperator<Scenario> change) {
         return new Experiment(
                 variants.stream()
                         .map(variant ->

@@ -15,6 +15,7 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -28,24 +29,27 @@ import java.util.stream.Stream;
 public final class ExperimentReader {
     private static final int MAX_VARIANTS = 1_000;
 
-    /** The overrides that decide which runs there are. The others apply to each variant, after its overlay. */
+    /**
+     * Matches the {@code --set} options that select the seeds or the variants. These options are applied once to the
+     * whole file, whereas ordinary options are applied to each variant.
+     */
     private static final Predicate<String> SELECTS_RUNS =
             Pattern.compile("^(seeds?|vary|variants?)[.=]").asPredicate();
 
     private static final Predicate<String> SELECTS_BASE = setting -> setting.startsWith(BaseFiles.KEY + "=");
 
     private final Source source;
-    private final Yaml written;
+    private final Yaml fileDocument;
     private final Path folder;
     private final List<String> overrides;
     private final Problems problems;
 
     /** The variants in which each problem occurs, so that the problem is reported once. */
-    private final Map<Problem, List<String>> occurrences = new LinkedHashMap<>();
+    private final Map<Problem, List<String>> variantsByProblem = new LinkedHashMap<>();
 
-    private ExperimentReader(Source source, Yaml written, Path folder, List<String> overrides, Problems problems) {
+    private ExperimentReader(Source source, Yaml fileDocument, Path folder, List<String> overrides, Problems problems) {
         this.source = source;
-        this.written = written;
+        this.fileDocument = fileDocument;
         this.folder = folder;
         this.overrides = overrides;
         this.problems = problems;
@@ -56,25 +60,26 @@ public final class ExperimentReader {
      *
      * @param folder the directory against which imported files are resolved
      * @param overrides the values of {@code --set}; each also removes its key from the file's {@code vary:}
-     * @param varied the values of {@code --vary}; each adds a key to the file's {@code vary:}, or replaces one
+     * @param varyOptions the values of {@code --vary}; each adds a key to the file's {@code vary:}, or replaces one
      * @param problems collects the warnings and the errors
      * @throws io.ringsim.input.BadInputException if any variant is invalid; the exception lists all errors
      */
     public static Experiment read(
-            Source source, Path folder, List<String> overrides, List<String> varied, Problems problems) {
-        Optional<Yaml> written = Yaml.read(source, problems);
+            Source source, Path folder, List<String> overrides, List<String> varyOptions, Problems problems) {
+        Optional<Yaml> fileDocument = Yaml.read(source, problems);
         problems.throwIfAny();
-        return read(written.orElseThrow(), folder, overrides, varied, problems);
+        return read(fileDocument.orElseThrow(), folder, overrides, varyOptions, problems);
     }
 
-    static Experiment read(Yaml written, Path folder, List<String> overrides, List<String> varied, Problems problems) {
+    static Experiment read(
+            Yaml fileDocument, Path folder, List<String> overrides, List<String> varyOptions, Problems problems) {
         PluginChecks.checkInstalled();
-        var reader = new ExperimentReader(written.place().source(), written, folder, overrides, problems);
-        Yaml document = reader.resolveBase(written, problems);
+        var reader = new ExperimentReader(fileDocument.place().source(), fileDocument, folder, overrides, problems);
+        Yaml document = reader.resolveBase(fileDocument, problems);
         problems.throwIfAny();
         Optional<Keys> keys = Keys.of(document, "", problems);
         problems.throwIfAny();
-        var variedKeys = reader.readVariedKeys(keys.orElseThrow(), varied);
+        var variedKeys = reader.readVariedKeys(keys.orElseThrow(), varyOptions);
         var seeds = reader.readSeeds(keys.orElseThrow());
         var variants = reader.readVariants(document, variedKeys);
         problems.throwIfAny();
@@ -86,7 +91,7 @@ public final class ExperimentReader {
      *
      * @throws MalformedTextException if the text is not a range, or the range is empty or too large
      */
-    public static SeedRange seedRange(String text) {
+    public static SeedRange parseSeedRange(String text) {
         Optional<SeedRange> parsed;
         try {
             parsed = SeedRange.parse(text);
@@ -102,16 +107,17 @@ public final class ExperimentReader {
         return range;
     }
 
-    /** Returns a document with its base files, and with the overrides that select the base and the runs. */
+    /** Merges a document into its base files, and applies the overrides that select the base, seeds or variants. */
     private Yaml resolveBase(Yaml document, Problems documentProblems) {
-        Yaml rebased = Overrides.apply(
+        Yaml documentWithBase = Overrides.apply(
                 document, overrides.stream().filter(SELECTS_BASE).toList(), documentProblems);
         return Overrides.apply(
-                BaseFiles.resolve(rebased, folder, documentProblems),
+                BaseFiles.resolve(documentWithBase, folder, documentProblems),
                 overrides.stream().filter(SELECTS_RUNS).toList(),
                 documentProblems);
     }
 
+    /** Applies the overrides that {@link #resolveBase} has not applied. */
     private Yaml applyOverrides(Yaml document, Problems documentProblems) {
         return Overrides.apply(
                 document,
@@ -122,14 +128,15 @@ public final class ExperimentReader {
     }
 
     private Optional<SeedRange> readSeeds(Keys keys) {
-        var seeds = keys.read("seeds", ExperimentReader::seedRange);
-        if (keys.has("seed") && keys.has("seeds") && isSet("seed") == isSet("seeds")) {
+        var seeds = keys.read("seeds", ExperimentReader::parseSeedRange);
+        // If the command line sets exactly one of the two keys, that key takes precedence over the file's.
+        if (keys.has("seed") && keys.has("seeds") && isSetOnCommandLine("seed") == isSetOnCommandLine("seeds")) {
             keys.error("seeds", "seed and seeds cannot be used together", "remove one of them");
         }
-        return isSet("seed") ? Optional.empty() : seeds;
+        return isSetOnCommandLine("seed") ? Optional.empty() : seeds;
     }
 
-    private boolean isSet(String path) {
+    private boolean isSetOnCommandLine(String path) {
         return overrides.stream().anyMatch(setting -> setting.startsWith(path + "="));
     }
 
@@ -147,7 +154,7 @@ public final class ExperimentReader {
     private void addKeysOfFile(Keys vary, Map<String, VariedKey> byPath) {
         vary.forEach((path, values) -> {
             var key = VariedKey.of(path, vary.placeOf(path), values, problems);
-            if (key.isPresent() && !isSet(path)) {
+            if (key.isPresent() && !isSetOnCommandLine(path)) {
                 byPath.put(path, key.get());
             }
         });
@@ -156,14 +163,15 @@ public final class ExperimentReader {
     private void addKeysOfOptions(List<String> options, Map<String, VariedKey> byPath) {
         var variedPaths = new HashSet<String>();
         for (String option : options) {
-            VariedKey.ofOption(option, problems).ifPresent(key -> {
-                boolean isRepeated = !variedPaths.add(key.path());
-                if (isRepeated || isSet(key.path())) {
-                    problems.error(
-                            key.place(), key.path() + " is given twice", "use one --set or one --vary for each key");
-                }
-                byPath.put(key.path(), key);
-            });
+            VariedKey key = VariedKey.ofOption(option, problems).orElse(null);
+            if (key == null) {
+                continue;
+            }
+            boolean isRepeated = !variedPaths.add(key.path());
+            if (isRepeated || isSetOnCommandLine(key.path())) {
+                problems.error(key.place(), key.path() + " is given twice", "use one --set or one --vary for each key");
+            }
+            byPath.put(key.path(), key);
         }
     }
 
@@ -181,6 +189,10 @@ public final class ExperimentReader {
         }
     }
 
+    /**
+     * Reads a variant for each combination of the varied values, and omits the invalid ones. Each problem is reported
+     * once, and names the affected variants unless it occurs in all of them.
+     */
     private List<Variant> readVariants(Yaml document, List<VariedKey> keys) {
         if (keys.isEmpty()) {
             Yaml variantDocument = applyOverrides(document, problems);
@@ -193,8 +205,8 @@ public final class ExperimentReader {
         var variants = new ArrayList<Variant>();
         combinations.forEach(values -> readVariant(document, keys, values).ifPresent(variants::add));
         int count = combinations.size();
-        occurrences.forEach(
-                (problem, where) -> problems.add(where.size() == count ? problem : inVariants(problem, where)));
+        variantsByProblem.forEach((problem, variantNames) ->
+                problems.add(variantNames.size() == count ? problem : withVariantNames(problem, variantNames)));
         warnIfEqual(variants);
         return variants;
     }
@@ -217,12 +229,12 @@ public final class ExperimentReader {
 
     /** Reads one combination, or records its errors and returns empty. */
     private Optional<Variant> readVariant(Yaml document, List<VariedKey> keys, List<Yaml> values) {
-        var texts = new LinkedHashMap<String, String>();
+        var labels = new LinkedHashMap<String, String>();
         var settings = new ArrayList<String>();
         var entriesByPath = new TreeMap<String, Yaml.Entry>();
         for (int i = 0; i < keys.size(); i++) {
             var key = keys.get(i);
-            texts.put(key.path(), key.label(values.get(i)));
+            labels.put(key.path(), key.label(values.get(i)));
             settings.add(key.path() + "=" + values.get(i).inline());
             entriesByPath.put(key.path(), new Yaml.Entry(key.place(), values.get(i)));
         }
@@ -232,10 +244,10 @@ public final class ExperimentReader {
         try {
             variantProblems.throwIfAny();
             var scenario = ScenarioReader.read(variantDocument, source, folder, variantProblems);
-            recordProblems(variantProblems.warnings(), texts);
-            return Optional.of(new Variant(scenario, texts, settings));
+            recordProblems(variantProblems.warnings(), labels);
+            return Optional.of(new Variant(scenario, labels, settings));
         } catch (BadInputException invalid) {
-            recordProblems(invalid.problems(), texts);
+            recordProblems(invalid.problems(), labels);
             return Optional.empty();
         }
     }
@@ -244,7 +256,7 @@ public final class ExperimentReader {
      * Returns the document of a variant. Later layers win: the base, the file, the named variant, {@code --set}, the varied
      * keys.
      *
-     * @param variedValues the values by path; in this order, a mapping is set before the keys inside it
+     * @param variedValues the value of each varied key, sorted by path so that a mapping is set before the keys inside it
      */
     private Yaml applyLayers(Yaml document, SortedMap<String, Yaml.Entry> variedValues, Problems variantProblems) {
         var otherValues = new TreeMap<>(variedValues);
@@ -254,7 +266,8 @@ public final class ExperimentReader {
         Yaml result = document;
         if (base != null) {
             result = resolveBase(
-                    Overrides.set(written, BaseFiles.KEY, base.value(), base.key(), variantProblems), variantProblems);
+                    Overrides.set(fileDocument, BaseFiles.KEY, base.value(), base.key(), variantProblems),
+                    variantProblems);
         }
         if (name != null) {
             result = NamedVariants.apply(result, name.value(), variantProblems);
@@ -265,7 +278,7 @@ public final class ExperimentReader {
             var path = entry.getKey();
             var value = entry.getValue();
             result = Overrides.set(result, path, value.value(), value.key(), variantProblems);
-            // The value has replaced the overrides inside it.
+            // Setting a whole mapping has discarded the --set options for keys inside it, so they are applied again.
             var nestedOverrides = overrides.stream()
                     .filter(setting -> setting.startsWith(path + "."))
                     .toList();
@@ -275,27 +288,25 @@ public final class ExperimentReader {
     }
 
     private void recordProblems(List<Problem> variantProblems, Map<String, String> values) {
-        variantProblems.stream()
-                .distinct()
-                .forEach(problem -> occurrences
-                        .computeIfAbsent(problem, any -> new ArrayList<>())
-                        .add(values.toString()));
+        for (Problem problem : new LinkedHashSet<>(variantProblems)) {
+            variantsByProblem.computeIfAbsent(problem, any -> new ArrayList<>()).add(values.toString());
+        }
     }
 
-    private static Problem inVariants(Problem problem, List<String> variants) {
-        String where = ", in the variant " + variants.get(0)
+    private static Problem withVariantNames(Problem problem, List<String> variants) {
+        String suffix = ", in the variant " + variants.get(0)
                 + (variants.size() == 1 ? "" : " and " + (variants.size() - 1) + " more");
-        return problem.reworded(problem.what() + where, problem.remedy());
+        return problem.withWording(problem.what() + suffix, problem.remedy());
     }
 
     private void warnIfEqual(List<Variant> variants) {
         var byText = new HashMap<String, Variant>();
         for (var variant : variants) {
-            var equal = byText.putIfAbsent(ScenarioWriter.write(variant.scenario()), variant);
-            if (equal != null) {
+            var duplicate = byText.putIfAbsent(ScenarioWriter.write(variant.scenario()), variant);
+            if (duplicate != null) {
                 problems.warning(
                         source,
-                        "the variants " + equal.values() + " and " + variant.values() + " are the same scenario",
+                        "the variants " + duplicate.values() + " and " + variant.values() + " are the same scenario",
                         "check that the values differ, and that no other key overrides them");
                 return;
             }

@@ -23,7 +23,10 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
 
-/** The sections of {@code model} that describe the simulated hardware. A key that is absent keeps the value of a base. */
+/**
+ * Reads and writes the sections of {@code model} that describe the simulated hardware. Values are read on top of a base
+ * model, so an absent key keeps the value that it has in the base.
+ */
 final class HardwareKeys {
     private static final int CORES_MAX = 1024;
     private static final String UNKNOWN = "unknown";
@@ -33,14 +36,18 @@ final class HardwareKeys {
             KeyType.of("size", text -> Units.size(text, 0, 1L << 30), Units::formatSize);
     private static final String CAPACITY = MappingSchema.either("size", "{ \"const\": \"unknown\" }");
 
-    /** A section of {@code model}, and the form that changes a part of a base model to the section's values. */
+    /**
+     * A section of {@code model}.
+     *
+     * @param form given a base model, returns the form that reads the section into a copy of that model
+     */
     private record Section(String key, Function<Model, Form<Model>> form) {}
 
     /** The sections, in the order in which they are written. */
     private static final List<Section> SECTIONS = List.of(
-            new Section("network", HardwareKeys::network),
-            new Section("disk", HardwareKeys::disk),
-            new Section("cpu", HardwareKeys::cpu));
+            new Section("network", HardwareKeys::networkForm),
+            new Section("disk", HardwareKeys::diskForm),
+            new Section("cpu", HardwareKeys::cpuForm));
 
     private HardwareKeys() {}
 
@@ -49,7 +56,7 @@ final class HardwareKeys {
         var model = base;
         for (var section : SECTIONS) {
             var form = section.form().apply(model);
-            model = OverrideReader.section(keys, section.key())
+            model = OverrideReader.readSection(keys, section.key())
                     .flatMap(sectionKeys -> form.readAll(sectionKeys, symbols))
                     .orElse(model);
         }
@@ -71,7 +78,7 @@ final class HardwareKeys {
                 yaml.section(section.key(), section.form().apply(model).write(model)));
     }
 
-    private static Form<Model> network(Model model) {
+    private static Form<Model> networkForm(Model model) {
         var base = model.network();
         return Form.of(
                         Network::new,
@@ -82,11 +89,11 @@ final class HardwareKeys {
                 .map(model::withNetwork, Model::network);
     }
 
-    private static Form<Model> cpu(Model model) {
+    private static Form<Model> cpuForm(Model model) {
         var base = model.costs();
         return Form.of(
-                        (cores, request, streamed, rewritten) ->
-                                new ServiceCosts(cores, request, streamed, rewritten, base.iops(), base.readBytes()),
+                        (cores, request, streamCost, rewriteCost) -> new ServiceCosts(
+                                cores, request, streamCost, rewriteCost, base.iops(), base.readBytes()),
                         inherited("cores", KeyType.count(1, CORES_MAX), base, ServiceCosts::cores),
                         inherited("per_request", Latencies.TYPE, base, ServiceCosts::request),
                         inherited("per_streamed_mib", KeyType.TIME, base, ServiceCosts::perMebibyte),
@@ -94,13 +101,13 @@ final class HardwareKeys {
                 .map(model::withCosts, Model::costs);
     }
 
-    private static Form<Model> disk(Model model) {
+    private static Form<Model> diskForm(Model model) {
         var base = model.costs();
         var device = Form.of(
-                (read, write, sized) -> new Disk(read, write, sized.capacity(), sized.capacities()),
+                (read, write, sizedDisk) -> new Disk(read, write, sizedDisk.capacity(), sizedDisk.capacities()),
                 inherited("read", KeyType.DISK_RATE, model.disk(), Disk::read),
                 inherited("write", KeyType.DISK_RATE, model.disk(), Disk::write),
-                inherited("capacity", capacities(model.disk()), model.disk(), disk -> disk));
+                inherited("capacity", capacityType(model.disk()), model.disk(), disk -> disk));
         return Form.of(
                 (disk, iops, bytes) -> model.withDisk(disk)
                         .withCosts(new ServiceCosts(
@@ -110,17 +117,24 @@ final class HardwareKeys {
                                 base.perRewrittenMebibyte(),
                                 iops,
                                 bytes)),
-                device.from(Model::disk),
-                inherited("iops", IOPS, model, written -> written.costs().iops()),
+                device.asField(Model::disk),
+                inherited(
+                        "iops",
+                        IOPS,
+                        model,
+                        modelToWrite -> modelToWrite.costs().iops()),
                 inherited(
                         "read_size",
                         READ_SIZE,
                         model,
-                        written -> written.costs().readBytes()));
+                        modelToWrite -> modelToWrite.costs().readBytes()));
     }
 
-    /** Returns the type of one capacity, or of a capacity for each node. Its value is the base with these capacities. */
-    private static KeyType<Disk> capacities(Disk base) {
+    /**
+     * Returns the type of {@code capacity}, which is either one size, or a mapping from node names to sizes. The value
+     * that is read is a copy of the base disk with those capacities.
+     */
+    private static KeyType<Disk> capacityType(Disk base) {
         var schema =
                 MappingSchema.either(CAPACITY, "{ \"type\": \"object\", \"additionalProperties\": " + CAPACITY + " }");
         return new KeyType<>(schema, (keys, key, symbols) -> readCapacities(keys, base, symbols), HardwareKeys::format);
@@ -143,8 +157,8 @@ final class HardwareKeys {
             if (name.equals(OTHERS)) {
                 return;
             }
-            var nameValue = new Yaml.Scalar(byNode.placeOf(name), name, false, false, false);
-            symbols.checkLater(() -> symbols.node(nameValue, "capacity"));
+            var nameValue = Scalars.string(byNode.placeOf(name), name);
+            symbols.checkLater(() -> symbols.resolveNode(nameValue, "capacity"));
             var node = Keys.read(nameValue, "capacity", NodeId::new, symbols.problems());
             if (node.isPresent()) {
                 byNode.read(name, HardwareKeys::parseCapacity).ifPresent(bytes -> capacities.put(node.get(), bytes));
@@ -153,7 +167,7 @@ final class HardwareKeys {
         return capacities;
     }
 
-    /** Returns the model that was read from the keys, with an unknown capacity in place of the default one. */
+    /** Returns the model that was read from the keys, with an unknown disk capacity unless the keys specify one. */
     static Model withoutDefaultCapacity(Keys keys, Model model) {
         var capacity = keys.peek("disk").orElse(null) instanceof Yaml.Mapping section
                 ? section.entries().get("capacity")

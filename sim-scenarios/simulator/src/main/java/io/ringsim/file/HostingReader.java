@@ -11,6 +11,7 @@ import io.ringsim.process.HostConfigs;
 import io.ringsim.process.LibraryConfig;
 import io.ringsim.scenario.Hosting;
 import io.ringsim.scenario.ScenarioSymbols;
+import io.ringsim.setup.MembershipKind;
 import io.ringsim.yaml.InlineYaml;
 import io.ringsim.yaml.Keys;
 import io.ringsim.yaml.YamlText;
@@ -18,10 +19,14 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
-/** Reads, checks and writes the keys of {@code ring:} that need whole hosts. */
+/**
+ * Reads, checks and writes the keys of {@code ring:} that need <em>whole hosts</em>. With {@code membership:
+ * akka-cluster}, the simulation runs the complete process of each host, and one host can have several nodes.
+ */
 final class HostingReader {
     private static final String NODES_PER_HOST = "nodes_per_host";
     private static final String FOUNDING = "founding";
@@ -29,11 +34,21 @@ final class HostingReader {
     private static final String CONFIG = "host_config";
     private static final int NODES_MAX = 8;
 
+    // The defaults of the former section hosts:, which rejectHostsSection translates.
+    private static final int FORMER_HOST_COUNT = 3;
+    private static final int FORMER_SEED_COUNT = 3;
+    private static final int FORMER_NODES_PER_HOST = 2;
+    private static final int FORMER_NUM_TOKENS = 16;
+    private static final int FORMER_REPLICATION_FACTOR = 3;
+
     /** The keys of {@code ringsim.host} that no other part of a scenario decides. */
     private static final List<String> HOST_KEYS =
             List.of("bootstrap-retry", "cluster-name", "long-absence", "repair-interval");
 
-    /** The sections in which users choose the keys, and {@code ringsim.host}, which has its own check. */
+    /**
+     * Matches the settings that need not exist in the default configuration: those in Akka's sections with user-defined
+     * keys, and those in {@code ringsim.host}, which {@link #rejectReservedKeys} checks.
+     */
     private static final Pattern OPEN_SECTION = Pattern.compile("(ringsim\\.host|akka\\.(cluster\\.role|serialization"
             + "|coordinated-shutdown\\.phases|actor\\.(deployment|serializ[\\w-]+|[\\w-]+-dispatcher)))\\..*");
 
@@ -50,9 +65,20 @@ final class HostingReader {
                 ring.bool(CHANGING_ADDRESSES).orElse(false),
                 ring.read(CONFIG, HostingReader::validateConfig).orElse(""));
         for (var key : changedKeys(hosting).keySet()) {
-            symbols.requireWholeHosts(ring, key, key + " needs whole hosts", "remove " + key);
+            requireWholeHosts(ring, key, key + " needs whole hosts", "remove " + key, symbols);
         }
         return hosting;
+    }
+
+    /**
+     * Reports an error for a key that needs whole hosts, unless the scenario has them.
+     *
+     * @param alternative how to fix the error without changing the membership protocol
+     */
+    static void requireWholeHosts(Keys keys, String key, String problem, String alternative, ScenarioSymbols symbols) {
+        if (symbols.membership() != MembershipKind.AKKA_CLUSTER) {
+            keys.error(key, problem, "use membership: akka-cluster, or " + alternative);
+        }
     }
 
     /** Returns the keys that do not have their default, each with its value as YAML. */
@@ -68,53 +94,59 @@ final class HostingReader {
             keys.put(CHANGING_ADDRESSES, "true");
         }
         if (!hosting.config().isEmpty()) {
-            keys.put(CONFIG, YamlText.quoted(hosting.config()));
+            keys.put(CONFIG, YamlText.quoteIfNeeded(hosting.config()));
         }
         return keys;
     }
 
-    /** Reports the first initial host that lacks nodes, which a node that joins later could otherwise become part of. */
+    /**
+     * Reports the first initial host that has fewer than {@code nodes_per_host} nodes. A node that joins later could
+     * otherwise be assigned to that host, which is already running.
+     */
     static void checkHostsAreFull(Keys ring, ScenarioSymbols symbols) {
-        int size = symbols.ring().hosting().nodesPerHost();
+        int nodesPerHost = symbols.ring().hosting().nodesPerHost();
         var processes = symbols.processes();
         for (var node : symbols.ring().nodes()) {
-            var host = processes.sharedWith(node.node());
-            if (host.size() != size) {
+            var host = processes.nodesSharingProcess(node.node());
+            if (host.size() != nodesPerHost) {
                 ring.error(
                         NODES_PER_HOST,
-                        NODES_PER_HOST + " is " + size + ", but the host of " + node.node() + " has the nodes " + host,
-                        "use a multiple of " + size + " nodes in each datacenter; the nodes of a host have"
+                        NODES_PER_HOST + " is " + nodesPerHost + ", but the host of " + node.node() + " has the nodes "
+                                + host,
+                        "use a multiple of " + nodesPerHost + " nodes in each datacenter; the nodes of a host have"
                                 + " consecutive numbers from 1, and the same rack");
                 return;
             }
         }
     }
 
-    /** Reports a top-level {@code hosts:}, and translates its values into the keys of {@code ring:}. */
+    /** Reports the obsolete section {@code hosts:} as an error, whose remedy shows the equivalent {@code ring:}. */
     static void rejectHostsSection(Keys root, Problems problems) {
         var section = root.peek("hosts").flatMap(value -> Keys.of(value, "hosts", new Problems()));
-        int hosts = peekNumber(section, "count", 3);
-        int seeds = Math.min(hosts, peekNumber(section, "seeds", 3));
-        int nodesPerHost = peekNumber(section, "nodes", 2);
+        int hostCount = peekNumber(section, "count", FORMER_HOST_COUNT);
+        int seedCount = Math.min(hostCount, peekNumber(section, "seeds", FORMER_SEED_COUNT));
+        int nodesPerHost = peekNumber(section, "nodes", FORMER_NODES_PER_HOST);
         var config = section.flatMap(keys -> keys.peekText("config")).orElse("");
-        var racks =
-                IntStream.rangeClosed(1, hosts).mapToObj(host -> "host" + host).toList();
+        var racks = IntStream.rangeClosed(1, hostCount)
+                .mapToObj(host -> "host" + host)
+                .toList();
 
         var ring = new InlineYaml();
-        changedKeys(new Hosting(nodesPerHost, true, false, config)).forEach(ring::put);
+        changedKeys(new Hosting(nodesPerHost, /* isFounding= */ true, /* changesAddresses= */ false, config))
+                .forEach(ring::put);
         ring.put(
                 "datacenters",
-                "{ dc1: { nodes: " + seeds * nodesPerHost + ", racks: " + racks + ", num_tokens: "
-                        + peekNumber(section, "num_tokens", 16) + " } }");
+                "{ dc1: { nodes: " + seedCount * nodesPerHost + ", racks: " + racks + ", num_tokens: "
+                        + peekNumber(section, "num_tokens", FORMER_NUM_TOKENS) + " } }");
         var remedy = "use membership: akka-cluster and ring: " + ring;
         if (root.peek("keyspaces").isEmpty()) {
             remedy += " and keyspaces: { shop: { replication: { class: NetworkTopologyStrategy, dc1: "
-                    + Math.min(3, seeds * nodesPerHost) + " }, tables: {} } }";
+                    + Math.min(FORMER_REPLICATION_FACTOR, seedCount * nodesPerHost) + " }, tables: {} } }";
         }
         remedy += ". The nodes are named n1, n2 and so on";
-        if (hosts > seeds) {
+        if (hostCount > seedCount) {
             remedy += ", and another host joins with { do: bootstrap, count: " + nodesPerHost + ", rack: "
-                    + racks.get(seeds) + " }";
+                    + racks.get(seedCount) + " }";
         }
         problems.error(root.placeOf("hosts"), "hosts: is now part of ring:", remedy);
     }
@@ -129,19 +161,8 @@ final class HostingReader {
     private static String validateConfig(String hocon) {
         try {
             var config = HostConfigs.parse(hocon);
-            var reservedKey = config.hasPath("ringsim.host")
-                    ? config.getObject("ringsim.host").keySet().stream()
-                            .filter(key -> !HOST_KEYS.contains(key))
-                            .sorted()
-                            .findFirst()
-                    : Optional.<String>empty();
-            if (reservedKey.isPresent()) {
-                throw new MalformedTextException(
-                        "host_config cannot set ringsim.host." + reservedKey.get(),
-                        "use the settings of model: and ring:; host_config takes Akka's settings, "
-                                + String.join(", ", HOST_KEYS));
-            }
-            checkAkka(
+            rejectReservedKeys(config);
+            checkAkkaSettings(
                     config,
                     HostConfigs.of("10.0.0.1", List.of("10.0.0.1"), hocon).akka());
             return hocon;
@@ -158,20 +179,37 @@ final class HostingReader {
         }
     }
 
-    /** Akka reads a setting only while a host starts, where a wrong value would look like a host that keeps failing. */
-    private static void checkAkka(Config written, Config resolved) {
+    private static void rejectReservedKeys(Config config) {
+        if (!config.hasPath("ringsim.host")) {
+            return;
+        }
+        for (String key : new TreeSet<>(config.getObject("ringsim.host").keySet())) {
+            if (!HOST_KEYS.contains(key)) {
+                throw new MalformedTextException(
+                        "host_config cannot set ringsim.host." + key,
+                        "use the settings of model: and ring:; host_config takes Akka's settings, "
+                                + String.join(", ", HOST_KEYS));
+            }
+        }
+    }
+
+    /**
+     * Rejects unknown Akka settings and malformed numbers. Akka itself reads a setting only while a host starts, so a
+     * wrong value would otherwise appear as a host that keeps crashing.
+     */
+    private static void checkAkkaSettings(Config userConfig, Config resolvedConfig) {
         var defaults = LibraryConfig.DEFAULTS;
-        for (var key : keysOf(written)) {
+        for (var key : keysOf(userConfig)) {
             if (!defaults.hasPathOrNull(key) && !OPEN_SECTION.matcher(key).matches()) {
                 throw new MalformedTextException(
                         "Akka has no setting " + key,
-                        Suggestion.closest(key, keysOf(defaults))
-                                .or(() -> Suggestion.sameWord("akka." + key, keysOf(defaults)))
-                                .map(close -> "did you mean " + close + "?")
+                        Suggestion.findClosest(key, keysOf(defaults))
+                                .or(() -> Suggestion.findSameWord("akka." + key, keysOf(defaults)))
+                                .map(closestKey -> "did you mean " + closestKey + "?")
                                 .orElse("correct or remove it"));
             }
             boolean needsQuantity = defaults.hasPath(key) && isQuantity(defaults, key);
-            if (needsQuantity && !isQuantity(resolved, key) && !isSwitch(resolved, key)) {
+            if (needsQuantity && !isQuantity(resolvedConfig, key) && !isSwitch(resolvedConfig, key)) {
                 throw new MalformedTextException(
                         key + " has an invalid value", "use a value such as " + defaults.getString(key));
             }

@@ -42,17 +42,17 @@ public final class ImportReader {
 
     /** Parses the referenced files into a ring. Reports errors and returns empty if they do not describe a ring. */
     static Optional<ImportedRing> read(Keys keys, Path folder, ScenarioSymbols symbols, Profile profile) {
-        Optional<Partitioner> partitioner = keys.read("partitioner", Partitioner::named);
-        Optional<String> ring = keys.text("nodetool_ring");
-        Optional<String> describering = keys.text("describering");
-        Optional<String> status = keys.text("nodetool_status");
-        keys.has("datacenters"); // RingReader adds them to the imported ring
+        Optional<Partitioner> partitioner = keys.read("partitioner", Partitioner::forName);
+        Optional<String> ringFile = keys.text("nodetool_ring");
+        Optional<String> describeRingFile = keys.text("describering");
+        Optional<String> statusFile = keys.text("nodetool_status");
+        KnownKeys.mark(keys, List.of("datacenters")); // RingReader adds these datacenters to the imported ring
         keys.finish();
 
         var problems = symbols.problems();
-        Optional<String> tokenFile = ring.or(() -> describering);
-        Optional<String> mainFile = tokenFile.or(() -> status);
-        boolean hasConflict = ring.isPresent() && describering.isPresent();
+        Optional<String> tokenFile = ringFile.or(() -> describeRingFile);
+        Optional<String> mainFile = tokenFile.or(() -> statusFile);
+        boolean hasConflict = ringFile.isPresent() && describeRingFile.isPresent();
         if (hasConflict || mainFile.isEmpty()) {
             problems.error(
                     keys.place(),
@@ -65,8 +65,9 @@ public final class ImportReader {
 
         try {
             Source source = Source.read(folder.resolve(mainFile.get()));
-            Optional<Source> statusSource =
-                    tokenFile.isPresent() ? status.map(file -> Source.read(folder.resolve(file))) : Optional.empty();
+            Optional<Source> statusSource = tokenFile.isPresent()
+                    ? statusFile.map(file -> Source.read(folder.resolve(file)))
+                    : Optional.empty();
             ImportedRing imported = RingFiles.read(source, statusSource, partitioner);
             imported.warnings().forEach(problems::add);
             return Optional.of(
@@ -77,6 +78,7 @@ public final class ImportReader {
         }
     }
 
+    /** Generates tokens for a ring that is known only from {@code nodetool status}, and reports a warning about it. */
     private static ImportedRing withGeneratedTokens(
             ImportedRing imported, Source source, Profile profile, Problems problems) {
         var cluster = new ImportedCluster(
@@ -84,7 +86,10 @@ public final class ImportReader {
                 imported,
                 ClusterFiles.read(List.of(), imported, List.of(), Collections.emptyMap()),
                 new ImportedCluster.Choices(
-                        List.of(), List.of(), profile.tokenAllocator().isPresent(), Scenario.DEFAULT_SEED));
+                        /* names= */ List.of(),
+                        /* keyspaces= */ List.of(),
+                        profile.tokenAllocator().isPresent(),
+                        Scenario.DEFAULT_SEED));
         problems.warning(
                 source,
                 "lists no tokens, so the ring has " + cluster.tokenOrigin().orElseThrow(),
@@ -93,22 +98,23 @@ public final class ImportReader {
     }
 
     /** Returns the members of an imported ring. */
-    public static RingSpec ring(ImportedRing imported) {
-        Map<String, Set<String>> racks = new LinkedHashMap<>();
-        Map<String, List<RingSpec.Node>> nodes = new LinkedHashMap<>();
+    public static RingSpec toRingSpec(ImportedRing imported) {
+        Map<String, Set<String>> racksByDatacenter = new LinkedHashMap<>();
+        Map<String, List<RingSpec.Node>> membersByDatacenter = new LinkedHashMap<>();
         for (ImportedNode node : imported.nodes()) {
             String datacenter = node.location().datacenter();
-            racks.computeIfAbsent(datacenter, any -> new LinkedHashSet<>())
+            racksByDatacenter
+                    .computeIfAbsent(datacenter, any -> new LinkedHashSet<>())
                     .add(node.location().rack());
-            List<RingSpec.Node> members = nodes.computeIfAbsent(datacenter, any -> new ArrayList<>());
+            List<RingSpec.Node> members = membersByDatacenter.computeIfAbsent(datacenter, any -> new ArrayList<>());
             if (node.isMember()) {
                 members.add(new RingSpec.Node(node.node(), node.location(), node.tokenCount(), node.tokens()));
             }
         }
         var datacenters = new ArrayList<RingSpec.Datacenter>();
-        nodes.forEach((name, members) -> datacenters.add(new RingSpec.Datacenter(
+        membersByDatacenter.forEach((name, members) -> datacenters.add(new RingSpec.Datacenter(
                 name,
-                List.copyOf(racks.getOrDefault(name, new LinkedHashSet<>())),
+                List.copyOf(racksByDatacenter.getOrDefault(name, new LinkedHashSet<>())),
                 members.isEmpty() ? 1 : members.get(0).numTokens(),
                 members)));
         return new RingSpec(imported.partitioner(), datacenters);
@@ -125,11 +131,12 @@ public final class ImportReader {
             if (node.state() == NodetoolState.JOINING) {
                 steps.add(new Step(
                         BEGINNING,
-                        new OperatorAction.Bootstrap(id, node.location(), node.tokenCount(), node.tokens(), true)));
+                        new OperatorAction.Bootstrap(
+                                id, node.location(), node.tokenCount(), node.tokens(), /* streams= */ true)));
             } else if (node.liveness() == UpOrDown.DOWN) {
                 steps.add(new Step(BEGINNING, new Crash(id, Optional.empty())));
             } else if (node.state() == NodetoolState.LEAVING) {
-                steps.add(new Step(BEGINNING, new OperatorAction.Requested(new Decommission(id, false))));
+                steps.add(new Step(BEGINNING, new OperatorAction.Requested(new Decommission(id, /* force= */ false))));
             }
         }
         return steps;

@@ -33,17 +33,20 @@ final class JoinReader {
             return Optional.empty();
         }
         Optional<NodeId> node = step.read("node", NodeId::new);
-        Optional<Location> location = placeNode(step, node, Optional.empty());
+        Optional<Location> location = assignLocation(step, node, Optional.empty());
         if (node.isEmpty() || !declareNewNode(step, node.get())) {
             return Optional.empty();
         }
 
-        location.ifPresent(place -> symbols.locate(node.get(), place));
-        List<Token> tokens = ringReader.tokens(step, node.get(), symbols.ring().partitioner());
-        int count = tokens.isEmpty()
-                ? ringReader.numTokens(step, location.map(this::defaultTokens).orElse(1))
+        location.ifPresent(chosenLocation -> symbols.setJoinerLocation(node.get(), chosenLocation));
+        List<Token> tokens =
+                ringReader.readTokens(step, node.get(), symbols.ring().partitioner());
+        int tokenCount = tokens.isEmpty()
+                ? ringReader.readNumTokens(
+                        step, location.map(this::defaultTokenCount).orElse(1))
                 : ringReader.checkTokenCount(step, tokens.size());
-        return location.map(place -> new OperatorAction.Bootstrap(node.get(), place, count, tokens, streams));
+        return location.map(chosenLocation ->
+                new OperatorAction.Bootstrap(node.get(), chosenLocation, tokenCount, tokens, streams));
     }
 
     /** Declares a joining node. Reports an error and returns false if its name is in use. */
@@ -53,7 +56,7 @@ final class JoinReader {
                     "node", node + " is a group of nodes", "give the joining node an unused name, and use dc and rack");
             return false;
         }
-        if (symbols.isMember(node)) {
+        if (symbols.isInitialMember(node)) {
             step.error("node", node + " is already a member of the ring", "give the joining node an unused name");
             return false;
         }
@@ -65,7 +68,7 @@ final class JoinReader {
         if (!step.require("dead", "use dead: n3")) {
             return Optional.empty();
         }
-        Optional<NodeId> dead = step.value("dead").flatMap(value -> symbols.node(value, "dead"));
+        Optional<NodeId> dead = step.value("dead").flatMap(value -> symbols.resolveNode(value, "dead"));
         boolean hasName = step.value("node").isPresent();
         Optional<NodeId> node = hasName ? step.read("node", NodeId::new) : dead;
         if (dead.isEmpty() || node.isEmpty()) {
@@ -73,22 +76,22 @@ final class JoinReader {
         }
 
         var oldLocation = Optional.ofNullable(symbols.locations().get(dead.get()));
-        var place = step.has("dc") || step.has("rack") ? placeNode(step, node, oldLocation) : oldLocation;
-        if (place.isEmpty()) {
+        var chosenLocation = step.has("dc") || step.has("rack") ? assignLocation(step, node, oldLocation) : oldLocation;
+        if (chosenLocation.isEmpty()) {
             return Optional.empty();
         }
-        if (node.equals(dead) && !place.equals(oldLocation)) {
+        if (node.equals(dead) && !chosenLocation.equals(oldLocation)) {
             step.error("dead", "a node that replaces itself keeps its location", "name a new node with node:");
             return Optional.empty();
         }
         if (!node.equals(dead) && !symbols.addNode(node.get(), step.placeOfValue("node"))) {
             return Optional.empty();
         }
-        symbols.locate(node.get(), place.get());
-        return Optional.of(new OperatorAction.Replace(node.get(), dead.get(), place.get()));
+        symbols.setJoinerLocation(node.get(), chosenLocation.get());
+        return Optional.of(new OperatorAction.Replace(node.get(), dead.get(), chosenLocation.get()));
     }
 
-    private int defaultTokens(Location location) {
+    private int defaultTokenCount(Location location) {
         return symbols.ring().datacenters().stream()
                 .filter(datacenter -> datacenter.name().equals(location.datacenter()))
                 .findFirst()
@@ -97,13 +100,14 @@ final class JoinReader {
     }
 
     /**
-     * Assigns a joining node to a datacenter and rack. The datacenter may be omitted if only one has nodes, and the
-     * rack defaults to that of the node's host, or for a new host to the rack with the fewest nodes.
+     * Assigns a joining node to a datacenter and a rack, and counts it in {@link #rackSizes}. The datacenter may be omitted
+     * if only one datacenter has nodes. The default rack is that of the replaced node, or else that of the node's host,
+     * or else the rack with the fewest nodes. Returns empty after an error.
      *
-     * @param replaced the location of the node that it replaces, which gives the defaults
+     * @param replacedLocation the location of the dead node, if the joining node replaces one
      */
-    private Optional<Location> placeNode(Keys step, Optional<NodeId> node, Optional<Location> replaced) {
-        Optional<String> dc = step.text("dc").or(() -> replaced.map(Location::datacenter));
+    private Optional<Location> assignLocation(Keys step, Optional<NodeId> node, Optional<Location> replacedLocation) {
+        Optional<String> dc = step.text("dc").or(() -> replacedLocation.map(Location::datacenter));
         Optional<String> rack = step.text("rack");
         var datacenter = findDatacenter(step, dc).orElse(null);
         if (datacenter == null) {
@@ -118,7 +122,7 @@ final class JoinReader {
             return Optional.empty();
         }
 
-        String chosenRack = rack.or(() -> replaced.map(Location::rack).filter(racks::contains))
+        String chosenRack = rack.or(() -> replacedLocation.map(Location::rack).filter(racks::contains))
                 .or(() -> node.flatMap(id -> rackOfHost(id, datacenter.name())))
                 .orElseGet(() -> emptiestRack(datacenter.name(), racks));
         var location = new Location(datacenter.name(), chosenRack);
@@ -136,7 +140,8 @@ final class JoinReader {
         }
         if (dc.isEmpty() && datacenters.size() > 1) {
             step.require(
-                    "dc", "the ring has several datacenters, so use dc: " + String.join(" or ", symbols.datacenters()));
+                    "dc",
+                    "the ring has several datacenters, so use dc: " + String.join(" or ", symbols.datacenterNames()));
             return Optional.empty();
         }
         Optional<RingSpec.Datacenter> datacenter = datacenters.stream()
@@ -151,7 +156,7 @@ final class JoinReader {
         return datacenter;
     }
 
-    /** Returns the rack of a node declared earlier in the datacenter whose name belongs to the same host. */
+    /** Returns the rack of the node's host, if another node of that host has already been placed in the datacenter. */
     private Optional<String> rackOfHost(NodeId node, String datacenter) {
         int nodesPerHost = symbols.ring().hosting().nodesPerHost();
         if (nodesPerHost == 1) {
@@ -168,13 +173,13 @@ final class JoinReader {
     }
 
     private String emptiestRack(String datacenter, List<String> racks) {
-        String best = racks.get(0);
+        String emptiestRack = racks.get(0);
         for (String rack : racks) {
-            if (rackSize(datacenter, rack) < rackSize(datacenter, best)) {
-                best = rack;
+            if (rackSize(datacenter, rack) < rackSize(datacenter, emptiestRack)) {
+                emptiestRack = rack;
             }
         }
-        return best;
+        return emptiestRack;
     }
 
     private int rackSize(String datacenter, String rack) {

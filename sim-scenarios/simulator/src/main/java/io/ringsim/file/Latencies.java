@@ -42,20 +42,20 @@ final class Latencies {
             return new Latency.Exponential(Units.time(exponential.group(1)));
         }
         if (call.matches()) {
-            String names = call.group(1) + " " + call.group(2) + " " + call.group(4);
+            String signature = call.group(1) + " " + call.group(2) + " " + call.group(4);
             Duration first = Units.time(call.group(3));
             Duration second = Units.time(call.group(5));
-            if (names.equals("lognormal p50 p99")) {
-                return logNormal(first, second);
+            if (signature.equals("lognormal p50 p99")) {
+                return newLogNormal(first, second);
             }
-            if (names.equals("uniform min max")) {
-                return uniform(first, second);
+            if (signature.equals("uniform min max")) {
+                return newUniform(first, second);
             }
         }
         throw new MalformedTextException("'" + text + "' is not a valid latency", REMEDY);
     }
 
-    private static Latency logNormal(Duration p50, Duration p99) {
+    private static Latency newLogNormal(Duration p50, Duration p99) {
         if (p50.isZero() || p99.compareTo(p50) < 0) {
             throw new MalformedTextException(
                     "p50 must be greater than zero, and p99 at least p50", "use lognormal(p50=300us, p99=4ms)");
@@ -63,7 +63,7 @@ final class Latencies {
         return new Latency.LogNormal(p50, p99);
     }
 
-    private static Latency uniform(Duration min, Duration max) {
+    private static Latency newUniform(Duration min, Duration max) {
         if (max.compareTo(min) < 0) {
             throw new MalformedTextException("max must be at least min", "use uniform(min=1ms, max=2ms)");
         }

@@ -46,14 +46,15 @@ final class ModelReader {
     static final String FOR_REPLICAS = "allocate_tokens_for_local_replication_factor";
     static final String FOR_KEYSPACE = "allocate_tokens_for_keyspace";
 
-    /** The settings of the table that are keys of {@code model} and of {@code model.storage}, by key. */
-    private static final Map<String, Setting<?>> SETTINGS = settings("");
+    /** The settings of {@link SettingTable} that are direct keys of {@code model}, by key. */
+    private static final Map<String, Setting<?>> SETTINGS = settingsUnder("");
 
-    private static final Map<String, Setting<?>> STORAGE_SETTINGS = settings("storage.");
+    /** The settings of {@link SettingTable} that are keys of {@code model.storage}, by key. */
+    private static final Map<String, Setting<?>> STORAGE_SETTINGS = settingsUnder("storage.");
 
-    private static final MappingSchema STORAGE = shape(STORAGE_SETTINGS).optionalKey("gc_grace", "time");
+    private static final MappingSchema STORAGE = schemaOf(STORAGE_SETTINGS).optionalKey("gc_grace", "time");
 
-    static final MappingSchema SHAPE = OverrideReader.addedTo(shape(SETTINGS)
+    static final MappingSchema SCHEMA = OverrideReader.addToSchema(schemaOf(SETTINGS)
             .optionalKey("gossip_interval", "time")
             .optionalKey("phi_convict_threshold", "{ \"type\": \"number\", \"minimum\": 5, \"maximum\": 16 }")
             .optionalKey("failure_detector", "plugin")
@@ -63,7 +64,7 @@ final class ModelReader {
             .optionalKey("stream_sources", "plugin")
             .and(HardwareKeys.schema())
             .optionalKey("scheduling", "{ \"enum\": [ \"seeded\", \"priorities\" ] }")
-            .optionalKey("shortcuts", shortcutsShape().json())
+            .optionalKey("shortcuts", shortcutsSchema().json())
             .optionalKey("storage", STORAGE.json()));
 
     private final Problems problems;
@@ -75,20 +76,22 @@ final class ModelReader {
         this.symbols = symbols;
     }
 
-    private static Map<String, Setting<?>> settings(String prefix) {
+    private static Map<String, Setting<?>> settingsUnder(String prefix) {
         var settings = new LinkedHashMap<String, Setting<?>>();
-        SettingTable.all().stream()
-                .filter(setting -> setting.name().matches(Pattern.quote(prefix) + "\\w+"))
-                .forEach(setting -> settings.put(setting.name().substring(prefix.length()), setting));
+        for (var setting : SettingTable.all()) {
+            if (setting.name().matches(Pattern.quote(prefix) + "\\w+")) {
+                settings.put(setting.name().substring(prefix.length()), setting);
+            }
+        }
         return settings;
     }
 
-    private static MappingSchema shape(Map<String, Setting<?>> settings) {
-        var shape = MappingSchema.EMPTY;
+    private static MappingSchema schemaOf(Map<String, Setting<?>> settings) {
+        var schema = MappingSchema.EMPTY;
         for (var entry : settings.entrySet()) {
-            shape = shape.optionalKey(entry.getKey(), entry.getValue().schema());
+            schema = schema.optionalKey(entry.getKey(), entry.getValue().schema());
         }
-        return shape;
+        return schema;
     }
 
     /** Reads the settings, and rejects those that would have no effect with this profile and membership. */
@@ -101,7 +104,7 @@ final class ModelReader {
                 storage.map(map -> readTuning(map, STORAGE_SETTINGS, tuning, profile))
                         .orElse(tuning),
                 keys.read("gossip_interval", ModelReader::parseInterval).orElse(defaults.gossipInterval()),
-                keys.read("phi_convict_threshold", NodeConfig::phi).orElse(defaults.phiConvictThreshold()),
+                keys.read("phi_convict_threshold", NodeConfig::parsePhi).orElse(defaults.phiConvictThreshold()),
                 hardware.network(),
                 hardware.disk(),
                 hardware.costs(),
@@ -111,14 +114,15 @@ final class ModelReader {
                 keys.read("scheduling", ModelReader::parseScheduling).orElse(defaults.scheduling()),
                 keys.map("shortcuts").map(ModelReader::readShortcuts).orElse(defaults.shortcuts()));
 
-        symbols.setDisks(HardwareKeys.withoutDefaultCapacity(keys, model));
+        symbols.setExplicitDiskCapacities(HardwareKeys.withoutDefaultCapacity(keys, model));
         storage.ifPresent(Keys::finish);
         keys.finish();
-        rejectIdleDetectorKeys(keys, model, defaults, membership);
+        rejectIneffectiveDetectorKeys(keys, model, defaults, membership);
         return model;
     }
 
-    private static void rejectIdleDetectorKeys(Keys keys, Model model, Model defaults, MembershipKind membership) {
+    private static void rejectIneffectiveDetectorKeys(
+            Keys keys, Model model, Model defaults, MembershipKind membership) {
         var detector = model.plugins().failureDetector();
         boolean hasCustomThreshold = model.phiConvictThreshold() != defaults.phiConvictThreshold();
         if (detector.isPresent() && hasCustomThreshold) {
@@ -144,36 +148,37 @@ final class ModelReader {
     private ModelPlugins readPlugins(Keys keys, List<KeyspaceSpec> keyspaces) {
         var detector = PluginSyntax.read(ModelPlugins.DETECTORS, keys, "failure_detector", problems);
         var allocator = PluginSyntax.read(TokenAllocation.KIND, keys, "token_allocator", problems);
-        var replicas = keys.read(FOR_REPLICAS, text -> Units.count(text, 1, REPLICAS_MAX));
-        var keyspace = keys.read(FOR_KEYSPACE, name -> allocationKeyspace(name, keyspaces));
+        var replicationFactor = keys.read(FOR_REPLICAS, text -> Units.count(text, 1, REPLICAS_MAX));
+        var keyspace = keys.read(FOR_KEYSPACE, name -> validateAllocationKeyspace(name, keyspaces));
         if (allocator.isPresent()) {
-            keys.present(List.of(FOR_REPLICAS, FOR_KEYSPACE))
+            keys.presentKeys(List.of(FOR_REPLICAS, FOR_KEYSPACE))
                     .forEach(key -> reject(keys, key, allocator.get().toString(), "use token_allocator: cassandra"));
-        } else if (replicas.isPresent() && keyspace.isPresent()) {
+        } else if (replicationFactor.isPresent() && keyspace.isPresent()) {
             reject(keys, FOR_REPLICAS, FOR_KEYSPACE, "omit " + FOR_KEYSPACE);
-        } else if (keys.has("token_allocator") && replicas.isEmpty() && keyspace.isEmpty()) {
-            replicas = Optional.of(CassandraTokenAllocator.DEFAULT_REPLICATION_FACTOR);
+        } else if (keys.has("token_allocator") && replicationFactor.isEmpty() && keyspace.isEmpty()) {
+            // The key has selected Cassandra's built-in allocator, which needs a replication factor.
+            replicationFactor = Optional.of(CassandraTokenAllocator.DEFAULT_REPLICATION_FACTOR);
         }
         return new ModelPlugins(
                 detector,
                 allocator,
                 PluginSyntax.read(SourcePolicies.KIND, keys, "stream_sources", problems),
-                replicas.map(OptionalInt::of).orElseGet(OptionalInt::empty),
+                replicationFactor.map(OptionalInt::of).orElseGet(OptionalInt::empty),
                 keyspace);
     }
 
-    /** Rejects an explicit request for Cassandra's allocator if the partitioner's ranges have no size. */
+    /** Rejects an explicit request for Cassandra's allocator if the partitioner preserves the order of keys. */
     static void checkAllocator(Keys keys, Model model, Partitioner partitioner) {
         boolean requestsAllocator = model.plugins().allocateForReplicas().isPresent()
                 || model.plugins().allocateForKeyspace().isPresent();
         if (requestsAllocator && partitioner.preservesOrder()) {
-            keys.present(List.of("token_allocator", FOR_REPLICAS, FOR_KEYSPACE))
+            keys.presentKeys(List.of("token_allocator", FOR_REPLICAS, FOR_KEYSPACE))
                     .forEach(key -> reject(
                             keys, key, partitioner.name() + ", whose tokens are random", "use Murmur3Partitioner"));
         }
     }
 
-    private static String allocationKeyspace(String name, List<KeyspaceSpec> keyspaces) {
+    private static String validateAllocationKeyspace(String name, List<KeyspaceSpec> keyspaces) {
         var replication = keyspaces.stream()
                 .filter(keyspace -> keyspace.name().equals(name))
                 .findFirst()
@@ -210,19 +215,20 @@ final class ModelReader {
         return tuning;
     }
 
-    private static MappingSchema shortcutsShape() {
-        var shape = MappingSchema.EMPTY;
+    private static MappingSchema shortcutsSchema() {
+        var schema = MappingSchema.EMPTY;
         for (var shortcut : Shortcut.values()) {
-            shape = shape.optionalKey(shortcut.key(), "{ \"type\": \"boolean\" }");
+            schema = schema.optionalKey(shortcut.key(), "{ \"type\": \"boolean\" }");
         }
-        return shape;
+        return schema;
     }
 
     private static Set<Shortcut> readShortcuts(Keys keys) {
-        var allowed = EnumSet.allOf(Shortcut.class);
-        allowed.removeIf(shortcut -> !keys.read(shortcut.key(), Units::flag).orElse(true));
+        var allowedShortcuts = EnumSet.allOf(Shortcut.class);
+        allowedShortcuts.removeIf(
+                shortcut -> !keys.read(shortcut.key(), Units::flag).orElse(true));
         keys.finish();
-        return allowed;
+        return allowedShortcuts;
     }
 
     private static SchedulingPolicy parseScheduling(String text) {
@@ -258,8 +264,10 @@ final class ModelReader {
         OverrideReader.write(model.overrides(), yaml);
         model.plugins().failureDetector().ifPresent(plugin -> write("failure_detector", plugin, yaml));
         model.plugins().tokenAllocator().ifPresent(plugin -> write("token_allocator", plugin, yaml));
-        model.plugins().allocateForReplicas().ifPresent(replicas -> yaml.put(FOR_REPLICAS, Integer.toString(replicas)));
-        model.plugins().allocateForKeyspace().ifPresent(name -> yaml.put(FOR_KEYSPACE, YamlText.quoted(name)));
+        model.plugins()
+                .allocateForReplicas()
+                .ifPresent(replicationFactor -> yaml.put(FOR_REPLICAS, Integer.toString(replicationFactor)));
+        model.plugins().allocateForKeyspace().ifPresent(name -> yaml.put(FOR_KEYSPACE, YamlText.quoteIfNeeded(name)));
         model.plugins().streamSources().ifPresent(plugin -> write("stream_sources", plugin, yaml));
     }
 

@@ -26,12 +26,12 @@ final class NamedVariants {
         var names = new ArrayList<Yaml>();
         root.map(KEY)
                 .ifPresent(variants -> variants.forEach((name, overlay) -> {
-                    var value = new Yaml.Scalar(variants.placeOf(name), name, false, false, false);
-                    Keys.read(value, KEY, ScenarioReader::name, problems).ifPresent(valid -> names.add(value));
+                    var value = Scalars.string(variants.placeOf(name), name);
+                    Keys.read(value, KEY, ScenarioReader::parseName, problems).ifPresent(any -> names.add(value));
                 }));
-        var selected = root.peek(Variant.KEY);
-        if (selected.isPresent()) {
-            return Optional.of(new VariedKey(Variant.KEY, root.placeOf(Variant.KEY), List.of(selected.get())));
+        var selectedName = root.peek(Variant.KEY);
+        if (selectedName.isPresent()) {
+            return Optional.of(new VariedKey(Variant.KEY, root.placeOf(Variant.KEY), List.of(selectedName.get())));
         }
         return names.isEmpty() ? Optional.empty() : Optional.of(new VariedKey(Variant.KEY, root.placeOf(KEY), names));
     }
@@ -63,19 +63,19 @@ final class NamedVariants {
     }
 
     private static Yaml applyOverlay(Yaml document, Yaml.Mapping overlay, Problems problems) {
-        Yaml changed = document;
+        Yaml result = document;
         for (var override : overlay.entries().entrySet()) {
             String path = override.getKey();
             var change = override.getValue();
             if (SHARED_KEYS.contains(path.split("\\.", -1)[0])) {
                 problems.error(change.key(), "a variant cannot set " + path, "move it to the top level of the file");
             } else if (path.contains(".")) {
-                changed = Overrides.set(changed, path, change.value(), change.key(), problems);
+                result = Overrides.set(result, path, change.value(), change.key(), problems);
             } else {
-                changed = BaseFiles.merge(
-                        changed, new Yaml.Mapping(document.place(), Collections.singletonMap(path, change)));
+                result = BaseFiles.merge(
+                        result, new Yaml.Mapping(document.place(), Collections.singletonMap(path, change)));
             }
         }
-        return changed;
+        return result;
     }
 }

@@ -22,32 +22,36 @@ import java.util.stream.IntStream;
 /** Reads {@code count:}, the number of nodes that a bootstrap step adds, or that another step takes from a group. */
 final class NodeCount {
     static final String KEY = "count";
-    private static final int MAX = 1_000;
+    private static final int COUNT_MAX = 1_000;
     private static final Pattern NUMBERED = Pattern.compile("(.*?)(\\d{1,9})");
 
     private NodeCount() {}
 
-    /** Returns the schema of a step, in which {@code count} can replace {@code node} if that accepts a group. */
-    static MappingSchema addTo(MappingSchema step) {
+    /**
+     * Adds {@code count} to the schema of a step whose {@code node} key accepts a group of nodes. The step may then have
+     * {@code count} in place of {@code node}. Returns the schema of any other step unchanged.
+     */
+    static MappingSchema addToSchema(MappingSchema step) {
         if (!"nodes".equals(step.keys().get("node"))) {
             return step;
         }
-        var required =
+        var requiredKeys =
                 step.required().stream().filter(key -> !key.equals("node")).toList();
-        var counted = new MappingSchema(step.keys(), required, step.rules())
-                .optionalKey(KEY, "{ \"type\": \"integer\", \"minimum\": 1, \"maximum\": " + MAX + " }");
-        return required.equals(step.required()) ? counted : counted.where(MappingSchema.anyOf("node", KEY));
+        var countedStep = new MappingSchema(step.keys(), requiredKeys, step.rules())
+                .optionalKey(KEY, "{ \"type\": \"integer\", \"minimum\": 1, \"maximum\": " + COUNT_MAX + " }");
+        return requiredKeys.equals(step.required()) ? countedStep : countedStep.where(MappingSchema.anyOf("node", KEY));
     }
 
-    private static Optional<Integer> read(Keys step) {
-        return step.read(KEY, text -> Units.count(text, 1, MAX));
+    private static Optional<Integer> readCount(Keys step) {
+        return step.read(KEY, text -> Units.count(text, 1, COUNT_MAX));
     }
 
     /** Returns a bootstrap step for each new node. The names continue the numbering of the datacenter's last node. */
-    static List<Keys> joiners(Keys step, ScenarioSymbols symbols) {
-        step.present(List.of("node", "dc", "rack", "tokens", "num_tokens", "auto_bootstrap"));
+    static List<Keys> expandBootstrap(Keys step, ScenarioSymbols symbols) {
+        KnownKeys.mark(step, List.of("node", "dc", "rack", "tokens", "num_tokens", "auto_bootstrap"));
         if (step.peekText("nodes").filter(text -> text.matches("\\d+")).isPresent() && !step.has(KEY)) {
-            step.has("nodes"); // finish would suggest node, which takes the number as a name
+            // For "nodes: 3", Keys.finish would suggest node, which would take the number as a name. Suggest count.
+            KnownKeys.mark(step, List.of("nodes"));
             step.reportUnknown("nodes", List.of(KEY));
             return List.of();
         }
@@ -64,7 +68,7 @@ final class NodeCount {
         var prefix = namePrefix(step.peekText("dc"), symbols);
         var lastNumber = highestNumber(prefix, symbols);
         var numberFormat = "%0" + lastNumber.length() + "d";
-        return IntStream.rangeClosed(1, read(step).orElse(1))
+        return IntStream.rangeClosed(1, readCount(step).orElse(1))
                 .mapToObj(offset ->
                         prefix + String.format(Locale.ROOT, numberFormat, Integer.parseInt(lastNumber) + offset))
                 .map(name -> step.with("node", name))
@@ -98,11 +102,11 @@ final class NodeCount {
     /** Returns whether a step takes some nodes from a group. For a plug-in, {@code count} is an option like any other. */
     static boolean limitsGroup(Keys step) {
         boolean takesNodes = step.peekText("fault")
-                .map(name -> Faults.shapes()
+                .map(name -> Faults.schemas()
                         .getOrDefault(name, MappingSchema.EMPTY)
                         .keys()
                         .containsKey("node"))
-                .orElse(!TimelineReader.is(step, "do", "wait"));
+                .orElse(!TimelineReader.hasValue(step, "do", "wait"));
         return takesNodes && step.has(KEY);
     }
 
@@ -111,10 +115,10 @@ final class NodeCount {
      *
      * @param earlierSteps the steps above this one, which determine the nodes that are in the ring
      */
-    static List<NodeId> take(Keys step, List<NodeId> group, List<Step> earlierSteps, ScenarioSymbols symbols) {
+    static List<NodeId> selectNodes(Keys step, List<NodeId> group, List<Step> earlierSteps, ScenarioSymbols symbols) {
         var candidates = new ArrayList<>(group);
         candidates.removeIf(node -> !isInRing(node, earlierSteps, symbols));
-        int count = read(step).orElse(0);
+        int count = readCount(step).orElse(0);
         if (count > candidates.size()) {
             step.error(
                     KEY,
@@ -126,12 +130,13 @@ final class NodeCount {
 
         var locations = symbols.locations();
         var takenNodes = new ArrayList<NodeId>();
-        Collections.reverse(candidates); // of equal nodes, max returns the first
+        Collections.reverse(candidates); // max returns the first of equal elements, but the last node must win
         while (takenNodes.size() < count) {
-            var racks = candidates.stream().collect(Collectors.groupingBy(locations::get));
+            var candidatesByRack = candidates.stream().collect(Collectors.groupingBy(locations::get));
             var node = Collections.max(
                     candidates,
-                    Comparator.comparing(otherNode -> racks.getOrDefault(locations.get(otherNode), List.of())
+                    Comparator.comparing(otherNode -> candidatesByRack
+                            .getOrDefault(locations.get(otherNode), List.of())
                             .size()));
             candidates.remove(node);
             takenNodes.add(node);
@@ -139,8 +144,9 @@ final class NodeCount {
         return takenNodes;
     }
 
+    /** Returns whether the node is a member of the ring after the given steps have run. */
     private static boolean isInRing(NodeId node, List<Step> earlierSteps, ScenarioSymbols symbols) {
-        boolean isMember = symbols.isMember(node);
+        boolean isMember = symbols.isInitialMember(node);
         for (var step : earlierSteps) {
             if (step.action() instanceof OperatorAction.Replace replace
                     && replace.dead().equals(node)) {

@@ -27,7 +27,10 @@ final class OverrideReader {
     private static final List<String> SECTIONS = List.of("cpu", "disk", "network");
     private static final List<String> DISTRIBUTIONS = List.of("latency", "inter_dc_latency", "per_request");
 
-    /** Valid keys of the sections. They are read again for each node, on top of the values that the node has so far. */
+    /**
+     * The validated hardware sections of one override. They are kept as YAML and read again for each node, so that an
+     * absent key keeps the value that the model and the earlier overrides have given the node.
+     */
     private record Sections(Yaml.Mapping yaml) implements UnaryOperator<Model> {
         @Override
         public Model apply(Model model) {
@@ -38,8 +41,8 @@ final class OverrideReader {
         @Override
         public String toString() {
             return yaml.entries().entrySet().stream()
-                    .map(section ->
-                            section.getKey() + ": " + text(section.getValue().value()))
+                    .map(section -> section.getKey() + ": "
+                            + formatValue(section.getValue().value()))
                     .collect(Collectors.joining(", "));
         }
     }
@@ -50,8 +53,8 @@ final class OverrideReader {
         this.symbols = symbols;
     }
 
-    /** Adds the key to the schema of {@code model}, whose sections an override shares. */
-    static MappingSchema addedTo(MappingSchema model) {
+    /** Adds {@code overrides} to the schema of {@code model}. An override reuses the schemas of the hardware sections. */
+    static MappingSchema addToSchema(MappingSchema model) {
         var entry = MappingSchema.EMPTY
                 .optionalKey("node", "nodes")
                 .optionalKey("between", "two_groups")
@@ -64,22 +67,25 @@ final class OverrideReader {
     }
 
     List<ModelOverride> read(Keys model, Model defaults) {
-        return model.list(KEY).stream()
-                .flatMap(item -> Keys.of(item, "model." + KEY, symbols.problems()).stream())
-                .flatMap(entry -> readOverride(entry, defaults).stream())
-                .toList();
+        var overrides = new ArrayList<ModelOverride>();
+        for (Yaml item : model.list(KEY)) {
+            Keys.of(item, "model." + KEY, symbols.problems())
+                    .flatMap(entry -> readOverride(entry, defaults))
+                    .ifPresent(overrides::add);
+        }
+        return overrides;
     }
 
     private Optional<ModelOverride> readOverride(Keys entry, Model defaults) {
-        int errors = symbols.problems().errors().size();
-        var selectors = entry.present(List.of("node", "between"));
-        HardwareKeys.read(entry, defaults, symbols);
+        int errorsBefore = symbols.problems().errors().size();
+        var selectors = entry.presentKeys(List.of("node", "between"));
+        HardwareKeys.read(entry, defaults, symbols); // only validates; Sections applies the values later
         entry.finish();
-        if (symbols.problems().errors().size() > errors) {
+        if (symbols.problems().errors().size() > errorsBefore) {
             return Optional.empty();
         }
 
-        var sections = entry.present(SECTIONS);
+        var sections = entry.presentKeys(SECTIONS);
         if (selectors.size() != 1 || sections.isEmpty()) {
             symbols.problems()
                     .error(
@@ -94,9 +100,9 @@ final class OverrideReader {
         for (var key : sections) {
             yaml = yaml.with(YamlPath.of(key), entry.value(key).orElseThrow());
         }
-        var targets = entry.has("between") ? targets(entry, "between") : withWholeHosts(targets(entry, "node"));
+        var targets = entry.has("between") ? targetNames(entry, "between") : withWholeHosts(targetNames(entry, "node"));
         return Optional.of(
-                new ModelOverride(targets, entry.has("between"), new Sections((Yaml.Mapping) yaml.located(KEY))));
+                new ModelOverride(targets, entry.has("between"), new Sections((Yaml.Mapping) yaml.withLocations(KEY))));
     }
 
     /** Adds the other nodes of each initial host to the names, because the nodes of a host share its hardware. */
@@ -105,11 +111,11 @@ final class OverrideReader {
                 .filter(node -> names.contains(node.value()))
                 .toList();
         var nodeNames = new LinkedHashSet<>(names);
-        symbols.processes().sharedWith(namedNodes).forEach(node -> nodeNames.add(node.value()));
+        symbols.processes().nodesSharingProcess(namedNodes).forEach(node -> nodeNames.add(node.value()));
         return List.copyOf(nodeNames);
     }
 
-    private static List<String> targets(Keys entry, String key) {
+    private static List<String> targetNames(Keys entry, String key) {
         return entry.peek(key).stream()
                 .flatMap(value -> value instanceof Yaml.Sequence list ? list.items().stream() : Stream.of(value))
                 .map(OverrideReader::name)
@@ -120,13 +126,16 @@ final class OverrideReader {
         return value instanceof Yaml.Scalar name ? name.text() : "";
     }
 
-    private static String text(Yaml value) {
+    private static String formatValue(Yaml value) {
         if (value instanceof Yaml.Mapping mapping) {
             var yaml = new InlineYaml();
-            mapping.entries().forEach((key, entry) -> yaml.put(YamlText.quoted(key), text(entry.value())));
+            mapping.entries()
+                    .forEach((key, entry) -> yaml.put(YamlText.quoteIfNeeded(key), formatValue(entry.value())));
             return yaml.toString();
         }
-        return value instanceof Yaml.Scalar scalar && scalar.isNumber() ? scalar.text() : YamlText.quoted(name(value));
+        return value instanceof Yaml.Scalar scalar && scalar.isNumber()
+                ? scalar.text()
+                : YamlText.quoteIfNeeded(name(value));
     }
 
     /** Reports unknown targets. Call this after the timeline has declared its nodes and datacenters. */
@@ -134,52 +143,60 @@ final class OverrideReader {
         if (entry.has("between")) {
             checkLink(entry);
         } else {
-            symbols.targets(entry.value("node").orElseThrow(), "node");
+            symbols.resolveTargets(entry.value("node").orElseThrow(), "node");
         }
     }
 
     private void checkLink(Keys entry) {
-        var linkEnds = targets(entry, "between");
+        var linkEnds = targetNames(entry, "between");
         boolean hasTwoEnds = linkEnds.size() == 2 && !linkEnds.get(0).equals(linkEnds.get(1));
-        if (!hasTwoEnds || !symbols.datacenters().containsAll(linkEnds)) {
+        if (!hasTwoEnds || !symbols.datacenterNames().containsAll(linkEnds)) {
             entry.error(
                     "between",
                     "between needs two different datacenters, and the ring has "
-                            + String.join(", ", symbols.datacenters()),
+                            + String.join(", ", symbols.datacenterNames()),
                     "name two of them, or use node: for the links of a node or a rack");
         }
-        entry.present(List.of("cpu", "disk"))
+        entry.presentKeys(List.of("cpu", "disk"))
                 .forEach(key -> entry.error(key, "a link has no " + key, "use node: in place of between:"));
         entry.map("network")
                 .filter(network -> network.has("inter_dc_latency"))
                 .ifPresent(network -> network.error("inter_dc_latency", "a link has only one latency", "use latency"));
     }
 
-    /** Returns a section without the keys that have a value for each node, and reports how to write those. */
-    static Optional<Keys> section(Keys parent, String name) {
+    /**
+     * Returns the keys of a hardware section. A key whose value is a mapping from nodes to values is left out, and is
+     * reported with the equivalent {@code model.overrides} as the remedy.
+     */
+    static Optional<Keys> readSection(Keys parent, String name) {
         return parent.map(name).map(keys -> rejectPerNodeValues(keys, name));
     }
 
     private static Keys rejectPerNodeValues(Keys keys, String section) {
         var rejectedKeys = new ArrayList<String>();
-        for (var key : keys.unread()) {
+        for (var key : keys.unreadKeys()) {
             if (keys.peek(key).orElseThrow() instanceof Yaml.Mapping byNode && needsOverrides(key, byNode)) {
                 keys.error(
                         key,
                         key + " must be a single value",
-                        "give the value of most nodes, and use model.overrides: " + asOverrides(section, key, byNode));
+                        "give the value of most nodes, and use model.overrides: "
+                                + formatAsOverrides(section, key, byNode));
                 rejectedKeys.add(key);
             }
         }
         return keys.without(rejectedKeys);
     }
 
-    /** A capacity may be given per node. A mapping for a distribution has its own error, unless it has {@code others}. */
+    /**
+     * Returns whether a mapping gives per-node values to a key that does not accept them. Only {@code capacity} accepts
+     * them. For a latency, a mapping without {@code others} is more likely a malformed distribution, which
+     * {@link Latencies} reports.
+     */
     private static boolean needsOverrides(String key, Yaml.Mapping value) {
         return DISTRIBUTIONS.contains(key) ? value.entries().containsKey("others") : !key.equals("capacity");
     }
 
-    private static String asOverrides(String section, String key, Yaml.Mapping byNode) {
+    private static String formatAsOverrides(String section, String key, Yaml.Mapping byNode) {
         return byNode.entries().entrySet().stream()
                 .filter(entry -> !entry.getKey().equals("others"))
                 .map(entry -> "{ node: %s, %s: { %s: %s } }"
@@ -187,18 +204,18 @@ final class OverrideReader {
                                 entry.getKey(),
                                 section,
                                 key,
-                                text(entry.getValue().value())))
+                                formatValue(entry.getValue().value())))
                 .collect(Collectors.joining(", ", "[", "]"));
     }
 
     static void write(List<ModelOverride> overrides, BlockYaml yaml) {
         if (!overrides.isEmpty()) {
-            yaml.list(KEY, overrides, OverrideReader::entryOf);
+            yaml.list(KEY, overrides, OverrideReader::formatEntry);
         }
     }
 
-    private static String entryOf(ModelOverride override) {
-        var targets = override.targets().stream().map(YamlText::quoted).toList();
+    private static String formatEntry(ModelOverride override) {
+        var targets = override.targets().stream().map(YamlText::quoteIfNeeded).toList();
         return "{ " + (override.isLink() ? "between: " : "node: ") + targets + ", " + override.change() + " }";
     }
 }

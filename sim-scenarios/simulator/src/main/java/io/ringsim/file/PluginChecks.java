@@ -42,7 +42,7 @@ public final class PluginChecks {
      * @throws PluginException if one cannot be loaded, is of no kind, or has a duplicate name
      */
     static void checkInstalled() {
-        KINDS.forEach(PluginKind::names);
+        KINDS.forEach(PluginKind::names); // listing the names loads the plug-ins, and throws on a duplicate name
         for (var plugin : InstalledPlugin.all()) {
             if (KINDS.stream().noneMatch(kind -> kind.type().isAssignableFrom(plugin.type()))) {
                 throw new PluginException(
@@ -65,16 +65,16 @@ public final class PluginChecks {
             return;
         }
         scenario.model().plugins().failureDetector().ifPresent(ModelPlugins::maxSilence);
-        var design = ScenarioRing.of(ScenarioGenerator.of(scenario, scenario.seed()), scenario.seed())
+        var design = ScenarioRing.of(ScenarioGenerator.generate(scenario, scenario.seed()), scenario.seed())
                 .design();
         design.keyspaces().forEach(keyspace -> keyspace.replication().replicas(design.ring()));
     }
 
-    /** A plug-in that has nothing to decide, with its key under {@code model}. */
+    /** The warning about a plug-in that has no effect in a scenario, with the plug-in's key under {@code model}. */
     public record Idle(String key, String what, String remedy) {}
 
-    /** Returns the plug-ins that have nothing to decide. That is no error, because a lock file lists all tokens. */
-    public static List<Idle> idle(Scenario scenario) {
+    /** Returns the plug-ins that have no effect. This is not an error, because a lock file makes every allocator idle. */
+    public static List<Idle> findIdlePlugins(Scenario scenario) {
         var idle = new ArrayList<Idle>();
         var plugins = scenario.model().plugins();
         boolean hasCustomAllocator =
@@ -96,7 +96,8 @@ public final class PluginChecks {
     }
 
     static void warnIfIdle(Scenario scenario, Keys model, Problems problems) {
-        idle(scenario).forEach(idle -> problems.warning(model.placeOf(idle.key()), idle.what(), idle.remedy()));
+        findIdlePlugins(scenario)
+                .forEach(idle -> problems.warning(model.placeOf(idle.key()), idle.what(), idle.remedy()));
     }
 
     private static boolean allocatesTokens(Scenario scenario) {
@@ -110,7 +111,7 @@ public final class PluginChecks {
         if (!scenario.profile().operations().quorumSources()) {
             kindsWithChoice.addAll(List.of(OperationKind.REPLACE, OperationKind.REMOVE));
         }
-        if (!ScenarioRing.isStrict(scenario.profile(), scenario.model())) {
+        if (!ScenarioRing.requiresStrictSources(scenario.profile(), scenario.model())) {
             kindsWithChoice.addAll(List.of(OperationKind.BOOTSTRAP, OperationKind.MOVE));
         }
         return Stream.concat(OperatorAction.kindsOf(scenario.timeline()).stream(), randomOperations(scenario))

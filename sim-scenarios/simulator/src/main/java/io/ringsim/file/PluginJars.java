@@ -45,8 +45,8 @@ public final class PluginJars extends URLClassLoader {
             thread.setContextClassLoader(loader);
             checkInstalled(jars);
             return command.getAsInt();
-        } catch (IOException failed) {
-            throw new UncheckedIOException(failed);
+        } catch (IOException closeFailure) {
+            throw new UncheckedIOException(closeFailure);
         } finally {
             thread.setContextClassLoader(previousLoader);
         }
@@ -84,9 +84,12 @@ public final class PluginJars extends URLClassLoader {
             checksums.add(Long.toHexString(sum.getValue()));
             paths.add(jar);
             addURL(jar.toUri().toURL());
-        } catch (IOException broken) {
+        } catch (IOException unreadable) {
             throw BadInputException.in(
-                    place, "is not a readable jar (" + broken.getMessage() + ")", "build the jar again", broken);
+                    place,
+                    "is not a readable jar (" + unreadable.getMessage() + ")",
+                    "build the jar again",
+                    unreadable);
         }
     }
 

@@ -33,16 +33,18 @@ final class RandomStepsReader {
 
     private static final List<String> ROW_KINDS = List.of(StatementGenerator.KIND, OperationKind.SNAPSHOT.toString());
 
-    static final Form<RandomSteps> OPERATIONS =
-            form(OperationGenerator.KINDS.stream().map(OperationKind::toString).toList(), ROW_KINDS, false);
-    static final Form<RandomSteps> FAULTS = form(Faults.randomKinds(), List.of(), true);
+    static final Form<RandomSteps> OPERATIONS = form(
+            OperationGenerator.KINDS.stream().map(OperationKind::toString).toList(), ROW_KINDS, /* hasPace= */ false);
+    static final Form<RandomSteps> FAULTS = form(Faults.randomKinds(), List.of(), /* hasPace= */ true);
 
     private RandomStepsReader() {}
 
     /**
-     * Returns the keys of a section.
+     * Returns the form that reads and writes {@code operations:} or {@code faults:}.
      *
-     * @param rowKinds the kinds that need nodes with rows
+     * @param kinds the kinds of steps that any ring supports
+     * @param rowKinds the further kinds of steps that need nodes that store rows
+     * @param hasPace whether the section accepts {@code pace}
      */
     private static Form<RandomSteps> form(List<String> kinds, List<String> rowKinds, boolean hasPace) {
         var names =
@@ -50,41 +52,44 @@ final class RandomStepsReader {
         var type = new KeyType<List<String>>(
                 MappingSchema.oneOrMore(MappingSchema.enumOf(names)),
                 (keys, key, symbols) -> readMix(keys, kinds, rowKinds, symbols),
-                mix -> YamlText.list(1, mix));
+                mix -> YamlText.list(/* depth= */ 1, mix));
         var form = new Form.Builder<RandomSteps>();
         var mix = form.add(FormKey.required("mix", type, "use mix: all, or mix: [" + String.join(", ", kinds) + "]")
-                .from(RandomSteps::kinds));
+                .asField(RandomSteps::kinds));
         var from = form.add(
-                FormKey.withDefault("from", KeyType.TIME, Duration.ZERO).from(RandomSteps::from));
+                FormKey.withDefault("from", KeyType.TIME, Duration.ZERO).asField(RandomSteps::from));
         var until = form.add(
-                FormKey.required("until", KeyType.TIME, "use until: 2m").from(RandomSteps::until));
+                FormKey.required("until", KeyType.TIME, "use until: 2m").asField(RandomSteps::until));
         var pace = FormKey.optional("pace", KeyType.mapping(paceForm()));
         if (hasPace) {
-            form.add(pace.from(RandomSteps::pace));
+            form.add(pace.asField(RandomSteps::pace));
         }
 
         return form.build((keys, symbols) -> {
-            var chosenPace = hasPace ? pace.get(keys, symbols) : Optional.<Pace>empty();
-            var chosen = mix.read(keys, symbols);
-            var start = from.get(keys, symbols);
+            var chosenPace = hasPace ? pace.readOrDefault(keys, symbols) : Optional.<Pace>empty();
+            var chosenKinds = mix.read(keys, symbols);
+            var start = from.readOrDefault(keys, symbols);
             var end = until.read(keys, symbols);
             if (end.filter(time -> time.compareTo(start) <= 0).isPresent()) {
                 keys.error("until", "the period ends before it starts", "set until to a later time than from");
                 return Optional.empty();
             }
-            return chosen.flatMap(
-                    chosenKinds -> end.map(time -> new RandomSteps(chosenKinds, start, time, chosenPace)));
+            if (chosenKinds.isEmpty() || end.isEmpty()) {
+                return Optional.empty();
+            }
+            return Optional.of(new RandomSteps(chosenKinds.get(), start, end.get(), chosenPace));
         });
     }
 
     private static Form<Pace> paceForm() {
         var form = new Form.Builder<Pace>();
-        var every = form.add(durationKey("every", Pace.MIN_DURATION).from(Pace::every));
-        var shortest = form.add(durationKey("shortest", Pace.MIN_DURATION).from(Pace::shortest));
-        form.add(durationKey("longest", Pace.MIN_DURATION).from(Pace::longest));
+        var every = form.add(durationKey("every", Pace.MIN_DURATION).asField(Pace::every));
+        var shortest = form.add(durationKey("shortest", Pace.MIN_DURATION).asField(Pace::shortest));
+        form.add(durationKey("longest", Pace.MIN_DURATION).asField(Pace::longest));
         return form.build((keys, symbols) -> {
             var interval = every.read(keys, symbols);
             var minimum = shortest.read(keys, symbols);
+            // The lower bound of "longest" is the value of "shortest", so the key is created again with that bound.
             var maximum =
                     durationKey("longest", minimum.orElse(Pace.MIN_DURATION)).read(keys, symbols);
             if (interval.isEmpty() || minimum.isEmpty() || maximum.isEmpty()) {
@@ -96,7 +101,7 @@ final class RandomStepsReader {
 
     private static FormKey<Duration> durationKey(String key, Duration minimum) {
         var remedy = "set " + key + " to at least " + Units.formatDuration(minimum);
-        var type = KeyType.TIME.checked(
+        var type = KeyType.TIME.withCheck(
                 (time, symbols) -> KeyType.require(time.compareTo(minimum) >= 0, "the duration is too short", remedy));
         return FormKey.required(key, type, "use pace: { every: 5s, shortest: 1s, longest: 20s }");
     }

@@ -23,12 +23,12 @@ public final class Replications {
     private Replications() {}
 
     /** Returns the replication strategy for a keyspace's replication settings. */
-    public static ReplicationStrategy strategy(KeyspaceSpec.Replication replication) {
+    public static ReplicationStrategy toStrategy(KeyspaceSpec.Replication replication) {
         return ReplicationStrategy.of(replication.className(), replication.options());
     }
 
     /** Returns the replication settings that describe a strategy. */
-    public static KeyspaceSpec.Replication written(ReplicationStrategy strategy, Collection<String> datacenters) {
+    public static KeyspaceSpec.Replication toSpec(ReplicationStrategy strategy, Collection<String> datacenters) {
         var options = new TreeMap<String, String>();
         if (isPerDatacenter(strategy)) {
             datacenters.forEach(datacenter -> {
@@ -49,17 +49,17 @@ public final class Replications {
      *
      * @throws IllegalArgumentException if the strategy, a datacenter or an option is unknown
      */
-    public static KeyspaceSpec.Replication checked(
+    public static KeyspaceSpec.Replication validate(
             String className, SortedMap<String, String> options, Collection<String> datacenters) {
         ReplicationStrategy strategy = ReplicationStrategy.of(className, options, datacenters);
-        var expanded = new TreeMap<>(options);
+        var expandedOptions = new TreeMap<>(options);
         if (isPerDatacenter(strategy)) {
-            String commonFactor = expanded.remove(FACTOR);
+            String commonFactor = expandedOptions.remove(FACTOR);
             if (commonFactor != null) {
-                datacenters.forEach(datacenter -> expanded.putIfAbsent(datacenter, commonFactor));
+                datacenters.forEach(datacenter -> expandedOptions.putIfAbsent(datacenter, commonFactor));
             }
         }
-        return new KeyspaceSpec.Replication(strategy.name(), expanded);
+        return new KeyspaceSpec.Replication(strategy.name(), expandedOptions);
     }
 
     /**
@@ -69,8 +69,8 @@ public final class Replications {
      */
     public static KeyspaceSpec.Replication parse(String text, Collection<String> datacenters) {
         if (text.contains("{")) {
-            SortedMap<String, String> map = DescribedSchema.map(text);
-            return checked(String.valueOf(map.remove("class")), map, datacenters);
+            SortedMap<String, String> map = DescribedSchema.parseMap(text);
+            return validate(String.valueOf(map.remove("class")), map, datacenters);
         }
         int colon = text.indexOf(':');
         String className = colon < 0 ? text : text.substring(0, colon);
@@ -80,13 +80,14 @@ public final class Replications {
                 addOption(text, part.strip(), options);
             }
         }
-        return checked(className, options, datacenters);
+        return validate(className, options, datacenters);
     }
 
     private static void addOption(String text, String part, SortedMap<String, String> options) {
-        int split = Math.max(part.lastIndexOf('='), part.lastIndexOf(':'));
-        String name = split < 0 ? FACTOR : part.substring(0, split).strip();
-        String factor = part.substring(split + 1).strip();
+        int separatorIndex = Math.max(part.lastIndexOf('='), part.lastIndexOf(':'));
+        String name =
+                separatorIndex < 0 ? FACTOR : part.substring(0, separatorIndex).strip();
+        String factor = part.substring(separatorIndex + 1).strip();
         if (name.toLowerCase(Locale.ROOT).equals("rf")) {
             name = FACTOR;
         }

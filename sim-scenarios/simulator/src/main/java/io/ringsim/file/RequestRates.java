@@ -99,7 +99,7 @@ public final class RequestRates {
             return write(stage.to());
         }
         var start = stage.from() == stage.to() ? "hold(" : "ramp(" + write(stage.from()) + ", ";
-        return YamlText.quoted(start + write(stage.to()) + ", " + Units.formatDuration(stage.length()) + ")");
+        return YamlText.quoteIfNeeded(start + write(stage.to()) + ", " + Units.formatDuration(stage.length()) + ")");
     }
 
     private static String write(double perSecond) {
@@ -107,7 +107,7 @@ public final class RequestRates {
     }
 
     /** Parses the size of a row, and throws {@link MalformedTextException} if it is out of range. */
-    public static int rowBytes(String text) {
+    public static int parseRowBytes(String text) {
         long bytes = Units.size(text);
         if (bytes < 1 || bytes > MAX_ROW_BYTES) {
             throw new MalformedTextException("'" + text + "' is out of range", "use a size from 1B to 256KiB");

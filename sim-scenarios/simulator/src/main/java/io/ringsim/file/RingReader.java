@@ -1,6 +1,7 @@
 package io.ringsim.file;
 
 import io.ringsim.host.setting.Profile;
+import io.ringsim.input.SourceSpan;
 import io.ringsim.input.Suggestion;
 import io.ringsim.input.Units;
 import io.ringsim.ring.Location;
@@ -14,7 +15,9 @@ import io.ringsim.setup.EvenTokens;
 import io.ringsim.yaml.Keys;
 import io.ringsim.yaml.Yaml;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** Reads {@code ring:}, which defines the ring in the scenario file instead of importing it. */
@@ -26,20 +29,32 @@ final class RingReader {
     /** With more racks than this, an unknown rack is probably a typing error rather than a new rack. */
     private static final int MAX_RACKS_FOR_HINT = 8;
 
-    /** The values of a datacenter that apply to its nodes. */
-    private record NodeDefaults(String datacenter, List<String> racks, int numTokens, Partitioner partitioner) {}
+    /** The values of a datacenter that apply to its nodes, unless a node has its own. */
+    private record NodeDefaults(
+            String datacenter, List<String> racks, int numTokens, Partitioner partitioner, int nodesPerHost) {
+        /** Returns the default rack of the node at the given zero-based position in the datacenter. */
+        String rackAt(int position) {
+            return RingSpec.defaultRack(racks, position, nodesPerHost);
+        }
+    }
 
+    /** The node to which a token is assigned, and the position of the assignment in the file. */
+    private record TokenOwner(NodeId node, SourceSpan place) {}
+
+    private final Map<Token, TokenOwner> tokenOwners = new HashMap<>();
     private final ScenarioSymbols symbols;
     private final Profile profile;
+    /** Whether the profile comes from the command line or a base file, rather than from the scenario file itself. */
     private final boolean isProfileOverridden;
 
     /** The number of generated names. The numbering continues across the datacenters. */
     private int numberedNodeCount;
 
-    /** The offset of the next datacenter's evenly spaced tokens, which keeps them apart from those of the earlier ones. */
+    /**
+     * The number of datacenters that have been read. Evenly spaced tokens are shifted by this number, so that they do
+     * not collide with the tokens of earlier datacenters.
+     */
     private int datacentersRead;
-
-    private int nodesPerHost = 1;
 
     RingReader(ScenarioSymbols symbols, Profile profile, boolean isProfileOverridden) {
         this.isProfileOverridden = isProfileOverridden;
@@ -51,18 +66,16 @@ final class RingReader {
         return profile;
     }
 
-    static Partitioner partitioner(Keys keys, Profile profile) {
-        return keys.read("partitioner", Partitioner::named).orElse(profile.partitioner());
-    }
-
     /** Reads the ring into the symbol table. */
     void read(Keys keys) {
-        Partitioner partitioner = partitioner(keys, profile);
+        Partitioner partitioner = keys.read("partitioner", Partitioner::forName).orElse(profile.partitioner());
         var hosting = HostingReader.read(keys, symbols);
-        nodesPerHost = hosting.nodesPerHost();
+
         var datacenters = new ArrayList<RingSpec.Datacenter>();
         if (keys.require("datacenters", "use datacenters: { dc1: { nodes: 6 } }")) {
-            keys.map("datacenters").ifPresent(map -> datacenters.addAll(readDatacenters(map, partitioner)));
+            keys.map("datacenters")
+                    .ifPresent(datacenterKeys ->
+                            datacenters.addAll(readDatacenters(datacenterKeys, partitioner, hosting.nodesPerHost())));
         }
         keys.finish();
         var ring = new RingSpec(partitioner, datacenters, hosting);
@@ -75,33 +88,35 @@ final class RingReader {
         }
     }
 
-    /** Adds the datacenters that an imported ring is yet to get. */
-    void addEmpty(Keys map) {
+    /** Adds empty datacenters to an imported ring, so that nodes can join them later. */
+    void addEmptyDatacenters(Keys datacenterKeys) {
         var datacenters = new ArrayList<>(symbols.ring().datacenters());
-        for (var added : readDatacenters(map, symbols.ring().partitioner())) {
-            if (symbols.datacenters().contains(added.name()) || !added.nodes().isEmpty()) {
-                map.error(
-                        added.name(),
+        for (var datacenter : readDatacenters(datacenterKeys, symbols.ring().partitioner(), /* nodesPerHost= */ 1)) {
+            if (symbols.datacenterNames().contains(datacenter.name())
+                    || !datacenter.nodes().isEmpty()) {
+                datacenterKeys.error(
+                        datacenter.name(),
                         "an import can add only a new datacenter without nodes",
                         "use an unused name, and nodes: 0");
             }
-            datacenters.add(added);
+            datacenters.add(datacenter);
         }
         symbols.setRing(symbols.ring().withDatacenters(datacenters));
     }
 
-    private List<RingSpec.Datacenter> readDatacenters(Keys map, Partitioner partitioner) {
+    private List<RingSpec.Datacenter> readDatacenters(Keys datacenterKeys, Partitioner partitioner, int nodesPerHost) {
         var datacenters = new ArrayList<RingSpec.Datacenter>();
-        map.forEach((name, value) -> Keys.of(value, map.path() + "." + name, symbols.problems())
-                .filter(any -> Names.LOCATION.check(name, map.placeOf(name), symbols.problems()))
-                .ifPresent(keys -> datacenters.add(readDatacenter(name, keys, partitioner))));
+        datacenterKeys.forEach((name, value) -> Keys.of(value, datacenterKeys.path() + "." + name, symbols.problems())
+                .filter(any -> Names.LOCATION.check(name, datacenterKeys.placeOf(name), symbols.problems()))
+                .ifPresent(keys -> datacenters.add(readDatacenter(name, keys, partitioner, nodesPerHost))));
         return datacenters;
     }
 
-    private RingSpec.Datacenter readDatacenter(String name, Keys keys, Partitioner partitioner) {
+    private RingSpec.Datacenter readDatacenter(String name, Keys keys, Partitioner partitioner, int nodesPerHost) {
         List<String> racks = readRacks(keys);
-        int numTokens = numTokens(keys, symbols.isDrawn(ConfigurationGenerator.NUM_TOKENS) ? 1 : profile.numTokens());
-        var defaults = new NodeDefaults(name, racks, numTokens, partitioner);
+        int numTokens =
+                readNumTokens(keys, symbols.isDrawn(ConfigurationGenerator.NUM_TOKENS) ? 1 : profile.numTokens());
+        var defaults = new NodeDefaults(name, racks, numTokens, partitioner, nodesPerHost);
 
         List<RingSpec.Node> nodes = List.of();
         Optional<Yaml> value = keys.value("nodes");
@@ -144,8 +159,8 @@ final class RingReader {
         return nodes;
     }
 
-    private Location defaultLocation(int position, NodeDefaults defaults) {
-        return new Location(defaults.datacenter(), RingSpec.defaultRack(defaults.racks(), position, nodesPerHost));
+    private static Location defaultLocation(int position, NodeDefaults defaults) {
+        return new Location(defaults.datacenter(), defaults.rackAt(position));
     }
 
     private List<String> readRacks(Keys keys) {
@@ -163,7 +178,11 @@ final class RingReader {
         return racks.isEmpty() ? List.of(DEFAULT_RACK) : racks;
     }
 
-    int numTokens(Keys keys, int fallback) {
+    /**
+     * Reads {@code num_tokens}. Profile 0.6 allows only one token. A larger number is an error if the file itself selects
+     * that profile, and is otherwise reduced to 1 with a warning.
+     */
+    int readNumTokens(Keys keys, int fallback) {
         int count = keys.read("num_tokens", text -> Units.count(text, 1, MAX_TOKENS))
                 .orElse(fallback);
         boolean exceedsProfile = profile == Profile.V0_6 && count > 1;
@@ -182,7 +201,7 @@ final class RingReader {
     }
 
     private Optional<RingSpec.Node> readNamedNode(String name, Yaml value, int position, NodeDefaults defaults) {
-        Optional<NodeId> id = nodeId(name, value);
+        Optional<NodeId> id = parseNodeId(name, value);
         if (id.isEmpty() || !symbols.addNode(id.get(), value.place())) {
             return Optional.empty();
         }
@@ -195,18 +214,18 @@ final class RingReader {
 
     private RingSpec.Node readNodeKeys(NodeId node, Keys keys, int position, NodeDefaults defaults) {
         var racks = defaults.racks();
-        String rack = keys.text("rack").orElse(RingSpec.defaultRack(racks, position, nodesPerHost));
+        String rack = keys.text("rack").orElse(defaults.rackAt(position));
         if (!racks.contains(rack)) {
             keys.error("rack", "unknown rack " + rack + " in " + defaults.datacenter(), remedyForRack(rack, racks));
         }
 
-        List<Token> tokens = tokens(keys, node, defaults.partitioner());
-        int count = tokens.isEmpty() ? numTokens(keys, defaults.numTokens()) : checkTokenCount(keys, tokens.size());
+        List<Token> tokens = readTokens(keys, node, defaults.partitioner());
+        int count = tokens.isEmpty() ? readNumTokens(keys, defaults.numTokens()) : checkTokenCount(keys, tokens.size());
         keys.finish();
         return new RingSpec.Node(node, new Location(defaults.datacenter(), rack), count, tokens);
     }
 
-    private Optional<NodeId> nodeId(String name, Yaml value) {
+    private Optional<NodeId> parseNodeId(String name, Yaml value) {
         try {
             return Optional.of(new NodeId(name));
         } catch (IllegalArgumentException invalid) {
@@ -220,11 +239,14 @@ final class RingReader {
                 + (racks.size() > MAX_RACKS_FOR_HINT ? "" : " (add it to racks if it is new)");
     }
 
-    /** Returns the tokens listed for a node, or an empty list if they are to be generated from the seed. */
-    List<Token> tokens(Keys keys, NodeId node, Partitioner partitioner) {
+    /**
+     * Returns the tokens that are listed for a node, and records the node as their owner. Returns an empty list if the
+     * tokens are to be generated from the seed.
+     */
+    List<Token> readTokens(Keys keys, NodeId node, Partitioner partitioner) {
         var tokens = new ArrayList<Token>();
         for (Yaml item : keys.list("tokens")) {
-            symbols.token(item, node, partitioner).ifPresent(tokens::add);
+            claimToken(item, node, partitioner).ifPresent(tokens::add);
         }
         if (profile == Profile.V0_6 && tokens.size() > 1) {
             keys.error("tokens", "profile 0.6 allows only one token per node", "list a single token");
@@ -232,19 +254,40 @@ final class RingReader {
         return tokens;
     }
 
+    /** Parses a token and assigns it to the node. Reports an error and returns empty if it is invalid or already assigned. */
+    private Optional<Token> claimToken(Yaml value, NodeId node, Partitioner partitioner) {
+        Optional<Token> token = Keys.read(value, "token", partitioner::parse, symbols.problems());
+        if (token.isEmpty()) {
+            return token;
+        }
+        TokenOwner owner = tokenOwners.putIfAbsent(token.get(), new TokenOwner(node, value.place()));
+        if (owner == null) {
+            return token;
+        }
+
+        var ownerName = owner.node().equals(node) ? "this node" : owner.node().value();
+        var problem = "token " + token.get() + " is already assigned to " + ownerName + ", in "
+                + owner.place().describe();
+        symbols.problems().error(value.place(), problem, "each token belongs to one node");
+        return Optional.empty();
+    }
+
     /** Returns the number of listed tokens, and reports an error if {@code num_tokens} differs from it. */
     int checkTokenCount(Keys keys, int tokens) {
-        int declared = numTokens(keys, tokens);
-        if (declared != tokens) {
+        int declaredCount = readNumTokens(keys, tokens);
+        if (declaredCount != tokens) {
             keys.error(
                     "num_tokens",
-                    "num_tokens is " + declared + " but " + tokens + " tokens are given",
+                    "num_tokens is " + declaredCount + " but " + tokens + " tokens are given",
                     "remove num_tokens");
         }
         return tokens;
     }
 
-    /** Assigns tokens to the nodes. The value is one token per node, one list per node, or {@code even}. */
+    /**
+     * Replaces each node in the list with a copy that has its tokens. The value of {@code tokens:} is one token per node,
+     * one list per node, or {@code even}.
+     */
     private void assignTokens(Keys keys, List<RingSpec.Node> nodes, int numTokens, Partitioner partitioner) {
         Yaml value = keys.value("tokens").orElseThrow();
         if (value instanceof Yaml.Scalar scalar && scalar.text().equals("even")) {
@@ -264,7 +307,7 @@ final class RingReader {
             RingSpec.Node node = nodes.get(i);
             var tokens = new ArrayList<Token>();
             for (Yaml item : Keys.items(items.get(i), "tokens", symbols.problems())) {
-                symbols.token(item, node.node(), partitioner).ifPresent(tokens::add);
+                claimToken(item, node.node(), partitioner).ifPresent(tokens::add);
             }
             nodes.set(i, new RingSpec.Node(node.node(), node.location(), Math.max(1, tokens.size()), tokens));
         }
@@ -287,8 +330,8 @@ final class RingReader {
             RingSpec.Node node = nodes.get(i);
             var nodeTokens = new ArrayList<Token>();
             for (int k = i; k < tokens.get().size(); k += nodes.size()) {
-                Yaml text = new Yaml.Scalar(value.place(), tokens.get().get(k).toString(), false, true, false);
-                symbols.token(text, node.node(), partitioner).ifPresent(nodeTokens::add);
+                Yaml token = Scalars.number(value.place(), tokens.get().get(k).toString());
+                claimToken(token, node.node(), partitioner).ifPresent(nodeTokens::add);
             }
             nodes.set(i, new RingSpec.Node(node.node(), node.location(), numTokens, nodeTokens));
         }

@@ -38,7 +38,7 @@ public record RingTemplate(
         implements WithRingTemplate {
     public static final String FIRST_DATACENTER = "dc1";
 
-    private static final int REPLICAS = 3;
+    private static final int DEFAULT_REPLICAS = 3;
 
     public RingTemplate {
         if (racks < 1) {
@@ -49,10 +49,10 @@ public record RingTemplate(
     public static RingTemplate ofNodes(int count) {
         var datacenters = Collections.singletonMap(FIRST_DATACENTER, count);
         return new RingTemplate(datacenters, 1, OptionalInt.empty(), OptionalInt.empty(), "", List.of())
-                .dataPerNode("1GiB");
+                .withDataPerNode("1GiB");
     }
 
-    public RingTemplate datacenter(String name, int nodes) {
+    public RingTemplate withDatacenter(String name, int nodes) {
         var sizes = new LinkedHashMap<>(datacenters);
         sizes.put(name, nodes);
         return withDatacenters(sizes);
@@ -63,18 +63,18 @@ public record RingTemplate(
         if (datacenters.containsKey(name)) {
             throw new IllegalArgumentException("datacenter " + name + " already exists; choose another name");
         }
-        return datacenter(name, nodes);
+        return withDatacenter(name, nodes);
     }
 
-    public RingTemplate profile(String name) {
-        return set("profile", YamlText.quoted(name));
+    public RingTemplate withProfile(String name) {
+        return set("profile", YamlText.quoteIfNeeded(name));
     }
 
-    public RingTemplate dataPerNode(String size) {
+    public RingTemplate withDataPerNode(String size) {
         return withTable(new InlineYaml().text("data_per_node", size).toString());
     }
 
-    public RingTemplate rows(int count, int bytesEach) {
+    public RingTemplate withRows(int count, int bytesEach) {
         return withTable("{ rows: " + count + ", row: " + bytesEach + "B }");
     }
 
@@ -90,7 +90,7 @@ public record RingTemplate(
      * @throws io.ringsim.input.BadInputException if a setting is invalid
      */
     public Experiment read(String name, Problems problems) {
-        Yaml document = layout().located(name);
+        Yaml document = toDocument().withLocations(name);
         for (var setting : settings) {
             document = Overrides.apply(document, setting, problems);
         }
@@ -98,7 +98,7 @@ public record RingTemplate(
         return ExperimentReader.read(document, Path.of(""), List.of(), List.of(), problems);
     }
 
-    private Yaml layout() {
+    private Yaml toDocument() {
         var root = new BlockYaml();
         root.put("ringsim", "1");
         var ring = root.section("ring").section("datacenters");
@@ -114,7 +114,7 @@ public record RingTemplate(
             tokens.ifPresent(count -> datacenter.put("num_tokens", Integer.toString(count)));
             replication.put(
                     isSimple ? "replication_factor" : name,
-                    Integer.toString(replicas.orElse(Math.min(REPLICAS, nodes))));
+                    Integer.toString(replicas.orElse(Math.min(DEFAULT_REPLICAS, nodes))));
         });
         return root.toTree();
     }

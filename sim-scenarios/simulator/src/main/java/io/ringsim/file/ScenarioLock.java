@@ -23,23 +23,23 @@ public final class ScenarioLock {
     private ScenarioLock() {}
 
     /** Returns the resolved scenario. It lists all tokens that are known before the run. */
-    public static Scenario of(Scenario written, long seed) {
-        return of(written, seed, nodes -> {});
+    public static Scenario resolve(Scenario template, long seed) {
+        return resolve(template, seed, nodes -> {});
     }
 
-    private static Scenario of(Scenario written, long seed, IntConsumer progress) {
-        Scenario scenario = ScenarioGenerator.of(written, seed);
+    private static Scenario resolve(Scenario template, long seed, IntConsumer progress) {
+        Scenario scenario = ScenarioGenerator.generate(template, seed);
         ScenarioRing ring = ScenarioRing.of(scenario, seed, progress);
-        Map<NodeId, List<Token>> members = ring.design().members().stream()
+        Map<NodeId, List<Token>> tokensByMember = ring.design().members().stream()
                 .collect(Collectors.toMap(member -> member.node(), member -> member.tokens()));
-        var placed = scenario.ring().mapNodes(scenario.ring().partitioner(), node -> {
-            var tokens = members.getOrDefault(node.node(), List.of());
+        var lockedRing = scenario.ring().mapNodes(scenario.ring().partitioner(), node -> {
+            var tokens = tokensByMember.getOrDefault(node.node(), List.of());
             return new RingSpec.Node(node.node(), node.location(), tokens.size(), tokens);
         });
         var timeline = scenario.timeline().stream()
                 .map(step -> step.with(withLockedTokens(step.action(), ring.configuredTokens(scenario))))
                 .toList();
-        return scenario.withSeed(seed).withRing(placed).withTimeline(timeline);
+        return scenario.withSeed(seed).withRing(lockedRing).withTimeline(timeline);
     }
 
     private static Step.Action withLockedTokens(Step.Action action, SortedMap<NodeId, List<Token>> assignedTokens) {
@@ -56,15 +56,16 @@ public final class ScenarioLock {
 
     /** Returns the resolved scenario as YAML. */
     public static String text(Scenario scenario, long seed) {
-        return ScenarioWriter.write(of(scenario, seed));
+        return ScenarioWriter.write(resolve(scenario, seed));
     }
 
     /** Returns the YAML, and reports the progress of the token allocation. If that is cancelled, no tokens are listed. */
     public static String text(Scenario scenario, long seed, IntConsumer progress) {
         try {
-            return ScenarioWriter.write(of(scenario, seed, progress));
+            return ScenarioWriter.write(resolve(scenario, seed, progress));
         } catch (CancellationException cancelled) {
-            return ScenarioWriter.write(ScenarioGenerator.of(scenario, seed).withSeed(seed));
+            return ScenarioWriter.write(
+                    ScenarioGenerator.generate(scenario, seed).withSeed(seed));
         }
     }
 }

@@ -16,7 +16,6 @@ import io.ringsim.scenario.KeyspaceSpec;
 import io.ringsim.scenario.Limits;
 import io.ringsim.scenario.Model;
 import io.ringsim.scenario.RandomSteps;
-import io.ringsim.scenario.RingSpec;
 import io.ringsim.scenario.Scenario;
 import io.ringsim.scenario.ScenarioSymbols;
 import io.ringsim.scenario.Step;
@@ -44,21 +43,16 @@ import java.util.regex.Pattern;
  * time. All errors are reported together, each with its line, column and a suggested fix.
  */
 public final class ScenarioReader {
-    /** Upper bounds for the disk space, in bytes, that a table and a row need in addition to their values. */
-    private static final long TABLE_OVERHEAD = 16 << 20;
-
-    private static final long ROW_OVERHEAD = 100;
-
     private static final Pattern NAME = Pattern.compile("[\\p{L}\\p{N}][\\p{L}\\p{M}\\p{N}._-]{0,99}");
 
     /** Leaves room for a variant and a seed within the 255 bytes of a file name. */
-    private static final int NAME_BYTES = 150;
+    private static final int MAX_NAME_BYTES = 150;
 
-    private static final KeyType<Duration> TIME_LIMIT = KeyType.TIME.where(
+    private static final KeyType<Duration> TIME_LIMIT = KeyType.TIME.withConstraint(
             time -> !time.isZero(), "the virtual time limit must be greater than zero", "use virtual: 24h");
     private static final KeyType<Long> EVENT_LIMIT = KeyType.COUNT
             .withSchema("{ \"$ref\": \"#/$defs/count\", \"minimum\": 1 }")
-            .where(count -> count > 0, "the event limit must be greater than zero", "use events: 50M");
+            .withConstraint(count -> count > 0, "the event limit must be greater than zero", "use events: 50M");
     static final FormKey<Limits> LIMITS = FormKey.withDefault(
             "limits",
             KeyType.mapping(Form.of(
@@ -82,6 +76,9 @@ public final class ScenarioReader {
             "metrics",
             "expect");
 
+    /** The top-level values that do not depend on any section. */
+    private record Header(String name, String description, List<String> tags, long seed, Limits limits) {}
+
     private final Problems problems;
     private final ScenarioSymbols symbols;
     private final Path folder;
@@ -103,7 +100,8 @@ public final class ScenarioReader {
     }
 
     /**
-     * Reads one scenario from text. Of an experiment, returns the first variant and seed, with a warning.
+     * Reads one scenario from text. If the text describes several runs, this method reports a warning and returns the
+     * first variant with the first seed.
      *
      * @param folder the directory against which imported files are resolved
      * @param overrides values that replace those of the file, such as {@code model.ring_delay=10s}
@@ -112,14 +110,14 @@ public final class ScenarioReader {
      */
     public static Scenario read(Source source, Path folder, List<String> overrides, Problems problems) {
         var experiment = ExperimentReader.read(source, folder, overrides, List.of(), problems);
-        if (experiment.runs() > 1) {
+        if (experiment.runCount() > 1) {
             problems.warning(
                     source,
-                    "the file describes " + experiment.runs() + " runs, but this command uses only "
+                    "the file describes " + experiment.runCount() + " runs, but this command uses only "
                             + experiment.variants().get(0).label("one"),
                     "use ringsim run for all of them");
         }
-        return experiment.first().withSeed(experiment.seedRange().first());
+        return experiment.firstScenario().withSeed(experiment.seedRange().first());
     }
 
     /**
@@ -129,11 +127,14 @@ public final class ScenarioReader {
      * @throws io.ringsim.input.BadInputException if the document is invalid; the exception lists all errors
      */
     public static Scenario read(Yaml.Mapping generated, String name, List<String> overrides, Problems problems) {
-        return ExperimentReader.read(generated.located(name), Path.of("."), overrides, List.of(), problems)
-                .first();
+        return ExperimentReader.read(generated.withLocations(name), Path.of("."), overrides, List.of(), problems)
+                .firstScenario();
     }
 
-    /** Reads the scenario of a mapping in which all overrides and varied values are in place. */
+    /**
+     * Reads the scenario of a mapping to which all overrides and varied values have been applied. If the mapping lists
+     * several profiles, it is read once for each, because the defaults depend on the profile.
+     */
     static Scenario read(Yaml document, Source source, Path folder, Problems problems) {
         Keys keys = Keys.of(document, "", problems).orElseThrow();
         if (keys.peek("hosts").isPresent()) {
@@ -141,27 +142,28 @@ public final class ScenarioReader {
             problems.throwIfAny(); // without a ring, each name of a node would be another error
         }
         List<Profile> profiles = readProfiles(keys, problems);
-        Scenario first = new ScenarioReader(problems, folder).readScenario(keys, source, profiles.get(0));
+        Scenario firstScenario = new ScenarioReader(problems, folder).readScenario(keys, source, profiles.get(0));
         problems.throwIfAny();
-        keys.map("model").ifPresent(model -> PluginChecks.warnIfIdle(first, model, problems));
+        keys.map("model").ifPresent(model -> PluginChecks.warnIfIdle(firstScenario, model, problems));
         var alternatives = new ArrayList<Scenario.Alternative>();
         for (Profile profile : profiles.subList(1, profiles.size())) {
-            Scenario other = readAgain(document, source, folder, profile);
-            if (!other.ring().equals(first.ring()) || !other.timeline().equals(first.timeline())) {
+            Scenario alternative = readWithProfile(document, source, folder, profile);
+            if (!alternative.ring().equals(firstScenario.ring())
+                    || !alternative.timeline().equals(firstScenario.timeline())) {
                 keys.error(
                         "profile",
-                        "the ring differs between profiles " + first.profile() + " and " + profile
+                        "the ring differs between profiles " + firstScenario.profile() + " and " + profile
                                 + ", whose defaults differ",
                         "use explicit values for num_tokens and partitioner");
                 problems.throwIfAny();
             }
-            alternatives.add(new Scenario.Alternative(profile, other.membership(), other.model()));
+            alternatives.add(new Scenario.Alternative(profile, alternative.membership(), alternative.model()));
         }
-        return first.withAlternatives(alternatives);
+        return firstScenario.withAlternatives(alternatives);
     }
 
-    /** Reads the document with the defaults of a further profile. The first reading has reported the warnings. */
-    private static Scenario readAgain(Yaml document, Source source, Path folder, Profile profile) {
+    /** Reads the document with the defaults of another profile. Drops the warnings, which the first read has reported. */
+    private static Scenario readWithProfile(Yaml document, Source source, Path folder, Profile profile) {
         var problems = new Problems();
         Scenario scenario = new ScenarioReader(problems, folder)
                 .readScenario(Keys.of(document, "", problems).orElseThrow(), source, profile);
@@ -184,25 +186,13 @@ public final class ScenarioReader {
 
     /** Reads the sections in the order of their references: each may refer only to the symbols of the earlier ones. */
     private Scenario readScenario(Keys keys, Source source, Profile profile) {
-        if (keys.require("ringsim", "use ringsim: 1, the version of this format")) {
-            keys.read("ringsim", ScenarioReader::parseVersion);
-        }
-        String name = keys.read("name", ScenarioReader::name).orElseGet(() -> nameOf(Path.of(source.name())));
-        keys.has(BaseFiles.KEY); // resolved already, but a candidate for suggestions
-        String description = keys.text("description").orElse("");
-        List<String> tags = keys.list("tags").stream()
-                .flatMap(item -> Keys.read(item, "tags", ScenarioReader::parseTag, problems).stream())
-                .toList();
-        // Marks the keys that the callers have read as known.
-        keys.present(List.of("profile", "seeds", "vary", NamedVariants.KEY, Variant.KEY));
-        long seed = keys.read("seed", ScenarioReader::parseSeed).orElse(Scenario.DEFAULT_SEED);
-        Limits limits = LIMITS.get(keys, symbols);
+        Header header = readHeader(keys, source);
 
         MembershipKind membership = keys.read("membership", ScenarioReader::parseMembership)
                 .orElse(RingSettings.of(profile).membership());
         symbols.setMembership(membership);
-        List<String> drawn = DrawnReader.read(keys, problems);
-        symbols.drawn(drawn);
+        List<String> drawnKeys = DrawnReader.read(keys, problems);
+        symbols.setDrawnKeys(drawnKeys);
         boolean isProfileOverridden = isOverridden(keys, "profile", source);
         var ringReader = new RingReader(symbols, profile, isProfileOverridden);
         Optional<ImportedRing> imported = readRing(keys, ringReader, profile);
@@ -218,9 +208,8 @@ public final class ScenarioReader {
 
         var timeline = new ArrayList<Step>();
         imported.ifPresent(ring -> timeline.addAll(ImportReader.initialSteps(ring)));
-        List<Yaml> steps = keys.list("timeline");
-        var timelineReader = new TimelineReader(symbols, ringReader);
-        timeline.addAll(timelineReader.read(steps));
+        var declaredTimeline = new TimelineReader(symbols, ringReader).read(keys.list("timeline"));
+        timeline.addAll(declaredTimeline.steps());
         symbols.setTimeline(timeline);
         Optional<RandomSteps> operations =
                 keys.map("operations").flatMap(map -> RandomStepsReader.OPERATIONS.readAll(map, symbols));
@@ -228,27 +217,15 @@ public final class ScenarioReader {
                 keys.map("faults").flatMap(map -> RandomStepsReader.FAULTS.readAll(map, symbols));
         double dense = readDense(keys, timeline, profile, isProfileOverridden);
         var invariants = CustomInvariant.read(keys.list("invariants"), symbols);
-        List<Expectation> expect = readExpectations(keys);
+        List<Expectation> expectations = readExpectations(keys);
 
-        keys.finish();
-        Names.checkNodes(symbols);
-        symbols.finish();
-        checkCapacity(keys, keyspaces, model);
-        modelKeys.ifPresent(
-                map -> ModelReader.checkAllocator(map, model, symbols.ring().partitioner()));
-        var timelineChecks = timelineReader.checks();
-        timelineChecks.checkPreconditions(timeline);
-        timelineChecks.checkTimes(limits.virtual());
-        boolean hasProfileList = keys.value("profile").orElse(null) instanceof Yaml.Sequence;
-        timelineChecks.checkNeeds(membership, !hasProfileList || keys.has("membership"));
-
-        return new Scenario(
-                name,
-                description,
-                tags,
+        var scenario = new Scenario(
+                header.name(),
+                header.description(),
+                header.tags(),
                 profile,
                 membership,
-                seed,
+                header.seed(),
                 symbols.ring(),
                 keyspaces,
                 model,
@@ -256,13 +233,49 @@ public final class ScenarioReader {
                 timeline,
                 operations,
                 faults,
-                expect,
-                limits,
+                expectations,
+                header.limits(),
                 invariants,
                 metrics,
-                drawn,
+                drawnKeys,
                 dense,
-                List.of());
+                /* alternatives= */ List.of());
+        checkAcrossSections(scenario, keys, modelKeys, declaredTimeline.checks());
+        return scenario;
+    }
+
+    private Header readHeader(Keys keys, Source source) {
+        if (keys.require("ringsim", "use ringsim: 1, the version of this format")) {
+            keys.read("ringsim", ScenarioReader::parseVersion);
+        }
+        String name = keys.read("name", ScenarioReader::parseName).orElseGet(() -> nameOf(Path.of(source.name())));
+        KnownKeys.mark(keys, List.of(BaseFiles.KEY)); // BaseFiles has removed the key, but a misspelling suggests it
+        String description = keys.text("description").orElse("");
+        var tags = new ArrayList<String>();
+        for (Yaml item : keys.list("tags")) {
+            Keys.read(item, "tags", ScenarioReader::parseTag, problems).ifPresent(tags::add);
+        }
+        // ExperimentReader and readProfiles have read these keys, possibly through another instance of Keys.
+        KnownKeys.mark(keys, List.of("profile", "seeds", "vary", NamedVariants.KEY, Variant.KEY));
+        long seed = keys.read("seed", ScenarioReader::parseSeed).orElse(Scenario.DEFAULT_SEED);
+        return new Header(name, description, tags, seed, LIMITS.readOrDefault(keys, symbols));
+    }
+
+    /** Runs the checks that need all sections to have been read. */
+    private void checkAcrossSections(
+            Scenario scenario, Keys keys, Optional<Keys> modelKeys, TimelineChecks timelineChecks) {
+        keys.finish();
+        Names.checkNodes(symbols);
+        symbols.runDeferredChecks();
+        CapacityCheck.check(keys, scenario.keyspaces(), scenario.model(), scenario.ring());
+        modelKeys.ifPresent(map -> ModelReader.checkAllocator(
+                map, scenario.model(), scenario.ring().partitioner()));
+
+        timelineChecks.checkPreconditions(scenario.timeline());
+        timelineChecks.checkTimes(scenario.limits().virtual());
+        boolean hasProfileList = keys.value("profile").orElse(null) instanceof Yaml.Sequence;
+        timelineChecks.checkNeeds(
+                scenario.membership(), /* isOnlyProfile= */ !hasProfileList || keys.has("membership"));
     }
 
     private List<Workload> readWorkloads(Keys keys, List<KeyspaceSpec> keyspaces) {
@@ -276,11 +289,12 @@ public final class ScenarioReader {
         }
         List<Workload> workloads = WorkloadReader.readAll(keys, symbols);
         if (hasClients) {
-            symbols.clients(workloads);
+            symbols.setWorkloads(workloads);
         }
         return workloads;
     }
 
+    /** Reads {@code dense:}, the fraction of the seeds that run a small, short form of the scenario. */
     private double readDense(Keys keys, List<Step> timeline, Profile profile, boolean isProfileOverridden) {
         double dense = keys.read("dense", Units::fraction).orElse(0.0);
         if (dense > 0) {
@@ -304,9 +318,9 @@ public final class ScenarioReader {
     }
 
     /** Stops reading if errors have left datacenters or tables undefined, because each reference to them would be a false error. */
-    private void stopIfIncomplete(Keys root, long declared, long defined) {
-        if (problems.hasErrors() && defined < Math.max(1, declared)) {
-            root.present(SECTIONS);
+    private void stopIfIncomplete(Keys root, long declaredCount, long definedCount) {
+        if (problems.hasErrors() && definedCount < Math.max(1, declaredCount)) {
+            KnownKeys.mark(root, SECTIONS);
             root.finish();
             problems.throwIfAny();
         }
@@ -319,8 +333,9 @@ public final class ScenarioReader {
                 .isPresent();
     }
 
+    /** Reads {@code ring:} or {@code import:} into the symbol table. Returns the imported ring, if there is one. */
     private Optional<ImportedRing> readRing(Keys keys, RingReader ringReader, Profile profile) {
-        List<String> ringKeys = keys.present(List.of("ring", "import"));
+        List<String> ringKeys = keys.presentKeys(List.of("ring", "import"));
         if (ringKeys.isEmpty()) {
             keys.require("ring", "use either ring: or import:");
         } else if (ringKeys.size() > 1) {
@@ -333,8 +348,8 @@ public final class ScenarioReader {
                 keys.map("import").flatMap(map -> ImportReader.read(map, folder, symbols, profile));
         imported.ifPresent(ring -> {
             ring.nodes().forEach(node -> symbols.addNode(node.node(), keys.placeOf("import")));
-            symbols.setRing(ImportReader.ring(ring));
-            keys.map("import").flatMap(map -> map.map("datacenters")).ifPresent(ringReader::addEmpty);
+            symbols.setRing(ImportReader.toRingSpec(ring));
+            keys.map("import").flatMap(map -> map.map("datacenters")).ifPresent(ringReader::addEmptyDatacenters);
         });
         keys.map("ring").ifPresent(ringReader::read);
 
@@ -352,7 +367,7 @@ public final class ScenarioReader {
                 .map(map -> new KeyspaceReader(symbols, loads).read(map))
                 .orElse(List.of());
         keys.require("keyspaces", "use keyspaces: with a replication and tables");
-        symbols.keyspaces(keyspaces, profile);
+        symbols.setKeyspaces(keyspaces, profile);
         return keyspaces;
     }
 
@@ -363,7 +378,7 @@ public final class ScenarioReader {
         return 1;
     }
 
-    static String name(String text) {
+    static String parseName(String text) {
         if (!isName(text)) {
             throw new MalformedTextException(
                     "'" + text + "' is not a valid folder name", "use letters, digits, '.', '_' and '-'");
@@ -377,7 +392,7 @@ public final class ScenarioReader {
     }
 
     private static boolean isName(String text) {
-        return NAME.matcher(text).matches() && text.getBytes(StandardCharsets.UTF_8).length <= NAME_BYTES;
+        return NAME.matcher(text).matches() && text.getBytes(StandardCharsets.UTF_8).length <= MAX_NAME_BYTES;
     }
 
     private static String parseTag(String text) {
@@ -391,13 +406,13 @@ public final class ScenarioReader {
     /** Returns the default name of a scenario, which is derived from its file name. */
     public static String nameOf(Path path) {
         Path file = path.getFileName();
-        String plain = file == null ? "" : file.toString();
-        if (plain.matches(".*\\.ya?ml")) {
-            plain = plain.substring(0, plain.lastIndexOf('.'))
+        String name = file == null ? "" : file.toString();
+        if (name.matches(".*\\.ya?ml")) {
+            name = name.substring(0, name.lastIndexOf('.'))
                     .replaceAll("^[^\\p{L}\\p{N}]+|[^\\p{L}\\p{M}\\p{N}._-]+$", "")
                     .replaceAll("[^\\p{L}\\p{M}\\p{N}._-]+", "-");
         }
-        return isName(plain) ? plain : "scenario";
+        return isName(name) ? name : "scenario";
     }
 
     private static Profile parseProfile(String text) {
@@ -422,44 +437,5 @@ public final class ScenarioReader {
             throw new MalformedTextException(
                     "'" + text + "' is not a valid seed", "use a 64-bit integer, such as 42", invalid);
         }
-    }
-
-    /** Adds two sizes, saturating at {@code Long.MAX_VALUE}. */
-    private static long saturatedAdd(long first, long second) {
-        long sum = first + second;
-        return sum < 0 ? Long.MAX_VALUE : sum;
-    }
-
-    private void checkCapacity(Keys keys, List<KeyspaceSpec> keyspaces, Model model) {
-        // The mean load is comparable only with equal disks. ScenarioRing checks the exact loads later.
-        boolean hasEqualDisks = model.overrides().isEmpty()
-                && model.disk().capacities().isEmpty()
-                && symbols.datacenters().size() == 1;
-        for (RingSpec.Node node : symbols.ring().nodes()) {
-            long sizes = sizedBytes(keyspaces, node, hasEqualDisks);
-            long rows = keyspaces.stream()
-                    .flatMap(keyspace -> keyspace.rowTables().stream())
-                    .mapToLong(table -> TABLE_OVERHEAD + table.rows() * (table.rowBytes() + ROW_OVERHEAD))
-                    .sum();
-            long totalBytes = saturatedAdd(sizes, rows);
-            long capacity = model.of(node.node(), node.location()).disk().capacityOf(node.node());
-            if (totalBytes > capacity) {
-                keys.error(
-                        keys.has("model") ? "model" : "keyspaces",
-                        node.node() + (rows > 0 ? " may hold " : " holds ") + Units.formatSize(totalBytes)
-                                + " on a disk of "
-                                + Units.formatSize(capacity),
-                        "lower " + (rows > 0 ? "rows" : "data_per_node") + " or raise model.disk.capacity");
-                return;
-            }
-        }
-    }
-
-    private static long sizedBytes(List<KeyspaceSpec> keyspaces, RingSpec.Node node, boolean hasEqualDisks) {
-        return keyspaces.stream()
-                .flatMap(keyspace -> keyspace.tables().stream())
-                .mapToLong(
-                        table -> table.exceptions().getOrDefault(node.node(), hasEqualDisks ? table.dataPerNode() : 0))
-                .reduce(0, ScenarioReader::saturatedAdd);
     }
 }

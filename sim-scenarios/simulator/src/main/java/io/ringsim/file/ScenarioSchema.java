@@ -39,7 +39,7 @@ public final class ScenarioSchema {
     private static final MappingSchema STEP_KEYS =
             StepSequence.KEYS.optionalKey("when", "condition").optionalKey("if_present", "flag");
 
-    /** A step has exactly one of these. {@code when} may accompany {@code after} and {@code with}. */
+    /** The triggers, of which a step has exactly one. {@code when} may accompany {@code after} and {@code with}. */
     private static final String TRIGGERS = """
             [ { "required": ["at"] }, { "required": ["after"] }, { "required": ["with"] },
               { "required": ["when"], "not": %s } ]""".formatted(MappingSchema.anyOf("after", "with"));
@@ -73,23 +73,24 @@ public final class ScenarioSchema {
     /** Replaces the placeholders of the template with the generated schemas. */
     private static String fillIn(String template) {
         var operations = Stream.concat(
-                RequestForms.ALL.stream().map(ScenarioSchema::operation), Stream.concat(nodeSteps(), clientSteps()));
-        var stepNames = Stream.concat(Faults.shapes().keySet().stream(), TimelineReader.OPERATIONS.stream())
+                RequestForms.ALL.stream().map(ScenarioSchema::operationSchema),
+                Stream.concat(nodeStepSchemas(), clientStepSchemas()));
+        var stepNames = Stream.concat(Faults.schemas().keySet().stream(), TimelineReader.OPERATIONS.stream())
                 .distinct()
                 .toList();
         return template.replace("\"OPERATIONS\"", joinSchemas(operations))
                 .replace("\"STEP_KEYS\": {}", STEP_KEYS.properties())
                 .replace("\"TRIGGERS\"", TRIGGERS)
-                .replace("\"FAULTS\"", joinSchemas(faults()))
+                .replace("\"FAULTS\"", joinSchemas(faultSchemas()))
                 .replace("\"BUILT_IN_STEPS\"", MappingSchema.enumOf(stepNames))
                 .replace("\"WORKLOAD\"", WorkloadReader.FORM.schema().json())
                 .replace("\"LIMITS\"", ScenarioReader.LIMITS.type().schema())
-                .replace("\"MODEL\"", ModelReader.SHAPE.json())
+                .replace("\"MODEL\"", ModelReader.SCHEMA.json())
                 .replace("\"RANDOM_FAULTS\"", RandomStepsReader.FAULTS.schema().json())
                 .replace(
                         "\"RANDOM_OPERATIONS\"",
                         RandomStepsReader.OPERATIONS.schema().json())
-                .replace("\"DRAWN_KEYS\"", quoted(ConfigurationGenerator.KEYS))
+                .replace("\"DRAWN_KEYS\"", joinQuoted(ConfigurationGenerator.KEYS))
                 .replace("\"EXPECTATIONS\"", String.join(", ", Expectations.schemas()))
                 .replace("(NAMES)", "(" + String.join("|", TimelineReader.OPERATIONS) + ")");
     }
@@ -111,20 +112,21 @@ public final class ScenarioSchema {
 
     /** Returns a sentence such as {@code Default: 3; 0 in profiles 4.0, 4.1.} */
     private static String describeDefaults(Setting<?> setting) {
-        var profiles = new LinkedHashMap<String, List<String>>();
+        var profilesByDefault = new LinkedHashMap<String, List<String>>();
         for (var profile : Profile.values()) {
-            profiles.computeIfAbsent(setting.text(RingSettings.of(profile).tuning()), any -> new ArrayList<>())
+            profilesByDefault
+                    .computeIfAbsent(setting.text(RingSettings.of(profile).tuning()), any -> new ArrayList<>())
                     .add(profile.toString());
         }
         var parts = new StringJoiner("; ", " Default: ", ".");
-        profiles.forEach((value, names) -> {
+        profilesByDefault.forEach((value, names) -> {
             String inProfiles = (names.size() == 1 ? " in profile " : " in profiles ") + String.join(", ", names);
             parts.add(names.contains(Profile.RINGSIM.toString()) ? value : value + inProfiles);
         });
         return parts.toString();
     }
 
-    private static String quoted(List<String> words) {
+    private static String joinQuoted(List<String> words) {
         return "\"" + String.join("\", \"", words) + "\"";
     }
 
@@ -136,14 +138,15 @@ public final class ScenarioSchema {
     private static void addDescriptions(JsonNode schema, String path, Properties descriptions) {
         var keys = schema.path("properties");
         boolean isCqlStep = keys.has("table") && !keys.has("key") && !keys.has("tag");
-        var step = (isCqlStep ? "cql." : "")
+        var stepName = (isCqlStep ? "cql." : "")
                 + keys.path(keys.has("do") ? "do" : "fault").path("const").asText();
         for (var key : keys.properties()) {
             var keyPath = path + "." + key.getKey();
-            var pathInStep = key.getKey().matches("do|fault") ? step : step + "." + key.getKey();
-            // The most specific description wins.
+            var pathInStep = key.getKey().matches("do|fault") ? stepName : stepName + "." + key.getKey();
+            // The most specific description wins: first "KEY:STEP", then "STEP.KEY", and then the key's dotted path.
             var text = descriptions.getProperty(
-                    key.getKey() + ":" + step, descriptions.getProperty(pathInStep, descriptions.getProperty(keyPath)));
+                    key.getKey() + ":" + stepName,
+                    descriptions.getProperty(pathInStep, descriptions.getProperty(keyPath)));
             if (text != null) {
                 ((ObjectNode) key.getValue()).put("description", text);
             }
@@ -156,55 +159,56 @@ public final class ScenarioSchema {
         }
     }
 
-    private static String joinSchemas(Stream<MappingSchema> shapes) {
-        return shapes.map(NodeCount::addTo).map(MappingSchema::json).collect(Collectors.joining(",\n        "));
+    private static String joinSchemas(Stream<MappingSchema> schemas) {
+        return schemas.map(NodeCount::addToSchema).map(MappingSchema::json).collect(Collectors.joining(",\n        "));
     }
 
-    private static Stream<MappingSchema> nodeSteps() {
+    private static Stream<MappingSchema> nodeStepSchemas() {
         var keys = MappingSchema.EMPTY.optionalKey("down", "time").optionalKey("retry", "time");
         return Stream.of(
-                step("do", SettingChange.NAME).and(SettingChangeReader.shape()),
-                step("do", "restart").requiredKey("node", "nodes").and(keys),
-                step("do", TimelineReader.ROLLING_RESTART)
+                stepSchema("do", SettingChange.NAME).and(SettingChangeReader.schema()),
+                stepSchema("do", "restart").requiredKey("node", "nodes").and(keys),
+                stepSchema("do", TimelineReader.ROLLING_RESTART)
                         .optionalKey("node", "nodes")
                         .optionalKey("by", MappingSchema.enumOf(List.of("node", "rack")))
                         .and(keys));
     }
 
-    private static Stream<MappingSchema> clientSteps() {
+    private static Stream<MappingSchema> clientStepSchemas() {
         return Stream.concat(
-                ClientStep.NAMES.stream().map(name -> step("do", name).and(ClientStepReader.shape(name))),
+                ClientStep.NAMES.stream().map(name -> stepSchema("do", name).and(ClientStepReader.schema(name))),
                 Stream.of(CqlStep.Kind.values())
-                        .map(kind -> step("do", kind.word()).and(CqlStepReader.shape(kind))));
+                        .map(kind -> stepSchema("do", kind.word()).and(CqlStepReader.schema(kind))));
     }
 
-    private static Stream<MappingSchema> faults() {
-        return Faults.shapes().entrySet().stream()
-                .map(fault -> step(Faults.keyOf(fault.getKey()), fault.getKey()).and(fault.getValue()));
+    private static Stream<MappingSchema> faultSchemas() {
+        return Faults.schemas().entrySet().stream()
+                .map(fault ->
+                        stepSchema(Faults.keyOf(fault.getKey()), fault.getKey()).and(fault.getValue()));
     }
 
-    private static MappingSchema operation(RequestForm form) {
-        var step = step("do", form.name()).requiredKey("node", "nodes").optionalKey("retry", "time");
+    private static MappingSchema operationSchema(RequestForm form) {
+        var schema = stepSchema("do", form.name()).requiredKey("node", "nodes").optionalKey("retry", "time");
         if (form.isRunByAnotherNode()) {
-            step = step.optionalKey("by", "word");
+            schema = schema.optionalKey("by", "word");
         }
         for (var field : form.fields()) {
-            step = field.isRequired()
-                    ? step.requiredKey(field.name(), type(field))
-                    : step.optionalKey(field.name(), type(field));
+            schema = field.isRequired()
+                    ? schema.requiredKey(field.name(), fieldSchema(field))
+                    : schema.optionalKey(field.name(), fieldSchema(field));
         }
-        return step;
+        return schema;
     }
 
     /** Returns the schema of the keys that all steps share. */
-    private static MappingSchema step(String verb, String name) {
+    private static MappingSchema stepSchema(String verb, String name) {
         return MappingSchema.EMPTY
                 .requiredKey(verb, "{ \"const\": \"" + name + "\" }")
                 .and(STEP_KEYS)
                 .where("{ \"oneOf\": " + TRIGGERS + " }");
     }
 
-    private static String type(RequestForm.Field field) {
+    private static String fieldSchema(RequestForm.Field field) {
         return switch (field.kind()) {
             case FLAG -> "flag";
             case TOKEN -> "{ \"type\": [ \"string\", \"number\" ] }";

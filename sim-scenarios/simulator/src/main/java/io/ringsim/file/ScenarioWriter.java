@@ -47,13 +47,17 @@ public final class ScenarioWriter {
                 .map(profile -> "\"" + profile + "\"")
                 .toList()
                 .toString());
+        // a.minus(a.minus(b)) is the intersection of two documents.
         return IntStream.range(0, scenario.profiles().size())
                 .mapToObj(index -> toTree(scenario.withProfileFor(index)).with(YamlPath.of("profile"), profiles))
                 .reduce((common, next) -> common.minus(common.minus(next)))
                 .orElseThrow();
     }
 
-    /** Returns whether the written text identifies the scenario, as workers and saved results assume. Otherwise RingSim has a bug. */
+    /**
+     * Returns whether writing the scenario and reading it back gives an equal scenario. Sweep workers and saved results
+     * depend on this property, so a result of false means that RingSim has a bug.
+     */
     public static boolean readsBack(Scenario scenario) {
         try {
             return ScenarioReader.read(Source.of("written", write(scenario)), Path.of("."), List.of(), new Problems())
@@ -65,19 +69,22 @@ public final class ScenarioWriter {
 
     private Yaml.Mapping writeDocument() {
         yaml.put("ringsim", "1");
-        yaml.put("name", YamlText.quoted(scenario.name()));
+        yaml.put("name", YamlText.quoteIfNeeded(scenario.name()));
         if (!scenario.description().isEmpty()) {
-            yaml.put("description", YamlText.quoted(scenario.description()));
+            yaml.put("description", YamlText.quoteIfNeeded(scenario.description()));
         }
         if (!scenario.tags().isEmpty()) {
             yaml.put(
                     "tags",
                     YamlText.list(
-                            0, scenario.tags().stream().map(YamlText::quoted).toList()));
+                            /* depth= */ 0,
+                            scenario.tags().stream()
+                                    .map(YamlText::quoteIfNeeded)
+                                    .toList()));
         }
         writeSetup();
-        yaml.list("timeline", scenario.timeline(), new StepText(scenario.ring())::of);
-        yaml.list("expect", scenario.expect(), Expectations::text);
+        yaml.list("timeline", scenario.timeline(), new StepText(scenario.ring())::format);
+        yaml.list("expect", scenario.expect(), Expectations::format);
         yaml.put("limits", ScenarioReader.LIMITS.type().format(scenario.limits()));
         return DrawnReader.withoutPlaceholders(yaml.toTree(), scenario.drawn());
     }
@@ -119,9 +126,12 @@ public final class ScenarioWriter {
             keys.put(
                     "racks",
                     YamlText.list(
-                            3, datacenter.racks().stream().map(YamlText::quoted).toList()));
+                            /* depth= */ 3,
+                            datacenter.racks().stream()
+                                    .map(YamlText::quoteIfNeeded)
+                                    .toList()));
             keys.put("num_tokens", Integer.toString(datacenter.numTokens()));
-            if (isPlain(datacenter, numberedNodeCount)) {
+            if (hasOnlyDefaultNodes(datacenter, numberedNodeCount)) {
                 keys.put("nodes", Integer.toString(datacenter.nodes().size()));
                 numberedNodeCount += datacenter.nodes().size();
             } else {
@@ -135,7 +145,7 @@ public final class ScenarioWriter {
      * Returns whether all nodes of the datacenter have default names, racks and tokens, so that a node count describes
      * them fully.
      */
-    private boolean isPlain(RingSpec.Datacenter datacenter, int numberedNodeCount) {
+    private boolean hasOnlyDefaultNodes(RingSpec.Datacenter datacenter, int numberedNodeCount) {
         List<RingSpec.Node> nodes = datacenter.nodes();
         for (int i = 0; i < nodes.size(); i++) {
             RingSpec.Node node = nodes.get(i);
@@ -154,9 +164,9 @@ public final class ScenarioWriter {
 
     private static String formatNode(RingSpec.Node node, RingSpec.Datacenter datacenter) {
         var parts = new ArrayList<String>();
-        parts.add("rack: " + YamlText.quoted(node.location().rack()));
+        parts.add("rack: " + YamlText.quoteIfNeeded(node.location().rack()));
         if (!node.tokens().isEmpty()) {
-            parts.add("tokens: " + RingSpec.write(5, node.tokens()));
+            parts.add("tokens: " + RingSpec.formatTokens(/* depth= */ 5, node.tokens()));
         } else if (node.numTokens() != datacenter.numTokens()) {
             parts.add("num_tokens: " + node.numTokens());
         }
@@ -172,7 +182,7 @@ public final class ScenarioWriter {
             keyspace.replication()
                     .options()
                     .forEach((option, value) ->
-                            replication.add(YamlText.quoted(option) + ": " + PluginSyntax.value(value)));
+                            replication.add(YamlText.quoteIfNeeded(option) + ": " + PluginSyntax.formatValue(value)));
             keys.put("replication", replication.toString());
 
             var tables = keys.section("tables");
@@ -186,7 +196,8 @@ public final class ScenarioWriter {
 
     private static void writeTable(KeyspaceSpec.Table table, BlockYaml tables) {
         var traffic = table.traffic();
-        if (table.equals(new KeyspaceSpec.Table(table.name(), table.dataPerNode(), new TreeMap<>()))) {
+        boolean hasOnlySize = table.equals(new KeyspaceSpec.Table(table.name(), table.dataPerNode(), new TreeMap<>()));
+        if (hasOnlySize) {
             tables.put(table.name(), "{ data_per_node: " + Units.formatSize(table.dataPerNode()) + " }");
             return;
         }

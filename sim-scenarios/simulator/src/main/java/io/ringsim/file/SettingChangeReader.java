@@ -23,7 +23,7 @@ final class SettingChangeReader {
 
     private SettingChangeReader() {}
 
-    static MappingSchema shape() {
+    static MappingSchema schema() {
         var shape = MappingSchema.EMPTY.optionalKey("node", "nodes");
         for (var setting : SettingTable.changeableAtRunTime()) {
             shape = shape.optionalKey(setting.name(), setting.schema());
@@ -33,12 +33,12 @@ final class SettingChangeReader {
 
     static Optional<SettingChange> read(
             Keys step, List<Step> earlierSteps, ScenarioSymbols symbols, Tuning configuredTuning, Profile profile) {
-        int errors = symbols.problems().errors().size();
+        int errorsBefore = symbols.problems().errors().size();
         var nodes = readNodes(step, earlierSteps, symbols);
         var values = readValues(step, configuredTuning, profile);
 
-        for (var key : step.unread()) {
-            if (ModelReader.SHAPE.keys().containsKey(key) && step.has(key)) {
+        for (var key : step.unreadKeys()) {
+            if (ModelReader.SCHEMA.keys().containsKey(key) && step.has(key)) {
                 symbols.problems().error(step.placeOf(key), key + " cannot be changed on a running node", REMEDY);
             }
         }
@@ -47,7 +47,7 @@ final class SettingChangeReader {
         }
         step.finish();
 
-        if (symbols.problems().errors().size() > errors) {
+        if (symbols.problems().errors().size() > errorsBefore) {
             return Optional.empty();
         }
         if (values.isEmpty()) {
@@ -62,9 +62,9 @@ final class SettingChangeReader {
         boolean isCounted = step.has(NodeCount.KEY);
         var target = step.has("node") ? step : step.with("node", "all");
         return target.value("node")
-                .filter(any -> isCounted || !TimelineReader.is(target, "node", "all"))
-                .flatMap(value -> symbols.targets(value, "node"))
-                .map(group -> isCounted ? NodeCount.take(step, group, earlierSteps, symbols) : group)
+                .filter(any -> isCounted || !TimelineReader.hasValue(target, "node", "all"))
+                .flatMap(value -> symbols.resolveTargets(value, "node"))
+                .map(group -> isCounted ? NodeCount.selectNodes(step, group, earlierSteps, symbols) : group)
                 .orElse(List.of());
     }
 

@@ -11,28 +11,28 @@ import java.util.stream.Stream;
 final class StepNames {
     private StepNames() {}
 
-    private static List<String> all() {
+    private static List<String> allNames() {
         return Stream.concat(TimelineReader.OPERATIONS.stream(), Faults.names().stream())
                 .toList();
     }
 
     /** Returns the step with the usual spelling of its operation or fault: {@code rolling-restart} for {@code Rolling_Restart}. */
-    static Keys normalized(Keys step) {
+    static Keys normalize(Keys step) {
         var key = step.peek("do").isPresent() ? "do" : "fault";
         return step.peekText(key)
-                .flatMap(name -> Suggestion.sameWord(name, all()))
+                .flatMap(name -> Suggestion.findSameWord(name, allNames()))
                 .map(name -> step.with(key, name))
                 .orElse(step);
     }
 
     /** Returns the operation that the value of {@code fault} probably stands for, if any. */
     static Optional<String> operationFor(String fault) {
-        return Suggestion.closest(fault, all()).filter(TimelineReader.OPERATIONS::contains);
+        return Suggestion.findClosest(fault, allNames()).filter(TimelineReader.OPERATIONS::contains);
     }
 
     /** Returns the remedy for an unknown value of {@code do}. */
     static String operationRemedy(String name) {
-        return Suggestion.closest(name, all())
+        return Suggestion.findClosest(name, allNames())
                 .filter(suggestion -> !TimelineReader.OPERATIONS.contains(suggestion))
                 .map(fault ->
                         "use fault: " + fault + (fault.equals("kill") ? ", or fault: crash for a power loss" : ""))

@@ -32,23 +32,24 @@ public final class StepReader {
         var symbols = new ScenarioSymbols(problems);
         symbols.setRing(withNodes(scenario.ring(), nodes));
         symbols.setMembership(scenario.membership());
-        symbols.keyspaces(scenario.keyspaces(), scenario.profile());
+        symbols.setKeyspaces(scenario.keyspaces(), scenario.profile());
         if (!scenario.workloads().isEmpty()) {
-            symbols.clients(scenario.workloads());
+            symbols.setWorkloads(scenario.workloads());
         }
         nodes.forEach(node -> symbols.addNode(node.node(), step.place()));
         symbols.setModel(scenario.model());
 
-        var reader = new TimelineReader(symbols, new RingReader(symbols, scenario.profile(), false));
+        var reader = new TimelineReader(
+                symbols, new RingReader(symbols, scenario.profile(), /* isProfileOverridden= */ false));
         Keys.of(step, "step", problems).ifPresent(StepReader::rejectTimelineKeys);
-        var steps = reader.read(List.of(step));
-        reader.checks().checkNeeds(scenario.membership(), true);
+        var timeline = reader.read(List.of(step));
+        timeline.checks().checkNeeds(scenario.membership(), /* isOnlyProfile= */ true);
         requireValid(keys, problems);
-        return steps.stream().map(Step::action).toList();
+        return timeline.steps().stream().map(Step::action).toList();
     }
 
     private static void rejectTimelineKeys(Keys step) {
-        for (var key : step.present(List.of("name", "repeat", "if_present"))) {
+        for (var key : step.presentKeys(List.of("name", "repeat", "if_present"))) {
             step.error(
                     key, key + " is available only in a timeline", "use a variable, a loop or a condition in the test");
         }
@@ -65,7 +66,7 @@ public final class StepReader {
         return ring.withDatacenters(datacenters);
     }
 
-    /** A warning counts as an error, because it means that the step can have no effect. */
+    /** Throws if any problem has been reported. A warning counts too, because it means that the step has no effect. */
     private static void requireValid(String keys, Problems problems) {
         var messages = Stream.concat(problems.errors().stream(), problems.warnings().stream())
                 .map(problem -> "{ " + keys + " }: " + problem.what() + "; " + problem.remedy())

@@ -15,11 +15,11 @@ import io.ringsim.yaml.MappingSchema;
 import io.ringsim.yaml.Yaml;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedSet;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -27,10 +27,11 @@ import java.util.stream.Stream;
 
 /**
  * Reads the keys that all steps share: the name, the trigger and the repetitions. It expands each item of
- * {@code timeline:} into one entry per node and repetition, so that everything after the parser sees only simple steps.
+ * {@code timeline:} into one {@link Step} per node and repetition, so that the code after the parser sees only steps
+ * with a single action.
  */
 final class StepSequence {
-    private static final int ENTRIES_MAX = 10_000;
+    private static final int MAX_STEPS = 10_000;
     private static final List<String> TRIGGER_KEYS = List.of("at", "when", "after", "with");
 
     static final String WAIT_FOR_RING = "wait_for_ring";
@@ -43,7 +44,7 @@ final class StepSequence {
             .optionalKey("with", "word")
             .optionalKey("wait", "time")
             .optionalKey(WAIT_FOR_RING, "flag")
-            .optionalKey("repeat", "{ \"type\": \"integer\", \"minimum\": 1, \"maximum\": " + ENTRIES_MAX + " }")
+            .optionalKey("repeat", "{ \"type\": \"integer\", \"minimum\": 1, \"maximum\": " + MAX_STEPS + " }")
             .optionalKey("every", "time")
             .optionalKey("gap", "time");
 
@@ -51,17 +52,13 @@ final class StepSequence {
      * The actions of one item.
      *
      * @param batches the batches run one after the other, and the actions of a batch start together
-     * @param label the name of an item that has several entries and no name
-     * @param gaps the delay before a batch, by its index, where that is not the item's {@code gap}
+     * @param label the default name of the steps, which is used if the item has no name and expands to several steps
+     * @param retry the delay after which a failed action is tried again
+     * @param ifPresent whether an action is left out if its node is not in the ring
      */
-    record Actions(
-            List<List<Step.Action>> batches,
-            String label,
-            Optional<Duration> retry,
-            boolean ifPresent,
-            Map<Integer, Duration> gaps) {
-        Actions(List<List<Step.Action>> batches, String label, Optional<Duration> retry, boolean ifPresent) {
-            this(batches, label, retry, ifPresent, new TreeMap<>());
+    record Actions(List<List<Step.Action>> batches, String label, Optional<Duration> retry, boolean ifPresent) {
+        static Actions single(Step.Action action, Optional<Duration> retry) {
+            return new Actions(List.of(List.of(action)), action.name(), retry, /* ifPresent= */ false);
         }
     }
 
@@ -69,75 +66,87 @@ final class StepSequence {
     private final List<Step> steps = new ArrayList<>();
 
     /** The item from which each of the {@link #steps} was expanded. */
-    private final List<Keys> sources = new ArrayList<>();
+    private final List<Keys> sourceItems = new ArrayList<>();
 
-    private final SortedSet<String> names = new TreeSet<>();
+    private final SortedSet<String> stepNames = new TreeSet<>();
+    /** The number of errors that had been reported when this sequence was created. */
     private final int errorsBefore;
 
     StepSequence(List<Keys> items, Problems problems) {
         this.problems = problems;
         this.errorsBefore = problems.errors().size();
-        items.forEach(item -> {
+        for (Keys item : items) {
             if (item.value("name").orElse(null) instanceof Yaml.Scalar name) {
-                names.add(name.text());
+                stepNames.add(name.text());
             }
-        });
+        }
     }
 
-    /** Returns the keys of the item's action. A plug-in may have an option that is a shared key only in other items. */
+    /**
+     * Marks the shared keys as known, and returns the item without them. The keys {@code wait}, {@code every} and
+     * {@code gap} are kept if the item has no trigger or repetition that uses them, because a plug-in may have options
+     * with these names.
+     */
     static Keys actionKeys(Keys item) {
-        var shared = new ArrayList<>(List.of("name", "at", "when", "after", "with", "repeat", WAIT_FOR_RING));
-        item.present(List.copyOf(KEYS.keys().keySet()));
+        var sharedKeys = new ArrayList<>(List.of("name", "at", "when", "after", "with", "repeat", WAIT_FOR_RING));
+        KnownKeys.mark(item, List.copyOf(KEYS.keys().keySet()));
         if (item.has("after") || item.has("with") || item.has("when")) {
-            shared.add("wait");
+            sharedKeys.add("wait");
         }
         if (item.has("repeat")) {
-            shared.addAll(List.of("every", "gap"));
+            sharedKeys.addAll(List.of("every", "gap"));
         }
-        return item.without(shared);
+        return item.without(sharedKeys);
     }
 
-    /** Appends the entries of an item. The condition and the actions are empty if they are invalid. */
+    /**
+     * Reads the shared keys of an item, and appends its steps unless its trigger or its actions are invalid.
+     *
+     * @param guard the condition of {@code when}; empty if the item has none, or if it is invalid
+     * @param actions empty if the actions are invalid
+     */
     void add(Keys item, Optional<Condition> guard, Optional<Actions> actions) {
         var start = readStart(item, guard);
         var name = item.read("name", StepSequence::parseName);
         name.ifPresent(text -> Names.STEP.check(text, item.placeOfValue("name"), problems));
         int repeat =
-                item.read("repeat", text -> Units.count(text, 1, ENTRIES_MAX)).orElse(1);
-        if (start.isEmpty() || actions.isEmpty()) {
-            return;
+                item.read("repeat", text -> Units.count(text, 1, MAX_STEPS)).orElse(1);
+        if (start.isPresent() && actions.isPresent()) {
+            expand(item, actions.get(), start.get(), name, repeat);
         }
+    }
 
-        // For a plug-in, a shared key without effect is one of its options.
-        var batches = actions.get().batches();
+    /** Appends one step for each action and repetition. An item with several steps gets a name if it has none. */
+    private void expand(Keys item, Actions actions, Step.Start start, Optional<String> declaredName, int repeat) {
+        // If the action is a plug-in, a shared key that has no effect on the timing is passed to it as an option.
+        var batches = actions.batches();
         boolean isPlugin = batches.get(0).get(0) instanceof CustomFault;
         if (!isPlugin) {
-            rejectIdleKeys(item, actions.get());
+            rejectIneffectiveKeys(item, actions);
         }
-        var timing = isPlugin && !item.has("repeat") ? item.without(List.of("every", "gap")) : item;
-        var every = timing.read("every", StepSequence::parsePositiveTime);
-        var afterPrevious =
-                new Step.After(Step.PREVIOUS, timing.read("gap", Units::time).orElse(Duration.ZERO), Optional.empty());
+        var timingKeys = isPlugin && !item.has("repeat") ? item.without(List.of("every", "gap")) : item;
+        var every = timingKeys.read("every", StepSequence::parsePositiveTime);
+        var afterPrevious = new Step.After(
+                Step.PREVIOUS, timingKeys.read("gap", Units::time).orElse(Duration.ZERO), Optional.empty());
 
-        long count = repeat * batches.stream().mapToLong(List::size).sum();
-        if (count > 1 && steps.size() + count > ENTRIES_MAX) {
+        long stepCount = repeat * batches.stream().mapToLong(List::size).sum();
+        if (stepCount > 1 && steps.size() + stepCount > MAX_STEPS) {
             item.error(
                     "repeat",
-                    "the timeline expands to more than " + ENTRIES_MAX + " actions",
+                    "the timeline expands to more than " + MAX_STEPS + " actions",
                     "use fewer repetitions or nodes");
             return;
         }
-        if (count > 1 && name.isEmpty()) {
-            name = Optional.of(claimUniqueName(actions.get().label()));
-        }
+        boolean needsName = stepCount > 1 && declaredName.isEmpty();
+        Optional<String> name = needsName ? Optional.of(claimUniqueName(actions.label())) : declaredName;
 
-        int first = steps.size();
+        int firstIndex = steps.size();
         for (int round = 0; round < repeat; round++) {
-            Step.Start trigger = round == 0 ? start.get() : startOfRepetition(round, name, every, afterPrevious);
-            addRound(item, actions.get(), name, trigger, afterPrevious);
+            Step.Start trigger = round == 0 ? start : startOfRepetition(round, name, every, afterPrevious);
+            addRound(item, actions, name, trigger, afterPrevious);
         }
         if (!item.bool(WAIT_FOR_RING).orElse(true)) {
-            skipRingWaits(item, steps.subList(first, steps.size()));
+            disableRingWaits(item, steps.subList(firstIndex, steps.size()));
         }
     }
 
@@ -152,31 +161,30 @@ final class StepSequence {
     private void addRound(
             Keys item, Actions actions, Optional<String> name, Step.Start start, Step.Start afterPrevious) {
         var trigger = start;
-        for (int batch = 0; batch < actions.batches().size(); batch++) {
-            var gap = actions.gaps().get(batch);
-            trigger = gap == null ? trigger : new Step.After(Step.PREVIOUS, gap, Optional.empty());
-            for (var action : actions.batches().get(batch)) {
+        for (var batch : actions.batches()) {
+            for (var action : batch) {
                 steps.add(new Step(trigger, action, actions.retry(), name, actions.ifPresent()));
-                sources.add(item);
+                sourceItems.add(item);
                 trigger = new Step.With(Step.PREVIOUS, Duration.ZERO, Optional.empty());
             }
             trigger = afterPrevious;
         }
     }
 
-    private static void skipRingWaits(Keys item, List<Step> entries) {
-        if (entries.stream().noneMatch(step -> step.start() instanceof Step.After)) {
+    /** Applies {@code wait_for_ring: false} by replacing those steps of an item that wait for the end of another. */
+    private static void disableRingWaits(Keys item, List<Step> itemSteps) {
+        if (itemSteps.stream().noneMatch(step -> step.start() instanceof Step.After)) {
             item.error(
                     WAIT_FOR_RING,
                     "the step does not wait for the end of another",
                     "use after: previous, or remove " + WAIT_FOR_RING);
         }
-        entries.replaceAll(step -> step.start() instanceof Step.After after
-                ? step.with(new Step.After(after.step(), after.delay(), after.guard(), false))
+        itemSteps.replaceAll(step -> step.start() instanceof Step.After after
+                ? step.with(new Step.After(after.step(), after.delay(), after.guard(), /* waitsForRing= */ false))
                 : step);
     }
 
-    private static void rejectIdleKeys(Keys item, Actions actions) {
+    private static void rejectIneffectiveKeys(Keys item, Actions actions) {
         if (item.has("wait") && item.has("at")) {
             item.error("wait", "wait needs after, with or when", "use after: previous, or remove wait");
         }
@@ -191,10 +199,13 @@ final class StepSequence {
         }
     }
 
-    /** A rolling restart or a counted operation is a sequence even if it has a single node. */
+    /**
+     * Returns whether the actions of an item run one after the other, so that {@code gap} applies. A rolling restart and
+     * an operation with {@code count} qualify even if they target a single node.
+     */
     private static boolean hasConsecutiveActions(Keys item, Actions actions) {
-        boolean hasSeveralBatches = actions.batches().size() - actions.gaps().size() > 1;
-        if (hasSeveralBatches || TimelineReader.is(item, "do", TimelineReader.ROLLING_RESTART)) {
+        boolean hasSeveralBatches = actions.batches().size() > 1;
+        if (hasSeveralBatches || TimelineReader.isRollingRestart(item)) {
             return true;
         }
         var firstBatch = actions.batches().get(0);
@@ -215,7 +226,7 @@ final class StepSequence {
 
     private String claimUniqueName(String label) {
         var name = label;
-        for (int number = 2; !names.add(name); number++) {
+        for (int number = 2; !stepNames.add(name); number++) {
             name = label + " (" + number + ")";
         }
         return name;
@@ -228,11 +239,15 @@ final class StepSequence {
         return text;
     }
 
+    /**
+     * Reads the trigger of an item, or returns empty after an error. The key {@code when} is a trigger by itself, may
+     * accompany {@code after} or {@code with} as a guard, and conflicts with {@code at}.
+     */
     private Optional<Step.Start> readStart(Keys item, Optional<Condition> guard) {
-        var triggerKeys = item.present(item.has("at") ? TRIGGER_KEYS : List.of("after", "with"));
+        var triggerKeys = item.presentKeys(item.has("at") ? TRIGGER_KEYS : List.of("after", "with"));
         boolean lacksTrigger = triggerKeys.isEmpty() && !item.has("when");
-        if (lacksTrigger && !isValid() && item.misspelled(TRIGGER_KEYS).isPresent()) {
-            return Optional.empty(); // reported as an unknown key
+        if (lacksTrigger && !isValid() && item.findMisspelled(TRIGGER_KEYS).isPresent()) {
+            return Optional.empty(); // the misspelled trigger has already been reported as an unknown key
         }
         if (lacksTrigger || triggerKeys.size() > 1) {
             problems.error(
@@ -255,8 +270,8 @@ final class StepSequence {
                         item.has("after") ? new Step.After(other, wait, guard) : new Step.With(other, wait, guard));
     }
 
-    /** Returns the entries. Reports the first duplicate name, unknown name or cycle, unless an item was invalid. */
-    List<Step> finish() {
+    /** Reports the first duplicate name, unknown name or cycle among the steps, unless an item was invalid. */
+    void checkReferences() {
         var order = new StepOrder(steps);
         for (int i = 0; i < steps.size() && isValid(); i++) {
             checkNames(i, order);
@@ -266,20 +281,32 @@ final class StepSequence {
                 reportCycle(i, order);
             }
         }
+    }
+
+    /** Returns the steps that have been appended so far. */
+    List<Step> steps() {
         return List.copyOf(steps);
     }
 
-    List<Step> entries() {
-        return List.copyOf(steps);
+    /** Returns the steps, grouped by the position in the file of the item from which they were expanded. */
+    Map<SourceSpan, List<Step>> stepsByItem() {
+        var stepsByItem = new LinkedHashMap<SourceSpan, List<Step>>();
+        for (int i = 0; i < steps.size(); i++) {
+            stepsByItem.computeIfAbsent(placeOf(i), any -> new ArrayList<>()).add(steps.get(i));
+        }
+        return stepsByItem;
     }
 
+    /** Returns whether no error has been reported since this sequence was created. */
     boolean isValid() {
         return problems.errors().size() == errorsBefore;
     }
 
+    /** Reports a step that reuses the name of an unrelated step, or that waits for a step that does not exist. */
     private void checkNames(int index, StepOrder order) {
         var step = steps.get(index);
-        var item = sources.get(index);
+        var item = sourceItems.get(index);
+        // Steps may share a name only if they are adjacent, and all but the first start relative to another step.
         var parts = order.partsOf(index);
         boolean startsIndependently = index > parts.from() && !(step.start() instanceof Step.Relative);
         if (index >= parts.to() || startsIndependently) {
@@ -289,7 +316,7 @@ final class StepSequence {
                             + placeOf(parts.from()).describe(),
                     "give each step a unique name");
         } else if (step.start() instanceof Step.Relative relative
-                && order.awaitedBy(index).isEmpty()) {
+                && order.stepsAwaitedBy(index).isEmpty()) {
             var key = item.has("after") ? "after" : "with";
             if (relative.step().equals(Step.PREVIOUS)) {
                 item.error(key, "the first step has no previous step", "use at: 10s");
@@ -299,19 +326,20 @@ final class StepSequence {
                         "no step is named " + relative.step(),
                         Suggestion.remedy(
                                 relative.step(),
-                                Stream.concat(Stream.of(Step.PREVIOUS), names.stream())
+                                Stream.concat(Stream.of(Step.PREVIOUS), stepNames.stream())
                                         .toList()));
             }
         }
     }
 
+    /** Follows the awaited steps from a step that can never start until one repeats, and reports that cycle. */
     private void reportCycle(int from, StepOrder order) {
         var path = new ArrayList<Integer>();
         int index = from;
         while (!path.contains(index)) {
             path.add(index);
-            var awaited = order.awaitedBy(index).orElseThrow();
-            index = IntStream.range(awaited.from(), awaited.to())
+            var awaitedRange = order.stepsAwaitedBy(index).orElseThrow();
+            index = IntStream.range(awaitedRange.from(), awaitedRange.to())
                     .filter(other -> order.earliestStart(other).isEmpty())
                     .findFirst()
                     .orElseThrow();
@@ -325,8 +353,8 @@ final class StepSequence {
                 placeOf(index), "the steps wait for each other in a cycle: " + cycle, "start one of them with at: 10s");
     }
 
-    /** Returns the position of the item from which an entry was expanded. */
-    SourceSpan placeOf(int index) {
-        return sources.get(index).place();
+    /** Returns the position of the item from which a step was expanded. */
+    private SourceSpan placeOf(int index) {
+        return sourceItems.get(index).place();
     }
 }

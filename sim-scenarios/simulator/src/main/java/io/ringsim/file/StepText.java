@@ -23,7 +23,7 @@ public final class StepText {
         this.ring = ring;
     }
 
-    public String of(Step step) {
+    public String format(Step step) {
         var yaml = new InlineYaml();
         step.name().ifPresent(name -> yaml.text("name", name));
         if (step.start() instanceof Step.At at) {
@@ -57,9 +57,9 @@ public final class StepText {
         var action = step.action().name();
         var name = step.name().filter(stepName -> !stepName.equals(action)).map(stepName -> stepName + ": ");
         var node = step.node().map(NodeId::value).orElse("");
-        boolean hasNodeKey = details.remove("node: " + YamlText.quoted(node));
-        var rest = details.isEmpty() ? "" : " (" + String.join(", ", details) + ")";
-        return name.orElse("") + action + (hasNodeKey ? " " + node : "") + rest + describe(step.start());
+        boolean hasNodeKey = details.remove("node: " + YamlText.quoteIfNeeded(node));
+        var detailText = details.isEmpty() ? "" : " (" + String.join(", ", details) + ")";
+        return name.orElse("") + action + (hasNodeKey ? " " + node : "") + detailText + describe(step.start());
     }
 
     private static String describe(Step.Start start) {
@@ -68,13 +68,16 @@ public final class StepText {
         }
         var guard = start.guard().map(condition -> " when " + condition.text()).orElse("");
         if (start instanceof Step.Relative relative) {
-            var other = relative.step().equals(Step.PREVIOUS) ? "the previous step" : relative.step();
-            return (relative instanceof Step.After ? " after " : " with ") + other + delay(relative.delay()) + guard;
+            var otherStep = relative.step().equals(Step.PREVIOUS) ? "the previous step" : relative.step();
+            return (relative instanceof Step.After ? " after " : " with ")
+                    + otherStep
+                    + describeDelay(relative.delay())
+                    + guard;
         }
-        return guard + delay(((Step.When) start).delay());
+        return guard + describeDelay(((Step.When) start).delay());
     }
 
-    private static String delay(Duration delay) {
+    private static String describeDelay(Duration delay) {
         return delay.isZero() ? "" : " plus " + Units.formatDuration(delay);
     }
 
@@ -82,14 +85,14 @@ public final class StepText {
         if (step.action() instanceof OperatorAction operation) {
             yaml.put("do", operation.name()).text("node", operation.node().value());
             operation.write(yaml, ring);
-            step.retry().ifPresent(after -> yaml.put("retry", Units.formatDuration(after)));
+            step.retry().ifPresent(retryDelay -> yaml.put("retry", Units.formatDuration(retryDelay)));
         } else if (step.action() instanceof SettingChange change) {
             change.write(yaml.put("do", change.name()));
         } else if (step.action() instanceof ClientStep client) {
             client.write(yaml.put("do", client.name()));
         } else if (step.action() instanceof CqlStep statement) {
             statement.write(yaml.put("do", statement.name()));
-            step.retry().ifPresent(after -> yaml.put("retry", Units.formatDuration(after)));
+            step.retry().ifPresent(retryDelay -> yaml.put("retry", Units.formatDuration(retryDelay)));
         } else {
             Faults.write((Fault) step.action(), yaml);
         }

@@ -23,7 +23,7 @@ import java.util.stream.Stream;
 
 /** Reads and writes the keys that describe the files of a size-only table. */
 final class TableFileKeys {
-    /** A key of {@link TableShape}. */
+    /** A YAML key for one field of {@link TableShape}, with the functions that parse and format its value. */
     private record ShapeKey(
             String name, BiFunction<TableShape, String, TableShape> read, Function<TableShape, String> write) {}
 
@@ -34,8 +34,12 @@ final class TableFileKeys {
     private static final String SPACE = "snapshot_space";
     private static final String NODES = "node_files";
     private static final int SSTABLES_MAX = 1_000_000;
+    private static final long BYTES_MAX = 1L << 50;
 
-    /** Listed sizes are those of the Data components, and a load can be a few minutes older or newer. */
+    /**
+     * The bounds for the sum of the listed SSTable sizes, as a fraction of the node's load. The two need not be equal: a
+     * listing has only the Data components, and may have been taken a few minutes before or after the load.
+     */
     private static final double LISTED_SHARE_MIN = 0.5;
 
     private static final double LISTED_SHARE_MAX = 1.25;
@@ -76,23 +80,23 @@ final class TableFileKeys {
     }
 
     private static ShapeKey sizeKey(
-            String name, BiFunction<TableShape, Long, TableShape> with, Function<TableShape, Long> get) {
+            String name, BiFunction<TableShape, Long, TableShape> setter, Function<TableShape, Long> getter) {
         return new ShapeKey(
-                name, (shape, text) -> with.apply(shape, positiveSize(text)), get.andThen(Units::formatSize));
+                name, (shape, text) -> setter.apply(shape, parsePositiveSize(text)), getter.andThen(Units::formatSize));
     }
 
     private static ShapeKey timeKey(
-            String name, BiFunction<TableShape, Duration, TableShape> with, Function<TableShape, Duration> get) {
+            String name, BiFunction<TableShape, Duration, TableShape> setter, Function<TableShape, Duration> getter) {
         return new ShapeKey(
-                name, (shape, text) -> with.apply(shape, Units.time(text)), get.andThen(Units::formatDuration));
+                name, (shape, text) -> setter.apply(shape, Units.time(text)), getter.andThen(Units::formatDuration));
     }
 
-    private static long positiveSize(String text) {
-        return Units.size(text, 1, 1L << 50);
+    private static long parsePositiveSize(String text) {
+        return Units.size(text, 1, BYTES_MAX);
     }
 
     private static Compaction parseCompaction(String text) {
-        return Compaction.named(text)
+        return Compaction.fromName(text)
                 .orElseThrow(() -> new MalformedTextException(
                         "'" + text + "' is not a known compaction strategy", "use STCS, TWCS, LCS or UCS"));
     }
@@ -127,35 +131,47 @@ final class TableFileKeys {
         return shapedTable.withFiles(files).withFilesOfNodes(filesByNode);
     }
 
-    private Map<NodeId, InitialFiles> readNodeFiles(Keys nodes, InitialFiles inherited, KeyspaceSpec.Table table) {
+    private Map<NodeId, InitialFiles> readNodeFiles(Keys nodes, InitialFiles inheritedFiles, KeyspaceSpec.Table table) {
         var filesByNode = new TreeMap<NodeId, InitialFiles>();
         nodes.forEach((name, value) -> {
-            var node = symbols.node(new Yaml.Scalar(nodes.placeOf(name), name, false, false, false), "node");
+            var node = symbols.resolveNode(Scalars.string(nodes.placeOf(name), name), "node");
             var nodeKeys = Keys.of(value, nodes.path() + "." + name, symbols.problems());
             if (node.isPresent() && nodeKeys.isPresent()) {
                 filesByNode.put(
-                        node.get(), readFiles(nodeKeys.get(), false, inherited, table, table.dataOn(node.get())));
+                        node.get(),
+                        readFiles(
+                                nodeKeys.get(),
+                                /* hasCount= */ false,
+                                inheritedFiles,
+                                table,
+                                table.dataOn(node.get())));
                 nodeKeys.get().finish();
             }
         });
         return filesByNode;
     }
 
+    /**
+     * Reads the files of all nodes, or of one.
+     *
+     * @param hasCount whether {@code sstables} is a number, which the caller has read, rather than a list of sizes
+     * @param loadBytes the bytes of the table on the node, with which the listed sizes must agree
+     */
     private InitialFiles readFiles(
-            Keys source, boolean hasCount, InitialFiles inherited, KeyspaceSpec.Table table, long load) {
+            Keys source, boolean hasCount, InitialFiles inheritedFiles, KeyspaceSpec.Table table, long loadBytes) {
         var sizes = new ArrayList<Long>();
         for (var item : hasCount ? List.<Yaml>of() : source.list(SSTABLES)) {
-            Keys.read(item, SSTABLES, TableFileKeys::positiveSize, symbols.problems())
+            Keys.read(item, SSTABLES, TableFileKeys::parsePositiveSize, symbols.problems())
                     .ifPresent(sizes::add);
         }
         var files = new InitialFiles(
-                sizes.isEmpty() ? inherited.sstables() : sizes,
-                source.read(LINKS, Units::size).orElse(inherited.snapshotLinks()),
-                source.read(SPACE, Units::size).orElse(inherited.snapshotSpace()));
+                sizes.isEmpty() ? inheritedFiles.sstables() : sizes,
+                source.read(LINKS, Units::size).orElse(inheritedFiles.snapshotLinks()),
+                source.read(SPACE, Units::size).orElse(inheritedFiles.snapshotSpace()));
 
         var compaction = table.shape().compaction();
-        double listedShare = (double) files.sstableBytes() / load;
-        boolean contradictsLoad = load > 0 && (listedShare < LISTED_SHARE_MIN || listedShare > LISTED_SHARE_MAX);
+        double listedShare = (double) files.sstableBytes() / loadBytes;
+        boolean contradictsLoad = loadBytes > 0 && (listedShare < LISTED_SHARE_MIN || listedShare > LISTED_SHARE_MAX);
         if (compaction.isSharded() && source.has(SSTABLES)) {
             source.error(
                     SSTABLES,
@@ -165,7 +181,7 @@ final class TableFileKeys {
             source.error(
                     SSTABLES,
                     "the SSTables add up to " + Amounts.bytes(files.sstableBytes()) + ", but data_per_node is "
-                            + Amounts.bytes(load),
+                            + Amounts.bytes(loadBytes),
                     "list all SSTables, and state their sum as the load");
         }
         return files;
@@ -173,18 +189,18 @@ final class TableFileKeys {
 
     private void checkShape(KeyspaceSpec.Table table) {
         var shape = table.shape();
-        long load = table.exceptions().values().stream().reduce(table.dataPerNode(), Math::max);
+        long loadBytes = table.exceptions().values().stream().reduce(table.dataPerNode(), Math::max);
         var maxSizeClause = MAX_SIZE + " is " + Amounts.bytes(shape.maxSSTableBytes());
         boolean limitsCountAndSize = shape.sstables() > 0 && shape.maxSSTableBytes() > 0;
-        if (shape.maxSSTableBytes() > load) {
+        if (shape.maxSSTableBytes() > loadBytes) {
             keys.error(
                     MAX_SIZE,
-                    maxSizeClause + ", but the table has only " + Amounts.bytes(load) + " on a node",
+                    maxSizeClause + ", but the table has only " + Amounts.bytes(loadBytes) + " on a node",
                     "correct one of them");
-        } else if (limitsCountAndSize && load / shape.sstables() > shape.maxSSTableBytes()) {
+        } else if (limitsCountAndSize && loadBytes / shape.sstables() > shape.maxSSTableBytes()) {
             keys.error(
                     SSTABLES,
-                    Amounts.count(shape.sstables(), "SSTable") + " cannot hold " + Amounts.bytes(load) + " if "
+                    Amounts.count(shape.sstables(), "SSTable") + " cannot hold " + Amounts.bytes(loadBytes) + " if "
                             + maxSizeClause,
                     "correct one of them");
         }
@@ -221,16 +237,16 @@ final class TableFileKeys {
         }
     }
 
-    private static void write(InitialFiles files, InitialFiles inherited, BlockYaml yaml) {
-        if (!files.sstables().equals(inherited.sstables())) {
+    private static void write(InitialFiles files, InitialFiles inheritedFiles, BlockYaml yaml) {
+        if (!files.sstables().equals(inheritedFiles.sstables())) {
             yaml.put(
                     SSTABLES,
                     files.sstables().stream().map(Units::formatSize).toList().toString());
         }
-        if (files.snapshotLinks() != inherited.snapshotLinks()) {
+        if (files.snapshotLinks() != inheritedFiles.snapshotLinks()) {
             yaml.put(LINKS, Units.formatSize(files.snapshotLinks()));
         }
-        if (files.snapshotSpace() != inherited.snapshotSpace()) {
+        if (files.snapshotSpace() != inheritedFiles.snapshotSpace()) {
             yaml.put(SPACE, Units.formatSize(files.snapshotSpace()));
         }
     }

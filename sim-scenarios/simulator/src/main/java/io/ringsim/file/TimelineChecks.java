@@ -21,18 +21,21 @@ import java.util.stream.Stream;
 final class TimelineChecks {
     private final ScenarioSymbols symbols;
 
-    /** The entries of the timeline, by the position of their item. */
-    private final Map<SourceSpan, List<Step>> entries;
+    /** The steps, grouped by the position in the file of the item of {@code timeline:} that expands to them. */
+    private final Map<SourceSpan, List<Step>> stepsByItem;
 
-    TimelineChecks(ScenarioSymbols symbols, Map<SourceSpan, List<Step>> entries) {
+    TimelineChecks(ScenarioSymbols symbols, Map<SourceSpan, List<Step>> stepsByItem) {
         this.symbols = symbols;
-        this.entries = entries;
+        this.stepsByItem = stepsByItem;
     }
 
-    /** Reports an error for each step that waits for a state that no other step causes. */
+    /**
+     * Reports the nodes of a new host that do not join together, and each step that needs a state or a table that no
+     * other step creates.
+     */
     void checkPreconditions(List<Step> timeline) {
         checkNewHosts();
-        for (var item : entries.entrySet()) {
+        for (var item : stepsByItem.entrySet()) {
             Step step = item.getValue().get(0);
             if (startsFounder(step)) {
                 continue;
@@ -40,31 +43,32 @@ final class TimelineChecks {
             var remedy = step.action() instanceof CqlStep
                     ? "correct the table name, or add a step with do: create"
                     : "correct the node name, or add the missing step";
-            problem(step, timeline).ifPresent(problem -> symbols.problems().error(item.getKey(), problem, remedy));
+            findProblem(step, timeline).ifPresent(problem -> symbols.problems().error(item.getKey(), problem, remedy));
         }
     }
 
+    /** Returns whether the step starts an initial member of a ring with {@code founding: true}. */
     private boolean startsFounder(Step step) {
         return step.action() instanceof Start start
                 && symbols.ring().hosting().isFounding()
-                && symbols.isMember(start.node());
+                && symbols.isInitialMember(start.node());
     }
 
     /** Reports the nodes that share a new host but do not join with it. A host starts once, with one configuration. */
     private void checkNewHosts() {
         var processes = symbols.processes();
         var latestJoins = new HashMap<List<NodeId>, Step>();
-        Step previous = null;
-        for (var entry : entries.entrySet()) {
-            for (var step : entry.getValue()) {
+        Step previousStep = null;
+        for (var item : stepsByItem.entrySet()) {
+            for (var step : item.getValue()) {
                 if (addsNode(step)) {
-                    var host = processes.sharedWith(step.node().orElseThrow());
+                    var host = processes.nodesSharingProcess(step.node().orElseThrow());
                     var previousJoin = latestJoins.put(host, step);
-                    if (previousJoin != null && !joinTogether(previousJoin, step, previousJoin.equals(previous))) {
-                        reportSeparateJoin(entry.getKey(), host);
+                    if (previousJoin != null && !joinTogether(previousJoin, step, previousJoin.equals(previousStep))) {
+                        reportSeparateJoin(item.getKey(), host);
                     }
                 }
-                previous = step;
+                previousStep = step;
             }
         }
     }
@@ -81,6 +85,7 @@ final class TimelineChecks {
                 || (step.action() instanceof OperatorAction.Replace replace && !replace.isSameNode());
     }
 
+    /** Returns whether two steps add their nodes at the same instant, by the same operation with the same options. */
     private static boolean joinTogether(Step first, Step second, boolean areAdjacent) {
         boolean startTogether = second.start() instanceof Step.Relative relative
                 ? areAdjacent && relative.equals(new Step.With(Step.PREVIOUS, Duration.ZERO, Optional.empty()))
@@ -95,32 +100,33 @@ final class TimelineChecks {
     }
 
     /**
-     * Reports the faults that can have no effect under the membership. A message of another model of membership is only
-     * a warning, because the lock file of a scenario with several profiles has one profile and all steps.
+     * Reports the faults that can have no effect with the given membership protocol. If the fault would have an effect
+     * with another profile, the report is only a warning. The reason is that the lock file of a scenario with several
+     * profiles names only the chosen profile, but keeps all steps.
      *
      * @param isOnlyProfile whether the membership is that of every run of the scenario
      */
     void checkNeeds(MembershipKind membership, boolean isOnlyProfile) {
-        entries.forEach((place, steps) -> {
-            if (!(steps.get(0).action() instanceof Fault fault)) {
-                return;
+        for (var item : stepsByItem.entrySet()) {
+            if (!(item.getValue().get(0).action() instanceof Fault fault)) {
+                continue;
             }
             var need = fault.unmetNeed(membership).orElse(null);
             if (need == null) {
-                return;
+                continue;
             }
             var problem = fault.name() + " can have no effect with membership " + membership + ": " + need.reason();
             if (!need.dependsOnProfile(membership)) {
-                symbols.problems().error(place, problem, need.remedy());
+                symbols.problems().error(item.getKey(), problem, need.remedy());
             } else if (isOnlyProfile) {
-                symbols.problems().warning(place, problem, need.remedy());
+                symbols.problems().warning(item.getKey(), problem, need.remedy());
             }
-        });
+        }
     }
 
     /** Warns about each item whose time is later than the limit of virtual time. */
     void checkTimes(Duration limit) {
-        entries.forEach((place, steps) -> {
+        stepsByItem.forEach((place, steps) -> {
             boolean isTooLate = steps.stream()
                     .anyMatch(step ->
                             step.start() instanceof Step.At at && at.time().compareTo(limit) > 0);
@@ -132,16 +138,17 @@ final class TimelineChecks {
         });
     }
 
-    private static Optional<String> problem(Step step, List<Step> timeline) {
-        // A step on several nodes is valid if it can affect one of them.
-        var parts = step.name().isEmpty()
+    /** Returns why the condition of a step can never be met, or else why its action can have no effect. */
+    private static Optional<String> findProblem(Step step, List<Step> timeline) {
+        // An item that targets several nodes expands to steps with the same name. It is valid if one has an effect.
+        var namesakes = step.name().isEmpty()
                 ? Stream.of(step)
                 : timeline.stream().filter(other -> other.name().equals(step.name()));
-        boolean hasNoEffect =
-                parts.allMatch(part -> part.action().problem(timeline).isPresent());
+        boolean hasNoEffect = namesakes.allMatch(
+                namesake -> namesake.action().findProblem(timeline).isPresent());
         return step.start()
                 .guard()
-                .flatMap(condition -> condition.problem(timeline))
-                .or(() -> step.action().problem(timeline).filter(any -> hasNoEffect));
+                .flatMap(condition -> condition.findProblem(timeline))
+                .or(() -> step.action().findProblem(timeline).filter(any -> hasNoEffect));
     }
 }

@@ -2,7 +2,6 @@ package io.ringsim.file;
 
 import io.ringsim.check.expectation.ScenarioMetrics;
 import io.ringsim.input.MalformedTextException;
-import io.ringsim.input.SourceSpan;
 import io.ringsim.input.Units;
 import io.ringsim.operation.OperationKind;
 import io.ringsim.ring.NodeId;
@@ -22,15 +21,15 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
- * Reads {@code timeline:}. Steps that add nodes are read first, because other steps and expectations may refer to those
- * nodes.
+ * Reads {@code timeline:}. An <em>item</em> is one element of that YAML list. An item expands to one {@link Step} for
+ * each node that it targets and for each repetition.
+ *
+ * <p>The items that add nodes are read first, because other items and expectations may refer to those nodes.
  */
 final class TimelineReader {
     private static final String NODE = "node";
@@ -42,14 +41,38 @@ final class TimelineReader {
                     Stream.of(ROLLING_RESTART, SettingChange.NAME),
                     ClientStep.NAMES.stream(),
                     Stream.of(CqlStep.Kind.values()).map(CqlStep.Kind::word),
-                    Faults.shapes().keySet().stream()
+                    Faults.schemas().keySet().stream()
                             .filter(name -> Faults.keyOf(name).equals("do")))
             .flatMap(names -> names)
             .distinct()
             .toList();
 
-    /** The entries that have been read, by the position of their item. */
-    private final Map<SourceSpan, List<Step>> entries = new LinkedHashMap<>();
+    /** The steps of a timeline, and the checks that the caller runs after it has read the rest of the scenario. */
+    record Timeline(List<Step> steps, TimelineChecks checks) {}
+
+    /** The actions of a {@code bootstrap} or {@code replace} item, in one batch for each new process. */
+    private record Joins(List<List<Step.Action>> batches) {
+        /** Returns whether an error has prevented every action of the item from being read. */
+        boolean isInvalid() {
+            return batches.isEmpty();
+        }
+    }
+
+    /** How the operations of one item are divided into batches, which run one after the other. */
+    private enum Batching {
+        TOGETHER,
+        BY_NODE,
+        BY_PROCESS,
+        BY_RACK
+    }
+
+    /**
+     * The nodes that an item targets.
+     *
+     * @param keysPerAction the keys from which each action is read; the mappings differ only in {@code node}
+     * @param skipsAbsent whether an action is left out if its node is not in the ring
+     */
+    private record NodeSelection(List<Keys> keysPerAction, boolean skipsAbsent) {}
 
     private final ScenarioSymbols symbols;
     private final RingReader ringReader;
@@ -63,187 +86,197 @@ final class TimelineReader {
         this.actionReader = new ActionReader(symbols);
     }
 
-    List<Step> read(List<Yaml> items) {
-        var keys = new ArrayList<Keys>();
-        items.forEach(item -> Keys.of(item, "timeline", symbols.problems())
-                .map(StepNames::normalized)
-                .ifPresent(keys::add));
-        var joinsByItem = readJoins(keys);
+    /** Reads the items and reports their errors. If an item is invalid, the returned checks examine no steps. */
+    Timeline read(List<Yaml> values) {
+        var items = new ArrayList<Keys>();
+        values.forEach(value -> Keys.of(value, "timeline", symbols.problems())
+                .map(StepNames::normalize)
+                .ifPresent(items::add));
+        items.forEach(item -> KnownKeys.mark(item, List.of("do")));
+        var joinsByItem = new LinkedHashMap<Keys, Joins>();
+        items.forEach(item -> readJoins(item).ifPresent(joins -> joinsByItem.put(item, joins)));
 
-        var sequence = new StepSequence(keys, symbols.problems());
-        for (Keys item : keys) {
-            readItem(item, joinsByItem.get(item), sequence);
+        var sequence = new StepSequence(items, symbols.problems());
+        for (Keys item : items) {
+            readItem(item, Optional.ofNullable(joinsByItem.get(item)), sequence);
         }
-        boolean hasInvalidJoin = joinsByItem.containsValue(List.of());
-        if (hasInvalidJoin) {
-            return sequence.entries();
+        // The steps of an invalid join are missing, so each reference to them would be reported as a further error.
+        if (joinsByItem.values().stream().anyMatch(Joins::isInvalid)) {
+            return new Timeline(sequence.steps(), new TimelineChecks(symbols, new LinkedHashMap<>()));
         }
-
-        var steps = sequence.finish();
-        if (sequence.isValid()) {
-            for (int i = 0; i < steps.size(); i++) {
-                entries.computeIfAbsent(sequence.placeOf(i), any -> new ArrayList<>())
-                        .add(steps.get(i));
-            }
-        }
-        return steps;
+        sequence.checkReferences();
+        return new Timeline(
+                sequence.steps(),
+                new TimelineChecks(symbols, sequence.isValid() ? sequence.stepsByItem() : new LinkedHashMap<>()));
     }
 
-    /** Returns the batches of each bootstrap or replace item. An invalid item has no batch. */
-    private Map<Keys, List<List<Step.Action>>> readJoins(List<Keys> items) {
-        var joinsByItem = new LinkedHashMap<Keys, List<List<Step.Action>>>();
-        for (Keys item : items) {
-            var joins = new ArrayList<Step.Action>();
-            if (runs(item, OperationKind.BOOTSTRAP)) {
-                for (Keys step : NodeCount.joiners(item, symbols)) {
-                    joinReader.readBootstrap(step).ifPresent(joins::add);
-                }
-            } else if (runs(item, OperationKind.REPLACE)) {
-                joinReader.readReplace(item).ifPresent(joins::add);
-            } else {
-                continue;
+    /** Reads a {@code bootstrap} or {@code replace} item and declares its nodes. Returns empty for any other item. */
+    private Optional<Joins> readJoins(Keys item) {
+        var actions = new ArrayList<Step.Action>();
+        if (runsOperation(item, OperationKind.BOOTSTRAP)) {
+            for (Keys nodeKeys : NodeCount.expandBootstrap(item, symbols)) {
+                joinReader.readBootstrap(nodeKeys).ifPresent(actions::add);
             }
-            joinsByItem.put(item, split(joins, Batching.BY_PROCESS));
+        } else if (runsOperation(item, OperationKind.REPLACE)) {
+            joinReader.readReplace(item).ifPresent(actions::add);
+        } else {
+            return Optional.empty();
         }
-        return joinsByItem;
+        return Optional.of(new Joins(splitIntoBatches(actions, Batching.BY_PROCESS)));
     }
 
     /**
-     * Appends the entries of an item to the sequence.
+     * Appends the steps of an item to the sequence, or records the item as invalid.
      *
-     * @param joins the batches of a bootstrap or replace item; null for any other item
+     * @param joins the actions that have already been read, if the item adds nodes
      */
-    private void readItem(Keys item, @Nullable List<List<Step.Action>> joins, StepSequence sequence) {
-        int errors = symbols.problems().errorCount();
+    private void readItem(Keys item, Optional<Joins> joins, StepSequence sequence) {
+        int errorsBefore = symbols.problems().errorCount();
         var guard = item.read("when", text -> readCondition(text, item)).flatMap(condition -> condition);
-        var step = StepSequence.actionKeys(item);
+        var actionKeys = StepSequence.actionKeys(item);
         Optional<Duration> retry =
-                step.has("do") ? step.read("retry", TimelineReader::parseRetryDelay) : Optional.empty();
-        var actions = joins == null ? readActions(step, retry, sequence) : finishJoins(item, step, joins, retry);
+                actionKeys.has("do") ? actionKeys.read("retry", TimelineReader::parseRetryDelay) : Optional.empty();
+        var actions = joins.isPresent()
+                ? finishJoins(item, actionKeys, joins.get(), retry)
+                : readActions(actionKeys, retry, sequence);
         sequence.add(item, guard, actions);
 
-        boolean isInvalidJoin = joins != null && joins.isEmpty();
-        if (isInvalidJoin || symbols.problems().errorCount() > errors) {
-            symbols.invalidStep(item);
+        if (joins.filter(Joins::isInvalid).isPresent() || symbols.problems().errorCount() > errorsBefore) {
+            symbols.recordInvalidStep(item);
         }
     }
 
-    /** Checks the remaining keys of a bootstrap or replace step. Returns empty if the step has no valid joins. */
+    /** Checks the remaining keys of an item that adds nodes. Returns its actions, or empty if they are invalid. */
     private static Optional<StepSequence.Actions> finishJoins(
-            Keys item, Keys step, List<List<Step.Action>> joins, Optional<Duration> retry) {
-        if (joins.isEmpty()) {
+            Keys item, Keys actionKeys, Joins joins, Optional<Duration> retry) {
+        if (joins.isInvalid()) {
             // An error has ended the reading early, so these valid keys may be unread.
-            step.present(List.of("node", "dc", "rack", "tokens", "num_tokens"));
+            KnownKeys.mark(actionKeys, List.of("node", "dc", "rack", "tokens", "num_tokens"));
         }
-        step.finish();
+        actionKeys.finish();
         if (item.has("repeat")) {
             item.error("repeat", "a node can join only once", "use count: 3 in a bootstrap step");
         }
-        return joins.isEmpty()
-                ? Optional.empty()
-                : Optional.of(
-                        new StepSequence.Actions(joins, joins.get(0).get(0).name(), retry, false));
+        if (joins.isInvalid()) {
+            return Optional.empty();
+        }
+        var label = joins.batches().get(0).get(0).name();
+        return Optional.of(new StepSequence.Actions(joins.batches(), label, retry, /* ifPresent= */ false));
     }
 
-    /** Reads the action of a step once for each node that the step targets. */
-    private Optional<StepSequence.Actions> readActions(Keys item, Optional<Duration> retry, StepSequence sequence) {
-        if (is(item, "do", SettingChange.NAME)) {
+    /** Reads the actions of an item that adds no node. Returns empty after an error. */
+    private Optional<StepSequence.Actions> readActions(
+            Keys actionKeys, Optional<Duration> retry, StepSequence sequence) {
+        if (hasValue(actionKeys, "do", SettingChange.NAME)) {
             return SettingChangeReader.read(
-                            item, sequence.entries(), symbols, symbols.model().tuning(), ringReader.profile())
-                    .map(action -> new StepSequence.Actions(List.of(List.of(action)), action.name(), retry, false));
+                            actionKeys,
+                            sequence.steps(),
+                            symbols,
+                            symbols.model().tuning(),
+                            ringReader.profile())
+                    .map(action -> StepSequence.Actions.single(action, retry));
         }
-        var statement = CqlStepReader.kindOf(item);
-        if (statement.isPresent()) {
-            item.text("do");
-            var cqlStep = CqlStepReader.read(statement.get(), item, symbols);
-            item.finish();
-            return cqlStep.map(
-                    action -> new StepSequence.Actions(List.of(List.of(action)), action.name(), retry, false));
+        var statementKind = CqlStepReader.kindOf(actionKeys);
+        if (statementKind.isPresent()) {
+            actionKeys.text("do"); // kindOf only peeks at the value; this read reports one that is tagged as null
+            var statement = CqlStepReader.read(statementKind.get(), actionKeys, symbols);
+            actionKeys.finish();
+            return statement.map(action -> StepSequence.Actions.single(action, retry));
         }
-        var batching = batchingOf(item);
-        boolean isRolling = is(item, "do", ROLLING_RESTART);
-        return selectNodes(item, isRolling, sequence).flatMap(selection -> {
-            var batches = split(readAll(selection.steps()), batching);
-            if (batches.isEmpty()) {
-                return Optional.empty();
-            }
-            var name = isRolling ? ROLLING_RESTART : batches.get(0).get(0).name();
-            var label = (name + " " + String.join(" ", nodeNames(item))).strip();
-            return Optional.of(new StepSequence.Actions(batches, label, retry, selection.skipsAbsent()));
-        });
+        var batching = readBatching(actionKeys);
+        NodeSelection selection = readNodeSelection(actionKeys, sequence).orElse(null);
+        if (selection == null) {
+            return Optional.empty();
+        }
+        var batches = splitIntoBatches(readEachAction(selection.keysPerAction()), batching);
+        if (batches.isEmpty()) {
+            return Optional.empty();
+        }
+        var name = isRollingRestart(actionKeys)
+                ? ROLLING_RESTART
+                : batches.get(0).get(0).name();
+        var label = (name + " " + String.join(" ", nodeNames(actionKeys))).strip();
+        return Optional.of(new StepSequence.Actions(batches, label, retry, selection.skipsAbsent()));
     }
 
-    /** How the operations of one step are divided into batches, which run one after the other. */
-    private enum Batching {
-        TOGETHER,
-        BY_NODE,
-        BY_PROCESS,
-        BY_RACK
+    private static Batching readBatching(Keys actionKeys) {
+        if (isRollingRestart(actionKeys)) {
+            return actionKeys.read("by", TimelineReader::parseRollingOrder).orElse(Batching.BY_PROCESS);
+        }
+        return runsOperation(actionKeys, OperationKind.RESTART) ? Batching.TOGETHER : Batching.BY_NODE;
     }
 
-    /** The keys of a step once for each of its nodes, and whether nodes that are absent are left out. */
-    private record NodeSelection(List<Keys> steps, boolean skipsAbsent) {}
-
-    private static Batching batchingOf(Keys step) {
-        if (is(step, "do", ROLLING_RESTART)) {
-            return step.read("by", TimelineReader::isByRack).orElse(false) ? Batching.BY_RACK : Batching.BY_PROCESS;
+    /**
+     * Reads which nodes an item targets. Without {@code node}, a rolling restart and an item with {@code count} choose
+     * among all nodes. Returns empty after an error.
+     */
+    private Optional<NodeSelection> readNodeSelection(Keys actionKeys, StepSequence sequence) {
+        boolean isCounted = NodeCount.limitsGroup(actionKeys);
+        if (actionKeys.peek(NODE).isPresent()) {
+            boolean ifPresent = actionKeys.bool("if_present").orElse(false);
+            return expandTargets(actionKeys.without(List.of("if_present")), isCounted, ifPresent, sequence);
         }
-        return runs(step, OperationKind.RESTART) ? Batching.TOGETHER : Batching.BY_NODE;
+        return isCounted || isRollingRestart(actionKeys)
+                ? expandTargets(actionKeys.with(NODE, "all"), isCounted, /* ifPresent= */ false, sequence)
+                : Optional.of(new NodeSelection(List.of(actionKeys), /* skipsAbsent= */ false));
     }
 
-    /** Expands a list or a group of nodes into one step per node or process. Returns empty after an error. */
-    private Optional<NodeSelection> selectNodes(Keys item, boolean isRolling, StepSequence sequence) {
-        boolean isCounted = NodeCount.limitsGroup(item);
-        boolean hasNode = item.peek(NODE).isPresent();
-        if (!hasNode && !isRolling && !isCounted) {
-            return Optional.of(new NodeSelection(List.of(item), false));
-        }
-
-        boolean ifPresent = hasNode && item.bool("if_present").orElse(false);
-        var step = hasNode ? item.without(List.of("if_present")) : item.with(NODE, "all");
-        boolean hasGroup = nodeNames(step).stream().anyMatch(symbols::isGroup);
+    /**
+     * Expands the value of {@code node}, if it is a list or a group such as a datacenter, into one action for each node
+     * or process. Returns empty after an error.
+     */
+    private Optional<NodeSelection> expandTargets(
+            Keys actionKeys, boolean isCounted, boolean ifPresent, StepSequence sequence) {
+        boolean hasGroup = nodeNames(actionKeys).stream().anyMatch(symbols::isGroup);
         if (isCounted && !hasGroup) {
-            step.error(
+            actionKeys.error(
                     NodeCount.KEY,
                     "count applies only to a datacenter, a rack or all nodes of a ring",
                     "remove count, and name the nodes");
             return Optional.empty();
         }
 
-        boolean skipsAbsent = ifPresent || hasGroup; // a group may include nodes that have not joined yet
         var scope = Faults.scopeOf(
-                step.peekText("fault").or(() -> step.peekText("do")).orElse(""));
-        var target = step.peek(NODE).orElseThrow();
-        boolean isList = hasGroup || target instanceof Yaml.Sequence;
-        boolean takesList = scope == Faults.Scope.PROCESSES && !skipsAbsent;
-        if (!isList || takesList) {
-            return Optional.of(new NodeSelection(List.of(step), skipsAbsent));
+                actionKeys.peekText("fault").or(() -> actionKeys.peekText("do")).orElse(""));
+        var target = actionKeys.peek(NODE).orElseThrow();
+        if (!hasGroup && !needsSeparateActions(target, scope, ifPresent)) {
+            return Optional.of(new NodeSelection(List.of(actionKeys), ifPresent));
         }
-        return symbols.targets(target, NODE)
-                .map(nodes -> isCounted ? NodeCount.take(step, nodes, sequence.entries(), symbols) : nodes)
+        // A group may include nodes that have not joined yet, so it implies if_present.
+        return symbols.resolveTargets(target, NODE)
+                .map(nodes -> isCounted ? NodeCount.selectNodes(actionKeys, nodes, sequence.steps(), symbols) : nodes)
                 .map(nodes ->
                         scope == Faults.Scope.NODE ? nodes : symbols.processes().firstNodes(nodes))
                 .map(nodes -> nodes.stream()
-                        .map(node -> step.with(NODE, node.value()))
+                        .map(node -> actionKeys.with(NODE, node.value()))
                         .toList())
-                .map(steps -> new NodeSelection(steps, skipsAbsent));
+                .map(keysPerAction -> new NodeSelection(keysPerAction, ifPresent || hasGroup));
     }
 
-    private static List<String> nodeNames(Keys step) {
-        return step.peek(NODE).stream()
+    /**
+     * Returns whether the target is a list of nodes that must be split into several actions. A fault that accepts a
+     * whole list is split only if single nodes may have to be left out.
+     */
+    private static boolean needsSeparateActions(Yaml target, Faults.Scope scope, boolean ifPresent) {
+        return target instanceof Yaml.Sequence && (scope != Faults.Scope.PROCESSES || ifPresent);
+    }
+
+    /** Returns the names in the value of {@code node}, with an empty string for an element that is not a scalar. */
+    private static List<String> nodeNames(Keys actionKeys) {
+        return actionKeys.peek(NODE).stream()
                 .flatMap(value -> value instanceof Yaml.Sequence list ? list.items().stream() : Stream.of(value))
                 .map(value -> value instanceof Yaml.Scalar name ? name.text() : "")
                 .toList();
     }
 
-    /** Returns the action of each step, or none after an error. */
-    private List<Step.Action> readAll(List<Keys> steps) {
-        int errors = symbols.problems().errorCount();
+    /** Reads one action from each mapping. Stops at the first error, and then returns an empty list. */
+    private List<Step.Action> readEachAction(List<Keys> keysPerAction) {
+        int errorsBefore = symbols.problems().errorCount();
         var actions = new ArrayList<Step.Action>();
-        for (var step : steps) {
-            var action = actionReader.read(step);
-            step.finish();
-            if (action.isEmpty() || symbols.problems().errorCount() > errors) {
+        for (var actionKeys : keysPerAction) {
+            var action = actionReader.read(actionKeys);
+            actionKeys.finish();
+            if (action.isEmpty() || symbols.problems().errorCount() > errorsBefore) {
                 return List.of();
             }
             actions.add(action.get());
@@ -251,31 +284,42 @@ final class TimelineReader {
         return actions;
     }
 
-    /** Divides the actions into batches. Only operations are divided; other actions always run together. */
-    private List<List<Step.Action>> split(List<Step.Action> actions, Batching batching) {
-        Function<NodeId, ?> batchOf = switch (batching) {
-            case TOGETHER -> node -> batching;
-            case BY_NODE -> node -> node;
-            case BY_PROCESS -> symbols.processes()::sharedWith;
-            case BY_RACK -> symbols.locations()::get;
+    /** Divides the actions of an item into batches. Only operations are divided; other actions always run together. */
+    private List<List<Step.Action>> splitIntoBatches(List<Step.Action> actions, Batching batching) {
+        return switch (batching) {
+            case TOGETHER -> actions.isEmpty() ? List.of() : List.of(actions);
+            case BY_NODE -> groupOperations(actions, node -> node);
+            case BY_PROCESS -> groupOperations(actions, symbols.processes()::nodesSharingProcess);
+            case BY_RACK -> groupOperations(actions, symbols.locations()::get);
         };
-        var batches = new LinkedHashMap<Object, List<Step.Action>>();
+    }
+
+    /** Puts the operations whose nodes have the same key into one batch. The actions of an item all have one type. */
+    private static <K> List<List<Step.Action>> groupOperations(List<Step.Action> actions, Function<NodeId, K> keyOf) {
+        var batches = new LinkedHashMap<K, List<Step.Action>>();
         for (var action : actions) {
-            var batch = action instanceof OperatorAction operation ? batchOf.apply(operation.node()) : batching;
-            batches.computeIfAbsent(batch, any -> new ArrayList<>()).add(action);
+            if (!(action instanceof OperatorAction operation)) {
+                return List.of(actions);
+            }
+            batches.computeIfAbsent(keyOf.apply(operation.node()), any -> new ArrayList<>())
+                    .add(action);
         }
         return List.copyOf(batches.values());
     }
 
-    static boolean runs(Keys step, OperationKind kind) {
-        return is(step, "do", kind.toString());
+    static boolean isRollingRestart(Keys keys) {
+        return hasValue(keys, "do", ROLLING_RESTART);
     }
 
-    private static boolean isByRack(String text) {
+    static boolean runsOperation(Keys keys, OperationKind kind) {
+        return hasValue(keys, "do", kind.toString());
+    }
+
+    private static Batching parseRollingOrder(String text) {
         if (!text.equals("node") && !text.equals("rack")) {
             throw new MalformedTextException("'" + text + "' is neither node nor rack", "use by: node or by: rack");
         }
-        return text.equals("rack");
+        return text.equals("rack") ? Batching.BY_RACK : Batching.BY_PROCESS;
     }
 
     private static Duration parseRetryDelay(String text) {
@@ -287,33 +331,31 @@ final class TimelineReader {
         return delay;
     }
 
-    static boolean is(Keys step, String key, String text) {
-        return step.value(key)
-                .filter(value ->
-                        value instanceof Yaml.Scalar scalar && scalar.text().equals(text))
-                .isPresent();
+    /** Returns whether the value of a key is exactly the given text. Does not mark the key as known. */
+    static boolean hasValue(Keys keys, String key, String text) {
+        return keys.peek(key).orElse(null) instanceof Yaml.Scalar scalar
+                && scalar.text().equals(text);
     }
 
-    private Optional<Condition> readCondition(String text, Keys step) {
+    /**
+     * Reads the value of {@code when}, which either compares a metric, or names nodes and then describes their state.
+     * Returns empty if those nodes are unknown.
+     */
+    private Optional<Condition> readCondition(String text, Keys item) {
         var comparison = MetricCondition.read(text);
         if (comparison.isPresent()) {
-            // The name of a metric can include a later step.
-            symbols.checkLater(() -> step.read("when", any -> {
+            // The name of a metric can include the name of a later step, so the metric is validated at the end.
+            symbols.checkLater(() -> item.read("when", any -> {
                 ScenarioMetrics.require(comparison.get().subject(), symbols);
                 return ScenarioMetrics.requireCapacity(comparison.get().query(symbols.metrics()), symbols);
             }));
             return Optional.of(comparison.get());
         }
         String[] words = text.strip().split("\\s+", -1);
-        String rest = String.join(" ", List.of(words).subList(1, words.length));
+        String description = String.join(" ", List.of(words).subList(1, words.length));
 
-        Yaml subject = new Yaml.Scalar(step.placeOfValue("when"), words[0], false, false, false);
-        var condition = Conditions.read(words[0], rest, text);
-        return symbols.targets(subject, "when").map(condition);
-    }
-
-    /** Returns the checks of the steps that have been read. */
-    TimelineChecks checks() {
-        return new TimelineChecks(symbols, entries);
+        Yaml subject = Scalars.string(item.placeOfValue("when"), words[0]);
+        var conditionForNodes = Conditions.read(words[0], description, text);
+        return symbols.resolveTargets(subject, "when").map(conditionForNodes);
     }
 }

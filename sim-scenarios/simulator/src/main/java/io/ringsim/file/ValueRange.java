@@ -56,10 +56,15 @@ final class ValueRange {
             var numbers = amounts.stream()
                     .map(amount -> new BigDecimal(amount.group(1)))
                     .toList();
-            return steps(text, numbers)
+            return enumerate(text, numbers)
                     .map(value -> value.stripTrailingZeros().toPlainString() + units.get(0))
                     .toList();
         }
+        return expandMixedUnits(text, parts);
+    }
+
+    /** Expands a range whose parts have different units, which must all be sizes, all rates or all times. */
+    private static List<String> expandMixedUnits(String text, List<String> parts) {
         for (var quantity : QUANTITIES) {
             List<BigDecimal> numbers;
             try {
@@ -69,14 +74,14 @@ final class ValueRange {
             } catch (MalformedTextException otherQuantity) {
                 continue;
             }
-            return steps(text, numbers)
+            return enumerate(text, numbers)
                     .map(value -> quantity.format.apply(value.longValue()))
                     .toList();
         }
         throw new MalformedTextException("the parts of " + text + " have different units", REMEDY);
     }
 
-    private static Stream<BigDecimal> steps(String text, List<BigDecimal> parts) {
+    private static Stream<BigDecimal> enumerate(String text, List<BigDecimal> parts) {
         var from = parts.get(0);
         var to = parts.get(1);
         var step = parts.get(2);

@@ -19,22 +19,22 @@ import java.util.Optional;
 record VariedKey(String path, SourceSpan place, List<Yaml> values) {
     private static final List<String> FIXED_KEYS =
             List.of("ringsim", "name", "description", "seed", "seeds", "vary", "variants");
-    private static final int MAX_LABEL = 48;
+    private static final int MAX_LABEL_LENGTH = 48;
 
     /** Parses {@code KEY=A,B,C}. The values are the items of a YAML list without its brackets. */
     static Optional<VariedKey> ofOption(String option, Problems problems) {
         var source = Source.of("--vary " + option, option);
-        int equals = option.indexOf('=');
-        if (equals <= 0) {
+        int equalsIndex = option.indexOf('=');
+        if (equalsIndex <= 0) {
             problems.error(source, "is not of the form KEY=A,B,C", "use for example --vary model.ring_delay=10s,30s");
             return Optional.empty();
         }
-        // Errors show the option as it was typed, at the same columns.
+        // Spaces replace the key, so that the columns in error messages match the option as it was typed.
         var list = new Source(
-                source.name(), " ".repeat(equals) + "[" + option.substring(equals + 1) + "]", source.lines());
+                source.name(), " ".repeat(equalsIndex) + "[" + option.substring(equalsIndex + 1) + "]", source.lines());
         return Yaml.read(list, problems)
-                .flatMap(values ->
-                        of(option.substring(0, equals), new SourceSpan(source, 1, 1, equals), values, problems));
+                .flatMap(values -> of(
+                        option.substring(0, equalsIndex), new SourceSpan(source, 1, 1, equalsIndex), values, problems));
     }
 
     static Optional<VariedKey> of(String path, SourceSpan place, Yaml list, Problems problems) {
@@ -67,7 +67,7 @@ record VariedKey(String path, SourceSpan place, List<Yaml> values) {
             if (isRange(item)) {
                 Keys.read(item, path, ValueRange::expand, problems)
                         .orElse(List.of())
-                        .forEach(text -> values.add(new Yaml.Scalar(item.place(), text, false, false, false)));
+                        .forEach(text -> values.add(Scalars.string(item.place(), text)));
             } else {
                 values.add(item);
             }
@@ -105,9 +105,7 @@ record VariedKey(String path, SourceSpan place, List<Yaml> values) {
             if (lastValue instanceof Yaml.Scalar previous
                     && hasOpenParenthesis(previous)
                     && item instanceof Yaml.Scalar rest) {
-                values.set(
-                        last,
-                        new Yaml.Scalar(previous.place(), previous.text() + ", " + rest.text(), false, false, false));
+                values.set(last, Scalars.string(previous.place(), previous.text() + ", " + rest.text()));
             } else {
                 values.add(item);
             }
@@ -119,7 +117,7 @@ record VariedKey(String path, SourceSpan place, List<Yaml> values) {
         return value.text().lastIndexOf('(') > value.text().lastIndexOf(')');
     }
 
-    /** Returns a short and unique label for one of the values. A long value is numbered if it has no such description. */
+    /** Returns a short and unique label for one of the values. An ambiguous or empty label gets the value's number. */
     String label(Yaml value) {
         String shortLabel = shortLabel(value);
         long uses = values.stream()
@@ -140,6 +138,6 @@ record VariedKey(String path, SourceSpan place, List<Yaml> values) {
             }
         }
         String text = actions.isEmpty() || actions.contains("") ? value.inline() : String.join(" + ", actions);
-        return value instanceof Yaml.Scalar || text.length() <= MAX_LABEL ? text : "";
+        return value instanceof Yaml.Scalar || text.length() <= MAX_LABEL_LENGTH ? text : "";
     }
 }

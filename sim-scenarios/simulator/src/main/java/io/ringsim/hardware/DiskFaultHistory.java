@@ -30,7 +30,7 @@ public final class DiskFaultHistory {
     }
 
     /** Records that a fault begins or is cleared. */
-    void set(Cause cause, boolean isActive) {
+    void setActive(Cause cause, boolean isActive) {
         long now = clock.nanos();
         intervals.replaceAll(interval -> interval.cause() == cause && interval.until() > now
                 ? new Interval(cause, interval.from(), now)
@@ -54,21 +54,23 @@ public final class DiskFaultHistory {
     }
 
     /**
-     * Returns the age of the oldest write that may not have been synced yet.
+     * Returns the age of the oldest write that may not have been synced yet. Without faults, that is the sync time. A
+     * fault that was active in that time has also blocked the writes from one sync time before its start, and so on for
+     * earlier faults.
      *
      * @param syncTime the time within which a disk without faults syncs a write
      */
-    public Duration oldestUnsynced(Duration syncTime) {
-        long oldest = nanosAt(syncTime);
+    public Duration oldestUnsyncedAge(Duration syncTime) {
+        long oldestNanos = nanosAt(syncTime);
         var newestFirst = intervals.stream()
                 .sorted(Comparator.comparingLong(Interval::until).reversed())
                 .toList();
         for (var interval : newestFirst) {
-            if (interval.until() >= oldest) {
-                oldest = Math.min(oldest, interval.from() - syncTime.toNanos());
+            if (interval.until() >= oldestNanos) {
+                oldestNanos = Math.min(oldestNanos, interval.from() - syncTime.toNanos());
             }
         }
-        return Duration.ofNanos(clock.nanos() - oldest);
+        return Duration.ofNanos(clock.nanos() - oldestNanos);
     }
 
     private long nanosAt(Duration age) {

@@ -10,21 +10,21 @@ import java.util.Optional;
 /** Observes the disks of a simulated ring, on the thread that runs the ring. It must not change the simulation. */
 public interface DiskObserver {
     /** Called with the storage engine of a node that stores rows: at once if it is open, and after each start. */
-    void opened(NodeId node, StorageEngine engine, SimulatedDisk disk);
+    void onOpened(NodeId node, StorageEngine engine, SimulatedDisk disk);
 
     /** Called with the tables of a size-only disk, when the observation starts. */
-    void loaded(NodeId node, SizedStore store);
+    void onLoaded(NodeId node, SizedStore store);
 
     /**
      * Called when the tables of a size-only disk have changed.
      *
      * @param received the files that were added, or empty after a cleanup
      */
-    void resized(NodeId node, SizedStore store, Optional<ReceiveId> received);
+    void onResized(NodeId node, SizedStore store, Optional<ReceiveId> received);
 
     /** Called when a node's process is killed. Its storage engine may still run, but no longer reaches the disk. */
-    void crashed(NodeId node);
+    void onCrashed(NodeId node);
 
     /** Called when a node's disk is replaced with an empty one. */
-    void erased(NodeId node);
+    void onErased(NodeId node);
 }

@@ -13,24 +13,24 @@ import java.time.Duration;
  */
 final class ImmediateIo implements Io {
     @Override
-    public <T> void run(TaskQueue queue, Task<? extends T> task, Outcome<? super T> then) {
+    public <T> void run(TaskQueue queue, Task<? extends T> task, Outcome<? super T> outcome) {
         T result;
         try {
             result = task.run();
-        } catch (IOException failed) {
-            then.failed(failed);
+        } catch (IOException failure) {
+            outcome.failed(failure);
             return;
         } catch (UncheckedIOException wrapped) {
-            then.failed(requireNonNull(wrapped.getCause()));
+            outcome.failed(requireNonNull(wrapped.getCause()));
             return;
         }
-        then.succeeded(result);
+        outcome.succeeded(result);
     }
 
     @Override
-    public <T> void runAfter(Duration delay, TaskQueue queue, Task<? extends T> task, Outcome<? super T> then) {
+    public <T> void runAfter(Duration delay, TaskQueue queue, Task<? extends T> task, Outcome<? super T> outcome) {
         if (delay.isZero()) {
-            run(queue, task, then);
+            run(queue, task, outcome);
         }
     }
 }

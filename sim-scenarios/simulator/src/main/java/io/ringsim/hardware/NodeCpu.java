@@ -23,15 +23,21 @@ import java.util.function.Function;
 
 /** The CPU of a simulated node. Reads, writes and stream chunks wait for it before they reach the node's store. */
 public final class NodeCpu {
+    /** A command whose CPU work is done. The store's actor sends it to itself after the delay. */
     private record Ready(Command command) implements LocalStore.Extension {}
 
-    /** The CPU time of the rows of a stream, as a multiple of the usual, and the number of threads that share it. */
+    /**
+     * The CPU cost of receiving a stream.
+     *
+     * @param rewriteCost the CPU time to rewrite the stream's rows, as a multiple of the default time
+     * @param threads the number of threads that share the work
+     */
     public record StreamCost(double rewriteCost, double threads) {}
 
     private final Function<ReceiveId, StreamCost> streamCosts;
     private final ServiceCosts costs;
     private final LatencySampler requestTime;
-    private final double meanRequestTime;
+    private final double meanRequestNanos;
     private final Clock clock;
     private final Randomness random;
     private final ResourceQueue queue;
@@ -49,7 +55,7 @@ public final class NodeCpu {
         this.streamCosts = streamCosts;
         this.costs = costs;
         this.requestTime = requestTime;
-        this.meanRequestTime = requestTime.mean();
+        this.meanRequestNanos = requestTime.mean();
         this.clock = clock;
         this.random = random;
         this.queue = new ResourceQueue(costs.cores(), costs.cpuNanos(ResourceQueue.SLICE_BYTES), random);
@@ -69,9 +75,9 @@ public final class NodeCpu {
         return syncProbability;
     }
 
-    /** Returns background requests whose CPU time is a multiple of that of a request. */
+    /** Returns the arrivals of background work, each of which takes {@code factor} times the CPU time of a request. */
     public Arrivals arrivals(double perSecond, double factor) {
-        return new Arrivals(perSecond, meanRequestTime * factor, bits -> (long) (requestTime.sample(bits) * factor));
+        return new Arrivals(perSecond, meanRequestNanos * factor, bits -> (long) (requestTime.sample(bits) * factor));
     }
 
     /** Returns the time since the process started during which a command was waiting for the CPU or using it. */
@@ -80,11 +86,11 @@ public final class NodeCpu {
     }
 
     /** Makes writes wait for the running fsync of background writes, as under batch commit log sync. */
-    public void awaitSyncsOf(double writesPerSecond, Duration syncTime) {
+    public void setBackgroundSyncs(double writesPerSecond, Duration syncTime) {
         syncNanos = syncTime.toNanos();
         // The commit log is idle only after an fsync during which no write arrived.
-        double perSync = writesPerSecond * syncNanos / 1e9;
-        syncProbability = perSync / (perSync + StrictMath.exp(-perSync));
+        double writesPerSync = writesPerSecond * syncNanos / 1e9;
+        syncProbability = writesPerSync / (writesPerSync + StrictMath.exp(-writesPerSync));
     }
 
     public void setSSTablesPerRead(double sstables) {
@@ -95,8 +101,12 @@ public final class NodeCpu {
         return sstablesPerRead;
     }
 
-    /** Returns the store of a new process, behind this CPU. Reports each command before the store receives it. */
-    public Behavior<Command> running(Behavior<Command> store, Consumer<Command> observer) {
+    /**
+     * Resets this CPU for a new process, and returns that process's store wrapped so that commands wait for the CPU.
+     *
+     * @param observer receives each command when it arrives, before any delay
+     */
+    public Behavior<Command> resetAndWrapStore(Behavior<Command> store, Consumer<Command> observer) {
         queue.clear(clock.nanos());
         busyTime = new BusyTime();
         return Behaviors.intercept(() -> new Admission(observer), store);
@@ -133,10 +143,13 @@ public final class NodeCpu {
             return Behaviors.same();
         }
 
-        /** Queues the CPU work of a command, and returns the time at which the store may receive the command. */
+        /**
+         * Queues the CPU work of a command, and returns the time at which the store may receive the command. A paced
+         * chunk is not delayed, because the pacer has already accounted for its time.
+         */
         private long admit(Command command, long now) {
             if (command instanceof StreamStore.Read read && !read.isPaced()) {
-                return admitChunk(read.selection(), costs.cpuNanos(read.length()), 1, now);
+                return admitChunk(read.selection(), costs.cpuNanos(read.length()), /* threads= */ 1, now);
             } else if (command instanceof StreamStore.Write write && !write.isPaced()) {
                 var stream = streamCosts.apply(write.id());
                 return admitChunk(
@@ -144,26 +157,40 @@ public final class NodeCpu {
                         costs.receiveNanos(write.length(), write.isEntire(), stream.rewriteCost()),
                         stream.threads(),
                         now);
-            } else if (command instanceof LocalStore.RowAccess access && !isLocal(access.keyspace())) {
-                boolean awaitsSync = command instanceof LocalStore.Apply && random.withProbability(syncProbability);
-                double factor = command instanceof LocalStore.Apply ? 1 : ServiceCosts.readCpuFactor(sstablesPerRead);
-                return queue.requestOrShed(now, (long) (requestTime.sample(random.nextLong()) * factor))
-                        + (awaitsSync ? random.nextLong(syncNanos) : 0);
+            } else if (command instanceof LocalStore.RowAccess access && !isNodeLocalKeyspace(access.keyspace())) {
+                return admitRequest(command instanceof LocalStore.Apply, now);
             }
             return now;
         }
 
-        /** A stream's CPU work overlaps its I/O, so a chunk waits only for the chunk before it. */
-        private long admitChunk(Object stream, long cost, double threads, long now) {
+        /** Queues the CPU work of a read or write, and returns when that work and any wait for an fsync end. */
+        private long admitRequest(boolean isWrite, long now) {
+            boolean awaitsSync = isWrite && random.withProbability(syncProbability);
+            double factor = isWrite ? 1 : ServiceCosts.readCpuFactor(sstablesPerRead);
+            long servedAt = queue.requestOrShed(now, (long) (requestTime.sample(random.nextLong()) * factor));
+            return awaitsSync ? servedAt + random.nextLong(syncNanos) : servedAt;
+        }
+
+        /**
+         * Queues the CPU work of a chunk, and returns the time at which the store may receive the chunk. The CPU work
+         * of a stream overlaps with its I/O, so a chunk waits only for the work of the previous chunk.
+         *
+         * @param stream the ID of the outgoing selection or of the incoming transfer
+         */
+        private long admitChunk(Object stream, long costNanos, double threads, long now) {
             long begin = Math.max(now, streamThreadFreeAt.getOrDefault(stream, now));
-            long onOtherThreads = cost - (long) (cost / threads);
-            streamThreadFreeAt.put(stream, Math.max(begin + cost, queue.bulk(now, cost)) - onOtherThreads);
+            long onOtherThreads = costNanos - (long) (costNanos / threads);
+            streamThreadFreeAt.put(
+                    stream, Math.max(begin + costNanos, queue.submitBulk(now, costNanos)) - onOtherThreads);
             return begin;
         }
     }
 
-    /** Commands for hints, the batchlog and Paxos state must keep their order, so they are never delayed. */
-    private static boolean isLocal(String keyspace) {
+    /**
+     * Returns whether a keyspace is the one with the hints, the batchlog and the Paxos state. Commands for those tables
+     * must keep their order, so they are never delayed.
+     */
+    private static boolean isNodeLocalKeyspace(String keyspace) {
         return keyspace.equals(LocalStore.HINTS.id().keyspace());
     }
 }

@@ -21,7 +21,7 @@ public interface NodeDisk {
      *
      * @param log receives the start-up steps of the store
      */
-    Behavior<LocalStore.Command> store(StartupLog log);
+    Behavior<LocalStore.Command> createStore(StartupLog log);
 
     /** Writes the node's identity and ring state before its first start. */
     void writeRecord(NodeRecord record);
@@ -111,12 +111,12 @@ public interface NodeDisk {
      *
      * @param readOnly true to inject the fault, false to clear it
      */
-    void readOnly(boolean readOnly);
+    void setReadOnly(boolean readOnly);
 
     /**
      * Makes writes fail because no space is left, or clears that fault.
      *
      * @param full true to inject the fault, false to clear it
      */
-    void full(boolean full);
+    void setFull(boolean full);
 }

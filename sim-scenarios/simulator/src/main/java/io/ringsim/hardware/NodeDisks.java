@@ -30,6 +30,7 @@ public final class NodeDisks {
 
     private final RingDesign design;
 
+    /** Whether each node runs a storage engine, which it needs for tables with rows. */
     private final boolean hasEngine;
 
     private final TokenRing members;
@@ -37,8 +38,8 @@ public final class NodeDisks {
     private final SizedRing sized;
     private final BiFunction<NodeId, Location, RingSettings> settingsOf;
     private final Simulation simulation;
-    private final SortedMap<NodeId, SizedStore> initial;
-    private final SortedMap<TableId, TableRows> tables = new TreeMap<>();
+    private final SortedMap<NodeId, SizedStore> initialStores;
+    private final SortedMap<TableId, TableRows> rowsByTable = new TreeMap<>();
 
     public NodeDisks(
             RingDesign design,
@@ -52,10 +53,10 @@ public final class NodeDisks {
         this.sizedTables = design.tables().stream().map(RingDesign.Table::id).toList();
         this.settingsOf = settingsOf;
         this.simulation = simulation;
-        this.initial = design.tables().isEmpty() ? new TreeMap<>() : design.stores(layoutVariant);
+        this.initialStores = design.tables().isEmpty() ? new TreeMap<>() : design.createStores(layoutVariant);
         this.sized = new SizedRing(design.layouts());
         for (var table : design.rowTables()) {
-            tables.put(table.id(), TableRows.of(table, design.partitioner(), simulation.randomness()));
+            rowsByTable.put(table.id(), TableRows.of(table, design.partitioner(), simulation.randomness()));
         }
     }
 
@@ -66,7 +67,7 @@ public final class NodeDisks {
                 ring.engine()
                         .withMemory(ENGINE_MEMORY_BYTES)
                         .withStreamEntireSSTables(ring.storage().model().entireSSTables()),
-                tables,
+                rowsByTable,
                 sizedTables,
                 bytes -> ring.costs().readNanos(bytes, ring.storage()));
     }
@@ -88,18 +89,19 @@ public final class NodeDisks {
         return sizedTables.contains(table);
     }
 
+    /** Converts a rate from the settings, where 0 means unlimited, to a rate that can be used as a divisor. */
     public static long orUnlimited(long bytesPerSecond) {
         return bytesPerSecond == 0 ? Long.MAX_VALUE : bytesPerSecond;
     }
 
     /** Returns the size-only tables with which each initial member started. */
     public SortedMap<NodeId, SizedStore> initial() {
-        return initial;
+        return initialStores;
     }
 
     /** Creates the disk of an initial member, loaded with its data. */
-    public NodeDisk ofMember(NodeId member) {
-        var disk = newDisk(member, members.location(member), initial.getOrDefault(member, SizedStore.EMPTY));
+    public NodeDisk createForMember(NodeId member) {
+        var disk = newDisk(member, members.location(member), initialStores.getOrDefault(member, SizedStore.EMPTY));
         if (disk instanceof RowsNodeDisk rowsDisk) {
             loadInitialRows(rowsDisk, member);
         }
@@ -110,7 +112,7 @@ public final class NodeDisks {
         for (var keyspace : design.keyspaces()) {
             var ownedRanges = Coverage.of(keyspace.replication().rangesOf(members, member));
             for (var table : design.tablesOf(keyspace.name())) {
-                var rows = tables.get(table);
+                var rows = rowsByTable.get(table);
                 if (rows != null) {
                     disk.load(rows, ownedRanges);
                 }
@@ -119,7 +121,7 @@ public final class NodeDisks {
     }
 
     /** Creates an empty disk. */
-    public NodeDisk empty(NodeId node, Location location) {
+    public NodeDisk createEmpty(NodeId node, Location location) {
         return newDisk(node, location, SizedStore.EMPTY);
     }
 

@@ -12,6 +12,7 @@ import io.ringsim.spi.LocalStore;
 import io.ringsim.spi.NodeRecord;
 import io.ringsim.spi.StartupLog;
 import io.ringsim.storage.Coverage;
+import io.ringsim.storage.ReceiveId;
 import io.ringsim.storage.WriteTimes;
 import io.ringsim.storage.sized.MixedStorage;
 import io.ringsim.storage.sized.SizedDisk;
@@ -34,24 +35,24 @@ public final class SizedNodeDisk implements NodeDisk {
     }
 
     @Override
-    public Behavior<LocalStore.Command> store(StartupLog log) {
+    public Behavior<LocalStore.Command> createStore(StartupLog log) {
         return Behaviors.setup(context -> {
             var store = SizedStorage.create(disk, settings);
             var tables = disk.store().tables().values();
             long sstables =
                     tables.stream().mapToLong(table -> table.sstables().size()).sum();
-            log.ended(
+            log.reportEnd(
                     StartupLog.Step.TABLES,
                     Amounts.count(tables.size(), "size-only table") + " with data, "
                             + Amounts.count(sstables, "SSTable") + ", " + Amounts.bytes(bytes()));
-            log.skipped(StartupLog.Step.COMMIT_LOG_REPLAY, "size-only tables have no commit log");
+            log.reportSkipped(StartupLog.Step.COMMIT_LOG_REPLAY, "size-only tables have no commit log");
             return store;
         });
     }
 
     @Override
     public void writeRecord(NodeRecord record) {
-        disk.remember(record);
+        disk.saveRecord(record);
     }
 
     @Override
@@ -61,8 +62,18 @@ public final class SizedNodeDisk implements NodeDisk {
 
     @Override
     public void observe(NodeId node, DiskObserver observer) {
-        observer.loaded(node, disk.store());
-        disk.observe(received -> observer.resized(node, disk.store(), received));
+        observer.onLoaded(node, disk.store());
+        disk.setObserver(new SizedDisk.Observer() {
+            @Override
+            public void onStreamCommitted(ReceiveId id) {
+                observer.onResized(node, disk.store(), Optional.of(id));
+            }
+
+            @Override
+            public void onDataRemoved() {
+                observer.onResized(node, disk.store(), /* received= */ Optional.empty());
+            }
+        });
     }
 
     @Override
@@ -74,8 +85,10 @@ public final class SizedNodeDisk implements NodeDisk {
         return disk;
     }
 
-    /** Returns a store that has both these tables and those of a store with rows. */
-    Behavior<LocalStore.Command> storeWith(Behavior<LocalStore.Command> rows, Predicate<TableId> hasRows) {
+    /**
+     * Returns a store that serves the size-only tables of this disk, and passes all other tables to the given store.
+     */
+    Behavior<LocalStore.Command> createMixedStore(Behavior<LocalStore.Command> rows, Predicate<TableId> hasRows) {
         return MixedStorage.create(rows, hasRows, disk, settings);
     }
 
@@ -95,7 +108,7 @@ public final class SizedNodeDisk implements NodeDisk {
     }
 
     /** Returns the ranges in which the SSTables of a table have initial data. */
-    public Coverage held(TableId table) {
+    public Coverage initialDataRanges(TableId table) {
         return disk.store().table(table).dataDuring(WriteTimes.PAST).coverage();
     }
 
@@ -136,12 +149,12 @@ public final class SizedNodeDisk implements NodeDisk {
     }
 
     @Override
-    public void readOnly(boolean readOnly) {
-        disk.faults().readOnly(readOnly);
+    public void setReadOnly(boolean readOnly) {
+        disk.faults().setReadOnly(readOnly);
     }
 
     @Override
-    public void full(boolean full) {
-        disk.faults().full(full);
+    public void setFull(boolean full) {
+        disk.faults().setFull(full);
     }
 }

@@ -9,7 +9,12 @@ import io.ringsim.ring.Partitioner;
 import io.ringsim.runtime.Randomness;
 import io.ringsim.setup.RingDesign;
 import io.ringsim.storage.Coverage;
+import io.ringsim.storage.sstable.SSTableOrigin;
+import io.ringsim.storage.sstable.SSTableReader;
+import io.ringsim.storage.table.TableStore;
+import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.TreeSet;
@@ -21,6 +26,11 @@ public final class TableRows {
     private static final Bytes NAME = Bytes.utf8("row");
     private static final Bytes COLUMN = Bytes.utf8("value");
     private static final long TIMESTAMP = 1;
+
+    /** The number of SSTables with the initial rows, few enough not to trigger a compaction. */
+    private static final int INITIAL_SSTABLES = 3;
+
+    // A value alternates between this many random bytes and this many zeros.
     private static final int RANDOM_BYTES = 32;
     private static final int CONSTANT_BYTES = 32;
 
@@ -57,18 +67,39 @@ public final class TableRows {
         return keys.stream().filter(key -> coverage.contains(key.token())).toList();
     }
 
+    /** Writes the rows in the given ranges directly into SSTables of a store, and returns the number of SSTables. */
+    int ingestInto(TableStore store, Coverage ranges) throws IOException {
+        var ownedKeys = keysIn(ranges);
+        var sstables = new ArrayList<SSTableReader>();
+        for (int i = 0; i < Math.min(INITIAL_SSTABLES, ownedKeys.size()); i++) {
+            sstables.add(writeSSTable(store, ownedKeys, i));
+        }
+        store.ingest(sstables);
+        return sstables.size();
+    }
+
+    /** Writes one SSTable with every {@code INITIAL_SSTABLES}-th key, starting at index {@code first}. */
+    private SSTableReader writeSSTable(TableStore store, List<Key> ownedKeys, int first) throws IOException {
+        try (var writer = store.newIngestWriter(1 + ownedKeys.size() / INITIAL_SSTABLES)) {
+            for (int i = first; i < ownedKeys.size(); i += INITIAL_SSTABLES) {
+                writer.append(partition(ownedKeys.get(i)).read(store.table()));
+            }
+            return writer.finish(SSTableOrigin.NONE);
+        }
+    }
+
     /** Returns the initial partition of a key. */
     Partition partition(Key key) {
         return Partition.of(key, Row.of(NAME, Cell.live(COLUMN, TIMESTAMP, value(key))));
     }
 
     /** Returns whether the partition contains exactly the key's initial row, and that row is live. */
-    public boolean isIn(Partition partition, Key key) {
+    public boolean isInitialPartition(Partition partition, Key key) {
         if (partition.rows().size() != 1) {
             return false;
         }
         var row = partition.rows().get(0);
-        return row.isLive(0)
+        return row.isLive(/* nowSeconds= */ 0)
                 && row.cell(COLUMN)
                         .filter(cell -> cell.value().equals(value(key)))
                         .isPresent();

@@ -38,9 +38,9 @@ final class ClientsSummary {
         if (total.failed() == 0) {
             return outOf(total.count(), total) + " succeeded.";
         }
-        var failurePeriod = Period.spanning(declared.periodsOf(request -> !request.isSuccess()))
+        var failurePeriod = Period.spanOf(declared.periodsOf(request -> !request.isSuccess()))
                 .orElseThrow();
-        return outOf(total.failed(), total) + " failed (" + Metric.percentage(total.errorRate()) + "), between "
+        return outOf(total.failed(), total) + " failed (" + Metric.formatPercentage(total.errorRate()) + "), between "
                 + Amounts.duration(failurePeriod.from()) + " and " + Amounts.duration(failurePeriod.until()) + ".";
     }
 
@@ -61,7 +61,7 @@ final class ClientsSummary {
 
         var failuresByGroup = bestBreakdown(groups).stream()
                 .sorted(Comparator.comparingLong(group -> -group.stats().failed()))
-                .map(group -> group.failures(measured) + "; ")
+                .map(group -> group.describeFailures(measured) + "; ")
                 .collect(Collectors.joining());
         return failuresByGroup + outOf(total.failed(), total) + " failed (" + Amounts.percentage(total.errorRate())
                 + "); " + latency;
@@ -106,6 +106,7 @@ final class ClientsSummary {
                 + describeArrivals(staleReads) + ", up to " + Amounts.duration(Collections.max(ages)) + " old.";
     }
 
+    /** Returns a sentence on the requests that were estimated from a sample, or an empty string if all were sent. */
     private static String describeSampling(List<MeasuredRequest> measured) {
         var estimates =
                 measured.stream().filter(request -> request.standsFor() > 0).toList();

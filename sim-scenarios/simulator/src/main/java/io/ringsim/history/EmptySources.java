@@ -16,13 +16,14 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * The nodes that an operation has streamed from, or has left as the only replicas, although they lack the data. Cassandra chooses the nearest replica, so
- * a rebuild in a new datacenter reads from the other new nodes and succeeds (CASSANDRA-17870).
+ * The nodes that an operation has relied on although they lack the data: the operation has streamed from them, or has
+ * made them the only replicas. For example, Cassandra streams from the nearest replica, so a rebuild in a new
+ * datacenter reads from the other new nodes and succeeds (CASSANDRA-17870).
  *
- * @param missed the bytes that the fullest replicas hold beyond what these nodes hold
+ * @param missedBytes the bytes that the fullest replicas hold beyond what these nodes hold
  * @param datacenter another datacenter that has the data, if there is one
  */
-public record EmptySources(List<NodeId> nodes, long missed, Optional<String> datacenter) {
+public record EmptySources(List<NodeId> nodes, long missedBytes, Optional<String> datacenter) {
     /** A replica is empty if another holds this many times its data. The load of a new node is small, but never zero. */
     private static final int EMPTY_RATIO = 20;
 
@@ -33,8 +34,11 @@ public record EmptySources(List<NodeId> nodes, long missed, Optional<String> dat
         nodes = List.copyOf(nodes);
     }
 
-    /** Compares the source of each transfer with the other replicas of its range. Only size-only tables count. */
-    static Optional<EmptySources> among(List<Transfer> transfers, RingInspector ring, Topology before) {
+    /**
+     * Returns the sources of transfers that hold far less of their range than another replica does, or empty if there
+     * are none. Only size-only tables count.
+     */
+    static Optional<EmptySources> ofTransfers(List<Transfer> transfers, RingInspector ring, Topology before) {
         var emptyNodes = new TreeSet<NodeId>();
         var datacentersWithData = new TreeSet<String>();
         long missedBytes = 0;
@@ -44,13 +48,14 @@ public record EmptySources(List<NodeId> nodes, long missed, Optional<String> dat
             long threshold = EMPTY_RATIO * Math.max(sentBytes, bytesIn(transfer, ring, transfer.to()));
             var bytesByDatacenter = fullestReplicasAbove(threshold, transfer, ring, before);
 
-            // In another datacenter that has the data, a small load is more likely an outdated reading than an empty
-            // node.
+            // If the source sent some data from a remote datacenter whose other replicas are full, its small size is
+            // more
+            // likely an outdated reading than a sign of an empty node.
             String sourceDatacenter = datacenterOf(ring, transfer.from());
-            boolean isOutdated = sentBytes > 0
+            boolean isSourceSizeOutdated = sentBytes > 0
                     && bytesByDatacenter.containsKey(sourceDatacenter)
                     && !datacenterOf(ring, transfer.to()).equals(sourceDatacenter);
-            if (!bytesByDatacenter.isEmpty() && !isOutdated) {
+            if (!bytesByDatacenter.isEmpty() && !isSourceSizeOutdated) {
                 emptyNodes.add(transfer.from());
                 missedBytes += Collections.max(bytesByDatacenter.values()) - sentBytes;
                 bytesByDatacenter.remove(sourceDatacenter);
@@ -79,7 +84,10 @@ public record EmptySources(List<NodeId> nodes, long missed, Optional<String> dat
         return bytesByDatacenter;
     }
 
-    /** Compares the data of each keyspace on its replicas before and after a change of the replication. */
+    /**
+     * Returns the new replicas of the first keyspace for which a change of the replication has left only replicas that
+     * are almost empty. Returns empty if there is no such keyspace.
+     */
     static Optional<EmptySources> afterAlter(RingInspector ring, Topology before, Topology after) {
         for (var keyspace : before.userKeyspaces()) {
             var oldReplicas = bytesByReplica(ring, before, keyspace.name());
@@ -121,7 +129,7 @@ public record EmptySources(List<NodeId> nodes, long missed, Optional<String> dat
 
     /** Returns the problem and its remedy. */
     public String describe() {
-        return "almost none of the data is on " + LoadCheck.names(nodes) + ", so at least " + Amounts.bytes(missed)
+        return "almost none of the data is on " + LoadCheck.names(nodes) + ", so at least " + Amounts.bytes(missedBytes)
                 + " is missed without an error; "
                 + datacenter.map(name -> "rebuild from " + name + ", or ").orElse("") + "run repair";
     }

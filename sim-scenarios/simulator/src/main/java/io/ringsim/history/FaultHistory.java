@@ -14,6 +14,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BinaryOperator;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -29,7 +30,7 @@ public final class FaultHistory {
         private final Set<NodeId> nodes;
         private final LinkSet links;
         private final Duration delay;
-        private @Nullable Duration ended;
+        private @Nullable Duration endedAt;
         private boolean hasMatched;
 
         private Period(RunEvent.FaultStarted start, LinkSet links, Duration delay) {
@@ -58,22 +59,22 @@ public final class FaultHistory {
             return delay;
         }
 
-        public Duration started() {
+        public Duration startedAt() {
             return start.at();
         }
 
         /** Returns the end of the impact, or the current time if the fault is active. */
-        public Duration ended() {
-            return ended == null ? clock.get() : ended;
+        public Duration endedAt() {
+            return endedAt == null ? clock.get() : endedAt;
         }
 
         public boolean isActive() {
-            return ended == null;
+            return endedAt == null;
         }
 
         /** Returns whether the fault was active at any time between the given ones, inclusive. */
         public boolean overlaps(Duration from, Duration until) {
-            return started().compareTo(until) <= 0 && ended().compareTo(from) >= 0;
+            return startedAt().compareTo(until) <= 0 && endedAt().compareTo(from) >= 0;
         }
 
         /** Returns whether a fault on one type of message has met such a message. */
@@ -86,19 +87,19 @@ public final class FaultHistory {
         }
 
         /** Returns whether the fault acted on either direction of a link. */
-        public boolean isOn(NodeId one, NodeId other) {
-            return links.contains(one, other) || links.contains(other, one);
+        public boolean isOnLink(NodeId node, NodeId peer) {
+            return links.contains(node, peer) || links.contains(peer, node);
         }
 
         /** Returns whether the fault had the given impact on the node. */
-        public boolean had(Impact kind, NodeId node) {
+        public boolean hadImpactOn(Impact kind, NodeId node) {
             return impact() == kind && isOn(node);
         }
 
         /** Formats the fault as evidence: {@code partition n1 | n2 at 12s}. */
         @Override
         public String toString() {
-            return start.fault() + " " + start.detail() + " at " + Amounts.timestamp(started());
+            return start.fault() + " " + start.detail() + " at " + Amounts.timestamp(startedAt());
         }
     }
 
@@ -107,7 +108,9 @@ public final class FaultHistory {
     private final Supplier<Duration> clock;
     private final List<Period> periods = new ArrayList<>();
     private final List<Period> periodsView = Collections.unmodifiableList(periods);
+    /** The lasting faults that the injector has not cleared yet. The impact of a pause may already have ended. */
     private final List<Period> unclearedPeriods = new ArrayList<>();
+
     private final List<RunResult.FaultRun> clearedFaults = new ArrayList<>();
     private final List<Runnable> observers = new ArrayList<>();
 
@@ -118,8 +121,8 @@ public final class FaultHistory {
         this.clock = clock;
     }
 
-    /** Registers a task that runs just before the record shows the start or the end of a lasting fault. */
-    public void beforeChange(Runnable observer) {
+    /** Registers a task that runs just before the start or the end of a lasting fault is recorded. */
+    public void addChangeObserver(Runnable observer) {
         observers.add(observer);
     }
 
@@ -129,30 +132,30 @@ public final class FaultHistory {
      * @param links the directed links on which a network fault acts
      * @param delay the time by which a network fault delays a message
      */
-    public Period began(RunEvent.FaultStarted start, LinkSet links, Duration delay) {
+    public Period recordStart(RunEvent.FaultStarted start, LinkSet links, Duration delay) {
         var period = new Period(start, links, delay);
         if (start.injection() == Fault.Injection.LASTING) {
             observers.forEach(Runnable::run);
             unclearedPeriods.add(period);
         } else {
-            period.ended = start.at();
-            clearedFaults.add(start.until(start.at()));
+            period.endedAt = start.at();
+            clearedFaults.add(start.toFaultRun(start.at()));
         }
         periods.add(period);
         return period;
     }
 
     /** Records that the injector has cleared a lasting fault. */
-    public void cleared(Period period) {
+    public void recordCleared(Period period) {
         endImpact(period);
         unclearedPeriods.remove(period);
-        clearedFaults.add(period.start.until(clock.get()));
+        clearedFaults.add(period.start.toFaultRun(clock.get()));
     }
 
     /** Records that a node is not paused. A pause ends with its process, even if the injector clears it later. */
-    void notPaused(NodeId node) {
+    void recordNotPaused(NodeId node) {
         for (var period : unclearedPeriods) {
-            if (period.had(Impact.PAUSED, node)) {
+            if (period.hadImpactOn(Impact.PAUSED, node)) {
                 endImpact(period);
             }
         }
@@ -161,18 +164,22 @@ public final class FaultHistory {
     private void endImpact(Period period) {
         if (period.isActive()) {
             observers.forEach(Runnable::run);
-            period.ended = clock.get();
+            period.endedAt = clock.get();
         }
     }
 
     /** Records that a fault on one type of message has met such a message. */
-    public void matched(Period period) {
+    public void recordMatch(Period period) {
         period.hasMatched = true;
     }
 
-    /** Records a dropped or delayed message of a request. Failure detectors do not depend on such messages. */
-    public void disturbed(NodeId from, NodeId to, Duration until) {
-        disturbances.merge(new Direction(from, to), until, (one, other) -> one.compareTo(other) >= 0 ? one : other);
+    /**
+     * Records that a message of a client request was dropped or delayed. Such messages do not affect failure detectors.
+     *
+     * @param until the latest time at which the drop or delay can affect a request
+     */
+    public void recordDisturbance(NodeId from, NodeId to, Duration until) {
+        disturbances.merge(new Direction(from, to), until, BinaryOperator.maxBy(Duration::compareTo));
     }
 
     /** Returns whether a dropped or delayed message has disturbed any request at or after the given time. */
@@ -191,20 +198,23 @@ public final class FaultHistory {
         return periodsView;
     }
 
-    /** Returns whether any fault so far passes the test. */
-    public boolean any(Predicate<Period> test) {
+    /** Returns whether any fault so far meets the condition. */
+    public boolean anyMatch(Predicate<Period> condition) {
         for (var period : periods) {
-            if (test.test(period)) {
+            if (condition.test(period)) {
                 return true;
             }
         }
         return false;
     }
 
-    /** Returns the faults for the run's result: the cleared ones in that order, then the others as if they ended now. */
+    /**
+     * Returns the faults for the run's result: first the cleared ones in the order of their ends, then the others as if
+     * they ended now.
+     */
     public List<RunResult.FaultRun> results() {
         var results = new ArrayList<>(clearedFaults);
-        unclearedPeriods.forEach(period -> results.add(period.start.until(clock.get())));
+        unclearedPeriods.forEach(period -> results.add(period.start.toFaultRun(clock.get())));
         return results;
     }
 }

@@ -7,6 +7,7 @@ import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Status;
 import io.ringsim.spi.Membership;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.SortedMap;
@@ -27,6 +28,7 @@ final class GossipLog {
     /** The peers that each node has marked down. */
     private final SortedMap<NodeId, TreeSet<NodeId>> downPeersByNode = new TreeMap<>();
 
+    /** The newest state of each endpoint that any node has seen. */
     private final SortedMap<NodeId, Endpoint> latestEndpoints = new TreeMap<>();
     /** For each node whose status changed, the nodes that have not seen the change yet. */
     private final SortedMap<NodeId, TreeSet<NodeId>> unawareByEndpoint = new TreeMap<>();
@@ -40,26 +42,38 @@ final class GossipLog {
 
     void onMembershipEvent(Duration now, NodeId node, Membership.Event event) {
         if (event instanceof Membership.PeersDown markedDown) {
-            var downPeers = downPeersByNode.computeIfAbsent(node, any -> new TreeSet<>());
-            reportLiveness(
-                    now,
-                    node,
-                    markedDown.peers().stream().filter(downPeers::add).toList(),
-                    List.of());
+            onPeersDown(now, node, markedDown.peers());
         } else if (event instanceof Membership.PeersUp markedUp) {
-            var downPeers = downPeersByNode.computeIfAbsent(node, any -> new TreeSet<>());
-            reportLiveness(
-                    now,
-                    node,
-                    List.of(),
-                    markedUp.peers().stream().filter(downPeers::remove).toList());
+            onPeersUp(now, node, markedUp.peers());
         } else if (event instanceof Membership.EndpointRemoved removed
                 && unawareByEndpoint.containsKey(removed.node())) {
             unawareByEndpoint.remove(removed.node());
             reportProgress(now);
         } else if (event instanceof Membership.EndpointsChanged changed) {
-            changed.endpoints().forEach(endpoint -> onEndpoint(now, node, endpoint));
+            changed.endpoints().forEach(endpoint -> onEndpointChanged(now, node, endpoint));
         }
+    }
+
+    private void onPeersDown(Duration now, NodeId node, Collection<NodeId> peers) {
+        var downPeers = downPeersByNode.computeIfAbsent(node, any -> new TreeSet<>());
+        var changedPeers = new ArrayList<NodeId>();
+        for (var peer : peers) {
+            if (downPeers.add(peer)) {
+                changedPeers.add(peer);
+            }
+        }
+        reportLiveness(now, node, changedPeers, List.of());
+    }
+
+    private void onPeersUp(Duration now, NodeId node, Collection<NodeId> peers) {
+        var downPeers = downPeersByNode.computeIfAbsent(node, any -> new TreeSet<>());
+        var changedPeers = new ArrayList<NodeId>();
+        for (var peer : peers) {
+            if (downPeers.remove(peer)) {
+                changedPeers.add(peer);
+            }
+        }
+        reportLiveness(now, node, List.of(), changedPeers);
     }
 
     /** Stops waiting for the nodes that have stopped, been drained or left the ring. */
@@ -78,18 +92,22 @@ final class GossipLog {
         }
     }
 
-    /** The process of a decommissioned or drained node keeps running, but takes no part in membership. */
+    /** Returns whether a node takes part in membership. A decommissioned or drained node does not, although it runs. */
     private static boolean receivesChanges(NodeInspector node) {
         return node.isRunning() && node.isPresent() && node.mode() != Mode.DRAINED;
     }
 
-    private void reportLiveness(Duration now, NodeId node, List<NodeId> nowDown, List<NodeId> nowUp) {
-        if (!nowDown.isEmpty() || !nowUp.isEmpty()) {
-            events.accept(new RunEvent.LivenessChanged(now, node, nowDown, nowUp));
+    private void reportLiveness(Duration now, NodeId node, List<NodeId> markedDown, List<NodeId> markedUp) {
+        if (!markedDown.isEmpty() || !markedUp.isEmpty()) {
+            events.accept(new RunEvent.LivenessChanged(now, node, markedDown, markedUp));
         }
     }
 
-    private void onEndpoint(Duration now, NodeId node, Endpoint endpoint) {
+    /**
+     * Handles a node's new view of an endpoint. The first node that sees a new status starts its spread, and each later
+     * node that sees the same status becomes aware of it.
+     */
+    private void onEndpointChanged(Duration now, NodeId node, Endpoint endpoint) {
         var previous = latestEndpoints.get(endpoint.node());
         boolean isNewer = previous == null || endpoint.isNewerThan(previous);
         if (isNewer) {

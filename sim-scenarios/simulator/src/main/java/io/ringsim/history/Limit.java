@@ -18,8 +18,12 @@ import java.time.Duration;
 @JsonIgnoreProperties(value = "setting", allowGetters = true)
 public record Limit(Kind kind, NodeId node, long bytesPerSecond, Duration time) {
     /**
-     * The kinds of limits, each with its text, in which {@code %s} is the node, and its remedy. The kinds before
-     * {@link #BUSY_DISK} are measured for the streams alone, and the stream throttles come first.
+     * The kinds of limits. Each has a description, in which {@code %s} stands for the node, and a remedy, which is a
+     * verb and a setting. Both parts of the remedy are empty if no setting helps.
+     *
+     * <p>The order of the constants matters. The four stream throttles come first (see {@link Limit#isThrottle}). The
+     * kinds before {@link #BUSY_DISK} are measured for the streams alone, and take precedence over the saturation of a
+     * node by all its work.
      */
     public enum Kind {
         THROTTLE("stream throttle of %s", "raise", "model.stream_throughput_outbound"),
@@ -67,6 +71,16 @@ public record Limit(Kind kind, NodeId node, long bytesPerSecond, Duration time) 
         }
     }
 
+    /** Returns a limit that has no rate. Its time is zero until {@link #withTime} sets it. */
+    static Limit of(Kind kind, NodeId node) {
+        return of(kind, node, /* bytesPerSecond= */ 0);
+    }
+
+    /** Returns a limit with a rate. Its time is zero until {@link #withTime} sets it. */
+    static Limit of(Kind kind, NodeId node, long bytesPerSecond) {
+        return new Limit(kind, node, bytesPerSecond, Duration.ZERO);
+    }
+
     /** Returns the key of the scenario that would shorten this time, or an empty string if there is none. */
     @JsonProperty
     public String setting() {
@@ -86,7 +100,8 @@ public record Limit(Kind kind, NodeId node, long bytesPerSecond, Duration time) 
     }
 
     /** Returns the cause without its node and its details, for a table: {@code stream throttle}. */
-    public String brief() {
+    public String briefCause() {
+        // Removes the mention of the node, a trailing clause about rewriting, and anything after ";" or "and".
         return kind.text
                 .replaceAll(" (of|to) %s|, (each )?rewriting.*|;.*| and .*", "")
                 .replace("%s", node.value());
@@ -97,12 +112,15 @@ public record Limit(Kind kind, NodeId node, long bytesPerSecond, Duration time) 
         return cause() + (kind.setting.isEmpty() ? "" : " (" + kind.verb + " " + kind.setting + ")");
     }
 
-    /** Returns the limit of an operation to which more connections would give more threads. */
-    Limit withConnections() {
+    /**
+     * Returns this limit for an operation in which more connections per host give more receiving threads. If those
+     * threads are the limit, the result recommends more connections.
+     */
+    Limit withConnectionsAsRemedy() {
         return kind == Kind.REWRITING_THREADS ? new Limit(Kind.REWRITING_CORE, node, bytesPerSecond, time) : this;
     }
 
-    Limit lasting(Duration newTime) {
+    Limit withTime(Duration newTime) {
         return new Limit(kind, node, bytesPerSecond, newTime);
     }
 }

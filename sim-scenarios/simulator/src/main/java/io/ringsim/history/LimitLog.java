@@ -36,24 +36,27 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.ToDoubleFunction;
 
-/** Measures the stream sessions, and finds what has limited each operation. Not thread-safe. */
+/**
+ * Measures the stream sessions and the waits of their senders for credit, and finds the resources and waits that have
+ * determined the duration of each operation. Not thread-safe.
+ */
 public final class LimitLog implements RingObserver, NetworkObserver {
     /** A wait is reported if it accounts for at least this fraction of the operation's duration. */
     private static final double MIN_SHARE = 0.2;
 
-    /** The waits of a flow within this time are added up. */
+    /** The credit waits of one stream that end within this time of the start of the first are stored as one entry. */
     private static final Duration WAIT_MERGE_WINDOW = Duration.ofSeconds(1);
 
     private final RingInspector ring;
     private final LoadLog load;
     private final FaultHistory faults;
 
-    /** The latest flow of each receiving end. */
+    /** The latest flow for each plan, receiver and sender. The node of a key is the receiver. */
     private final Map<SessionKey, StreamFlow> flows = new LinkedHashMap<>();
 
     private final Map<String, List<StreamFlow>> flowsByPlan = new HashMap<>();
     private final Map<NodeId, List<StreamFlow>> flowsByNode = new HashMap<>();
-    private final List<Measurements.Session> sessions = new ArrayList<>();
+    private final List<Measurements.Session> endedSessions = new ArrayList<>();
 
     private final List<CreditWait> creditWaits = new ArrayList<>();
 
@@ -73,27 +76,34 @@ public final class LimitLog implements RingObserver, NetworkObserver {
         }
         var node = streamed.node();
         if (streamed.event() instanceof RangeStreamer.Prepared prepared) {
-            // A repair can stream from one peer several times, and the pauses belong to no flow.
-            var key = new SessionKey(prepared.plan(), node, prepared.peer());
-            flows.computeIfPresent(
-                    key, (any, flow) -> flow.hasEnded() ? register(prepared.plan(), flow.successor()) : flow);
-            flow(prepared.plan(), node, prepared.peer()).onSessionPrepared();
+            onSessionPrepared(prepared.plan(), node, prepared.peer());
         } else if (streamed.event() instanceof RangeStreamer.Progress progress) {
             if (progress.direction() == RangeStreamer.Direction.RECEIVED) {
-                flow(progress.plan(), node, progress.peer()).onReceived(progress);
+                getOrCreateFlow(progress.plan(), node, progress.peer()).onReceived(progress);
             }
         } else if (streamed.event() instanceof RangeStreamer.SessionEnded ended) {
             onSessionEnded(now, node, ended);
         }
     }
 
+    private void onSessionPrepared(String plan, NodeId node, NodeId peer) {
+        // A repair can stream from one peer several times. Each time gets a new flow, so that the pauses in between do
+        // not count as streaming time.
+        var key = new SessionKey(plan, node, peer);
+        var previousFlow = flows.get(key);
+        if (previousFlow != null && previousFlow.hasEnded()) {
+            flows.put(key, register(plan, previousFlow.successor()));
+        }
+        getOrCreateFlow(plan, node, peer).onSessionPrepared();
+    }
+
     private void onSessionEnded(Duration now, NodeId node, RangeStreamer.SessionEnded ended) {
         var result = ended.result();
-        var inbound = flow(ended.plan(), node, result.peer());
+        var inbound = getOrCreateFlow(ended.plan(), node, result.peer());
         inbound.onSessionEnded(result.bytesReceived());
-        flow(ended.plan(), result.peer(), node).onSenderEnded(result.bytesSent());
+        getOrCreateFlow(ended.plan(), result.peer(), node).onSenderEnded(result.bytesSent());
 
-        sessions.add(new Measurements.Session(
+        endedSessions.add(new Measurements.Session(
                 node,
                 inbound.isBetweenDatacenters(),
                 new Period(inbound.period().from(), now),
@@ -103,9 +113,9 @@ public final class LimitLog implements RingObserver, NetworkObserver {
     }
 
     @Override
-    public void sent(NodeId from, NodeId to, Channel<?> channel, WireMessage message) {
+    public void onSent(NodeId from, NodeId to, Channel<?> channel, WireMessage message) {
         if (message instanceof StreamMessage.File file) {
-            flow(file.session().plan(), to, from)
+            getOrCreateFlow(file.session().plan(), to, from)
                     .onFileSent(file.table(), file.header().isEntire());
         }
     }
@@ -129,32 +139,38 @@ public final class LimitLog implements RingObserver, NetworkObserver {
         return Collections.unmodifiableList(creditWaits);
     }
 
-    private StreamFlow flow(String plan, NodeId receiver, NodeId sender) {
+    private StreamFlow getOrCreateFlow(String plan, NodeId receiver, NodeId sender) {
         return flows.computeIfAbsent(
                 new SessionKey(plan, receiver, sender),
                 any -> register(plan, new StreamFlow(ring, load, ring.node(sender), ring.node(receiver))));
     }
 
     private StreamFlow register(String plan, StreamFlow flow) {
-        flowsByPlan.computeIfAbsent(plan, none -> new ArrayList<>()).add(flow);
+        flowsByPlan.computeIfAbsent(plan, any -> new ArrayList<>()).add(flow);
         for (var node : flow.nodes()) {
-            flowsByNode.computeIfAbsent(node.id(), none -> new ArrayList<>()).add(flow);
+            flowsByNode.computeIfAbsent(node.id(), any -> new ArrayList<>()).add(flow);
         }
         return flow;
     }
 
-    /** Returns the sessions as each of their ends reports them: those that have ended, and then the bytes of the others. */
+    /**
+     * Returns one report for each end of each session that has ended, followed by entries for the bytes that no end has
+     * reported yet.
+     */
     public List<Measurements.Session> sessions() {
-        var allSessions = new ArrayList<>(sessions);
+        var allSessions = new ArrayList<>(endedSessions);
         flows.values().forEach(flow -> flow.addUnreported(allSessions));
         return allSessions;
     }
 
-    /** Returns what an operation has spent its time on, the longest part first. Its longest flow stands for all. */
+    /**
+     * Returns what an operation has spent its time on, the longest part first. The limits of the operation's longest
+     * flow are taken as those of its whole streaming time.
+     */
     List<Limit> limitsOf(TrackedOperation operation, RunResult.OperationRun run) {
         var duration = run.ended().minus(run.started());
         var operationFlows = flowsWithData(run);
-        var streamingTime = Period.total(
+        var streamingTime = Period.totalLength(
                 Period.union(operationFlows.stream().map(StreamFlow::period).toList()));
 
         var limits = new ArrayList<>(limitsOutsideStreaming(operation, duration.minus(streamingTime)));
@@ -163,10 +179,11 @@ public final class LimitLog implements RingObserver, NetworkObserver {
             limits.addAll(streamingLimits(operationFlows, streamingTime, duration));
         }
 
-        // In Cassandra, streaming_connections_per_host is missing before 4.0, and adds no threads since then.
-        boolean fetchesRanges = operation.has(Effect.JOINS) || operation.is(Rebuild.class);
+        // More connections are a remedy only with RingSim's own stream protocol. Cassandra has no
+        // streaming_connections_per_host before 4.0, and from 4.0 on that setting adds no receiving threads.
+        boolean fetchesRanges = operation.hasEffect(Effect.JOINS) || operation.hasRequestType(Rebuild.class);
         if (fetchesRanges && ring.settings().operations().rules().has(Improvement.OWN_STREAM_PROTOCOL)) {
-            limits.replaceAll(Limit::withConnections);
+            limits.replaceAll(Limit::withConnectionsAsRemedy);
         }
         limits.sort(Comparator.comparing(Limit::time).reversed());
         return limits;
@@ -189,10 +206,11 @@ public final class LimitLog implements RingObserver, NetworkObserver {
                 .orElse(Duration.ZERO);
         var waitTime = Collections.min(List.of(fixedDelay, time));
         return List.of(
-                new Limit(delayKindOf(operation, fixedDelay), operation.node(), 0, waitTime),
-                workOf(operation).lasting(time.minus(waitTime)));
+                Limit.of(delayKindOf(operation, fixedDelay), operation.node()).withTime(waitTime),
+                limitOfWork(operation).withTime(time.minus(waitTime)));
     }
 
+    /** Divides the streaming time of an operation between a stall by faults and the resources that limited the rest. */
     private List<Limit> streamingLimits(List<StreamFlow> operationFlows, Duration streamingTime, Duration duration) {
         var longestFlow = Collections.max(
                 operationFlows, Comparator.comparing(flow -> flow.period().length()));
@@ -200,14 +218,16 @@ public final class LimitLog implements RingObserver, NetworkObserver {
         longestFlow.nodes().forEach(node -> competingFlows.addAll(flowsByNode.getOrDefault(node.id(), List.of())));
 
         var limits = new ArrayList<Limit>();
-        var stall = longestFlow.stall(competingFlows, faults.all());
+        var stall = longestFlow.findStall(competingFlows, faults.all());
         stall.ifPresent(limits::add);
         var stallTime = stall.map(Limit::time).orElse(Duration.ZERO);
 
-        var flowLimits = longestFlow.limits(competingFlows, stallTime);
-        // Even a short stream shows what would limit more data.
+        var flowLimits = longestFlow.findLimits(competingFlows, stallTime);
+        // A limiting resource is reported even for a short stream, because it would also limit a larger one. The
+        // overhead
+        // of sessions is reported only if streaming took a significant part of the operation.
         if (flowLimits.get(0).kind() != Kind.SESSION_OVERHEAD || isSignificant(streamingTime, duration)) {
-            flowLimits.forEach(limit -> limits.add(limit.lasting(streamingTime.minus(stallTime))));
+            flowLimits.forEach(limit -> limits.add(limit.withTime(streamingTime.minus(stallTime))));
         }
         return limits;
     }
@@ -218,42 +238,46 @@ public final class LimitLog implements RingObserver, NetworkObserver {
 
     private Kind delayKindOf(TrackedOperation operation, Duration delay) {
         var settings = ring.settings().operations();
-        if (operation.is(Replace.class)
-                && settings.replaceDelay().multipliedBy(2).compareTo(delay) > 0) {
+        boolean isMostlyReplaceDelay = operation.hasRequestType(Replace.class)
+                && settings.replaceDelay().multipliedBy(2).compareTo(delay) > 0;
+        if (isMostlyReplaceDelay) {
             return Kind.REPLACE_DELAY;
         }
-        if (operation.has(Effect.JOINS) && !settings.gossipSettleWait().isZero()) {
+        if (operation.hasEffect(Effect.JOINS) && !settings.gossipSettleWait().isZero()) {
             return Kind.JOIN_DELAYS;
         }
         return delay.compareTo(settings.ringDelay()) >= 0 ? Kind.RING_DELAY : Kind.FIXED_DELAY;
     }
 
     /** Returns what an operation does while it neither streams nor waits for a fixed time. */
-    private Limit workOf(TrackedOperation operation) {
+    private Limit limitOfWork(TrackedOperation operation) {
         var id = operation.node();
-        if (operation.is(Cleanup.class)) {
-            return limitOfCleanup(ring.node(id), operation.started());
+        if (operation.hasRequestType(Cleanup.class)) {
+            return limitOfCleanup(ring.node(id), operation.startedAt());
         }
         if (operation.isRestart()) {
-            return new Limit(Kind.DOWNTIME, id, 0, Duration.ZERO);
+            return Limit.of(Kind.DOWNTIME, id);
         }
-        var kind = operation.is(Repair.class) ? Kind.VALIDATION : Kind.COORDINATION;
-        return new Limit(kind, id, 0, Duration.ZERO);
+        var kind = operation.hasRequestType(Repair.class) ? Kind.VALIDATION : Kind.COORDINATION;
+        return Limit.of(kind, id);
     }
 
-    /** Returns the slowest of the throttle, the disk, and the cores of the one or two threads. */
+    /** Returns the slowest of a cleanup's three resources: the compaction throttle, the disk and the CPU. */
     private Limit limitOfCleanup(NodeInspector node, Duration started) {
         long bytes = Math.max(1, node.sizedDisk().store().bytes());
         long throttle = node.tuningAt(started).engine().compaction().throughput();
         long cpuNanos = cleanupCpuNanos(ring, node, TableShape::rewriteCost);
         long diskNanos = node.settings().storage().copyNanos(bytes);
         if (DiskQueue.nanosFor(bytes, throttle) > Math.max(cpuNanos, diskNanos)) {
-            return new Limit(Kind.COMPACTION_THROTTLE, node.id(), throttle, Duration.ZERO);
+            return Limit.of(Kind.COMPACTION_THROTTLE, node.id(), throttle);
         }
-        return new Limit(cpuNanos > diskNanos ? Kind.CLEANUP_CORES : Kind.DISK_COPY, node.id(), 0, Duration.ZERO);
+        return Limit.of(cpuNanos > diskNanos ? Kind.CLEANUP_CORES : Kind.DISK_COPY, node.id());
     }
 
-    /** Returns the time that two threads take to rewrite a node's tables. Each SSTable has one thread. */
+    /**
+     * Returns the time that two threads take to rewrite a node's tables. Only one thread can work on an SSTable, so a
+     * table takes at least as long as its largest SSTable.
+     */
     public static long cleanupCpuNanos(
             RingInspector ring, NodeInspector node, ToDoubleFunction<TableShape> rewriteCost) {
         double nanos = 0;

@@ -16,16 +16,19 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Measures the utilization of each node's CPU, disk and network interface, as means over at least 1 s. A node is read when its
- * load is about to change, and a second later. Peaks and times in overload therefore do not depend on the length of the run,
- * and an idle node costs almost nothing. Not thread-safe.
+ * Samples the utilization of each node's CPU, disk and network interface, and the node's backlogs. Changes are logged
+ * as events and added to the {@link Gauges}, from which this class also summarizes the load of the run. Not
+ * thread-safe.
+ *
+ * <p>A utilization is a mean over at least one second. A node is sampled when its load is about to change, and again a
+ * second later. Peaks and times in overload therefore do not depend on the length of the run, and an idle node costs
+ * almost nothing.
  */
 @SuppressWarnings("EnumOrdinal")
 public final class LoadLog {
@@ -37,15 +40,6 @@ public final class LoadLog {
 
     /** An event is logged when a utilization is this far from the logged one, so that rounding alone logs none. */
     private static final double LOGGING_TOLERANCE = 0.75;
-
-    /** Under declared traffic, this utilization in percent is an overload too, if it is sustained without a break. */
-    private static final double SLIGHTLY_OVERLOADED = 100.1;
-
-    /** The utilization, in percent, that a stream at full speed does not reach by itself. */
-    private static final double OVERLOADED = 105;
-
-    /** An overload is reported if the resource was saturated for this long. */
-    private static final Duration MIN_OVERLOAD_TIME = Duration.ofSeconds(10);
 
     /** The mean utilizations of a node from some time on, in percent and indexed by resource. */
     private static final class Interval {
@@ -78,17 +72,35 @@ public final class LoadLog {
     /** The measurements of one node. The arrays are indexed by resource. */
     private static final class NodeLoad {
         private final NodeInspector node;
-        private final long[] demand = new long[RESOURCES.length];
+        /** The cumulative time that had been requested of each resource at the last sample. */
+        private final long[] demandNanos = new long[RESOURCES.length];
+        /** The utilizations in the node's last {@link RunEvent.Utilization} event. */
         private final long[] loggedPercent = new long[RESOURCES.length];
+        /** The utilizations of the node's last interval that has been added to the gauges. */
         private final double[] percentInGauges = new double[RESOURCES.length];
-        private @Nullable Interval last;
-        private long sampledAt;
-        private long compaction;
-        private long hints;
+        /** The pending interval into which the next sample may be merged, if there is one. */
+        private @Nullable Interval lastInterval;
+
+        private long sampledAtNanos;
+        private long compactionBytes;
+        private long hintCount;
 
         NodeLoad(NodeInspector node, long now) {
             this.node = node;
-            this.sampledAt = now;
+            this.sampledAtNanos = now;
+        }
+
+        /** Takes over the utilizations of an interval that differ from the logged ones, and returns whether any did. */
+        boolean updateLoggedPercent(Interval interval) {
+            boolean hasChanged = false;
+            for (int i = 0; i < RESOURCES.length; i++) {
+                double cappedPercent = Math.min(100, interval.percent[i]);
+                if (Math.abs(cappedPercent - loggedPercent[i]) > LOGGING_TOLERANCE) {
+                    loggedPercent[i] = Math.round(cappedPercent);
+                    hasChanged = true;
+                }
+            }
+            return hasChanged;
         }
     }
 
@@ -97,17 +109,21 @@ public final class LoadLog {
     private final Clock clock;
     private final Gauges gauges;
     private final SamplingPeriod period;
-    private final Gauge backgroundRates = Gauge.ofLevel();
-    private final Gauge sstablesPerRead = Gauge.ofLevel();
-    private final Gauge compactionBacklog = Gauge.ofLevel();
-    private final Map<NodeId, NodeLoad> byNode = new LinkedHashMap<>();
+    private final OverloadDetector overloadDetector = new OverloadDetector();
+    private final Map<NodeId, NodeLoad> loadsByNode = new LinkedHashMap<>();
 
-    /** The nodes whose load may have changed since their last sample, and the time at which the first can be read again. */
+    /** The nodes whose load may have changed since their last sample. */
     private final Set<NodeLoad> changedLoads = new LinkedHashSet<>();
 
-    private long dueAt = Long.MAX_VALUE;
+    /**
+     * The earliest clock time at which one of {@link #changedLoads} can be sampled, or the maximum if there is none.
+     */
+    private long nextSampleNanos = Long.MAX_VALUE;
 
-    /** The intervals that the gauges lack, because an earlier one of another node may still be open. */
+    /**
+     * The intervals that have not been added to the gauges yet. Gauges need their samples in time order, and until all
+     * nodes are sampled, another node can still produce an interval that starts earlier.
+     */
     private final List<Interval> pendingIntervals = new ArrayList<>();
 
     LoadLog(Consumer<RunEvent> events, RingInspector ring, Gauges gauges) {
@@ -120,40 +136,45 @@ public final class LoadLog {
     }
 
     private NodeLoad loadOf(NodeInspector node) {
-        return byNode.computeIfAbsent(node.id(), any -> new NodeLoad(node, clock.nanos()));
+        return loadsByNode.computeIfAbsent(node.id(), any -> new NodeLoad(node, clock.nanos()));
     }
 
-    /** Brings the gauges up to date at least this often, but at most every second. */
+    /** Limits the time between two samples of all nodes. A limit below one second counts as one second. */
     public void limitPeriod(Duration limit) {
-        period.limit(limit);
+        period.limitTo(limit);
     }
 
     /** Called before the load of a node changes. */
     public void beforeWork(NodeInspector node) {
         var load = loadOf(node);
         trySample(load);
-        sampleSoon(load);
+        scheduleSample(load);
     }
 
-    private void sampleSoon(NodeLoad load) {
+    private void scheduleSample(NodeLoad load) {
         changedLoads.add(load);
-        dueAt = Math.min(dueAt, load.sampledAt + SamplingPeriod.SECOND);
+        nextSampleNanos = Math.min(nextSampleNanos, load.sampledAtNanos + SamplingPeriod.NANOS_PER_SECOND);
     }
 
-    /** Called after each turn of an actor. */
+    /** Takes the samples that are due. Called each time an actor has processed a message. */
     public void afterTurn() {
         long now = clock.nanos();
-        if (period.poll(now)) {
+        if (period.tryBeginPeriod(now)) {
             sampleAll();
         }
-        if (now >= dueAt) {
-            changedLoads.removeIf(this::trySample);
-            long oldest = changedLoads.stream()
-                    .mapToLong(load -> load.sampledAt)
-                    .min()
-                    .orElse(Long.MAX_VALUE - SamplingPeriod.SECOND);
-            dueAt = oldest + SamplingPeriod.SECOND;
+        if (now >= nextSampleNanos) {
+            sampleChangedLoads();
         }
+    }
+
+    /** Samples the changed nodes whose last sample is at least a second old, and schedules the rest. */
+    private void sampleChangedLoads() {
+        changedLoads.removeIf(this::trySample);
+        long oldestSampleNanos = changedLoads.stream()
+                .mapToLong(load -> load.sampledAtNanos)
+                .min()
+                .orElse(Long.MAX_VALUE - SamplingPeriod.NANOS_PER_SECOND);
+        nextSampleNanos = oldestSampleNanos + SamplingPeriod.NANOS_PER_SECOND;
     }
 
     /** Reads all nodes, and brings the gauges up to date. Call this when the load of the whole ring changes. */
@@ -163,67 +184,69 @@ public final class LoadLog {
         for (var node : ring.nodes()) {
             var load = loadOf(node);
             if (!trySample(load)) {
-                sampleSoon(load);
+                scheduleSample(load);
             }
-            load.last = null;
+            // fillGauges consumes the pending intervals below, so no later sample may be merged into one of them.
+            load.lastInterval = null;
             sampleBacklogs(load);
             sstables.add(node.id(), node.sstablesPerRead());
-            backlogs.add(node.id(), (double) load.compaction);
+            backlogs.add(node.id(), (double) load.compactionBytes);
         }
-        sstables.addTo(sstablesPerRead, ring.now());
-        backlogs.addTo(compactionBacklog, ring.now());
         fillGauges();
-        backgroundRates.add(ring.now(), ring.traffic().requestRate());
+        overloadDetector.recordLoad(
+                ring.now(), sstables, backlogs, ring.traffic().requestRate());
     }
 
-    /** Ends a node's interval, and returns true, unless it would be shorter than a second. */
+    /**
+     * Samples a node, and logs its utilizations and backlogs if a utilization has changed. Returns false, and does
+     * nothing, if the node's last sample is less than a second old.
+     */
     private boolean trySample(NodeLoad load) {
-        long nanos = clock.nanos() - load.sampledAt;
-        if (nanos < SamplingPeriod.SECOND) {
+        long nanos = clock.nanos() - load.sampledAtNanos;
+        if (nanos < SamplingPeriod.NANOS_PER_SECOND) {
             return false;
         }
-        load.sampledAt += nanos;
+        load.sampledAtNanos += nanos;
         var interval = new Interval(load, ring.now().minusNanos(nanos), nanos);
-        var loggedPercent = load.loggedPercent;
-        boolean hasChanged = false;
         for (int i = 0; i < RESOURCES.length; i++) {
-            long total = load.node.demandNanos(RESOURCES[i]);
+            long totalNanos = load.node.demandNanos(RESOURCES[i]);
             // The total decreases when a disk is replaced, because a new disk counts from 0.
-            interval.percent[i] = 100.0 * Math.max(0, total - load.demand[i]) / nanos;
-            load.demand[i] = total;
-            if (Math.abs(Math.min(100, interval.percent[i]) - loggedPercent[i]) > LOGGING_TOLERANCE) {
-                loggedPercent[i] = Math.round(Math.min(100, interval.percent[i]));
-                hasChanged = true;
-            }
+            interval.percent[i] = 100.0 * Math.max(0, totalNanos - load.demandNanos[i]) / nanos;
+            load.demandNanos[i] = totalNanos;
         }
+        boolean hasChanged = load.updateLoggedPercent(interval);
 
-        boolean isMerged = load.last != null && load.last.tryMerge(interval);
+        boolean isMerged = load.lastInterval != null && load.lastInterval.tryMerge(interval);
         if (!isMerged) {
-            load.last = interval;
+            load.lastInterval = interval;
             pendingIntervals.add(interval);
         }
 
         if (hasChanged) {
-            events.accept(new RunEvent.Utilization(
-                    ring.now(),
-                    load.node.id(),
-                    TimeUnit.NANOSECONDS.toMillis(nanos),
-                    loggedPercent[NodeResource.CPU.ordinal()],
-                    loggedPercent[NodeResource.DISK.ordinal()],
-                    loggedPercent[NodeResource.NETWORK_IN.ordinal()],
-                    loggedPercent[NodeResource.NETWORK_OUT.ordinal()]));
+            logUtilization(load, nanos);
             sampleBacklogs(load);
         }
         return true;
     }
 
+    private void logUtilization(NodeLoad load, long intervalNanos) {
+        events.accept(new RunEvent.Utilization(
+                ring.now(),
+                load.node.id(),
+                TimeUnit.NANOSECONDS.toMillis(intervalNanos),
+                load.loggedPercent[NodeResource.CPU.ordinal()],
+                load.loggedPercent[NodeResource.DISK.ordinal()],
+                load.loggedPercent[NodeResource.NETWORK_IN.ordinal()],
+                load.loggedPercent[NodeResource.NETWORK_OUT.ordinal()]));
+    }
+
     private void sampleBacklogs(NodeLoad load) {
-        long compaction = load.node.backlog(NodeBacklog.COMPACTION_BACKLOG);
-        long hints = load.node.backlog(NodeBacklog.PENDING_HINTS);
-        if (compaction != load.compaction || hints != load.hints) {
-            load.compaction = compaction;
-            load.hints = hints;
-            events.accept(new RunEvent.Backlog(ring.now(), load.node.id(), compaction, hints));
+        long compactionBytes = load.node.backlog(NodeBacklog.COMPACTION_BACKLOG);
+        long hintCount = load.node.backlog(NodeBacklog.PENDING_HINTS);
+        if (compactionBytes != load.compactionBytes || hintCount != load.hintCount) {
+            load.compactionBytes = compactionBytes;
+            load.hintCount = hintCount;
+            events.accept(new RunEvent.Backlog(ring.now(), load.node.id(), compactionBytes, hintCount));
         }
     }
 
@@ -256,13 +279,13 @@ public final class LoadLog {
 
     private Gauge.Tally tally(int resource) {
         var tally = new Gauge.Tally();
-        byNode.forEach((node, load) -> tally.add(node, load.percentInGauges[resource]));
+        loadsByNode.forEach((node, load) -> tally.add(node, load.percentInGauges[resource]));
         return tally;
     }
 
-    /** Returns the utilization of a node's resource in its last interval, from 0 to 1. */
+    /** Returns the last logged utilization of a node's resource, from 0 to 1. */
     double utilization(NodeId node, NodeResource resource) {
-        var load = byNode.get(node);
+        var load = loadsByNode.get(node);
         return load == null ? 0 : load.loggedPercent[resource.ordinal()] / 100.0;
     }
 
@@ -277,7 +300,7 @@ public final class LoadLog {
             var gauge = gauges.of(backlog);
             var peak = gauge.peak(wholeRun()).orElse(null);
             if (peak != null) {
-                long endSize = (long) gauge.end(wholeRun()).orElseThrow().highest();
+                long endSize = (long) gauge.lastSample(wholeRun()).orElseThrow().highest();
                 backlogs.add(new BacklogSize(
                         backlog, (long) peak.highest(), peak.node().orElseThrow(), endSize));
             }
@@ -295,20 +318,19 @@ public final class LoadLog {
         var uses = new ArrayList<ResourceUse>();
         for (var resource : NodeResource.values()) {
             var gauge = gauges.of(resource);
-            var saturated = Period.total(gauge.atLeast(Gauges.SATURATED, periods));
-            gauge.peak(periods)
-                    .ifPresent(peak -> uses.add(new ResourceUse(
-                            resource,
-                            share(gauge.mean(periods)),
-                            share(peak.highest()),
-                            peak.node().orElseThrow(),
-                            saturated)));
+            var saturatedTime = Period.totalLength(gauge.periodsAtLeast(Gauges.SATURATED, periods));
+            var peak = gauge.peak(periods).orElse(null);
+            if (peak != null) {
+                double mean = toFraction(gauge.mean(periods));
+                uses.add(new ResourceUse(
+                        resource, mean, toFraction(peak.highest()), peak.node().orElseThrow(), saturatedTime));
+            }
         }
         return uses;
     }
 
     /** Converts a percentage to a fraction with four decimal places. */
-    private static double share(double percent) {
+    private static double toFraction(double percent) {
         return Math.round(percent * 100) / 1e4;
     }
 
@@ -316,43 +338,8 @@ public final class LoadLog {
     public List<Overload> overloads() {
         var overloads = new ArrayList<Overload>();
         for (var use : resources()) {
-            var periods = overloadedPeriods(gauges.of(use.resource()));
-            if (!periods.isEmpty() && use.saturated().compareTo(MIN_OVERLOAD_TIME) >= 0) {
-                overloads.add(overloadIn(periods, use));
-            }
+            overloadDetector.find(use, gauges.of(use.resource()), wholeRun()).ifPresent(overloads::add);
         }
         return overloads;
-    }
-
-    private List<Period> overloadedPeriods(Gauge utilization) {
-        var periods = new ArrayList<>(utilization.atLeast(SLIGHTLY_OVERLOADED, periodsWithTraffic(wholeRun())));
-        periods.removeIf(period -> period.length().compareTo(MIN_OVERLOAD_TIME) < 0);
-        periods.addAll(utilization.atLeast(OVERLOADED, wholeRun()));
-        return Period.union(periods);
-    }
-
-    private List<Period> periodsWithTraffic(List<Period> periods) {
-        return backgroundRates.atLeast(Double.MIN_VALUE, periods);
-    }
-
-    private Overload overloadIn(List<Period> periods, ResourceUse use) {
-        // The traffic may stop at the end of a period, so the last rate is the one just before that.
-        var trafficPeriods = periodsWithTraffic(periods).stream()
-                .map(period -> new Period(period.from(), period.until().minusNanos(1)))
-                .toList();
-        return new Overload(
-                use.resource(),
-                use.node(),
-                use.peak(),
-                periods.get(0).from(),
-                periods.get(periods.size() - 1).until(),
-                highest(backgroundRates.peak(periods)),
-                highest(backgroundRates.end(trafficPeriods)),
-                (long) highest(compactionBacklog.peak(periods)),
-                highest(sstablesPerRead.peak(periods)));
-    }
-
-    private static double highest(Optional<Gauge.Sample> sample) {
-        return sample.map(Gauge.Sample::highest).orElse(0.0);
     }
 }

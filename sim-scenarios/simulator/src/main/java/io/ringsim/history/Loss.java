@@ -37,6 +37,7 @@ public record Loss(
         List<StoredHint> lostHints,
         List<StoredHint> keptHints) {
 
+    /** The events that can destroy data. */
     public enum Kind {
         /** The process ended, and everything that its store had acknowledged must be on the disk. */
         STOP,

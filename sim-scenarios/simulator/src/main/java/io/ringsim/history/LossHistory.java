@@ -23,7 +23,10 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** Records what each stop of a process and each lost disk has destroyed, once clients have begun. Not thread-safe. */
+/**
+ * Records the data that each stop of a process and each lost disk has destroyed. Stops are recorded only once a client
+ * has begun to write, which {@link #track} signals. Not thread-safe.
+ */
 public final class LossHistory {
     private final RingInspector ring;
     private final RingHistory rings;
@@ -33,7 +36,7 @@ public final class LossHistory {
     private final SortedSet<PartitionId> partitions = new TreeSet<>();
 
     /** The last time at which each node lost a disk with batchlog entries. */
-    private final Map<NodeId, Duration> lostBatchlogs = new TreeMap<>();
+    private final Map<NodeId, Duration> batchlogLossTimes = new TreeMap<>();
 
     LossHistory(RingInspector ring, RingHistory rings) {
         this.ring = ring;
@@ -51,22 +54,22 @@ public final class LossHistory {
     }
 
     /** Returns the losses of one kind that a node has had at or after a time, oldest first. */
-    public List<Loss> of(NodeId node, Loss.Kind kind, Duration since) {
+    public List<Loss> lossesSince(NodeId node, Loss.Kind kind, Duration since) {
         return losses.stream()
-                .filter(loss -> loss.node().equals(node)
-                        && loss.kind() == kind
-                        && loss.at().compareTo(since) >= 0)
+                .filter(loss -> loss.node().equals(node) && loss.kind() == kind)
+                .filter(loss -> loss.at().compareTo(since) >= 0)
                 .toList();
     }
 
-    public Optional<Duration> lostBatchlog(NodeId node) {
-        return Optional.ofNullable(lostBatchlogs.get(node));
+    /** Returns the last time at which a node lost a disk with batchlog entries. */
+    public Optional<Duration> lastBatchlogLoss(NodeId node) {
+        return Optional.ofNullable(batchlogLossTimes.get(node));
     }
 
     /** Returns the hints that are in a node's hints table now. */
     public List<StoredHint> hintsOn(NodeId node) {
         return ring.node(node).disk() instanceof RowsNodeDisk disk
-                ? disk.contents(List.of()).hints()
+                ? disk.readContents(List.of()).hints()
                 : List.of();
     }
 
@@ -76,15 +79,17 @@ public final class LossHistory {
             return () -> {};
         }
         var blockedSince = blockedSince(disk);
+        // Only a power loss under periodic commit log sync can destroy acknowledged writes.
         if (shutdown == Shutdown.POWER_LOSS && ring.settings().engine().sync() instanceof SyncMode.Periodic periodic) {
-            var before = disk.contents(partitions);
+            var before = disk.readContents(partitions);
             // A periodic fsync is late by at most half a period.
             var syncTime = periodic.period().plus(periodic.period().dividedBy(2));
-            var unsyncedSince = ring.now().minus(disk.faultHistory().oldestUnsynced(syncTime));
+            var unsyncedSince = ring.now().minus(disk.faultHistory().oldestUnsyncedAge(syncTime));
             return () -> recordLoss(
-                    node, Loss.Kind.POWER_LOSS, blockedSince, unsyncedSince, before, disk.contents(partitions));
+                    node, Loss.Kind.POWER_LOSS, blockedSince, unsyncedSince, before, disk.readContents(partitions));
         }
-        var before = disk.contents(List.of());
+        // Any other stop can destroy only hints, so no partitions are read.
+        var before = disk.readContents(/* partitions= */ List.of());
         boolean mayLoseHints =
                 shutdown == Shutdown.POWER_LOSS && !before.hints().isEmpty();
         return () -> recordLoss(
@@ -93,25 +98,39 @@ public final class LossHistory {
                 blockedSince,
                 ring.now(),
                 before,
-                mayLoseHints ? disk.contents(List.of()) : before);
+                mayLoseHints ? disk.readContents(List.of()) : before);
     }
 
-    /** Returns the start of the disk faults and pauses whose backlog a node may still have, or else the current time. */
+    /**
+     * Returns the start of the recent disk faults and pauses that may still delay a node's writes, or the current time
+     * if there were none.
+     */
     private Duration blockedSince(RowsNodeDisk disk) {
-        // A hint that the disk has rejected is written again one period later.
-        var retry = ring.settings().requests().hints().period();
-        return ring.now().minus(disk.faultHistory().oldestUnsynced(retry).minus(retry));
+        // A hint that the disk has rejected is written again one period later, so faults that are less than a period
+        // apart count as one. The age includes one period before the first fault, which is subtracted again.
+        var retryPeriod = ring.settings().requests().hints().period();
+        return ring.now()
+                .minus(disk.faultHistory().oldestUnsyncedAge(retryPeriod).minus(retryPeriod));
     }
 
     /** Records the loss of a node's disk, before that disk is replaced. */
     void beforeDiskLoss(NodeInspector node) {
         var hints = partitions.isEmpty() ? List.<StoredHint>of() : hintsOn(node.id());
         var now = ring.now();
-        if (!partitions.isEmpty() && node.disk() instanceof RowsNodeDisk disk && disk.hasBatches()) {
-            lostBatchlogs.put(node.id(), now);
+        boolean losesBatchlog = !partitions.isEmpty() && node.disk() instanceof RowsNodeDisk disk && disk.hasBatches();
+        if (losesBatchlog) {
+            batchlogLossTimes.put(node.id(), now);
         }
         losses.add(new Loss(
-                node.id(), Loss.Kind.DISK_LOSS, now, now, now, new TreeMap<>(), new TreeSet<>(), hints, List.of()));
+                node.id(),
+                Loss.Kind.DISK_LOSS,
+                now,
+                /* blockedSince= */ now,
+                /* unsyncedSince= */ now,
+                /* copies= */ new TreeMap<>(),
+                /* lostPaxosState= */ new TreeSet<>(),
+                /* lostHints= */ hints,
+                /* keptHints= */ List.of()));
     }
 
     private void recordLoss(
@@ -124,9 +143,11 @@ public final class LossHistory {
         var lostHints = new LinkedHashSet<>(before.hints());
         after.hints().forEach(lostHints::remove);
         var lostPaxosState = new TreeSet<Key>();
-        before.paxos().stream()
-                .filter(state -> !after.paxos().contains(state))
-                .forEach(state -> lostPaxosState.add(state.key()));
+        for (var state : before.paxos()) {
+            if (!after.paxos().contains(state)) {
+                lostPaxosState.add(state.key());
+            }
+        }
 
         losses.add(new Loss(
                 node.id(),
@@ -143,24 +164,30 @@ public final class LossHistory {
     /** Returns the node's copies of the partitions that were unreadable before the event, or that the event has changed. */
     private SortedMap<PartitionId, Loss.Copy> changedCopies(NodeInspector node, NodeData before, NodeData after) {
         var copies = new TreeMap<PartitionId, Loss.Copy>();
-        before.partitions().forEach((partition, oldCopy) -> {
+        for (var entry : before.partitions().entrySet()) {
+            var partition = entry.getKey();
+            var oldCopy = entry.getValue();
             var newCopy = after.partitions().getOrDefault(partition, Optional.empty());
             if (oldCopy.isEmpty() || !oldCopy.equals(newCopy)) {
                 boolean isOnAllOthers = oldCopy.isPresent() && isOnAllOthers(node, partition, oldCopy.get());
                 copies.put(partition, new Loss.Copy(oldCopy, newCopy, isOnAllOthers));
             }
-        });
+        }
         return copies;
     }
 
-    /** Returns whether the other replicas are a quorum in other processes, and each has everything that a node had. */
+    /**
+     * Returns whether the other replicas of a partition form a quorum, run in other processes than the node, and each
+     * have all the data of the node's copy.
+     */
     private boolean isOnAllOthers(NodeInspector node, PartitionId partition, Partition localCopy) {
         var otherReplicas = new ArrayList<>(rings.replicas(partition));
         otherReplicas.remove(node.id());
         int localReplicaCount = 0;
         for (var id : otherReplicas) {
             var other = ring.node(id);
-            if (node.sharingProcess().contains(other) || !((RowsNodeDisk) other.disk()).serves(partition, localCopy)) {
+            if (node.nodesInProcess().contains(other)
+                    || !((RowsNodeDisk) other.disk()).servesAllOf(partition, localCopy)) {
                 return false;
             }
             localReplicaCount +=

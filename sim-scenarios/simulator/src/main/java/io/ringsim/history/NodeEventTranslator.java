@@ -21,13 +21,16 @@ import java.util.function.ToIntFunction;
  * time, with the request that it streams for.
  */
 public final class NodeEventTranslator {
-    private static final int NO_OPERATION_ID = 0;
+    /** The ID in an event whose operation is unknown. The IDs of operations start at 1. */
+    static final int NO_OPERATION_ID = 0;
 
     private NodeEventTranslator() {}
 
     /** Translates an event, unless it is the initiator's second copy of a stream event or has no counterpart. */
     public static Optional<RunEvent> translate(Duration at, Node.Event event) {
-        return streamingFor(event).isPresent() ? Optional.empty() : translate(at, event, request -> NO_OPERATION_ID);
+        return streamedRequestOf(event).isPresent()
+                ? Optional.empty()
+                : translate(at, event, request -> NO_OPERATION_ID);
     }
 
     /**
@@ -40,10 +43,11 @@ public final class NodeEventTranslator {
             return Optional.of(new RunEvent.StateChanged(at, changed.node(), changed.mode()));
         }
         if (event instanceof Node.Diverged) {
-            return Optional.empty(); // the change to DRAINED follows
+            return Optional.empty(); // The node publishes its change to DRAINED next, which is translated instead.
         }
         if (event instanceof Node.Streamed streamed) {
-            return translateStreamEvent(at, streamed.node(), "", () -> NO_OPERATION_ID, streamed.event());
+            return translateStreamEvent(
+                    at, streamed.node(), /* operation= */ "", () -> NO_OPERATION_ID, streamed.event());
         }
         if (event instanceof Node.StreamedForPeer peerStream) {
             var request = peerStream.request();
@@ -80,7 +84,7 @@ public final class NodeEventTranslator {
     }
 
     /** Returns the request, if the event is the initiator's second copy of a stream event. */
-    static Optional<Request> streamingFor(Node.Event event) {
+    static Optional<Request> streamedRequestOf(Node.Event event) {
         if (event instanceof Node.OperationProgressed progress && progress.event() instanceof Operation.Streaming) {
             return Optional.of(progress.request());
         }
@@ -121,7 +125,7 @@ public final class NodeEventTranslator {
                     result.filesReceived(),
                     result.bytesReceived(),
                     result.retries(),
-                    List.of(),
+                    /* curve= */ List.of(),
                     operationId.getAsInt()));
         }
         return Optional.empty();

@@ -31,15 +31,18 @@ public final class NodeTimelines {
 
     private final SortedMap<NodeId, List<Entry>> entries = new TreeMap<>();
 
-    /** Records the state of a node that has been running since before the workload started, or a change of it. */
+    /**
+     * Records a node's current state. If this is the node's first entry, the node counts as having always had its role.
+     */
     void record(Duration now, Node.State state) {
         var role = NodeRole.of(state.mode());
-        var roleSince = last(state.node()).flatMap(last -> last.role() == role ? last.roleSince() : Optional.of(now));
+        var roleSince =
+                lastEntry(state.node()).flatMap(last -> last.role() == role ? last.roleSince() : Optional.of(now));
         append(state.node(), new Entry(now, Optional.of(state), roleSince));
     }
 
     /** Records that the node has no process, or that a new process has not reported its state yet. */
-    void stopped(Duration now, NodeId node) {
+    void recordStop(Duration now, NodeId node) {
         append(node, new Entry(now, Optional.empty(), Optional.of(now)));
     }
 
@@ -47,13 +50,13 @@ public final class NodeTimelines {
         entries.computeIfAbsent(node, any -> new ArrayList<>()).add(entry);
     }
 
-    private Optional<Entry> last(NodeId node) {
+    private Optional<Entry> lastEntry(NodeId node) {
         return Optional.ofNullable(entries.get(node)).map(timeline -> timeline.get(timeline.size() - 1));
     }
 
     /** Returns the node's role if it has had only one from the given time until now. */
     public Optional<NodeRole> roleSince(NodeId node, Duration time) {
-        return last(node).filter(entry -> entry.hasRoleFromBefore(time)).map(Entry::role);
+        return lastEntry(node).filter(entry -> entry.hasRoleFromBefore(time)).map(Entry::role);
     }
 
     /** Returns the states that the node has had from the given time until now, newest first. */

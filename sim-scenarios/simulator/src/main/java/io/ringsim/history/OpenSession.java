@@ -10,7 +10,10 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** The active stream sessions of one plan with one peer, as seen by the reporting node. */
+/**
+ * The progress of the parallel stream sessions of one plan with one peer, as seen by the reporting node. The progress
+ * comes either from the node's reports or from the chunks on the network; {@link SessionLog} decides which.
+ */
 final class OpenSession {
     /** The tolerance of the progress curve, as a fraction of the session's total bytes. */
     private static final double CURVE_TOLERANCE = 1 / 400.0;
@@ -20,21 +23,21 @@ final class OpenSession {
 
     final RunEvent.SessionPrepared start;
     final Curve curve;
-    /** The time at which the node last received a message from its peer. */
+    /** The time at which the node last received a message from its peer, or made progress with a file. */
     Duration lastActivity;
 
-    long sent;
-    long received;
+    long bytesSent;
+    long bytesReceived;
 
     /** The number of sessions that have started. */
-    int begun = 1;
+    int startedCount = 1;
 
     /** The number of sessions that have ended. */
-    int over;
+    int endedCount;
 
     /**
-     * The transfer offset of each file. For the file in {@code currentFile}, the offset is in {@code currentOffset}, because the next
-     * chunk almost always belongs to it.
+     * The offset that the transfer of each file has reached. The offset of {@link #currentFile} is kept in {@link
+     * #currentOffset} instead, which saves a lookup for almost every chunk.
      */
     private final Map<FileTransfer, Long> offsets = new LinkedHashMap<>();
 
@@ -47,16 +50,16 @@ final class OpenSession {
     OpenSession(RunEvent.SessionPrepared start) {
         this.start = start;
         this.lastActivity = start.at();
-        this.curve =
-                new Curve(start.at().toMillis(), 0, (start.bytesToSend() + start.bytesToReceive()) * CURVE_TOLERANCE);
+        this.curve = new Curve(
+                start.at().toMillis(),
+                /* value= */ 0,
+                (start.bytesToSend() + start.bytesToReceive()) * CURVE_TOLERANCE);
     }
 
-    void add(RunEvent.FileProgressed file) {
-        var previousBytes = reportedBytes.put(file.direction() + file.file(), file.bytes());
-        addProgress(
-                file.at(),
-                file.direction() == Direction.SENT,
-                file.bytes() - (previousBytes == null ? 0 : previousBytes));
+    void add(RunEvent.FileProgressed progress) {
+        var previousBytes = reportedBytes.put(progress.direction() + progress.file(), progress.bytes());
+        long newBytes = progress.bytes() - (previousBytes == null ? 0 : previousBytes);
+        addProgress(progress.at(), progress.direction() == Direction.SENT, newBytes);
     }
 
     void add(Duration now, NodeId from, Chunk chunk) {
@@ -84,8 +87,8 @@ final class OpenSession {
     }
 
     private void addProgress(Duration now, boolean isOutbound, long bytes) {
-        sent += isOutbound ? bytes : 0;
-        received += isOutbound ? 0 : bytes;
-        curve.add(now.toMillis(), sent + received);
+        bytesSent += isOutbound ? bytes : 0;
+        bytesReceived += isOutbound ? 0 : bytes;
+        curve.add(now.toMillis(), bytesSent + bytesReceived);
     }
 }

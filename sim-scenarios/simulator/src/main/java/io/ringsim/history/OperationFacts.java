@@ -54,17 +54,18 @@ public record OperationFacts(
     }
 
     /**
-     * Groups the attempts of each operation, in the order of their starts. A failed attempt belongs to the next one of its
-     * name and node if its step has {@code retry}, if the next one resumes it, or if a node has begun either by itself.
+     * Groups the attempts of each operation, in the order of their starts. An attempt continues the previous one with
+     * the same name and node if that one did not complete, and if the previous step has {@code retry}, the new step is
+     * a resume, or a node began either attempt by itself.
      */
-    public static List<List<OperationFacts>> byOperation(List<OperationFacts> allAttempts) {
+    public static List<List<OperationFacts>> groupAttempts(List<OperationFacts> allAttempts) {
         var groups = new ArrayList<List<OperationFacts>>();
         var latestGroups = new HashMap<String, List<OperationFacts>>();
         var attemptsByStart = new ArrayList<>(allAttempts);
         attemptsByStart.sort(Comparator.comparingInt(OperationFacts::index));
         for (var facts : attemptsByStart) {
             var attempts = latestGroups.get(facts.operation.toString());
-            if (attempts == null || !facts.repeats(attempts.get(attempts.size() - 1))) {
+            if (attempts == null || !facts.isRetryOf(attempts.get(attempts.size() - 1))) {
                 attempts = new ArrayList<>();
                 groups.add(attempts);
                 latestGroups.put(facts.operation.toString(), attempts);
@@ -76,10 +77,11 @@ public record OperationFacts(
 
     /** Returns whether the operation has reported success, although it has left replicas without their data. */
     public boolean leavesEmptyReplicas() {
-        return emptySources.isPresent() && (operation.is(Rebuild.class) || operation.is(Alter.class));
+        return emptySources.isPresent()
+                && (operation.hasRequestType(Rebuild.class) || operation.hasRequestType(Alter.class));
     }
 
-    private boolean repeats(OperationFacts earlier) {
+    private boolean isRetryOf(OperationFacts earlier) {
         boolean isRetried = earlier.step.flatMap(Step::retry).isPresent()
                 || step.map(Step::action).orElse(null) instanceof OperatorAction.Resume;
         return !earlier.operation.isCompleted()
@@ -100,8 +102,11 @@ public record OperationFacts(
                     Optional.of(level.capacity()).filter(bytes -> bytes != Model.Disk.UNKNOWN));
         }
 
-        /** Describes the lack of space, if these are required bytes of a forecast that exceed the capacity. */
-        public Optional<String> shortage() {
+        /**
+         * Describes the lack of space if the bytes exceed the capacity. The bytes must be the required space of a
+         * forecast.
+         */
+        public Optional<String> describeShortage() {
             return capacity.filter(size -> bytes > size)
                     .map(size ->
                             "depending on the sizes of its SSTables, " + node + " needs up to " + Amounts.bytes(bytes)
@@ -114,10 +119,10 @@ public record OperationFacts(
 
         @Override
         public String toString() {
-            return node + " " + amount();
+            return node + " " + formatUsage();
         }
 
-        String amount() {
+        String formatUsage() {
             return Amounts.bytes(bytes) + (capacity.isPresent() ? " (" + Math.round(100 * share()) + "%)" : "");
         }
     }

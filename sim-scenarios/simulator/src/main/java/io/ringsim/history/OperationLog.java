@@ -29,13 +29,19 @@ import java.util.function.ToLongFunction;
  * when its operation completes, because the nodes learn of it at different times. Not thread-safe.
  */
 public final class OperationLog {
+    /**
+     * The state at the start of an operation.
+     *
+     * @param dataBytes the size of the size-only tables on the operation's node
+     * @param nanos the time of the ring's clock
+     */
     private record Start(int index, Topology before, long dataBytes, long nanos) {}
 
     private final RingInspector ring;
     private final Consumer<OperationFacts> listener;
     private final Map<TrackedOperation, Start> runningOperations = new LinkedHashMap<>();
     private final Map<TrackedOperation, Step> steps = new HashMap<>();
-    private final List<OperationFacts> ended = new ArrayList<>();
+    private final List<OperationFacts> endedOperations = new ArrayList<>();
     private Optional<Topology> initialTopology = Optional.empty();
     private Optional<Topology> latestTopology = Optional.empty();
 
@@ -68,11 +74,11 @@ public final class OperationLog {
         if (start == null) {
             return;
         }
-        var after = withLiveness(changedBy(operation, latestTopology.orElseThrow()));
+        var after = withLiveness(topologyAfter(operation, latestTopology.orElseThrow()));
         latestTopology = Optional.of(after);
 
         var facts = factsOf(operation, start, after);
-        ended.add(facts);
+        endedOperations.add(facts);
         listener.accept(facts);
     }
 
@@ -83,9 +89,9 @@ public final class OperationLog {
                 WarningKind.EMPTY_SOURCES,
                 operation.name(),
                 sources.nodes(),
-                (double) sources.missed(),
+                (double) sources.missedBytes(),
                 sources.describe(),
-                "")));
+                /* remedy= */ "")));
 
         var affectedNodes = new TreeSet<>(after.ring().nodes());
         if (!operation.isCompleted()) {
@@ -103,7 +109,7 @@ public final class OperationLog {
                         after.ring().nodes(), node -> node.sizedDisk().usage().data()),
                 Math.max(0, start.dataBytes() - dataBytesOf(operation.node())),
                 emptySources,
-                operation.is(Alter.class) ? RepairSpace.shortages(ring, start.before(), after) : List.of(),
+                operation.hasRequestType(Alter.class) ? RepairSpace.shortages(ring, start.before(), after) : List.of(),
                 risks);
     }
 
@@ -111,17 +117,17 @@ public final class OperationLog {
         if (!operation.isCompleted()) {
             return Optional.empty();
         }
-        return operation.is(Alter.class)
+        return operation.hasRequestType(Alter.class)
                 ? EmptySources.afterAlter(ring, before, after)
-                : EmptySources.among(operation.progress().transfers(), ring, before);
+                : EmptySources.ofTransfers(operation.progress().transfers(), ring, before);
     }
 
     /** Returns an unmodifiable list of the operations that have ended, in that order. */
-    public List<OperationFacts> ended() {
-        return List.copyOf(ended);
+    public List<OperationFacts> endedOperations() {
+        return List.copyOf(endedOperations);
     }
 
-    private Topology changedBy(TrackedOperation operation, Topology current) {
+    private Topology topologyAfter(TrackedOperation operation, Topology current) {
         var request = operation.request(Request.class);
         if (request.isEmpty() || !operation.isCompleted()) {
             return current;
@@ -131,13 +137,13 @@ public final class OperationLog {
     }
 
     private Topology withLiveness(Topology topology) {
-        var down = new TreeSet<NodeId>();
+        var downNodes = new TreeSet<NodeId>();
         for (var node : ring.nodes()) {
             if (topology.ring().isMember(node.id()) && isDown(node)) {
-                down.add(node.id());
+                downNodes.add(node.id());
             }
         }
-        return topology.withDown(down);
+        return topology.withDown(downNodes);
     }
 
     private static boolean isDown(NodeInspector node) {
@@ -151,16 +157,23 @@ public final class OperationLog {
                 .max(OperationFacts.Disk.BY_FULLNESS);
     }
 
+    /**
+     * Returns the highest use of a node's disk since an operation started. If the operation has streamed, this includes
+     * the projected peak of the compactions that follow.
+     */
     private static long peakOf(NodeInspector node, TrackedOperation operation, Start start) {
         var disk = node.sizedDisk();
         long peak = disk.peakSince(start.nanos() + 1).bytes();
-        if (operation.progress().total() == 0) {
+        if (operation.progress().totalBytes() == 0) {
             return peak;
         }
-        return Math.max(peak, disk.comingPeak().bytes());
+        return Math.max(peak, disk.projectedPeak().bytes());
     }
 
-    /** Tables with rows do not count, because reading their size would open their files. */
+    /**
+     * Returns the bytes of initial data in a node's size-only tables. Tables with rows do not count, because reading
+     * their size would open their files.
+     */
     private long dataBytesOf(NodeId id) {
         var store = ring.find(id).map(node -> node.sizedDisk().store()).orElse(SizedStore.EMPTY);
         return ring.design().tables().stream()
@@ -172,8 +185,8 @@ public final class OperationLog {
     /** Records the operations that are still running, and returns the risks of all operations and of their result. */
     public List<Warning> conclude() {
         List.copyOf(runningOperations.keySet()).forEach(this::onEnded);
-        var lastAttempts =
-                OperationFacts.byOperation(ended).stream().map(attempts -> attempts.get(attempts.size() - 1));
+        var lastAttempts = OperationFacts.groupAttempts(endedOperations).stream()
+                .map(attempts -> attempts.get(attempts.size() - 1));
         return initialTopology.isEmpty()
                 ? List.of()
                 : Risks.of(lastAttempts.toList(), initialTopology.get(), latestTopology.orElseThrow());

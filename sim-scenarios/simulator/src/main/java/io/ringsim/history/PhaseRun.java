@@ -29,8 +29,8 @@ public record PhaseRun(
     public record WorstMinute(Duration from, RequestStats clients) {}
 
     /**
-     * The time next to the change that is left out of the utilizations before and after it. A utilization is a mean over one
-     * second, and lags by another.
+     * The time that is cut off the end of the phase before the change, and off the start of the phase after it, so that
+     * their utilizations exclude the change. A utilization is a mean over one second, and lags by another second.
      */
     private static final Duration MARGIN = Duration.ofSeconds(2);
 
@@ -58,7 +58,7 @@ public record PhaseRun(
     }
 
     /** Returns the resource with the highest peak; empty if the run was too short for a sample. */
-    public Optional<ResourceUse> busiest() {
+    public Optional<ResourceUse> busiestResource() {
         return resources.stream().max(Comparator.comparingDouble(ResourceUse::peak));
     }
 }

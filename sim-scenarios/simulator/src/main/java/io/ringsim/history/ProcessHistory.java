@@ -12,6 +12,7 @@ import java.util.TreeMap;
 
 /** The periods in which the process of each node was stopped or paused. Not thread-safe. */
 public final class ProcessHistory {
+    /** The end time of an outage that has not ended. */
     private static final Duration ONGOING = Duration.ofNanos(Long.MAX_VALUE);
 
     private enum State {
@@ -32,14 +33,16 @@ public final class ProcessHistory {
     void record(Duration now, NodeInspector node) {
         var state = stateOf(node);
         var nodeOutages = outages.computeIfAbsent(node.id(), any -> new ArrayList<>());
-        if (!nodeOutages.isEmpty() && nodeOutages.get(nodeOutages.size() - 1).isOngoing()) {
-            var last = nodeOutages.get(nodeOutages.size() - 1);
-            if (last.state() == state) {
+        int lastIndex = nodeOutages.size() - 1;
+        if (lastIndex >= 0 && nodeOutages.get(lastIndex).isOngoing()) {
+            var lastOutage = nodeOutages.get(lastIndex);
+            if (lastOutage.state() == state) {
                 return;
             }
-            nodeOutages.set(nodeOutages.size() - 1, new Outage(last.state(), last.from(), now));
-            if (last.state() == State.PAUSED && node.disk() instanceof RowsNodeDisk disk) {
-                disk.faultHistory().add(DiskFaultHistory.Cause.PAUSED, now.minus(last.from()), Duration.ZERO);
+            nodeOutages.set(lastIndex, new Outage(lastOutage.state(), lastOutage.from(), now));
+            // A pause delays the node's disk work, so it counts among the disk's faults.
+            if (lastOutage.state() == State.PAUSED && node.disk() instanceof RowsNodeDisk disk) {
+                disk.faultHistory().add(DiskFaultHistory.Cause.PAUSED, now.minus(lastOutage.from()), Duration.ZERO);
             }
         }
         if (state != State.RUNNING) {

@@ -14,11 +14,11 @@ import java.util.TreeMap;
  * The disk space that a node needs for the ranges that it has gained by a change of the replication. The change itself
  * streams nothing. The sizes are estimated from the node's ownership, and only size-only tables count.
  *
- * @param missing the bytes of those ranges on one replica
- * @param streamed the bytes that the node receives. A repair streams the ranges from every replica that has them.
- * @param free the free bytes on the node's disk
+ * @param missingBytes the bytes of those ranges on one replica
+ * @param streamedBytes the bytes that the node receives. A repair streams the ranges from every replica that has them.
+ * @param freeBytes the free bytes on the node's disk
  */
-public record RepairSpace(NodeId node, long missing, long streamed, long free) {
+public record RepairSpace(NodeId node, long missingBytes, long streamedBytes, long freeBytes) {
     /** Returns the nodes that have less free space than they will receive, in the order of their names. */
     static List<RepairSpace> shortages(RingInspector ring, Topology before, Topology after) {
         var needs = new TreeMap<NodeId, RepairSpace>();
@@ -30,7 +30,9 @@ public record RepairSpace(NodeId node, long missing, long streamed, long free) {
                 }
             }
         }
-        return needs.values().stream().filter(need -> need.streamed > need.free).toList();
+        return needs.values().stream()
+                .filter(need -> need.streamedBytes > need.freeBytes)
+                .toList();
     }
 
     private static List<RepairSpace> ofKeyspace(
@@ -59,24 +61,24 @@ public record RepairSpace(NodeId node, long missing, long streamed, long free) {
     }
 
     private RepairSpace plus(RepairSpace other) {
-        return new RepairSpace(node, missing + other.missing, streamed + other.streamed, free);
+        return new RepairSpace(node, missingBytes + other.missingBytes, streamedBytes + other.streamedBytes, freeBytes);
     }
 
     /** Returns whether the ranges fit once compaction has merged their duplicates. */
     public boolean fitsAfterCompaction() {
-        return missing <= free;
+        return missingBytes <= freeBytes;
     }
 
     /** Returns the bytes that the node lacks: for its ranges if those do not fit, otherwise for their duplicates. */
     public long deficit() {
-        return (fitsAfterCompaction() ? streamed : missing) - free;
+        return (fitsAfterCompaction() ? streamedBytes : missingBytes) - freeBytes;
     }
 
     /** Returns the problem and its remedy. */
     public String describe() {
-        var text = node + " has " + Amounts.bytes(free) + " free, and gains about " + Amounts.bytes(missing);
+        var text = node + " has " + Amounts.bytes(freeBytes) + " free, and gains about " + Amounts.bytes(missingBytes);
         return fitsAfterCompaction()
-                ? text + "; repair streams that from each replica, up to " + Amounts.bytes(streamed)
+                ? text + "; repair streams that from each replica, up to " + Amounts.bytes(streamedBytes)
                         + ", so repair a few ranges at a time and let compaction finish"
                 : text + " with its new ranges; free some space, or add nodes first";
     }

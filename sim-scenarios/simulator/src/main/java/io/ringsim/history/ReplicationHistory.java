@@ -37,11 +37,11 @@ public final class ReplicationHistory {
         }
     }
 
-    /** The period that each node has reached, by keyspace. */
+    /** For each node and keyspace, the period of the last strategy that the node used while it served clients. */
     private final Map<NodeId, SortedMap<String, Period>> periodsByNode = new HashMap<>();
 
     /** The periods of each keyspace, by the version of its definition. */
-    private final Map<String, NavigableMap<Integer, Period>> periods = new HashMap<>();
+    private final Map<String, NavigableMap<Integer, Period>> periodsByKeyspace = new HashMap<>();
 
     private final List<Keyspace> declaredKeyspaces;
 
@@ -49,13 +49,16 @@ public final class ReplicationHistory {
         this.declaredKeyspaces = declaredKeyspaces;
     }
 
+    /** Returns the periods of a keyspace by version. The first call creates version 0, with the initial strategy. */
     private NavigableMap<Integer, Period> periodsOf(String keyspace) {
-        return periods.computeIfAbsent(
+        return periodsByKeyspace.computeIfAbsent(
                 keyspace,
                 name -> new TreeMap<>(Collections.singletonMap(0, new Period(initialStrategy(name), Duration.ZERO))));
     }
 
-    /** A keyspace that a step creates is replicated like the first declared one. */
+    /**
+     * Returns the declared strategy of a keyspace. A keyspace that a step creates has that of the first declared one.
+     */
     private ReplicationStrategy initialStrategy(String keyspace) {
         return declaredKeyspaces.stream()
                 .filter(candidate -> candidate.name().equals(keyspace))
@@ -74,6 +77,7 @@ public final class ReplicationHistory {
      * @param schema the entries of the node's schema; empty if the node does not serve clients
      */
     void record(Duration at, NodeId node, List<Schema.Entry> schema) {
+        // The node first leaves all its periods, and then joins those of its current schema.
         for (var period : periodsOfNode(node).values()) {
             if (period.users.remove(node)) {
                 period.until = at;
@@ -83,6 +87,8 @@ public final class ReplicationHistory {
             if (entry.definition().orElse(null) instanceof KeyspaceDefinition definition) {
                 var keyspace = definition.keyspace();
                 var byVersion = periodsOf(keyspace.name());
+                // The previous version counts as in use at least until a newer one appears, even if no node has
+                // reported it.
                 if (entry.version() > byVersion.lastKey()) {
                     byVersion.lastEntry().getValue().until = at;
                 }
@@ -94,14 +100,14 @@ public final class ReplicationHistory {
     }
 
     /** Returns the strategy of each version of a keyspace, oldest first. Consecutive strategies can be equal. */
-    public List<ReplicationStrategy> all(String keyspace) {
+    public List<ReplicationStrategy> strategiesOf(String keyspace) {
         return periodsOf(keyspace).values().stream()
                 .map(period -> period.strategy)
                 .toList();
     }
 
-    /** Returns the indexes in {@link #all} of the strategies that a coordinator may have used between two times. */
-    public List<Integer> inUse(String keyspace, Duration from, Duration until) {
+    /** Returns the indexes in {@link #strategiesOf} of the strategies that a coordinator may have used between two times. */
+    public List<Integer> indexesInUse(String keyspace, Duration from, Duration until) {
         var keyspacePeriods = List.copyOf(periodsOf(keyspace).values());
         var indexes = new ArrayList<Integer>();
         for (int i = 0; i < keyspacePeriods.size(); i++) {
@@ -117,28 +123,30 @@ public final class ReplicationHistory {
     }
 
     /** Returns the strategies from the oldest one that was still in use at a time, to the latest. */
-    public List<ReplicationStrategy> since(String keyspace, Duration time) {
-        var replications = all(keyspace);
-        return replications.subList(inUse(keyspace, time, time).get(0), replications.size());
+    public List<ReplicationStrategy> strategiesSince(String keyspace, Duration time) {
+        var replications = strategiesOf(keyspace);
+        return replications.subList(indexesInUse(keyspace, time, time).get(0), replications.size());
     }
 
     /** Returns whether a coordinator has used another strategy than the latest at or after a time. */
     public boolean isAlteredSince(String keyspace, Duration time) {
-        return new HashSet<>(since(keyspace, time)).size() > 1;
+        return new HashSet<>(strategiesSince(keyspace, time)).size() > 1;
     }
 
     /** Returns the newest strategy that any node had at a time. */
-    public ReplicationStrategy at(String keyspace, Duration time) {
-        return all(keyspace).get(Collections.max(inUse(keyspace, time, time)));
+    public ReplicationStrategy strategyAt(String keyspace, Duration time) {
+        return strategiesOf(keyspace).get(Collections.max(indexesInUse(keyspace, time, time)));
     }
 
     /** Returns the newest strategy that any node has seen. */
-    public ReplicationStrategy latest(String keyspace) {
+    public ReplicationStrategy latestStrategy(String keyspace) {
         return periodsOf(keyspace).lastEntry().getValue().strategy;
     }
 
-    /** Returns the last strategy that a node had while it served clients, or else the first. */
-    ReplicationStrategy on(NodeId node, String keyspace) {
+    /**
+     * Returns the last strategy that a node had while it served clients, or the initial strategy if it never served.
+     */
+    ReplicationStrategy strategyOn(NodeId node, String keyspace) {
         return periodsOfNode(node)
                 .getOrDefault(keyspace, periodsOf(keyspace).firstEntry().getValue())
                 .strategy;

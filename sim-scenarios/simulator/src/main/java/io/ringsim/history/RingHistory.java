@@ -28,9 +28,11 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * The sequence of token rings of a run, when each node learned of them, and what the operations between them did not
- * stream. The views of a large ring take much memory, so only modes and processes are recorded until {@link #watch} is
- * called for the first client. Not thread-safe.
+ * The sequence of token rings of a run, and the time at which each node learned of them. It also records the data that
+ * operations could not stream, and the rebuilds that streamed data again. Not thread-safe.
+ *
+ * <p>The views of a large ring take much memory, so only the modes and processes of nodes are recorded until {@link
+ * #startWatching} is called for the first client.
  */
 public final class RingHistory implements RingViews {
     /** A change of the members or their tokens, at the time when the first node saw it. */
@@ -39,9 +41,9 @@ public final class RingHistory implements RingViews {
     /**
      * An operation's report that it cannot stream some ranges from enough replicas.
      *
-     * @param dead the node that the operation replaces or removes, if any
+     * @param deadNode the node that the operation replaces or removes, if any
      */
-    public record Report(Duration at, TokenRing members, MissingData missing, Optional<NodeId> dead) {}
+    public record Report(Duration at, TokenRing members, MissingData missingData, Optional<NodeId> deadNode) {}
 
     /** The start of the streams of a rebuild. */
     public record Refill(Duration at, TokenRing members, NodeId node, String plan) {}
@@ -49,9 +51,9 @@ public final class RingHistory implements RingViews {
     /**
      * The view of the ring that a node has.
      *
-     * @param changes the number of changes that the view includes
+     * @param changeCount the number of changes that the view includes
      */
-    private record NodeView(RingView view, int changes) {}
+    private record NodeView(RingView view, int changeCount) {}
 
     private final RingInspector ring;
     private final NodeView initialView;
@@ -61,19 +63,21 @@ public final class RingHistory implements RingViews {
     private final NodeTimelines timelines = new NodeTimelines();
     private final ReplicationHistory replications;
     private final SortedMap<NodeId, NodeView> viewsByNode = new TreeMap<>();
-    private final SortedMap<NodeId, Duration> lastLearned = new TreeMap<>();
+    private final SortedMap<NodeId, Duration> lastLearnedAt = new TreeMap<>();
 
+    /** The replica placement of each ring, cached by identity because comparing large rings is slow. */
     private final IdentityHashMap<TokenRing, NaiveReplicas> placements = new IdentityHashMap<>();
+
     private boolean isWatching;
 
     RingHistory(RingInspector ring) {
         this.ring = ring;
         this.replications = new ReplicationHistory(ring.design().keyspaces());
-        this.initialView = new NodeView(RingView.of(ring.design().ring()), 0);
+        this.initialView = new NodeView(RingView.of(ring.design().ring()), /* changeCount= */ 0);
     }
 
     /** Starts to record every state of every node. Only the first call has an effect. */
-    public void watch() {
+    public void startWatching() {
         if (isWatching) {
             return;
         }
@@ -81,7 +85,7 @@ public final class RingHistory implements RingViews {
 
         // The current states are backdated, so that no older state counts for a request that is sent now.
         var justBeforeNow = ring.now().minusNanos(1);
-        ring.nodes().forEach(node -> ring.peek(node).ifPresent(state -> recordState(justBeforeNow, state)));
+        ring.nodes().forEach(node -> ring.peekState(node).ifPresent(state -> recordState(justBeforeNow, state)));
         ring.observeStates(state -> recordState(ring.now(), state));
     }
 
@@ -95,12 +99,12 @@ public final class RingHistory implements RingViews {
     }
 
     void onModeChanged(NodeInspector node) {
-        ring.peek(node).ifPresent(state -> timelines.record(ring.now(), state));
+        ring.peekState(node).ifPresent(state -> timelines.record(ring.now(), state));
     }
 
     void onProcessChanged(NodeInspector node) {
-        if (ring.peek(node).isEmpty()) {
-            timelines.stopped(ring.now(), node.id());
+        if (ring.peekState(node).isEmpty()) {
+            timelines.recordStop(ring.now(), node.id());
             replications.record(ring.now(), node.id(), List.of());
         }
     }
@@ -112,25 +116,31 @@ public final class RingHistory implements RingViews {
             return;
         }
 
-        int index = before == null ? 0 : before.changes();
-        while (index <= changes.size() && !ringAfter(index).equals(view.ring())) {
-            index++;
+        // A node's view only moves forward, so the search starts at the ring that the node had before.
+        int changeCount = before == null ? 0 : before.changeCount();
+        while (changeCount <= changes.size() && !ringAfter(changeCount).equals(view.ring())) {
+            changeCount++;
         }
-        if (index > changes.size() && isIncomplete(view)) {
-            index = 0;
-        } else if (index > changes.size()) {
-            changes.add(new Change(at, latest(), view.ring()));
+        boolean isUnknownRing = changeCount > changes.size();
+        if (isUnknownRing && isIncomplete(view)) {
+            // A partial view is no change of the ring. The node counts as having seen no change yet.
+            changeCount = 0;
+        } else if (isUnknownRing) {
+            changes.add(new Change(at, latestRing(), view.ring()));
         }
 
-        viewsByNode.put(node, new NodeView(view, index));
+        viewsByNode.put(node, new NodeView(view, changeCount));
         if (before == null || !before.view().ring().equals(view.ring())) {
-            lastLearned.put(node, at);
+            lastLearnedAt.put(node, at);
         }
     }
 
-    /** With gossip, a node that joins without a bootstrap can serve before it knows all members. */
+    /**
+     * Returns whether a view lacks a member that no operation adds, moves or removes. This happens with gossip, where a
+     * node that joins without a bootstrap can serve clients before it knows all members.
+     */
     private boolean isIncomplete(RingView view) {
-        return latest().nodes().stream()
+        return latestRing().nodes().stream()
                 .filter(member -> !view.ring().isMember(member))
                 .anyMatch(member -> !isSubjectOfRangeMovement(member));
     }
@@ -139,11 +149,13 @@ public final class RingHistory implements RingViews {
         return ring.operations().stream()
                 .filter(operation -> operation.movesRanges())
                 .anyMatch(operation ->
-                        operation.node().equals(node) || operation.dead().equals(Optional.of(node)));
+                        operation.node().equals(node) || operation.deadNode().equals(Optional.of(node)));
     }
 
-    private TokenRing ringAfter(int count) {
-        return count == 0 ? initialView.view().ring() : changes.get(count - 1).after();
+    private TokenRing ringAfter(int changeCount) {
+        return changeCount == 0
+                ? initialView.view().ring()
+                : changes.get(changeCount - 1).after();
     }
 
     void onProgress(Node.OperationProgressed progress) {
@@ -161,7 +173,7 @@ public final class RingHistory implements RingViews {
     private void onCompleted(Request request, Operation.Completed completed) {
         if (request.kind().has(Effect.STREAMS_GAINED_RANGES)) {
             var unreported = new ArrayList<>(completed.missing());
-            unreported.removeAll(reports.stream().map(Report::missing).toList());
+            unreported.removeAll(reports.stream().map(Report::missingData).toList());
             addReports(unreported, request);
         }
     }
@@ -169,16 +181,16 @@ public final class RingHistory implements RingViews {
     private void onSessionPrepared(Node.OperationProgressed progress, String plan) {
         if (progress.request() instanceof Rebuild
                 && refills.stream().noneMatch(refill -> refill.plan().equals(plan))) {
-            refills.add(new Refill(ring.now(), latest(), progress.node(), plan));
+            refills.add(new Refill(ring.now(), latestRing(), progress.node(), plan));
         }
     }
 
     private void addReports(List<MissingData> missing, Request request) {
-        missing.forEach(data -> reports.add(new Report(ring.now(), latest(), data, request.dead())));
+        missing.forEach(data -> reports.add(new Report(ring.now(), latestRing(), data, request.deadNode())));
     }
 
     @Override
-    public TokenRing latest() {
+    public TokenRing latestRing() {
         return ringAfter(changes.size());
     }
 
@@ -189,12 +201,12 @@ public final class RingHistory implements RingViews {
 
     @Override
     public int changesSeenBy(NodeId node) {
-        return viewsByNode.getOrDefault(node, initialView).changes();
+        return viewsByNode.getOrDefault(node, initialView).changeCount();
     }
 
     @Override
     public ReplicationStrategy replicationOn(NodeId node, String keyspace) {
-        return replications.on(node, keyspace);
+        return replications.strategyOn(node, keyspace);
     }
 
     public ReplicationHistory replications() {
@@ -202,8 +214,8 @@ public final class RingHistory implements RingViews {
     }
 
     /** Returns the time at which a node last learned of a change. */
-    public Duration lastLearned(NodeId node) {
-        return lastLearned.getOrDefault(node, Duration.ZERO);
+    public Duration lastLearnedAt(NodeId node) {
+        return lastLearnedAt.getOrDefault(node, Duration.ZERO);
     }
 
     public NodeTimelines timelines() {
@@ -229,24 +241,27 @@ public final class RingHistory implements RingViews {
     public List<NodeId> replicas(TokenRing members, ReplicationStrategy replication, Key key) {
         return members.size() == 0
                 ? List.of()
-                : placements.computeIfAbsent(members, NaiveReplicas::in).of(replication, key.token());
+                : placements.computeIfAbsent(members, NaiveReplicas::forRing).replicas(replication, key.token());
     }
 
     /** Returns the replicas of a partition in the latest ring, under the latest replication. */
     public List<NodeId> replicas(PartitionId partition) {
-        return replicas(latest(), replications.latest(partition.table().keyspace()), partition.key());
+        return replicas(
+                latestRing(), replications.latestStrategy(partition.table().keyspace()), partition.key());
     }
 
     /** Returns the replicas that a partition had at a time. */
     public List<NodeId> replicasAt(Duration time, PartitionId partition) {
         return replicas(
-                ringsSince(time).get(0), replications.at(partition.table().keyspace(), time), partition.key());
+                ringsSince(time).get(0),
+                replications.strategyAt(partition.table().keyspace(), time),
+                partition.key());
     }
 
     /** Returns the replicas of a partition in each ring, and under each replication, from a time until now. */
     public List<List<NodeId>> replicasSince(Duration time, PartitionId partition) {
         var replicaSets = new ArrayList<List<NodeId>>();
-        for (var replication : replications.since(partition.table().keyspace(), time)) {
+        for (var replication : replications.strategiesSince(partition.table().keyspace(), time)) {
             ringsSince(time).forEach(members -> replicaSets.add(replicas(members, replication, partition.key())));
         }
         return replicaSets;
@@ -259,7 +274,7 @@ public final class RingHistory implements RingViews {
                 rings.add(change.before());
             }
         }
-        rings.add(latest());
+        rings.add(latestRing());
         return rings;
     }
 }

@@ -45,15 +45,18 @@ import java.util.stream.Collectors;
 /** The warnings that an operator should read before starting a change. The summaries of a run and of a plan show them. */
 public final class Risks {
     /** The factor by which the largest share of a keyspace, and its skew, must grow to cause a warning. */
-    private static final double LARGE_SKEW = 1.3;
+    private static final double SHARE_GROWTH_FACTOR = 1.3;
 
     /** A new node causes a warning if the mean share of its rack exceeds its own share by this factor. */
-    private static final double FAR_FROM_MEAN = 1.5;
+    private static final double SMALL_JOINER_FACTOR = 1.5;
 
     /** A smaller increase of the skew between racks is ignored. */
     private static final double RACK_SKEW_TOLERANCE = 0.01;
 
-    /** Size-tiered compaction may rewrite a whole table at once. Other strategies are given this share of a table. */
+    /**
+     * The share of a table's size that compaction needs as free space, unless the compaction is size-tiered.
+     * Size-tiered compaction may rewrite the whole table at once.
+     */
     private static final double INCREMENTAL_HEADROOM = 0.2;
 
     static final String MORE_SPACE = "free some space, or add nodes first";
@@ -63,12 +66,12 @@ public final class Risks {
 
     private Risks() {}
 
-    /** Returns the risks of some operations, and of the topology that they lead to if none has failed. */
+    /** Returns the risks of some operations and, if all of them have completed, the risks of the resulting topology. */
     public static List<Warning> of(List<OperationFacts> operations, Topology before, Topology after) {
         var warnings = new ArrayList<Warning>();
         for (var facts : operations) {
             var prefix = operations.size() > 1 ? facts.operation().label() + ": " : "";
-            facts.risks().forEach(risk -> warnings.add(risk.prefixed(prefix)));
+            facts.risks().forEach(risk -> warnings.add(risk.withPrefix(prefix)));
         }
         if (!before.equals(after)
                 && operations.stream().allMatch(facts -> facts.operation().isCompleted())) {
@@ -84,7 +87,7 @@ public final class Risks {
     /** Returns the risks of an operation that has completed, or the causes and remedies of one that has not. */
     static List<Warning> ofOperation(TrackedOperation operation, Topology before, Topology after, RingInspector ring) {
         var node = operation.node();
-        var warnings = new ArrayList<>(separate(
+        var warnings = new ArrayList<>(numberedWarnings(
                 OPERATION,
                 operation.label(),
                 operation.warnings().stream().distinct().toList(),
@@ -95,7 +98,7 @@ public final class Risks {
         }
 
         warnings.addAll(ofRangeMovement(operation, after, ring));
-        if (operation.is(Rebuild.class) && !isReplica(after, node)) {
+        if (operation.hasRequestType(Rebuild.class) && !isReplica(after, node)) {
             var remedy = "add its datacenter to the keyspace's replication first";
             warnings.add(Warning.of(OPERATION, node + " replicates nothing", remedy, node)
                     .withSubject(operation.name()));
@@ -104,13 +107,16 @@ public final class Risks {
 
         var missingReplicas = new ArrayList<>(after.missingReplicas());
         missingReplicas.removeAll(before.missingReplicas());
-        warnings.addAll(separate(TOO_FEW_REPLICAS, operation.label(), missingReplicas));
+        warnings.addAll(numberedWarnings(TOO_FEW_REPLICAS, operation.label(), missingReplicas));
 
         var receivers = operation.progress().transfers().stream()
                 .map(Transfer::to)
                 .distinct()
-                .sorted();
-        receivers.forEach(receiver -> ofCompaction(ring, ring.node(receiver)).ifPresent(warnings::add));
+                .sorted()
+                .toList();
+        for (var receiver : receivers) {
+            ofCompaction(ring, ring.node(receiver)).ifPresent(warnings::add);
+        }
         return warnings;
     }
 
@@ -118,7 +124,7 @@ public final class Risks {
     private static List<Warning> ofRangeMovement(TrackedOperation operation, Topology after, RingInspector ring) {
         var warnings = new ArrayList<Warning>();
         var settings = ring.settings().operations();
-        if (operation.is(Bootstrap.class) && !settings.consistentRangeMovement()) {
+        if (operation.hasRequestType(Bootstrap.class) && !settings.consistentRangeMovement()) {
             var message =
                     "without consistent range movement, the new replica may miss writes that only the node losing the range has";
             warnings.add(Warning.of(UNSAFE_MOVEMENT, message, REPAIR, operation.node()));
@@ -131,7 +137,7 @@ public final class Risks {
         var datacenter = replace.location().datacenter();
         boolean isInOtherRack =
                 !replace.location().equals(ring.node(replace.replaced()).location());
-        if (isInOtherRack && rackAwareFactor(after, datacenter) > 1) {
+        if (isInOtherRack && rackAwareReplicationFactor(after, datacenter) > 1) {
             var message = "the replacement is in another rack, so other nodes can gain ranges without a stream";
             var remedy = "repair all of " + datacenter + " afterwards";
             warnings.add(Warning.of(UNSAFE_MOVEMENT, message, remedy, operation.node())
@@ -155,10 +161,16 @@ public final class Risks {
         var replicas = missingData.stream().map(MissingData::replica).distinct().toList();
         var message = LoadCheck.names(replicas) + " will lack data, because "
                 + missingData.get(0).reason();
-        return Optional.of(new Warning(MISSING_DATA, "", replicas, replicas.size(), message, REPAIR));
+        return Optional.of(new Warning(
+                MISSING_DATA, /* subject= */ "", replicas, /* severity= */ replicas.size(), message, REPAIR));
     }
 
-    /** Returns the warning that the top of the range of the peak disk use exceeds a bound. */
+    /**
+     * Returns the warning that other SSTable sizes could raise the peak disk use above a bound.
+     *
+     * @param top the highest peak with any SSTable sizes, formatted for display
+     * @param bound the formatted bound that this peak exceeds
+     */
     public static Warning uncertainPeak(String top, String bound) {
         return Warning.of(
                         WarningKind.UNCERTAIN_PEAK,
@@ -167,59 +179,72 @@ public final class Risks {
                 .withSubject(bound);
     }
 
-    /** Returns a warning for each text of another module. Their subjects are numbered, so that none hides another. */
-    public static List<Warning> separate(WarningKind kind, String subject, List<String> messages, NodeId... nodes) {
+    /**
+     * Returns one warning for each message. Warnings with the same kind and subject would be merged, so each subject
+     * gets a number.
+     */
+    public static List<Warning> numberedWarnings(
+            WarningKind kind, String subject, List<String> messages, NodeId... nodes) {
         var warnings = new ArrayList<Warning>();
         for (var message : messages) {
-            warnings.add(Warning.of(kind, message, "", nodes).withSubject(subject + " #" + (warnings.size() + 1)));
+            warnings.add(Warning.of(kind, message, /* remedy= */ "", nodes)
+                    .withSubject(subject + " #" + (warnings.size() + 1)));
         }
         return warnings;
     }
 
     private static List<Warning> ofFailure(TrackedOperation operation, RingInspector ring) {
-        if (!operation.isDone() && operation.is(RemoveNode.class)) {
+        if (!operation.isDone() && operation.hasRequestType(RemoveNode.class)) {
             var message = "a removal waits for each receiver until nodetool removenode force is run";
-            return List.of(Warning.of(OPERATION, message, "", operation.node()).withSubject(operation.name()));
+            return List.of(Warning.of(OPERATION, message, /* remedy= */ "", operation.node())
+                    .withSubject(operation.name()));
         }
         var warnings = new ArrayList<Warning>();
         for (var session : operation.outcome().map(Operation.Outcome::sessions).orElse(List.of())) {
             if (session.cause() == RangeStreamer.FailureCause.NO_SPACE) {
-                long sent = operation.progress().totalTo(session.peer());
-                long needed = sent > 0 ? sent : operation.progress().total();
-                var receiver = ring.node(sent > 0 ? session.peer() : operation.node());
-                var message = receiver.id() + " has no room for the " + Amounts.bytes(needed) + " that it must receive"
-                        + receiver.capacity()
-                                .map(bytes -> ", on a disk of " + Amounts.bytes(bytes))
-                                .orElse("");
-                warnings.add(
-                        Warning.of(NO_SPACE, message, MORE_SPACE, receiver.id()).withSeverity((double) needed));
+                warnings.add(ofNoSpace(operation, session.peer(), ring));
             }
         }
         return warnings;
     }
 
+    /** Returns the warning for a session whose receiver ran out of space: the peer if it was sent data, otherwise the node. */
+    private static Warning ofNoSpace(TrackedOperation operation, NodeId peer, RingInspector ring) {
+        long bytesToPeer = operation.progress().totalBytesTo(peer);
+        long neededBytes = bytesToPeer > 0 ? bytesToPeer : operation.progress().totalBytes();
+        var receiver = ring.node(bytesToPeer > 0 ? peer : operation.node());
+        var message = receiver.id() + " has no room for the " + Amounts.bytes(neededBytes) + " that it must receive"
+                + receiver.capacity()
+                        .map(bytes -> ", on a disk of " + Amounts.bytes(bytes))
+                        .orElse("");
+        return Warning.of(NO_SPACE, message, MORE_SPACE, receiver.id()).withSeverity((double) neededBytes);
+    }
+
     /** Returns a warning if a node has too little free space to compact its largest table. */
     private static Optional<Warning> ofCompaction(RingInspector ring, NodeInspector node) {
-        long needed = 0;
+        long neededBytes = 0;
         for (var table : ring.design().tables()) {
             long bytes = node.sizedDisk().store().table(table.id()).bytes();
             boolean isSizeTiered = table.shape().compaction() == Compaction.SIZE_TIERED;
-            needed = Math.max(needed, isSizeTiered ? bytes : Math.round(bytes * INCREMENTAL_HEADROOM));
+            neededBytes = Math.max(neededBytes, isSizeTiered ? bytes : Math.round(bytes * INCREMENTAL_HEADROOM));
         }
-        long free = node.capacity().orElse(Long.MAX_VALUE)
+        long freeBytes = node.capacity().orElse(Long.MAX_VALUE)
                 - node.sizedDisk().usage().data();
-        if (needed <= free) {
+        if (neededBytes <= freeBytes) {
             return Optional.empty();
         }
 
         boolean isMajor =
                 ring.design().tables().stream().anyMatch(table -> table.shape().compaction() == Compaction.SIZE_TIERED);
-        var message = node.id() + " is left with " + Amounts.bytes(free) + " free, but "
-                + (isMajor ? "a major compaction" : "compaction") + " may need " + Amounts.bytes(needed);
-        return Optional.of(
-                Warning.of(COMPACTION_SPACE, message, MORE_SPACE, node.id()).withSeverity((double) (needed - free)));
+        var message = node.id() + " is left with " + Amounts.bytes(freeBytes) + " free, but "
+                + (isMajor ? "a major compaction" : "compaction") + " may need " + Amounts.bytes(neededBytes);
+        return Optional.of(Warning.of(COMPACTION_SPACE, message, MORE_SPACE, node.id())
+                .withSeverity((double) (neededBytes - freeBytes)));
     }
 
+    /**
+     * Returns a warning for each keyspace and quorum level that tolerates no further failure in a degraded topology.
+     */
     private static List<Warning> ofAvailability(Topology after) {
         if (!after.isDegraded()) {
             return List.of();
@@ -231,72 +256,92 @@ public final class Risks {
                             level.level() == ConsistencyLevel.QUORUM || level.level() == ConsistencyLevel.LOCAL_QUORUM)
                     .filter(level -> level.tolerates() == 0)
                     .map(level -> keyspace.keyspace() + " afterwards: " + level.describe());
-            warnings.addAll(separate(LOW_AVAILABILITY, keyspace.keyspace(), messages.toList()));
+            warnings.addAll(numberedWarnings(LOW_AVAILABILITY, keyspace.keyspace(), messages.toList()));
         }
         return warnings;
     }
 
+    /** Returns warnings if the skew between racks has grown, or if the largest share of a keyspace has grown much. */
     private static List<Warning> ofBalance(Topology before, Topology after) {
         var warnings = new ArrayList<Warning>();
         if (after.rackSkew() > before.rackSkew() + RACK_SKEW_TOLERANCE) {
             for (var keyspace : after.userKeyspaces()) {
-                separate(IMBALANCE, keyspace.name(), Balance.imbalances(keyspace, after.ring()))
+                numberedWarnings(IMBALANCE, keyspace.name(), Balance.imbalances(keyspace, after.ring()))
                         .forEach(warning -> warnings.add(warning.withSeverity(after.rackSkew())));
             }
         }
         var oldBalances = before.balance();
-        for (Balance balance : after.balance()) {
-            var subject = balance.keyspace() + " in " + balance.datacenter();
-            oldBalances.stream()
-                    .filter(old -> old.keyspace().equals(balance.keyspace())
-                            && old.datacenter().equals(balance.datacenter()))
-                    .filter(old -> balance.max() > old.max() * LARGE_SKEW && balance.skew() > old.skew() * LARGE_SKEW)
-                    .map(old -> "the largest share of " + subject + " grows from " + Amounts.percentage(old.max())
-                            + " to " + Amounts.percentage(balance.max()) + "; the mean is "
-                            + Amounts.percentage(balance.mean()))
-                    .forEach(message ->
-                            warnings.add(new Warning(IMBALANCE, subject, List.of(), balance.skew(), message, "")));
+        for (var balance : after.balance()) {
+            for (var oldBalance : oldBalances) {
+                ofGrownShare(oldBalance, balance).ifPresent(warnings::add);
+            }
         }
         return warnings;
     }
 
+    /** Returns a warning if both balances are of the same keyspace and datacenter, and the largest share has grown much. */
+    private static Optional<Warning> ofGrownShare(Balance before, Balance after) {
+        boolean isSameSubject = before.keyspace().equals(after.keyspace())
+                && before.datacenter().equals(after.datacenter());
+        if (!isSameSubject || !hasLargestShareGrown(before, after)) {
+            return Optional.empty();
+        }
+        var subject = after.keyspace() + " in " + after.datacenter();
+        var message = "the largest share of " + subject + " grows from " + Amounts.percentage(before.max()) + " to "
+                + Amounts.percentage(after.max()) + "; the mean is " + Amounts.percentage(after.mean());
+        return Optional.of(new Warning(IMBALANCE, subject, List.of(), after.skew(), message, /* remedy= */ ""));
+    }
+
+    private static boolean hasLargestShareGrown(Balance before, Balance after) {
+        return after.max() > before.max() * SHARE_GROWTH_FACTOR && after.skew() > before.skew() * SHARE_GROWTH_FACTOR;
+    }
+
+    /** Returns a warning for each new rack, and for each datacenter that has several racks but fewer than replicas. */
     private static List<Warning> ofRacks(Topology before, Topology after) {
         var messages = new ArrayList<String>();
         for (String datacenter : after.ring().datacenters()) {
-            var old = nodesPerRack(before, datacenter).keySet();
-            nodesPerRack(after, datacenter).keySet().stream()
-                    .filter(rack -> !old.isEmpty() && !old.contains(rack))
-                    .forEach(rack ->
-                            messages.add(rack + " is a new rack; " + datacenter + " has " + String.join(", ", old)));
-            int rackCount = nodesPerRack(after, datacenter).size();
-            int factor = rackAwareFactor(after, datacenter);
-            if (rackCount > 1 && rackCount < factor) {
-                messages.add(datacenter + " has " + rackCount + " racks for " + factor
+            var oldRacks = nodesPerRack(before, datacenter).keySet();
+            var racks = nodesPerRack(after, datacenter).keySet();
+            for (var rack : racks) {
+                if (!oldRacks.isEmpty() && !oldRacks.contains(rack)) {
+                    messages.add(rack + " is a new rack; " + datacenter + " has " + String.join(", ", oldRacks));
+                }
+            }
+
+            int rackCount = racks.size();
+            int replicationFactor = rackAwareReplicationFactor(after, datacenter);
+            if (rackCount > 1 && rackCount < replicationFactor) {
+                messages.add(datacenter + " has " + rackCount + " racks for " + replicationFactor
                         + " replicas: at least one rack holds several replicas of a range");
             }
         }
-        return separate(RACKS, "racks", messages);
+        return numberedWarnings(RACKS, "racks", messages);
     }
 
-    /** Returns a warning for each new node that owns much less than the mean of its rack. A replacement has no choice. */
+    /**
+     * Returns a warning for each new node that owns much less than the mean of its rack. A replacement gets no warning,
+     * because it cannot choose its tokens.
+     */
     private static List<Warning> ofSmallJoiners(Topology before, Topology after) {
         var warnings = new ArrayList<Warning>();
         var ring = after.ring();
         var shares = after.ownership();
-        var means = shares.entrySet().stream()
+        var meanSharesByRack = shares.entrySet().stream()
                 .collect(Collectors.groupingBy(
                         share -> ring.location(share.getKey()),
                         LinkedHashMap::new,
                         Collectors.averagingDouble(Map.Entry::getValue)));
-        shares.forEach((node, share) -> {
-            double mean = means.getOrDefault(ring.location(node), 0.0);
-            if (share * FAR_FROM_MEAN < mean && hasJoinedWithNewTokens(node, before, after)) {
+        for (var entry : shares.entrySet()) {
+            var node = entry.getKey();
+            double share = entry.getValue();
+            double mean = meanSharesByRack.getOrDefault(ring.location(node), 0.0);
+            if (share * SMALL_JOINER_FACTOR < mean && hasJoinedWithNewTokens(node, before, after)) {
                 var message = node + " will own " + Amounts.percentage(share) + ", but the mean of its rack is "
                         + Amounts.percentage(mean);
                 warnings.add(Warning.of(IMBALANCE, message, "choose other tokens", node)
                         .withSeverity(1 - share / mean));
             }
-        });
+        }
         return warnings;
     }
 
@@ -308,7 +353,7 @@ public final class Risks {
     /** Returns a note for each datacenter whose racks differ in size. */
     public static List<String> unevenRacks(Topology topology) {
         return topology.ring().datacenters().stream()
-                .filter(datacenter -> rackAwareFactor(topology, datacenter) > 1)
+                .filter(datacenter -> rackAwareReplicationFactor(topology, datacenter) > 1)
                 .filter(datacenter -> nodesPerRack(topology, datacenter).values().stream()
                                 .distinct()
                                 .count()
@@ -318,7 +363,8 @@ public final class Risks {
                 .toList();
     }
 
-    private static int rackAwareFactor(Topology topology, String datacenter) {
+    /** Returns the highest replication factor in a datacenter among the keyspaces that spread their replicas over racks. */
+    private static int rackAwareReplicationFactor(Topology topology, String datacenter) {
         return topology.userKeyspaces().stream()
                 .map(Keyspace::replication)
                 .filter(NetworkTopologyStrategy.class::isInstance)

@@ -24,8 +24,9 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Reduces {@link RunEvent}s to operations and stream sessions, for the verdict and the player. The player also gets the
- * faults of a stored run from it; a live run has its {@link FaultHistory}. It can be queried at any time. Not thread-safe.
+ * The operations, stream sessions and faults of a run, reconstructed from its {@link RunEvent}s. The run's result and
+ * the player, which replays a run, both use it. Only a stored run takes its faults from here, because a live run has a
+ * {@link FaultHistory}. It can be queried at any time. Not thread-safe.
  */
 public final class RunActivity {
     /**
@@ -40,11 +41,12 @@ public final class RunActivity {
         }
 
         /** Returns the number of bytes transferred so far. */
-        public long moved() {
+        public long transferredBytes() {
             return curve.get(curve.size() - 1);
         }
     }
 
+    /** An operation that has started, with those of its sessions that have ended. */
     private static final class Operation {
         private final OperationStarted start;
         private final List<SessionRun> sessions = new ArrayList<>();
@@ -54,7 +56,7 @@ public final class RunActivity {
             this.start = start;
         }
 
-        private OperationRun run(Duration now) {
+        private OperationRun toOperationRun(Duration now) {
             var outcome = end.map(OperationEnded::outcome).orElse(Outcome.UNFINISHED);
             return new OperationRun(
                     start.operation(),
@@ -66,12 +68,18 @@ public final class RunActivity {
                     end.map(OperationEnded::at).orElse(now),
                     sessions,
                     start.dead(),
-                    List.of(),
-                    Optional.empty());
+                    /* limits= */ List.of(),
+                    /* refusal= */ Optional.empty());
         }
     }
 
-    /** The open sessions of one key, as indexes into {@code sessions}. All count as started with the first. */
+    /**
+     * The open sessions that share a {@link SessionKey}. Events do not distinguish them, so they end in the order of
+     * their starts.
+     *
+     * @param started the start of the first session, which counts as the start of all
+     * @param indexes the positions of the sessions in {@code sessions}
+     */
     private record ParallelSessions(Duration started, Deque<Integer> indexes) {}
 
     private final List<Operation> operations = new ArrayList<>();
@@ -95,27 +103,27 @@ public final class RunActivity {
             if (start.injection() == Fault.Injection.LASTING) {
                 activeFaults.add(start);
             } else {
-                endedFaults.add(start.until(start.at()));
+                endedFaults.add(start.toFaultRun(start.at()));
             }
         } else if (event instanceof FaultEnded end) {
-            endFault(end.at(), end::ends);
+            endFault(end.at(), end::isEndOf);
         }
     }
 
     private void onOperationEnded(OperationEnded end) {
-        operations.stream()
-                .filter(operation -> operation.end.isEmpty() && end.ends(operation.start))
-                .findFirst()
-                .ifPresent(operation -> operation.end = Optional.of(end));
+        for (var operation : operations) {
+            if (operation.end.isEmpty() && end.isEndOf(operation.start)) {
+                operation.end = Optional.of(end);
+                return;
+            }
+        }
     }
 
     private void onSessionPrepared(SessionPrepared start) {
-        openSessions
-                .computeIfAbsent(
-                        new SessionKey(start.plan(), start.node(), start.peer()),
-                        any -> new ParallelSessions(start.at(), new ArrayDeque<>()))
-                .indexes()
-                .add(sessions.size());
+        var key = new SessionKey(start.plan(), start.node(), start.peer());
+        var parallelSessions =
+                openSessions.computeIfAbsent(key, any -> new ParallelSessions(start.at(), new ArrayDeque<>()));
+        parallelSessions.indexes().add(sessions.size());
         sessions.add(new Session(
                 operationIndexOf(start.operationId(), start.node()),
                 start,
@@ -125,43 +133,47 @@ public final class RunActivity {
 
     private void onSessionEnded(SessionEnded end) {
         var key = new SessionKey(end.plan(), end.node(), end.peer());
-        var parallel = openSessions.get(key);
-        var run = end.since(parallel == null ? end.at() : parallel.started());
+        var parallelSessions = openSessions.get(key);
+        var run = end.toSessionRun(parallelSessions == null ? end.at() : parallelSessions.started());
         endedSessions.add(run);
-        int operation = operationIndexOf(end.operationId(), end.node());
-        if (operation >= 0) {
-            operations.get(operation).sessions.add(run);
+        int operationIndex = operationIndexOf(end.operationId(), end.node());
+        if (operationIndex >= 0) {
+            operations.get(operationIndex).sessions.add(run);
         }
-        if (parallel == null) {
+        if (parallelSessions == null) {
             // The session failed before it was prepared.
             return;
         }
 
-        int index = parallel.indexes().remove();
-        if (parallel.indexes().isEmpty()) {
+        int index = parallelSessions.indexes().remove();
+        if (parallelSessions.indexes().isEmpty()) {
             openSessions.remove(key);
         }
         var session = sessions.get(index);
+        sessions.set(
+                index,
+                new Session(session.operation(), session.start(), Optional.of(end), curveOf(session.start(), end)));
+    }
+
+    /** Returns the curve that the end of a session reports, or else a straight line from its start to its end. */
+    private static List<Long> curveOf(SessionPrepared start, SessionEnded end) {
         boolean hasValidCurve = !end.curve().isEmpty() && end.curve().size() % 2 == 0;
-        var curve = hasValidCurve
+        return hasValidCurve
                 ? end.curve()
-                : List.of(
-                        session.start().at().toMillis(),
-                        0L,
-                        end.at().toMillis(),
-                        end.bytesSent() + end.bytesReceived());
-        sessions.set(index, new Session(session.operation(), session.start(), Optional.of(end), curve));
+                : List.of(start.at().toMillis(), 0L, end.at().toMillis(), end.bytesSent() + end.bytesReceived());
     }
 
     /**
-     * Returns the index of a session's operation, or -1. Among running operations without IDs, that of the node is
-     * preferred to another, such as the removal of a dead node that this node streams for.
+     * Returns the index of a session's operation, or -1 if there is none. The events of a host have no operation IDs.
+     * Such a session belongs to a running operation of its own node if there is one, and otherwise to the oldest
+     * running operation, such as the removal of a dead node.
      */
     private int operationIndexOf(int id, NodeId node) {
+        boolean hasId = id != NodeEventTranslator.NO_OPERATION_ID;
         int fallbackIndex = -1;
         for (int i = operations.size() - 1; i >= 0; i--) {
             var operation = operations.get(i);
-            boolean isCandidate = operation.start.operationId() == id && (id != 0 || operation.end.isEmpty());
+            boolean isCandidate = operation.start.operationId() == id && (hasId || operation.end.isEmpty());
             if (isCandidate) {
                 if (operation.start.node().equals(node)) {
                     return i;
@@ -172,12 +184,15 @@ public final class RunActivity {
         return fallbackIndex;
     }
 
-    /** Extends the curves of the open sessions, whose progress is in no event before they end. */
+    /**
+     * Adds the current progress to the curves of the open sessions. No event reports that progress before a session
+     * ends.
+     */
     public void onStreams(Duration now, List<RunListener.Stream> streams) {
         for (var stream : streams) {
-            var parallel = openSessions.get(new SessionKey(stream.plan(), stream.node(), stream.peer()));
-            if (parallel != null) {
-                int index = parallel.indexes().getLast();
+            var parallelSessions = openSessions.get(new SessionKey(stream.plan(), stream.node(), stream.peer()));
+            if (parallelSessions != null) {
+                int index = parallelSessions.indexes().getLast();
                 var session = sessions.get(index);
                 var curve = new ArrayList<>(session.curve());
                 curve.addAll(List.of(now.toMillis(), stream.bytes()));
@@ -188,15 +203,18 @@ public final class RunActivity {
 
     /** Ends the oldest active fault that matches, if any. */
     public void endFault(Duration at, Predicate<FaultStarted> filter) {
-        activeFaults.stream().filter(filter).findFirst().ifPresent(fault -> {
+        var fault = activeFaults.stream().filter(filter).findFirst().orElse(null);
+        if (fault != null) {
             activeFaults.remove(fault);
-            endedFaults.add(fault.until(at));
-        });
+            endedFaults.add(fault.toFaultRun(at));
+        }
     }
 
     /** Returns the operations in the order of their starts. A running operation is unfinished, and ends now. */
     public List<OperationRun> operations(Duration now) {
-        return operations.stream().map(operation -> operation.run(now)).toList();
+        return operations.stream()
+                .map(operation -> operation.toOperationRun(now))
+                .toList();
     }
 
     /** Returns the sessions that have been prepared, in that order. */
@@ -211,7 +229,7 @@ public final class RunActivity {
 
     /** Returns the faults that have ended, followed by the active faults, which end now. */
     public List<FaultRun> faults(Duration now) {
-        return Stream.concat(endedFaults.stream(), activeFaults.stream().map(fault -> fault.until(now)))
+        return Stream.concat(endedFaults.stream(), activeFaults.stream().map(fault -> fault.toFaultRun(now)))
                 .toList();
     }
 }

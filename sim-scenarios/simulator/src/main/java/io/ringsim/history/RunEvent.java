@@ -48,7 +48,7 @@ public sealed interface RunEvent {
         return Optional.empty();
     }
 
-    /** Returns a shorter text for a page that has the details elsewhere, or empty if the log text serves. */
+    /** Returns a shorter text for a page that shows the details elsewhere, or empty if the log text should be used. */
     default Optional<String> briefText() {
         return Optional.empty();
     }
@@ -88,7 +88,8 @@ public sealed interface RunEvent {
 
         @Override
         public Optional<String> logText() {
-            return Optional.of("is " + state + details(tokens.isEmpty() ? "" : Amounts.count(tokens.size(), "token")));
+            return Optional.of(
+                    "is " + state + formatDetails(tokens.isEmpty() ? "" : Amounts.count(tokens.size(), "token")));
         }
     }
 
@@ -106,7 +107,7 @@ public sealed interface RunEvent {
         @Override
         public Optional<String> logText() {
             return Optional.of(operation + " started"
-                    + details(dead.map(id -> "dead " + id).orElse("")));
+                    + formatDetails(dead.map(id -> "dead " + id).orElse("")));
         }
     }
 
@@ -128,7 +129,7 @@ public sealed interface RunEvent {
     record OperationEnded(
             Duration at, NodeId node, String operation, Expectation.Outcome outcome, String reason, int operationId)
             implements OfNode {
-        boolean ends(OperationStarted start) {
+        boolean isEndOf(OperationStarted start) {
             return operationId == start.operationId()
                     && node.equals(start.node())
                     && operation.equals(start.operation());
@@ -136,7 +137,7 @@ public sealed interface RunEvent {
 
         @Override
         public Optional<String> logText() {
-            return Optional.of(operation + " ended: " + outcome.word() + details(reason));
+            return Optional.of(operation + " ended: " + outcome.word() + formatDetails(reason));
         }
     }
 
@@ -160,11 +161,11 @@ public sealed interface RunEvent {
         @Override
         public Optional<String> logText() {
             return Optional.of(operation + ": session with " + peer + " prepared"
-                    + details(
-                            size("to receive", bytesToReceive),
-                            size("to send", bytesToSend),
-                            count("files to receive", filesToReceive),
-                            count("files to send", filesToSend)));
+                    + formatDetails(
+                            formatSize("to receive", bytesToReceive),
+                            formatSize("to send", bytesToSend),
+                            formatCount("files to receive", filesToReceive),
+                            formatCount("files to send", filesToSend)));
         }
     }
 
@@ -218,7 +219,7 @@ public sealed interface RunEvent {
             curve = List.copyOf(curve);
         }
 
-        SessionEnded with(List<Long> newCurve, int newOperationId) {
+        SessionEnded withCurveAndOperationId(List<Long> newCurve, int newOperationId) {
             return new SessionEndedBuilder()
                     .from(this)
                     .curve(newCurve)
@@ -227,7 +228,7 @@ public sealed interface RunEvent {
         }
 
         /** Returns the record of this session with the given start. */
-        public RunResult.SessionRun since(Duration start) {
+        public RunResult.SessionRun toSessionRun(Duration start) {
             return new RunResult.SessionRun(
                     node,
                     peer,
@@ -245,13 +246,13 @@ public sealed interface RunEvent {
 
         @Override
         public Optional<String> logText() {
-            return Optional.of(operation + ": session with " + peer + " ended: " + state + details(failure)
-                    + details(
-                            size("received", bytesReceived),
-                            size("sent", bytesSent),
-                            count("files received", filesReceived),
-                            count("files sent", filesSent),
-                            count("retries", retries)));
+            return Optional.of(operation + ": session with " + peer + " ended: " + state + formatDetails(failure)
+                    + formatDetails(
+                            formatSize("received", bytesReceived),
+                            formatSize("sent", bytesSent),
+                            formatCount("files received", filesReceived),
+                            formatCount("files sent", filesSent),
+                            formatCount("retries", retries)));
         }
     }
 
@@ -289,7 +290,7 @@ public sealed interface RunEvent {
             Duration at, String fault, String detail, FaultTarget whom, Impact impact, Fault.Injection injection)
             implements RunEvent {
         /** Returns the record of this fault with the given end. */
-        public RunResult.FaultRun until(Duration end) {
+        public RunResult.FaultRun toFaultRun(Duration end) {
             return new RunResult.FaultRun(fault, detail, at, end, whom, impact, injection);
         }
 
@@ -308,7 +309,7 @@ public sealed interface RunEvent {
     @JsonTypeName("fault-ended")
     record FaultEnded(Duration at, String fault, String detail, FaultTarget whom, Optional<Duration> since)
             implements RunEvent {
-        boolean ends(FaultStarted start) {
+        boolean isEndOf(FaultStarted start) {
             return fault.equals(start.fault())
                     && detail.equals(start.detail())
                     && whom.equals(start.whom())
@@ -486,7 +487,7 @@ public sealed interface RunEvent {
             implements OfNode {
         @Override
         public Optional<String> logText() {
-            return row.isPresent() ? Optional.empty() : Optional.of(cql + ": " + outcome + details(result));
+            return row.isPresent() ? Optional.empty() : Optional.of(cql + ": " + outcome + formatDetails(result));
         }
     }
 
@@ -558,7 +559,7 @@ public sealed interface RunEvent {
             var fieldTexts = fields.entrySet().stream()
                     .filter(field -> !field.getKey().equals("plan"))
                     .map(field -> describe(field.getKey(), field.getValue()));
-            return Optional.of(kind.replace('-', ' ') + details(fieldTexts.toArray(String[]::new)));
+            return Optional.of(kind.replace('-', ' ') + formatDetails(fieldTexts.toArray(String[]::new)));
         }
 
         private static String describe(String name, String value) {
@@ -568,16 +569,16 @@ public sealed interface RunEvent {
     }
 
     /** Joins the non-empty parts and puts them in parentheses. */
-    private static String details(String... parts) {
+    private static String formatDetails(String... parts) {
         var text = Stream.of(parts).filter(part -> !part.isEmpty()).collect(Collectors.joining(", "));
         return text.isEmpty() ? "" : " (" + text + ")";
     }
 
-    private static String count(String label, long count) {
+    private static String formatCount(String label, long count) {
         return count == 0 ? "" : label + " " + count;
     }
 
-    private static String size(String label, long bytes) {
+    private static String formatSize(String label, long bytes) {
         return bytes == 0 ? "" : label + " " + Amounts.bytes(bytes);
     }
 }

@@ -37,7 +37,7 @@ public final class RunHistory implements RingObserver {
 
     private Optional<Duration> lastKeyedWrite = Optional.empty();
 
-    /** Creates the record of a ring, to which the caller subscribes it. */
+    /** Creates an empty history. The caller must register it as an observer of the ring. */
     public RunHistory(RingInspector ring, FaultHistory faults, boolean allowsDocumentedLoss) {
         this.allowsDocumentedLoss = allowsDocumentedLoss;
         this.ring = ring;
@@ -46,18 +46,18 @@ public final class RunHistory implements RingObserver {
         this.losses = new LossHistory(ring, rings);
     }
 
-    /** Returns the ring, for what has no history: its settings, and the present state of its nodes and disks. */
+    /** Returns the ring, which provides the settings and the current state of the nodes and disks. */
     public RingInspector ring() {
         return ring;
     }
 
-    /** Returns whether the scenario accepts the losses that a rule explains. */
+    /** Returns whether the scenario accepts a loss of data that a documented behavior of Cassandra explains. */
     public boolean allowsDocumentedLoss() {
         return allowsDocumentedLoss;
     }
 
     /** Returns the operation that has last streamed a key to a replica. */
-    public Optional<TrackedOperation> lastStreamed(PartitionId partition, NodeId replica) {
+    public Optional<TrackedOperation> lastStreamingOperation(PartitionId partition, NodeId replica) {
         var operations = ring.operations();
         for (int i = operations.size() - 1; i >= 0; i--) {
             for (var transfer : operations.get(i).progress().transfers()) {
@@ -73,15 +73,16 @@ public final class RunHistory implements RingObserver {
     }
 
     /**
-     * Returns the failed decommission or join that has last streamed a key to a replica, if a repetition has skipped the
-     * key. The replica gets no write between the two.
+     * Returns the operation that last streamed a key to a replica, if it was a decommission or join that failed and was
+     * then repeated. The repetition skips the ranges that were already streamed, so the replica misses the writes
+     * between the two attempts.
      */
-    public Optional<TrackedOperation> skippedSince(PartitionId partition, NodeId replica) {
+    public Optional<TrackedOperation> findSkippedAttempt(PartitionId partition, NodeId replica) {
         if (ring.settings().operations().forgetsStreamedRanges()) {
             return Optional.empty();
         }
-        return lastStreamed(partition, replica)
-                .filter(attempt -> attempt.is(Decommission.class) || attempt.has(Effect.JOINS))
+        return lastStreamingOperation(partition, replica)
+                .filter(attempt -> attempt.hasRequestType(Decommission.class) || attempt.hasEffect(Effect.JOINS))
                 .filter(this::wasRepeated);
     }
 
@@ -92,7 +93,7 @@ public final class RunHistory implements RingObserver {
         var operations = ring.operations();
         var laterOperations = operations.subList(operations.indexOf(attempt) + 1, operations.size());
         return laterOperations.stream()
-                .filter(TrackedOperation::isBegun)
+                .filter(TrackedOperation::hasBegun)
                 .anyMatch(later ->
                         later.name().equals(attempt.name()) && later.node().equals(attempt.node()));
     }
@@ -115,7 +116,7 @@ public final class RunHistory implements RingObserver {
 
     /** Returns the operations that were not rejected, oldest first. */
     public List<TrackedOperation> operations() {
-        return ring.operations().stream().filter(TrackedOperation::isBegun).toList();
+        return ring.operations().stream().filter(TrackedOperation::hasBegun).toList();
     }
 
     /** Returns an unmodifiable view of the workloads, each with its attempts, in the order of their starts. */
@@ -140,7 +141,7 @@ public final class RunHistory implements RingObserver {
     }
 
     /** Returns the time at which the last request of a workload, or the last write of a step, ended. */
-    public Optional<Duration> lastRequest() {
+    public Optional<Duration> lastRequestEnd() {
         var workloadEnds = workloads.stream()
                 .flatMap(workload -> workload.requests().stream())
                 .map(MeasuredRequest::ended);
@@ -169,7 +170,7 @@ public final class RunHistory implements RingObserver {
     private boolean hadFaultOfRunningNodes(Duration until) {
         return faults.all().stream()
                 .anyMatch(fault ->
-                        fault.impact() != Impact.STOPPED && fault.started().compareTo(until) <= 0);
+                        fault.impact() != Impact.STOPPED && fault.startedAt().compareTo(until) <= 0);
     }
 
     @Override

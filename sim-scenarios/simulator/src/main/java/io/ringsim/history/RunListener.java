@@ -22,24 +22,24 @@ public interface RunListener {
     Duration NO_PACE = Duration.ofDays(100_000);
 
     /** Returns a listener that stops the run as soon as the condition is true. */
-    static RunListener until(BooleanSupplier isOver) {
+    static RunListener stoppingWhen(BooleanSupplier shouldStop) {
         return new RunListener() {
             @Override
             public boolean onProgress(Progress progress) {
-                return !isOver.getAsBoolean();
+                return !shouldStop.getAsBoolean();
             }
         };
     }
 
     /**
-     * Receives the progress of the set-up of a large ring after each node. Returning false ends the run without a verdict.
-     * By default, it counts as {@link #onProgress} at time zero.
+     * Receives the progress of the set-up of a large ring, after each node. Returning false ends the run without a
+     * verdict. The default implementation calls {@link #onProgress} with a virtual time of zero.
      */
-    default boolean onSetUp(SetUp phase, int done, int nodes) {
+    default boolean onSetUp(SetUp phase, int finishedNodes, int nodes) {
         return onProgress(new Progress(Duration.ZERO, 0, List.of(), List.of()));
     }
 
-    /** Receives the simulated ring before its first nodes start. Called once, before all methods that follow here. */
+    /** Receives the simulated ring before its first nodes start. Called once, before {@link #onRing} and any event. */
     default void beforeStart(RingInspector ring) {}
 
     /** Receives the simulated ring, for listeners that need more than events. Called once, before the first event. */
@@ -59,8 +59,9 @@ public interface RunListener {
     default void onEvent(RunEvent event) {}
 
     /**
-     * Returns the scenario with which the run continues, or empty to keep it. Called whenever a step may have ended. The
-     * new timeline may omit steps that have not started, and append others; the rest must be the same instances.
+     * Returns the scenario with which the run continues, or empty to keep the current one. Called whenever a step may
+     * have ended. The new timeline may omit steps that have not started, and may append steps. All other steps must be
+     * the same instances as before.
      */
     default Optional<Scenario> amend(Timeline timeline) {
         return Optional.empty();
@@ -80,7 +81,8 @@ public interface RunListener {
     /** Receives the data of the metrics, which is valid only during the call. Called once, unless the run is abandoned. */
     default void onMeasurements(Measurements measurements) {}
 
-    /** Receives the run's progress every few thousand events. Returning false stops the run as soon as possible, without
+    /**
+     * Receives the run's progress every few thousand events. Returning false stops the run as soon as possible, without
      * a verdict.
      */
     default boolean onProgress(Progress progress) {
@@ -110,9 +112,9 @@ public interface RunListener {
         private static final int MIN_REPORTED_NODES = 100;
 
         /** Returns a callback for the number of nodes done. It throws {@link CancellationException} if the listener stops the run. */
-        public IntConsumer reportingTo(RunListener listener, int nodes) {
-            return done -> {
-                if (nodes >= MIN_REPORTED_NODES && !listener.onSetUp(this, done, nodes)) {
+        public IntConsumer progressCallback(RunListener listener, int nodes) {
+            return finishedNodes -> {
+                if (nodes >= MIN_REPORTED_NODES && !listener.onSetUp(this, finishedNodes, nodes)) {
                     throw new CancellationException("the set-up was interrupted");
                 }
             };

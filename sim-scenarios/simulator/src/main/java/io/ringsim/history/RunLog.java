@@ -40,32 +40,48 @@ import java.util.TreeSet;
 import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 
-/** Records the events of a run for reports, and forwards them to the {@link RunListener} as they occur. */
+/**
+ * The central log of a run. It turns the events of nodes, steps and clients into {@link RunEvent}s, and forwards those
+ * to the {@link RunListener} as they occur. It also keeps the operations and modes that expectations and the result
+ * need, and owns the specialized logs of sessions, gossip, load, limits and faults. Not thread-safe.
+ *
+ * <p>The runner polls {@link #hasNewEvents} to learn when it must evaluate the timeline and the expectations again.
+ */
 public final class RunLog implements RingObserver {
     /** A requested operation and its name in the scenario file. */
-    public record RequestedOperation(String word, TrackedOperation operation) {}
+    public record RequestedOperation(String name, TrackedOperation operation) {}
 
     private final RunListener listener;
+    /** Passes an event to {@link #activity} and then to the listener. */
     private final Consumer<RunEvent> events;
+
     private final RingInspector ring;
     private final SortedMap<NodeId, List<Observations.ModeSince>> modes = new TreeMap<>();
     private final TreeSet<NodeId> streamingNodes = new TreeSet<>();
     private final List<RequestedOperation> requested = new ArrayList<>();
-    private final List<RequestedOperation> adopted = new ArrayList<>();
+    private final List<RequestedOperation> adoptedOperations = new ArrayList<>();
+
+    /** The number of each operation in the run, from 1. */
     private final Map<TrackedOperation, Integer> operationIds = new HashMap<>();
+
     private final Set<RequestedOperation> openOperations = new LinkedHashSet<>();
     private final SessionLog sessions;
     private final GossipLog gossip;
     private final Gauges gauges = new Gauges();
     private final LoadLog load;
     private final LimitLog limits;
-    private final OperationLog effects;
+    private final OperationLog operationLog;
     private final List<Deviation> deviations = new ArrayList<>();
+    /** The IDs of the stream plans in which a session has been prepared. */
     private final TreeSet<String> preparedPlans = new TreeSet<>();
+
     private final RunActivity activity = new RunActivity();
-    private final List<NodeId> movers = new ArrayList<>();
-    private final List<Step> leftOut = new ArrayList<>();
+    /** The nodes that have started a range movement since the last call of {@link #takeMovingNodes}. */
+    private final List<NodeId> movingNodes = new ArrayList<>();
+
+    private final List<Step> leftOutSteps = new ArrayList<>();
     private final FaultHistory faults;
+    /** Whether something has happened that can trigger a step or decide an expectation. */
     private boolean hasNewEvents;
 
     public RunLog(RunListener listener, RingInspector ring) {
@@ -76,11 +92,12 @@ public final class RunLog implements RingObserver {
         this.listener = listener;
         this.ring = ring;
         this.faults = new FaultHistory(ring::now);
-        this.sessions = new SessionLog(events, ring::now, !ring.deployment().usesDataChannels());
+        this.sessions = new SessionLog(
+                events, ring::now, /* seesChunks= */ !ring.deployment().usesDataChannels());
         this.gossip = new GossipLog(events, ring::nodes);
         this.load = new LoadLog(events, ring, gauges);
         this.limits = new LimitLog(ring, load, faults);
-        this.effects = new OperationLog(ring, listener::onOperation);
+        this.operationLog = new OperationLog(ring, listener::onOperation);
     }
 
     /** Returns the stream session log, which the caller must also register as a network observer. */
@@ -93,8 +110,8 @@ public final class RunLog implements RingObserver {
         return limits;
     }
 
-    public OperationLog effects() {
-        return effects;
+    public OperationLog operationLog() {
+        return operationLog;
     }
 
     public LoadLog load() {
@@ -106,7 +123,7 @@ public final class RunLog implements RingObserver {
     }
 
     /** Emits the first event, which describes the scenario. */
-    public void began(Scenario scenario) {
+    public void logScenarioStart(Scenario scenario) {
         for (var node : ring.nodes()) {
             if (node.ownsTokens()) {
                 var initialMode = new Observations.ModeSince(Duration.ZERO, node.mode());
@@ -125,22 +142,25 @@ public final class RunLog implements RingObserver {
 
     @Override
     public void onEvent(Duration now, Node.Event event) {
-        var streamedRequest = NodeEventTranslator.streamingFor(event);
+        var streamedRequest = NodeEventTranslator.streamedRequestOf(event);
         var translated = NodeEventTranslator.translate(now, event, this::operationId);
         if (streamedRequest.isPresent()) {
             hasNewEvents = true;
-            translated.ifPresent(streamEvent -> onStreaming(streamedRequest.get(), streamEvent));
+            translated.ifPresent(streamEvent -> onStreamEvent(streamedRequest.get(), streamEvent));
         } else {
             translated.ifPresent(this::onTranslated);
         }
     }
 
-    /** The ends of operations are logged by {@link #ended}, because a node that crashes reports none. */
+    /**
+     * Handles any translated event but the initiator's copy of a stream event. The ends of operations are ignored here
+     * and logged by {@link #logOperationEnd}, because a node that crashes reports none.
+     */
     private void onTranslated(RunEvent event) {
         if (event instanceof RunEvent.StateChanged changed) {
             modes.computeIfAbsent(changed.node(), any -> new ArrayList<>())
                     .add(new Observations.ModeSince(changed.at(), changed.state()));
-            events.accept(withPosition(changed));
+            events.accept(withTokensAndLocation(changed));
             gossip.onNodeChanged(changed.at());
             hasNewEvents = true;
         } else if (event instanceof RunEvent.StepReached) {
@@ -161,7 +181,10 @@ public final class RunLog implements RingObserver {
         events.accept(new RunEvent.StepReached(now, restart.node(), restart.name(), restart.step()));
     }
 
-    /** Only hosts end by themselves without a storage fault: when they must rejoin the cluster. */
+    /**
+     * Logs that a host has ended its own process in order to rejoin the cluster. Other deployments exit only after a
+     * storage fault, which needs no event here.
+     */
     @Override
     public void onProcessExit(Duration now, NodeInspector node, String reason) {
         if (ring.deployment().obeysEviction()) {
@@ -172,16 +195,17 @@ public final class RunLog implements RingObserver {
     @Override
     public void onProcessChanged(Duration now, NodeInspector node) {
         if (!node.isRunning() || !node.isPaused()) {
-            faults.notPaused(node.id());
+            faults.recordNotPaused(node.id());
         }
         gossip.onNodeChanged(now);
     }
 
-    public void statementEnded(RunEvent.StatementEnded statement) {
+    public void logStatement(RunEvent.StatementEnded statement) {
         events.accept(statement);
     }
 
-    private RunEvent withPosition(RunEvent.StateChanged changed) {
+    /** Adds the tokens and the location to the event of a node that may be new to the ring. */
+    private RunEvent withTokensAndLocation(RunEvent.StateChanged changed) {
         if (changed.state() != Mode.JOINING && changed.state() != Mode.NORMAL) {
             return changed;
         }
@@ -192,54 +216,58 @@ public final class RunLog implements RingObserver {
                 changed.at(), node.id(), changed.state(), tokens, location.datacenter(), location.rack());
     }
 
-    private void onStreaming(Request request, RunEvent event) {
-        boolean changesPlace =
+    /** Passes the initiator's copy of a stream event to the session log, and notes the start of a range movement. */
+    private void onStreamEvent(Request request, RunEvent event) {
+        boolean movesItsNode =
                 !request.isRunByAnotherNode() && !request.statuses().isEmpty();
         if (event instanceof RunEvent.SessionPrepared prepared) {
             boolean isNewPlan = preparedPlans.add(prepared.plan());
-            if (isNewPlan && changesPlace) {
-                movers.add(prepared.node());
+            if (isNewPlan && movesItsNode) {
+                movingNodes.add(prepared.node());
             }
         }
         sessions.onEvent(event);
     }
 
-    /** Returns the ID of the first operation of the request's type and node that is running, or 0 if there is none. */
+    /** Returns the ID of the first running operation that has the request's type and node, if there is one. */
     private int operationId(Request request) {
         return requested.stream()
                 .map(RequestedOperation::operation)
-                .filter(operation ->
-                        operation.is(request.getClass()) && operation.node().equals(request.node()))
+                .filter(operation -> operation.hasRequestType(request.getClass())
+                        && operation.node().equals(request.node()))
                 .filter(this::isRunningOrJustEnded)
                 .findFirst()
                 .map(operationIds::get)
-                .orElse(0);
+                .orElse(NodeEventTranslator.NO_OPERATION_ID);
     }
 
     private boolean isRunningOrJustEnded(TrackedOperation operation) {
-        return operation.isBegun() && operation.ended().map(ring.now()::equals).orElse(true);
+        return operation.hasBegun()
+                && operation.endedAt().map(ring.now()::equals).orElse(true);
     }
 
     /**
-     * Records the start of an operation. Forcing a removal continues the original operation, so it is not recorded
-     * again.
+     * Records the start of an operation. If the operation is already known, as when a step forces a removal or finds an
+     * operation that the node began by itself, it is only added to {@link #adoptedOperations()}.
      */
-    public void requested(Duration now, String word, TrackedOperation operation) {
-        var entry = new RequestedOperation(word, operation);
-        if (operationIds.putIfAbsent(operation, operationIds.size() + 1) != null) {
-            adopted.add(entry);
+    public void logOperationStart(Duration now, String name, TrackedOperation operation) {
+        var entry = new RequestedOperation(name, operation);
+        boolean isAlreadyLogged = operationIds.putIfAbsent(operation, operationIds.size() + 1) != null;
+        if (isAlreadyLogged) {
+            adoptedOperations.add(entry);
             return;
         }
-        effects.onStarted(operation, requested.size());
+        operationLog.onStarted(operation, /* index= */ requested.size());
         requested.add(entry);
         openOperations.add(entry);
-        var dead = operation.dead().filter(node -> !node.equals(operation.node()));
-        events.accept(new RunEvent.OperationStarted(now, operation.node(), word, dead, requested.size()));
+        var dead = operation.deadNode().filter(node -> !node.equals(operation.node()));
+        events.accept(
+                new RunEvent.OperationStarted(now, operation.node(), name, dead, /* operationId= */ requested.size()));
     }
 
-    public void ended(Duration now, RequestedOperation entry, Outcome outcome) {
+    public void logOperationEnd(Duration now, RequestedOperation entry, Outcome outcome) {
         openOperations.remove(entry);
-        effects.onEnded(entry.operation());
+        operationLog.onEnded(entry.operation());
         events.accept(endOf(entry, now, outcome));
         gossip.onNodeChanged(now);
     }
@@ -249,21 +277,21 @@ public final class RunLog implements RingObserver {
         return new RunEvent.OperationEnded(
                 at,
                 operation.node(),
-                entry.word(),
+                entry.name(),
                 Expectation.Outcome.of(outcome),
                 outcome.reason(),
                 Objects.requireNonNull(operationIds.get(operation)));
     }
 
     /** Records that a step was left out: its node is not in the ring, or its condition has expired. */
-    public void leaveOut(Step step, String reason) {
-        leftOut.add(step);
+    public void logLeftOutStep(Step step, String reason) {
+        leftOutSteps.add(step);
         var node = step.node().orElseGet(() -> ring.nodes().iterator().next().id());
         events.accept(new RunEvent.StepReached(ring.now(), node, step.action().name(), "left out, because " + reason));
     }
 
     /** Records that a step has stopped waiting for the live nodes to learn of a topology change. */
-    public void startWithoutAgreement(OperatorAction change, Step next) {
+    public void logStartWithoutAgreement(OperatorAction change, Step next) {
         events.accept(new RunEvent.StepReached(
                 ring.now(),
                 change.node(),
@@ -271,31 +299,31 @@ public final class RunLog implements RingObserver {
                 "the live nodes still disagree on the ring; " + next.label() + " waits no longer"));
     }
 
-    public List<Step> leftOut() {
-        return List.copyOf(leftOut);
+    public List<Step> leftOutSteps() {
+        return List.copyOf(leftOutSteps);
     }
 
     /** Logs a {@code set} step for one of its nodes. */
-    public void settingsChanged(NodeId node, SettingChange change, boolean isReached) {
+    public void logSettingChange(NodeId node, SettingChange change, boolean isReached) {
         var values = new StringJoiner(", ");
         change.values().forEach((name, value) -> values.add(name + " = " + value));
         var text = isReached ? values.toString() : "left out, because the node is not running or is paused";
         events.accept(new RunEvent.StepReached(ring.now(), node, change.name(), text));
     }
 
-    public void faultBegan(RunEvent.FaultStarted start) {
+    public void logFaultStart(RunEvent.FaultStarted start) {
         listener.onEvent(start);
     }
 
     /** Logs the end of a fault. The listener receives no event for a fault that took no time. */
-    public void faultEnded(Duration now, RunEvent.FaultStarted start) {
+    public void logFaultEnd(Duration now, RunEvent.FaultStarted start) {
         if (!now.equals(start.at())) {
             listener.onEvent(
                     new RunEvent.FaultEnded(now, start.fault(), start.detail(), start.whom(), Optional.of(start.at())));
         }
     }
 
-    public void violated(Duration now, String invariant, Violation violation) {
+    public void logViolation(Duration now, String invariant, Violation violation) {
         events.accept(new RunEvent.InvariantViolated(now, invariant, violation));
         hasNewEvents = true;
     }
@@ -309,8 +337,8 @@ public final class RunLog implements RingObserver {
         }
     }
 
-    /** Signals an event that the log does not record, but that the run must look at. */
-    public void signal() {
+    /** Makes {@link #hasNewEvents} true, for an event that is not logged but that the runner must react to. */
+    public void signalNewEvent() {
         hasNewEvents = true;
     }
 
@@ -319,11 +347,11 @@ public final class RunLog implements RingObserver {
         hasNewEvents = false;
     }
 
-    /** Returns the nodes that have started a range movement since the previous call. */
-    public List<NodeId> takeMovers() {
-        var newMovers = List.copyOf(movers);
-        movers.clear();
-        return newMovers;
+    /** Returns the nodes that have started a range movement since the previous call, and forgets them. */
+    public List<NodeId> takeMovingNodes() {
+        var nodes = List.copyOf(movingNodes);
+        movingNodes.clear();
+        return nodes;
     }
 
     public boolean hasNewEvents() {
@@ -331,9 +359,9 @@ public final class RunLog implements RingObserver {
     }
 
     /** Returns whether the event ends a restart or a repair. */
-    public boolean restoresData(Node.Event event) {
+    public boolean endsRestartOrRepair(Node.Event event) {
         if (event instanceof Node.ModeChanged changed) {
-            return changed.mode() == Mode.NORMAL && ring.node(changed.node()).starts() > 1;
+            return changed.mode() == Mode.NORMAL && ring.node(changed.node()).startCount() > 1;
         }
         return event instanceof Node.OperationProgressed progress
                 && progress.request() instanceof Repair
@@ -354,8 +382,8 @@ public final class RunLog implements RingObserver {
     }
 
     /** Returns the requests that found their operation running or completed, because the node had begun it by itself. */
-    public List<RequestedOperation> adopted() {
-        return Collections.unmodifiableList(adopted);
+    public List<RequestedOperation> adoptedOperations() {
+        return Collections.unmodifiableList(adoptedOperations);
     }
 
     /** Returns a snapshot of the operations whose end has not been logged, oldest first. */
@@ -364,14 +392,14 @@ public final class RunLog implements RingObserver {
     }
 
     /** Records that a step was left out because its condition has expired. */
-    public void expire(Step step, String reason) {
-        leaveOut(step, reason);
-        deviations.add(new Deviation(ring.now(), step.action().name(), step.node(), false, reason));
+    public void logExpiredStep(Step step, String reason) {
+        logLeftOutStep(step, reason);
+        deviations.add(new Deviation(ring.now(), step.action().name(), step.node(), /* isAdded= */ false, reason));
     }
 
-    /** Records and logs a step on a node that is not in the timeline. */
-    public void add(String action, NodeId node, String reason) {
-        deviations.add(new Deviation(ring.now(), action, Optional.of(node), true, reason));
+    /** Records and logs a step that the run performs on a node although the timeline does not contain it. */
+    public void logAddedStep(String action, NodeId node, String reason) {
+        deviations.add(new Deviation(ring.now(), action, Optional.of(node), /* isAdded= */ true, reason));
         events.accept(new RunEvent.StepReached(ring.now(), node, action, "added by RingSim, because " + reason));
     }
 
@@ -390,24 +418,18 @@ public final class RunLog implements RingObserver {
     }
 
     /**
-     * Returns the operations for the run's result. Each stream session is attributed to the operation that started
-     * it.
+     * Ends the operations whose outcome has not been logged, and returns all operations for the run's result. Each stream
+     * session is attributed to the operation that started it.
      *
      * @param isExpected tests whether the scenario expects an operation's outcome
      */
-    public List<RunResult.OperationRun> operations(
+    public List<RunResult.OperationRun> concludeOperations(
             Duration now, BiPredicate<RequestedOperation, Expectation.Outcome> isExpected) {
-        // A failed test ends the run before the latest outcomes are logged.
-        for (var entry : openOperations) {
-            var operation = entry.operation();
-            operation
-                    .outcome()
-                    .ifPresent(outcome ->
-                            activity.onEvent(endOf(entry, operation.ended().orElseThrow(), outcome)));
-        }
+        applyUnloggedOutcomes();
 
         var runs = new ArrayList<RunResult.OperationRun>();
         for (var run : activity.operations(now)) {
+            // Both lists are in the order in which the operations started.
             var entry = requested.get(runs.size());
             var reason = entry.operation().isDone()
                     ? run.reason()
@@ -416,10 +438,21 @@ public final class RunLog implements RingObserver {
                     .outcome()
                     .filter(Operation.Refused.class::isInstance)
                     .map(Outcome::cause);
-            runs.add(run.with(
+            runs.add(run.withAssessment(
                     isExpected.test(entry, run.outcome()), reason, limits.limitsOf(entry.operation(), run), refusal));
         }
         return runs;
+    }
+
+    /** Ends the operations whose outcome is known but not logged, as when a failed test ends the run. */
+    private void applyUnloggedOutcomes() {
+        for (var entry : openOperations) {
+            var operation = entry.operation();
+            var outcome = operation.outcome();
+            if (outcome.isPresent()) {
+                activity.onEvent(endOf(entry, operation.endedAt().orElseThrow(), outcome.get()));
+            }
+        }
     }
 
     /** Returns whether the event completes the replacement or removal of a dead node. */
@@ -427,6 +460,6 @@ public final class RunLog implements RingObserver {
         return event instanceof Node.OperationProgressed progress
                 && progress.event() instanceof Operation.Ended ended
                 && ended.outcome() instanceof Operation.Completed
-                && progress.request().dead().isPresent();
+                && progress.request().deadNode().isPresent();
     }
 }

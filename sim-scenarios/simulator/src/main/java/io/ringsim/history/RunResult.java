@@ -47,7 +47,7 @@ import org.immutables.value.Value;
  * The result of a run.
  *
  * @param profile the profile that ran, as named in scenario files; empty in the result of {@link #undecided}
- * @param membership the membership protocol that ran, likewise
+ * @param membership the membership protocol that ran; empty whenever {@code profile} is
  * @param reason one sentence on why the run failed or is undecided; empty if it passed
  * @param failure the violation that failed the run, or the exception that ended it without a verdict
  * @param network the network counters, by name
@@ -56,7 +56,7 @@ import org.immutables.value.Value;
  * @param nodes the final state of the nodes; {@link RunListener#onStart} receives the initial state
  * @param clients the client request statistics; empty without a workload or declared traffic
  * @param phases the requests and the load before, during and after the change
- * @param worstMinute empty without declared traffic
+ * @param worstMinute the minute with the worst requests of declared traffic; empty without such traffic
  * @param earlyEnd why the run ended before the ring had settled; empty if it did not
  * @param probes how often the nodes reached each probe, by name; only those that they reached
  * @param assertions how often each assertion was evaluated, by name; only those that were
@@ -171,7 +171,7 @@ public record RunResult(
                         Duration.ZERO,
                         List.of(),
                         new EarlyEnd(EarlyEnd.Kind.ERROR, trace.toString()))
-                .withFailure(Optional.of(Violation.thrown(thrown)));
+                .withFailure(Optional.of(Violation.ofException(thrown)));
     }
 
     private static RunResult withoutVerdict(
@@ -224,7 +224,7 @@ public record RunResult(
     }
 
     /** Returns the metrics that have a value, in the order of reports. A run without a verdict has none. */
-    public Map<Metric, Double> values() {
+    public Map<Metric, Double> metricValues() {
         var table = pluginMetrics.isEmpty() ? MetricTable.BUILT_IN : new MetricTable(pluginMetrics);
         var values = new LinkedHashMap<Metric, Double>();
         if (!isPartial()) {
@@ -240,35 +240,43 @@ public record RunResult(
     }
 
     /**
-     * Returns the text that follows the verdict: any lost data, the {@link #headline}, and the details. It is empty if
-     * the run passed without a serious warning.
+     * Returns the text that follows the verdict: first any lost data, then the {@link #headline} and the details of the
+     * failure. For a run that passed, the text names lost data or a serious warning, and is otherwise empty.
      */
     public String summary() {
         var details = headline().isEmpty()
                 ? reason
                 : failure.orElseThrow().describe(failedCheck().map(InvariantRun::name));
-        var firstLoss = failure.filter(first -> first.kind() == ViolationKind.LOST_WRITE);
-        var loss = dataLoss();
-        if (loss.isEmpty() && details.isEmpty()) {
-            return seriousWarning().map(warning -> "but " + warning).orElse("");
+        var dataLoss = dataLoss();
+        if (dataLoss.isEmpty()) {
+            return details.isEmpty()
+                    ? seriousWarning().map(warning -> "but " + warning).orElse("")
+                    : details;
         }
-        if (loss.isEmpty() || (firstLoss.isPresent() && lostWrites() == 1)) {
+
+        var lostWriteFailure = failure.filter(violation -> violation.kind() == ViolationKind.LOST_WRITE);
+        boolean detailsCoverAllLoss = lostWriteFailure.isPresent() && lostWriteCount() == 1;
+        if (detailsCoverAllLoss) {
             return details;
         }
         if (details.isEmpty()) {
-            return "but " + loss.get();
+            return "but " + dataLoss.get();
         }
-        return loss.get() + "; "
-                + firstLoss.map(first -> "the first: " + first.message()).orElse(details);
+        return dataLoss.get() + "; "
+                + lostWriteFailure
+                        .map(violation -> "the first: " + violation.message())
+                        .orElse(details);
     }
 
+    /** Returns the consequence of the highest-ranked serious warning. Failed requests count as such a warning. */
     private Optional<String> seriousWarning() {
-        long failed = clients.map(requests -> requests.total().failed()).orElse(0L);
+        long failedRequests = clients.map(requests -> requests.total().failed()).orElse(0L);
         var textsByKind = new TreeMap<WarningKind, String>();
-        warnings.forEach(
-                warning -> warning.consequence().ifPresent(text -> textsByKind.putIfAbsent(warning.kind(), text)));
-        if (failed > 0) {
-            textsByKind.put(WarningKind.FAILED_REQUESTS, Amounts.count(failed, "request") + " failed");
+        for (var warning : warnings) {
+            warning.consequence().ifPresent(text -> textsByKind.putIfAbsent(warning.kind(), text));
+        }
+        if (failedRequests > 0) {
+            textsByKind.put(WarningKind.FAILED_REQUESTS, Amounts.count(failedRequests, "request") + " failed");
         }
         return textsByKind.values().stream().findFirst();
     }
@@ -280,12 +288,15 @@ public record RunResult(
                 .findFirst();
     }
 
-    private long lostWrites() {
+    private long lostWriteCount() {
         return countAnomalies(Check.READS_ARE_CONSISTENT, ViolationKind.LOST_WRITE)
                 + countAnomalies(Check.WRITES_ARE_DURABLE, ViolationKind.LOST_WRITE);
     }
 
-    /** Returns how many acknowledged writes are on no replica, or else on too few, whether or not that failed the run. */
+    /**
+     * Returns a sentence on the acknowledged writes that are on no replica or, if there are none, on those that are on
+     * too few replicas. The loss need not have failed the run. Returns empty if no write was lost.
+     */
     @JsonProperty
     @JsonInclude(JsonInclude.Include.NON_EMPTY)
     public Optional<String> dataLoss() {
@@ -293,14 +304,14 @@ public record RunResult(
     }
 
     Optional<Warning> lossWarning() {
-        long lost = lostWrites();
-        long writes = lost > 0 ? lost : countAnomalies(Check.READS_ARE_CONSISTENT, ViolationKind.QUORUM_LOST);
+        long lostCount = lostWriteCount();
+        long writes = lostCount > 0 ? lostCount : countAnomalies(Check.READS_ARE_CONSISTENT, ViolationKind.QUORUM_LOST);
         if (writes == 0) {
             return Optional.empty();
         }
         var text = Amounts.count(writes, "acknowledged write") + (writes == 1 ? " was lost" : " were lost");
-        var warning = lost > 0
-                ? Warning.of(WarningKind.LOST_WRITES, text, "")
+        var warning = lostCount > 0
+                ? Warning.of(WarningKind.LOST_WRITES, text, /* remedy= */ "")
                 : Warning.of(
                         WarningKind.MINORITY_WRITES,
                         text + " on all but a minority of the replicas, which a QUORUM read can miss",
@@ -308,7 +319,7 @@ public record RunResult(
         return Optional.of(warning.withSeverity((double) writes));
     }
 
-    /** Counts the findings of a kind, including those that an exemption covers. */
+    /** Counts the violations of one kind that a check has found, including the tolerated ones. */
     private long countAnomalies(Check check, ViolationKind kind) {
         long count = 0;
         for (var run : invariants) {
@@ -334,10 +345,11 @@ public record RunResult(
 
     /** Returns whether the run was interrupted, killed or ended by an exception before it had a verdict. */
     public boolean isPartial() {
-        return outcome == Verdict.UNDECIDED && (endedBy(EarlyEnd.Kind.INTERRUPTED) || endedBy(EarlyEnd.Kind.ERROR));
+        return outcome == Verdict.UNDECIDED
+                && (wasEndedBy(EarlyEnd.Kind.INTERRUPTED) || wasEndedBy(EarlyEnd.Kind.ERROR));
     }
 
-    public boolean endedBy(EarlyEnd.Kind kind) {
+    public boolean wasEndedBy(EarlyEnd.Kind kind) {
         return earlyEnd.filter(end -> end.kind() == kind).isPresent();
     }
 
@@ -384,12 +396,13 @@ public record RunResult(
         }
 
         /** Returns a copy that includes the earlier attempts. */
-        public OperationRun since(Duration first, List<SessionRun> allSessions) {
+        public OperationRun withEarlierAttempts(Duration firstStart, List<SessionRun> allSessions) {
             return new OperationRun(
-                    operation, node, outcome, expected, reason, first, ended, allSessions, dead, limits, refusal);
+                    operation, node, outcome, expected, reason, firstStart, ended, allSessions, dead, limits, refusal);
         }
 
-        OperationRun with(
+        /** Returns a copy with the components that the events alone do not determine. */
+        OperationRun withAssessment(
                 boolean isExpected, String newReason, List<Limit> newLimits, Optional<Operation.Cause> cause) {
             return new OperationRun(
                     operation, node, outcome, isExpected, newReason, started, ended, sessions, dead, newLimits, cause);
@@ -428,7 +441,7 @@ public record RunResult(
      *     or empty if it left nothing out
      * @param expected whether the scenario expects the check to fail
      * @param failedFirst whether the check found the earliest unexpected violation of the run
-     * @param tolerated the anomalies that an exemption covers
+     * @param tolerated the anomalies that do not count as violations, because a documented behavior explains them
      * @param findings the violations, in the order in which they were found
      */
     @JsonPropertyOrder({
@@ -490,7 +503,7 @@ public record RunResult(
 
         /** Returns the entry for a custom invariant, from the sum of its results. */
         public static InvariantRun ofCustom(String name, CheckResult result, boolean expected) {
-            return of(name, "ring state", "", result.examined(), result, expected);
+            return of(name, "ring state", /* idleReason= */ "", result.examined(), result, expected);
         }
 
         private static InvariantRun of(
@@ -509,14 +522,24 @@ public record RunResult(
                     unit,
                     reason,
                     expected,
-                    false,
+                    /* failedFirst= */ false,
                     result.violations(),
                     result.tolerated());
         }
 
         /** Returns this entry, marked as the check that found the earliest unexpected violation. */
         public InvariantRun asFailedFirst() {
-            return new InvariantRun(name, status, checks, examined, unit, reason, expected, true, findings, tolerated);
+            return new InvariantRun(
+                    name,
+                    status,
+                    checks,
+                    examined,
+                    unit,
+                    reason,
+                    expected,
+                    /* failedFirst= */ true,
+                    findings,
+                    tolerated);
         }
 
         /** Returns whether the check found a violation that the scenario does not expect. */
@@ -559,7 +582,7 @@ public record RunResult(
                 DeclaredRequests declared,
                 List<StepRun> steps,
                 List<RequestCounts> attempts) {
-            var allRequests = declared.addedTo(measured);
+            var allRequests = declared.combineWith(measured);
             var groups = RequestGroup.of(measured, declared, steps);
             return new ClientsRun(
                     ClientsSummary.of(measured, declared, groups),
@@ -614,7 +637,9 @@ public record RunResult(
             return passed ? CheckResult.Status.PASSED : CheckResult.Status.FAILED;
         }
 
-        /** Returns the result of a finding, which is skipped if it was still open when the run ended early. */
+        /**
+         * Returns the result for a finding. The expectation is skipped if it was undecided when the run ended early.
+         */
         public static ExpectationRun of(Expectation.Finding finding, Optional<String> earlyEnd) {
             return earlyEnd.isPresent() && finding.isOpen()
                     ? skipped(finding.name(), earlyEnd.get())
@@ -633,7 +658,7 @@ public record RunResult(
             return new ExpectationRun(
                     name,
                     CheckResult.Status.SKIPPED,
-                    false,
+                    /* passed= */ false,
                     "the run ended early: " + earlyEnd,
                     Optional.empty(),
                     Optional.empty(),
@@ -650,7 +675,7 @@ public record RunResult(
             return evidence.flatMap(Violation::location);
         }
 
-        /** Returns the violation of an expectation that has failed. Its evidence says best what happened. */
+        /** Returns the violation of an expectation that has failed. It is based on the evidence, if there is any. */
         public Violation violation() {
             return evidence.map(violation -> violation.withMessage("expectation '" + name + "' failed: " + detail))
                     .orElseGet(() -> Violation.of(ViolationKind.EXPECTATION_NOT_MET, detail)
@@ -676,7 +701,7 @@ public record RunResult(
             Impact impact,
             Fault.Injection injection) {
         /** Returns whether the fault had the given impact on the node. */
-        public boolean had(Impact kind, NodeId node) {
+        public boolean hadImpactOn(Impact kind, NodeId node) {
             return impact == kind && target.nodes().contains(node);
         }
     }

@@ -19,7 +19,10 @@ public final class RunText {
     /** The share of a disk from which it is nearly full: a node then has little room for compaction and streams. */
     private static final double NEARLY_FULL = 0.8;
 
-    /** The SSTables per read from which compaction explains an overload. Without a backlog, a read visits one. */
+    /**
+     * If a read visits at least this many SSTables on average, an overload is attributed to the compaction backlog.
+     * Without a backlog, a read visits one SSTable.
+     */
     private static final double MANY_SSTABLES = 1.5;
 
     private static final String CLEANUP_COPIES = "cleanup writes a copy of each SSTable before it deletes the original";
@@ -27,30 +30,30 @@ public final class RunText {
     private RunText() {}
 
     /** Lists the first few subjects, and counts the rest. */
-    public static String names(List<?> subjects) {
+    public static String listNames(List<?> subjects) {
         var listedNames =
                 subjects.stream().limit(MAX_NAMES).map(Object::toString).collect(Collectors.joining(", "));
         return listedNames + (subjects.size() > MAX_NAMES ? " and " + (subjects.size() - MAX_NAMES) + " more" : "");
     }
 
     /** Returns the faults that had an impact between two times, both exclusive. */
-    public static List<FaultRun> faults(RunResult run, Duration from, Duration until) {
+    public static List<FaultRun> faultsBetween(RunResult run, Duration from, Duration until) {
         return run.faults().stream()
-                .filter(fault -> fault.impact() != Impact.NONE
-                        && fault.started().compareTo(until) < 0
-                        && fault.ended().compareTo(from) > 0)
+                .filter(fault -> fault.impact() != Impact.NONE)
+                .filter(fault ->
+                        fault.started().compareTo(until) < 0 && fault.ended().compareTo(from) > 0)
                 .toList();
     }
 
     /** Returns a clause such as {@code ; during partition n1 | n2}, or an empty string if there are no faults. */
-    public static String during(List<FaultRun> faults) {
+    public static String describeFaults(List<FaultRun> faults) {
         if (faults.isEmpty()) {
             return "";
         }
         var labels = faults.stream()
                 .map(fault -> fault.fault() + " " + fault.detail())
                 .toList();
-        return "; during " + names(labels);
+        return "; during " + listNames(labels);
     }
 
     public static boolean isNearlyFull(DiskUse disk) {
@@ -59,9 +62,9 @@ public final class RunText {
     }
 
     /** Describes a disk and, if it was nearly full, what has filled it. */
-    public static String disk(DiskUse disk, RunResult run) {
+    public static String describeDisk(DiskUse disk, RunResult run) {
         long capacity = disk.capacity().orElse(Long.MAX_VALUE);
-        boolean isInPercent = disk.peak() >= capacity / 100;
+        boolean isInPercent = disk.peak() >= onePercentOf(capacity);
         Function<Long, String> formatUse =
                 bytes -> isInPercent ? Amounts.decimal(100.0 * bytes / capacity, 1) + "%" : Amounts.bytes(bytes);
         var peak = formatUse.apply(disk.peak());
@@ -76,24 +79,28 @@ public final class RunText {
     }
 
     /** Describes the required space and the range of the peak. Returns empty if neither differs from the peak, or the disk is nearly empty. */
-    public static Optional<String> diskRange(DiskUse disk) {
-        if (disk.peak() < disk.capacity().orElse(0L) / 100) {
+    public static Optional<String> describeDiskRange(DiskUse disk) {
+        if (disk.peak() < onePercentOf(disk.capacity().orElse(0L))) {
             return Optional.empty();
         }
         var range = disk.range().isEmpty()
                 ? "none; "
-                : disk.range().get(0).amount() + " to " + disk.range().get(1).amount()
-                        + ", depending on the SSTable sizes; ";
+                : disk.range().get(0).formatUsage() + " to "
+                        + disk.range().get(1).formatUsage() + ", depending on the SSTable sizes; ";
         return disk.required()
                 .filter(any -> disk.compactionCopies() > 0 || !disk.range().isEmpty())
                 .map(required ->
-                        range + "required, without compactions: " + required.amount() + " on " + required.node());
+                        range + "required, without compactions: " + required.formatUsage() + " on " + required.node());
+    }
+
+    private static long onePercentOf(long bytes) {
+        return bytes / 100;
     }
 
     private static String causeOfGrowth(DiskUse disk, RunResult run) {
         long growth = disk.peak() - disk.initial() - disk.compactionCopies() - disk.cleanupCopies();
         var causes = new StringJoiner(", and ").setEmptyValue("it started that way");
-        if (growth > disk.peak() / 100) {
+        if (growth > onePercentOf(disk.peak())) {
             causes.add(causeOfData(disk, growth, run));
         }
         if (disk.compactionCopies() > 0) {
@@ -105,29 +112,31 @@ public final class RunText {
         return causes.toString();
     }
 
-    /** Explains the growth apart from the copies of size-only tables. */
+    /** Explains the part of a disk's growth that the temporary copies of size-only tables do not account for. */
     private static String causeOfData(DiskUse disk, long growth, RunResult run) {
-        long received = run.nodes().stream()
+        long receivedBytes = run.nodes().stream()
                 .filter(node -> node.node().equals(disk.node()))
                 .mapToLong(RunResult.NodeRun::bytesIn)
                 .sum();
-        boolean isMostlyStreamed = 2 * received >= growth;
+        boolean isMostlyStreamed = 2 * receivedBytes >= growth;
         if (isMostlyStreamed) {
-            return "it received " + Amounts.bytes(received) + " by streaming";
+            return "it received " + Amounts.bytes(receivedBytes) + " by streaming";
         }
 
+        // The copies of a cleanup are measured only for size-only tables. For tables with rows, they are inferred from
+        // growth that has disappeared by the end of the run.
         boolean wasCleaned = run.operations().stream()
                 .anyMatch(operation -> operation.operation().equals(OperationKind.CLEANUP.toString())
                         && operation.node().equals(disk.node()));
-        boolean hasCopiedRows = wasCleaned && disk.cleanupCopies() == 0 && disk.compactionCopies() == 0;
+        boolean wasCleanedWithRowTablesOnly = wasCleaned && disk.cleanupCopies() == 0 && disk.compactionCopies() == 0;
         boolean isMostlyTemporary = 2 * (disk.peak() - disk.end()) >= growth;
-        return hasCopiedRows && isMostlyTemporary
+        return wasCleanedWithRowTablesOnly && isMostlyTemporary
                 ? CLEANUP_COPIES
-                : "writes, hints or snapshots added " + Amounts.bytes(growth - received);
+                : "writes, hints or snapshots added " + Amounts.bytes(growth - receivedBytes);
     }
 
     /** Describes an overload, with its causes. */
-    public static String overload(Overload overload, RunResult run) {
+    public static String describeOverload(Overload overload, RunResult run) {
         var text = overload.node() + " was overloaded between " + Amounts.duration(overload.from()) + " and "
                 + Amounts.duration(overload.until()) + ": the demand for its "
                 + overload.resource().label() + " reached " + Amounts.percentage(overload.peak()) + " of the capacity";
@@ -142,6 +151,6 @@ public final class RunText {
             text += "; a compaction backlog of " + Amounts.bytes(overload.compactionBacklog())
                     + " made each read visit up to " + Amounts.decimal(overload.sstablesPerRead(), 1) + " SSTables";
         }
-        return text + during(faults(run, overload.from(), overload.until()));
+        return text + describeFaults(faultsBetween(run, overload.from(), overload.until()));
     }
 }

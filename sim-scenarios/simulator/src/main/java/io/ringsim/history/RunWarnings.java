@@ -28,12 +28,12 @@ public final class RunWarnings {
                     + Amounts.count(TokenAllocation.CASSANDRA_NODES_MAX);
 
     /** The share of a disk from which a stream or a flush can fail. */
-    private static final double FULL = 0.95;
+    private static final double FULL_SHARE = 0.95;
 
     private RunWarnings() {}
 
-    /** Returns the result with its own warnings and those that follow from it, grouped and ranked. */
-    public static RunResult addedTo(RunResult run) {
+    /** Returns a copy of a result that also has the warnings derived from its measurements, all merged and ranked. */
+    public static RunResult withDerivedWarnings(RunResult run) {
         var warnings = new ArrayList<>(run.warnings());
         run.lossWarning().ifPresent(warnings::add);
         outage(run).or(() -> failedTraffic(run)).ifPresent(warnings::add);
@@ -45,37 +45,43 @@ public final class RunWarnings {
         }
 
         for (var overload : run.overloads()) {
-            warnings.add(Warning.of(OVERLOAD, RunText.overload(overload, run), "", overload.node())
-                    .withSubject(overload.resource().label())
-                    .withSeverity(overload.peak()));
+            warnings.add(
+                    Warning.of(OVERLOAD, RunText.describeOverload(overload, run), /* remedy= */ "", overload.node())
+                            .withSubject(overload.resource().label())
+                            .withSeverity(overload.peak()));
         }
         warnings.addAll(unmatchedFaults(run));
-        run.tokenAllocation().ifPresent(any -> warnings.add(Warning.of(BALANCED_TOKENS, BALANCED_TOKENS_MESSAGE, "")));
-        return run.withWarnings(Warning.ranked(warnings));
+        run.tokenAllocation()
+                .ifPresent(any -> warnings.add(Warning.of(BALANCED_TOKENS, BALANCED_TOKENS_MESSAGE, /* remedy= */ "")));
+        return run.withWarnings(Warning.mergeAndRank(warnings));
     }
 
     private static Optional<Warning> noAcknowledgedWrite(RunResult run) {
         return run.clients()
                 .map(RunResult.ClientsRun::writes)
                 .filter(writes -> writes.attempts() > 0 && writes.succeeded() == 0)
-                .map(writes ->
-                        Warning.of(NO_ACKNOWLEDGED_WRITE, "no write was acknowledged, so none could be lost", ""));
+                .map(writes -> Warning.of(
+                        NO_ACKNOWLEDGED_WRITE, "no write was acknowledged, so none could be lost", /* remedy= */ ""));
     }
 
     private static Optional<Warning> nearlyFullDisk(RunResult run) {
         return run.fullestDisk()
                 .filter(RunText::isNearlyFull)
-                .map(disk -> Warning.of(FULL_DISK, RunText.disk(disk, run), Risks.MORE_SPACE, disk.node())
+                .map(disk -> Warning.of(FULL_DISK, RunText.describeDisk(disk, run), Risks.MORE_SPACE, disk.node())
                         .withSeverity((double) disk.peak() / disk.capacity().orElseThrow()));
     }
 
-    /** Returns a warning if only some SSTable sizes fill a disk so far that a stream or a flush can fail. */
+    /**
+     * Returns a warning if the disk stays below {@link #FULL_SHARE} in this run, but a disk would exceed that share
+     * with other SSTable sizes.
+     */
     private static Optional<Warning> uncertainPeak(DiskUse disk) {
-        boolean isFullAnyway = disk.peak() > FULL * disk.capacity().orElse(Long.MAX_VALUE);
+        boolean isFullAnyway = disk.peak() > FULL_SHARE * disk.capacity().orElse(Long.MAX_VALUE);
         return disk.range().stream()
-                .filter(end -> end.share() > FULL && !isFullAnyway)
+                .filter(end -> end.share() > FULL_SHARE && !isFullAnyway)
                 .findFirst()
-                .map(high -> Risks.uncertainPeak(high.amount() + " on " + high.node(), Math.round(100 * FULL) + "%"));
+                .map(high -> Risks.uncertainPeak(
+                        high.formatUsage() + " on " + high.node(), Math.round(100 * FULL_SHARE) + "%"));
     }
 
     private static List<Warning> unmatchedFaults(RunResult run) {
@@ -88,8 +94,13 @@ public final class RunWarnings {
             }
         }
         var warnings = new ArrayList<Warning>();
-        faultsByName.forEach((name, faults) -> warnings.add(
-                new Warning(UNMATCHED_FAULT, name, List.of(), faults.size(), RunText.names(List.copyOf(faults)), "")));
+        faultsByName.forEach((name, faults) -> warnings.add(new Warning(
+                UNMATCHED_FAULT,
+                name,
+                List.of(),
+                /* severity= */ faults.size(),
+                RunText.listNames(List.copyOf(faults)),
+                /* remedy= */ "")));
         return warnings;
     }
 
@@ -108,28 +119,31 @@ public final class RunWarnings {
         }
         return requests.stream()
                 .reduce(RequestCounts::plus)
-                .map(total -> Warning.of(FAILED_REQUESTS, describeFailures(total), "")
+                .map(total -> Warning.of(FAILED_REQUESTS, describeFailures(total), /* remedy= */ "")
                         .withSeverity(1 - (double) total.succeeded() / total.sent()));
     }
 
+    /** Returns a warning if any declared request failed in the worst minute. */
     private static Optional<Warning> failedTraffic(RunResult run) {
-        return run.worstMinute().filter(minute -> minute.clients().failed() > 0).map(minute -> {
-            double share = minute.clients().errorRate();
-            var message = Metric.percentage(share) + " of the requests failed in the minute from "
-                    + Amounts.duration(minute.from())
-                    + RunText.during(
-                            RunText.faults(run, minute.from(), minute.from().plusMinutes(1)));
-            return Warning.of(FAILED_REQUESTS, message, "").withSeverity(share);
-        });
+        var minute = run.worstMinute().orElse(null);
+        if (minute == null || minute.clients().failed() <= 0) {
+            return Optional.empty();
+        }
+        double errorRate = minute.clients().errorRate();
+        var faults = RunText.faultsBetween(run, minute.from(), minute.from().plusMinutes(1));
+        var message = Metric.formatPercentage(errorRate) + " of the requests failed in the minute from "
+                + Amounts.duration(minute.from()) + RunText.describeFaults(faults);
+        return Optional.of(
+                Warning.of(FAILED_REQUESTS, message, /* remedy= */ "").withSeverity(errorRate));
     }
 
     private static String describeFailures(RequestCounts total) {
-        long failed = total.sent() - total.succeeded();
-        long unhealthy = failed - total.overloaded() - total.contended();
+        long failedCount = total.sent() - total.succeeded();
+        long unhealthyCount = failedCount - total.overloaded() - total.contended();
         var causes = new ArrayList<String>();
-        if (unhealthy > 0) {
-            causes.add(
-                    Amounts.count(unhealthy) + " because too few replicas were healthy or a node they used was faulty");
+        if (unhealthyCount > 0) {
+            causes.add(Amounts.count(unhealthyCount)
+                    + " because too few replicas were healthy or a node they used was faulty");
         }
         if (total.overloaded() > 0) {
             causes.add(Amounts.count(total.overloaded()) + " because a CPU, disk or link was too slow for the timeout");
@@ -137,7 +151,7 @@ public final class RunWarnings {
         if (total.contended() > 0) {
             causes.add(Amounts.count(total.contended()) + " because of Paxos contention");
         }
-        return Amounts.count(failed) + " of " + Amounts.count(total.sent(), "attempt") + " failed: "
+        return Amounts.count(failedCount) + " of " + Amounts.count(total.sent(), "attempt") + " failed: "
                 + String.join(", ", causes);
     }
 }

@@ -6,36 +6,37 @@ import java.time.Duration;
 /** The times of periodic samples of all nodes. The period starts at 1 s, and grows with the run. Not thread-safe. */
 public final class SamplingPeriod {
 
-    static final long SECOND = 1_000_000_000;
+    static final long NANOS_PER_SECOND = 1_000_000_000;
 
-    /** The period doubles after this many samples of a node, so sooner in a larger ring. */
-    private static final int NODE_SAMPLES = 1_600;
+    /** The period doubles after this many samples of single nodes, which a larger ring reaches sooner. */
+    private static final int NODE_SAMPLES_PER_DOUBLING = 1_600;
 
+    // The bounds of the number of samples after which the period doubles.
     private static final int MIN_SAMPLES = 6;
     private static final int MAX_SAMPLES = 128;
 
     private final RingInspector ring;
-    private long periodNanos = SECOND;
+    private long periodNanos = NANOS_PER_SECOND;
     private long maxPeriodNanos = Long.MAX_VALUE;
-    private long sampledAt;
+    private long sampledAtNanos;
     private int sampleCount;
 
     public SamplingPeriod(RingInspector ring) {
         this.ring = ring;
-        this.sampledAt = ring.clock().nanos();
+        this.sampledAtNanos = ring.clock().nanos();
     }
 
     /** Keeps the period at or below a limit, but not below 1 s. */
-    public void limit(Duration limit) {
-        maxPeriodNanos = Math.max(SECOND, Math.min(maxPeriodNanos, limit.toNanos()));
+    public void limitTo(Duration limit) {
+        maxPeriodNanos = Math.max(NANOS_PER_SECOND, Math.min(maxPeriodNanos, limit.toNanos()));
     }
 
     /** Returns whether a sample is due at a time of the clock. If so, the next period begins. */
-    public boolean poll(long now) {
-        if (now < sampledAt + periodNanos) {
+    public boolean tryBeginPeriod(long nowNanos) {
+        if (nowNanos < sampledAtNanos + periodNanos) {
             return false;
         }
-        sampledAt = now;
+        sampledAtNanos = nowNanos;
         sampleCount++;
         if (sampleCount >= samplesPerDoubling()) {
             sampleCount = 0;
@@ -46,6 +47,7 @@ public final class SamplingPeriod {
 
     private int samplesPerDoubling() {
         return Math.max(
-                MIN_SAMPLES, Math.min(MAX_SAMPLES, NODE_SAMPLES / ring.nodes().size()));
+                MIN_SAMPLES,
+                Math.min(MAX_SAMPLES, NODE_SAMPLES_PER_DOUBLING / ring.nodes().size()));
     }
 }

@@ -34,10 +34,12 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
- * Follows the open stream sessions, and adds the curve of its progress to the end of each.
+ * Tracks the open stream sessions, and adds each session's progress curve to its {@link RunEvent.SessionEnded} event.
+ * Not thread-safe.
  *
- * <p>The events of the nodes suffice for that. As a network observer, this class also logs the messages of the
- * sessions, sees keep-alives, and measures progress by chunks, which is more precise than the nodes' reports.
+ * <p>The events of the nodes are enough to build the curves. If it is also registered as a network observer, this class
+ * logs the messages of the sessions, records their silences, and measures progress by chunks, which is more precise
+ * than the nodes' reports.
  */
 public final class SessionLog implements NetworkObserver {
     /** An interval during which a node received nothing from its peer in a session. */
@@ -86,7 +88,7 @@ public final class SessionLog implements NetworkObserver {
             var existing = openSessions.putIfAbsent(
                     new SessionKey(start.plan(), start.node(), start.peer()), new OpenSession(start));
             if (existing != null) {
-                existing.begun++;
+                existing.startedCount++;
             }
             events.accept(start);
         } else if (event instanceof RunEvent.FileProgressed file && !seesChunks) {
@@ -110,16 +112,16 @@ public final class SessionLog implements NetworkObserver {
         onActivity(end.at(), session);
         List<Long> curve = List.of();
         // With several sessions to one peer, a file cannot be attributed to one of them.
-        if (session.begun == 1) {
-            session.curve.end(end.at().toMillis(), end.bytesSent() + end.bytesReceived());
+        if (session.startedCount == 1) {
+            session.curve.finish(end.at().toMillis(), end.bytesSent() + end.bytesReceived());
             curve = session.curve.points();
         }
 
-        session.over++;
-        if (session.over == session.begun) {
+        session.endedCount++;
+        if (session.endedCount == session.startedCount) {
             openSessions.remove(key);
         }
-        events.accept(end.with(curve, session.start.operationId()));
+        events.accept(end.withCurveAndOperationId(curve, session.start.operationId()));
     }
 
     /** Fails the sessions whose node is no longer running, and so cannot report their ends. */
@@ -154,11 +156,11 @@ public final class SessionLog implements NetworkObserver {
                 start.peer(),
                 state,
                 state == State.FAILED ? start.node() + " stopped" : "",
-                0,
-                session.sent,
-                0,
-                session.received,
-                0,
+                /* filesSent= */ 0,
+                session.bytesSent,
+                /* filesReceived= */ 0,
+                session.bytesReceived,
+                /* retries= */ 0,
                 session.curve.points(),
                 start.operationId());
     }
@@ -177,9 +179,9 @@ public final class SessionLog implements NetworkObserver {
 
     /** Records activity of the peer. Chunks are ignored, because their sender also sends periodic keep-alives. */
     @Override
-    public void delivered(NodeId from, NodeId to, Channel<?> channel, WireMessage message) {
+    public void onDelivered(NodeId from, NodeId to, Channel<?> channel, WireMessage message) {
         if (!(message instanceof Chunk) && message instanceof StreamMessage streamMessage) {
-            sessionOf(streamMessage, from, to)
+            initiatorSessionOf(streamMessage, from, to)
                     .filter(session -> session.start.node().equals(to))
                     .ifPresent(session -> onActivity(clock.get(), session));
         }
@@ -192,29 +194,31 @@ public final class SessionLog implements NetworkObserver {
                         entry.getKey().plan(),
                         entry.getKey().node(),
                         entry.getKey().peer(),
-                        entry.getValue().curve.last()))
+                        entry.getValue().curve.lastValue()))
                 .toList();
     }
 
     @Override
-    public void sent(NodeId from, NodeId to, Channel<?> channel, WireMessage message) {
+    public void onSent(NodeId from, NodeId to, Channel<?> channel, WireMessage message) {
         if (message instanceof Chunk chunk) {
-            sessionOf(chunk, from, to).ifPresent(session -> onChunk(clock.get(), from, session, chunk));
+            initiatorSessionOf(chunk, from, to).ifPresent(session -> onChunk(clock.get(), from, session, chunk));
             return;
         }
+        // A retry is sent by the receiver of the file, so the file's sender is the message's destination.
         if (message instanceof Retry retry) {
-            sessionOf(retry, from, to).ifPresent(session -> session.rewind(clock.get(), to, retry));
+            initiatorSessionOf(retry, from, to).ifPresent(session -> session.rewind(clock.get(), to, retry));
         }
         if (message instanceof StreamFinished finished && finished.again()) {
             var retry = new Retry(finished.session(), finished.table(), finished.sequence(), finished.offset());
-            sessionOf(retry, from, to).ifPresent(session -> session.rewind(clock.get(), to, retry));
+            initiatorSessionOf(retry, from, to).ifPresent(session -> session.rewind(clock.get(), to, retry));
         }
         if (message instanceof StreamMessage streamMessage && isLoggable(streamMessage)) {
-            log(from, to, streamMessage);
+            maybeLog(from, to, streamMessage);
         }
     }
 
-    private void log(NodeId from, NodeId to, StreamMessage message) {
+    /** Logs a message, unless it is about a file and its session has already logged the maximum number of its kind. */
+    private void maybeLog(NodeId from, NodeId to, StreamMessage message) {
         if (isAboutFile(message)) {
             var key = message.session() + " " + from + " " + to + " " + message.kind();
             int count = fileMessageCounts.merge(key, 1, Integer::sum);
@@ -234,7 +238,10 @@ public final class SessionLog implements NetworkObserver {
                 message instanceof SessionFailed failed ? failed.reason() : ""));
     }
 
-    /** Counts sending a chunk as activity: a sender that can send is not waiting for its peer. */
+    /**
+     * Adds a chunk to the progress of its session. If the reporting node sent the chunk, that also counts as activity,
+     * because a node that can send is not waiting for its peer.
+     */
     private void onChunk(Duration now, NodeId from, OpenSession session, Chunk chunk) {
         if (seesChunks) {
             session.add(now, from, chunk);
@@ -244,7 +251,7 @@ public final class SessionLog implements NetworkObserver {
         }
     }
 
-    private Optional<OpenSession> sessionOf(StreamMessage streamMessage, NodeId from, NodeId to) {
+    private Optional<OpenSession> initiatorSessionOf(StreamMessage streamMessage, NodeId from, NodeId to) {
         var id = streamMessage.session();
         return Optional.ofNullable(
                 openSessions.get(new SessionKey(id.plan(), id.initiator(), from.equals(id.initiator()) ? to : from)));

@@ -67,7 +67,7 @@ public record StatementAttempt(
     }
 
     /** Returns this attempt with its response, which arrived now. */
-    public StatementAttempt ended(Duration now, CqlReply reply) {
+    public StatementAttempt withResponse(Duration now, CqlReply reply) {
         return new StatementAttempt(number, kind, table, key, row, level, via, start, now, reply);
     }
 
@@ -80,7 +80,7 @@ public record StatementAttempt(
     }
 
     /** Returns whether the request took effect, or may have. */
-    public boolean isPossible() {
+    public boolean mayHaveTakenEffect() {
         return isAcknowledged() || response.status() == CqlReply.Status.UNKNOWN;
     }
 

@@ -2,7 +2,6 @@ package io.ringsim.history;
 
 import io.ringsim.data.TableId;
 import io.ringsim.hardware.NodeCpu;
-import io.ringsim.hardware.NodeResource;
 import io.ringsim.history.Limit.Kind;
 import io.ringsim.metric.Measurements;
 import io.ringsim.metric.Period;
@@ -16,7 +15,6 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
-import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -27,17 +25,18 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * The data that one node receives from one peer in a stream plan, and the time that it has taken on each resource on its
- * way. A resource that was in use for about the whole duration has limited the flow.
+ * The data that one node receives from one peer in a stream plan. The arriving bytes are charged in batches to the
+ * {@link ResourceTimes}. A resource that was in use for about the whole duration of the flow has limited it. The flow
+ * also counts the bytes that its two ends have reported, so that the remaining bytes can be added to the metrics. Not
+ * thread-safe.
  */
 final class StreamFlow {
-    private static final int MEBIBYTE = 1 << 20;
     private static final double NANOS_PER_SECOND = 1e9;
 
-    /** Bytes are charged in batches, at the rates of the batch's end. */
-    private static final Duration BATCH = Duration.ofMillis(100);
+    /** Bytes are charged to the resources about this often, at the rates that apply at the end of each batch. */
+    private static final Duration BATCH_INTERVAL = Duration.ofMillis(100);
 
-    /** A resource that was in use for less of the time has not limited a flow. */
+    /** A resource has limited a flow only if it was in use for at least this share of the flow's duration. */
     private static final double MIN_BUSY_SHARE = 0.6;
 
     /** Resources that were in use for at least this fraction of the time of the busiest count as equally busy. */
@@ -66,28 +65,26 @@ final class StreamFlow {
     private Duration chargedAt;
     private long unchargedBytes;
 
-    /** The bytes that have arrived, and those that each end has reported for its ended sessions. */
     private long arrivedBytes;
 
+    // The bytes that each end has reported for its ended sessions.
     private long reportedByReceiver;
     private long reportedBySender;
 
+    /** Whether the current file is streamed as an entire SSTable, and not in sections. */
     private boolean isEntire;
-    private NodeCpu.StreamCost cost = new NodeCpu.StreamCost(1, 1);
+
+    private NodeCpu.StreamCost currentFileCost = new NodeCpu.StreamCost(/* rewriteCost= */ 1, /* threads= */ 1);
 
     /** Whether a file was announced on the messaging network, so that its content is in chunks. */
     private boolean hasChunks;
 
-    private int openSessions;
+    private int openSessionCount;
     private boolean hasEnded;
-    private final Map<Kind, Limit> threadLimits = new EnumMap<>(Kind.class);
+    private final ResourceTimes times;
+
+    /** The bytes that have arrived of each file, by file name. */
     private final Map<String, Long> fileOffsets = new HashMap<>();
-
-    /** The seconds of the resources that all flows of a node share. The limits have no time. */
-    private final Map<Limit, Double> sharedSeconds = new LinkedHashMap<>();
-
-    /** The seconds of the resources that each session has to itself, and of the utilization by all work. */
-    private final Map<Limit, Double> ownSeconds = new LinkedHashMap<>();
 
     StreamFlow(RingInspector ring, LoadLog load, NodeInspector sender, NodeInspector receiver) {
         this.ring = ring;
@@ -95,6 +92,7 @@ final class StreamFlow {
         this.sender = sender;
         this.receiver = receiver;
 
+        this.times = new ResourceTimes(ring, load, sender, receiver);
         this.started = ring.now();
         this.chargedAt = started;
     }
@@ -104,7 +102,7 @@ final class StreamFlow {
     }
 
     boolean hasData() {
-        return !sharedSeconds.isEmpty();
+        return !times.sharedSeconds().isEmpty();
     }
 
     boolean hasEnded() {
@@ -116,20 +114,24 @@ final class StreamFlow {
     }
 
     boolean isBetweenDatacenters() {
-        return !sender.location().datacenter().equals(receiver.location().datacenter());
+        return !isSameDatacenter(sender, receiver);
+    }
+
+    private static boolean isSameDatacenter(NodeInspector node, NodeInspector other) {
+        return node.location().datacenter().equals(other.location().datacenter());
     }
 
     void onSessionPrepared() {
-        openSessions++;
+        openSessionCount++;
     }
 
     void onFileSent(TableId table, boolean isEntireSSTable) {
         hasChunks = true;
-        var next = ring.streamCost(sender.id(), receiver.id(), table);
-        if (isEntireSSTable != isEntire || !next.equals(cost)) {
-            charge();
+        var fileCost = ring.streamCost(sender.id(), receiver.id(), table);
+        if (isEntireSSTable != isEntire || !fileCost.equals(currentFileCost)) {
+            chargeBatch();
             isEntire = isEntireSSTable;
-            cost = next;
+            currentFileCost = fileCost;
         }
     }
 
@@ -138,21 +140,29 @@ final class StreamFlow {
         long bytes = Math.max(0, progress.bytes() - (previousOffset == null ? 0 : previousOffset));
         unchargedBytes += bytes;
         arrivedBytes += bytes;
-        if (ring.now().minus(chargedAt).compareTo(BATCH) >= 0) {
-            charge();
+        if (ring.now().minus(chargedAt).compareTo(BATCH_INTERVAL) >= 0) {
+            chargeBatch();
         }
     }
 
-    /** Adds the bytes that have arrived, but that an end has not reported: its session is open or has failed, or it has crashed. */
+    /**
+     * Adds a report for each end that has not reported all the bytes that have arrived. That happens if its session is
+     * still open or has failed, or if its node has crashed.
+     */
     void addUnreported(List<Measurements.Session> reports) {
-        if (arrivedBytes > reportedByReceiver) {
-            reports.add(new Measurements.Session(
-                    receiver.id(), isBetweenDatacenters(), period(), arrivedBytes - reportedByReceiver, 0, 0));
+        long unreportedByReceiver = arrivedBytes - reportedByReceiver;
+        if (unreportedByReceiver > 0) {
+            reports.add(reportOf(receiver, unreportedByReceiver, /* bytesSent= */ 0));
         }
-        long unsent = Math.max(arrivedBytes, reportedByReceiver) - reportedBySender;
-        if (unsent > 0) {
-            reports.add(new Measurements.Session(sender.id(), isBetweenDatacenters(), period(), 0, unsent, 0));
+        long unreportedBySender = Math.max(arrivedBytes, reportedByReceiver) - reportedBySender;
+        if (unreportedBySender > 0) {
+            reports.add(reportOf(sender, /* bytesReceived= */ 0, unreportedBySender));
         }
+    }
+
+    private Measurements.Session reportOf(NodeInspector end, long bytesReceived, long bytesSent) {
+        return new Measurements.Session(
+                end.id(), isBetweenDatacenters(), period(), bytesReceived, bytesSent, /* retries= */ 0);
     }
 
     void onSenderEnded(long bytesSent) {
@@ -170,123 +180,40 @@ final class StreamFlow {
 
     void onSessionEnded(long bytesReceived) {
         reportedByReceiver += bytesReceived;
-        charge();
-        openSessions = Math.max(0, openSessions - 1);
-        hasEnded = openSessions == 0;
+        chargeBatch();
+        openSessionCount = Math.max(0, openSessionCount - 1);
+        hasEnded = openSessionCount == 0;
         if (hasEnded) {
             fileOffsets.clear();
         }
     }
 
-    private void charge() {
+    /** Adds to each resource the time that the bytes since the previous charge have taken on it. */
+    private void chargeBatch() {
         if (unchargedBytes > 0) {
-            chargeThrottles();
-            chargeHardware();
-            chargeSession();
-            chargeUtilization(new Period(chargedAt, ring.now()).seconds());
+            times.chargeThrottles(unchargedBytes, isEntire, isBetweenDatacenters());
+            times.chargeHardware(unchargedBytes);
+            // Data channels bypass the model of the CPU, and use the flow control of TCP instead of a window of chunks.
+            if (hasChunks) {
+                int parallelism = Math.max(1, openSessionCount);
+                times.chargeCpu(unchargedBytes, isEntire, currentFileCost, parallelism);
+                times.chargeLatency(unchargedBytes, parallelism);
+            }
+            times.chargeUtilization(new Period(chargedAt, ring.now()).seconds());
             unchargedBytes = 0;
             chargedAt = ring.now();
         }
     }
 
-    private void chargeThrottles() {
-        var limits = sender.tuningAt(ring.now()).streaming().throughput();
-        boolean hasOwnThrottles = isEntire && limits.entire().isPresent();
-        var throttles = hasOwnThrottles ? limits.entire().orElseThrow() : limits;
-        chargeShared(hasOwnThrottles ? Kind.ENTIRE_THROTTLE : Kind.THROTTLE, sender, throttles.outbound());
-        if (isBetweenDatacenters()) {
-            var kind = hasOwnThrottles ? Kind.ENTIRE_INTER_DC_THROTTLE : Kind.INTER_DC_THROTTLE;
-            chargeShared(kind, sender, throttles.interDc());
-        }
-    }
-
-    private void chargeHardware() {
-        chargeShared(Kind.DISK_READ, sender, sender.settings().storage().readBytesPerSecond());
-        chargeShared(Kind.DISK_WRITE, receiver, receiver.settings().storage().writeBytesPerSecond());
-
-        // The sender's interface comes first, then the receiver's, then any links between them.
-        var uses = ring.network().uses(sender.id(), receiver.id());
-        chargeShared(Kind.NETWORK_OUT, sender, rate(uses.get(0).nanosPerByte()));
-        chargeShared(Kind.NETWORK_IN, receiver, rate(uses.get(1).nanosPerByte()));
-        for (var link : uses.subList(2, uses.size())) {
-            chargeShared(Kind.LINK, receiver, rate(link.nanosPerByte()));
-        }
-    }
-
-    private void chargeShared(Kind kind, NodeInspector node, long bytesPerSecond) {
-        if (bytesPerSecond > 0) {
-            var limit = new Limit(kind, node.id(), bytesPerSecond, Duration.ZERO);
-            sharedSeconds.merge(limit, (double) unchargedBytes / bytesPerSecond, Double::sum);
-        }
-    }
-
-    /** Data channels bypass the model of the CPU, and have the flow control of TCP instead of a window of chunks. */
-    private void chargeSession() {
-        if (hasChunks) {
-            int parallelism = Math.max(1, openSessions);
-            chargeCpu(parallelism);
-            chargeLatency(parallelism);
-        }
-    }
-
-    /** Charges the cores of the slower end. */
-    private void chargeCpu(int parallelism) {
-        double sendNanosPerByte = (double) sender.settings().costs().cpuNanos(MEBIBYTE) / MEBIBYTE;
-        double receiveNanosPerByte =
-                (double) receiver.settings().costs().receiveNanos(MEBIBYTE, isEntire, cost.rewriteCost()) / MEBIBYTE;
-        if (sendNanosPerByte > receiveNanosPerByte) {
-            long bytesPerSecond = rate(sendNanosPerByte);
-            if (bytesPerSecond > 0) {
-                var limit = new Limit(Kind.COPYING_CORE, sender.id(), bytesPerSecond, Duration.ZERO);
-                ownSeconds.merge(limit, (double) unchargedBytes / bytesPerSecond / parallelism, Double::sum);
-            }
-        } else {
-            // Tables differ in their cost, but take turns on the same threads.
-            var kind = isEntire ? Kind.COPYING_CORE : Kind.REWRITING_THREADS;
-            var limit = threadLimits.computeIfAbsent(
-                    kind, any -> new Limit(kind, receiver.id(), rate(receiveNanosPerByte), Duration.ZERO));
-            ownSeconds.merge(
-                    limit,
-                    unchargedBytes * receiveNanosPerByte / NANOS_PER_SECOND / cost.threads() / parallelism,
-                    Double::sum);
-        }
-    }
-
-    private void chargeLatency(int parallelism) {
-        var chunks = ring.settings().streaming().chunks();
-        ring.network().delaysIfClear(sender.id(), receiver.id()).ifPresent(delays -> {
-            double nanosPerByte =
-                    (double) delays.roundTrip() / chunks.windowBytes() + delays.retransmission() / chunks.bytesMax();
-            ownSeconds.merge(
-                    new Limit(Kind.LATENCY, receiver.id(), 0, Duration.ZERO),
-                    unchargedBytes * nanosPerByte / NANOS_PER_SECOND / parallelism,
-                    Double::sum);
-        });
-    }
-
-    private void chargeUtilization(double seconds) {
-        for (var node : nodes()) {
-            var network = node.equals(sender) ? NodeResource.NETWORK_OUT : NodeResource.NETWORK_IN;
-            addBusy(Kind.BUSY_DISK, node, seconds * load.utilization(node.id(), NodeResource.DISK));
-            addBusy(Kind.BUSY_CPU, node, seconds * load.utilization(node.id(), NodeResource.CPU));
-            addBusy(Kind.BUSY_NETWORK, node, seconds * load.utilization(node.id(), network));
-        }
-    }
-
-    private void addBusy(Kind kind, NodeInspector node, double seconds) {
-        ownSeconds.merge(new Limit(kind, node.id(), 0, Duration.ZERO), seconds, Double::sum);
-    }
-
-    private static long rate(double nanosPerByte) {
-        return nanosPerByte == 0 ? 0 : Math.round(NANOS_PER_SECOND / nanosPerByte);
-    }
-
-    /** Returns the time that faults have cost this flow, if any: the part of their time that no resource explains. */
-    Optional<Limit> stall(Collection<StreamFlow> competingFlows, List<FaultHistory.Period> faults) {
+    /**
+     * Returns the time for which faults have stalled this flow, or empty if that is less than a second. It is the part
+     * of the flow's duration in which the busiest resource was idle, but at most the time that the faults lasted.
+     */
+    Optional<Limit> findStall(Collection<StreamFlow> competingFlows, List<FaultHistory.Period> faults) {
         var stallingFaults = faults.stream().filter(this::canStall).toList();
         var faultPeriods = Period.union(
                 stallingFaults.stream().map(StreamFlow::withBackoff).toList());
-        var faultTime = Period.total(Period.intersect(faultPeriods, List.of(period())));
+        var faultTime = Period.totalLength(Period.intersect(faultPeriods, List.of(period())));
 
         double busiestSeconds = Collections.max(secondsByLimit(competingFlows).values());
         var unexplainedTime = period().length().minusNanos((long) (NANOS_PER_SECOND * busiestSeconds));
@@ -296,30 +223,32 @@ final class StreamFlow {
         }
 
         return stallingFaults.stream()
-                .max(Comparator.comparing(fault -> fault.ended().minus(fault.started())))
-                .map(longestFault -> new Limit(Kind.STALL, stalledEnd(longestFault), 0, stallTime));
+                .max(Comparator.comparing(fault -> fault.endedAt().minus(fault.startedAt())))
+                .map(longestFault ->
+                        Limit.of(Kind.STALL, stalledEnd(longestFault)).withTime(stallTime));
     }
 
     private boolean canStall(FaultHistory.Period fault) {
         return STALLING_IMPACTS.contains(fault.impact())
-                && fault.isOn(sender.id(), receiver.id())
+                && fault.isOnLink(sender.id(), receiver.id())
                 && fault.overlaps(started, chargedAt);
     }
 
-    /** TCP's backoff can double the time of a fault. */
+    /** Returns the period of a fault at twice its length, because TCP's backoff can stall a stream for that long. */
     private static Period withBackoff(FaultHistory.Period fault) {
-        return new Period(fault.started(), fault.ended().multipliedBy(2).minus(fault.started()));
+        return new Period(fault.startedAt(), fault.endedAt().multipliedBy(2).minus(fault.startedAt()));
     }
 
     private NodeId stalledEnd(FaultHistory.Period fault) {
         return fault.isOn(sender.id()) && !fault.isOn(receiver.id()) ? sender.id() : receiver.id();
     }
 
+    /** Returns for how long each resource of this flow was in use during the flow, including by the competing flows. */
     private Map<Limit, Double> secondsByLimit(Collection<StreamFlow> competingFlows) {
-        var seconds = new LinkedHashMap<>(ownSeconds);
+        var seconds = new LinkedHashMap<>(times.exclusiveSeconds());
         for (var flow : competingFlows) {
             double overlap = flow.period().fractionIn(period());
-            for (var limit : sharedSeconds.keySet()) {
+            for (var limit : times.sharedSeconds().keySet()) {
                 seconds.merge(limit, overlap * flow.secondsOf(limit, this), Double::sum);
             }
         }
@@ -332,56 +261,63 @@ final class StreamFlow {
      * @param competingFlows the flows that may have shared resources with this one, including this one
      * @param stallTime the time in which the flow waited for a fault to end
      */
-    List<Limit> limits(Collection<StreamFlow> competingFlows, Duration stallTime) {
+    List<Limit> findLimits(Collection<StreamFlow> competingFlows, Duration stallTime) {
         var seconds = secondsByLimit(competingFlows);
-        double duration = period().seconds() - stallTime.toNanos() / NANOS_PER_SECOND;
-        double busiest = Math.min(duration, Collections.max(seconds.values()));
-        double minBusySeconds = Math.max(MIN_BUSY_SHARE * duration, TIE_RATIO * busiest);
+        double activeSeconds = period().seconds() - stallTime.toNanos() / NANOS_PER_SECOND;
+        double busiestSeconds = Math.min(activeSeconds, Collections.max(seconds.values()));
+        double minBusySeconds = Math.max(MIN_BUSY_SHARE * activeSeconds, TIE_RATIO * busiestSeconds);
         var busyLimits = new TreeMap<Kind, Limit>();
-        seconds.forEach((limit, time) -> {
-            if (time >= minBusySeconds) {
-                busyLimits.putIfAbsent(limit.kind(), limit);
+        for (var entry : seconds.entrySet()) {
+            if (entry.getValue() >= minBusySeconds) {
+                busyLimits.putIfAbsent(entry.getKey().kind(), entry.getKey());
             }
-        });
+        }
 
-        // The utilization by all work includes this flow, so it explains only what nothing else does.
+        // A saturated disk, CPU or network interface may just be the effect of this flow. It is therefore reported only
+        // if no limit of the stream itself explains the duration. Those limits are the kinds before BUSY_DISK.
         var streamLimits = List.copyOf(busyLimits.headMap(Kind.BUSY_DISK).values());
         if (streamLimits.isEmpty()) {
             streamLimits = alternatingLimits(seconds, minBusySeconds);
         }
-        busyLimits.put(Kind.SESSION_OVERHEAD, new Limit(Kind.SESSION_OVERHEAD, receiver.id(), 0, Duration.ZERO));
-        return streamLimits.isEmpty() ? List.of(busyLimits.firstEntry().getValue()) : streamLimits;
+        if (!streamLimits.isEmpty()) {
+            return streamLimits;
+        }
+        return List.of(
+                busyLimits.isEmpty()
+                        ? Limit.of(Kind.SESSION_OVERHEAD, receiver.id())
+                        : busyLimits.firstEntry().getValue());
     }
 
-    /** Returns the limit of the entire SSTables and that of the others, if together they reach {@code minBusySeconds} seconds. */
+    /**
+     * Returns the two limits of a flow that alternates between sections and entire SSTables: the busiest resource for
+     * each kind of file. Returns no limits unless the two together were in use for {@code minBusySeconds}.
+     */
     private static List<Limit> alternatingLimits(Map<Limit, Double> seconds, double minBusySeconds) {
         var limits = new ArrayList<Limit>();
-        double sum = 0;
+        double totalSeconds = 0;
         for (var kinds : List.of(LIMITS_OF_SECTIONS, LIMITS_OF_ENTIRE_SSTABLES)) {
             var busiest = seconds.entrySet().stream()
                     .filter(entry -> kinds.contains(entry.getKey().kind()))
                     .max(Map.Entry.comparingByValue());
             if (busiest.isPresent()) {
                 limits.add(busiest.get().getKey());
-                sum += busiest.get().getValue();
+                totalSeconds += busiest.get().getValue();
             }
         }
-        return sum >= minBusySeconds ? limits : List.of();
+        return totalSeconds >= minBusySeconds ? limits : List.of();
     }
 
-    /** Returns the seconds for which this flow has used a resource of another flow. A link is shared between its datacenters. */
+    /**
+     * Returns the seconds for which this flow has used a resource that belongs to another flow. The limit of a link
+     * names the receiver, but all flows between the same two datacenters share that link.
+     */
     private double secondsOf(Limit limit, StreamFlow other) {
         if (limit.kind() != Kind.LINK) {
-            return sharedSeconds.getOrDefault(limit, 0.0);
+            return times.sharedSeconds().getOrDefault(limit, 0.0);
         }
-        boolean isSameRoute =
-                sender.location().datacenter().equals(other.sender.location().datacenter())
-                        && receiver.location()
-                                .datacenter()
-                                .equals(other.receiver.location().datacenter());
+        boolean isSameRoute = isSameDatacenter(sender, other.sender) && isSameDatacenter(receiver, other.receiver);
         return isSameRoute
-                ? sharedSeconds.getOrDefault(
-                        new Limit(Kind.LINK, receiver.id(), limit.bytesPerSecond(), Duration.ZERO), 0.0)
+                ? times.sharedSeconds().getOrDefault(Limit.of(Kind.LINK, receiver.id(), limit.bytesPerSecond()), 0.0)
                 : 0;
     }
 }

@@ -38,14 +38,14 @@ public final class StreamHistory implements RingObserver, NetworkObserver {
     /** A time before the run. */
     private static final Duration NEVER = Duration.ofDays(-1);
 
-    /** A message that has been under way for this long is not merely in transit. */
+    /** A connection counts as stalled if the first message of a session has not arrived after this time. */
     private static final Duration MIN_STALL = Duration.ofSeconds(1);
 
     /**
      * The facts about a failed session.
      *
-     * @param opened when the initiator created the session
-     * @param failed when the first of the two ends failed
+     * @param openedAt when the initiator created the session
+     * @param failedAt when the first of the two ends failed
      * @param causes the causes that the two ends reported
      * @param stoppedEnd an end whose process ended during the session, or had not started up or been replaced when it opened
      * @param lostConnection present if the connection was lost or stalled
@@ -55,8 +55,8 @@ public final class StreamHistory implements RingObserver, NetworkObserver {
     public record Failure(
             NodeId node,
             NodeId peer,
-            Duration opened,
-            Duration failed,
+            Duration openedAt,
+            Duration failedAt,
             Set<FailureCause> causes,
             Optional<NodeId> stoppedEnd,
             Optional<LostConnection> lostConnection,
@@ -66,31 +66,36 @@ public final class StreamHistory implements RingObserver, NetworkObserver {
     /**
      * A connection that the network reported as lost, or on which nothing that one end sent in the session arrived.
      *
-     * @param lastWorked the earlier of the last arrivals in the two directions; negative if one had none
+     * @param lastWorkedAt the earlier of the last arrivals in the two directions; negative if one had none
      * @param hasEndStoppedSince whether the process of an end has stopped since that time
      */
-    public record LostConnection(Duration lastWorked, boolean hasEndStoppedSince) {}
+    public record LostConnection(Duration lastWorkedAt, boolean hasEndStoppedSince) {}
 
     /** The parallel sessions of one plan between two nodes. */
     private static final class Session {
         private final List<NodeId> ends;
-        private final Duration opened;
+        private final Duration openedAt;
         private final SortedSet<TableId> tables = new TreeSet<>();
         private final Set<FailureCause> causes = EnumSet.noneOf(FailureCause.class);
 
-        /** The views of the ends when the session opened. Comparing large rings is slow, so it waits for a failure. */
+        /**
+         * The ring views of the ends when the session opened. They are compared only after a failure, because comparing
+         * large rings is slow.
+         */
         private final List<RingView> views = new ArrayList<>();
 
         private final Map<Direction, Duration> firstSendTimes = new LinkedHashMap<>();
-        private int openEnds;
-        private @Nullable Duration failed;
+        private int openEndCount;
+        private @Nullable Duration failedAt;
+        /** An end that could not take part when the session opened, if there was one. */
         private @Nullable NodeId absentEnd;
+
         private @Nullable LostConnection lostConnection;
         private @Nullable TableId changedTable;
 
-        private Session(SessionKey key, Duration opened) {
+        private Session(SessionKey key, Duration openedAt) {
             this.ends = List.of(key.node(), key.peer());
-            this.opened = opened;
+            this.openedAt = openedAt;
         }
     }
 
@@ -114,32 +119,32 @@ public final class StreamHistory implements RingObserver, NetworkObserver {
         this.isConnectionShared = isConnectionShared;
     }
 
-    private static SessionKey key(SessionId id, NodeId one, NodeId other) {
-        return new SessionKey(id.plan(), id.initiator(), one.equals(id.initiator()) ? other : one);
+    private static SessionKey key(SessionId id, NodeId node, NodeId peer) {
+        return new SessionKey(id.plan(), id.initiator(), node.equals(id.initiator()) ? peer : node);
     }
 
     /** Records a step of either end of a session. */
     public void onStep(SessionStep step) {
         var key = key(step.session(), step.node(), step.peer());
         var session = sessions.computeIfAbsent(key, this::newSession);
-        if (session.failed != null) {
+        if (session.failedAt != null) {
             return;
         }
         if (step.type() == SessionStep.Type.INITIALIZED) {
-            session.openEnds++;
+            session.openEndCount++;
             openSessions.put(key, session);
         } else if (step.type() == SessionStep.Type.COMPLETE) {
-            session.openEnds--;
-            if (session.openEnds == 0) {
+            session.openEndCount--;
+            if (session.openEndCount == 0) {
                 session.views.clear();
                 openSessions.remove(key);
             }
         } else if (step.type() == SessionStep.Type.FAILED) {
-            session.failed = ring.now();
+            session.failedAt = ring.now();
             if (isStalled(session)) {
-                recordLostConnection(session);
+                recordFirstLostConnection(session);
             }
-            compareSchemas(session);
+            recordChangedTables(session);
             openSessions.remove(key);
         }
     }
@@ -147,7 +152,7 @@ public final class StreamHistory implements RingObserver, NetworkObserver {
     private Session newSession(SessionKey key) {
         var session = new Session(key, ring.now());
         for (var end : session.ends) {
-            var state = ring.peek(ring.node(end));
+            var state = ring.peekState(ring.node(end));
             if (state.isEmpty() || isAbsent(state.get(), end.equals(key.peer()))) {
                 session.absentEnd = end;
             } else {
@@ -159,7 +164,7 @@ public final class StreamHistory implements RingObserver, NetworkObserver {
 
     /** Returns whether a running end is still starting, or is a peer that has lost its disk and has not been replaced. */
     private boolean isAbsent(Node.State state, boolean isPeer) {
-        // Until such a peer has been replaced, the other nodes treat it as the member that it was.
+        // The other nodes still treat a peer that has lost its disk as a member, and so open sessions with it.
         boolean isEmptyPeer = isPeer && ring.node(state.node()).lastDiskLoss().isPresent();
         return state.mode() == Mode.STARTING
                 || (isEmptyPeer && state.record().readRejectionReason().isPresent());
@@ -169,22 +174,29 @@ public final class StreamHistory implements RingObserver, NetworkObserver {
         if (views.size() < 2) {
             return false;
         }
-        var one = views.get(0);
-        var other = views.get(1);
-        return !one.ring().equals(other.ring()) || !one.futureRings().equals(other.futureRings());
+        var first = views.get(0);
+        var second = views.get(1);
+        return !first.ring().equals(second.ring()) || !first.futureRings().equals(second.futureRings());
     }
 
-    /** A node changes its store after it has learned a schema, and before it publishes that schema. Both therefore count. */
-    private void compareSchemas(Session session) {
+    /**
+     * Records a table of the session that an end has dropped, truncated or not yet created. Both the published and the
+     * saved schema of each end count, because a node changes its store before it publishes a new schema.
+     */
+    private void recordChangedTables(Session session) {
         for (var end : session.ends) {
-            ring.peek(ring.node(end)).ifPresent(state -> {
-                findChangedTable(session, state.schema());
-                state.record().metadata().schema().ifPresent(learned -> findChangedTable(session, learned));
-            });
+            var state = ring.peekState(ring.node(end)).orElse(null);
+            if (state != null) {
+                maybeRecordChangedTable(session, state.schema());
+                state.record()
+                        .metadata()
+                        .schema()
+                        .ifPresent(savedSchema -> maybeRecordChangedTable(session, savedSchema));
+            }
         }
     }
 
-    private static void findChangedTable(Session session, Schema schema) {
+    private static void maybeRecordChangedTable(Session session, Schema schema) {
         for (var table : session.tables) {
             if (schema.isObsolete(table) || schema.isBehind(table)) {
                 session.changedTable = table;
@@ -214,7 +226,7 @@ public final class StreamHistory implements RingObserver, NetworkObserver {
     }
 
     @Override
-    public void sent(NodeId from, NodeId to, Channel<?> channel, WireMessage message) {
+    public void onSent(NodeId from, NodeId to, Channel<?> channel, WireMessage message) {
         if (message instanceof StreamMessage streamMessage && !(message instanceof StreamMessage.Chunk)) {
             var session = openSessions.get(key(streamMessage.session(), from, to));
             if (session == null) {
@@ -224,31 +236,34 @@ public final class StreamHistory implements RingObserver, NetworkObserver {
             var summaries = SessionLog.summaries(streamMessage);
             if (!summaries.isEmpty()) {
                 summaries.forEach(summary -> session.tables.add(summary.table()));
-                compareSchemas(session);
+                recordChangedTables(session);
             }
         }
     }
 
     @Override
-    public void delivered(NodeId from, NodeId to, Channel<?> channel, WireMessage message) {
+    public void onDelivered(NodeId from, NodeId to, Channel<?> channel, WireMessage message) {
         if (message instanceof StreamMessage || isConnectionShared) {
             lastArrivals.put(new Direction(from, to), ring.now());
         }
     }
 
     @Override
-    public void connectionLost(NodeId node, NodeId peer, Channel<?> channel, String reason) {
+    public void onConnectionLost(NodeId node, NodeId peer, Channel<?> channel, String reason) {
         if (!channel.type().equals(StreamMessage.class)) {
             return;
         }
         for (var session : openSessions.values()) {
             if (session.ends.contains(node) && session.ends.contains(peer)) {
-                recordLostConnection(session);
+                recordFirstLostConnection(session);
             }
         }
     }
 
-    /** Returns whether nothing has arrived from an end since its first message, as while TCP backs off. */
+    /**
+     * Returns whether nothing has arrived from an end although it sent its first message at least {@link #MIN_STALL}
+     * ago. That happens, for example, while TCP backs off.
+     */
     private boolean isStalled(Session session) {
         for (var firstSend : session.firstSendTimes.entrySet()) {
             boolean hasArrived =
@@ -260,15 +275,16 @@ public final class StreamHistory implements RingObserver, NetworkObserver {
         return false;
     }
 
-    private void recordLostConnection(Session session) {
+    private void recordFirstLostConnection(Session session) {
         if (session.lostConnection == null) {
-            var one = session.ends.get(0);
-            var other = session.ends.get(1);
-            var lastWorked = Collections.min(List.of(
-                    lastArrivals.getOrDefault(new Direction(one, other), NEVER),
-                    lastArrivals.getOrDefault(new Direction(other, one), NEVER)));
-            boolean hasEndStopped = stoppedEnd(session, lastWorked, ring.now()).isPresent();
-            session.lostConnection = new LostConnection(lastWorked, hasEndStopped);
+            var initiator = session.ends.get(0);
+            var peer = session.ends.get(1);
+            var lastWorkedAt = Collections.min(List.of(
+                    lastArrivals.getOrDefault(new Direction(initiator, peer), NEVER),
+                    lastArrivals.getOrDefault(new Direction(peer, initiator), NEVER)));
+            boolean hasEndStopped =
+                    stoppedEnd(session, lastWorkedAt, ring.now()).isPresent();
+            session.lostConnection = new LostConnection(lastWorkedAt, hasEndStopped);
         }
     }
 
@@ -276,14 +292,14 @@ public final class StreamHistory implements RingObserver, NetworkObserver {
     public Failure failureOf(RunResult.SessionRun run) {
         var key = new SessionKey(run.plan(), run.node(), run.peer());
         var session = sessions.getOrDefault(key, new Session(key, run.started()));
-        var failed = session.failed == null ? run.ended() : session.failed;
+        var failedAt = session.failedAt == null ? run.ended() : session.failedAt;
         return new Failure(
                 run.node(),
                 run.peer(),
-                session.opened,
-                failed,
+                session.openedAt,
+                failedAt,
                 session.causes,
-                Optional.ofNullable(session.absentEnd).or(() -> stoppedEnd(session, session.opened, failed)),
+                Optional.ofNullable(session.absentEnd).or(() -> stoppedEnd(session, session.openedAt, failedAt)),
                 Optional.ofNullable(session.lostConnection),
                 Optional.ofNullable(session.changedTable),
                 areDifferent(session.views));

@@ -14,11 +14,13 @@ import java.util.Objects;
 import java.util.function.Predicate;
 
 /**
- * A selection of the requests that tables declare with {@code reads:} and {@code writes:}. They are recorded as rates and
- * distributions, so any period has exact counts and a whole distribution of latencies.
+ * A selection of the requests that tables declare with {@code reads:} and {@code writes:}. These requests are not sent
+ * one by one. They are recorded as rates and distributions, so any period has exact counts and a whole distribution of
+ * latencies.
  *
+ * @param series the recorded traffic of all tables
  * @param periods the selected time
- * @param filter selects by anything but time
+ * @param filter selects requests by any property other than their time
  */
 public record DeclaredRequests(List<Series> series, List<Period> periods, Predicate<MeasuredRequest> filter) {
 
@@ -33,8 +35,9 @@ public record DeclaredRequests(List<Series> series, List<Period> periods, Predic
     /**
      * The reads or the writes of one table.
      *
-     * @param outcomes by the time from which they hold: each kind of outcome as a request, with its shares of the rate by
-     *     the latency that is added to that request's own. The last entry is empty once the traffic has stopped.
+     * @param outcomes the outcomes, keyed by the time from which they apply. Each kind of outcome is represented by an
+     *     example request. Its histogram holds the shares of the rate, by the latency to add to the example's own
+     *     latency. The last entry is empty once the traffic has stopped.
      */
     public record Series(RequestRate rate, NavigableMap<Duration, Map<MeasuredRequest, LatencyHistogram>> outcomes) {
         /** Splits a period at each change of the outcomes, and adds one part for each piece and kind of outcome. */
@@ -43,33 +46,34 @@ public record DeclaredRequests(List<Series> series, List<Period> periods, Predic
             while (from.compareTo(period.until()) < 0) {
                 var nextChange = Objects.requireNonNullElse(outcomes.higherKey(from), period.until());
                 var piece = new Period(from, nextChange).intersect(period);
-                double requests = rate.requestsBy(piece.until()) - rate.requestsBy(from);
+                double requestCount = rate.requestsBy(piece.until()) - rate.requestsBy(from);
                 var sharesByKind =
                         Objects.requireNonNull(outcomes.floorEntry(from)).getValue();
-                sharesByKind.forEach((kind, shares) -> parts.add(new Part(piece, kind, shares, requests)));
+                sharesByKind.forEach((kind, shares) -> parts.add(new Part(piece, kind, shares, requestCount)));
                 from = piece.until();
             }
         }
 
         private boolean isConstantIn(Period period) {
-            return rate.nextStage(period.from()).isEmpty()
-                    && outcomes.subMap(period.from(), false, period.until(), false)
+            return rate.nextStageEnd(period.from()).isEmpty()
+                    && outcomes.subMap(
+                                    period.from(), /* fromInclusive= */ false, period.until(), /* toInclusive= */ false)
                             .isEmpty();
         }
     }
 
     /** A period in which one kind of outcome has constant shares of some requests. */
-    private record Part(Period period, MeasuredRequest kind, LatencyHistogram shares, double requests) {}
+    private record Part(Period period, MeasuredRequest kind, LatencyHistogram shares, double requestCount) {}
 
     /** Returns the selected requests that arrive in the given periods. */
-    public DeclaredRequests in(List<Period> otherPeriods) {
+    public DeclaredRequests inPeriods(List<Period> otherPeriods) {
         return new DeclaredRequests(series, Period.intersect(periods, otherPeriods), filter);
     }
 
     /** Returns the selected requests that are in a group. */
-    DeclaredRequests in(RequestGroup.Dimension by, String name, List<? extends StepTimes> steps) {
+    DeclaredRequests inGroup(RequestGroup.Dimension by, String name, List<? extends StepTimes> steps) {
         return by.isPhase()
-                ? in(by.periods(name, steps, FOREVER))
+                ? inPeriods(by.periods(name, steps, FOREVER))
                 : new DeclaredRequests(series, periods, filter.and(by.select(name, steps)));
     }
 
@@ -80,7 +84,7 @@ public record DeclaredRequests(List<Series> series, List<Period> periods, Predic
                 traffic.addParts(period, parts);
             }
         }
-        parts.removeIf(part -> part.requests == 0 || !filter.test(part.kind));
+        parts.removeIf(part -> part.requestCount == 0 || !filter.test(part.kind));
         return parts;
     }
 
@@ -88,36 +92,39 @@ public record DeclaredRequests(List<Series> series, List<Period> periods, Predic
         return parts().isEmpty();
     }
 
-    /** Returns the given requests, and one weighted request for each kind of outcome and latency. Those have no arrival times. */
-    public List<MeasuredRequest> addedTo(List<MeasuredRequest> sent) {
+    /**
+     * Returns the given requests, plus one weighted request for each kind of outcome and latency of this selection. The
+     * weighted requests have no meaningful arrival time.
+     */
+    public List<MeasuredRequest> combineWith(List<MeasuredRequest> sent) {
         if (series.isEmpty()) {
             return sent;
         }
-        var combined = requests(0);
+        var combined = weightedRequests(/* minShare= */ 0);
         combined.addAll(sent);
         return combined;
     }
 
     /** Returns fewer weighted requests, which are precise enough for a chart. */
-    public List<MeasuredRequest> coarse() {
-        return requests(COARSE_MIN_SHARE);
+    public List<MeasuredRequest> coarseRequests() {
+        return weightedRequests(COARSE_MIN_SHARE);
     }
 
-    private List<MeasuredRequest> requests(double minShare) {
+    private List<MeasuredRequest> weightedRequests(double minShare) {
         var counts = new LinkedHashMap<MeasuredRequest, LatencyHistogram>();
         for (var part : parts()) {
-            counts.computeIfAbsent(part.kind, any -> new LatencyHistogram()).add(part.shares, part.requests);
+            counts.computeIfAbsent(part.kind, any -> new LatencyHistogram()).add(part.shares, part.requestCount);
         }
-        var requests = new ArrayList<MeasuredRequest>();
+        var weightedRequests = new ArrayList<MeasuredRequest>();
         counts.forEach((kind, histogram) -> histogram.forEach(
                 minShare,
-                (latency, count) -> requests.add(
-                        kind.standingFor(count, Duration.ZERO, kind.latency().plus(latency)))));
-        return requests;
+                (latency, count) -> weightedRequests.add(
+                        kind.weightedCopy(count, Duration.ZERO, kind.latency().plus(latency)))));
+        return weightedRequests;
     }
 
     public RequestStats stats() {
-        return RequestStats.of(requests(0), any -> true);
+        return RequestStats.of(weightedRequests(/* minShare= */ 0), any -> true);
     }
 
     /** Returns the disjoint periods in which some of the requests match a predicate, in time order. */
@@ -137,9 +144,9 @@ public record DeclaredRequests(List<Series> series, List<Period> periods, Predic
             from = served.until();
         }
         gaps.add(new Period(from, FOREVER));
-        return in(gaps).periodsOf(any -> true).stream()
+        return inPeriods(gaps).periodsOf(any -> true).stream()
                 .map(gap -> new RequestGroup.Outage(
-                        gap.from(), gap.until(), in(List.of(gap)).stats().failed()))
+                        gap.from(), gap.until(), inPeriods(List.of(gap)).stats().failed()))
                 .toList();
     }
 

@@ -7,9 +7,10 @@ public final class DiskGauges {
     public final Gauge bytes = Gauge.ofLevel();
     public final Gauge percent = Gauge.ofLevel("no disk has a capacity; set model.disk.capacity");
 
-    /** Like the two above, with the peaks of the worst SSTable layout. */
+    /** Like {@link #bytes}, but with the peaks that the worst SSTable sizes would cause. */
     public final Gauge worstBytes = Gauge.ofLevel();
 
+    /** Like {@link #percent}, but with the peaks that the worst SSTable sizes would cause. */
     public final Gauge worstPercent = Gauge.ofLevel(percent.emptyReason);
 
     /** The measurements of all disks of a run. */
@@ -17,8 +18,11 @@ public final class DiskGauges {
         /** Returns the names of the nodes that have had a disk. */
         List<String> nodes();
 
-        /** Returns the gauges of a node, or those of the ring for an empty name. They are valid until the run continues. */
-        DiskGauges of(String node);
+        /** Returns the gauges of the fullest disk of the ring. They are valid until the run continues. */
+        DiskGauges ofRing();
+
+        /** Returns the gauges of the named node. They are valid until the run continues. */
+        DiskGauges ofNode(String name);
 
         /** Returns the use of all disks over time, for a chart. */
         List<DiskRow> rows();

@@ -30,7 +30,7 @@ public record DiskRow(String node, long millis, long capacity, List<Long> parts)
                         usage.snapshots()));
     }
 
-    public long used() {
+    public long usedBytes() {
         return parts.stream().mapToLong(Long::longValue).sum();
     }
 }

@@ -64,11 +64,15 @@ public final class Gauge {
     }
 
     private final List<Sample> samples = new ArrayList<>();
+    /**
+     * Whether a sample is the mean of the interval that begins at its time. If so, a sample at the very end of a period
+     * does not belong to that period.
+     */
     private final boolean coversIntervals;
 
     private Function<List<Period>, Optional<Sample>> forecast = periods -> Optional.empty();
 
-    /** Why the gauge can be empty. */
+    /** The explanation that a metric reports if this gauge has no sample. */
     final String emptyReason;
 
     private Gauge(boolean coversIntervals, String emptyReason) {
@@ -82,12 +86,12 @@ public final class Gauge {
     }
 
     static Gauge ofLevel(String emptyReason) {
-        return new Gauge(false, emptyReason);
+        return new Gauge(/* coversIntervals= */ false, emptyReason);
     }
 
     /** Returns an empty gauge whose samples are the means of the intervals that begin at their times. */
     public static Gauge ofIntervals() {
-        return new Gauge(true, "the run ended before the first sample");
+        return new Gauge(/* coversIntervals= */ true, "the run ended before the first sample");
     }
 
     /** Adds a sample of the whole ring, which must not be earlier than the previous one. */
@@ -97,7 +101,8 @@ public final class Gauge {
 
     private void add(Sample next) {
         var last = samples.isEmpty() ? null : samples.get(samples.size() - 1);
-        if (last == null || last.highest != next.highest || last.mean != next.mean) {
+        boolean hasChanged = last == null || last.highest != next.highest || last.mean != next.mean;
+        if (hasChanged) {
             samples.add(next);
         }
     }
@@ -113,7 +118,10 @@ public final class Gauge {
         return selected;
     }
 
-    /** Sets the function that returns a peak of some periods which the samples do not have. */
+    /**
+     * Sets a function that predicts the peak in some periods. {@link #peak} returns that prediction if it exceeds all
+     * samples.
+     */
     public void setForecast(Function<List<Period>, Optional<Sample>> peak) {
         forecast = peak;
     }
@@ -125,7 +133,7 @@ public final class Gauge {
     }
 
     /** Returns the last sample in the periods. */
-    public Optional<Sample> end(List<Period> periods) {
+    public Optional<Sample> lastSample(List<Period> periods) {
         return samplesIn(periods).stream().reduce((earlier, later) -> later);
     }
 
@@ -141,11 +149,13 @@ public final class Gauge {
                 seconds += heldSeconds;
             }
         }
-        return seconds > 0 ? sum / seconds : end(periods).map(Sample::mean).orElse(Double.NaN);
+        return seconds > 0
+                ? sum / seconds
+                : lastSample(periods).map(Sample::mean).orElse(Double.NaN);
     }
 
     /** Returns the parts of the periods in which the highest value was at least a threshold, in time order. */
-    public List<Period> atLeast(double threshold, List<Period> periods) {
+    public List<Period> periodsAtLeast(double threshold, List<Period> periods) {
         var parts = new ArrayList<Period>();
         for (var period : periods) {
             int last = indexAt(period.until());
@@ -168,7 +178,10 @@ public final class Gauge {
         return firstIndex(samples, sample -> sample.at.compareTo(time) > 0) - 1;
     }
 
-    /** Returns the index of the first item that matches, or the size. All items after that one must match too. */
+    /**
+     * Returns the index of the first item that matches, or the size of the list if none does. This is a binary search,
+     * so all items after the first match must match too.
+     */
     static <T> int firstIndex(List<T> items, Predicate<T> matches) {
         int low = 0;
         int high = items.size();

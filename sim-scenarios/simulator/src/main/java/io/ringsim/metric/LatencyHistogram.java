@@ -35,18 +35,18 @@ public final class LatencyHistogram {
 
     public void add(long nanos, double weight) {
         int index = indexOf(nanos);
-        grow(index + 1);
+        ensureBucketCount(index + 1);
         weights[index] += weight;
     }
 
     public void add(LatencyHistogram other, double factor) {
-        grow(other.weights.length);
+        ensureBucketCount(other.weights.length);
         for (int i = 0; i < other.weights.length; i++) {
             weights[i] += factor * other.weights[i];
         }
     }
 
-    private void grow(int length) {
+    private void ensureBucketCount(int length) {
         if (length > weights.length) {
             weights = Arrays.copyOf(weights, length);
         }
@@ -72,17 +72,18 @@ public final class LatencyHistogram {
     }
 
     /**
-     * Passes the buckets to a consumer in ascending order, with whole counts whose sum is the rounded total.
+     * Passes the latency and the count of each bucket to a consumer, in ascending order. The weights are rounded to
+     * whole counts whose sum is the rounded total.
      *
-     * @param minShare a bucket is merged into the next one if it has a smaller share of the weight that is left
+     * @param minShare a bucket is merged into the next one if it has less than this share of the remaining weight
      */
     void forEach(double minShare, ObjLongConsumer<Duration> consumer) {
         double total = total();
-        double sum = 0;
+        double cumulativeWeight = 0;
         long emittedCount = 0;
         for (int i = 0; i < weights.length; i++) {
-            sum += weights[i];
-            long count = Math.round(sum) - emittedCount;
+            cumulativeWeight += weights[i];
+            long count = Math.round(cumulativeWeight) - emittedCount;
             if (count > 0 && count >= minShare * (total - emittedCount)) {
                 consumer.accept(Duration.ofNanos(NANOS_PER_MICRO * microsOf(i)), count);
                 emittedCount += count;

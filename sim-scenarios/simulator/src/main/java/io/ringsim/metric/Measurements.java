@@ -51,24 +51,25 @@ public record Measurements(
     public record CreditWait(NodeId sender, Period period, double seconds) {}
 
     /** Returns the whole run so far, as the one period of a list. */
-    public List<Period> whole() {
+    public List<Period> wholeRun() {
         return Period.fromStart(now);
     }
 
     /** Returns the periods of the phases, in time order. */
     public Map<Phase, Period> phases() {
-        return Phase.periods(Period.spanning(changes), now);
+        return Phase.periods(Period.spanOf(changes), now);
     }
 
     /** Returns the statistics of all requests that arrived in a period. */
     public RequestStats requestsIn(Period period) {
-        return Scope.ofClients(this).in(period, period.until()).stats();
+        return Scope.ofClients(this).inWindow(period, period.until()).stats();
     }
 
     /** Returns the minute in which declared traffic had the highest error rate, or else the highest p99; empty without such traffic. */
     public Optional<Period> worstMinute() {
         var minutes = new TreeMap<RequestStats, Period>(
                 Comparator.comparingDouble(RequestStats::errorRate).thenComparing(RequestStats::p99));
+        // The map keeps the earliest of the minutes that are equally bad.
         Scope.ofDeclared(this)
                 .forEachWindow(
                         Duration.ofMinutes(1),

@@ -77,7 +77,7 @@ public record Metric(String name, Unit unit, Direction direction, String descrip
             case SECONDS -> formatTime(value);
             case MILLISECONDS -> formatTime(value / 1e3);
             case BYTES -> Amounts.bytes(Math.round(value));
-            case PERCENT -> roundedPercent(value).toPlainString() + "%";
+            case PERCENT -> roundPercent(value).toPlainString() + "%";
             case PER_SECOND -> formatNumber(value) + "/s";
             case RATIO, COUNT -> formatNumber(value);
         };
@@ -108,7 +108,7 @@ public record Metric(String name, Unit unit, Direction direction, String descrip
 
     /** Returns a value as a decimal number without an exponent, for CSV. */
     @API(status = API.Status.INTERNAL)
-    public static String plain(double value) {
+    public static String formatPlain(double value) {
         return BigDecimal.valueOf(value)
                 .round(CSV_PRECISION)
                 .stripTrailingZeros()
@@ -117,17 +117,19 @@ public record Metric(String name, Unit unit, Direction direction, String descrip
 
     /** Formats a fraction as a percentage with three significant digits, so that a small error rate is not printed as zero. */
     @API(status = API.Status.INTERNAL)
-    public static String percentage(double fraction) {
-        return roundedPercent(100 * fraction).toPlainString() + "%";
+    public static String formatPercentage(double fraction) {
+        return roundPercent(100 * fraction).toPlainString() + "%";
     }
 
     /** Keeps three digits of the distance from 100 where that is small, so that 99.99 is not printed as 100. */
-    private static BigDecimal roundedPercent(double value) {
-        return value > 99 && value < 100 ? BigDecimal.valueOf(100).subtract(rounded(100 - value)) : rounded(value);
+    private static BigDecimal roundPercent(double value) {
+        return value > 99 && value < 100
+                ? BigDecimal.valueOf(100).subtract(roundForDisplay(100 - value))
+                : roundForDisplay(value);
     }
 
     private static String formatNumber(double value) {
-        return value < 100 ? rounded(value).toPlainString() : Amounts.count(Math.round(value));
+        return value < 100 ? roundForDisplay(value).toPlainString() : Amounts.count(Math.round(value));
     }
 
     /** Rounds to three significant digits, or from a minute on to seconds. */
@@ -135,10 +137,10 @@ public record Metric(String name, Unit unit, Direction direction, String descrip
         return Amounts.duration(
                 seconds >= 60
                         ? Duration.ofSeconds(Math.round(seconds))
-                        : Duration.ofNanos(rounded(seconds * 1e9).longValue()));
+                        : Duration.ofNanos(roundForDisplay(seconds * 1e9).longValue()));
     }
 
-    private static BigDecimal rounded(double value) {
+    private static BigDecimal roundForDisplay(double value) {
         return BigDecimal.valueOf(value).round(DISPLAY_PRECISION).stripTrailingZeros();
     }
 }

@@ -20,24 +20,28 @@ import java.util.function.Predicate;
  * @param groups the groups in which a request must be. The phases among them also select the time.
  */
 public record MetricQuery(MetricTable.Row row, Metric metric, String subject, SortedMap<Dimension, String> groups) {
-    /** Windows overlap, so that a burst on the border of two of them is not split in half. */
-    private static final int WINDOWS_PER_LENGTH = 4;
+    /**
+     * The number of windows that cover each instant. Windows overlap, so that no burst is split at a window's border.
+     */
+    private static final int OVERLAPPING_WINDOWS = 4;
 
     /** The time at the end of the run over which {@link #readFinalState} measures. */
     private static final Duration FINAL_TIME = Duration.ofSeconds(10);
 
-    /** A mean needs as many requests as the percentile that leaves out this share. */
+    /**
+     * The tail share used for a mean latency, which thereby needs as many requests to decide a bound as the p95 does.
+     */
     private static final double TAIL_OF_MEAN = 0.05;
 
     /** Returns this query for the requests and the time that are also in the given groups. */
-    public MetricQuery in(Map<Dimension, String> extraGroups) {
+    public MetricQuery inGroups(Map<Dimension, String> extraGroups) {
         var allGroups = new TreeMap<>(groups);
         allGroups.putAll(extraGroups);
         return new MetricQuery(row, metric, subject, allGroups);
     }
 
     /** Returns this query for one node. Only streams and disk space distinguish nodes. */
-    public MetricQuery on(String node) {
+    public MetricQuery onNode(String node) {
         return new MetricQuery(row, metric, node, groups);
     }
 
@@ -46,7 +50,7 @@ public record MetricQuery(MetricTable.Row row, Metric metric, String subject, So
         if (row.statistic().isEmpty() || groups.size() != 1) {
             return metric;
         }
-        var groupName = RequestGroup.word(groups.values().iterator().next());
+        var groupName = RequestGroup.toMetricNamePart(groups.values().iterator().next());
         return MetricTable.query(row, groups.firstKey(), groupName).metric();
     }
 
@@ -55,7 +59,7 @@ public record MetricQuery(MetricTable.Row row, Metric metric, String subject, So
     }
 
     /** Returns a bound in the metric's unit, for error messages. */
-    public String example() {
+    public String exampleBound() {
         return metric.unit().example;
     }
 
@@ -75,26 +79,29 @@ public record MetricQuery(MetricTable.Row row, Metric metric, String subject, So
             return Reading.none("the clients have not run for a whole window yet");
         }
         var start = run.now().compareTo(length) > 0 ? run.now().minus(length) : Duration.ZERO;
-        return read(Scope.since(start, run).narrow(groups));
+        return read(Scope.ofTimeSince(start, run).narrow(groups));
     }
 
     /** Passes the value in each window of a length to a consumer. The windows overlap. */
-    public void slide(Duration length, Measurements run, BiConsumer<Period, Reading> consumer) {
-        var step = length.dividedBy(WINDOWS_PER_LENGTH);
+    public void readWindows(Duration length, Measurements run, BiConsumer<Period, Reading> consumer) {
+        var step = length.dividedBy(OVERLAPPING_WINDOWS);
         scope(run)
                 .withoutEstimatedFailures()
                 .forEachWindow(length, step, (window, scope) -> consumer.accept(window, read(scope)));
     }
 
     /**
-     * Returns a latency, an error rate or an availability in each phase of the run. A phase whose requests are too few to decide
-     * the given bound has no value, and is left out if it is shorter than a second.
+     * Returns a latency, an error rate or an availability for each phase of the run. A phase with too few requests to
+     * decide the given bound has a reading without a value. Such a phase is left out if it is shorter than a second,
+     * unless it is the phase after the change in a run with declared traffic.
      */
     public Map<Phase, Reading> readPhases(double bound, Measurements run) {
         var wholeRun = scope(run);
         var readings = new EnumMap<Phase, Reading>(Phase.class);
-        run.phases().forEach((phase, period) -> {
-            var scope = wholeRun.in(period, period.until());
+        for (var entry : run.phases().entrySet()) {
+            var phase = entry.getKey();
+            var period = entry.getValue();
+            var scope = wholeRun.inWindow(period, period.until());
             boolean isAfterWithDeclaredTraffic =
                     phase == Phase.AFTER && !run.declared().series().isEmpty();
             if (canDecide(scope, bound)) {
@@ -102,7 +109,7 @@ public record MetricQuery(MetricTable.Row row, Metric metric, String subject, So
             } else if (period.length().toSeconds() > 0 || isAfterWithDeclaredTraffic) {
                 readings.put(phase, Reading.none("too few requests"));
             }
-        });
+        }
         return readings;
     }
 
@@ -110,13 +117,14 @@ public record MetricQuery(MetricTable.Row row, Metric metric, String subject, So
     public void readParts(double bound, Measurements run, BiConsumer<Period, Reading> consumer) {
         var wholeRun = scope(run).withoutEstimatedFailures();
         for (var part : Phase.parts(run.changes(), run.now())) {
-            var scope = wholeRun.in(part, part.until());
+            var scope = wholeRun.inWindow(part, part.until());
             if (canDecide(scope, bound)) {
                 consumer.accept(part, read(scope));
             }
         }
     }
 
+    /** Returns whether a scope has enough requests to tell whether this metric meets a bound. */
     private boolean canDecide(Scope scope, double bound) {
         var statistic = row.statistic().orElseThrow();
         double allowedShare = switch (statistic) {
@@ -125,17 +133,21 @@ public record MetricQuery(MetricTable.Row row, Metric metric, String subject, So
             case MEAN -> TAIL_OF_MEAN;
             default -> 1 - statistic.quantile();
         };
+        // The bound is a percentage for an error rate or an availability, and in milliseconds for a latency.
         Predicate<MeasuredRequest> exceedsBound = metric.unit() == Metric.Unit.PERCENT
                 ? request -> !request.isSuccess()
                 : request -> request.latency().toNanos() / 1e6 > bound;
         return scope.canDecide(allowedShare, exceedsBound);
     }
 
-    /** Returns the value in the state in which declared traffic has left the ring. That state would last, however short its part of the run. */
+    /**
+     * Returns the value in the last seconds of the {@linkplain Measurements#extension extension}, or empty if there is
+     * none. The ring would stay in that final state, so the value matters however short that part of the run is.
+     */
     public Optional<Reading> readFinalState(Measurements run) {
         for (var extension : run.extension()) {
             var finalPeriod = new Period(extension.until().minus(FINAL_TIME), extension.until()).intersect(extension);
-            var reading = read(scope(run).in(finalPeriod, finalPeriod.until()));
+            var reading = read(scope(run).inWindow(finalPeriod, finalPeriod.until()));
             if (reading.hasValue()) {
                 return Optional.of(new Reading(reading.value(), "at the end", Optional.of(finalPeriod.from())));
             }
@@ -143,7 +155,11 @@ public record MetricQuery(MetricTable.Row row, Metric metric, String subject, So
         return Optional.empty();
     }
 
-    /** Returns the time since its first request in which the selected datacenter had no coordinator, so that its declared requests went elsewhere. */
+    /**
+     * Returns for how long the selected datacenter had no coordinator, so that its declared requests went to other
+     * datacenters. Only the time after the datacenter's first request counts. Returns zero if no datacenter is
+     * selected.
+     */
     public Duration timeWithoutCoordinator(Measurements run) {
         var datacenter = groups.get(Dimension.DATACENTER);
         if (datacenter == null) {
@@ -153,18 +169,18 @@ public record MetricQuery(MetricTable.Row row, Metric metric, String subject, So
         var declared = run.declared();
         for (var group : groups.entrySet()) {
             if (group.getKey() != Dimension.DATACENTER) {
-                declared = declared.in(group.getKey(), group.getValue(), run.steps());
+                declared = declared.inGroup(group.getKey(), group.getValue(), run.steps());
             }
         }
 
         var localPeriods =
-                declared.in(Dimension.DATACENTER, datacenter, List.of()).periodsOf(any -> true);
+                declared.inGroup(Dimension.DATACENTER, datacenter, List.of()).periodsOf(any -> true);
         var sinceFirstRequest = localPeriods.stream()
                 .limit(1)
                 .map(first -> new Period(first.from(), run.now()))
                 .toList();
-        return Period.total(declared.in(sinceFirstRequest).periodsOf(any -> true))
-                .minus(Period.total(localPeriods));
+        return Period.totalLength(declared.inPeriods(sinceFirstRequest).periodsOf(any -> true))
+                .minus(Period.totalLength(localPeriods));
     }
 
     Reading read(Scope scope) {

@@ -19,17 +19,17 @@ public record MetricSelection(List<String> patterns) {
     }
 
     /** Returns the selected metrics in the order of the patterns, or by default all metrics. */
-    public List<Metric> orAll(List<Metric> metrics) {
+    public List<Metric> select(List<Metric> metrics) {
         return patterns.isEmpty()
                 ? metrics
                 : patterns.stream()
-                        .flatMap(pattern -> matching(pattern, metrics).stream())
+                        .flatMap(pattern -> metricsMatching(pattern, metrics).stream())
                         .distinct()
                         .toList();
     }
 
     /** Returns whether a metric is the duration of one kind of operation, such as {@code bootstrap.duration}. */
-    public static boolean isOperation(Metric metric) {
+    public static boolean isOperationDuration(Metric metric) {
         return MetricTable.BUILT_IN.operationOf(metric).isPresent();
     }
 
@@ -38,24 +38,24 @@ public record MetricSelection(List<String> patterns) {
      *
      * @throws io.ringsim.input.BadInputException otherwise
      */
-    public void requireAmong(List<Metric> metrics, String option) {
+    public void requireMatches(List<Metric> metrics, String option) {
         var problems = new Problems();
         var names = metrics.stream().map(Metric::name).toList();
-        for (String pattern : unmatched(metrics)) {
-            String remedy = MetricTable.suggestion(pattern, names);
+        for (String pattern : unmatchedPatterns(metrics)) {
+            String remedy = MetricTable.suggestName(pattern, names);
             problems.error(Source.of(option, ""), "'" + pattern + "' matches no metric", remedy);
         }
         problems.throwIfAny();
     }
 
     /** Returns the patterns that match none of the metrics. */
-    public List<String> unmatched(List<Metric> metrics) {
+    public List<String> unmatchedPatterns(List<Metric> metrics) {
         return patterns.stream()
-                .filter(pattern -> matching(pattern, metrics).isEmpty())
+                .filter(pattern -> metricsMatching(pattern, metrics).isEmpty())
                 .toList();
     }
 
-    private static List<Metric> matching(String pattern, List<Metric> metrics) {
+    private static List<Metric> metricsMatching(String pattern, List<Metric> metrics) {
         var regex = Stream.of(pattern.split("\\*+", -1)).map(Pattern::quote).collect(Collectors.joining(".*"));
         var matches = Pattern.compile(regex).asMatchPredicate();
         return metrics.stream()

@@ -41,7 +41,7 @@ public record Period(Duration from, Duration until) {
     }
 
     /** Returns the period from the earliest start to the latest end, or empty if there is no period. */
-    public static Optional<Period> spanning(List<Period> periods) {
+    public static Optional<Period> spanOf(List<Period> periods) {
         var union = union(periods);
         return union.stream().findFirst().map(first -> new Period(first.from, union.get(union.size() - 1).until));
     }
@@ -71,11 +71,11 @@ public record Period(Duration from, Duration until) {
     }
 
     /** Returns the sum of the lengths. */
-    public static Duration total(List<Period> periods) {
+    public static Duration totalLength(List<Period> periods) {
         return periods.stream().map(Period::length).reduce(Duration.ZERO, Duration::plus);
     }
 
-    private static Duration max(Duration one, Duration other) {
-        return one.compareTo(other) > 0 ? one : other;
+    private static Duration max(Duration first, Duration second) {
+        return first.compareTo(second) > 0 ? first : second;
     }
 }

@@ -9,7 +9,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** A part of a run, relative to its change: all steps but waits, and all operations. */
+/**
+ * A part of a run, relative to the run's change. The change is the time from the first to the last operation or step
+ * that is not a wait.
+ */
 public enum Phase {
     BEFORE,
     DURING,
@@ -34,8 +37,9 @@ public enum Phase {
     }
 
     /**
-     * Returns the periods that a long phase could dilute: each change, its recovery time, each quiet time between changes,
-     * and all changes before that quiet time together.
+     * Returns shorter periods in which to check a bound as well, because a long phase could average out a violation.
+     * They are each change, the recovery time after it, each quiet time between changes, and the time from the first
+     * change until each such quiet time.
      */
     static Set<Period> parts(List<Period> changes, Duration end) {
         var parts = new LinkedHashSet<>(changes);

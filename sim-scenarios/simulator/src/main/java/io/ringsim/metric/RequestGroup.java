@@ -48,7 +48,7 @@ public record RequestGroup(Dimension by, String name, RequestStats stats, List<O
             return compareTo(BEFORE) >= 0;
         }
 
-        private String of(MeasuredRequest request) {
+        private String groupNameOf(MeasuredRequest request) {
             return switch (this) {
                 case WORKLOAD -> request.workload();
                 case TYPE -> request.type().toString();
@@ -63,15 +63,18 @@ public record RequestGroup(Dimension by, String name, RequestStats stats, List<O
         public Predicate<MeasuredRequest> select(String name, List<? extends StepTimes> steps) {
             var matchingSteps = stepsNamed(name, steps);
             return switch (this) {
-                case DURING -> request -> matchingSteps.stream().anyMatch(step -> phase(request, step) == DURING);
+                case DURING -> request -> matchingSteps.stream().anyMatch(step -> phaseOf(request, step) == DURING);
                 case BEFORE, AFTER ->
                     request -> !matchingSteps.isEmpty()
-                            && matchingSteps.stream().allMatch(step -> phase(request, step) == this);
-                default -> request -> isNamed(of(request), name);
+                            && matchingSteps.stream().allMatch(step -> phaseOf(request, step) == this);
+                default -> request -> isNamed(groupNameOf(request), name);
             };
         }
 
-        /** Returns the time of a phase of the steps with a label. Their first and last instants are neither before nor after. */
+        /**
+         * Returns the periods of this phase, relative to the steps with a label. The instants at which the steps start
+         * and end belong to {@link #DURING}.
+         */
         List<Period> periods(String label, List<? extends StepTimes> steps, Duration now) {
             var stepPeriods = Period.union(stepsNamed(label, steps).stream()
                     .map(step -> new Period(step.started(), step.ended()))
@@ -79,29 +82,25 @@ public record RequestGroup(Dimension by, String name, RequestStats stats, List<O
             if (this == DURING || stepPeriods.isEmpty()) {
                 return stepPeriods;
             }
+            var firstStart = stepPeriods.get(0).from();
+            var lastEnd = stepPeriods.get(stepPeriods.size() - 1).until();
             return List.of(
                     this == BEFORE
-                            ? new Period(
-                                    Duration.ZERO, stepPeriods.get(0).from().minusNanos(1))
-                            : new Period(
-                                    stepPeriods
-                                            .get(stepPeriods.size() - 1)
-                                            .until()
-                                            .plusNanos(1),
-                                    now));
+                            ? new Period(Duration.ZERO, firstStart.minusNanos(1))
+                            : new Period(lastEnd.plusNanos(1), now));
         }
 
         /** Returns the sorted values that the requests have for a property that is not a phase. */
         List<String> namesIn(List<MeasuredRequest> requests) {
             return requests.stream()
-                    .map(this::of)
+                    .map(this::groupNameOf)
                     .distinct()
                     .filter(name -> !name.isEmpty())
                     .sorted()
                     .toList();
         }
 
-        private static Dimension phase(MeasuredRequest request, StepTimes step) {
+        private static Dimension phaseOf(MeasuredRequest request, StepTimes step) {
             if (request.arrival().compareTo(step.started()) < 0) {
                 return BEFORE;
             }
@@ -128,7 +127,7 @@ public record RequestGroup(Dimension by, String name, RequestStats stats, List<O
                 .sorted(Comparator.comparing(MeasuredRequest::arrival))
                 .toList();
         var groups = new ArrayList<RequestGroup>();
-        var allRequests = declared.addedTo(requestsByArrival);
+        var allRequests = declared.combineWith(requestsByArrival);
         for (var property : EnumSet.range(Dimension.WORKLOAD, Dimension.ERROR)) {
             for (var name : property.namesIn(allRequests)) {
                 groups.add(of(property, name, requestsByArrival, declared, steps));
@@ -153,25 +152,27 @@ public record RequestGroup(Dimension by, String name, RequestStats stats, List<O
             List<? extends StepTimes> steps) {
         var sentInGroup =
                 requestsByArrival.stream().filter(by.select(name, steps)).toList();
-        var declaredInGroup = declared.in(by, name, steps);
+        var declaredInGroup = declared.inGroup(by, name, steps);
         return new RequestGroup(
                 by,
                 name,
-                RequestStats.of(declaredInGroup.addedTo(sentInGroup), any -> true),
+                RequestStats.of(declaredInGroup.combineWith(sentInGroup), any -> true),
                 by.isPhase() || by == Dimension.ERROR ? List.of() : outagesOf(sentInGroup, declaredInGroup));
     }
 
     /** Returns a name as a part of a metric's name: {@code bootstrap-n7}. */
-    static String word(String name) {
+    static String toMetricNamePart(String name) {
         return name.replace(", ", "-").replace(' ', '-');
     }
 
-    private static boolean isNamed(String name, String nameOrWord) {
-        return name.equals(nameOrWord) || word(name).equals(nameOrWord);
+    private static boolean isNamed(String name, String nameOrMetricPart) {
+        return name.equals(nameOrMetricPart) || toMetricNamePart(name).equals(nameOrMetricPart);
     }
 
-    static List<? extends StepTimes> stepsNamed(String labelOrWord, List<? extends StepTimes> steps) {
-        return steps.stream().filter(step -> isNamed(step.label(), labelOrWord)).toList();
+    static List<? extends StepTimes> stepsNamed(String labelOrMetricPart, List<? extends StepTimes> steps) {
+        return steps.stream()
+                .filter(step -> isNamed(step.label(), labelOrMetricPart))
+                .toList();
     }
 
     /** Returns the outages of requests that are in the order of their arrivals, and those of declared requests. */
@@ -179,7 +180,9 @@ public record RequestGroup(Dimension by, String name, RequestStats stats, List<O
         var outages = new ArrayList<>(declared.outages());
         int firstFailure = 0;
         for (int i = 0; i <= requestsByArrival.size(); i++) {
-            if (i == requestsByArrival.size() || requestsByArrival.get(i).isSuccess()) {
+            boolean endsFailures =
+                    i == requestsByArrival.size() || requestsByArrival.get(i).isSuccess();
+            if (endsFailures) {
                 if (i - firstFailure >= MIN_OUTAGE_REQUESTS) {
                     outages.add(new Outage(
                             requestsByArrival.get(firstFailure).arrival(),
@@ -194,18 +197,19 @@ public record RequestGroup(Dimension by, String name, RequestStats stats, List<O
         return outages;
     }
 
-    /** Returns the name for a table row or a sentence: {@code QUORUM}, {@code workload east}, {@code stepPeriods partition}. */
+    /** Returns the name for a table row or a sentence: {@code QUORUM}, {@code workload east}, {@code during partition}. */
     public String label() {
         return by == Dimension.LEVEL || by == Dimension.TYPE ? name : by.word() + " " + name;
     }
 
     /**
-     * Describes the failures: {@code QUORUM failed for 1m30s, from 50s to 2m20s}. If only some keys are unavailable,
-     * successes split the failures into short outages, so the longest one is the headline only if it has most failures.
+     * Describes the failures: {@code QUORUM failed for 1m30s, from 50s to 2m20s}. The text is about the longest outage
+     * if that outage contains most of the failures. Otherwise the failures are described as intermittent, which is
+     * typical if only some keys are unavailable.
      *
      * @param requests the requests of all groups; this group must not be a phase
      */
-    public String failures(List<MeasuredRequest> requests) {
+    public String describeFailures(List<MeasuredRequest> requests) {
         if (outages.isEmpty()) {
             return label()
                     + (stats.failed() == 0
@@ -213,16 +217,17 @@ public record RequestGroup(Dimension by, String name, RequestStats stats, List<O
                             : " had " + Amounts.count(stats.failed(), "failed request"));
         }
         var longest = Collections.max(outages, Comparator.comparing(Outage::length));
-        if (2 * longest.failed() > stats.failed()) {
+        boolean hasMostFailures = 2 * longest.failed() > stats.failed();
+        if (hasMostFailures) {
             return label() + " failed for " + formatSeconds(longest.length()) + ", from "
                     + formatSeconds(longest.from()) + " to "
                     + formatSeconds(longest.until())
                     + (outages.size() == 1 ? "" : " (the longest of " + outages.size() + " outages)");
         }
-        return intermittentFailures(requests, longest);
+        return describeIntermittentFailures(requests, longest);
     }
 
-    private String intermittentFailures(List<MeasuredRequest> requests, Outage longest) {
+    private String describeIntermittentFailures(List<MeasuredRequest> requests, Outage longest) {
         var groupRequests = requests.stream().filter(by.select(name, List.of())).toList();
         var failureTimes = groupRequests.stream()
                 .filter(request -> !request.isSuccess())

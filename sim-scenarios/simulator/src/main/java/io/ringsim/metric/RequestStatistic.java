@@ -36,8 +36,8 @@ public enum RequestStatistic {
     }
 
     /**
-     * Returns whether a sample of the requests is insufficient for this statistic. A sample misses rare events, and its few
-     * requests in one window show only failures reliably.
+     * Returns whether a sample of the requests is insufficient for this statistic. A sample misses rare events. Within
+     * one window, a sample has so few requests that only the statistics of failures are reliable.
      */
     public boolean needsEveryRequest(boolean isPerWindow) {
         return switch (this) {

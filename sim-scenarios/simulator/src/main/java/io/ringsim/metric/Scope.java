@@ -19,7 +19,13 @@ import java.util.function.Predicate;
 import java.util.function.ToDoubleFunction;
 import org.jspecify.annotations.Nullable;
 
-/** The periods and the requests of a run over which a metric is computed, and the computations. Not thread-safe. */
+/**
+ * A part of a run: some periods, and the requests in them. The methods that return a {@link Reading} are the formulas
+ * of the metrics, which {@link MetricDefinitions} refers to. Not thread-safe.
+ *
+ * <p>Requests either were sent one by one, or are {@linkplain DeclaredRequests declared}. The <em>extension</em> is
+ * time that was added after the timeline to measure declared requests, and it does not count in durations.
+ */
 final class Scope {
     /** The number of slow or failed requests that a small sample can contain by coincidence. */
     private static final int MAX_OUTLIERS = 2;
@@ -40,7 +46,7 @@ final class Scope {
 
     /** Returns the whole run, without its requests. */
     static Scope ofRing(Measurements run) {
-        return new Scope(run, run.whole(), List.of(), DeclaredRequests.NONE);
+        return new Scope(run, run.wholeRun(), List.of(), DeclaredRequests.NONE);
     }
 
     static Scope ofDeclared(Measurements run) {
@@ -61,20 +67,20 @@ final class Scope {
             activePeriods.add(
                     new Period(sent.get(0).arrival(), sent.get(sent.size() - 1).arrival()));
         }
-        return Period.spanning(activePeriods).map(List::of).orElse(run.whole());
+        return Period.spanOf(activePeriods).map(List::of).orElse(run.wholeRun());
     }
 
     /** Returns the time since an instant, and the requests that have ended in it. Does not read the older requests. */
-    static Scope since(Duration start, Measurements run) {
-        var recent = new ArrayList<MeasuredRequest>();
+    static Scope ofTimeSince(Duration start, Measurements run) {
+        var recentRequests = new ArrayList<MeasuredRequest>();
         for (var source : run.requests()) {
             for (int i = source.size() - 1; i >= 0 && source.get(i).ended().compareTo(start) > 0; i--) {
-                recent.add(source.get(i));
+                recentRequests.add(source.get(i));
             }
         }
-        recent.sort(Comparator.comparing(MeasuredRequest::arrival));
+        recentRequests.sort(Comparator.comparing(MeasuredRequest::arrival));
         var periods = List.of(new Period(start, run.now()));
-        return new Scope(run, periods, recent, run.declared().in(periods));
+        return new Scope(run, periods, recentRequests, run.declared().inPeriods(periods));
     }
 
     /** Returns the part of this scope that is in all of the groups. */
@@ -84,14 +90,16 @@ final class Scope {
         Predicate<MeasuredRequest> filter = request -> true;
         for (var group : groups.entrySet()) {
             filter = filter.and(group.getKey().select(group.getValue(), run.steps()));
-            selectedDeclared = selectedDeclared.in(group.getKey(), group.getValue(), run.steps());
+            selectedDeclared = selectedDeclared.inGroup(group.getKey(), group.getValue(), run.steps());
             if (group.getKey().isPhase()) {
                 selectedPeriods = Period.intersect(
                         selectedPeriods, group.getKey().periods(group.getValue(), run.steps(), run.now()));
             }
         }
 
-        // Workloads stop before the extension, so only declared traffic is active in that time.
+        // Only declared traffic runs during the extension. If the groups select none of that traffic, the scope ends
+        // with
+        // the last sent request, so that the idle time does not lower the throughput.
         boolean excludesDeclaredTraffic = selectedDeclared.isEmpty() && !declared.isEmpty();
         if (excludesDeclaredTraffic && !run.extension().isEmpty()) {
             selectedPeriods = Period.intersect(selectedPeriods, activeTime(run, requests, selectedDeclared));
@@ -101,6 +109,7 @@ final class Scope {
 
     /**
      * Passes windows of this scope to a consumer, in time order. A period that is shorter than a window is one window.
+     * A window is skipped if it has only declared traffic that has not changed since the previous window.
      *
      * @param step the time between the starts of two windows; the last window of a period ends with that period
      */
@@ -113,15 +122,19 @@ final class Scope {
                 boolean isLikePrevious =
                         requests.isEmpty() && !start.equals(period.from()) && declared.isConstantIn(withPrevious);
                 if (!isLikePrevious) {
-                    consumer.accept(window, in(window, window.until()));
+                    consumer.accept(window, inWindow(window, window.until()));
                 }
             }
             var last = new Period(lastStart, period.until()).intersect(period);
-            consumer.accept(last, in(last, last.until().plusNanos(1)));
+            // No window follows, so the last one also gets the requests that arrive exactly at its end.
+            consumer.accept(last, inWindow(last, last.until().plusNanos(1)));
         }
     }
 
-    /** Returns this scope without the copies of failed requests. In a short window, one copy would be a high error rate. */
+    /**
+     * Returns this scope without the failed requests that were extrapolated from a sample. Each of them stands for many
+     * requests, so a single one would give a short window a high error rate.
+     */
     Scope withoutEstimatedFailures() {
         var keptRequests = requests.stream()
                 .filter(request -> request.isSuccess() || request.standsFor() == 0)
@@ -130,16 +143,16 @@ final class Scope {
     }
 
     /** Returns one window, with the requests that arrive from its start and before the given time. */
-    Scope in(Period window, Duration arrivalsBefore) {
+    Scope inWindow(Period window, Duration arrivalsBefore) {
         return new Scope(
                 run,
                 List.of(window),
-                requests.subList(indexOf(window.from()), indexOf(arrivalsBefore)),
-                declared.in(List.of(window)));
+                requests.subList(firstArrivalIndex(window.from()), firstArrivalIndex(arrivalsBefore)),
+                declared.inPeriods(List.of(window)));
     }
 
     /** Returns the index of the first request that does not arrive before a time. */
-    private int indexOf(Duration time) {
+    private int firstArrivalIndex(Duration time) {
         return Gauge.firstIndex(requests, request -> request.arrival().compareTo(time) >= 0);
     }
 
@@ -152,7 +165,7 @@ final class Scope {
     }
 
     DiskGauges disks(String node) {
-        return run.disks().of(node);
+        return node.isEmpty() ? run.disks().ofRing() : run.disks().ofNode(node);
     }
 
     private boolean contains(Duration time) {
@@ -172,18 +185,18 @@ final class Scope {
     }
 
     Reading timeUnderReplicated() {
-        return Reading.of(secondsOutsideExtension(gauges().missingReplicas.atLeast(1, periods)));
+        return Reading.of(secondsOutsideExtension(gauges().missingReplicas.periodsAtLeast(1, periods)));
     }
 
     /** Returns the mean duration of the operations of one kind that have completed in this scope. */
     Reading operationDuration(String name) {
-        var completed = new ArrayList<Period>();
+        var completedPeriods = new ArrayList<Period>();
         for (var operation : run.operations()) {
             if (operation.name().equals(name) && operation.isCompleted()) {
-                completed.add(operation.period());
+                completedPeriods.add(operation.period());
             }
         }
-        return meanDuration(completed, "no " + name + " has completed");
+        return meanDuration(completedPeriods, "no " + name + " has completed");
     }
 
     Reading stepDuration(String label) {
@@ -194,21 +207,21 @@ final class Scope {
     }
 
     private Reading meanDuration(List<Period> intervals, String emptyReason) {
-        var ended =
+        var endedPeriods =
                 intervals.stream().filter(period -> contains(period.until())).toList();
-        if (ended.isEmpty()) {
+        if (endedPeriods.isEmpty()) {
             return Reading.none(emptyReason + (intervals.isEmpty() ? "" : " in that time"));
         }
         return Reading.of(
-                secondsOutsideExtension(ended) / ended.size(),
-                ended.size() > 1 ? "as the mean of " + ended.size() : "");
+                secondsOutsideExtension(endedPeriods) / endedPeriods.size(),
+                endedPeriods.size() > 1 ? "as the mean of " + endedPeriods.size() : "");
     }
 
     /** Returns the time of this scope that lies between the start of the first operation and the end of the last. */
     Reading operationsDuration() {
         var operationPeriods =
                 run.operations().stream().map(Measurements.Operation::period).toList();
-        return Period.spanning(operationPeriods)
+        return Period.spanOf(operationPeriods)
                 .map(span -> Reading.of(seconds(Period.intersect(periods, List.of(span)))))
                 .orElse(Reading.none("no operation has run"));
     }
@@ -218,7 +231,7 @@ final class Scope {
      *
      * @param node the only node that counts, or an empty string for all
      */
-    Reading ofSessions(String node, ToDoubleFunction<Measurements.Session> amount) {
+    Reading sumOverSessions(String node, ToDoubleFunction<Measurements.Session> amount) {
         double total = 0;
         for (var session : run.sessions()) {
             if (node.isEmpty() || session.node().value().equals(node)) {
@@ -247,19 +260,22 @@ final class Scope {
         return Reading.of(total);
     }
 
-    /** A bound on the retries of a run that streams nothing would be met without checking anything. */
+    /**
+     * Returns the number of file retries. It has no value if nothing was streamed, so that a bound on the retries
+     * cannot pass without checking anything.
+     */
     Reading retries(String node) {
         return run.sessions().isEmpty()
                 ? Reading.none("nothing was streamed")
-                : ofSessions(node, Measurements.Session::retries);
+                : sumOverSessions(node, Measurements.Session::retries);
     }
 
     Reading peak(Gauge gauge) {
         return gauge.peak(periods).map(this::readingWithTime).orElse(Reading.none(gauge.emptyReason));
     }
 
-    Reading end(Gauge gauge) {
-        return gauge.end(periods).map(Scope::readingOf).orElse(Reading.none(gauge.emptyReason));
+    Reading endValue(Gauge gauge) {
+        return gauge.lastSample(periods).map(Scope::readingOf).orElse(Reading.none(gauge.emptyReason));
     }
 
     private static Reading readingOf(Gauge.Sample sample) {
@@ -283,15 +299,15 @@ final class Scope {
     }
 
     Reading timeAtLeast(double threshold, Gauge gauge) {
-        return gauge.end(periods).isEmpty()
+        return gauge.lastSample(periods).isEmpty()
                 ? Reading.none(gauge.emptyReason)
-                : Reading.of(seconds(gauge.atLeast(threshold, periods)));
+                : Reading.of(seconds(gauge.periodsAtLeast(threshold, periods)));
     }
 
-    /** The time so far would understate the time that the rest of the hints need. */
+    /** Returns the time spent delivering hints, or no value while some remain, because the time so far would be too short. */
     Reading drainTime() {
         var draining = gauges().drainingHints;
-        boolean isCutShort = contains(run.now()) && end(draining).value() > 0;
+        boolean isCutShort = contains(run.now()) && endValue(draining).value() > 0;
         return isCutShort
                 ? Reading.none(
                         "hints are still being delivered; add a step that waits, with when: \"pending_hints.end < 1\"")
@@ -308,38 +324,42 @@ final class Scope {
 
     RequestStats stats() {
         if (stats == null) {
-            stats = RequestStats.of(declared.addedTo(requests), any -> true);
+            stats = RequestStats.of(declared.combineWith(requests), any -> true);
         }
         return stats;
     }
 
     /**
-     * Returns whether the requests can decide an upper bound: they are so many that one may exceed it, or several do.
+     * Returns whether this scope has enough requests to decide an upper bound. It does if the allowed share amounts to
+     * at least one request, or if more requests exceed the bound than coincidence explains.
      *
      * @param allowedShare the share of the requests that may exceed the bound
      */
     boolean canDecide(double allowedShare, Predicate<MeasuredRequest> exceedsBound) {
-        boolean areEnough = allowedShare == 0 || stats().count() >= Math.round(1 / allowedShare) || !declared.isEmpty();
-        return stats().count() > 0 && (areEnough || MeasuredRequest.count(requests, exceedsBound) > MAX_OUTLIERS);
+        boolean hasEnoughRequests =
+                allowedShare == 0 || stats().count() >= Math.round(1 / allowedShare) || !declared.isEmpty();
+        return stats().count() > 0
+                && (hasEnoughRequests || MeasuredRequest.count(requests, exceedsBound) > MAX_OUTLIERS);
     }
 
     Reading latency(Function<RequestStats, Duration> statistic) {
         return ofRequests(
                 stats -> statistic.apply(stats).toNanos() / 1e6,
-                stats -> declared.series().isEmpty() ? "over " + requests(stats) : "");
+                stats -> declared.series().isEmpty() ? "over " + formatRequestCount(stats) : "");
     }
 
-    Reading failed() {
-        return ofRequests(RequestStats::failed, stats -> "of " + requests(stats));
+    Reading failedCount() {
+        return ofRequests(RequestStats::failed, stats -> "of " + formatRequestCount(stats));
     }
 
+    /** Returns a function of the error rate, which is a fraction from 0 to 1. */
     Reading ofErrorRate(DoubleUnaryOperator conversion) {
         return ofRequests(
                 stats -> conversion.applyAsDouble(stats.errorRate()),
-                stats -> "with " + Amounts.count(stats.failed()) + " of " + requests(stats) + " failed");
+                stats -> "with " + Amounts.count(stats.failed()) + " of " + formatRequestCount(stats) + " failed");
     }
 
-    private static String requests(RequestStats stats) {
+    private static String formatRequestCount(RequestStats stats) {
         return Amounts.count(stats.count(), "request");
     }
 
@@ -348,9 +368,10 @@ final class Scope {
     }
 
     Reading throughput() {
-        long succeeded = stats().succeeded();
+        long successCount = stats().succeeded();
         return seconds(periods) > 0
-                ? Reading.of(succeeded / seconds(periods), "from " + Amounts.count(succeeded, "successful request"))
+                ? Reading.of(
+                        successCount / seconds(periods), "from " + Amounts.count(successCount, "successful request"))
                 : Reading.none("the clients did not run in the selected time");
     }
 
@@ -363,27 +384,27 @@ final class Scope {
     }
 
     /** The successful reads of single keys, and the stale ones among them. */
-    record Staleness(long reads, long stale, Duration oldest) {}
+    record Staleness(long reads, long staleReads, Duration maxAge) {}
 
     Reading ofStaleness(ToDoubleFunction<Staleness> statistic) {
         long reads = 0;
-        long stale = 0;
-        var oldest = Duration.ZERO;
+        long staleReadCount = 0;
+        var maxAge = Duration.ZERO;
         for (var request : requests) {
             boolean isKeyRead =
                     request.type() == RequestType.READ && request.content().isPresent();
             if (isKeyRead && request.isSuccess()) {
                 var age = request.staleness().orElse(Duration.ZERO);
                 reads += request.weight();
-                stale += request.staleness().isPresent() ? request.weight() : 0;
-                oldest = age.compareTo(oldest) > 0 ? age : oldest;
+                staleReadCount += request.staleness().isPresent() ? request.weight() : 0;
+                maxAge = age.compareTo(maxAge) > 0 ? age : maxAge;
             }
         }
         if (reads == 0) {
             return Reading.none("no read of a key succeeded"
                     + (declared.isEmpty() ? "" : "; only a workload on rows can find stale reads"));
         }
-        var detail = "with " + Amounts.count(stale) + " of " + Amounts.count(reads, "read") + " stale";
-        return Reading.of(statistic.applyAsDouble(new Staleness(reads, stale, oldest)), detail);
+        var detail = "with " + Amounts.count(staleReadCount) + " of " + Amounts.count(reads, "read") + " stale";
+        return Reading.of(statistic.applyAsDouble(new Staleness(reads, staleReadCount, maxAge)), detail);
     }
 }

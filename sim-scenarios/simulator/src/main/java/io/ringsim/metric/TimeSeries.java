@@ -21,8 +21,8 @@ public record TimeSeries(Duration window, Map<String, List<Double>> values, List
 
     /** Returns the series of all metrics that vary in time and have a value, in at most 300 windows of a round length. */
     public static TimeSeries of(Measurements run) {
-        var series = of(run.table().varying(), windowFor(run.now()), run);
-        series.values.values().removeIf(values -> values.stream().allMatch(value -> value.isNaN()));
+        var series = of(run.table().timeSeriesQueries(), windowFor(run.now()), run);
+        series.values.values().removeIf(TimeSeries::hasNoValue);
         return new TimeSeries(series.window, series.values, run.disks().rows());
     }
 
@@ -31,15 +31,19 @@ public record TimeSeries(Duration window, Map<String, List<Double>> values, List
         var values = new LinkedHashMap<String, List<Double>>();
         var wholeRun = Scope.ofClients(run).narrow(queries.get(0).groups());
         for (var start = Duration.ZERO; start.compareTo(run.now()) < 0; start = start.plus(window)) {
-            var period =
-                    new Period(start, start.plus(window)).intersect(run.whole().get(0));
-            var scope = wholeRun.in(period, start.plus(window));
+            var period = new Period(start, start.plus(window))
+                    .intersect(run.wholeRun().get(0));
+            var scope = wholeRun.inWindow(period, start.plus(window));
             for (var query : queries) {
                 values.computeIfAbsent(query.metric().column(), any -> new ArrayList<>())
                         .add(query.read(scope).value());
             }
         }
         return new TimeSeries(window, values, List.of());
+    }
+
+    private static boolean hasNoValue(List<Double> windowValues) {
+        return windowValues.stream().allMatch(value -> value.isNaN());
     }
 
     private static Duration windowFor(Duration runTime) {

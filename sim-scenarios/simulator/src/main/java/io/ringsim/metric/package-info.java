@@ -1,5 +1,5 @@
 /**
- * The metrics of a run. {@link io.ringsim.metric.MetricTable} defines each metric once, as a function of the
+ * The metrics of a run. {@link io.ringsim.metric.MetricTable} lists each metric once, as a function of the
  * {@link io.ringsim.metric.Measurements} of a run. Only {@link io.ringsim.metric.Metric} is public API.
  */
 @API(status = API.Status.INTERNAL)

@@ -34,28 +34,34 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
- * The subject of a {@code plan} command, as a scenario.
+ * The change that a {@code plan} command asks about, expressed as a scenario that can be simulated. The timeline begins
+ * with the steps that recreate the ring's present state, continues with the steps of the change, and may end with
+ * cleanups.
  *
- * @param first the timeline index of the first step that the command asks about
- * @param cleanups the number of steps at the end of the timeline that clean up after the change
+ * @param firstStepIndex the timeline index of the first step that the command asks about
+ * @param cleanupCount the number of steps at the end of the timeline that clean up after the change
  */
-public record Change(String name, Kind kind, Scenario scenario, int first, int cleanups) {
+public record Change(String name, Kind kind, Scenario scenario, int firstStepIndex, int cleanupCount) {
     /** The pause between steps. Within it, gossip settles and dead nodes are marked down. */
     private static final Duration PAUSE = Duration.ofMinutes(2);
 
     private static final Step.At BEGINNING = new Step.At(Duration.ZERO);
 
-    /** In a ring with more nodes, gossip and one cleanup after another would take most of a plan's time. */
-    private static final int SMALL_RING = 24;
+    /**
+     * A ring with more nodes {@linkplain #isLarge is large}. Simulating its gossip, or one cleanup after another, would
+     * take most of the time that a plan needs.
+     */
+    private static final int SMALL_RING_NODES_MAX = 24;
 
     /** The virtual time that a change may take, unless it is a scenario's own timeline. */
-    private static final Duration TIME_MAX = Duration.ofDays(3_650);
+    private static final Duration VIRTUAL_TIME_MAX = Duration.ofDays(3_650);
 
     /** Creates a change without cleanups. */
-    public Change(String name, Kind kind, Scenario scenario, int first) {
-        this(name, kind, scenario, first, 0);
+    public Change(String name, Kind kind, Scenario scenario, int firstStepIndex) {
+        this(name, kind, scenario, firstStepIndex, /* cleanupCount= */ 0);
     }
 
+    /** How the steps of the scenario relate to the command. */
     public enum Kind {
         /** One operation. The other steps only lead to the state in which it starts. */
         OPERATION,
@@ -65,28 +71,34 @@ public record Change(String name, Kind kind, Scenario scenario, int first, int c
         TIMELINE
     }
 
-    /** Returns an operation that takes the place of its step in the timeline or, without such a step, starts now. */
+    /**
+     * Returns a change of one operation. If the timeline already schedules this operation for a later time, the action
+     * replaces the action of that step. Otherwise the operation starts from the ring's {@linkplain #presentStateOf
+     * present state}.
+     */
     public static Change operation(Scenario base, OperatorAction action) {
-        var existingStep = base.step(action.name(), action.node());
+        var existingStep = base.findStep(action.name(), action.node());
         if (existingStep.isPresent() && !existingStep.get().start().equals(BEGINNING)) {
             var steps = new ArrayList<>(base.timeline());
             int index = steps.indexOf(existingStep.get());
             steps.set(index, existingStep.get().with(action));
             return new Change(action.name(), Kind.OPERATION, base.withTimeline(steps), index);
         }
-        var steps = new ArrayList<>(present(base).timeline());
+        var steps = new ArrayList<>(presentStateOf(base).timeline());
         steps.removeIf(step -> OperatorAction.matches(step, action.name(), action.node()));
-        steps.add(new Step(new Step.At(existingStep.isPresent() ? PAUSE : PAUSE.plusSeconds(10)), action));
-        return new Change(action.name(), Kind.OPERATION, withOnly(base, steps), steps.size() - 1);
+        // A new operation starts just after the operations in progress, which start at PAUSE.
+        Duration start = existingStep.isPresent() ? PAUSE : PAUSE.plusSeconds(10);
+        steps.add(new Step(new Step.At(start), action));
+        return new Change(action.name(), Kind.OPERATION, withOnlySteps(base, steps), steps.size() - 1);
     }
 
-    /** Returns steps that start once the operations in progress have ended. */
+    /** Returns a change whose actions run one after another, once the operations in progress have ended. */
     public static Change sequence(String name, Scenario base, List<? extends OperatorAction> actions) {
-        Scenario present = present(base);
+        Scenario present = presentStateOf(base);
         return new Change(
                 name,
                 Kind.SEQUENCE,
-                withOnly(base, followedBy(present, actions).timeline()),
+                withOnlySteps(base, followedBy(present, actions).timeline()),
                 present.timeline().size());
     }
 
@@ -101,21 +113,27 @@ public record Change(String name, Kind kind, Scenario scenario, int first, int c
     }
 
     /** Returns the scenario with only the steps that describe its present state: dead nodes and operations in progress. */
-    public static Scenario present(Scenario base) {
+    public static Scenario presentStateOf(Scenario base) {
         var steps = new ArrayList<Step>();
-        base.initiallyDown().forEach(node -> steps.add(crash(node)));
-        base.timeline().stream()
-                .filter(step -> step.start().equals(BEGINNING) && step.action() instanceof OperatorAction)
-                .forEach(step -> steps.add(new Step(
-                        new Step.At(PAUSE), step.action(), Optional.empty(), Optional.of("in-progress"), false)));
-        return withOnly(base, steps);
+        base.initiallyDownNodes().forEach(node -> steps.add(crash(node)));
+        for (Step step : base.timeline()) {
+            boolean isInProgress = step.start().equals(BEGINNING) && step.action() instanceof OperatorAction;
+            if (isInProgress) {
+                steps.add(new Step(
+                        new Step.At(PAUSE), step.action(), Optional.empty(), Optional.of("in-progress"), false));
+            }
+        }
+        return withOnlySteps(base, steps);
     }
 
-    private static Scenario withOnly(Scenario base, List<Step> steps) {
+    private static Scenario withOnlySteps(Scenario base, List<Step> steps) {
         return withFewerSteps(base, steps).withExpect(List.of()).withWorkloads(List.of());
     }
 
-    /** Returns a scenario whose model no longer names the nodes that only the omitted steps add. */
+    /**
+     * Returns the scenario with only the given steps. An omitted step may have added a node, so the disk capacities and
+     * overrides of nodes that no longer exist are removed from the model.
+     */
     private static Scenario withFewerSteps(Scenario base, List<Step> steps) {
         var reducedScenario = base.withTimeline(steps);
         var removedNodes = new TreeSet<>(base.nodes());
@@ -137,10 +155,10 @@ public record Change(String name, Kind kind, Scenario scenario, int first, int c
     }
 
     /** Returns the topology that the operations in progress lead to, if they complete. */
-    public static Topology settled(Scenario base) {
-        var ring = ScenarioRing.of(present(base), base.seed());
-        var topology = new Topology(ring.design().ring(), ring.design().keyspaces(), base.initiallyDown());
-        for (var step : present(base).timeline()) {
+    public static Topology settledTopology(Scenario base) {
+        var ring = ScenarioRing.of(presentStateOf(base), base.seed());
+        var topology = new Topology(ring.design().ring(), ring.design().keyspaces(), base.initiallyDownNodes());
+        for (var step : presentStateOf(base).timeline()) {
             if (step.action() instanceof OperatorAction action
                     && action.request(ring.joiners()).isPresent()) {
                 topology = topology.after(
@@ -153,10 +171,10 @@ public record Change(String name, Kind kind, Scenario scenario, int first, int c
     }
 
     /** Returns the scenario in which the nodes are down from the beginning. */
-    public static Scenario withDown(Scenario base, List<NodeId> nodes) {
+    public static Scenario withNodesDown(Scenario base, List<NodeId> nodes) {
         var crashes = nodes.stream()
                 .distinct()
-                .filter(node -> !base.initiallyDown().contains(node))
+                .filter(node -> !base.initiallyDownNodes().contains(node))
                 .map(Change::crash);
         return base.withTimeline(
                 Stream.concat(crashes, base.timeline().stream()).toList());
@@ -167,52 +185,53 @@ public record Change(String name, Kind kind, Scenario scenario, int first, int c
     }
 
     /** Returns the change on a ring whose members have the given tokens, with another seed. */
-    Change on(TokenRing ring, long seed) {
+    Change withTokensAndSeed(TokenRing ring, long seed) {
         var tokens = new TreeMap<NodeId, List<Token>>();
         ring.members().forEach(member -> tokens.put(member.node(), member.tokens()));
         UnaryOperator<RingSpec.Node> withRingTokens = node -> new RingSpec.Node(
                 node.node(), node.location(), node.numTokens(), tokens.getOrDefault(node.node(), node.tokens()));
-        return with(scenario.withRing(scenario.ring().mapNodes(ring.partitioner(), withRingTokens))
+        return withScenario(scenario.withRing(scenario.ring().mapNodes(ring.partitioner(), withRingTokens))
                 .withSeed(seed));
     }
 
-    public Change with(Scenario other) {
-        return new Change(name, kind, other, first, cleanups);
+    public Change withScenario(Scenario other) {
+        return new Change(name, kind, other, firstStepIndex, cleanupCount);
     }
 
     /** Returns the change with another action for the step that the command asks about. */
     Change withSubject(OperatorAction action) {
         var steps = new ArrayList<>(scenario.timeline());
-        steps.set(first, steps.get(first).with(action));
-        return with(scenario.withTimeline(steps));
+        steps.set(firstStepIndex, steps.get(firstStepIndex).with(action));
+        return withScenario(scenario.withTimeline(steps));
     }
 
-    /** Returns the change without some of its steps. Other steps can be equal to them, so identity counts. */
+    /** Returns the change without the given steps. Steps are compared by identity, because two steps can be equal. */
     @SuppressWarnings("ReferenceEquality")
-    Change without(List<Step> omitted) {
+    Change withoutSteps(List<Step> omitted) {
         Predicate<Step> isKept = step -> omitted.stream().noneMatch(other -> other == step);
         var steps = scenario.timeline();
-        int position = (int) steps.subList(0, first).stream().filter(isKept).count();
+        int keptFirstStepIndex =
+                (int) steps.subList(0, firstStepIndex).stream().filter(isKept).count();
         return new Change(
                 name,
                 kind,
                 withFewerSteps(scenario, steps.stream().filter(isKept).toList()),
-                position,
-                cleanups);
+                keptFirstStepIndex,
+                cleanupCount);
     }
 
     /** Returns the change in which rewriting rows has the cost at one end of its range. */
-    Change with(RewriteCost cost) {
+    Change withRewriteCost(RewriteCost cost) {
         UnaryOperator<KeyspaceSpec.Table> withCost =
-                table -> table.withShape(table.shape().withRewriteCost(cost.of(table.shape())));
+                table -> table.withShape(table.shape().withRewriteCost(cost.costOf(table.shape())));
         var keyspaces = scenario.keyspaces().stream()
                 .map(keyspace -> keyspace.mapTables(withCost))
                 .toList();
         var limits = scenario.limits();
-        return with(scenario.withKeyspaces(keyspaces)
-                .withLimits(limits.with(
-                        limits.virtual().multipliedBy((long) Math.ceil(cost.of(TableShape.DEFAULTS))),
-                        limits.events())));
+        // Slower rewriting must not make the simulation reach its time limit.
+        Duration timeLimit = limits.virtual().multipliedBy((long) Math.ceil(cost.costOf(TableShape.DEFAULTS)));
+        return withScenario(
+                scenario.withKeyspaces(keyspaces).withLimits(limits.withTimeAndEvents(timeLimit, limits.events())));
     }
 
     /**
@@ -220,33 +239,33 @@ public record Change(String name, Kind kind, Scenario scenario, int first, int c
      *
      * @param notes receives a sentence for each simplification
      */
-    Change simplified(Consumer<String> notes) {
-        var result = scenario.withExpect(List.of()).withRing(ringWithNewRacks());
+    Change simplify(Consumer<String> notes) {
+        var simplifiedScenario = scenario.withExpect(List.of()).withRing(ringWithNewRacks());
         if (kind != Kind.TIMELINE) {
-            result = result.withLimits(
-                    scenario.limits().with(TIME_MAX, scenario.limits().events()));
+            simplifiedScenario = simplifiedScenario.withLimits(scenario.limits()
+                    .withTimeAndEvents(VIRTUAL_TIME_MAX, scenario.limits().events()));
         }
         boolean needsClients = scenario.timeline().stream()
                 .anyMatch(step -> step.action() instanceof ClientStep
                         || step.start().guard().orElse(null) instanceof MetricCondition);
         if (!needsClients && !scenario.workloads().isEmpty()) {
             notes.accept("a plan leaves out the scenario's workloads and expectations; ringsim run has them");
-            result = result.withWorkloads(List.of());
+            simplifiedScenario = simplifiedScenario.withWorkloads(List.of());
         }
         boolean isGossipTooSlow = isLarge() && scenario.membership() == MembershipKind.GOSSIP;
         if (kind != Kind.TIMELINE && isGossipTooSlow) {
-            notes.accept("the ring has more than " + SMALL_RING
+            notes.accept("the ring has more than " + SMALL_RING_NODES_MAX
                     + " nodes, so a model of the membership stands in for gossip");
-            result = result.withMembership(MembershipKind.CLUSTER);
+            simplifiedScenario = simplifiedScenario.withMembership(MembershipKind.CLUSTER);
         }
-        return with(result);
+        return withScenario(simplifiedScenario);
     }
 
     boolean isLarge() {
-        return scenario.nodes().size() > SMALL_RING;
+        return scenario.nodes().size() > SMALL_RING_NODES_MAX;
     }
 
-    /** A scenario file must declare the racks and datacenters of its joining nodes. */
+    /** Returns the ring with the racks and datacenters of the joining nodes added, as a valid scenario requires. */
     private RingSpec ringWithNewRacks() {
         var datacenters = new LinkedHashMap<String, RingSpec.Datacenter>();
         scenario.ring().datacenters().forEach(dc -> datacenters.put(dc.name(), dc));
@@ -271,13 +290,13 @@ public record Change(String name, Kind kind, Scenario scenario, int first, int c
      * Returns the change, followed by a cleanup of each of the nodes.
      *
      * @param last the operation that has ended last
-     * @param now the time since which no operation is left
+     * @param now the current virtual time, at which no operation is running or pending
      */
     Change withCleanup(List<NodeId> nodes, OperationFacts last, Duration now) {
         var steps = new ArrayList<>(scenario.timeline());
-        boolean isInOrder = last.step().equals(Optional.of(steps.get(steps.size() - 1)))
-                && last.operation().ended().equals(Optional.of(now));
-        Step.Start start = isInOrder
+        boolean hasFinalStepJustEnded = last.step().equals(Optional.of(steps.get(steps.size() - 1)))
+                && last.operation().endedAt().equals(Optional.of(now));
+        Step.Start start = hasFinalStepJustEnded
                 ? new Step.After(Step.PREVIOUS, PAUSE, Optional.empty())
                 : new Step.At(Duration.ofSeconds(now.plus(PAUSE).toSeconds()));
         for (NodeId node : nodes) {
@@ -286,23 +305,23 @@ public record Change(String name, Kind kind, Scenario scenario, int first, int c
                     ? new Step.With(Step.PREVIOUS, Duration.ZERO, Optional.empty())
                     : new Step.After(Step.PREVIOUS, Duration.ZERO, Optional.empty());
         }
-        return new Change(name, kind, scenario.withTimeline(steps), first, nodes.size());
+        return new Change(name, kind, scenario.withTimeline(steps), firstStepIndex, nodes.size());
     }
 
-    /** Returns whether a step is one of the final cleanups. An earlier step can be equal to one, so identity counts. */
+    /** Returns whether a step is one of the final cleanups. It compares by identity, because two steps can be equal. */
     @SuppressWarnings("ReferenceEquality")
     boolean isCleanup(Step step) {
         var steps = scenario.timeline();
-        return steps.subList(steps.size() - cleanups, steps.size()).stream().anyMatch(cleanup -> cleanup == step);
+        return steps.subList(steps.size() - cleanupCount, steps.size()).stream().anyMatch(cleanup -> cleanup == step);
     }
 
     /** Returns whether a step is the one operation that the command asks about. */
     boolean isSubject(Step step) {
-        return kind == Kind.OPERATION && step.equals(scenario.timeline().get(first));
+        return kind == Kind.OPERATION && step.equals(scenario.timeline().get(firstStepIndex));
     }
 
     /** Returns whether the operator starts no further step after this one has ended. */
-    boolean endsWith(Step step, boolean hasSucceeded) {
+    boolean isEndedBy(Step step, boolean hasSucceeded) {
         if (kind == Kind.SEQUENCE) {
             return !hasSucceeded;
         }
@@ -311,8 +330,9 @@ public record Change(String name, Kind kind, Scenario scenario, int first, int c
     }
 
     /**
-     * Returns whether the outcome can depend on the durations of the steps: clients compete with them, or some step does
-     * not wait for the end of the previous one. Nodes that are down throughout do not count.
+     * Returns whether the outcome can depend on how long the steps take. That is the case if the timeline injects a
+     * fault, if a step does not wait for the end of the previous step, or if there is client traffic. The crashes of
+     * nodes that are down from the beginning do not count as faults.
      */
     boolean dependsOnTiming() {
         boolean isFirst = true;
@@ -324,7 +344,8 @@ public record Change(String name, Kind kind, Scenario scenario, int first, int c
             boolean followsPrevious = step.start() instanceof Step.After after
                     && after.step().equals(Step.PREVIOUS)
                     && after.guard().isEmpty();
-            if (step.action() instanceof Fault || !(isFirst || followsPrevious)) {
+            boolean mayOverlap = !isFirst && !followsPrevious;
+            if (step.action() instanceof Fault || mayOverlap) {
                 return true;
             }
             isFirst = false;

@@ -21,6 +21,7 @@ import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
@@ -46,14 +47,17 @@ public record Forecast(
         Optional<Forecast> remedy) {
     private static final int MAX_SAMPLES = 7;
     private static final int MIN_SAMPLES = 3;
-    private static final int MAX_ITEMS = 20;
+    private static final int MAX_LISTED_ITEMS = 20;
 
-    /** The tokens of the ring times the steps, summed over all samples. A ring counts as at least {@link #MIN_COUNTED_TOKENS} tokens. */
+    /**
+     * Limits the number of samples for large changes. One sample costs the number of steps times the number of tokens in
+     * the ring, where a small ring counts as {@link #MIN_COUNTED_TOKENS} tokens.
+     */
     private static final int SAMPLE_BUDGET = 7_000;
 
     private static final int MIN_COUNTED_TOKENS = 1_000;
 
-    /** The extent of a forecast. Each includes the ones before it. */
+    /** How much a forecast simulates. Each scope includes the scopes that are declared before it. */
     public enum Scope {
         /** One simulation, which ends with the change. */
         CHANGE,
@@ -63,23 +67,29 @@ public record Forecast(
         VARIATIONS
     }
 
+    /** The most likely duration, and the range that the uncertain cost of streaming allows. */
     public record Durations(Duration low, Duration likely, Duration high) {
-        /** Returns the range of the simulated durations, and of the steps' estimates. Concurrent steps share their delays. */
+        /**
+         * Returns the range that covers the simulated durations and the estimates for both ends of {@link RewriteCost}.
+         * Concurrent steps are delayed at the same time, so the sum of their delays is scaled by the ratio of the
+         * elapsed time to the sum of their durations.
+         */
         static Durations of(Duration likely, List<Plan> steps, List<Duration> variedDurations) {
-            double sum = steps.stream()
+            double totalMillis = steps.stream()
                     .mapToDouble(step -> step.duration().toMillis())
                     .sum();
             var durations = new ArrayList<>(variedDurations);
             for (var cost : RewriteCost.values()) {
-                long delay = steps.stream()
+                long delayMillis = steps.stream()
                         .mapToLong(step -> step.delayAt(cost).toMillis())
                         .sum();
-                durations.add(likely.plusMillis((long) (delay * (likely.toMillis() / Math.max(1, sum)))));
+                durations.add(likely.plusMillis((long) (delayMillis * (likely.toMillis() / Math.max(1, totalMillis)))));
             }
             return new Durations(Collections.min(durations), likely, Collections.max(durations));
         }
     }
 
+    /** The distribution of one result over the samples. */
     public record Spread<T>(T lowest, T median, T highest) {
         static <T extends Comparable<T>> Spread<T> of(List<Rehearsal> runs, Function<Rehearsal, T> value) {
             var sorted = runs.stream().map(value).sorted().toList();
@@ -91,6 +101,12 @@ public record Forecast(
         }
     }
 
+    /**
+     * The results of several simulations of the change, each with different tokens.
+     *
+     * @param count the number of simulations
+     * @param failing the number of simulations in which the change does not work
+     */
     public record Samples(
             int count, int failing, Spread<Long> totalBytes, Spread<Duration> duration, Spread<Double> balance) {
         static Samples of(List<Rehearsal> runs) {
@@ -99,7 +115,7 @@ public record Forecast(
                     (int) runs.stream().filter(run -> !run.works()).count(),
                     Spread.of(runs, Rehearsal::totalBytes),
                     Spread.of(runs, Rehearsal::duration),
-                    Spread.of(runs, run -> run.last().after().rackSkew()));
+                    Spread.of(runs, run -> run.lastStep().after().rackSkew()));
         }
     }
 
@@ -111,30 +127,50 @@ public record Forecast(
      */
     public static Forecast of(Change requestedChange, LoadedRing ring, Scope scope, Rehearsal.Runner runner) {
         requireOperations(requestedChange.scenario(), ring);
-        return of(requestedChange, ring, scope, runner, false);
+        var notes = new LinkedHashSet<String>();
+        Change change = requestedChange.simplify(notes::add);
+        var likely = Rehearsal.simulateReported(change, scope, runner, "the change");
+        var forecast = fromLikelyRun(change, likely, notes, ring, scope, runner);
+        return withSourceDatacenter(likely)
+                .map(remedy -> forecast.withRemedy(forecastRemedy(remedy, ring, scope, runner)))
+                .orElse(forecast);
     }
 
-    private static Forecast of(
-            Change requestedChange, LoadedRing ring, Scope scope, Rehearsal.Runner runner, boolean isRemedy) {
+    private static Forecast forecastRemedy(Change remedy, LoadedRing ring, Scope scope, Rehearsal.Runner runner) {
         var notes = new LinkedHashSet<String>();
-        Change change = requestedChange.simplified(notes::add);
-        var likely =
-                Rehearsal.of(change, scope != Scope.CHANGE, runner, isRemedy ? "the remedy" : "the change", !isRemedy);
+        Change change = remedy.simplify(notes::add);
+        var likely = Rehearsal.simulateUnreported(change, scope, runner, "the remedy");
+        return fromLikelyRun(change, likely, notes, ring, scope, runner);
+    }
 
+    /** Runs the further simulations that the scope asks for, and returns a forecast without a remedy. */
+    private static Forecast fromLikelyRun(
+            Change change,
+            Rehearsal likely,
+            Set<String> simplifications,
+            LoadedRing ring,
+            Scope scope,
+            Rehearsal.Runner runner) {
         boolean isVaried = scope == Scope.VARIATIONS;
         var variations = isVaried ? simulateVariations(change, likely, runner) : List.<Rehearsal>of();
-        var samples = isVaried ? sample(change, likely, ring, runner) : Optional.<Samples>empty();
+        var samples = isVaried ? sampleTokens(change, likely, ring, runner) : Optional.<Samples>empty();
         var unknowns = isVaried ? List.<String>of() : unknowns(change, ring);
+        var notes = new LinkedHashSet<>(simplifications);
         notes.addAll(assumptions(change, likely, scope));
         notes.addAll(advice(likely));
 
-        var remedy = withSourceDatacenter(likely)
-                .filter(any -> !isRemedy)
-                .map(alternative -> of(alternative, ring, scope, runner, true));
-        var warnings = new LinkedHashSet<>(Warning.ranked(ForecastWarnings.of(likely, variations, samples, ring)));
-        remedy.ifPresent(alternative -> warnings.addAll(alternative.warnings()));
-        var rankedWarnings = warnings.stream().sorted(Warning.BY_RANK).toList();
-        return new Forecast(likely, variations, samples, rankedWarnings, List.copyOf(notes), unknowns, remedy);
+        var warnings =
+                sortByRank(Warning.mergeAndRank(ForecastWarnings.of(likely, variations, samples, ring)).stream());
+        return new Forecast(likely, variations, samples, warnings, List.copyOf(notes), unknowns, Optional.empty());
+    }
+
+    private Forecast withRemedy(Forecast remedyForecast) {
+        var allWarnings = sortByRank(Stream.concat(warnings.stream(), remedyForecast.warnings().stream()));
+        return new Forecast(likely, variations, samples, allWarnings, notes, unknowns, Optional.of(remedyForecast));
+    }
+
+    private static List<Warning> sortByRank(Stream<Warning> warnings) {
+        return warnings.distinct().sorted(Warning.BY_RANK).toList();
     }
 
     /** Simulates the lowest and the highest cost of streaming, unless the change fails regardless of timing. */
@@ -143,8 +179,10 @@ public record Forecast(
             return List.of();
         }
         return List.of(
-                Rehearsal.of(change.with(RewriteCost.LOW), false, runner, "low estimate", false),
-                Rehearsal.of(change.with(RewriteCost.HIGH), false, runner, "high estimate", false));
+                Rehearsal.simulateUnreported(
+                        change.withRewriteCost(RewriteCost.LOW), Scope.CHANGE, runner, "low estimate"),
+                Rehearsal.simulateUnreported(
+                        change.withRewriteCost(RewriteCost.HIGH), Scope.CHANGE, runner, "high estimate"));
     }
 
     private static List<String> assumptions(Change change, Rehearsal likely, Scope scope) {
@@ -198,9 +236,12 @@ public record Forecast(
         }
     }
 
-    /** Returns the change in which a rebuild from empty nodes names the datacenter that has the data. */
+    /**
+     * Returns the remedy for a rebuild that has streamed from empty nodes: the same rebuild, with the datacenter that has
+     * the data as its source. Returns empty for any other change.
+     */
     private static Optional<Change> withSourceDatacenter(Rehearsal run) {
-        Plan last = run.last();
+        Plan last = run.lastStep();
         var rebuild = last.operation().request(Rebuild.class);
         var source = last.facts().emptySources().flatMap(EmptySources::datacenter);
         if (rebuild.isEmpty() || source.isEmpty() || run.change().kind() != Change.Kind.OPERATION) {
@@ -215,12 +256,12 @@ public record Forecast(
         var notes = new ArrayList<String>();
         List<Plan> steps = run.change().kind() == Change.Kind.SEQUENCE ? List.of() : run.steps();
         for (var step : steps) {
-            // The runbook repeats the advice for each bootstrap.
-            if (step.verdict().works() && !step.operation().is(Bootstrap.class)) {
+            // The advice for a bootstrap is left out, because the runbook already gives it for each new node.
+            if (step.verdict().works() && !step.operation().hasRequestType(Bootstrap.class)) {
                 step.operation().request(Request.class).ifPresent(request -> notes.addAll(request.notes()));
             }
         }
-        Topology after = run.last().after();
+        Topology after = run.lastStep().after();
         if (run.works() && !run.steps().get(0).before().ring().equals(after.ring())) {
             notes.addAll(Risks.unevenRacks(after));
         }
@@ -228,20 +269,22 @@ public record Forecast(
     }
 
     /** Simulates the change with other tokens. Returns empty if all tokens are known. */
-    private static Optional<Samples> sample(Change change, Rehearsal likely, LoadedRing ring, Rehearsal.Runner runner) {
+    private static Optional<Samples> sampleTokens(
+            Change change, Rehearsal likely, LoadedRing ring, Rehearsal.Runner runner) {
         var rings = ring.samples();
-        int work = change.scenario().timeline().size()
+        int costPerSample = change.scenario().timeline().size()
                 * Math.max(MIN_COUNTED_TOKENS, ring.view().ring().size());
-        int count = Math.min(
+        int sampleCount = Math.min(
                 change.hasRandomTokens() ? MAX_SAMPLES : Math.min(MAX_SAMPLES, rings.size()),
-                Math.max(MIN_SAMPLES, SAMPLE_BUDGET / work));
+                Math.max(MIN_SAMPLES, SAMPLE_BUDGET / costPerSample));
         var runs = new ArrayList<>(List.of(likely));
-        for (int i = 1; i < count; i++) {
-            var other = change.on(
+        for (int i = 1; i < sampleCount; i++) {
+            var changeOnOtherTokens = change.withTokensAndSeed(
                     rings.get(i % rings.size()).view().ring(), change.scenario().seed() + i);
-            runs.add(Rehearsal.of(other, true, runner, "sample " + (i + 1) + " of " + count, false));
+            runs.add(Rehearsal.simulateUnreported(
+                    changeOnOtherTokens, Scope.CLEANUPS, runner, "sample " + (i + 1) + " of " + sampleCount));
         }
-        return count == 1 ? Optional.empty() : Optional.of(Samples.of(runs));
+        return sampleCount == 1 ? Optional.empty() : Optional.of(Samples.of(runs));
     }
 
     /** Returns the change as it was simulated, with its cleanups. */
@@ -255,7 +298,7 @@ public record Forecast(
     }
 
     /** Returns the cleanups that follow the last step and complete. */
-    public List<Plan> cleanup() {
+    public List<Plan> cleanupPlans() {
         return likely.cleanup().stream().filter(plan -> plan.verdict().works()).toList();
     }
 
@@ -264,7 +307,7 @@ public record Forecast(
     }
 
     public Topology after() {
-        return likely.last().after();
+        return likely.lastStep().after();
     }
 
     public List<Rehearsal.Failure> failures() {
@@ -273,16 +316,16 @@ public record Forecast(
 
     public PlanVerdict verdict() {
         return failures().isEmpty()
-                ? PlanVerdict.working(warnings)
+                ? PlanVerdict.ofRisks(warnings)
                 : failures().get(0).verdict();
     }
 
-    public Plan slowest() {
+    public Plan slowestPlan() {
         return Collections.max(plans(), Comparator.comparing(Plan::duration));
     }
 
     /** Returns the topology with the most dead members that any step runs in. */
-    public Topology during() {
+    public Topology worstTopology() {
         return Collections.max(
                 plans().stream()
                         .flatMap(plan -> Stream.of(plan.before(), plan.after()))
@@ -304,42 +347,42 @@ public record Forecast(
                         .toList());
     }
 
-    /** Returns the durations of the step with the given position in {@link #plans}. */
-    public Durations duration(int step) {
+    /** Returns the durations of the step with the given index in {@link #plans}. */
+    public Durations duration(int stepIndex) {
         var variedDurations = new ArrayList<Duration>();
         for (var run : variations) {
             boolean hasSameSteps = run.steps().size() == plans().size();
             if (run.works() && likely.works() && hasSameSteps) {
-                variedDurations.add(run.steps().get(step).duration());
+                variedDurations.add(run.steps().get(stepIndex).duration());
             }
         }
-        return Durations.of(plans().get(step).duration(), List.of(plans().get(step)), variedDurations);
+        return Durations.of(plans().get(stepIndex).duration(), List.of(plans().get(stepIndex)), variedDurations);
     }
 
     /** Returns the time to clean up one node after another. */
     public Duration cleanupTime() {
-        return cleanup().stream().map(Plan::duration).reduce(Duration.ZERO, Duration::plus);
+        return cleanupPlans().stream().map(Plan::duration).reduce(Duration.ZERO, Duration::plus);
     }
 
     /** Returns the bytes that the final cleanup frees on each node. */
-    public SortedMap<NodeId, Long> freed() {
+    public SortedMap<NodeId, Long> freedBytes() {
         var freed = new TreeMap<NodeId, Long>();
-        cleanup().forEach(plan -> freed.put(plan.node(), plan.facts().freed()));
+        cleanupPlans().forEach(plan -> freed.put(plan.node(), plan.facts().freed()));
         freed.values().removeIf(bytes -> bytes == 0);
         return freed;
     }
 
-    static String names(List<NodeId> nodes) {
-        return String.join(", ", abridged(nodes.stream().map(NodeId::value).toList()));
+    static String formatNames(List<NodeId> nodes) {
+        return String.join(", ", abridge(nodes.stream().map(NodeId::value).toList()));
     }
 
     /** Returns the first items of a list, followed by the number of the others if there are any. */
-    public static List<String> abridged(List<String> items) {
-        return items.size() <= MAX_ITEMS
+    public static List<String> abridge(List<String> items) {
+        return items.size() <= MAX_LISTED_ITEMS
                 ? items
                 : Stream.concat(
-                                items.stream().limit(MAX_ITEMS),
-                                Stream.of("and " + (items.size() - MAX_ITEMS) + " more"))
+                                items.stream().limit(MAX_LISTED_ITEMS),
+                                Stream.of("and " + (items.size() - MAX_LISTED_ITEMS) + " more"))
                         .toList();
     }
 }

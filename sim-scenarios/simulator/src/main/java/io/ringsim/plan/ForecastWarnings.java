@@ -23,10 +23,12 @@ final class ForecastWarnings {
             Rehearsal likely, List<Rehearsal> variations, Optional<Forecast.Samples> samples, LoadedRing ring) {
         var operations = likely.steps().stream().map(Plan::facts).toList();
         var warnings = new ArrayList<>(Risks.of(
-                operations, likely.steps().get(0).before(), likely.last().after()));
+                operations, likely.steps().get(0).before(), likely.lastStep().after()));
         warnings.addAll(retryWarnings(likely));
-        warnings.addAll(Risks.separate(UNCERTAIN_INPUT, "plan", uncertainties(likely, variations, samples, ring)));
-        // The run's risks also cover the steps that only prepare the change.
+        warnings.addAll(
+                Risks.numberedWarnings(UNCERTAIN_INPUT, "plan", uncertainties(likely, variations, samples, ring)));
+        // The run's own warnings about operations are left out, because they also cover the steps that only prepare
+        // the change.
         likely.result().warnings().stream()
                 .filter(warning ->
                         warning.kind().origin() != WarningKind.Origin.CHANGE && warning.kind() != IDLE_PLUGIN)
@@ -48,7 +50,8 @@ final class ForecastWarnings {
             if (step.attempts() > 1) {
                 var message = step.label() + " needs " + step.attempts()
                         + " attempts; its time and bytes include all of them";
-                warnings.add(Warning.of(OPERATION, message, "", step.node()).withSubject(step.label()));
+                warnings.add(Warning.of(OPERATION, message, /* remedy= */ "", step.node())
+                        .withSubject(step.label()));
             }
         }
         return warnings;
@@ -57,14 +60,20 @@ final class ForecastWarnings {
     /** Warns of nodes that need a repair after the change, and of a lack of disk space for that repair. */
     private static List<Warning> repairWarnings(Rehearsal run) {
         var warnings = new ArrayList<Warning>();
-        if (!run.withoutData().isEmpty()) {
-            var message = "reads can miss data until rebuild or repair has run on " + Forecast.names(run.withoutData());
+        if (!run.nodesWithoutData().isEmpty()) {
+            var message = "reads can miss data until rebuild or repair has run on "
+                    + Forecast.formatNames(run.nodesWithoutData());
             warnings.add(new Warning(
-                    MISSING_DATA, "afterwards", run.withoutData(), 0, message, "run no cleanup before that"));
+                    MISSING_DATA,
+                    "afterwards",
+                    run.nodesWithoutData(),
+                    /* severity= */ 0,
+                    message,
+                    "run no cleanup before that"));
         }
-        run.shortage()
-                .map(space ->
-                        Warning.of(NO_SPACE, space.describe(), "", space.node()).withSubject("repair"))
+        run.repairShortage()
+                .map(space -> Warning.of(NO_SPACE, space.describe(), /* remedy= */ "", space.node())
+                        .withSubject("repair"))
                 .ifPresent(warnings::add);
         return warnings;
     }
@@ -72,13 +81,15 @@ final class ForecastWarnings {
     private static List<Warning> cleanupWarnings(List<Plan> cleanups) {
         var warnings = new ArrayList<Warning>();
         for (var plan : cleanups) {
-            plan.shortage()
-                    .ifPresent(reason -> warnings.add(Warning.of(NO_SPACE, "cleanup: " + reason, "", plan.node())));
+            plan.describeShortage()
+                    .ifPresent(reason ->
+                            warnings.add(Warning.of(NO_SPACE, "cleanup: " + reason, /* remedy= */ "", plan.node())));
         }
         for (var plan : cleanups) {
             if (!plan.verdict().works()) {
                 var message = plan.label() + ": " + plan.reason();
-                warnings.add(Warning.of(OPERATION, message, "", plan.node()).withSubject(plan.label()));
+                warnings.add(Warning.of(OPERATION, message, /* remedy= */ "", plan.node())
+                        .withSubject(plan.label()));
             }
         }
         return warnings;

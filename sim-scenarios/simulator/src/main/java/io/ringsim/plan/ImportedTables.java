@@ -29,13 +29,17 @@ public final class ImportedTables {
     /** More SSTables per node would slow down a plan without changing its bytes. */
     private static final int SSTABLES_MAX = 100;
 
-    /** A wide partition is assumed to be like the recorded time series, up to rows of 1 KiB. */
+    /**
+     * A wide partition is assumed to resemble the time series that was recorded on a real cluster: up to this many rows
+     * of {@link #SERIES_ROW_BYTES}. Larger partitions have larger rows, and more rows once a row has reached 1 KiB.
+     */
     private static final int SERIES_ROWS = 500;
 
     private static final int SERIES_ROW_BYTES = 27;
     private static final int LOG2_MAX_ROW_BYTES = 10;
 
     private final List<ClusterTable> tables;
+    /** The small tables, which share one simulated table in each keyspace. */
     private final List<TableId> combinedTables;
 
     ImportedTables(List<ClusterTable> tables) {
@@ -48,6 +52,7 @@ public final class ImportedTables {
                 .toList();
     }
 
+    /** Returns the note that tells the user about the combined tables, or empty if no tables are combined. */
     Optional<String> assumption() {
         return combinedTables.isEmpty()
                 ? Optional.empty()
@@ -55,15 +60,14 @@ public final class ImportedTables {
                         + " smallest tables are combined in each keyspace; their data does not expire");
     }
 
-    List<KeyspaceSpec.Table> of(String keyspace) {
+    List<KeyspaceSpec.Table> tablesOf(String keyspace) {
         var groups = new LinkedHashMap<String, List<KeyspaceSpec.Table>>();
         for (var table : tables) {
             if (table.id().keyspace().equals(keyspace)) {
                 var spec = specOf(table);
-                var group = spec.shape().compaction().isSharded() ? "small_sharded_tables" : SMALL_TABLES;
-                groups.computeIfAbsent(
-                                combinedTables.contains(table.id()) ? group : spec.name(), any -> new ArrayList<>())
-                        .add(spec);
+                var combinedName = spec.shape().compaction().isSharded() ? "small_sharded_tables" : SMALL_TABLES;
+                var groupName = combinedTables.contains(table.id()) ? combinedName : spec.name();
+                groups.computeIfAbsent(groupName, any -> new ArrayList<>()).add(spec);
             }
         }
         var specs = new ArrayList<KeyspaceSpec.Table>();
@@ -71,7 +75,7 @@ public final class ImportedTables {
         return specs;
     }
 
-    private static KeyspaceSpec.Table withLoads(String name, SortedMap<NodeId, Long> loads) {
+    private static KeyspaceSpec.Table tableWithLoads(String name, SortedMap<NodeId, Long> loads) {
         var sizes = loads.values().stream().mapToLong(Long::longValue).summaryStatistics();
         return new KeyspaceSpec.Table(
                 name, Math.round(sizes.getAverage()), sizes.getMax() == 0 ? new TreeMap<>() : loads);
@@ -79,9 +83,10 @@ public final class ImportedTables {
 
     private static KeyspaceSpec.Table specOf(ClusterTable table) {
         var shape = shapeOf(table);
-        var spec = withLoads(table.id().table(), table.bytes()).withShape(shape);
+        var spec = tableWithLoads(table.id().table(), table.bytes()).withShape(shape);
         var files = new TreeMap<NodeId, InitialFiles>();
         table.files().forEach((node, reportedFiles) -> {
+            // A scale of 0 drops the reported SSTable sizes, because a sharded strategy determines the sizes itself.
             double scale =
                     shape.compaction().isSharded() ? 0 : (double) spec.dataOn(node) / reportedFiles.sstableBytes();
             files.put(node, scaleSSTables(reportedFiles, scale));
@@ -99,17 +104,17 @@ public final class ImportedTables {
 
     private static TableShape shapeOf(ClusterTable table) {
         var stats = table.stats();
-        var compaction = Compaction.named(table.compaction()).orElse(Compaction.SIZE_TIERED);
-        long rows = Math.max(
-                stats.partitionBytes() >> LOG2_MAX_ROW_BYTES,
-                Math.min(SERIES_ROWS, stats.partitionBytes() / SERIES_ROW_BYTES));
+        var compaction = Compaction.fromName(table.compaction()).orElse(Compaction.SIZE_TIERED);
+        long rowsOfMaxSize = stats.partitionBytes() >> LOG2_MAX_ROW_BYTES;
+        long rowsOfTimeSeries = Math.min(SERIES_ROWS, stats.partitionBytes() / SERIES_ROW_BYTES);
+        long rows = Math.max(rowsOfMaxSize, rowsOfTimeSeries);
         var shape = TableShape.DEFAULTS
                 .withCompaction(compaction)
                 .withCompressionRatio(stats.compressionRatio())
                 .withPartitionBytes(stats.partitionBytes())
                 .withRowsPerPartition(table.hasWidePartitions() ? (int) rows : 0)
                 .withTtl(table.options().lifetime());
-        // The statistics are those of one node. A table that is scaled up to the loads has larger SSTables too.
+        // The statistics come from a single node. If all nodes hold more of the table, its SSTables are scaled up too.
         long load = Collections.max(table.bytes().values());
         double scale = Math.max(1, (double) Collections.min(table.bytes().values()) / Math.max(1, stats.bytes()));
         long largestBytes = Math.min(load, Math.round(scale * stats.maxSSTableBytes()));
@@ -117,14 +122,15 @@ public final class ImportedTables {
             return shape.withMaxSSTableBytes(largestBytes)
                     .withShardBytes(table.options().sstableBytes());
         }
-        int count = Math.min(SSTABLES_MAX, stats.sstables());
+        int sstableCount = Math.min(SSTABLES_MAX, stats.sstables());
         long minSSTableBytes = table.options().minSSTableBytes();
+        boolean canHoldLoad = largestBytes == 0 || sstableCount * largestBytes >= load;
         return shape.withMaxSSTableBytes(largestBytes)
-                .withSstables(largestBytes == 0 || count * largestBytes >= load ? count : 0)
+                .withSstables(canHoldLoad ? sstableCount : 0)
                 .withMinSSTableBytes(minSSTableBytes > 0 ? minSSTableBytes : shape.minSSTableBytes());
     }
 
-    /** Tables are never compacted with each other. The windows of TWCS behave likewise, and get the size of the largest table. */
+    /** Returns one table whose load and snapshots on each node are the sums over the group. */
     private static KeyspaceSpec.Table combine(String name, List<KeyspaceSpec.Table> group) {
         var loads = new TreeMap<NodeId, Long>();
         var files = new TreeMap<NodeId, InitialFiles>();
@@ -137,30 +143,35 @@ public final class ImportedTables {
                         ImportedTables::sumOfSnapshots);
             }
         }
-        return withLoads(name, loads).withShape(combinedShape(group)).withFilesOfNodes(files);
+        return tableWithLoads(name, loads).withShape(combinedShape(group)).withFilesOfNodes(files);
     }
 
-    /** Returns a shape whose compression ratio and rewrite cost are those of the tables, weighted by size. */
+    /**
+     * Returns a shape whose compression ratio and rewrite cost are the means over the tables, weighted by size.
+     *
+     * <p>Separate tables are never compacted with each other, and neither are the windows of TWCS. Unless its strategy is
+     * sharded, the combined table therefore uses TWCS, with windows of the size of the largest table.
+     */
     private static TableShape combinedShape(List<KeyspaceSpec.Table> group) {
         double bytes = 0;
         double largestBytes = 0;
-        double uncompressed = 0;
+        double uncompressedBytes = 0;
         double rewriteCost = 0;
         for (var table : group) {
             double size = table.dataPerNode() + 1.0;
             bytes += size;
             largestBytes = Math.max(largestBytes, size);
-            uncompressed += size / table.shape().compressed(1);
+            uncompressedBytes += size / table.shape().compressedBytes(1);
             rewriteCost += size * table.shape().rewriteCost();
         }
 
-        int windows = (int) Math.min(Compaction.WINDOWS, bytes / largestBytes);
+        int windowCount = (int) Math.min(Compaction.WINDOWS, bytes / largestBytes);
         var compaction = group.get(0).shape().compaction();
         var shape = compaction.isSharded()
                 ? TableShape.DEFAULTS.withCompaction(compaction)
-                : TableShape.DEFAULTS.withCompaction(Compaction.TIME_WINDOW).withSstables(windows);
-        if (group.stream().anyMatch(table -> table.shape().knowsRewriteCost())) {
-            shape = shape.withCompressionRatio(bytes / uncompressed).withRewriteCost(rewriteCost / bytes);
+                : TableShape.DEFAULTS.withCompaction(Compaction.TIME_WINDOW).withSstables(windowCount);
+        if (group.stream().anyMatch(table -> table.shape().isRewriteCostKnown())) {
+            shape = shape.withCompressionRatio(bytes / uncompressedBytes).withRewriteCost(rewriteCost / bytes);
         }
         return shape;
     }

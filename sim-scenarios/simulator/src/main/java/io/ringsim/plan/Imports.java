@@ -37,13 +37,13 @@ import java.util.stream.Stream;
 /** Builds scenarios from imported rings and node configurations. */
 public final class Imports {
     private static final String DATACENTER = "dc1";
-    private static final String TABLE = "data";
+    private static final String DEFAULT_TABLE = "data";
     private static final long DEFAULT_KEYSPACE_BYTES = 1L << 30;
 
     private Imports() {}
 
     /** Returns the settings that a cassandra.yaml can have, each with the check of its value. */
-    public static Map<String, Consumer<String>> settings() {
+    public static Map<String, Consumer<String>> settingChecks() {
         var checks = new LinkedHashMap<String, Consumer<String>>();
         SettingTable.ofRealNodes()
                 .forEach(setting ->
@@ -61,10 +61,16 @@ public final class Imports {
         List<KeyspaceSpec> specs = Stream.concat(loadedRing.keyspaces().stream(), loadedRing.systemKeyspaces().stream())
                 .map(keyspace -> new KeyspaceSpec(
                         keyspace.name(),
-                        Replications.written(keyspace.replication(), imported.datacenters()),
-                        tables.of(keyspace.name())))
+                        Replications.toSpec(keyspace.replication(), imported.datacenters()),
+                        tables.tablesOf(keyspace.name())))
                 .toList();
-        return scenario(name, "", profile, ImportReader.ring(imported), specs, loadedRing.model())
+        return scenario(
+                        name,
+                        /* description= */ "",
+                        profile,
+                        ImportReader.toRingSpec(imported),
+                        specs,
+                        loadedRing.model())
                 .withTimeline(ImportReader.initialSteps(imported));
     }
 
@@ -95,18 +101,19 @@ public final class Imports {
         return model.withDisk(new Model.Disk(model.disk().read(), model.disk().write(), smallestCapacity, capacities));
     }
 
+    /** Returns the profile's default model, except that the disk capacity is unknown. */
     private static Model defaults(Profile profile) {
         Model model = Model.defaults(profile);
         return model.withDisk(new Model.Disk(model.disk().read(), model.disk().write(), Model.Disk.UNKNOWN));
     }
 
     /** Returns a warning for each imported setting that the model replaces with a default. */
-    static List<String> unmodelled(LoadedRing loadedRing) {
+    static List<String> unmodelledWarnings(LoadedRing loadedRing) {
         var warnings = new ArrayList<String>();
         loadedRing.tables().stream()
                 .map(ClusterTable::compaction)
                 .distinct()
-                .filter(name -> !name.isEmpty() && Compaction.named(name).isEmpty())
+                .filter(name -> !name.isEmpty() && Compaction.fromName(name).isEmpty())
                 .forEach(name -> warnings.add(name + " is not modelled, so its tables are treated as size-tiered."));
         if (loadedRing.config().isEmpty()) {
             return warnings;
@@ -114,27 +121,31 @@ public final class Imports {
 
         NodeConfig config = loadedRing.config().get();
         String allocationKeyspace = config.topology().allocationKeyspace();
-        boolean isKnown = loadedRing.keyspaces().stream().map(Keyspace::name).anyMatch(allocationKeyspace::equals);
-        if (!allocationKeyspace.isEmpty() && !isKnown) {
+        boolean isKeyspaceKnown =
+                loadedRing.keyspaces().stream().map(Keyspace::name).anyMatch(allocationKeyspace::equals);
+        if (!allocationKeyspace.isEmpty() && !isKeyspaceKnown) {
             warnings.add("allocate_tokens_for_keyspace has no effect, because keyspace " + allocationKeyspace
-                    + " is unknown. Add --keyspace " + ShellWord.quoted(allocationKeyspace) + ".");
+                    + " is unknown. Add --keyspace " + ShellWord.quote(allocationKeyspace) + ".");
         }
-        warnings.addAll(withoutEffect(config, loadedRing.profile()));
+        warnings.addAll(noEffectWarnings(config, loadedRing.profile()));
         return warnings;
     }
 
-    /** Returns a scenario with {@code count} identically configured nodes. The first has the initial tokens, if there are any. */
+    /**
+     * Returns a scenario with {@code nodeCount} identically configured nodes. The first node gets the initial tokens, if
+     * there are any.
+     */
     public static Scenario scenario(
             String name,
             Profile profile,
             NodeConfig config,
             Partitioner partitioner,
             List<Token> initialTokens,
-            int count) {
-        int defaultTokens = profile == Profile.V2_1 || profile == Profile.V3_11 ? 1 : profile.numTokens();
-        int numTokens = config.numTokens().orElse(initialTokens.isEmpty() ? defaultTokens : initialTokens.size());
+            int nodeCount) {
+        int defaultNumTokens = profile == Profile.V2_1 || profile == Profile.V3_11 ? 1 : profile.numTokens();
+        int numTokens = config.numTokens().orElse(initialTokens.isEmpty() ? defaultNumTokens : initialTokens.size());
         var nodes = new ArrayList<RingSpec.Node>();
-        for (int i = 1; i <= count; i++) {
+        for (int i = 1; i <= nodeCount; i++) {
             var tokens = i == 1 ? initialTokens : List.<Token>of();
             nodes.add(new RingSpec.Node(
                     new NodeId("n" + i),
@@ -146,7 +157,7 @@ public final class Imports {
                 partitioner, List.of(new RingSpec.Datacenter(DATACENTER, List.of("rack1"), numTokens, nodes)));
         var keyspaces = new ArrayList<KeyspaceSpec>();
         for (NodeConfig.KeyspaceConfig keyspace : config.keyspaces()) {
-            keyspaces.add(keyspace(keyspace, count));
+            keyspaces.add(keyspace(keyspace, nodeCount));
         }
         var description = config.clusterName().isEmpty() ? "" : "Cluster " + config.clusterName() + ".";
         return scenario(name, description, profile, ring, keyspaces, model(config, profile, List.of()));
@@ -159,43 +170,44 @@ public final class Imports {
             RingSpec ring,
             List<KeyspaceSpec> keyspaces,
             Model model) {
+        // An imported scenario has only a ring, keyspaces and a model. All other sections are empty.
         return new Scenario(
                 name,
                 description,
-                List.of(),
+                /* tags= */ List.of(),
                 profile,
                 RingSettings.of(profile).membership(),
                 Scenario.DEFAULT_SEED,
                 ring,
                 keyspaces,
                 model,
-                List.of(),
-                List.of(),
-                Optional.empty(),
-                Optional.empty(),
-                List.of(),
+                /* workloads= */ List.of(),
+                /* timeline= */ List.of(),
+                /* operations= */ Optional.empty(),
+                /* faults= */ Optional.empty(),
+                /* expect= */ List.of(),
                 Limits.DEFAULTS,
-                List.of(),
-                List.of(),
-                List.of(),
-                0,
-                List.of());
+                /* invariants= */ List.of(),
+                /* metrics= */ List.of(),
+                /* drawn= */ List.of(),
+                /* dense= */ 0,
+                /* alternatives= */ List.of());
     }
 
-    private static KeyspaceSpec keyspace(NodeConfig.KeyspaceConfig keyspace, int nodes) {
+    private static KeyspaceSpec keyspace(NodeConfig.KeyspaceConfig keyspace, int nodeCount) {
         var options = new TreeMap<String, String>();
         options.put(Replications.FACTOR, keyspace.replicationFactor());
-        if (Integer.parseInt(keyspace.replicationFactor()) > nodes) {
+        if (Integer.parseInt(keyspace.replicationFactor()) > nodeCount) {
             throw BadInputException.in(
                     "--nodes",
-                    keyspace.name() + " has " + keyspace.replicationFactor() + " replicas, more than the " + nodes
+                    keyspace.name() + " has " + keyspace.replicationFactor() + " replicas, more than the " + nodeCount
                             + " nodes",
                     "use --nodes " + keyspace.replicationFactor());
         }
         try {
             return new KeyspaceSpec(
                     keyspace.name(),
-                    Replications.checked(keyspace.strategy(), options, List.of(DATACENTER)),
+                    Replications.validate(keyspace.strategy(), options, List.of(DATACENTER)),
                     tables(keyspace.tables()));
         } catch (IllegalArgumentException invalid) {
             throw BadInputException.in(
@@ -204,43 +216,46 @@ public final class Imports {
     }
 
     private static List<KeyspaceSpec.Table> tables(List<String> names) {
-        var tableNames = names.isEmpty() ? List.of(TABLE) : names;
+        var tableNames = names.isEmpty() ? List.of(DEFAULT_TABLE) : names;
         long bytes = DEFAULT_KEYSPACE_BYTES / tableNames.size();
         return tableNames.stream()
                 .map(name -> new KeyspaceSpec.Table(name, bytes, new TreeMap<>()))
                 .toList();
     }
 
-    private static Model model(NodeConfig config, Profile profile, List<String> keyspaces) {
+    private static Model model(NodeConfig config, Profile profile, List<String> keyspaceNames) {
         var model = defaults(profile);
         var topology = config.topology();
-        var allocationKeyspace = Optional.of(topology.allocationKeyspace()).filter(keyspaces::contains);
+        var allocationKeyspace = Optional.of(topology.allocationKeyspace()).filter(keyspaceNames::contains);
         boolean setsAllocator = config.hasRandomTokens()
                 || allocationKeyspace.isPresent()
                 || topology.allocationFactor().isPresent();
         var allocationFactor = allocationKeyspace.isPresent() ? OptionalInt.empty() : topology.allocationFactor();
         return new Model(
-                tuning(config, profile, reportedSeparately -> {}),
+                readTuning(config, profile, reportedSeparately -> {}),
                 model.gossipInterval(),
                 config.phiConvictThreshold().orElse(model.phiConvictThreshold()),
                 model.network(),
                 model.disk(),
                 model.costs(),
                 config.gcGrace().orElse(model.gcGrace()),
-                setsAllocator ? model.plugins().allocatingFor(allocationFactor, allocationKeyspace) : model.plugins(),
+                setsAllocator
+                        ? model.plugins().withAllocationFor(allocationFactor, allocationKeyspace)
+                        : model.plugins(),
                 model.overrides(),
                 model.scheduling(),
                 model.shortcuts());
     }
 
     /** Returns a warning for each setting of the file that the profile cannot use. */
-    public static List<String> withoutEffect(NodeConfig config, Profile profile) {
+    public static List<String> noEffectWarnings(NodeConfig config, Profile profile) {
         var warnings = new ArrayList<String>();
-        tuning(config, profile, warnings::add);
+        readTuning(config, profile, warnings::add);
         return warnings;
     }
 
-    private static Tuning tuning(NodeConfig config, Profile profile, Consumer<String> warnings) {
+    /** Applies the file's settings to the profile's defaults, and reports each setting that has no effect. */
+    private static Tuning readTuning(NodeConfig config, Profile profile, Consumer<String> warnings) {
         var defaults = RingSettings.of(profile).tuning();
         var tuning = config.commitLogSync()
                 .map(mode -> SettingTable.COMMITLOG_SYNC.with(defaults, mode))
@@ -249,8 +264,8 @@ public final class Imports {
             var text = config.settings().get(setting.name());
             try {
                 tuning = text == null ? tuning : setting.read(text, tuning, profile);
-            } catch (Setting.NoEffect unused) {
-                warnings.accept(unused.description(setting.name()) + ".");
+            } catch (Setting.NoEffect noEffect) {
+                warnings.accept(noEffect.description(setting.name()) + ".");
             }
         }
         return tuning;

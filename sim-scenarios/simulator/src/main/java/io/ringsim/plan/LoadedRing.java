@@ -30,7 +30,7 @@ import java.util.stream.Stream;
  *
  * @param file the name of the file
  * @param imported present if the file is nodetool output
- * @param cluster present together with {@code imported}
+ * @param cluster the facts from all imported files; present if {@code imported} is
  * @param version a phrase that says how the profile was detected, or empty if it was given
  * @param scenario present, together with {@code scenarioRing}, if the file is a scenario
  */
@@ -76,12 +76,13 @@ public record LoadedRing(
         return assumptions;
     }
 
-    public List<String> taken() {
-        return ofCluster(importedCluster -> importedCluster.files().taken());
+    /** Returns a line for each additional file of the import, with the facts that were read from it. */
+    public List<String> fileSummaries() {
+        return ofCluster(importedCluster -> importedCluster.files().summaries());
     }
 
     public List<String> warnings() {
-        return Stream.concat(ofCluster(ImportedCluster::warnings).stream(), Imports.unmodelled(this).stream())
+        return Stream.concat(ofCluster(ImportedCluster::warnings).stream(), Imports.unmodelledWarnings(this).stream())
                 .toList();
     }
 
@@ -109,7 +110,10 @@ public record LoadedRing(
         return cluster.map(ImportedCluster::hasRealTokens).orElse(true);
     }
 
-    /** Returns whether {@link #samples} has further rings, without computing them. */
+    /**
+     * Returns whether the tokens were fitted to the reported ownership, because the input does not list them. {@link
+     * #samples} then has further rings, which this method does not compute.
+     */
     public boolean hasFittedTokens() {
         return cluster.map(ImportedCluster::hasAlternatives).orElse(false);
     }
@@ -124,20 +128,20 @@ public record LoadedRing(
     }
 
     /** Returns the node as nodetool reported it, or empty if nodetool did not report it. */
-    public Optional<ImportedNode> reported(NodeId node) {
+    public Optional<ImportedNode> reportedNode(NodeId node) {
         return imported.flatMap(ring -> ring.node(node));
     }
 
-    public Optional<DescribedReplicas> described() {
+    public Optional<DescribedReplicas> describedReplicas() {
         return imported.flatMap(ImportedRing::described);
     }
 
     public boolean isDown(NodeId node) {
-        return reported(node).map(ImportedNode::liveness).equals(Optional.of(UpOrDown.DOWN));
+        return reportedNode(node).map(ImportedNode::liveness).equals(Optional.of(UpOrDown.DOWN));
     }
 
     public boolean isUp(NodeId node) {
-        return reported(node).map(ImportedNode::liveness).equals(Optional.of(UpOrDown.UP));
+        return reportedNode(node).map(ImportedNode::liveness).equals(Optional.of(UpOrDown.UP));
     }
 
     /** Returns the reported load of each member, in bytes. */

@@ -26,12 +26,12 @@ import java.util.Optional;
 /**
  * One simulated operation, as a plan reports it.
  *
- * @param facts the facts of the last attempt, with the step of the first
- * @param run the last attempt, with the start and the sessions of all
+ * @param facts the facts of the last attempt, with the timeline step that started the first attempt
+ * @param run the result of the last attempt, with the start time of the first attempt and the sessions of all attempts
  * @param ranges the ranges whose sessions have completed
- * @param peers the totals of all sessions, including the bytes that a failed one has sent
- * @param lowDelay the change of the duration at {@link RewriteCost#LOW}; not positive
- * @param highDelay the same at {@link RewriteCost#HIGH}; not negative
+ * @param peers the totals of all sessions by sender and receiver, including the bytes that failed sessions have sent
+ * @param lowDelay the difference in duration at {@link RewriteCost#LOW}; zero or negative
+ * @param highDelay the difference in duration at {@link RewriteCost#HIGH}; zero or positive
  */
 public record Plan(
         OperationFacts facts,
@@ -82,7 +82,7 @@ public record Plan(
             return "";
         }
         if (facts.leavesEmptyReplicas()) {
-            return operation().is(Alter.class)
+            return operation().hasRequestType(Alter.class)
                     ? "only empty replicas remain"
                     : "its sources are empty, so " + node() + " does not get its data";
         }
@@ -105,7 +105,7 @@ public record Plan(
                 : before().ring().tokensOf(node());
     }
 
-    /** Returns the operation's request. A request that never reached its node is only in the step. */
+    /** Returns the operation's request. If the request never reached its node, it is taken from the step. */
     private Optional<Request> findRequest() {
         var stepAction = facts.step().map(Step::action);
         return operation()
@@ -124,7 +124,7 @@ public record Plan(
 
     /** Returns the periods whose length is proportional to the amount of data. They can overlap. */
     List<Period> dataPeriods() {
-        if (operation().is(Cleanup.class) || operation().is(Repair.class)) {
+        if (operation().hasRequestType(Cleanup.class) || operation().hasRequestType(Repair.class)) {
             return List.of(new Period(run.started(), run.ended()));
         }
         return run.sessions().stream()
@@ -134,7 +134,7 @@ public record Plan(
     }
 
     /** Returns what the operation has spent its time on, the longest part first. */
-    public String limitedBy() {
+    public String describeLimits() {
         var text = new StringBuilder();
         for (int i = 0; i < run.limits().size(); i++) {
             var limit = run.limits().get(i);
@@ -149,7 +149,7 @@ public record Plan(
         return text.toString();
     }
 
-    /** Returns the limits that are settings of a running node. */
+    /** Returns the limits that an operator can raise on a running node. */
     public List<Limit> throttles() {
         return run.limits().stream().filter(Limit::isThrottle).toList();
     }
@@ -166,14 +166,18 @@ public record Plan(
         return cost == RewriteCost.LOW ? lowDelay : highDelay;
     }
 
-    /** Describes the space that the step can lack with other SSTable sizes. */
-    Optional<String> shortage() {
+    /**
+     * Describes the disk space that would be missing if the real SSTable sizes were less favorable than the simulated
+     * ones. Returns empty if the space suffices, or if the step does not work anyway.
+     */
+    Optional<String> describeShortage() {
         if (!verdict().works()) {
             return Optional.empty();
         }
         // A cleanup writes only to the disk of its own node.
         return facts.fullestDisk()
-                .filter(disk -> !operation().is(Cleanup.class) || disk.node().equals(node()))
-                .flatMap(OperationFacts.Disk::shortage);
+                .filter(disk -> !operation().hasRequestType(Cleanup.class)
+                        || disk.node().equals(node()))
+                .flatMap(OperationFacts.Disk::describeShortage);
     }
 }

@@ -31,14 +31,18 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Watches one run of a change, and turns its operations into {@link Plan}s. Like an operator, it starts no further step
- * once the change is over, and then cleans up the nodes that have lost ranges. Not thread-safe.
+ * Watches one run of a change, and turns its operations into {@link Plan}s.
+ *
+ * <p>The recorder also {@linkplain #amend amends the timeline} as an operator would: it cancels the pending steps once
+ * the change has ended, and then appends a cleanup for each node that has lost ranges. Not thread-safe.
  */
 final class PlanRecorder implements RunListener, NetworkObserver {
+    /** A sender and a receiver. */
     private record Pair(NodeId from, NodeId to) {
         static final Comparator<Pair> ORDER = Comparator.comparing(Pair::from).thenComparing(Pair::to);
     }
 
+    /** One direction of a stream plan between two nodes. */
     private record Flow(String plan, Pair pair) {}
 
     /** The sum of one operation's sessions from one node to another. */
@@ -46,7 +50,7 @@ final class PlanRecorder implements RunListener, NetworkObserver {
         private final List<Transfer> transfers = new ArrayList<>();
         private final List<StreamMessage.File> announcedFiles = new ArrayList<>();
         private long bytes;
-        private int files;
+        private int fileCount;
 
         Plan.PeerPlan toPeerPlan(Pair pair) {
             long entireBytes = announcedFiles.stream()
@@ -54,7 +58,7 @@ final class PlanRecorder implements RunListener, NetworkObserver {
                     .mapToLong(file -> file.header().bytes())
                     .sum();
             return new Plan.PeerPlan(
-                    pair.from(), pair.to(), transfers.size(), bytes, files, Math.min(entireBytes, bytes));
+                    pair.from(), pair.to(), transfers.size(), bytes, fileCount, Math.min(entireBytes, bytes));
         }
     }
 
@@ -63,7 +67,7 @@ final class PlanRecorder implements RunListener, NetworkObserver {
     private Change change;
     private Optional<RingInspector> ring = Optional.empty();
     private final boolean cleansUp;
-    private boolean isOver;
+    private boolean hasChangeEnded;
 
     /** Whether an operation has ended since cleanups were last considered. */
     private boolean mayNeedCleanup;
@@ -74,13 +78,13 @@ final class PlanRecorder implements RunListener, NetworkObserver {
     }
 
     @Override
-    public void onRing(RingInspector started) {
-        ring = Optional.of(started);
-        started.network().observe(this);
+    public void onRing(RingInspector inspector) {
+        ring = Optional.of(inspector);
+        inspector.network().observe(this);
     }
 
     @Override
-    public void sent(NodeId from, NodeId to, Channel<?> channel, WireMessage message) {
+    public void onSent(NodeId from, NodeId to, Channel<?> channel, WireMessage message) {
         if (message instanceof StreamMessage.File file && file.offset() == 0) {
             filesByFlow
                     .computeIfAbsent(new Flow(file.session().plan(), new Pair(from, to)), any -> new ArrayList<>())
@@ -90,42 +94,48 @@ final class PlanRecorder implements RunListener, NetworkObserver {
 
     @Override
     public void onOperation(OperationFacts facts) {
-        endedOperations.add(withForecast(facts));
+        endedOperations.add(withForecastDiskPeak(facts));
         mayNeedCleanup = cleansUp;
         if (facts.step().isPresent()) {
-            isOver |= change.endsWith(facts.step().get(), PlanVerdict.of(facts).works());
+            hasChangeEnded |=
+                    change.isEndedBy(facts.step().get(), PlanVerdict.of(facts).works());
         }
     }
 
-    /** Returns the facts with the peak by which uncertain SSTable sizes are judged. It includes the compaction of streams. */
-    private OperationFacts withForecast(OperationFacts facts) {
+    /**
+     * Returns the facts with the fuller of two disks: the one that was observed, and the peak that the disk forecast
+     * expects. If the operation has streamed data, the forecast extends beyond its end, to include the compaction of
+     * the streamed SSTables.
+     */
+    private OperationFacts withForecastDiskPeak(OperationFacts facts) {
         var inspector = ring.orElseThrow();
-        long now = inspector.clock().nanos();
-        long start = now - inspector.now().minus(facts.operation().started()).toNanos();
-        long end = facts.operation().progress().total() > 0 ? Long.MAX_VALUE : now;
+        long nowNanos = inspector.clock().nanos();
+        long startNanos =
+                nowNanos - inspector.now().minus(facts.operation().startedAt()).toNanos();
+        long endNanos = facts.operation().progress().totalBytes() > 0 ? Long.MAX_VALUE : nowNanos;
 
         var disks = new ArrayList<>(facts.fullestDisk().stream().toList());
         inspector
                 .disks()
                 .forecast()
-                .range(List.of(new DiskForecast.Interval(start, end)), DiskForecast.Measure.SHARE)
-                .ifPresent(range -> disks.add(OperationFacts.Disk.of(range.judged())));
+                .range(List.of(new DiskForecast.Interval(startNanos, endNanos)), DiskForecast.Measure.SHARE)
+                .ifPresent(range -> disks.add(OperationFacts.Disk.of(range.expected())));
         return facts.withFullestDisk(disks.stream().max(OperationFacts.Disk.BY_FULLNESS));
     }
 
     @Override
     public Optional<Scenario> amend(Timeline timeline) {
-        if (change.cleanups() > 0) {
+        if (change.cleanupCount() > 0) {
             return Optional.empty();
         }
-        if (isOver && !timeline.pending().isEmpty()) {
-            change = change.without(timeline.pending());
+        if (hasChangeEnded && !timeline.pending().isEmpty()) {
+            change = change.withoutSteps(timeline.pending());
             return Optional.of(change.scenario());
         }
-        return mayNeedCleanup && !timeline.hasOperationsLeft() ? appendCleanups() : Optional.empty();
+        return mayNeedCleanup && !timeline.hasOperationsLeft() ? maybeAppendCleanups() : Optional.empty();
     }
 
-    private Optional<Scenario> appendCleanups() {
+    private Optional<Scenario> maybeAppendCleanups() {
         mayNeedCleanup = false;
         var last = endedOperations.get(endedOperations.size() - 1);
         var nodes = nodesNeedingCleanup(last.after());
@@ -139,16 +149,17 @@ final class PlanRecorder implements RunListener, NetworkObserver {
     /** Returns the live members that have lost ranges since their last cleanup, or none if the change has failed. */
     private List<NodeId> nodesNeedingCleanup(Topology end) {
         var nodes = new TreeSet<NodeId>();
-        for (var attempts : OperationFacts.byOperation(endedOperations)) {
-            var facts = lastOf(attempts);
-            if (change.kind() == Change.Kind.OPERATION
-                    && facts.step().filter(change::isSubject).isEmpty()) {
+        for (var attempts : OperationFacts.groupAttempts(endedOperations)) {
+            var facts = mergeAttempts(attempts);
+            boolean isPreparation = change.kind() == Change.Kind.OPERATION
+                    && facts.step().filter(change::isSubject).isEmpty();
+            if (isPreparation) {
                 continue;
             }
             if (!PlanVerdict.of(facts).works()) {
                 return List.of();
             }
-            if (facts.operation().is(Cleanup.class)) {
+            if (facts.operation().hasRequestType(Cleanup.class)) {
                 nodes.remove(facts.operation().node());
             } else {
                 nodes.addAll(facts.before().losersIn(facts.after()));
@@ -158,36 +169,42 @@ final class PlanRecorder implements RunListener, NetworkObserver {
         return List.copyOf(nodes);
     }
 
-    /** A cleanup would delete the old copies of the data that a new replica lacks. */
+    /**
+     * Returns whether every replica has its data and no disk is full. While a new replica lacks data, a cleanup would
+     * delete the remaining copies on the old replicas.
+     */
     private boolean isCleanupSafe(Topology end) {
-        var emptyReplicas = EmptyReplicas.addTo(CheckResult.of(0, List.of()), endedOperations);
+        var emptyReplicas = EmptyReplicas.addTo(CheckResult.of(/* examined= */ 0, List.of()), endedOperations);
         return RingInvariants.holds(emptyReplicas)
-                && ErrorChecks.filledDisk(ring.orElseThrow()).isEmpty()
+                && ErrorChecks.findFullDisk(ring.orElseThrow()).isEmpty()
                 && !RingInvariants.lacksData(ring.orElseThrow(), end);
     }
 
-    /** Returns the facts of the last attempt, with the step of the first. */
-    private static OperationFacts lastOf(List<OperationFacts> attempts) {
+    /** Returns the facts of the last attempt, with the timeline step that started the first attempt. */
+    private static OperationFacts mergeAttempts(List<OperationFacts> attempts) {
         var last = attempts.get(attempts.size() - 1);
         return last.withStep(attempts.get(0).step().or(last::step));
     }
 
     /** Returns the change without the steps that this run has cancelled, and with its cleanups. */
-    Change asRun() {
+    Change executedChange() {
         return change;
     }
 
-    /** Returns the operations in the order of their start. */
-    List<Plan> plans(RunResult result) {
+    /**
+     * Returns a plan for each operation, in the order of their start. Call this only once, after the run, because it
+     * consumes the recorded files.
+     */
+    List<Plan> buildPlans(RunResult result) {
         var plans = new ArrayList<Plan>();
-        for (var attempts : OperationFacts.byOperation(endedOperations)) {
+        for (var attempts : OperationFacts.groupAttempts(endedOperations)) {
             var sessions = new ArrayList<RunResult.SessionRun>();
             attempts.forEach(attempt ->
                     sessions.addAll(result.operations().get(attempt.index()).sessions()));
-            var last = lastOf(attempts);
+            var last = mergeAttempts(attempts);
             var run = result.operations()
                     .get(last.index())
-                    .since(attempts.get(0).operation().started(), sessions);
+                    .withEarlierAttempts(attempts.get(0).operation().startedAt(), sessions);
             plans.add(plan(last, run, attempts.size()));
         }
         return plans;
@@ -197,7 +214,7 @@ final class PlanRecorder implements RunListener, NetworkObserver {
         var ranges = new ArrayList<Plan.RangePlan>();
         var peers = new ArrayList<Plan.PeerPlan>();
         var flows = new ArrayList<RewriteCost.Flow>();
-        takeTotals(facts, run).forEach((pair, totals) -> {
+        drainTotals(facts, run).forEach((pair, totals) -> {
             flows.add(new RewriteCost.Flow(pair.from(), pair.to(), totals.announcedFiles));
             peers.add(totals.toPeerPlan(pair));
             ranges.addAll(divideByRange(totals));
@@ -219,32 +236,35 @@ final class PlanRecorder implements RunListener, NetworkObserver {
     }
 
     /** Sums an operation's sessions by sender and receiver, and moves their files from {@link #filesByFlow} to the sums. */
-    private Map<Pair, Totals> takeTotals(OperationFacts facts, RunResult.OperationRun run) {
-        var pairs = new TreeMap<Pair, Totals>(Pair.ORDER);
+    private Map<Pair, Totals> drainTotals(OperationFacts facts, RunResult.OperationRun run) {
+        var totalsByPair = new TreeMap<Pair, Totals>(Pair.ORDER);
         for (var transfer : facts.operation().progress().transfers()) {
-            var totals = pairs.computeIfAbsent(new Pair(transfer.from(), transfer.to()), any -> new Totals());
+            var totals = totalsByPair.computeIfAbsent(new Pair(transfer.from(), transfer.to()), any -> new Totals());
             totals.transfers.add(transfer);
         }
         for (var session : run.sessions()) {
             var outbound = new Flow(session.plan(), new Pair(session.node(), session.peer()));
             var inbound = new Flow(session.plan(), new Pair(session.peer(), session.node()));
-            addFlow(pairs, outbound, session.bytesSent(), session.filesSent());
-            addFlow(pairs, inbound, session.bytesReceived(), session.filesReceived());
+            drainFlow(totalsByPair, outbound, session.bytesSent(), session.filesSent());
+            drainFlow(totalsByPair, inbound, session.bytesReceived(), session.filesReceived());
         }
-        return pairs;
+        return totalsByPair;
     }
 
-    private void addFlow(Map<Pair, Totals> pairs, Flow flow, long bytes, int fileCount) {
+    private void drainFlow(Map<Pair, Totals> totalsByPair, Flow flow, long bytes, int fileCount) {
         if (bytes > 0) {
-            var totals = pairs.computeIfAbsent(flow.pair(), any -> new Totals());
+            var totals = totalsByPair.computeIfAbsent(flow.pair(), any -> new Totals());
             totals.bytes += bytes;
-            totals.files += fileCount;
+            totals.fileCount += fileCount;
             totals.announcedFiles.addAll(filesByFlow.getOrDefault(flow, List.of()));
-            filesByFlow.remove(flow); // a plan can have several sessions between two nodes
+            filesByFlow.remove(flow); // several sessions can share a flow, and its files must count only once
         }
     }
 
-    /** Divides the bytes among the keyspaces as the files do, and among the ranges of each by their widths. */
+    /**
+     * Divides the bytes between two nodes among their ranges. Each keyspace gets a share in proportion to the size of its
+     * files, and each range of the keyspace a share in proportion to its width. The rounded shares add up to the total.
+     */
     private static List<Plan.RangePlan> divideByRange(Totals totals) {
         double[] weights = transferWeights(totals);
         double totalWeight = Arrays.stream(weights).sum();
@@ -267,15 +287,15 @@ final class PlanRecorder implements RunListener, NetworkObserver {
             // Data channels announce no files, so their ranges are weighted by their widths alone.
             return totals.transfers.stream().mapToDouble(PlanRecorder::width).toArray();
         }
-        var sizes = new HashMap<String, Double>();
-        totals.announcedFiles.forEach(file ->
-                sizes.merge(file.table().keyspace(), (double) file.header().bytes(), Double::sum));
-        var widths = new HashMap<String, Double>();
-        totals.transfers.forEach(transfer -> widths.merge(transfer.keyspace(), width(transfer), Double::sum));
+        var bytesByKeyspace = new HashMap<String, Double>();
+        totals.announcedFiles.forEach(file -> bytesByKeyspace.merge(
+                file.table().keyspace(), (double) file.header().bytes(), Double::sum));
+        var widthByKeyspace = new HashMap<String, Double>();
+        totals.transfers.forEach(transfer -> widthByKeyspace.merge(transfer.keyspace(), width(transfer), Double::sum));
         return totals.transfers.stream()
                 .mapToDouble(transfer -> width(transfer)
-                        * sizes.getOrDefault(transfer.keyspace(), 0.0)
-                        / widths.getOrDefault(transfer.keyspace(), 1.0))
+                        * bytesByKeyspace.getOrDefault(transfer.keyspace(), 0.0)
+                        / widthByKeyspace.getOrDefault(transfer.keyspace(), 1.0))
                 .toArray();
     }
 

@@ -20,10 +20,13 @@ public enum PlanVerdict {
         this.text = text;
     }
 
-    /** A removal takes effect even if its streams fail, and a rebuild from empty nodes reports success. Both fail here. */
+    /**
+     * Returns the verdict on one operation. Two cases count as failures although Cassandra reports success: a removal
+     * whose streams have failed, and a rebuild from empty nodes.
+     */
     static PlanVerdict of(OperationFacts facts) {
         var operation = facts.operation();
-        if (!operation.isBegun()) {
+        if (!operation.hasBegun()) {
             return REFUSED;
         }
         boolean lacksData = operation.outcome().orElse(null) instanceof Operation.Completed completed
@@ -32,10 +35,10 @@ public enum PlanVerdict {
         if (!operation.isCompleted() || hasLostStreams || facts.leavesEmptyReplicas()) {
             return WILL_FAIL;
         }
-        return working(facts.risks());
+        return ofRisks(facts.risks());
     }
 
-    static PlanVerdict working(List<Warning> risks) {
+    static PlanVerdict ofRisks(List<Warning> risks) {
         return risks.isEmpty() ? WILL_WORK : WITH_RISKS;
     }
 

@@ -34,11 +34,14 @@ import java.util.stream.Stream;
  * @param cleanup the cleanups that follow the change
  */
 public record Rehearsal(Change change, RunResult result, List<Plan> steps, List<Plan> cleanup) {
-    /** The failures of a run that a plan reports in its steps or as a risk. */
+    /** The kinds of violations that a plan already reports in its steps or as a risk. */
     private static final List<ViolationKind> REPORTED_ELSEWHERE =
             List.of(ViolationKind.OPERATION_OUTCOME, ViolationKind.RANGE_MISSING);
 
+    /** The change fails if a larger share of the client requests still fails after it has ended. */
     private static final double FINAL_ERROR_RATE_MAX = 0.01;
+
+    /** The change fails if at least this share of the client requests fails while it runs. */
     private static final double OUTAGE_ERROR_RATE = 0.5;
 
     /** The reason why a change does not work, with the step or other subject that it concerns. */
@@ -56,7 +59,7 @@ public record Rehearsal(Change change, RunResult result, List<Plan> steps, List<
          * Runs a scenario with its own seed, and blocks until the run has ended.
          *
          * @param purpose a few words for the progress display
-         * @param isReported whether the plan reports this run
+         * @param isReported true for the main run, whose details the user sees; false for a variation, sample or remedy
          */
         RunResult run(Scenario scenario, RunListener listener, String purpose, boolean isReported);
     }
@@ -67,25 +70,40 @@ public record Rehearsal(Change change, RunResult result, List<Plan> steps, List<
     }
 
     /**
-     * Simulates a change.
+     * Simulates the main run of a plan, whose details the user sees.
      *
+     * @param scope with {@link Forecast.Scope#CHANGE}, the simulation omits the cleanups
+     * @param purpose a few words for the progress display
      * @throws CancellationException if the run is interrupted
-     * @throws BadInputException if no operation starts, or the reported run reaches a limit; in another run, its step fails
+     * @throws BadInputException if no operation starts, or the run reaches a limit
      */
-    static Rehearsal of(Change requested, boolean cleansUp, Runner runner, String purpose, boolean isReported) {
-        var recorder = new PlanRecorder(requested, cleansUp);
-        var result = runner.run(requested.scenario(), recorder, purpose, isReported);
-        if (isReported && result.endedBy(EarlyEnd.Kind.LIMIT)) {
+    static Rehearsal simulateReported(Change change, Forecast.Scope scope, Runner runner, String purpose) {
+        return simulate(change, scope, runner, purpose, /* isReported= */ true);
+    }
+
+    /**
+     * Simulates a variation, a sample or a remedy. Unlike {@link #simulateReported}, this does not throw if the run
+     * reaches a limit; the unfinished step then counts as failed.
+     */
+    static Rehearsal simulateUnreported(Change change, Forecast.Scope scope, Runner runner, String purpose) {
+        return simulate(change, scope, runner, purpose, /* isReported= */ false);
+    }
+
+    private static Rehearsal simulate(
+            Change requestedChange, Forecast.Scope scope, Runner runner, String purpose, boolean isReported) {
+        var recorder = new PlanRecorder(requestedChange, scope != Forecast.Scope.CHANGE);
+        var result = runner.run(requestedChange.scenario(), recorder, purpose, isReported);
+        if (isReported && result.wasEndedBy(EarlyEnd.Kind.LIMIT)) {
             throw BadInputException.in(
                     "plan",
                     "the simulation has no result, because "
                             + result.earlyEnd().orElseThrow().reason(),
                     "raise limits: in the scenario, or look for a step that is retried for ever");
         }
-        if (result.endedBy(EarlyEnd.Kind.INTERRUPTED)) {
+        if (result.wasEndedBy(EarlyEnd.Kind.INTERRUPTED)) {
             throw new CancellationException("the plan was interrupted");
         }
-        return fromPlans(recorder.asRun(), result, recorder.plans(result));
+        return fromPlans(recorder.executedChange(), result, recorder.buildPlans(result));
     }
 
     private static Rehearsal fromPlans(Change change, RunResult result, List<Plan> plans) {
@@ -102,17 +120,20 @@ public record Rehearsal(Change change, RunResult result, List<Plan> steps, List<
             throw BadInputException.in(
                     "plan", "no operation has started: " + result.summary(), "ringsim run shows the timeline");
         }
-        // An operation that never starts is explained by the steps before it.
+        // If the operation in question never started, the plan shows the earlier steps, which explain why.
         var subjectPlans = steps.stream()
                 .filter(plan -> plan.facts().step().filter(change::isSubject).isPresent())
                 .toList();
         return new Rehearsal(change, result, subjectPlans.isEmpty() ? steps : subjectPlans, cleanup);
     }
 
-    /** Returns the steps that do not work, or else any other failure of the run, such as a disk that writes have filled. */
+    /**
+     * Returns why the change does not work: the failed steps, and a lack of space for the repair that must follow. If
+     * there are none, returns the run's first other violation, such as a full disk, or else an outage of the clients.
+     */
     List<Failure> failures() {
         List<Failure> failures = stepFailures();
-        shortage()
+        repairShortage()
                 .filter(space -> !space.fitsAfterCompaction())
                 .map(space -> new Failure(PlanVerdict.WILL_FAIL, "the repair afterwards", space.describe()))
                 .ifPresent(failures::add);
@@ -122,11 +143,16 @@ public record Rehearsal(Change change, RunResult result, List<Plan> steps, List<
                     .ifPresent(failures::add);
         }
         if (failures.isEmpty()) {
-            outage().ifPresent(reason -> failures.add(new Failure(PlanVerdict.WILL_FAIL, "client traffic", reason)));
+            describeOutage()
+                    .ifPresent(reason -> failures.add(new Failure(PlanVerdict.WILL_FAIL, "client traffic", reason)));
         }
         return failures;
     }
 
+    /**
+     * Returns the steps that fail, may run out of disk space, or lose data. A cleanup loses data if an earlier step has
+     * moved ranges away from its node without streaming them to the new replicas.
+     */
     private List<Failure> stepFailures() {
         // The cleanups of a sequence are part of the change, and not only advice.
         var plans = new ArrayList<>(steps);
@@ -134,22 +160,24 @@ public record Rehearsal(Change change, RunResult result, List<Plan> steps, List<
             plans.addAll(cleanup);
         }
         var failures = new ArrayList<Failure>();
-        var nodesWithoutData = withoutData();
+        var nodesWithoutData = nodesWithoutData();
         var nodesWithOldCopies = new TreeSet<NodeId>();
         for (var step : plans) {
-            boolean leavesGap = !nodesWithoutData.isEmpty()
-                    && step.operation().has(Effect.SKIPS_STREAMING)
+            boolean movesRangesWithoutData = !nodesWithoutData.isEmpty()
+                    && step.operation().hasEffect(Effect.SKIPS_STREAMING)
                     && !Collections.disjoint(nodesWithoutData, step.after().losersIn(step.before()));
-            if (leavesGap) {
+            if (movesRangesWithoutData) {
                 nodesWithOldCopies.addAll(step.before().losersIn(step.after()));
             }
             if (!step.verdict().works()) {
                 failures.add(new Failure(step.verdict(), step.label(), step.reason()));
-            } else if (step.shortage().isPresent()) {
+            } else if (step.describeShortage().isPresent()) {
                 failures.add(new Failure(
-                        PlanVerdict.WILL_FAIL, step.label(), step.shortage().get()));
-            } else if (step.operation().is(Cleanup.class) && nodesWithOldCopies.contains(step.node())) {
-                var reason = "it deletes old copies, while " + Forecast.names(nodesWithoutData)
+                        PlanVerdict.WILL_FAIL,
+                        step.label(),
+                        step.describeShortage().get()));
+            } else if (step.operation().hasRequestType(Cleanup.class) && nodesWithOldCopies.contains(step.node())) {
+                var reason = "it deletes old copies, while " + Forecast.formatNames(nodesWithoutData)
                         + " never got the data; rebuild or repair first";
                 failures.add(new Failure(PlanVerdict.WILL_FAIL, step.label(), reason));
             }
@@ -159,8 +187,9 @@ public record Rehearsal(Change change, RunResult result, List<Plan> steps, List<
 
     /** Returns the first violation that the plan does not already report in a step or as a risk. */
     private Optional<Violation> firstOtherViolation() {
-        // The steps after the one operation do not matter, and never start if it hangs.
-        boolean hasSubjectRun = last().facts().step().filter(change::isSubject).isPresent();
+        // Once the operation in question has run, it does not matter that later steps were never triggered.
+        boolean hasSubjectRun =
+                lastStep().facts().step().filter(change::isSubject).isPresent();
         return Stream.concat(result.failure().stream(), findings().stream())
                 .filter(violation -> !REPORTED_ELSEWHERE.contains(violation.kind()))
                 .filter(violation -> violation.kind() != ViolationKind.DISK_MAY_FILL || cleanup.isEmpty())
@@ -169,11 +198,11 @@ public record Rehearsal(Change change, RunResult result, List<Plan> steps, List<
     }
 
     /** Describes the failed requests, if they are too many to be only a risk. */
-    private Optional<String> outage() {
+    private Optional<String> describeOutage() {
         for (var phase : result.phases()) {
             if (phase.phase() == Phase.AFTER && phase.clients().errorRate() > FINAL_ERROR_RATE_MAX) {
-                return Optional.of(
-                        Metric.percentage(phase.clients().errorRate()) + " of the requests fail after the change");
+                return Optional.of(Metric.formatPercentage(phase.clients().errorRate())
+                        + " of the requests fail after the change");
             }
         }
         return result.warnings().stream()
@@ -199,12 +228,12 @@ public record Rehearsal(Change change, RunResult result, List<Plan> steps, List<
 
     /** Returns the time during which some step runs. Overlaps count once, and pauses do not count. */
     Duration duration() {
-        return Period.total(Period.union(steps.stream()
+        return Period.totalLength(Period.union(steps.stream()
                 .map(step -> new Period(step.run().started(), step.run().ended()))
                 .toList()));
     }
 
-    Plan last() {
+    Plan lastStep() {
         return Collections.max(
                 steps,
                 Comparator.comparing((Plan step) -> step.run().ended())
@@ -212,7 +241,7 @@ public record Rehearsal(Change change, RunResult result, List<Plan> steps, List<
     }
 
     /** Returns the members that end as replicas of data which they do not have. */
-    List<NodeId> withoutData() {
+    List<NodeId> nodesWithoutData() {
         return findings().stream()
                 .filter(finding -> finding.kind() == ViolationKind.RANGE_MISSING)
                 .map(finding -> finding.nodes().get(0))
@@ -221,9 +250,12 @@ public record Rehearsal(Change change, RunResult result, List<Plan> steps, List<
                 .toList();
     }
 
-    /** Returns the largest lack of disk space for the repair that must follow the change. A failure precedes a risk. */
-    Optional<RepairSpace> shortage() {
-        var nodesWithoutData = withoutData();
+    /**
+     * Returns the worst lack of disk space for the repair that must follow the change. A shortage that remains even
+     * after compaction is worse than any other; apart from that, the largest deficit is the worst.
+     */
+    Optional<RepairSpace> repairShortage() {
+        var nodesWithoutData = nodesWithoutData();
         return steps.stream()
                 .flatMap(step -> step.facts().shortages().stream())
                 .filter(space -> nodesWithoutData.contains(space.node()))

@@ -1,6 +1,6 @@
 package io.ringsim.plan;
 
-import static io.ringsim.runtime.commandline.ShellWord.quoted;
+import static io.ringsim.runtime.commandline.ShellWord.quote;
 
 import io.ringsim.balance.Topology;
 import io.ringsim.cql.type.CqlName;
@@ -48,11 +48,13 @@ public final class Runbook {
 
     private static final Optional<String> SYSTEM_AUTH = Optional.of("system_auth");
     private static final long MIB = 1 << 20;
+    private static final long MIN_RAISED_MIB_PER_SECOND = 100;
+    /** An operation index that precedes the index of every operation. */
     private static final int BEFORE_FIRST_OPERATION = -1;
 
     /** The commands to run on some nodes, one node at a time, and the sign that they have finished. */
     public record Instruction(List<NodeId> nodes, List<String> commands, String waitFor) {
-        /** Keeps each text on one line, because a line break in a name would end a comment. */
+        /** Keeps each text on one line. A line break in a node's name would otherwise end a shell comment. */
         public Instruction {
             commands = commands.stream().map(Problem::clean).toList();
             waitFor = Problem.clean(waitFor);
@@ -63,10 +65,10 @@ public final class Runbook {
     private final LoadedRing ring;
     private final Profile profile;
     private final boolean isV06;
-    /** The start of a command. Cassandra 0.6 requires the host. */
+    /** The prefix of each nodetool command, with a trailing space. Cassandra 0.6 requires the host. */
     private final String nodetool;
 
-    private final String status;
+    private final String statusCommand;
     private final List<Instruction> instructions = new ArrayList<>();
 
     private Runbook(Forecast forecast, LoadedRing ring) {
@@ -75,17 +77,20 @@ public final class Runbook {
         this.profile = forecast.change().scenario().profile();
         this.isV06 = profile == Profile.V0_6;
         this.nodetool = isV06 ? "nodetool -h localhost " : "nodetool ";
-        this.status = nodetool + (isV06 ? "ring" : "status");
+        this.statusCommand = nodetool + (isV06 ? "ring" : "status");
     }
 
-    /** Returns the instructions in order. A change that does not work has those of its remedy, or none. */
+    /**
+     * Returns the instructions in order. If the change does not work, returns the instructions of its remedy, or an empty
+     * list if it has no remedy.
+     */
     public static List<Instruction> of(Forecast forecast, LoadedRing ring) {
         return forecast.verdict().works()
-                ? new Runbook(forecast, ring).write()
+                ? new Runbook(forecast, ring).buildInstructions()
                 : forecast.remedy().map(remedy -> of(remedy, ring)).orElse(List.of());
     }
 
-    private List<Instruction> write() {
+    private List<Instruction> buildInstructions() {
         addPreparations();
         addSteps();
         addFollowUps();
@@ -96,8 +101,8 @@ public final class Runbook {
         var plans = forecast.plans();
         for (int i = 0; i < plans.size(); i++) {
             Plan plan = plans.get(i);
-            boolean isMerged = i + 1 < plans.size() && sharesAlterStatement(plan, plans.get(i + 1));
-            if (!isMerged) {
+            boolean isCoveredByNextStatement = i + 1 < plans.size() && sharesAlterStatement(plan, plans.get(i + 1));
+            if (!isCoveredByNextStatement) {
                 plan.facts().step().ifPresent(step -> addStep(plan, step.action()));
             }
         }
@@ -106,7 +111,7 @@ public final class Runbook {
     /** Returns whether two steps alter one keyspace in different datacenters. One statement sets all factors. */
     private static boolean sharesAlterStatement(Plan plan, Plan next) {
         var alter = plan.operation().request(Alter.class);
-        if (alter.isEmpty() || !alters(next, alter.get().keyspace())) {
+        if (alter.isEmpty() || !altersKeyspace(next, alter.get().keyspace())) {
             return false;
         }
         var nextDatacenter = next.operation().request(Alter.class).flatMap(Alter::datacenter);
@@ -117,41 +122,41 @@ public final class Runbook {
         Topology after = forecast.after();
         for (String datacenter : after.ring().datacenters()) {
             if (forecast.before().nodesIn(datacenter).isEmpty()) {
-                activateDatacenter(datacenter);
+                addDatacenterActivation(datacenter);
             }
         }
         if (!isV06 && removesDatacenterWithDeadNodes()) {
-            add(
+            addInstruction(
                     liveNode(after),
                     "every role can log in",
                     List.of(
                             "# if system_auth had ranges only on the dead nodes, recreate the lost roles and permissions"));
         }
-        if (!forecast.likely().withoutData().isEmpty()) {
+        if (!forecast.likely().nodesWithoutData().isEmpty()) {
             instructions.add(new Instruction(
-                    forecast.likely().withoutData(),
+                    forecast.likely().nodesWithoutData(),
                     List.of(
                             "# these replicas lack data; in a new datacenter, a rebuild from the old one is faster",
                             fullRepair()),
                     UNTIL_COMMAND_RETURNS));
         }
-        if (!forecast.cleanup().isEmpty()) {
+        if (!forecast.cleanupPlans().isEmpty()) {
             instructions.add(new Instruction(
-                    forecast.cleanup().stream().map(Plan::node).toList(),
-                    cleanup(nodetool + "cleanup"),
+                    forecast.cleanupPlans().stream().map(Plan::node).toList(),
+                    withSnapshotCheck(nodetool + "cleanup"),
                     UNTIL_COMMAND_RETURNS));
         }
     }
 
-    private void activateDatacenter(String datacenter) {
+    private void addDatacenterActivation(String datacenter) {
         String enableBootstrap = isV06 ? "enable AutoBootstrap" : "remove auto_bootstrap: false";
-        add(
+        addInstruction(
                 forecast.after().nodesIn(datacenter).get(0),
                 "the loads in " + datacenter + " fit their ownership; only then send clients there",
                 List.of(
                         "# add this node to the seeds of every node, and " + enableBootstrap + " in "
-                                + quoted(datacenter),
-                        status));
+                                + quote(datacenter),
+                        statusCommand));
     }
 
     private boolean removesDatacenterWithDeadNodes() {
@@ -162,7 +167,7 @@ public final class Runbook {
                 .anyMatch(datacenter -> forecast.after().nodesIn(datacenter).isEmpty());
     }
 
-    private static boolean alters(Plan plan, Optional<String> keyspace) {
+    private static boolean altersKeyspace(Plan plan, Optional<String> keyspace) {
         return plan.operation()
                 .request(Alter.class)
                 .filter(alter -> alter.keyspace().equals(keyspace))
@@ -171,34 +176,34 @@ public final class Runbook {
 
     private void addPreparations() {
         Topology before = forecast.before();
-        var remaining = forecast.after().ring().datacenters();
-        var checks = new ArrayList<>(List.of(isV06 ? status : "nodetool status; nodetool describecluster"));
-        if (!before.ring().datacenters().equals(remaining)) {
+        var remainingDatacenters = forecast.after().ring().datacenters();
+        var checks = new ArrayList<>(List.of(isV06 ? statusCommand : "nodetool status; nodetool describecluster"));
+        if (!before.ring().datacenters().equals(remainingDatacenters)) {
             checks.add("# clients must use LOCAL_* levels, and a local datacenter that is neither added nor removed");
         }
         String liveness = before.down().isEmpty()
                 ? "every node is up"
-                : "every node except " + Forecast.names(List.copyOf(before.down())) + " is up";
-        add(liveNode(before), liveness + ", and all have one schema version", checks);
+                : "every node except " + Forecast.formatNames(List.copyOf(before.down())) + " is up";
+        addInstruction(liveNode(before), liveness + ", and all have one schema version", checks);
 
         for (String datacenter : before.ring().datacenters()) {
-            if (!remaining.contains(datacenter)) {
-                prepareRemoval(datacenter);
+            if (!remainingDatacenters.contains(datacenter)) {
+                addRemovalPreparations(datacenter);
             }
         }
     }
 
-    private void prepareRemoval(String datacenter) {
+    private void addRemovalPreparations(String datacenter) {
         Topology before = forecast.before();
         var nodesToRepair = before.nodesIn(datacenter).stream()
                 .filter(node -> before.isUp(node) && !isRepairedAfter(BEFORE_FIRST_OPERATION, node))
                 .toList();
         if (!nodesToRepair.isEmpty()) {
-            String comment = "# saves the writes that reached only " + quoted(datacenter) + "; needs all replicas up";
+            String comment = "# saves the writes that reached only " + quote(datacenter) + "; needs all replicas up";
             instructions.add(new Instruction(nodesToRepair, List.of(comment, fullRepair()), UNTIL_COMMAND_RETURNS));
         }
-        if (!isV06 && forecast.plans().stream().noneMatch(plan -> alters(plan, SYSTEM_AUTH))) {
-            add(
+        if (!isV06 && forecast.plans().stream().noneMatch(plan -> altersKeyspace(plan, SYSTEM_AUTH))) {
+            addInstruction(
                     liveNode(forecast.after()),
                     "no system keyspace names " + datacenter + "; otherwise plan again with --with schema.cql",
                     List.of(
@@ -208,86 +213,92 @@ public final class Runbook {
 
     private void addStep(Plan plan, Step.Action action) {
         if (action instanceof OperatorAction.DrainAndRestart) {
-            restart(plan.node());
+            addRestart(plan.node());
             return;
         }
         Request request = plan.operation().request(Request.class).orElseThrow();
         switch (request.kind()) {
-            case BOOTSTRAP -> bootstrap(plan, request);
-            case JOIN -> add(plan.node(), untilNormal(plan), startCommands(plan, request));
-            case REPLACE -> replace(plan, (Replace) request);
-            case DECOMMISSION -> decommission(plan, (Decommission) request);
-            case REMOVE, ASSASSINATE -> remove(plan, action instanceof OperatorAction.ForceRemoval);
-            case ALTER -> alter(plan, (Alter) request);
-            default ->
-                add(
-                        plan.node(),
-                        plan.duration().toSeconds() == 0
-                                ? UNTIL_COMMAND_RETURNS
-                                : UNTIL_COMMAND_RETURNS + durationNote(plan),
-                        request instanceof Cleanup
-                                ? cleanup(command(request, action))
-                                : List.of(command(request, action)));
+            case BOOTSTRAP -> addBootstrap(plan, request);
+            case JOIN -> addInstruction(plan.node(), untilNormal(plan), startCommands(plan, request));
+            case REPLACE -> addReplacement(plan, (Replace) request);
+            case DECOMMISSION -> addDecommission(plan, (Decommission) request);
+            case REMOVE, ASSASSINATE -> addRemoval(plan, action);
+            case ALTER -> addAlter(plan, (Alter) request);
+            default -> addSingleCommand(plan, request, action);
         }
     }
 
-    private List<String> cleanup(String command) {
+    private void addSingleCommand(Plan plan, Request request, Step.Action action) {
+        String waitFor = UNTIL_COMMAND_RETURNS + (plan.duration().toSeconds() == 0 ? "" : durationNote(plan));
+        String command = command(request, action);
+        addInstruction(
+                plan.node(), waitFor, request instanceof Cleanup ? withSnapshotCheck(command) : List.of(command));
+    }
+
+    private List<String> withSnapshotCheck(String command) {
         var check = isV06 ? "ls DATA_DIRECTORY/*/snapshots" : "nodetool listsnapshots";
         return List.of(check + "  # a snapshot keeps the files that cleanup replaces; clear it first", command);
     }
 
-    private void restart(NodeId node) {
+    private void addRestart(NodeId node) {
         var restart = isV06 ? "# stop the process, and run bin/cassandra" : "sudo systemctl restart cassandra";
-        add(node, status + " shows " + node + " as up on every node", List.of(nodetool + "drain", restart));
+        addInstruction(
+                node, statusCommand + " shows " + node + " as up on every node", List.of(nodetool + "drain", restart));
     }
 
-    /** A start also repeats a failed join on every version; 5.0 disables nodetool bootstrap resume (CASSANDRA-17679). */
-    private void bootstrap(Plan plan, Request request) {
-        boolean isRunning = ring.view().joining().containsKey(plan.node()) && !ring.isDown(plan.node());
-        add(
+    /**
+     * Adds the start of a new node. A failed bootstrap is also repeated by a start, because that works on every version,
+     * whereas 5.0 disables {@code nodetool bootstrap resume} (CASSANDRA-17679).
+     */
+    private void addBootstrap(Plan plan, Request request) {
+        boolean isAlreadyJoining = ring.view().joining().containsKey(plan.node()) && !ring.isDown(plan.node());
+        addInstruction(
                 plan.node(),
                 untilNormal(plan) + durationNote(plan),
-                isRunning ? watchCommands(request) : startCommands(plan, request));
+                isAlreadyJoining ? watchCommands(request) : startCommands(plan, request));
         if (!hasConsistentRangeMovement()) {
-            repairAfter(plan, List.of(plan.node()));
+            maybeAddRepairAfter(plan, List.of(plan.node()));
         }
     }
 
-    private void replace(Plan plan, Replace request) {
+    private void addReplacement(Plan plan, Replace request) {
         NodeId dead = request.replaced();
         if (isV06) {
             // Cassandra 0.6 has no replacement, and does not bootstrap to a token that is taken.
-            add(liveNode(plan.before()), status + " no longer lists " + dead, List.of(removalCommand(plan)));
+            addInstruction(
+                    liveNode(plan.before()), statusCommand + " no longer lists " + dead, List.of(removalCommand(plan)));
         }
-        add(plan.node(), untilNormal(plan) + durationNote(plan) + seedListNote(dead), startCommands(plan, request));
+        addInstruction(
+                plan.node(), untilNormal(plan) + durationNote(plan) + seedListNote(dead), startCommands(plan, request));
         Location location = plan.after().ring().location(plan.node());
         boolean hasMoved = !location.equals(plan.before().ring().location(dead));
-        repairAfter(
+        maybeAddRepairAfter(
                 plan, hasMoved ? liveNodesAfter(plan, plan.after().nodesIn(location.datacenter())) : receivers(plan));
     }
 
-    private void decommission(Plan plan, Decommission request) {
+    private void addDecommission(Plan plan, Decommission request) {
         if (ring.view().leaving().contains(plan.node())) {
-            add(plan.node(), untilGone(plan), watchCommands(request));
+            addInstruction(plan.node(), untilGone(plan), watchCommands(request));
             return;
         }
         var command =
                 nodetool + "decommission" + (request.force() && profile.isAtLeast(Profile.V4_0) ? " --force" : "");
-        add(
+        addInstruction(
                 plan.node(),
                 untilGone(plan) + "; then stop Cassandra there, and take it out of all seed lists",
                 List.of(command));
     }
 
-    private void remove(Plan plan, boolean isForced) {
+    private void addRemoval(Plan plan, Step.Action action) {
+        boolean isForced = action instanceof OperatorAction.ForceRemoval;
         var commands = new ArrayList<>(List.of(removalCommand(plan)));
         if (isForced && !isV06) {
             commands.add("nodetool removenode force    # in a second shell, once the removal has stalled");
         }
-        add(liveNode(plan.after()), untilGone(plan) + seedListNote(plan.node()), commands);
-        repairAfter(
+        addInstruction(liveNode(plan.after()), untilGone(plan) + seedListNote(plan.node()), commands);
+        maybeAddRepairAfter(
                 plan,
-                plan.operation().has(Effect.SKIPS_STREAMING)
+                plan.operation().hasEffect(Effect.SKIPS_STREAMING)
                         ? liveNodesAfter(plan, plan.after().ring().nodes())
                         : receivers(plan));
     }
@@ -297,11 +308,11 @@ public final class Runbook {
     }
 
     private String untilNormal(Plan plan) {
-        return status + " shows " + plan.node() + " as " + (isV06 ? "Up" : "UN") + " on every node";
+        return statusCommand + " shows " + plan.node() + " as " + (isV06 ? "Up" : "UN") + " on every node";
     }
 
     private String untilGone(Plan plan) {
-        return status + " no longer lists " + plan.node() + durationNote(plan);
+        return statusCommand + " no longer lists " + plan.node() + durationNote(plan);
     }
 
     private static String durationNote(Plan plan) {
@@ -321,18 +332,18 @@ public final class Runbook {
     }
 
     /** Adds a repair of the nodes that neither a later step nor the end of the runbook repairs. */
-    private void repairAfter(Plan plan, List<NodeId> nodes) {
+    private void maybeAddRepairAfter(Plan plan, List<NodeId> nodes) {
         var unrepairedNodes = new ArrayList<>(nodes);
-        unrepairedNodes.removeAll(forecast.likely().withoutData());
+        unrepairedNodes.removeAll(forecast.likely().nodesWithoutData());
         unrepairedNodes.removeIf(node -> isRepairedAfter(plan.facts().index(), node));
         if (!unrepairedNodes.isEmpty()) {
             instructions.add(new Instruction(unrepairedNodes, List.of(fullRepair()), UNTIL_COMMAND_RETURNS));
         }
     }
 
-    private boolean isRepairedAfter(int index, NodeId node) {
+    private boolean isRepairedAfter(int operationIndex, NodeId node) {
         return forecast.plans().stream()
-                .anyMatch(later -> later.facts().index() > index
+                .anyMatch(later -> later.facts().index() > operationIndex
                         && later.node().equals(node)
                         && later.operation().hasRepaired());
     }
@@ -342,7 +353,6 @@ public final class Runbook {
     }
 
     private List<String> startCommands(Plan plan, Request request) {
-
         boolean isStreaming = request.kind().has(Effect.STREAMS_GAINED_RANGES);
         if (isV06) {
             return List.of(
@@ -382,7 +392,7 @@ public final class Runbook {
     }
 
     private static String jvmOption(String option) {
-        return "JVM_OPTS=\"$JVM_OPTS " + (ShellWord.isPlain(option) ? option + '"' : '"' + quoted(option));
+        return "JVM_OPTS=\"$JVM_OPTS " + (ShellWord.isPlain(option) ? option + '"' : '"' + quote(option));
     }
 
     private static String initialTokenXml(Token token) {
@@ -414,7 +424,11 @@ public final class Runbook {
         return "'" + text.replace("'", "''") + "'";
     }
 
-    /** Tokens that were derived from nodetool status have the real ring's shape, but not its positions. */
+    /**
+     * Returns the line of cassandra.yaml that determines a new node's tokens. The simulated tokens are listed only if they
+     * are valid for the real ring. Tokens that were derived from {@code nodetool status} reproduce the ownership, but not
+     * the real positions, so the real node must then choose its own tokens.
+     */
     private String tokenSetting(Plan plan) {
         Scenario scenario = forecast.change().scenario();
         boolean isGiven = scenario.bootstraps().stream()
@@ -442,33 +456,33 @@ public final class Runbook {
         NodeId dead = plan.operation().node();
         if (isV06) {
             return nodetool + "removetoken "
-                    + quoted(plan.tokens().stream().map(Token::toString).collect(Collectors.joining()));
+                    + quote(plan.tokens().stream().map(Token::toString).collect(Collectors.joining()));
         }
-        if (plan.operation().is(Assassinate.class)) {
+        if (plan.operation().hasRequestType(Assassinate.class)) {
             return profile.isAtLeast(Profile.V3_11)
-                    ? "nodetool assassinate " + quoted(dead.value())
-                    : "# through JMX, call unsafeAssassinateEndpoint(" + quoted(dead.value())
+                    ? "nodetool assassinate " + quote(dead.value())
+                    : "# through JMX, call unsafeAssassinateEndpoint(" + quote(dead.value())
                             + ") on org.apache.cassandra.net:type=Gossiper";
         }
         return "nodetool removenode "
-                + ring.reported(dead)
+                + ring.reportedNode(dead)
                         .map(ImportedNode::hostId)
                         .filter(id -> !id.isEmpty())
-                        .map(ShellWord::quoted)
-                        .orElse("HOST_ID    # the Host ID of " + quoted(dead.value()) + " in nodetool status");
+                        .map(ShellWord::quote)
+                        .orElse("HOST_ID    # the Host ID of " + quote(dead.value()) + " in nodetool status");
     }
 
-    private void alter(Plan plan, Alter alter) {
+    private void addAlter(Plan plan, Alter alter) {
         if (isV06) {
             instructions.add(new Instruction(
                     plan.after().ring().nodes(),
                     List.of("# storage-conf.xml: change the replication of "
-                            + alter.keyspace().map(ShellWord::quoted).orElse("all keyspaces")
+                            + alter.keyspace().map(ShellWord::quote).orElse("all keyspaces")
                             + ", and restart Cassandra"),
-                    status + " shows the node as Up"));
+                    statusCommand + " shows the node as Up"));
             return;
         }
-        add(alter.node(), "nodetool describecluster shows one schema version", alterCommands(plan, alter));
+        addInstruction(alter.node(), "nodetool describecluster shows one schema version", alterCommands(plan, alter));
 
         boolean isRebuilt = alter.datacenter()
                 .filter(dc -> forecast.before().nodesIn(dc).isEmpty())
@@ -489,15 +503,15 @@ public final class Runbook {
                 if (ring.imported().isPresent() && keyspace.name().equals(ImportedCluster.DEFAULT_KEYSPACE)) {
                     commands.add("# for each of your keyspaces, in place of " + keyspace.name());
                 }
-                commands.add("cqlsh -e " + quoted(alterStatement(keyspace)));
+                commands.add("cqlsh -e " + quote(alterStatement(keyspace)));
             }
         }
         return commands;
     }
 
     private static String alterStatement(Keyspace keyspace) {
-        var cql =
-                new StringBuilder("ALTER KEYSPACE " + CqlName.quoted(keyspace.name()) + " WITH replication = {'class': "
+        var cql = new StringBuilder(
+                "ALTER KEYSPACE " + CqlName.quoteIfNeeded(keyspace.name()) + " WITH replication = {'class': "
                         + stringLiteral(keyspace.replication().name()));
         for (var option : keyspace.replication().options().entrySet()) {
             String value = option.getValue();
@@ -509,18 +523,18 @@ public final class Runbook {
 
     private String command(Request request, Step.Action action) {
         if (request instanceof Rebuild rebuild) {
-            return isV06 ? fullRepair() : rebuild(rebuild);
+            return isV06 ? fullRepair() : rebuildCommand(rebuild);
         }
         if (request instanceof Move move) {
             return nodetool + "move " + (isV06 ? "" : "-- ")
-                    + quoted(move.token().toString());
+                    + quote(move.token().toString());
         }
         if (request instanceof Repair) {
-            return repair((OperatorAction.Requested) action);
+            return repairCommand((OperatorAction.Requested) action);
         }
         if (request instanceof UnsafeRecover) {
             return "ringsim admin unsafe-recover --force --live HOST:PORT --node "
-                    + quoted(request.node().value());
+                    + quote(request.node().value());
         }
         if (request instanceof FlushMemtables) {
             return forAllKeyspaces("flush");
@@ -532,16 +546,16 @@ public final class Runbook {
                 : "# " + nodetool + request.nodetoolName() + " with " + values;
     }
 
-    private String rebuild(Rebuild rebuild) {
+    private String rebuildCommand(Rebuild rebuild) {
         return "nodetool rebuild"
                 + rebuild.keyspace()
                         .filter(any -> profile.isAtLeast(Profile.V3_11))
-                        .map(name -> " -ks " + quoted(name))
+                        .map(name -> " -ks " + quote(name))
                         .orElse("")
-                + rebuild.fromDatacenter().map(name -> " -- " + quoted(name)).orElse("");
+                + rebuild.fromDatacenter().map(name -> " -- " + quote(name)).orElse("");
     }
 
-    private String repair(OperatorAction.Requested requested) {
+    private String repairCommand(OperatorAction.Requested requested) {
         var values = new TreeMap<>(requested.values());
         values.values().removeIf("false"::equals);
         if (values.containsKey("preview") && !profile.isAtLeast(Profile.V4_0)) {
@@ -549,11 +563,11 @@ public final class Runbook {
         }
         if (isV06) {
             var keyspace = values.remove("keyspace");
-            return (keyspace == null ? fullRepair() : nodetool + "repair " + quoted(keyspace))
+            return (keyspace == null ? fullRepair() : nodetool + "repair " + quote(keyspace))
                     + (values.isEmpty() ? "" : "    # Cassandra 0.6 has no repair options");
         }
         if (profile == Profile.V2_1) {
-            values.remove("sequential"); // the default, which has no option
+            values.remove("sequential"); // 2.1 repairs sequentially by default, and has no such option
         }
         return fullRepair()
                 + values.entrySet().stream()
@@ -564,49 +578,53 @@ public final class Runbook {
 
     private static String repairOption(String field, String value) {
         return switch (field) {
-            case "keyspace" -> quoted(value);
+            case "keyspace" -> quote(value);
             case "primary_range" -> "-pr";
-            case "dc" -> "-dc " + quoted(value);
+            case "dc" -> "-dc " + quote(value);
             case "hosts" ->
                 Stream.of(value.split(",", -1)) // 2.1 does not split a list
-                        .map(host -> "-hosts " + quoted(host))
+                        .map(host -> "-hosts " + quote(host))
                         .collect(Collectors.joining(" "));
-            default -> "--" + field.replace('_', '-') + (value.equals("true") ? "" : " " + quoted(value));
+            default -> "--" + field.replace('_', '-') + (value.equals("true") ? "" : " " + quote(value));
         };
     }
 
-    /** Repairs are incremental by default since 2.2. */
+    /** Returns the command for a full repair, which needs a flag since 2.2 made repairs incremental by default. */
     private String fullRepair() {
         return profile.isAtLeast(Profile.V3_11) ? "nodetool repair -full" : forAllKeyspaces("repair");
     }
 
-    /** Cassandra 0.6 requires a keyspace ({@code NodeCmd#main}). */
+    /** Returns a nodetool command for all keyspaces. Cassandra 0.6 needs one call for each ({@code NodeCmd#main}). */
     private String forAllKeyspaces(String command) {
         return isV06
                 ? forecast.after().keyspaces().stream()
-                        .map(keyspace -> nodetool + command + " " + quoted(keyspace.name()))
+                        .map(keyspace -> nodetool + command + " " + quote(keyspace.name()))
                         .collect(Collectors.joining("; "))
                 : nodetool + command;
     }
 
+    /** Returns a member that is up, or any member if all are down. */
     private static NodeId liveNode(Topology topology) {
         return Collections.max(topology.ring().nodes(), Comparator.comparing(topology::isUp));
     }
 
-    private void add(NodeId node, String waitFor, List<String> commands) {
+    private void addInstruction(NodeId node, String waitFor, List<String> commands) {
         instructions.add(new Instruction(List.of(node), commands, waitFor));
     }
 
     /** Returns the name of a throttle in the profile's cassandra.yaml. */
-    public static String setting(Limit throttle, Profile profile) {
+    public static String settingName(Limit throttle, Profile profile) {
         String unit = throttle.kind() == Limit.Kind.COMPACTION_THROTTLE ? "_mb_per_sec" : "_megabits_per_sec";
         return throttle.setting().substring("model.".length()) + (profile.isAtLeast(Profile.V4_1) ? "" : unit);
     }
 
-    /** Returns the command that raises a limit. Without a flag, {@code SetStreamThroughput#execute} reads megabits. */
-    public static String raise(Limit limit, Profile profile) {
-        long mebibytes = Math.max(100, Math.round(2.0 * limit.bytesPerSecond() / MIB));
-        String rate = profile.isAtLeast(Profile.V4_1) ? "-m " + mebibytes : Long.toString(8 * mebibytes);
+    /**
+     * Returns the command that doubles a throttle, to at least {@link #MIN_RAISED_MIB_PER_SECOND}. Without a flag,
+     * Cassandra's {@code SetStreamThroughput#execute} reads the rate as megabits.
+     */
+    public static String raiseCommand(Limit limit, Profile profile) {
+        long mebibytes = Math.max(MIN_RAISED_MIB_PER_SECOND, Math.round(2.0 * limit.bytesPerSecond() / MIB));
+        String rate = profile.isAtLeast(Profile.V4_1) ? "-m " + mebibytes : Long.toString(Byte.SIZE * mebibytes);
         return "nodetool "
                 + switch (limit.kind()) {
                     case THROTTLE -> "setstreamthroughput " + rate;

@@ -30,7 +30,10 @@ public final class Sequences {
     /** The number of token positions that a shrink may evaluate, which bounds its search in a large ring. */
     private static final int SEARCH_LIMIT = 2_000_000;
 
-    /** Ownership is compared to six decimal places, so that of equally good nodes the one with the least data leaves. */
+    /**
+     * Ownership is rounded to six decimal places, so that equally good candidates tie. A tie goes to the candidate with
+     * the least data.
+     */
     private static final double OWNERSHIP_SCALE = 1e6;
 
     private Sequences() {}
@@ -41,23 +44,24 @@ public final class Sequences {
                 .map(Keyspace::replication)
                 .max(Comparator.comparingInt(replication -> replication.replicationFactor(datacenter)))
                 .orElseThrow();
-        var remaining = new ArrayList<>(topology.nodesIn(datacenter));
+        var remainingNodes = new ArrayList<>(topology.nodesIn(datacenter));
         var steps = new ArrayList<OperatorAction>();
         TokenRing ring = topology.ring();
         while (steps.size() < count) {
-            TokenRing current = ring;
-            NodeId next = remaining.stream()
-                    .filter(node -> !topology.isUp(node))
-                    .findFirst()
-                    .orElseGet(() -> chooseLeavingNode(
-                            current, strategy, remaining, Math.max(1, SEARCH_LIMIT / current.size() / count)));
-            steps.add(leave(topology, next, force));
-            remaining.remove(next);
+            var deadNode =
+                    remainingNodes.stream().filter(node -> !topology.isUp(node)).findFirst();
+            NodeId next = deadNode.isPresent()
+                    ? deadNode.get()
+                    : chooseLeavingNode(
+                            ring, strategy, remainingNodes, Math.max(1, SEARCH_LIMIT / ring.size() / count));
+            steps.add(leaveAction(topology, next, force));
+            remainingNodes.remove(next);
             ring = ring.without(next);
         }
         return steps;
     }
 
+    /** Returns the node of the largest racks whose departure leaves the smallest maximum ownership. */
     private static NodeId chooseLeavingNode(
             TokenRing ring, ReplicationStrategy strategy, List<NodeId> nodes, int maxCandidates) {
         var racks = nodes.stream()
@@ -72,16 +76,17 @@ public final class Sequences {
                 .limit(maxCandidates)
                 .toList();
 
-        var costs = new LinkedHashMap<NodeId, Double>();
+        var largestShareWithout = new LinkedHashMap<NodeId, Double>();
         for (NodeId candidate : candidates) {
             var newShares = ring.without(candidate).ownership(strategy);
             double largestShare = nodes.stream()
                     .mapToDouble(node -> newShares.getOrDefault(node, 0.0))
                     .max()
                     .orElse(0);
-            costs.put(candidate, Math.rint(OWNERSHIP_SCALE * largestShare));
+            largestShareWithout.put(candidate, Math.rint(OWNERSHIP_SCALE * largestShare));
         }
-        return Collections.min(costs.entrySet(), Map.Entry.comparingByValue()).getKey();
+        return Collections.min(largestShareWithout.entrySet(), Map.Entry.comparingByValue())
+                .getKey();
     }
 
     /** Returns the steps that start empty nodes, extend the replication to them, and rebuild each of them. */
@@ -97,8 +102,8 @@ public final class Sequences {
         var systemKeyspaces = profile.operations().rules().systemKeyspaces().stream()
                 .map(Keyspace::name)
                 .toList();
-        // With SimpleStrategy, the new nodes would become replicas of system_auth without its data, and logins would
-        // fail.
+        // The system keyspaces first switch to one factor per datacenter. With SimpleStrategy, the new nodes would
+        // become replicas of system_auth without having its data, and logins would fail.
         for (String keyspace : systemKeyspaces) {
             if (isPerDatacenter(topology, keyspace)) {
                 continue;
@@ -106,13 +111,14 @@ public final class Sequences {
             for (String oldDatacenter : topology.ring().datacenters()) {
                 int replicas = Math.min(
                         SYSTEM_REPLICAS, topology.nodesIn(oldDatacenter).size());
-                steps.add(alter(coordinator, keyspace, oldDatacenter, replicas));
+                steps.add(alterAction(coordinator, keyspace, oldDatacenter, replicas));
             }
         }
 
         steps.addAll(joins);
-        systemKeyspaces.forEach(keyspace ->
-                steps.add(alter(coordinator, keyspace, datacenter, Math.min(SYSTEM_REPLICAS, joins.size()))));
+        for (String keyspace : systemKeyspaces) {
+            steps.add(alterAction(coordinator, keyspace, datacenter, Math.min(SYSTEM_REPLICAS, joins.size())));
+        }
         steps.addAll(replicate(
                 topology, source, datacenter, sourceFactor -> factor.orElse(Math.min(sourceFactor, joins.size()))));
         joins.forEach(join -> steps.add(
@@ -131,7 +137,7 @@ public final class Sequences {
             Topology topology, String source, String target, IntUnaryOperator factor) {
         return topology.userKeyspaces().stream()
                 .filter(keyspace -> keyspace.replication().replicationFactor(source) > 0)
-                .map(keyspace -> alter(
+                .map(keyspace -> alterAction(
                         coordinator(topology, target),
                         keyspace.name(),
                         target,
@@ -160,15 +166,16 @@ public final class Sequences {
                         "replicate the keyspace to another datacenter and rebuild there, or drop it");
             }
             var stage = keyspace.name().equals("system_auth") ? finalSteps : steps;
-            stage.add(alter(coordinator, keyspace.name(), datacenter, 0));
+            stage.add(alterAction(coordinator, keyspace.name(), datacenter, /* factor= */ 0));
         }
         topology.nodesIn(datacenter).stream()
                 .sorted(Comparator.comparing(topology::isUp))
-                .forEach(node -> steps.add(leave(topology, node, !finalSteps.isEmpty())));
+                .forEach(node -> steps.add(leaveAction(topology, node, /* force= */ !finalSteps.isEmpty())));
         steps.addAll(finalSteps);
         return steps;
     }
 
+    /** Returns a node outside the given datacenter that can run schema changes, preferably one that is up. */
     private static NodeId coordinator(Topology topology, String excludedDatacenter) {
         return topology.ring().nodes().stream()
                 .filter(node -> !topology.ring().location(node).datacenter().equals(excludedDatacenter))
@@ -176,11 +183,11 @@ public final class Sequences {
                 .orElseThrow();
     }
 
-    private static OperatorAction leave(Topology topology, NodeId node, boolean force) {
+    private static OperatorAction leaveAction(Topology topology, NodeId node, boolean force) {
         return OperatorAction.Requested.of(topology.isUp(node) ? new Decommission(node, force) : new RemoveNode(node));
     }
 
-    private static OperatorAction alter(NodeId coordinator, String keyspace, String datacenter, int factor) {
+    private static OperatorAction alterAction(NodeId coordinator, String keyspace, String datacenter, int factor) {
         return OperatorAction.Requested.of(
                 new Alter(coordinator, Optional.of(keyspace), factor, Optional.of(datacenter)));
     }

@@ -1,21 +1,15 @@
 package io.ringsim.process;
 
-import static io.ringsim.process.NodeWork.entryBytes;
 import static java.util.Objects.requireNonNull;
 
 import io.ringsim.coordinator.HintSettings;
 import io.ringsim.coordinator.ReadRouting;
 import io.ringsim.data.TableId;
-import io.ringsim.hardware.NodeDisks;
 import io.ringsim.hardware.NodeResource;
-import io.ringsim.network.simulated.CutLinks;
-import io.ringsim.network.simulated.NetworkObserver;
 import io.ringsim.node.Node;
+import io.ringsim.process.TopologyTracker.Topology;
 import io.ringsim.ring.NodeId;
-import io.ringsim.ring.NodeSet;
-import io.ringsim.ring.RingView;
 import io.ringsim.runtime.EventQueue;
-import io.ringsim.schema.Schema;
 import io.ringsim.setup.RingDesign;
 import io.ringsim.setup.RingSettings;
 import io.ringsim.setup.Shortcut;
@@ -25,19 +19,13 @@ import io.ringsim.storage.SizedData;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedSet;
 import java.util.TreeMap;
-import java.util.TreeSet;
-import java.util.function.ObjDoubleConsumer;
-import java.util.function.ToLongFunction;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -60,8 +48,8 @@ import org.jspecify.annotations.Nullable;
  *   <li>Each additional SSTable of a read costs another disk read, and a quarter of the CPU time of a request.
  * </ul>
  */
-public final class BackgroundTraffic implements NetworkObserver {
-    private static final long SECOND = 1_000_000_000;
+public final class BackgroundTraffic {
+    private static final long NANOS_PER_SECOND = 1_000_000_000;
 
     /** The size of a read request or an acknowledgement, and the overhead of a message or log entry with a row. */
     public static final int HEADER_BYTES = 100;
@@ -69,26 +57,19 @@ public final class BackgroundTraffic implements NetworkObserver {
     private static final int SECONDS_PER_FLUSH = 10;
 
     /**
-     * Backlogs and hints change the load without an event. The time between two updates is therefore at most this fraction
-     * of the steady state before it.
+     * Compaction backlogs and hints change the load gradually, without an event that triggers an update. The time between
+     * two updates is therefore at most the length of the steady state so far, divided by this number.
      */
     private static final int UPDATES_PER_STEADY_STATE = 50;
 
     private static final long SECONDS_PER_UPDATE_MAX = 300;
 
-    /** The inputs of the routing. */
-    private record Topology(
-            RingView view,
-            Schema schema,
-            List<NodeId> serving,
-            SortedSet<NodeId> respondingNodes,
-            List<NodeId> slowNodes,
-            int linkChanges) {}
-
     /**
      * The compaction of one node, in bytes per second.
      *
-     * @param holdSeconds the seconds for which that rate holds at least, unless the load changes
+     * @param limit the rate that the node's resources and throttle allow
+     * @param rate the actual rate
+     * @param holdSeconds the minimum time for which the actual rate stays the same, unless the load changes
      */
     private record CompactionRate(double limit, double rate, double holdSeconds) {
         static final CompactionRate NONE = new CompactionRate(0, 0, 0);
@@ -96,7 +77,10 @@ public final class BackgroundTraffic implements NetworkObserver {
         /** The relative difference from which a rate counts as changed. */
         private static final double RATE_TOLERANCE = 0.1;
 
-        /** Returns the compaction of the next update. A rate that has just changed may be that of a backlog's last bytes. */
+        /**
+         * Returns the compaction of the next update. A rate that has just changed is not expected to hold, because it may
+         * only reflect the last bytes of a backlog.
+         */
         CompactionRate next(double nextLimit, double nextRate, double backlog) {
             boolean hasChanged = Math.abs(nextRate - rate) > RATE_TOLERANCE * nextRate;
             boolean isDraining = backlog > 0 && nextLimit > 0;
@@ -109,24 +93,19 @@ public final class BackgroundTraffic implements NetworkObserver {
     private final RingSettings settings;
     private final long arrivalSeed;
     private final List<RingDesign.Table> tables;
-    private final Map<NodeId, Node.State> states = new HashMap<>();
+    private final TopologyTracker tracker;
+    private final BackgroundHints hints;
     private final Map<TableId, TrafficShares> shares = new HashMap<>();
     private final Map<TableId, Map<NodeId, CompactionBacklog>> backlogs = new HashMap<>();
     private final Map<TableId, TableWrites> writes = new LinkedHashMap<>();
 
-    /** The number of hints on each coordinator. */
-    private final Map<NodeId, Double> pendingHints = new TreeMap<>();
-
-    private boolean isDeliveringHints;
     private Optional<Topology> routedTopology = Optional.empty();
     private Optional<FilledDisk> failure = Optional.empty();
-    private double commonRate;
     private double requestRate;
 
-    /** The number of changes of the partitions and of the DOWN marks. */
-    private int linkChanges;
+    /** The sum of the {@link TrafficShares#commonRate} of all tables. */
+    private double commonRate;
 
-    private final Map<NodeId, Set<NodeId>> markedDown = new HashMap<>();
     private final Map<TableId, TrafficRouter> routers = new HashMap<>();
     private final List<Runnable> observers = new ArrayList<>();
 
@@ -139,31 +118,27 @@ public final class BackgroundTraffic implements NetworkObserver {
     /** The time for which all queues stay about as long as at the last update. */
     private double stableSeconds;
 
-    /** The second from which writes are only load; see {@link #freezeData}. */
-    private long frozenAt = Long.MAX_VALUE;
+    /** The second from which writes cause load but no longer change any data; see {@link #freezeData}. */
+    private long frozenAtSecond = Long.MAX_VALUE;
 
     /** The compaction of each node at the last update. */
     private final Map<NodeId, CompactionRate> compactionRates = new HashMap<>();
 
-    /** The seconds for which the traffic has been applied. They end in the future, within a second of an update. */
-    private long seconds;
+    /** The number of seconds of traffic that have been applied. An update applies the coming second in advance. */
+    private long appliedSeconds;
 
     private long skippedSecondsMax = SECONDS_PER_UPDATE_MAX;
 
-    private long startedAt;
+    /** The clock time of the first update, in nanoseconds. */
+    private long startedAtNanos;
+
     private Duration updatedAt = Duration.ZERO;
     private EventQueue.@Nullable Event nextUpdate;
 
-    /** The seconds after which the next update is due. */
+    /** The second, counted from the first update, at which the next update is due. */
     private long nextUpdateSecond;
 
     private boolean isStopped;
-
-    /**
-     * The nodes that were slow at the last update. The snitch thus reacts after at least a second, so that the peak of a
-     * slow disk does not depend on the instant between two updates at which a fault begins.
-     */
-    private List<NodeId> lastSlowNodes = List.of();
 
     BackgroundTraffic(RunningRing ring) {
         this.ring = ring;
@@ -175,6 +150,8 @@ public final class BackgroundTraffic implements NetworkObserver {
                 .toList();
         this.isStopped = tables.isEmpty();
         tables.forEach(table -> writes.put(table.id(), new TableWrites(ring, table)));
+        this.tracker = new TopologyTracker(ring);
+        this.hints = new BackgroundHints(ring, List.copyOf(writes.values()), tracker, this::hintSettings);
     }
 
     public boolean isActive() {
@@ -203,7 +180,7 @@ public final class BackgroundTraffic implements NetworkObserver {
 
     /** Returns the members of a node's own view that it marks DOWN, as an unmodifiable set. */
     public Set<NodeId> markedDownBy(NodeId node) {
-        return markedDown.getOrDefault(node, Collections.emptySet());
+        return tracker.markedDownBy(node);
     }
 
     /** Returns the mean number of SSTables that a read of a table visits on a node. */
@@ -220,16 +197,20 @@ public final class BackgroundTraffic implements NetworkObserver {
     /** Keeps the load, but lets no later write, hint or expiry change the data on the disks. */
     public void freezeData() {
         flush();
-        frozenAt = seconds;
+        frozenAtSecond = appliedSeconds;
     }
 
     /** Returns the flushed bytes that the node has yet to rewrite. The value stays when the traffic stops. */
     long compactionBacklog(NodeId node) {
         return Math.round(tables.stream()
-                .flatMap(table -> Stream.ofNullable(backlogs.getOrDefault(table.id(), Collections.emptyMap())
-                        .get(node)))
-                .mapToDouble(CompactionBacklog::flushedBytes)
+                .flatMap(table -> backlogOf(table.id(), node).stream())
+                .mapToDouble(CompactionBacklog::pendingBytes)
                 .sum());
+    }
+
+    private Optional<CompactionBacklog> backlogOf(TableId table, NodeId node) {
+        return Optional.ofNullable(
+                backlogs.getOrDefault(table, Collections.emptyMap()).get(node));
     }
 
     /** Returns the bytes per second that the node rewrites because of background writes. */
@@ -243,11 +224,15 @@ public final class BackgroundTraffic implements NetworkObserver {
 
     /** Returns the hints that the node stores. */
     long pendingHints(NodeId node) {
-        return Math.round(pendingHints.getOrDefault(node, 0.0));
+        return hints.pendingOn(node);
     }
 
     public boolean isDeliveringHints() {
-        return isDeliveringHints && isActive() && seconds <= frozenAt;
+        return hints.isDelivering() && isActive() && !isFrozen();
+    }
+
+    private boolean isFrozen() {
+        return appliedSeconds > frozenAtSecond;
     }
 
     /** Returns a number that grows when the traffic may have changed which replicas lack writes. */
@@ -257,18 +242,18 @@ public final class BackgroundTraffic implements NetworkObserver {
 
     /** Returns whether a node has ever been unreachable for background writes, or unable to store them. */
     public boolean hasMissedWrites(NodeId node) {
-        return writes.values().stream().anyMatch(table -> table.hasMissed(node));
+        return writes.values().stream().anyMatch(table -> table.hasMissedWrites(node));
     }
 
     /**
      * Returns the background writes that a node lacks in some ranges of a keyspace: one element for each affected table.
      *
-     * @param includesHinted whether those count that hints will still bring
+     * @param includesHinted whether to include the writes that pending hints will still deliver
      */
-    public List<SizedData> missedBy(NodeId node, String keyspace, Coverage ranges, boolean includesHinted) {
+    public List<SizedData> writesMissedBy(NodeId node, String keyspace, Coverage ranges, boolean includesHinted) {
         return tables.stream()
                 .filter(table -> table.id().keyspace().equals(keyspace))
-                .map(table -> writesOf(table).missedBy(node, ranges, includesHinted))
+                .map(table -> writesOf(table).writesMissedBy(node, ranges, includesHinted))
                 .filter(data -> !data.isEmpty())
                 .toList();
     }
@@ -283,11 +268,11 @@ public final class BackgroundTraffic implements NetworkObserver {
 
     /** Puts all writes so far on the disks. */
     void flush() {
-        if (isActive() && routedTopology.isPresent() && seconds <= frozenAt) {
+        if (isActive() && routedTopology.isPresent() && !isFrozen()) {
             catchUp();
             for (var table : tables) {
                 writesOf(table).flush(sharesOf(table), node -> onDiskFull(node, table));
-                writesOf(table).expire(seconds);
+                writesOf(table).maybeExpire(appliedSeconds);
             }
         }
     }
@@ -298,10 +283,10 @@ public final class BackgroundTraffic implements NetworkObserver {
 
     void start() {
         if (isActive()) {
-            ring.network().observe(this);
+            ring.network().observe(tracker);
             ring.disks().sized().setFlush(this::flush);
-            startedAt = now() + 1;
-            scheduleUpdate(0);
+            startedAtNanos = now() + 1;
+            scheduleUpdate(/* second= */ 0);
         }
     }
 
@@ -313,80 +298,74 @@ public final class BackgroundTraffic implements NetworkObserver {
             writes.values().forEach(TableWrites::onRoutingChanged);
             isStopped = true;
             requestRate = 0;
-            ring.nodes().forEach(node -> applyLoad(node, new NodeWork(ring, node)));
+            ring.nodes().forEach(node -> compactAndApplyLoad(node, new NodeWork(ring, node)));
             observers.forEach(Runnable::run);
         }
     }
 
     /** Keeps the time between two updates at or below a limit, but not below 1 s. */
-    public void limitPeriod(Duration limit) {
+    public void limitUpdatePeriod(Duration limit) {
         skippedSecondsMax = Math.min(skippedSecondsMax, Math.max(0, limit.toSeconds() - 1));
     }
 
     void onState(Node.State state) {
-        states.put(state.node(), state);
-        var knowledge = state.knowledge();
-        var down = new TreeSet<>(NodeSet.of(knowledge.up())
-                .absentMembers(knowledge.view().ring())
-                .toList());
-        down.remove(state.node());
-        if (!down.equals(markedDownBy(state.node()))) {
-            markedDown.put(state.node(), Collections.unmodifiableSet(down));
-            linkChanges++;
-        }
+        tracker.onState(state);
     }
 
-    @Override
-    public void partitioned(CutLinks partition) {
-        linkChanges++;
-    }
-
-    @Override
-    public void healed(CutLinks partition) {
-        linkChanges++;
-    }
-
-    /** Applies the traffic of the coming second, and sets the load that it causes. */
+    /**
+     * Applies the traffic of the coming second, and sets the load that it causes. The order matters: the work depends on
+     * the routing, and the feedback for the next update is read from the queues after they have their new load.
+     */
     private void update() {
         if (isStopped) {
             return;
         }
 
         catchUp();
-        if (stageEnds(seconds - 1).anyMatch(end -> end <= seconds)) {
+        beginNextSecond();
+        updateRouting();
+
+        var work = advanceTables(/* periodSeconds= */ 1);
+        work.forEach(this::compactAndApplyLoad);
+
+        routedTopology.ifPresent(tracker::updateSlowNodes);
+        updateSheddingAndStability();
+        updateRetryShares(work);
+        scheduleUpdate(appliedSeconds + secondsToSkip());
+        observers.forEach(Runnable::run);
+    }
+
+    /** Moves on by one second, and ends the steady state if a new stage of a table's traffic begins with it. */
+    private void beginNextSecond() {
+        if (stageEnds(appliedSeconds - 1).anyMatch(end -> end <= appliedSeconds)) {
             ring.steadyState().end();
         }
-        seconds++;
+        appliedSeconds++;
         updatedAt = ring.now();
         requestRate = tables.stream()
                 .mapToDouble(table -> table.traffic().reads().at(elapsed())
                         + table.traffic().writes().at(elapsed()))
                 .sum();
+    }
 
-        var topology = topology();
+    /** Routes the traffic again if the topology or a rate has changed. Earlier writes are flushed on their old routes. */
+    private void updateRouting() {
+        var topology = tracker.snapshot(routedTopology);
         if (!topology.equals(routedTopology) || !hasCurrentShares(elapsed())) {
             flush();
             writes.values().forEach(TableWrites::onRoutingChanged);
             topology.ifPresent(this::route);
         }
         routedTopology = topology;
-
-        var work = advance(1);
-        work.forEach(this::applyLoad);
-
-        topology.ifPresent(current -> lastSlowNodes = slowNodes(current.serving()));
-        readQueues();
-        estimateRetries(work);
-        scheduleUpdate(seconds + secondsToSkip());
-        observers.forEach(Runnable::run);
     }
 
-    private void readQueues() {
+    /** Derives {@link #shedShares} and {@link #stableSeconds} from the queues of all resources. */
+    private void updateSheddingAndStability() {
         var shedding = new TreeMap<NodeId, Double>();
         stableSeconds = Double.POSITIVE_INFINITY;
         for (var node : ring.nodes()) {
             for (var resource : NodeResource.values()) {
-                var delay = node.delay(resource);
+                var delay = node.queueDelay(resource);
                 stableSeconds = Math.min(stableSeconds, delay.stableSeconds());
                 if (delay.shedShare() > 0 && resource != NodeResource.NETWORK_OUT) {
                     shedding.merge(node.id(), delay.shedShare(), Math::max);
@@ -399,8 +378,8 @@ public final class BackgroundTraffic implements NetworkObserver {
         shedShares = shedding;
     }
 
-    /** Sets the speculative retries of the next update, from the load of this one. */
-    private void estimateRetries(Map<RunningNode, NodeWork> work) {
+    /** Estimates the speculative retries of the next update. If they change, the queues no longer count as stable. */
+    private void updateRetryShares(Map<RunningNode, NodeWork> work) {
         var datacenters = new TreeMap<String, List<SpeculativeLoad.Replica>>();
         work.forEach((node, nodeWork) -> {
             if (nodeWork.isReadReplica()) {
@@ -413,7 +392,7 @@ public final class BackgroundTraffic implements NetworkObserver {
         var next = new TreeMap<NodeId, Double>();
         if (requests.routing().speculation() != ReadRouting.Speculation.NONE) {
             for (var replicas : datacenters.values()) {
-                next.putAll(SpeculativeLoad.shares(
+                next.putAll(SpeculativeLoad.estimateRetryShares(
                         replicas, requests.routing().speculativeRetry(), requests.readRequestTimeout()));
             }
         }
@@ -421,80 +400,92 @@ public final class BackgroundTraffic implements NetworkObserver {
         retryShares = next;
     }
 
-    private void scheduleUpdate(long after) {
-        nextUpdateSecond = after;
-        nextUpdate = ring.simulation().events().schedule(startedAt + after * SECOND - now(), this::update);
+    private void scheduleUpdate(long second) {
+        nextUpdateSecond = second;
+        nextUpdate =
+                ring.simulation().events().schedule(startedAtNanos + second * NANOS_PER_SECOND - now(), this::update);
     }
 
-    /** Returns the seconds that may pass without an update, after the one that has been applied. */
+    /** Returns the number of seconds after the applied ones in which the load stays the same, so they need no update. */
     private long secondsToSkip() {
-        if (!ring.uses(Shortcut.SKIP_STEADY_UPDATES)) {
+        if (!ring.usesShortcut(Shortcut.SKIP_STEADY_UPDATES)) {
             return 0;
         }
-        long steady = ring.steadyState().length().toSeconds();
-        long untilNextStage = stageEnds(seconds - 1).min().orElse(Long.MAX_VALUE) - seconds;
-        long skipped = Math.min(Math.min(skippedSecondsMax, steady / UPDATES_PER_STEADY_STATE), untilNextStage);
-        skipped = Math.min(skipped, (long) stableSeconds);
+        long steadySeconds = ring.steadyState().length().toSeconds();
+        long untilNextStage = stageEnds(appliedSeconds - 1).min().orElse(Long.MAX_VALUE) - appliedSeconds;
+        long skippedSeconds =
+                Math.min(Math.min(skippedSecondsMax, steadySeconds / UPDATES_PER_STEADY_STATE), untilNextStage);
+        skippedSeconds = Math.min(skippedSeconds, (long) stableSeconds);
         for (var node : ring.nodes()) {
-            skipped = Math.min(skipped, (long) compactionOf(node.id()).holdSeconds());
+            skippedSeconds =
+                    Math.min(skippedSeconds, (long) compactionOf(node.id()).holdSeconds());
         }
-        while (skipped > 0 && !hasCurrentShares(elapsed().plusSeconds(skipped))) {
-            skipped /= 2;
+        while (skippedSeconds > 0 && !hasCurrentShares(elapsed().plusSeconds(skippedSeconds))) {
+            skippedSeconds /= 2;
         }
-        return skipped;
+        return skippedSeconds;
     }
 
-    /** Returns the first end of a stage after the given second, for each rate that has one, in whole seconds. */
+    /**
+     * Returns, for each read or write rate with a further stage, when its stage at the given second ends. The times are
+     * rounded up to whole seconds since the start of the traffic.
+     */
     private LongStream stageEnds(long second) {
         return tables.stream()
                 .flatMap(table ->
                         Stream.of(table.traffic().reads(), table.traffic().writes()))
-                .flatMap(rate -> rate.nextStage(Duration.ofSeconds(second)).stream())
-                .mapToLong(end -> end.plusNanos(SECOND - 1).toSeconds());
+                .flatMap(rate -> rate.nextStageEnd(Duration.ofSeconds(second)).stream())
+                .mapToLong(end -> end.plusNanos(NANOS_PER_SECOND - 1).toSeconds());
     }
 
     /** Applies the seconds that have been skipped so far, and updates the load at the next whole second. */
     void onLoadChanged() {
-        if (isActive() && nextUpdate != null && nextUpdateSecond > seconds) {
+        if (isActive() && nextUpdate != null && nextUpdateSecond > appliedSeconds) {
             catchUp();
             if (nextUpdate.cancel()) {
-                scheduleUpdate(seconds);
+                scheduleUpdate(appliedSeconds);
             }
         }
     }
 
     /** Applies the skipped seconds that have begun, with the routing and the compaction limits of the last update. */
     private void catchUp() {
-        long skipped = Math.min(nextUpdateSecond, Math.floorDiv(now() - startedAt + SECOND - 1, SECOND)) - seconds;
-        if (skipped > 0) {
-            seconds += skipped;
-            advance(skipped)
-                    .forEach((node, work) ->
-                            work.compact(skipped * compactionOf(node.id()).limit()));
+        long skippedSeconds = Math.min(
+                        nextUpdateSecond,
+                        Math.floorDiv(now() - startedAtNanos + NANOS_PER_SECOND - 1, NANOS_PER_SECOND))
+                - appliedSeconds;
+        if (skippedSeconds > 0) {
+            appliedSeconds += skippedSeconds;
+            advanceTables(skippedSeconds)
+                    .forEach((node, work) -> work.compact(
+                            skippedSeconds * compactionOf(node.id()).limit()));
         }
     }
 
-    /** Advances the tables by the last {@code length} of the {@link #seconds}, and returns each node's work per second. */
-    private Map<RunningNode, NodeWork> advance(long length) {
+    /**
+     * Advances the writes and hints of all tables by a period that ends at {@link #appliedSeconds}, and flushes them if a
+     * flush is due. Returns each node's work per second.
+     */
+    private Map<RunningNode, NodeWork> advanceTables(long periodSeconds) {
         var work = new LinkedHashMap<RunningNode, NodeWork>();
         ring.nodes().forEach(node -> work.put(node, new NodeWork(ring, node)));
         if (routedTopology.isEmpty()) {
             return work;
         }
-        boolean wasDelivering = isDeliveringHints;
-        isDeliveringHints = false;
-        var hintShares = hintShares(routedTopology.get(), length);
-        for (var table : tables) {
-            var delivered = seconds <= frozenAt
-                    ? advanceHints(table, routedTopology.get(), hintShares, work, length)
-                    : frozenHintRates(table, routedTopology.get(), hintShares, length);
-            work.forEach(
-                    (node, nodeWork) -> addWork(table, node, delivered.getOrDefault(node.id(), 0.0), nodeWork, length));
-        }
-        storeHints();
 
-        boolean isFlushDue = seconds % SECONDS_PER_FLUSH < length;
-        boolean hasDeliveredLastHint = wasDelivering && pendingHints.isEmpty();
+        boolean wasDelivering = hints.isDelivering();
+        var period = hints.beginPeriod(routedTopology.get(), periodSeconds, shedShares);
+        for (var table : tables) {
+            var hintRates = isFrozen()
+                    ? hints.frozenDeliveryRates(period, writesOf(table), appliedSeconds - frozenAtSecond)
+                    : hints.advance(period, writesOf(table), sharesOf(table), work);
+            work.forEach((node, nodeWork) ->
+                    addWork(table, node, hintRates.getOrDefault(node.id(), 0.0), nodeWork, periodSeconds));
+        }
+        hints.endPeriod(node -> onDiskFull(node, tables.get(0)));
+
+        boolean isFlushDue = appliedSeconds % SECONDS_PER_FLUSH < periodSeconds;
+        boolean hasDeliveredLastHint = wasDelivering && hints.isEmpty();
         if (isFlushDue || hasDeliveredLastHint) {
             flush();
         }
@@ -507,7 +498,7 @@ public final class BackgroundTraffic implements NetworkObserver {
 
     /** Returns the time from the start of the traffic to the middle of the coming second. */
     private Duration elapsed() {
-        return Duration.ofSeconds(seconds).minusMillis(500);
+        return Duration.ofSeconds(appliedSeconds).minusMillis(500);
     }
 
     private boolean hasCurrentShares(Duration time) {
@@ -520,64 +511,7 @@ public final class BackgroundTraffic implements NetworkObserver {
         return true;
     }
 
-    private static NodeRole roleOf(RunningNode node) {
-        return node.isRunning() && !node.isPaused() ? NodeRole.of(node.mode()) : NodeRole.STOPPED;
-    }
-
-    /** Returns the ring as the best connected member knows it, or empty if no member is running. */
-    private Optional<Topology> topology() {
-        var serving = new ArrayList<NodeId>();
-        var joining = new ArrayList<NodeId>();
-        for (var node : ring.nodes()) {
-            var role = roleOf(node);
-            if (role == NodeRole.SERVING) {
-                serving.add(node.id());
-            }
-            if (role == NodeRole.JOINING) {
-                joining.add(node.id());
-            }
-        }
-        return serving.stream()
-                .flatMap(node -> Stream.ofNullable(states.get(node)))
-                .filter(state -> state.knowledge().view().ring().isMember(state.node()))
-                .max(Comparator.comparingInt(state -> state.knowledge().up().size()))
-                .map(state -> new Topology(
-                        state.knowledge().view(),
-                        state.schema(),
-                        serving,
-                        respondingNodes(state, serving, joining),
-                        routedTopology.map(Topology::serving).equals(Optional.of(serving))
-                                ? lastSlowNodes
-                                : slowNodes(serving),
-                        linkChanges));
-    }
-
-    /** Returns the nodes that get writes. A replacement at the same address stays down while it streams. */
-    private static SortedSet<NodeId> respondingNodes(Node.State reference, List<NodeId> serving, List<NodeId> joining) {
-        var respondingNodes = new TreeSet<>(serving);
-        var knowledge = reference.knowledge();
-        joining.stream()
-                .filter(node -> !knowledge.view().ring().isMember(node)
-                        || knowledge.up().contains(node))
-                .forEach(respondingNodes::add);
-        return respondingNodes;
-    }
-
-    /** Returns the nodes that the dynamic snitch would avoid, because a read takes their disk much longer than the median. */
-    private List<NodeId> slowNodes(List<NodeId> serving) {
-        if (!settings.requests().routing().dynamicSnitch()) {
-            return List.of();
-        }
-        long now = now();
-        ToLongFunction<NodeId> readTime =
-                node -> ring.node(node).sizedDisk().queue().readNanos(now, NodeWork.readNanos(ring.node(node), 0));
-        long median = serving.stream().mapToLong(readTime).sorted().toArray()[(serving.size() - 1) / 2];
-        double limit = (1 + settings.requests().routing().badnessThreshold()) * median;
-        return serving.stream()
-                .filter(node -> readTime.applyAsLong(node) > limit)
-                .toList();
-    }
-
+    /** Distributes the traffic of each table over the nodes. A router is reused while its placement stays the same. */
     private void route(Topology topology) {
         var nodes = ring.nodes().stream().map(RunningNode::id).toList();
         for (var table : tables) {
@@ -599,164 +533,43 @@ public final class BackgroundTraffic implements NetworkObserver {
                             router,
                             topology.serving(),
                             nodes,
-                            (from, to) -> reaches(topology, from, to)));
+                            (from, to) -> tracker.reaches(topology, from, to)));
         }
         commonRate = tables.stream()
                 .mapToDouble(table -> sharesOf(table).commonRate())
                 .sum();
     }
 
-    /**
-     * Returns the share of its hints that each node can receive in some seconds. Cassandra divides the throttle among all
-     * peers ({@code HintsDispatchExecutor}), so a receiver gets all of it only if all its peers have hints.
-     */
-    private Map<NodeId, Double> hintShares(Topology topology, long length) {
-        var deliverableBytes = new TreeMap<NodeId, Double>();
-        var senders = new HashMap<NodeId, Set<NodeId>>();
-        for (var table : tables) {
-            for (var backlog : writesOf(table).hints().entrySet()) {
-                NodeId receiver = backlog.getKey();
-                backlog.getValue().forEachHolder((holder, count) -> {
-                    if (reaches(topology, holder, receiver)) {
-                        deliverableBytes.merge(receiver, count * entryBytes(table), Double::sum);
-                        senders.computeIfAbsent(receiver, any -> new HashSet<>())
-                                .add(holder);
-                    }
-                });
-            }
-        }
-
-        int peers = Math.max(1, topology.view().ring().nodes().size() - 1);
-        double throttle = topology.serving().stream()
-                .mapToDouble(node -> (double)
-                        NodeDisks.orUnlimited(hintSettings(ring.node(node)).bytesPerSecond()))
-                .average()
-                .orElseThrow();
-
-        var hintShares = new TreeMap<NodeId, Double>();
-        deliverableBytes.forEach((receiver, bytes) -> {
-            double allowedBytes =
-                    throttle * requireNonNull(senders.get(receiver)).size() / peers * length;
-            hintShares.put(receiver, shedShares.containsKey(receiver) ? 0 : Math.min(1, allowedBytes / bytes));
-        });
-        return hintShares;
-    }
-
     private HintSettings hintSettings(RunningNode node) {
         return node.tuningAt(updatedAt).requests().hints();
     }
 
-    /** Counts a table's writes, stores and delivers its hints, and returns the hints per second that each node receives. */
-    private Map<NodeId, Double> advanceHints(
-            RingDesign.Table table,
-            Topology topology,
-            Map<NodeId, Double> hintShares,
-            Map<RunningNode, NodeWork> work,
-            long length) {
-        var hints = writesOf(table).hints();
-        hints.forEach((node, backlog) -> backlog.followMembers(
-                !sharesOf(table).of(node).ranges.isEmpty(),
-                ring.node(topology.serving().get(0))));
-        var growth = new TreeMap<NodeId, Double>();
-        forEachHintHolder(table, (holder, count) -> growth.merge(holder, -count, Double::sum));
-
-        var delivered = new TreeMap<NodeId, Double>();
-        hints.forEach((node, backlog) -> {
-            double count =
-                    backlog.deliver(hintShares.getOrDefault(node, 0.0), holder -> reaches(topology, holder, node));
-            delivered.put(node, count / length);
-            isDeliveringHints |= count > 0;
-        });
-        writesOf(table)
-                .add(
-                        sharesOf(table),
-                        length,
-                        shedShares,
-                        node -> hintSettings(node).window());
-
-        forEachHintHolder(table, (holder, count) -> growth.merge(holder, count, Double::sum));
-        growth.forEach(
-                (holder, count) -> requireNonNull(work.get(ring.node(holder))).addHintGrowth(table, count, length));
-        return delivered;
-    }
-
-    /** Passes each coordinator with hints of a table, and their number, to a consumer: once for each target replica. */
-    private void forEachHintHolder(RingDesign.Table table, ObjDoubleConsumer<NodeId> consumer) {
-        writesOf(table).hints().values().forEach(backlog -> backlog.forEachHolder(consumer));
-    }
-
-    /** Returns the hints per second that each node would still be receiving, if the data were not frozen. */
-    private Map<NodeId, Double> frozenHintRates(
-            RingDesign.Table table, Topology topology, Map<NodeId, Double> hintShares, long length) {
-        var delivered = new TreeMap<NodeId, Double>();
-        for (var backlog : writesOf(table).hints().entrySet()) {
-            NodeId receiver = backlog.getKey();
-            double sharePerSecond = hintShares.getOrDefault(receiver, 0.0) / length;
-            boolean hasHintsLeft = sharePerSecond * (seconds - frozenAt) <= 1;
-            backlog.getValue().forEachHolder((holder, count) -> {
-                if (reaches(topology, holder, receiver) && hasHintsLeft) {
-                    delivered.merge(receiver, count * sharePerSecond, Double::sum);
-                }
-            });
-        }
-        return delivered;
-    }
-
-    private boolean reaches(Topology topology, NodeId from, NodeId to) {
-        return topology.respondingNodes().contains(from)
-                && topology.respondingNodes().contains(to)
-                && !markedDownBy(from).contains(to)
-                && !ring.network().isCut(from, to)
-                && !ring.network().isCut(to, from);
-    }
-
-    /** Gives the hints their space on the disks of the coordinators. */
-    private void storeHints() {
-        var bytes = new TreeMap<NodeId, Long>();
-        pendingHints.keySet().forEach(node -> bytes.put(node, 0L));
-        pendingHints.clear();
-        for (var table : tables) {
-            forEachHintHolder(table, (holder, count) -> {
-                pendingHints.merge(holder, count, Double::sum);
-                bytes.merge(holder, Math.round(count * entryBytes(table)), Long::sum);
-            });
-        }
-
-        bytes.forEach((node, needed) -> {
-            var disk = ring.node(node).sizedDisk();
-            disk.setHintBytes(Math.min(needed, disk.hintBytes() + disk.free()));
-            if (disk.hintBytes() < needed && !disk.faults().isFull()) {
-                onDiskFull(node, tables.get(0));
-            }
-        });
-    }
-
     /** Adds the work that a table causes on a node, which also receives some hints per second. */
-    private void addWork(RingDesign.Table table, RunningNode node, double hints, NodeWork work, long length) {
-        var share = sharesOf(table).of(node.id());
+    private void addWork(RingDesign.Table table, RunningNode node, double hintRate, NodeWork work, long periodSeconds) {
+        var share = sharesOf(table).shareOf(node.id());
         var backlog = backlogs.computeIfAbsent(table.id(), any -> new HashMap<>())
                 .computeIfAbsent(
                         node.id(), any -> new CompactionBacklog(table.shape().compaction(), settings.engine()));
-        backlog.setStreamed(node.sizedDisk().backlog(table.id()).overlap());
+        backlog.setStreamedOverlap(node.sizedDisk().backlog(table.id()).overlap());
 
         work.addReads(table, share, retryShares.getOrDefault(node.id(), 0.0), backlog.sstablesPerRead());
-        work.addWrites(table, share.writes + hints, backlog, length);
+        work.addWrites(table, share.writes + hintRate, backlog, periodSeconds);
         work.addSharedRequests(Math.min(sharesOf(table).commonRate(), share.reads + share.writes));
         work.addSentRows(table, share.rowsSent);
-        work.addReceivedRows(table, share.rowsReceived + hints);
+        work.addReceivedRows(table, share.rowsReceived + hintRate);
     }
 
     /** Runs a node's compaction for one second, and sets the background load of its resources. */
-    private void applyLoad(RunningNode node, NodeWork work) {
+    private void compactAndApplyLoad(RunningNode node, NodeWork work) {
         long now = now();
         double availableRate = work.compactionLimit(now);
-        double limit = roleOf(node) == NodeRole.STOPPED ? 0 : availableRate;
+        double limit = TopologyTracker.roleOf(node) == NodeRole.STOPPED ? 0 : availableRate;
         double rate = work.compact(limit);
         compactionRates.put(
                 node.id(), compactionOf(node.id()).next(limit, rate, (double) compactionBacklog(node.id())));
 
-        work.loadDisk(now, rate);
-        work.loadCpu(now, rate, arrivalSeed, commonRate);
-        work.loadNetwork();
+        work.applyDiskLoad(now, rate);
+        work.applyCpuLoad(now, rate, arrivalSeed, commonRate);
+        work.applyNetworkLoad();
     }
 }

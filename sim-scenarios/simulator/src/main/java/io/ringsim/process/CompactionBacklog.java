@@ -18,10 +18,10 @@ final class CompactionBacklog {
     /** The number of flushes whose SSTables wait for compaction. */
     private double pendingFlushes;
 
-    /** The part of the disk's own compactions that has been deducted. */
+    /** The bytes that the simulated disk has compacted by itself, and that have been deducted from the backlog. */
     private double deductedBytes;
 
-    /** The mean number of streamed or flushed SSTables on the disk that wait for compaction, and cover a token. */
+    /** The mean number of streamed or flushed SSTables on the disk that cover a given token and wait for compaction. */
     private double streamedOverlap;
 
     CompactionBacklog(Compaction strategy, EngineSettings engine) {
@@ -30,10 +30,15 @@ final class CompactionBacklog {
         this.fanOut = engine.compaction().strategy().minThreshold();
     }
 
-    double flushedBytes() {
+    double pendingBytes() {
         return pendingBytes;
     }
 
+    /**
+     * Adds the compaction work that newly flushed bytes cause.
+     *
+     * @param compactedByDisk the total bytes of background writes that the simulated disk has compacted by itself
+     */
     void addFlushed(double bytes, long tableBytes, long compactedByDisk) {
         double rewrites = rewrites(tableBytes);
         double alreadyCompactedBytes = Math.max(0, Math.min(bytes * rewrites, compactedByDisk - deductedBytes));
@@ -42,7 +47,7 @@ final class CompactionBacklog {
         pendingFlushes += rewrites == 0 ? 0 : bytes / memtableBytes;
     }
 
-    void setStreamed(double overlap) {
+    void setStreamedOverlap(double overlap) {
         streamedOverlap = overlap;
     }
 

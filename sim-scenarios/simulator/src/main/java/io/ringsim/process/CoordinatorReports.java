@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.LongSupplier;
 
-/** Receives what the coordinators of a ring report besides the outcomes of requests. */
+/** Collects the reports of all coordinators of a ring about their hints and their expired reads. */
 public final class CoordinatorReports implements RequestListener {
     private final List<RingObserver> listeners;
     private final Map<NodeId, Integer> pendingHintCounts = new HashMap<>();
@@ -18,7 +18,7 @@ public final class CoordinatorReports implements RequestListener {
     private long removedHints;
     private long hintChanges;
 
-    /** Creates the listener of all coordinators. The list may change later. */
+    /** Creates the listener of all coordinators. Listeners that are added to the list later are notified too. */
     CoordinatorReports(List<RingObserver> listeners) {
         this.listeners = listeners;
     }
@@ -43,8 +43,12 @@ public final class CoordinatorReports implements RequestListener {
         return hintChanges;
     }
 
-    /** Adds a workload that samples, by the total nanoseconds of its pauses. */
-    public void addPauses(LongSupplier nanos) {
+    /**
+     * Registers a workload that sends only samples of its requests, and pauses in between.
+     *
+     * @param nanos returns the total length of the workload's pauses so far
+     */
+    public void addPauseSource(LongSupplier nanos) {
         pauseTotals.add(nanos);
     }
 

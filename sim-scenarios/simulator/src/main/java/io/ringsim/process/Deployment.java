@@ -20,7 +20,7 @@ public sealed interface Deployment permits SharedSystem, WholeHosts {
     void startMembers();
 
     /** Returns the nodes that start, pause and stop together with the given one, including that node. */
-    List<RunningNode> sharingProcess(RunningNode node);
+    List<RunningNode> nodesInProcessOf(RunningNode node);
 
     /**
      * Returns the actor that receives the commands for a starting node, and starts the node's process if need be.

@@ -17,8 +17,9 @@ import java.util.function.Predicate;
  * ({@code StreamingMultiplexedChannel#fileTransferSemaphore}).
  *
  * <p>A Cassandra session takes a permit for each of several files, and sends them side by side. A simulated session
- * sends those files one after the other, and returns all their permits after the last. That takes the same time only if
- * the throttle is the limit; otherwise a session takes one permit at a time, and has the speed of {@linkplain #threadsOf its threads}.
+ * sends those files one after the other, and returns all their permits after the last. The two take the same time
+ * only if the throttle is the bottleneck. Otherwise a simulated session takes one permit at a time, and its speed is
+ * multiplied by {@linkplain #threadsOf the number of threads} that would receive its files.
  *
  * <p>Cassandra's threads queue again every second, so their order is arbitrary. Here, sessions take turns, and the last
  * file of a session goes first. That is the order of the recorded decommissions.
@@ -26,17 +27,17 @@ import java.util.function.Predicate;
 final class FilePermits {
     private static final class Session {
         private final Flow flow;
-        private int unsentFiles;
+        private int unsentFileCount;
         private int heldPermits;
 
         /** The files that the held permits still cover. */
-        private int permittedFiles;
+        private int permittedFileCount;
 
         /** The CPU time of the receiver for all files. */
-        private double cost;
+        private double totalCpuNanos;
 
         /** The CPU time of the receiver for the most expensive file. */
-        private double costMax;
+        private double largestFileCpuNanos;
 
         private boolean hasSent;
         private Runnable onPermit = () -> {};
@@ -70,11 +71,12 @@ final class FilePermits {
         this.takesSeveralPermits = takesSeveralPermits;
     }
 
-    void onQueued(Flow flow, double cost) {
+    /** Records a file that a session will send, with the CPU time that the receiver needs for it. */
+    void onQueued(Flow flow, double cpuNanos) {
         var session = sessions.computeIfAbsent(flow, Session::new);
-        session.unsentFiles++;
-        session.cost += cost;
-        session.costMax = Math.max(session.costMax, cost);
+        session.unsentFileCount++;
+        session.totalCpuNanos += cpuNanos;
+        session.largestFileCpuNanos = Math.max(session.largestFileCpuNanos, cpuNanos);
     }
 
     /**
@@ -83,17 +85,23 @@ final class FilePermits {
      */
     double threadsOf(NodeId receiver) {
         for (var session : sendingSessions) {
-            if (session.flow.to().equals(receiver) && session.costMax > 0) {
-                return Math.min(session.cost / session.costMax, (double) cores / sendingSessions.size());
+            if (session.flow.to().equals(receiver) && session.largestFileCpuNanos > 0) {
+                return Math.min(
+                        session.totalCpuNanos / session.largestFileCpuNanos, (double) cores / sendingSessions.size());
             }
         }
         return 1;
     }
 
-    /** Returns whether the next file of a flow must wait. The callback runs when the wait ends. */
-    boolean await(Flow flow, Runnable onPermit) {
+    /**
+     * Acquires a permit for the next file of a flow, or else queues the flow's session.
+     *
+     * @param onPermit runs when a queued session gets its permit
+     * @return true if the session was queued, false if the file may be sent at once
+     */
+    boolean acquireOrEnqueue(Flow flow, Runnable onPermit) {
         var session = sessions.get(flow);
-        if (session == null || session.permittedFiles > 0) {
+        if (session == null || session.permittedFileCount > 0) {
             return false;
         }
         if (session.hasSent && freePermits > 0) {
@@ -104,7 +112,7 @@ final class FilePermits {
         if (!session.hasSent) {
             startingSessions.add(session);
             handshakeBarrier.accept(this::enqueueStarting);
-        } else if (session.unsentFiles == 1) {
+        } else if (session.unsentFileCount == 1) {
             waitingSessions.addFirst(session);
         } else {
             waitingSessions.addLast(session);
@@ -112,7 +120,7 @@ final class FilePermits {
         return true;
     }
 
-    /** Cassandra opens the sessions of a plan in an order that depends only on the addresses, not on the network. */
+    /** Queues the starting sessions by receiver, because Cassandra opens sessions in an order fixed by the addresses. */
     private void enqueueStarting() {
         startingSessions.sort(Comparator.comparing(session -> session.flow.to()));
         waitingSessions.addAll(startingSessions);
@@ -128,9 +136,9 @@ final class FilePermits {
         var session = sessions.get(flow);
         if (session != null) {
             session.hasSent = true;
-            session.unsentFiles--;
-            session.permittedFiles--;
-            if (session.permittedFiles == 0) {
+            session.unsentFileCount--;
+            session.permittedFileCount--;
+            if (session.permittedFileCount == 0) {
                 release(session);
             }
         }
@@ -146,8 +154,9 @@ final class FilePermits {
     }
 
     private void grant(Session session) {
-        session.heldPermits = takesSeveralPermits.test(session.flow) ? Math.min(freePermits, session.unsentFiles) : 1;
-        session.permittedFiles = session.heldPermits;
+        session.heldPermits =
+                takesSeveralPermits.test(session.flow) ? Math.min(freePermits, session.unsentFileCount) : 1;
+        session.permittedFileCount = session.heldPermits;
         freePermits -= session.heldPermits;
         sendingSessions.add(session);
     }

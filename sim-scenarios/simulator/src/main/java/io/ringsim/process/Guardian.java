@@ -152,13 +152,13 @@ final class Guardian extends AbstractBehavior<Guardian.Command> {
         return this;
     }
 
-    private Behavior<Command> onChildFailed(ChildFailed failed) {
-        for (Throwable cause = failed.cause(); cause != null; cause = cause.getCause()) {
+    private Behavior<Command> onChildFailed(ChildFailed childFailed) {
+        for (Throwable cause = childFailed.cause(); cause != null; cause = cause.getCause()) {
             if (cause instanceof StoreNotOpenedException) {
-                startFailureListener.accept(failed.getRef(), String.valueOf(cause.getMessage()));
+                startFailureListener.accept(childFailed.getRef(), String.valueOf(cause.getMessage()));
                 return this;
             }
         }
-        throw new IllegalStateException(failed.getRef().path().name() + " failed", failed.cause());
+        throw new IllegalStateException(childFailed.getRef().path().name() + " failed", childFailed.cause());
     }
 }

@@ -11,8 +11,8 @@ import java.util.function.ObjDoubleConsumer;
 import java.util.function.Predicate;
 
 /**
- * The hints of one table's background writes for one replica. They are counted with each update, and their data follows
- * with each flush. Not thread-safe.
+ * The hints of one table's background writes for one replica. Each update of the traffic changes only the number of
+ * hints. The data that the hints stand for is brought in line with those numbers by {@link #flush}. Not thread-safe.
  */
 final class HintBacklog {
     /** A coordinator, and the disk with its hints. */
@@ -46,7 +46,7 @@ final class HintBacklog {
     }
 
     /** Stores hints for the writes that the replica misses in the coming seconds, as far as the hint window allows. */
-    void miss(RunningNode coordinator, double perSecond, long seconds, Duration window) {
+    void storeMissedWrites(RunningNode coordinator, double perSecond, long seconds, Duration window) {
         double hints = perSecond * Math.max(0, Math.min(seconds, window.toSeconds() - secondsDown));
         missedWrites += perSecond * seconds;
         storedHints += hints;
@@ -55,13 +55,14 @@ final class HintBacklog {
         }
     }
 
-    void pass(long seconds, boolean isDown) {
+    /** Advances the time for which the replica has been down, which the hint window limits. */
+    void trackDowntime(long seconds, boolean isDown) {
         secondsDown = isDown ? secondsDown + seconds : 0;
     }
 
     /** Delivers a share of the hints of the coordinators that reach the replica, and returns their number. */
     double deliver(double share, Predicate<NodeId> reachesReplica) {
-        double hints = remove(share, holder -> reachesReplica.test(holder.node.id()));
+        double hints = removeHints(share, holder -> reachesReplica.test(holder.node.id()));
         deliveredHints += hints;
         return hints;
     }
@@ -72,15 +73,15 @@ final class HintBacklog {
      * @param isReplica false if the target has left the ring
      * @param successor a member that takes over hints
      */
-    void followMembers(boolean isReplica, RunningNode successor) {
-        double transferred = remove(1, holder -> holder.node.mode() == Mode.DECOMMISSIONED);
+    void applyMembershipChanges(boolean isReplica, RunningNode successor) {
+        double transferred = removeHints(/* share= */ 1, holder -> holder.node.mode() == Mode.DECOMMISSIONED);
         if (transferred > 0) {
             counts.merge(new Holder(successor, successor.sizedDisk()), transferred, Double::sum);
         }
-        discardedHints += remove(1, holder -> !isReplica || holder.hasLostHints());
+        discardedHints += removeHints(/* share= */ 1, holder -> !isReplica || holder.hasLostHints());
     }
 
-    private double remove(double share, Predicate<Holder> isSelected) {
+    private double removeHints(double share, Predicate<Holder> isSelected) {
         double removed = 0;
         for (var entry : counts.entrySet()) {
             if (isSelected.test(entry.getKey())) {
@@ -92,22 +93,25 @@ final class HintBacklog {
         return removed;
     }
 
-    /** Takes the data that the replica has missed since the last flush, and returns the data that was delivered. */
+    /**
+     * Applies the counters since the last flush to the data: keeps the hinted part of the data that the replica has
+     * missed, drops the data of discarded hints, and removes and returns the data of delivered hints.
+     */
     SizedData flush(SizedData missedData) {
         data = data.plus(missedData.first(storedHints == 0 ? 0 : storedHints / missedWrites));
         takeData(discardedHints, deliveredHints + count());
-        var arrived = takeData(deliveredHints, count());
+        var deliveredData = takeData(deliveredHints, count());
         missedWrites = 0;
         storedHints = 0;
         deliveredHints = 0;
         discardedHints = 0;
-        return arrived;
+        return deliveredData;
     }
 
     /** Removes and returns the part of the data that belongs to some hints, given the number of hints that remain. */
     private SizedData takeData(double hints, double remaining) {
-        var taken = hints == 0 ? SizedData.NONE : data.first(hints / (hints + remaining));
-        data = data.minus(taken);
-        return taken;
+        var part = hints == 0 ? SizedData.NONE : data.first(hints / (hints + remaining));
+        data = data.minus(part);
+        return part;
     }
 }

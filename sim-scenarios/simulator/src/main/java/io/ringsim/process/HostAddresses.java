@@ -37,13 +37,13 @@ final class HostAddresses implements VirtualNetwork.Links, NetworkObserver {
 
     private final RunningRing ring;
 
-    /** The first node of the host at each address, in the order of the hosts. Its links are those of the host. */
-    private final Map<String, NodeId> nodes = new LinkedHashMap<>();
+    /** The first node of the host at each address, in the order of the hosts. The host uses that node's links. */
+    private final Map<String, NodeId> firstNodeByAddress = new LinkedHashMap<>();
 
     private final Map<Direction, Route<Segment>> routes = new HashMap<>();
 
     /** The time until which the network interface of each host is sending, in nanoseconds. */
-    private final Map<String, Long> sendingUntil = new HashMap<>();
+    private final Map<String, Long> sendingUntilNanos = new HashMap<>();
 
     private HostAddresses(RunningRing ring) {
         this.ring = ring;
@@ -57,24 +57,24 @@ final class HostAddresses implements VirtualNetwork.Links, NetworkObserver {
     }
 
     /** Returns an unused address for a new host, or for one that moves. */
-    String add(NodeId firstNode) {
-        int number = nodes.size() + 1;
+    String allocate(NodeId firstNode) {
+        int number = firstNodeByAddress.size() + 1;
         var address = "10.0." + (number >> 8) + "." + (number & 255);
-        nodes.put(address, firstNode);
+        firstNodeByAddress.put(address, firstNode);
         return address;
     }
 
-    /** Returns the current addresses of the first hosts. */
-    List<String> first(int count) {
+    /** Returns the latest address of each of the first {@code count} hosts. A host that has moved has had several. */
+    List<String> firstAddresses(int count) {
         var current = new LinkedHashMap<NodeId, String>();
-        nodes.forEach((address, node) -> current.put(node, address));
+        firstNodeByAddress.forEach((address, node) -> current.put(node, address));
         return current.values().stream().limit(count).toList();
     }
 
     /** Returns the route between two hosts, or null if one end is a client or both ends are the same host. */
     private @Nullable Route<Segment> route(String from, String to) {
-        var sender = nodes.get(from);
-        var receiver = nodes.get(to);
+        var sender = firstNodeByAddress.get(from);
+        var receiver = firstNodeByAddress.get(to);
         if (sender == null || receiver == null || sender.equals(receiver)) {
             return null;
         }
@@ -95,16 +95,17 @@ final class HostAddresses implements VirtualNetwork.Links, NetworkObserver {
     }
 
     @Override
-    public void released() {
+    public void onReleased() {
         ring.simulation().network().resumeHeld();
     }
 
     @Override
-    public void reset(LinkSet links) {
-        for (var one : nodes.entrySet()) {
-            for (var other : nodes.entrySet()) {
-                if (one.getKey().compareTo(other.getKey()) < 0 && links.contains(one.getValue(), other.getValue())) {
-                    ring.simulation().network().reset(one.getKey(), other.getKey());
+    public void onReset(LinkSet links) {
+        for (var host : firstNodeByAddress.entrySet()) {
+            for (var peer : firstNodeByAddress.entrySet()) {
+                boolean isOrderedPair = host.getKey().compareTo(peer.getKey()) < 0; // visits each pair once
+                if (isOrderedPair && links.contains(host.getValue(), peer.getValue())) {
+                    ring.simulation().network().reset(host.getKey(), peer.getKey());
                 }
             }
         }
@@ -124,7 +125,7 @@ final class HostAddresses implements VirtualNetwork.Links, NetworkObserver {
     @Override
     public boolean corrupts(String from, String to, int port) {
         var route = port == HostConfigs.STREAM_PORT ? route(from, to) : null;
-        return route != null && route.corrupts();
+        return route != null && route.drawCorruption();
     }
 
     @Override
@@ -134,11 +135,13 @@ final class HostAddresses implements VirtualNetwork.Links, NetworkObserver {
             return CLIENT_LATENCY_NANOS;
         }
         long now = ring.simulation().clock().nanos();
-        long egress =
-                ring.node(requireNonNull(nodes.get(from))).settings().network().egress();
-        long sendNanos = (long) ((HEADER_BYTES + bytes) * 1e9 / egress);
-        long sentAt = Math.max(now, sendingUntil.getOrDefault(from, now)) + sendNanos;
-        sendingUntil.put(from, sentAt);
-        return sentAt - now + route.transit(new Segment(HEADER_BYTES + bytes));
+        long egressBytesPerSecond = ring.node(requireNonNull(firstNodeByAddress.get(from)))
+                .settings()
+                .network()
+                .egress();
+        long sendNanos = (long) ((HEADER_BYTES + bytes) * 1e9 / egressBytesPerSecond);
+        long sentAt = Math.max(now, sendingUntilNanos.getOrDefault(from, now)) + sendNanos;
+        sendingUntilNanos.put(from, sentAt);
+        return sentAt - now + route.sampleTransit(new Segment(HEADER_BYTES + bytes));
     }
 }

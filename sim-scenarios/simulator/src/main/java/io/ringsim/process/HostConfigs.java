@@ -14,7 +14,10 @@ public final class HostConfigs {
     static final int STREAM_PORT = 25521;
     private static final int REMOTING_PORT = 25520;
 
-    /** Akka logs by sending messages, so its log level would change a run. Its TCP writer would wait in zero virtual time. */
+    /**
+     * The overrides that a simulation needs. Logging is off because Akka logs by sending messages, so the log level would
+     * change a run. Write coalescing is off because the TCP writer would wait for more data while no virtual time passes.
+     */
     static final Config SIMULATED =
             ConfigFactory.parseString("akka.loglevel = OFF, akka.stream.materializer.io.tcp.coalesce-writes = 0");
 

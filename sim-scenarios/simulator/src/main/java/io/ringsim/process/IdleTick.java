@@ -10,7 +10,10 @@ import java.time.Duration;
 final class IdleTick {
     private static final long INTERVAL_NANOS_MIN = Duration.ofMillis(100).toNanos();
 
-    /** The load is sampled about 128 times in each doubling of a run's length, and a tick must not delay that much. */
+    /**
+     * The interval is at most the length of the steady state divided by this number. The load is sampled about 128 times
+     * in each doubling of a run's length, so the ticks come often enough not to delay the samples.
+     */
     private static final int TICKS_PER_STEADY_STATE = 200;
 
     private final EventQueue events;
@@ -27,7 +30,7 @@ final class IdleTick {
     }
 
     /** Keeps the interval from growing beyond a limit. */
-    void limit(Duration limit) {
+    void limitInterval(Duration limit) {
         intervalNanosMax = Math.min(intervalNanosMax, limit.toNanos());
     }
 

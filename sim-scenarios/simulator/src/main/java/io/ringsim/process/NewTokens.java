@@ -33,13 +33,13 @@ public final class NewTokens {
             int count,
             List<Token> reserved,
             Predicate<RunningNode> isIgnored) {
-        var allocation = allocation(allocator, isIgnored);
+        var allocation = newAllocation(allocator, isIgnored);
         allocation.reserve(reserved);
         return allocation.allocate(id, location, count);
     }
 
     /** Returns an allocation that knows the tokens of the existing nodes, except those that the predicate selects. */
-    public TokenAllocation allocation(TokenAllocator allocator, Predicate<RunningNode> isIgnored) {
+    public TokenAllocation newAllocation(TokenAllocator allocator, Predicate<RunningNode> isIgnored) {
         var allocation = new TokenAllocation(
                 allocator, ring.design().partitioner(), ring.design().keyspaces(), ring.seed());
         for (var node : ring.nodes()) {
@@ -55,7 +55,7 @@ public final class NewTokens {
         origins.put(node, origin);
     }
 
-    Launch.TokenOrigin origin(NodeId node) {
+    Launch.TokenOrigin originOf(NodeId node) {
         return origins.getOrDefault(node, Launch.TokenOrigin.CONFIGURED);
     }
 }

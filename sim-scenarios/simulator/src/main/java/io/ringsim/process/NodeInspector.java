@@ -38,18 +38,19 @@ public interface NodeInspector {
     boolean isRunning();
 
     /** {@return whether the node's process terminated by itself and is about to be restarted automatically} */
-    boolean startsAgain();
+    boolean isRestartPending();
 
     /** Returns the request that resumes the last bootstrap, replacement or decommission. */
-    Request resumption();
+    Request resumeRequest();
 
     /** {@return whether the node is paused} */
     boolean isPaused();
 
-    boolean hadRightClockSince(Duration time);
+    /** {@return whether the node's clock has had no offset, and has not been set, since a time of the run} */
+    boolean hadCorrectClockSince(Duration time);
 
     /** {@return the nodes of this node's process, including this node} They start, pause and stop together. */
-    List<? extends NodeInspector> sharingProcess();
+    List<? extends NodeInspector> nodesInProcess();
 
     /** {@return the whole host that runs the node, or empty if the ring has no hosts} */
     Optional<SimulatedHost> host();
@@ -69,6 +70,7 @@ public interface NodeInspector {
     /** {@return the settings that applied during a period, each by the time from which it applied} */
     NavigableMap<Duration, Tuning> tunings(Duration from, Duration until);
 
+    /** {@return the ranges for which the node's store was asked to set aside its outdated data} */
     SetAsideHistory oldCopies();
 
     /** Returns the configured settings, with the node's own hardware. */
@@ -92,7 +94,7 @@ public interface NodeInspector {
     long backlog(NodeBacklog backlog);
 
     /** {@return the number of times the process has been started} */
-    int starts();
+    int startCount();
 
     /** {@return whether the node is running as a coordinator and a replica} */
     boolean isServing();
@@ -109,6 +111,7 @@ public interface NodeInspector {
     /** {@return whether the node has joined and not left, even if it is down or drained} */
     boolean ownsTokens();
 
+    /** {@return whether the node has reported NORMAL, and has not left or been removed or replaced since} */
     boolean isMember();
 
     /** {@return whether a cleanup is rewriting an SSTable of a size-only table} */

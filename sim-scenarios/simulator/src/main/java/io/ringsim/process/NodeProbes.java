@@ -74,13 +74,13 @@ public final class NodeProbes {
         return streamer;
     }
 
-    void stopped(NodeId node) {
+    void onNodeStopped(NodeId node) {
         holders.remove(node);
         states.remove(node);
     }
 
     /** Asks the running nodes that are not paused for their open resources, without advancing virtual time. */
-    OpenResources openResources() {
+    OpenResources queryOpenResources() {
         var open = new OpenResources(new TreeMap<>(), new TreeMap<>());
         var queried = new TreeMap<>(holders);
         queried.keySet().removeIf(node -> ring.node(node).isPaused());
@@ -94,7 +94,7 @@ public final class NodeProbes {
                     replyTo -> actors.streamer().tell(new Streamer.GetSessions(replyTo)),
                     reply -> open.ofStreamers().put(node, reply));
         });
-        ring.await(() -> open.ofStores().size() + open.ofStreamers().size() == 2 * queried.size());
+        ring.awaitReplies(() -> open.ofStores().size() + open.ofStreamers().size() == 2 * queried.size());
         return open;
     }
 
@@ -121,18 +121,22 @@ public final class NodeProbes {
     /**
      * Sets the observers of the assertions. They must not run the ring.
      *
-     * @param evaluated receives each assertion that is evaluated
-     * @param failed receives each failure and its node, which is empty for code that belongs to no node
+     * @param evaluationObserver receives each assertion that is evaluated
+     * @param failureObserver receives each failure and its node, which is empty for code that belongs to no node
      */
     public void observeAssertions(
-            Consumer<Assertion> evaluated, BiConsumer<AssertionFailedException, Optional<NodeId>> failed) {
-        onEvaluated = evaluated;
-        onFailed = failed;
+            Consumer<Assertion> evaluationObserver,
+            BiConsumer<AssertionFailedException, Optional<NodeId>> failureObserver) {
+        onEvaluated = evaluationObserver;
+        onFailed = failureObserver;
         Probes.observe(ring.simulation(), this::onReached);
     }
 
-    /** Starts or stops the ring. An exception after a failed assertion is its consequence, so the observer reports that. */
-    void runUnlessAssertionFails(Runnable transition) {
+    /**
+     * Runs the start or the shutdown of the ring. If an assertion has failed, a later exception is only a consequence of
+     * that failure and is suppressed, because the failure observer has already received the cause.
+     */
+    void runIgnoringFollowUpFailures(Runnable transition) {
         try {
             transition.run();
         } catch (RuntimeException failure) {
@@ -154,7 +158,8 @@ public final class NodeProbes {
     }
 
     /**
-     * Runs an inspection once, without changing the run: after all events up to a time, or else when the ring is closed.
+     * Runs an inspection once, without changing the run. The inspection runs after all events up to the given time, or
+     * when the ring is closed, whichever comes first.
      * Replaces any earlier inspection.
      *
      * @param time the ring's virtual time, or empty for the end; a time in the past means now
@@ -170,9 +175,9 @@ public final class NodeProbes {
     }
 
     private void inspect(Duration at) {
-        var due = pendingInspection;
+        var inspection = pendingInspection;
         pendingInspection = Optional.empty();
-        due.ifPresent(inspector -> inspector.accept(at));
+        inspection.ifPresent(inspector -> inspector.accept(at));
     }
 
     void close() {

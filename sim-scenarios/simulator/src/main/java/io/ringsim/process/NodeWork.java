@@ -17,9 +17,10 @@ import java.util.List;
 /**
  * The work per second that {@link BackgroundTraffic} causes on one node. Each update adds up the work of all tables in a new
  * instance, and then converts the sum into the background load of the node's disk, CPU and network interface.
+ * All counts and bytes in the fields are per second.
  */
 final class NodeWork {
-    private static final long SECOND = 1_000_000_000;
+    private static final long NANOS_PER_SECOND = 1_000_000_000;
     private static final long MEBIBYTE = 1 << 20;
 
     private final RunningRing ring;
@@ -29,7 +30,7 @@ final class NodeWork {
     private final List<MessageRate> sentMessages = new ArrayList<>();
     private final List<MessageRate> receivedMessages = new ArrayList<>();
 
-    /** The part of the requests that other replicas get at the same times. */
+    /** The requests that reach other replicas at the same instants as they reach this node. */
     private double sharedRequests;
 
     private double writes;
@@ -79,7 +80,7 @@ final class NodeWork {
     /** Adds the writes to a table, and adds the bytes that they flush in the given seconds to its compaction backlog. */
     void addWrites(RingDesign.Table table, double perSecond, CompactionBacklog backlog, long seconds) {
         double flushedBytes =
-                table.shape().compressed(perSecond * table.traffic().rowBytes());
+                table.shape().compressedBytes(perSecond * table.traffic().rowBytes());
         double commitLogBytes = perSecond * entryBytes(table);
         writes += perSecond;
         bytesWritten += commitLogBytes + flushedBytes;
@@ -121,31 +122,36 @@ final class NodeWork {
         return reads + spareReads > 0;
     }
 
-    /** Returns the node's reads and its busier resource, both without the speculative retries that it now receives. */
+    /**
+     * Returns the node as an input of {@link SpeculativeLoad}: its read rate, and the load of its CPU or its disk,
+     * whichever is busier. The speculative retries that the node now receives are subtracted from both.
+     *
+     * @param retryShare the share of its spare reads that the node now receives
+     */
     SpeculativeLoad.Replica asReplica(double retryShare) {
-        var cpu = node.delay(NodeResource.CPU);
-        var disk = node.delay(NodeResource.DISK);
-        var cpuRead = node.cpu().arrivals(0, ServiceCosts.readCpuFactor(sstablesPerRead()));
+        var cpu = node.queueDelay(NodeResource.CPU);
+        var disk = node.queueDelay(NodeResource.DISK);
+        var cpuRead = node.cpu().arrivals(/* perSecond= */ 0, ServiceCosts.readCpuFactor(sstablesPerRead()));
         double cpuNanos = cpuRead.meanNanos() * cpu.slowdown();
         double diskNanos = reads > 0 ? disk.slowdown() * diskReadNanos / reads : 0;
         double roundTripNanos = 2.0
                 * ring.settings().network().sameDatacenter().latency().median().toNanos();
 
         double retries = spareReads * retryShare;
-        double cpuCost = cpuNanos / node.settings().costs().cores();
-        double cpuUtilization = cpu.utilization() - retries * cpuCost / SECOND;
-        double diskUtilization = disk.utilization() - retries * diskNanos / SECOND;
-        double bottleneckCost = cpuUtilization > diskUtilization ? cpuCost : diskNanos;
+        double cpuNanosPerCore = cpuNanos / node.settings().costs().cores();
+        double cpuUtilization = cpu.utilization() - retries * cpuNanosPerCore / NANOS_PER_SECOND;
+        double diskUtilization = disk.utilization() - retries * diskNanos / NANOS_PER_SECOND;
+        double bottleneckNanos = cpuUtilization > diskUtilization ? cpuNanosPerCore : diskNanos;
         return new SpeculativeLoad.Replica(
                 node.id(),
                 reads - retries,
                 roundTripNanos + cpuNanos + diskNanos,
-                bottleneckCost,
+                bottleneckNanos,
                 Math.max(cpuUtilization, diskUtilization),
-                spareReads * bottleneckCost / SECOND);
+                spareReads * bottleneckNanos / NANOS_PER_SECOND);
     }
 
-    /** Returns the mean over the background reads or, if there are none, the highest value of any table. */
+    /** Returns the mean SSTables per background read or, without such reads, the highest value of any table. */
     private double sstablesPerRead() {
         if (reads > 0) {
             return visitedSSTables / reads;
@@ -163,6 +169,7 @@ final class NodeWork {
         double cpuLimit = node.cpu().queue().availableToBackground(now) / cpuSecondsPerByteCompacted();
         double throttle =
                 orUnlimited(node.tuningAt(ring.now()).engine().compaction().throughput());
+        // A cleanup or compaction that the simulated disk is running takes the other half of the throttle.
         double throttleShare = node.sizedDisk().isRewriting() ? throttle / 2 : throttle;
         return Math.min(Math.min(diskLimit, cpuLimit), throttleShare);
     }
@@ -170,24 +177,24 @@ final class NodeWork {
     /** Compacts up to {@code limit} bytes, and returns the bytes compacted. */
     double compact(double limit) {
         double pendingBytes =
-                backlogs.stream().mapToDouble(CompactionBacklog::flushedBytes).sum();
+                backlogs.stream().mapToDouble(CompactionBacklog::pendingBytes).sum();
         backlogs.forEach(backlog -> backlog.compact(pendingBytes <= limit ? 1 : limit / pendingBytes));
         return Math.min(limit, pendingBytes);
     }
 
     /** Sets the background load of the disk, with a compaction of the given bytes per second. */
-    void loadDisk(long now, double compactionRate) {
+    void applyDiskLoad(long now, double compactionRate) {
         double perByteRead = diskSecondsPerByteRead();
         double perByteWritten = diskSecondsPerByteWritten();
         double sequentialSeconds = bytesRead * perByteRead
                 + bytesWritten * perByteWritten
-                + writes * NodeDisks.NANOS_PER_OPERATION / SECOND;
+                + writes * NodeDisks.NANOS_PER_OPERATION / NANOS_PER_SECOND;
 
         // Unlike compaction, the commit log and flushes cannot be postponed, so they queue like requests.
         long sliceNanos = DiskQueue.nanosFor(
                 ResourceQueue.SLICE_BYTES, node.settings().storage().readBytesPerSecond());
         if (sequentialSeconds > 0 && sliceNanos > 0) {
-            diskArrivals.add(Arrivals.of(sequentialSeconds * SECOND / sliceNanos, sliceNanos));
+            diskArrivals.add(Arrivals.of(sequentialSeconds * NANOS_PER_SECOND / sliceNanos, sliceNanos));
         }
         node.sizedDisk()
                 .queue()
@@ -201,7 +208,7 @@ final class NodeWork {
      * @param arrivalSeed the seed of the sequence of arrivals that all nodes share
      * @param commonRate the arrivals per second of that sequence
      */
-    void loadCpu(long now, double compactionRate, long arrivalSeed, double commonRate) {
+    void applyCpuLoad(long now, double compactionRate, long arrivalSeed, double commonRate) {
         double requests = reads + writes;
         double sstables = sstablesPerRead();
         double costFactor = requests == 0 ? 1 : (reads * ServiceCosts.readCpuFactor(sstables) + writes) / requests;
@@ -215,12 +222,12 @@ final class NodeWork {
                         compactionRate * cpuSecondsPerByteCompacted());
         node.setSSTablesPerRead(sstables);
         if (ring.settings().engine().sync() instanceof SyncMode.Batch) {
-            cpu.awaitSyncsOf(writes, node.settings().storage().syncTime());
+            cpu.setBackgroundSyncs(writes, node.settings().storage().syncTime());
         }
     }
 
     /** Sets the background load of the network interface. */
-    void loadNetwork() {
+    void applyNetworkLoad() {
         ring.network().setBackground(node.id(), StorageMessage.CHANNEL, sentMessages, receivedMessages);
     }
 
@@ -233,7 +240,7 @@ final class NodeWork {
     }
 
     private double cpuSecondsPerByteCompacted() {
-        return (double) node.settings().costs().rewriteNanos(MEBIBYTE) / MEBIBYTE / SECOND;
+        return (double) node.settings().costs().rewriteNanos(MEBIBYTE) / MEBIBYTE / NANOS_PER_SECOND;
     }
 
     private static double orUnlimited(long bytesPerSecond) {

@@ -34,8 +34,8 @@ final class OrderlyRestart {
     }
 
     /** Returns why the node cannot be restarted now, or empty if it can. */
-    static Optional<String> refusal(RunningNode node) {
-        for (var processNode : node.sharingProcess()) {
+    static Optional<String> refusalReason(RunningNode node) {
+        for (var processNode : node.nodesInProcess()) {
             // The other nodes of a host restart together with this one, so their restarts are no conflict.
             var conflict = processNode
                     .operation()
@@ -49,7 +49,7 @@ final class OrderlyRestart {
     }
 
     void begin() {
-        node.openToClients(false);
+        node.setOpenToClients(false);
         report("stops accepting clients");
         // On SIGTERM, StorageService#drain announces the shutdown as soon as it has closed the client servers.
         boolean waitsForClients = ring.settings().operations().rules().has(Improvement.CLIENTS_LEAVE_BEFORE_DRAIN);
@@ -73,22 +73,23 @@ final class OrderlyRestart {
             report("the drain did not flush: " + outcome.reason());
             stop();
         } else {
-            node.openToClients(true);
+            node.setOpenToClients(true);
             fail("the drain did not complete: " + outcome.reason());
         }
     }
 
     private void stop() {
         report("stopped for " + Amounts.duration(downtime));
-        if (node.isRunning()) { // unless the restart of another node of its host came first
-            ring.stopProcess(node, Shutdown.ORDERLY);
+        // The restart of another node on the same host may already have stopped the process, or may start it first.
+        if (node.isRunning()) {
+            ring.processes().stopProcess(node, Shutdown.ORDERLY);
             ring.operationTracker()
                     .interrupt(node, "was stopped for a restart of its host", other -> !other.isRestart());
         }
-        int starts = node.starts();
+        int startCountAtStop = node.startCount();
         scheduleStep(downtime, () -> {
-            if (node.starts() == starts) {
-                ring.spawn(node);
+            if (node.startCount() == startCountAtStop) {
+                ring.processes().spawn(node);
             }
             report("started; waiting until gossip has settled and all members mark it up");
             awaitUp();

@@ -10,18 +10,22 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The large steps of all streams, cleanups and compactions of a ring. A step is a paced transfer, whose rate is its fair share of the
- * resources that it uses. It needs an event only when it ends, or when a resource changes.
+ * Schedules the large steps of all streams, cleanups and compactions of a ring. A step stands for many chunks of a
+ * transfer, whose bytes pass continuously at the transfer's fair share of the resources that it uses. A step therefore
+ * needs an event only when it ends, or when a resource changes. Lengths are in bytes, and rates in bytes per nanosecond.
  */
 final class PacedSteps {
-    /** A smaller transfer needs few events anyway, and the start and the end of its pipeline matter for its duration. */
+    /**
+     * The smallest transfer that takes large steps. A smaller transfer needs few events anyway, and its duration depends
+     * on how its pipeline fills and drains, which a constant rate ignores.
+     */
     static final long TRANSFER_BYTES_MIN = 128 << 20;
 
     /** The owner of a step. */
     interface Transfer {
         List<Use> uses();
 
-        /** Called whenever the rates have been computed, before the step takes the given one, in bytes per nanosecond. */
+        /** Called with the step's new rate whenever the rates have been computed. The step still has its old rate. */
         default void onRate(Step step, double rate) {}
 
         void onEnd(long length);
@@ -31,27 +35,27 @@ final class PacedSteps {
     final class Step {
         private final Transfer transfer;
         private final long lengthMin;
-        private final long deadline;
+        private final long deadlineNanos;
         private long length;
 
         /** The bytes that had passed at {@link #updatedAt}, and the bytes per nanosecond since then. */
-        private double passed;
+        private double passedBytes;
 
         private double rate;
 
-        private Step(Transfer transfer, long length, long lengthMin, long deadline) {
+        private Step(Transfer transfer, long length, long lengthMin, long deadlineNanos) {
             this.transfer = transfer;
             this.length = length;
             this.lengthMin = lengthMin;
-            this.deadline = deadline;
+            this.deadlineNanos = deadlineNanos;
         }
 
         long length() {
             return length;
         }
 
-        double passed() {
-            return passed + rate * (now() - updatedAt);
+        double passedBytes() {
+            return passedBytes + rate * (now() - updatedAt);
         }
 
         double rate() {
@@ -60,7 +64,7 @@ final class PacedSteps {
 
         /** Shortens the step to the given time from now, but not below its minimum length. */
         void endAfter(double nanos) {
-            long shorter = Math.max(lengthMin, (long) Math.ceil(passed() + rate * Math.max(0, nanos)));
+            long shorter = Math.max(lengthMin, (long) Math.ceil(passedBytes() + rate * Math.max(0, nanos)));
             length = Math.min(length, shorter);
         }
 
@@ -73,16 +77,18 @@ final class PacedSteps {
 
         /** Returns whether the step has passed, apart from rounding. */
         private boolean isDue() {
-            return passed > length - 1;
+            return passedBytes > length - 1;
         }
     }
+
+    private static final long NEVER = Long.MAX_VALUE;
 
     private final Simulation simulation;
     private final Supplier<List<List<Use>>> unpacedUses;
     private final FairShares shares = new FairShares(this::updateWithin);
     private final List<Step> runningSteps = new ArrayList<>();
     private EventQueue.@Nullable Event nextUpdate;
-    private long nextUpdateAt = Long.MAX_VALUE;
+    private long nextUpdateAt = NEVER;
     private long updatedAt;
 
     /**
@@ -109,13 +115,13 @@ final class PacedSteps {
         return shares.spareRate(uses);
     }
 
-    /** Waits 1 ns, so that the transfers whose steps have just ended can first begin their next ones. */
+    /** Schedules an update in 1 ns, so that the transfers whose steps have just ended can first begin their next ones. */
     void updateSoon() {
         updateWithin(0);
     }
 
-    private void updateWithin(long delay) {
-        long nanos = Math.max(1, delay);
+    private void updateWithin(long delayNanos) {
+        long nanos = Math.max(1, delayNanos);
         if (nanos < nextUpdateAt - now()) {
             cancelUpdate();
             nextUpdateAt = now() + nanos;
@@ -127,20 +133,20 @@ final class PacedSteps {
         if (nextUpdate != null) {
             nextUpdate.cancel();
         }
-        nextUpdateAt = Long.MAX_VALUE;
+        nextUpdateAt = NEVER;
     }
 
     /** Ends the steps that are due, or else computes the rates and waits for the next end. */
     void update() {
-        if (nextUpdateAt == Long.MAX_VALUE) {
+        if (nextUpdateAt == NEVER) {
             return; // no step is running, and all resources have been released
         }
         cancelUpdate();
         advanceSteps();
-        var due = runningSteps.stream().filter(Step::isDue).toList();
-        if (!due.isEmpty()) {
+        var dueSteps = runningSteps.stream().filter(Step::isDue).toList();
+        if (!dueSteps.isEmpty()) {
             runningSteps.removeIf(Step::isDue);
-            due.forEach(step -> step.transfer.onEnd(step.length));
+            dueSteps.forEach(step -> step.transfer.onEnd(step.length));
             updateSoon();
             return;
         }
@@ -151,14 +157,16 @@ final class PacedSteps {
             var step = runningSteps.get(i);
             step.transfer.onRate(step, rates[i]);
             step.rate = rates[i];
-            step.endAfter((double) (step.deadline - now()));
-            updateWithin((long) Math.ceil((step.length - step.passed) / step.rate));
+            step.endAfter((double) (step.deadlineNanos - now()));
+            updateWithin((long) Math.ceil((step.length - step.passedBytes) / step.rate));
         }
     }
 
     private void advanceSteps() {
         if (now() > updatedAt) {
-            runningSteps.forEach(step -> step.passed = step.passed());
+            for (var step : runningSteps) {
+                step.passedBytes = step.passedBytes();
+            }
             updatedAt = now();
         }
     }

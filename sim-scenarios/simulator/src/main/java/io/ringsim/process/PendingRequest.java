@@ -13,23 +13,23 @@ import org.jspecify.annotations.Nullable;
  */
 public final class PendingRequest<T> {
     private final NodeId coordinator;
-    private final Duration began;
-    private Duration ended = Duration.ZERO;
+    private final Duration sentAt;
+    private Duration endedAt = Duration.ZERO;
     private @Nullable T outcome;
 
-    PendingRequest(NodeId coordinator, Duration began) {
+    PendingRequest(NodeId coordinator, Duration sentAt) {
         this.coordinator = coordinator;
-        this.began = began;
+        this.sentAt = sentAt;
     }
 
     /** {@return the virtual time at which the request was sent} */
-    public Duration began() {
-        return began;
+    public Duration sentAt() {
+        return sentAt;
     }
 
     /** {@return the virtual time of the response, or empty if there is no response yet} */
-    public Optional<Duration> ended() {
-        return outcome == null ? Optional.empty() : Optional.of(ended);
+    public Optional<Duration> endedAt() {
+        return outcome == null ? Optional.empty() : Optional.of(endedAt);
     }
 
     /** {@return whether the coordinator has responded} */
@@ -42,11 +42,11 @@ public final class PendingRequest<T> {
         return Optional.ofNullable(outcome);
     }
 
-    void end(T answer, Duration now) {
+    void complete(T answer, Duration now) {
         if (outcome != null) {
             throw new IllegalStateException(coordinator + " responded twice: " + outcome + ", then " + answer);
         }
         outcome = answer;
-        ended = now;
+        endedAt = now;
     }
 }

@@ -45,7 +45,7 @@ final class QuietStore extends BehaviorInterceptor<Command, Command> {
         this.context = context;
     }
 
-    /** Runs the action that schedules the next turn of a check, now or later. */
+    /** Runs the action that schedules the next run of a periodic check. In a steady state, the action is deferred. */
     void scheduleCheck(Runnable schedule) {
         if (!canSkip(Shortcut.SKIP_STEADY_UPDATES)) {
             schedule.run();
@@ -87,6 +87,6 @@ final class QuietStore extends BehaviorInterceptor<Command, Command> {
     }
 
     private boolean canSkip(Shortcut shortcut) {
-        return ring.uses(shortcut) && ring.steadyState().hasLasted(STEADY_MIN);
+        return ring.usesShortcut(shortcut) && ring.steadyState().hasLasted(STEADY_MIN);
     }
 }

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * {@linkplain PacedSteps large steps} while the ring is in a steady state.
  */
 final class RewriteSteps implements RewritePacer {
-    /** Ordinary slices show the effect of a fault, which can be short. */
+    /** Large steps begin only after this much steady state, because they would hide the effect of a short fault. */
     private static final Duration STEADY_MIN = Duration.ofSeconds(10);
 
     private static final Duration STEP_MAX = Duration.ofMinutes(5);
@@ -36,23 +36,24 @@ final class RewriteSteps implements RewritePacer {
 
     @Override
     public boolean pace(long bytes, int threads, StorageSettings settings, LongConsumer onEnd) {
-        boolean isSteady = ring.uses(Shortcut.LARGE_STEPS) && ring.steadyState().hasLasted(STEADY_MIN);
+        boolean isSteady =
+                ring.usesShortcut(Shortcut.LARGE_STEPS) && ring.steadyState().hasLasted(STEADY_MIN);
         if (!isSteady || bytes < PacedSteps.TRANSFER_BYTES_MIN) {
             return false;
         }
         if (step != null) {
-            step.cancel(); // its rewrites were abandoned
+            step.cancel(); // the disk has abandoned the rewrites of the previous step
         }
         var disk = node.sizedDisk().queue().resource();
-        double diskNanos = (double) settings.copyNanos(GIBIBYTE) / GIBIBYTE;
+        double diskNanosPerByte = (double) settings.copyNanos(GIBIBYTE) / GIBIBYTE;
         var copy = new PacedSteps.Transfer() {
             @Override
             public List<Use> uses() {
                 long now = ring.simulation().clock().nanos();
                 return List.of(
                         new Use(throttle, nanosPerByte(threads, settings)),
-                        disk.use(now, diskNanos),
-                        node.cpu().queue().use(now, cpuNanosPerByte()));
+                        disk.pacedCost(now, diskNanosPerByte),
+                        node.cpu().queue().pacedCost(now, cpuNanosPerByte()));
             }
 
             @Override
@@ -77,12 +78,15 @@ final class RewriteSteps implements RewritePacer {
         long now = ring.simulation().clock().nanos();
         long cpuEnd = now;
         for (int i = 0; i < threads; i++) {
-            cpuEnd = node.cpu().queue().bulk(now, (long) (cpuNanosPerByte() * bytes / threads));
+            cpuEnd = node.cpu().queue().submitBulk(now, (long) (cpuNanosPerByte() * bytes / threads));
         }
         return Math.max(cpuEnd - now, (long) (bytes * nanosPerByte(threads, settings)));
     }
 
-    /** Each thread uses one core, and all get the part of the throttle that the compaction of background writes leaves. */
+    /**
+     * Returns the time to rewrite a byte. Each thread uses at most one core. Together, the threads get the part of the
+     * throttle that the compaction of background writes leaves, but at least half of the throttle.
+     */
     private double nanosPerByte(int threads, StorageSettings settings) {
         double limit = (double) NodeDisks.orUnlimited(settings.cleanupBytesPerSecond());
         double availableRate = Math.max(limit / 2, limit - ring.traffic().compactionRate(node.id()));
@@ -93,24 +97,27 @@ final class RewriteSteps implements RewritePacer {
         return node.sizedDisk().rewriteCost() * node.settings().costs().rewriteNanos(GIBIBYTE) / GIBIBYTE;
     }
 
-    /** Without background traffic, a real read pays for the table with the largest backlog. */
+    /**
+     * Updates the cost of reads. With background traffic, the traffic's next update does that. Without it, every read is
+     * charged for the SSTables of the table with the largest backlog.
+     */
     @Override
     public void onBacklogChanged() {
-        double overlap = 0;
+        double maxOverlap = 0;
         double total = 0;
         for (var table : ring.design().tables()) {
             double tableOverlap = node.sizedDisk().backlog(table.id()).overlap();
-            overlap = Math.max(overlap, tableOverlap);
+            maxOverlap = Math.max(maxOverlap, tableOverlap);
             total += tableOverlap;
         }
         if (ring.traffic().isActive() && total != totalOverlap) {
-            // A flush of the traffic itself may be the caller.
+            // The call is deferred, because this method may be running inside a flush of the traffic.
             ring.simulation().events().schedule(0, ring.traffic()::onLoadChanged);
         }
         totalOverlap = total;
         if (!ring.traffic().isActive()) {
             int fanOut = ring.settings().engine().compaction().strategy().minThreshold();
-            node.setSSTablesPerRead(CompactionBacklog.sstablesPerRead(overlap, fanOut));
+            node.setSSTablesPerRead(CompactionBacklog.sstablesPerRead(maxOverlap, fanOut));
         }
     }
 

@@ -24,8 +24,9 @@ import java.util.function.Consumer;
 
 /**
  * The view of a simulated ring that checks, histories, traces and reports get. No method sends a message, schedules an event
- * or draws a random number, so all can be called at any time. Of the parts that it returns, observers may call only the
- * methods that read or subscribe, which {@code ArchitectureTest} lists. Not thread-safe.
+ * or draws a random number, so all can be called at any time. Some methods return mutable parts of the ring; on
+ * those, observers may call only the methods that read or subscribe, which {@code ArchitectureTest} lists. Not
+ * thread-safe.
  */
 public interface RingInspector {
     /** {@return whether the nodes run on whole hosts, with the code that is deployed} */
@@ -64,7 +65,7 @@ public interface RingInspector {
     BackgroundTraffic traffic();
 
     /** {@return a node's state, read without a message} Empty if the node is down, or is still opening its storage. */
-    Optional<Node.State> peek(NodeInspector node);
+    Optional<Node.State> peekState(NodeInspector node);
 
     /** Passes the state of each running node to an observer, after each change, without changing the run. */
     void observeStates(Consumer<Node.State> observer);
@@ -97,7 +98,7 @@ public interface RingInspector {
     /** Registers a listener for all future node events. */
     void listen(RingObserver listener);
 
-    CoordinatorReports requests();
+    CoordinatorReports coordinatorReports();
 
     /** {@return the virtual time since all initial members were up} */
     Duration now();

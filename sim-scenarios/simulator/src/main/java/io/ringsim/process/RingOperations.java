@@ -15,11 +15,14 @@ import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
-/** Sends operations to the nodes of a ring, and tracks them until they end. It also tracks those that a node begins by itself. */
+/**
+ * Sends operations to the nodes of a ring, and tracks them until they end. It also tracks the automatic operations:
+ * attempts to join that a node begins without a request.
+ */
 final class RingOperations {
     private final RunningRing ring;
     private final List<RingObserver> listeners;
-    private final List<TrackedOperation> all = new ArrayList<>();
+    private final List<TrackedOperation> operations = new ArrayList<>();
 
     /** The operations without an outcome, and the node that runs each. A starting node may have several. */
     private final Map<TrackedOperation, RunningNode> unfinished = new LinkedHashMap<>();
@@ -29,16 +32,16 @@ final class RingOperations {
         this.listeners = listeners;
     }
 
-    List<TrackedOperation> all() {
-        return Collections.unmodifiableList(all);
+    List<TrackedOperation> allOperations() {
+        return Collections.unmodifiableList(operations);
     }
 
     List<TrackedOperation> unfinished() {
         return List.copyOf(unfinished.keySet());
     }
 
-    int ended() {
-        return all.size() - unfinished.size();
+    int endedCount() {
+        return operations.size() - unfinished.size();
     }
 
     /** Sends a request to a node. If the node has begun the requested join by itself, returns that attempt. */
@@ -50,8 +53,10 @@ final class RingOperations {
             return automaticJoin.get();
         }
 
-        if (joins && request.kind().has(Effect.STREAMS_GAINED_RANGES) && !node.hasBeenNormal()) {
-            node.joining(request);
+        boolean isInitialStreamingJoin =
+                joins && request.kind().has(Effect.STREAMS_GAINED_RANGES) && !node.hasBeenNormal();
+        if (isInitialStreamingJoin) {
+            node.setUnfinishedJoin(request);
         }
         var operation = TrackedOperation.of(ring, request);
         send(node, request, outcome -> end(operation, outcome));
@@ -61,12 +66,16 @@ final class RingOperations {
 
     /** Returns whether an attempt is still running, or has made the node a member. */
     private boolean isCurrentJoin(RunningNode node, TrackedOperation attempt) {
-        return !attempt.isDone()
-                || (attempt.isCompleted() && (ring.deployment().joinsAutomatically() || node.hasBeenNormal()));
+        return !attempt.isDone() || (attempt.isCompleted() && countsAsMemberAfterJoin(node));
+    }
+
+    /** Returns whether a completed join counts as membership. Outside whole hosts, the node must have been NORMAL. */
+    private boolean countsAsMemberAfterJoin(RunningNode node) {
+        return ring.deployment().joinsAutomatically() || node.hasBeenNormal();
     }
 
     TrackedOperation restart(RunningNode node, Duration downtime) {
-        var refusal = OrderlyRestart.refusal(node);
+        var refusal = OrderlyRestart.refusalReason(node);
         if (refusal.isPresent()) {
             return TrackedOperation.refused(
                     OrderlyRestart.NAME,
@@ -84,10 +93,14 @@ final class RingOperations {
         listeners.forEach(listener -> listener.onRestartStep(ring.now(), restart));
     }
 
-    /** Repeats an unfinished join, as StorageService#joinTokenRing does at every start. A host has its own retries. */
+    /**
+     * Repeats the unfinished join of a node that has started, as Cassandra's {@code StorageService#joinTokenRing} does.
+     * This applies only to the Cassandra profiles, and not to whole hosts, which retry by themselves.
+     */
     void onStarted(RunningNode node) {
-        if (ring.deployment().joinsAutomatically()
-                || ring.settings().operations().topologyProtocol() != TopologyProtocol.GOSSIP) {
+        boolean repeatsJoinAtStartup = !ring.deployment().joinsAutomatically()
+                && ring.settings().operations().topologyProtocol() == TopologyProtocol.GOSSIP;
+        if (!repeatsJoinAtStartup) {
             return;
         }
         node.unfinishedJoin().ifPresent(request -> {
@@ -102,8 +115,10 @@ final class RingOperations {
             // Cassandra exits if it may not resume the join.
             var process = node.process();
             ring.simulation().events().schedule(0, () -> {
-                if (node.isRunning() && node.process().equals(process)) {
-                    ring.endProcess(node, Shutdown.KILL, "exited");
+                boolean isSameProcessRunning =
+                        node.isRunning() && node.process().equals(process);
+                if (isSameProcessRunning) {
+                    ring.processes().endProcess(node, Shutdown.KILL, "exited");
                 }
             });
         }
@@ -115,13 +130,18 @@ final class RingOperations {
      */
     void trackIfAutomatic(Node.OperationProgressed progress) {
         var node = ring.node(progress.node());
+        // Only a checkpoint or a streaming event is taken as proof that the attempt was not refused.
         boolean isAccepted =
                 !(progress.event() instanceof Operation.Step || progress.event() instanceof Operation.Ended);
         boolean isJoinOfHost = ring.deployment().joinsAutomatically()
                 && progress.request().kind().has(Effect.JOINS);
-        if (isJoinOfHost && isAccepted && !unfinished.containsValue(node)) {
+        if (isJoinOfHost && isAccepted && !hasUnfinishedOperation(node)) {
             trackAutomatic(node, progress.request());
         }
+    }
+
+    private boolean hasUnfinishedOperation(RunningNode node) {
+        return unfinished.containsValue(node);
     }
 
     private TrackedOperation trackAutomatic(RunningNode node, Request request) {
@@ -133,10 +153,10 @@ final class RingOperations {
 
     private void track(RunningNode node, TrackedOperation operation) {
         boolean isBusy = node.operation().filter(last -> !last.isDone()).isPresent();
-        if (!operation.has(Effect.CONCURRENT) && !isBusy) {
-            node.operating(operation);
+        if (!operation.hasEffect(Effect.CONCURRENT) && !isBusy) {
+            node.setOperation(operation);
         }
-        all.add(operation);
+        operations.add(operation);
         unfinished.put(operation, node);
     }
 
@@ -160,13 +180,13 @@ final class RingOperations {
     void end(TrackedOperation operation, Outcome outcome) {
         if (unfinished.remove(operation) != null) {
             operation.end(outcome, ring.now());
-            operation.evicted().flatMap(ring::find).ifPresent(RunningNode::evict);
+            operation.evictedNode().flatMap(ring::find).ifPresent(RunningNode::markEvicted);
         }
     }
 
     /** Fails the matching operations of all nodes in a process that has ended. */
-    void interrupt(RunningNode first, String reason, Predicate<TrackedOperation> filter) {
-        for (var node : first.sharingProcess()) {
+    void interrupt(RunningNode target, String reason, Predicate<TrackedOperation> filter) {
+        for (var node : target.nodesInProcess()) {
             for (var operation : unfinished()) {
                 if (node.equals(unfinished.get(operation)) && filter.test(operation)) {
                     operation.markInterrupted();

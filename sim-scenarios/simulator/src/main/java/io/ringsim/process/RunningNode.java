@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
+import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
 import io.ringsim.client.ConsistencyLevel;
 import io.ringsim.client.ReadOutcome;
@@ -28,7 +29,6 @@ import io.ringsim.operation.Request;
 import io.ringsim.resource.QueueDelay;
 import io.ringsim.ring.Location;
 import io.ringsim.ring.NodeId;
-import io.ringsim.ring.NodeSet;
 import io.ringsim.ring.Token;
 import io.ringsim.setup.RingSettings;
 import io.ringsim.spi.LocalStore;
@@ -58,55 +58,50 @@ import org.jspecify.annotations.Nullable;
  * <p>Methods that start an operation or a request return immediately; run the ring to make progress. Not thread-safe.
  */
 public final class RunningNode implements NodeInspector {
-    /** Cassandra's {@code Gossiper.waitToSettle} waits 5 s, and then for three polls in a row without a change. */
-    private static final Duration SETTLE_WAIT = Duration.ofSeconds(5);
-
-    private static final Duration SETTLE_POLL = Duration.ofSeconds(1);
-    private static final int SETTLE_POLLS = 3;
-
-    /** The peers that the process marks up. */
-    private NodeSet peersUp = NodeSet.EMPTY;
-
-    /** The last peer that {@link #hasObserver} found, which it tests first the next time. */
-    private Optional<RunningNode> lastObserver = Optional.empty();
-
     private final RunningRing ring;
     private final NodeId id;
     private final Location location;
     private final NodeCpu cpu;
     private final RewriteSteps rewriteSteps;
+    private final PeerLiveness peers;
     private final SetAsideHistory oldCopies = new SetAsideHistory();
     private final RingSettings settings;
 
     /** The settings of the node, by the time from which they applied. */
     private final NavigableMap<Duration, Tuning> tunings = new TreeMap<>();
 
-    private List<Token> tokens;
+    // The machine, whose state survives restarts.
     private NodeDisk disk;
-    private Mode mode = Mode.STARTING;
-    private int starts;
-    private @Nullable ActorRef<Node.Command> process;
-    private @Nullable QuietStore quietStore;
-    private @Nullable TrackedOperation operation;
-    private @Nullable NodeId replacedNode;
-    private @Nullable Request unfinishedJoin;
-    private Optional<Boolean> resetBootstrapProgress = Optional.empty();
-
-    /** The action that resumes the process; null unless the process is paused. */
-    private @Nullable Runnable resumeAction;
-
-    private boolean startsAgain;
-    private boolean isMember;
-    private boolean hasJoined;
-    private boolean hasBeenNormal;
-    private boolean isOpenToClients = true;
-    private boolean isSettled = true;
-    private boolean isEvicted;
     private boolean hasLostDisk;
     private Optional<Duration> lastDiskLoss = Optional.empty();
     private Duration clockAhead = Duration.ZERO;
     private Optional<Duration> clockSetAt = Optional.empty();
+    private Optional<Boolean> resetBootstrapProgress = Optional.empty();
+    private int startCount;
+    private boolean isRestartPending;
+
+    // The node's place in the ring. After the node has left, hasJoined stays true, but isMember is false.
+    private List<Token> tokens;
+    private boolean hasJoined;
+    private boolean isMember;
+    private boolean isEvicted;
+    private @Nullable TrackedOperation operation;
+    private @Nullable NodeId replacedNode;
+    private @Nullable Request unfinishedJoin;
+
+    // The current or last process.
+    private @Nullable ActorRef<Node.Command> process;
+    private @Nullable QuietStore quietStore;
+    private Mode mode = Mode.STARTING;
+    private boolean hasBeenNormal;
+    private boolean isOpenToClients = true;
     private StartupLog startupLog = StartupLog.discarding();
+
+    /** The action that resumes the process; null unless the process is paused. */
+    private @Nullable Runnable resumeAction;
+
+    /** The last peer that {@link #anyActivePeer} found, which it tests first the next time. */
+    private Optional<RunningNode> lastMatchingPeer = Optional.empty();
 
     RunningNode(
             RunningRing ring,
@@ -124,6 +119,9 @@ public final class RunningNode implements NodeInspector {
         this.tokens = List.copyOf(tokens);
         this.disk = disk;
         this.rewriteSteps = new RewriteSteps(ring, this);
+        this.peers = new PeerLiveness(
+                ring.simulation().events(),
+                () -> maybeReportClientServer("accepts simulated clients, after waiting for gossip to settle"));
         tunings.put(Duration.ZERO, ring.settings().tuning());
     }
 
@@ -158,12 +156,12 @@ public final class RunningNode implements NodeInspector {
     }
 
     @Override
-    public boolean startsAgain() {
-        return startsAgain;
+    public boolean isRestartPending() {
+        return isRestartPending;
     }
 
-    void startsAgain(boolean soon) {
-        startsAgain = soon;
+    void setRestartPending(boolean isPending) {
+        isRestartPending = isPending;
     }
 
     /**
@@ -189,9 +187,9 @@ public final class RunningNode implements NodeInspector {
     }
 
     @Override
-    public Request resumption() {
+    public Request resumeRequest() {
         if (mode == Mode.LEAVING) {
-            return new Decommission(id, false);
+            return new Decommission(id, /* force= */ false);
         }
         if (tokens.isEmpty() && unfinishedJoin != null) {
             return unfinishedJoin; // the node has yet to allocate its tokens
@@ -230,7 +228,7 @@ public final class RunningNode implements NodeInspector {
      * @throws IllegalStateException if the node is not running
      */
     public PendingRequest<WriteOutcome> write(Mutation mutation, ConsistencyLevel level) {
-        return ring.request(this, WriteOutcome.class, replyTo -> new ClientCommand.Write(mutation, level, replyTo));
+        return ring.sendRequest(this, WriteOutcome.class, replyTo -> new ClientCommand.Write(mutation, level, replyTo));
     }
 
     /**
@@ -240,7 +238,7 @@ public final class RunningNode implements NodeInspector {
      * @throws IllegalStateException if the node is not running
      */
     public PendingRequest<ReadOutcome> read(PartitionQuery query, ConsistencyLevel level) {
-        return ring.request(this, ReadOutcome.class, replyTo -> new ClientCommand.Read(query, level, replyTo));
+        return ring.sendRequest(this, ReadOutcome.class, replyTo -> new ClientCommand.Read(query, level, replyTo));
     }
 
     /**
@@ -250,7 +248,7 @@ public final class RunningNode implements NodeInspector {
      * @throws IllegalStateException if the node is not running
      */
     public <T> PendingRequest<T> ask(Class<T> outcome, Function<ActorRef<? super T>, Node.Command> request) {
-        return ring.request(this, outcome, request);
+        return ring.sendRequest(this, outcome, request);
     }
 
     /**
@@ -260,11 +258,11 @@ public final class RunningNode implements NodeInspector {
      * @throws IllegalStateException if the node is already paused, or is not running
      */
     public void pause() {
-        process();
+        requireRunning();
         if (isPaused()) {
             throw new IllegalStateException(id + " is already paused");
         }
-        setResumeAction(ring.pause(this));
+        setResumeAction(ring.processes().pause(this));
     }
 
     @Override
@@ -281,7 +279,7 @@ public final class RunningNode implements NodeInspector {
     }
 
     private void setResumeAction(@Nullable Runnable resume) {
-        for (var node : sharingProcess()) {
+        for (var node : nodesInProcess()) {
             node.resumeAction = resume;
             ring.onProcessChanged(node);
         }
@@ -293,7 +291,7 @@ public final class RunningNode implements NodeInspector {
      * @param ahead the offset from the simulation's clock; negative if the node is behind, zero to clear the skew
      */
     public void setClock(Duration ahead) {
-        for (var node : sharingProcess()) {
+        for (var node : nodesInProcess()) {
             node.clockAhead = ahead;
             node.clockSetAt = Optional.of(ring.now());
         }
@@ -303,9 +301,9 @@ public final class RunningNode implements NodeInspector {
     }
 
     @Override
-    public boolean hadRightClockSince(Duration time) {
+    public boolean hadCorrectClockSince(Duration time) {
         return clockAhead.isZero()
-                && clockSetAt.filter(set -> set.compareTo(time) >= 0).isEmpty();
+                && clockSetAt.filter(setAt -> setAt.compareTo(time) >= 0).isEmpty();
     }
 
     /** Returns the offset of the node's wall clock. */
@@ -320,25 +318,27 @@ public final class RunningNode implements NodeInspector {
      * @throws IllegalStateException if the node is not running
      */
     public void crash() {
-        process();
+        requireRunning();
         stop(Shutdown.POWER_LOSS);
     }
 
     /** Ends the process of a running node. */
     public void stop(Shutdown shutdown) {
-        startsAgain = false;
+        isRestartPending = false;
         resume();
-        ring.crash(this, shutdown);
+        ring.processes().stopNow(this, shutdown);
     }
 
     @Override
-    public List<RunningNode> sharingProcess() {
-        return ring.deployment().sharingProcess(this);
+    public List<RunningNode> nodesInProcess() {
+        return ring.deployment().nodesInProcessOf(this);
     }
 
     @Override
     public Optional<SimulatedHost> host() {
-        return ring.deployment() instanceof WholeHosts hosts ? Optional.of(hosts.hostOf(this)) : Optional.empty();
+        return ring.deployment() instanceof WholeHosts hosts
+                ? Optional.of(hosts.getOrCreateHost(this))
+                : Optional.empty();
     }
 
     /** {@return the address of the node's CQL server, or empty if it has none} */
@@ -366,8 +366,8 @@ public final class RunningNode implements NodeInspector {
             throw new IllegalStateException(id + " is running; crash it first");
         }
         ring.deployment().erase(this);
-        for (var node : sharingProcess()) {
-            node.disk = ring.emptyDisk(node.id, node.location);
+        for (var node : nodesInProcess()) {
+            node.disk = ring.createEmptyDisk(node.id, node.location);
             node.hasLostDisk = true;
             node.lastDiskLoss = Optional.of(ring.now());
         }
@@ -380,7 +380,7 @@ public final class RunningNode implements NodeInspector {
 
     /** Returns whether the node's disk holds a complete snapshot of that name. */
     public boolean hasSnapshot(String name) {
-        return disk instanceof RowsNodeDisk rows && rows.snapshot(name).isPresent();
+        return disk instanceof RowsNodeDisk rows && rows.findSnapshot(name).isPresent();
     }
 
     /**
@@ -392,7 +392,7 @@ public final class RunningNode implements NodeInspector {
         if (isRunning()) {
             throw new IllegalStateException(id + " is already running");
         }
-        ring.start(this);
+        ring.processes().start(this);
     }
 
     /**
@@ -404,7 +404,7 @@ public final class RunningNode implements NodeInspector {
      * @throws IllegalStateException if the node is not running
      */
     public TrackedOperation drainAndRestart(Duration downtime) {
-        process();
+        requireRunning();
         return ring.operationTracker().restart(this, downtime);
     }
 
@@ -418,14 +418,14 @@ public final class RunningNode implements NodeInspector {
      *
      * @throws IllegalStateException if the node is not running
      */
-    public void reconfigure(Tuning changed) {
-        var throttles = new Streamer.SetThroughput(changed.streaming().throughput());
+    public void reconfigure(Tuning tuning) {
+        var throttles = new Streamer.SetThroughput(tuning.streaming().throughput());
         process()
                 .tell(new Node.Reconfigure(
-                        changed.requests(),
+                        tuning.requests(),
                         throttles,
-                        changed.engine().compaction().throughput()));
-        tunings.put(ring.now(), changed);
+                        tuning.engine().compaction().throughput()));
+        tunings.put(ring.now(), tuning);
     }
 
     /** Records that the node's next start uses the configured settings. */
@@ -454,23 +454,31 @@ public final class RunningNode implements NodeInspector {
         return cpu;
     }
 
-    /** Returns the store of a new process, behind this node's CPU. */
-    Behavior<LocalStore.Command> running(Behavior<LocalStore.Command> store) {
+    /**
+     * Connects the store of a new process to this node: its commands are charged to the node's CPU, its periodic work is
+     * deferred by a {@link QuietStore}, and the rewrites of its disk are paced by {@link RewriteSteps}.
+     */
+    Behavior<LocalStore.Command> attachStore(Behavior<LocalStore.Command> store) {
         sizedDisk().setPacer(rewriteSteps);
-        Behavior<LocalStore.Command> quiet = Behaviors.setup(context -> {
-            var holder = new QuietStore(ring, context);
-            quietStore = holder;
-            if (disk instanceof RowsNodeDisk rows) {
-                rows.scheduleChecksThrough(holder::scheduleCheck);
-            }
-            return Behaviors.intercept(() -> holder, store);
-        });
-        return cpu.running(quiet, command -> {
-            ring.beforeWork(this);
-            if (command instanceof Maintenance.SetAside setAside) {
-                oldCopies.add(ring.now(), setAside);
-            }
-        });
+        return cpu.resetAndWrapStore(
+                Behaviors.setup(context -> wrapInQuietStore(context, store)), this::onStoreCommand);
+    }
+
+    private Behavior<LocalStore.Command> wrapInQuietStore(
+            ActorContext<LocalStore.Command> context, Behavior<LocalStore.Command> store) {
+        var interceptor = new QuietStore(ring, context);
+        quietStore = interceptor;
+        if (disk instanceof RowsNodeDisk rows) {
+            rows.setIdleGate(interceptor::scheduleCheck);
+        }
+        return Behaviors.intercept(() -> interceptor, store);
+    }
+
+    private void onStoreCommand(LocalStore.Command command) {
+        ring.beforeWork(this);
+        if (command instanceof Maintenance.SetAside setAside) {
+            oldCopies.add(ring.now(), setAside);
+        }
     }
 
     void onSteadyStateEnded() {
@@ -516,25 +524,25 @@ public final class RunningNode implements NodeInspector {
         return switch (resource) {
             case CPU -> cpu.queue().demandNanos(now);
             case DISK -> sizedDisk().queue().resource().demandNanos(now);
-            case NETWORK_IN -> ring.network().demandNanos(id, false);
-            case NETWORK_OUT -> ring.network().demandNanos(id, true);
+            case NETWORK_IN -> ring.network().demandNanos(id, /* sending= */ false);
+            case NETWORK_OUT -> ring.network().demandNanos(id, /* sending= */ true);
         };
     }
 
     /** Returns the distribution of the wait of a request that reaches a resource now. */
-    public QueueDelay delay(NodeResource resource) {
+    public QueueDelay queueDelay(NodeResource resource) {
         long now = ring.simulation().clock().nanos();
         return switch (resource) {
             case CPU -> cpu.queue().delay(now);
             case DISK -> sizedDisk().queue().resource().delay(now);
-            case NETWORK_IN -> ring.network().delay(id, false);
-            case NETWORK_OUT -> ring.network().delay(id, true);
+            case NETWORK_IN -> ring.network().delay(id, /* sending= */ false);
+            case NETWORK_OUT -> ring.network().delay(id, /* sending= */ true);
         };
     }
 
     /** Returns whether the node's process marks a peer UP. */
     public boolean marksUp(NodeId peer) {
-        return peersUp.contains(peer);
+        return peers.isUp(peer);
     }
 
     @Override
@@ -545,7 +553,7 @@ public final class RunningNode implements NodeInspector {
         return switch (backlog) {
             case COMPACTION_BACKLOG -> ring.traffic().compactionBacklog(id) + streamedBacklog();
             case PENDING_HINTS ->
-                ring.traffic().pendingHints(id) + ring.requests().pendingHints(id);
+                ring.traffic().pendingHints(id) + ring.coordinatorReports().pendingHints(id);
         };
     }
 
@@ -555,30 +563,38 @@ public final class RunningNode implements NodeInspector {
                 .sum();
     }
 
+    /**
+     * Returns the actor that receives the commands for the node.
+     *
+     * @throws IllegalStateException if the node is not running
+     */
     public ActorRef<Node.Command> process() {
-        var running = process;
-        if (running == null) {
+        requireRunning();
+        return requireNonNull(process);
+    }
+
+    private void requireRunning() {
+        if (!isRunning()) {
             throw new IllegalStateException(id + " is not running");
         }
-        return running;
     }
 
     @Override
-    public int starts() {
-        return starts;
+    public int startCount() {
+        return startCount;
     }
 
     /** Resets the state that belongs to one process, and returns the name of the new process's actor. */
-    String nextProcessName() {
-        starts++;
+    String beginIncarnation() {
+        startCount++;
         startupLog = ring.hasHosts()
                 ? StartupLog.discarding()
                 : StartupLog.begin(id, ring.simulation().clock(), ring::onStartupStep);
-        peersUp = NodeSet.EMPTY;
+        boolean mustSettle = hasJoined && !ring.hasHosts();
+        peers.reset(mustSettle);
         isOpenToClients = true;
-        isSettled = !hasJoined || ring.hasHosts();
         hasBeenNormal = false;
-        return URLEncoder.encode(id.value(), StandardCharsets.UTF_8) + "-" + starts; // a valid actor name
+        return URLEncoder.encode(id.value(), StandardCharsets.UTF_8) + "-" + startCount; // a valid actor name
     }
 
     /** Returns the log of the node's latest start. */
@@ -587,32 +603,32 @@ public final class RunningNode implements NodeInspector {
     }
 
     Launch.TokenOrigin tokenOrigin() {
-        return ring.newTokens().origin(id);
+        return ring.newTokens().originOf(id);
     }
 
-    private void reportClientServer(String detail) {
+    private void maybeReportClientServer(String detail) {
         if (acceptsClients()) {
-            startupLog.ended(StartupLog.Step.CLIENT_SERVER, detail);
+            startupLog.reportEnd(StartupLog.Step.CLIENT_SERVER, detail);
         }
     }
 
-    void started(ActorRef<Node.Command> started) {
-        process = started;
+    void onStarted(ActorRef<Node.Command> actor) {
+        process = actor;
         ring.deployment().setClock(this);
-        ring.started(this);
+        ring.onNodeStarted(this);
         ring.onProcessChanged(this);
     }
 
-    void stopped() {
+    void onStopped() {
         process = null;
         quietStore = null;
         resetTuning();
         ring.onProcessChanged(this);
     }
 
-    void become(Mode next) {
-        if (mode == Mode.STARTING && next != Mode.STARTING && !isSettled) {
-            pollGossip(SETTLE_WAIT, SETTLE_POLLS + 1);
+    void onModeChanged(Mode next) {
+        if (mode == Mode.STARTING && next != Mode.STARTING) {
+            peers.startSettling();
         }
         mode = next;
         if (next == Mode.NORMAL) {
@@ -627,33 +643,14 @@ public final class RunningNode implements NodeInspector {
         if (next == Mode.JOINING) {
             isEvicted = false;
         }
-        reportClientServer("accepts simulated clients");
-    }
-
-    private void pollGossip(Duration delay, int pollsLeft) {
-        int start = starts;
-        int peers = peersUp.size();
-        ring.simulation().events().schedule(delay.toNanos(), () -> {
-            if (starts == start) {
-                int left = peersUp.size() == peers ? pollsLeft - 1 : SETTLE_POLLS;
-                isSettled = left == 0;
-                reportClientServer("accepts simulated clients, after waiting for gossip to settle");
-                if (!isSettled) {
-                    pollGossip(SETTLE_POLL, left);
-                }
-            }
-        });
+        maybeReportClientServer("accepts simulated clients");
     }
 
     void onMembershipEvent(Membership.Event event) {
-        if (event instanceof Membership.PeersUp up) {
-            peersUp = peersUp.with(up.peers());
-        } else if (event instanceof Membership.PeersDown down) {
-            peersUp = peersUp.without(down.peers());
-        }
+        peers.onMembershipEvent(event);
     }
 
-    void openToClients(boolean isOpen) {
+    void setOpenToClients(boolean isOpen) {
         isOpenToClients = isOpen;
     }
 
@@ -664,27 +661,34 @@ public final class RunningNode implements NodeInspector {
 
     @Override
     public boolean acceptsClients() {
-        return isServing() && isOpenToClients && isSettled;
+        return isServing() && isOpenToClients && peers.isSettled();
     }
 
     @Override
     public boolean isUp() {
-        return acceptsClients() && !isPaused() && !hasObserver(peer -> !peer.peersUp.contains(id));
+        return acceptsClients() && !isPaused() && !anyActivePeer(peer -> !peer.marksUp(id));
     }
 
     @Override
     public boolean isDown(Collection<NodeId> ignored) {
-        return !hasObserver(peer -> peer.peersUp.contains(id) && !ignored.contains(peer.id))
-                && (!isRunning() || hasObserver(peer -> !ignored.contains(peer.id)));
+        boolean isMarkedUp = anyActivePeer(peer -> peer.marksUp(id) && !ignored.contains(peer.id));
+        if (isMarkedUp) {
+            return false;
+        }
+        // A running node is down only if some peer is left to mark it so.
+        return !isRunning() || anyActivePeer(peer -> !ignored.contains(peer.id));
     }
 
-    /** Tests the other running members. A step's condition asks after every turn, so the last match is tried first. */
-    private boolean hasObserver(Predicate<RunningNode> test) {
+    /**
+     * Returns whether another running member passes a test. The condition of a timeline step calls this after every
+     * event, so the last matching peer is cached and tested first.
+     */
+    private boolean anyActivePeer(Predicate<RunningNode> test) {
         Predicate<RunningNode> matches = peer -> !peer.id.equals(id) && peer.isActiveMember() && test.test(peer);
-        lastObserver = lastObserver
+        lastMatchingPeer = lastMatchingPeer
                 .filter(matches)
                 .or(() -> ring.nodes().stream().filter(matches).findFirst());
-        return lastObserver.isPresent();
+        return lastMatchingPeer.isPresent();
     }
 
     private boolean isActiveMember() {
@@ -708,9 +712,9 @@ public final class RunningNode implements NodeInspector {
 
     /** {@return whether the node's attempt to join has ended, and no peer sees its tokens any more} */
     public boolean hasAbandonedJoin() {
-        return !hasJoined
-                && operation().filter(TrackedOperation::isDone).isPresent()
-                && (mode != Mode.JOINING || !isRunning());
+        boolean hasAttemptEnded = operation != null && operation.isDone();
+        boolean announcesTokens = mode == Mode.JOINING && isRunning();
+        return !hasJoined && hasAttemptEnded && !announcesTokens;
     }
 
     @Override
@@ -719,16 +723,16 @@ public final class RunningNode implements NodeInspector {
     }
 
     /** Records that the node has been removed or replaced, which the node itself may never learn. */
-    void evict() {
+    void markEvicted() {
         isMember = false;
         isEvicted = true;
     }
 
-    void operating(TrackedOperation next) {
+    void setOperation(TrackedOperation next) {
         operation = next;
     }
 
-    void joining(Request request) {
+    void setUnfinishedJoin(Request request) {
         unfinishedJoin = request;
     }
 

@@ -19,7 +19,6 @@ import io.ringsim.metadata.MetadataStep;
 import io.ringsim.metadata.SavedMetadata;
 import io.ringsim.network.simulated.Latency;
 import io.ringsim.network.simulated.LatencySampler;
-import io.ringsim.network.simulated.LinkSet;
 import io.ringsim.network.simulated.SimulatedNetwork;
 import io.ringsim.node.Mode;
 import io.ringsim.node.Node;
@@ -70,25 +69,19 @@ import java.util.function.UnaryOperator;
 
 /**
  * The processes of a ring in one deterministic simulation: real node actors and subsystems on a simulated network and
- * simulated disks. This class adds nodes, and starts, pauses and ends their processes. It neither records steps nor checks
- * anything; a run does that. {@link RingOperations} tracks the operations, {@link NewTokens} chooses tokens, and
- * {@link NodeProbes} looks into the nodes.
+ * simulated disks. This class adds nodes, connects the parts of the ring, and passes events to its observers. Recording
+ * steps and checking invariants is left to the run that owns the ring.
+ *
+ * <p>{@link NodeProcesses} starts and ends the processes, {@link RingOperations} tracks the operations, {@link NewTokens}
+ * chooses tokens, and {@link NodeProbes} exposes the internal state of the nodes.
  *
  * <p>Virtual time advances only inside methods that run the simulation, such as {@link #runFor} and {@link #runUntil}.
  * They execute all nodes on the calling thread. This class is not thread-safe.
  */
 public final class RunningRing implements RingInspector, AutoCloseable {
 
-    private static final Duration INSTANT = Duration.ofNanos(1);
-
-    /** The number of elements in the path of a process's actor, such as {@code /user/n1-1}. */
-    private static final int PROCESS_PATH_DEPTH = 2;
-
-    /** The delay before a process that has ended by itself is started again. */
-    static final Duration RESTART_DELAY = Duration.ofSeconds(1);
-
-    /** The delay before a node that failed to start is restarted, as a service manager would do. */
-    static final Duration START_RETRY_DELAY = Duration.ofSeconds(10);
+    /** The timeout of a wait for messages that need no virtual time. */
+    static final Duration INSTANT = Duration.ofNanos(1);
 
     private final RingDesign design;
     private final RingSettings settings;
@@ -98,10 +91,9 @@ public final class RunningRing implements RingInspector, AutoCloseable {
     private final SortedMap<NodeId, RunningNode> nodes = new TreeMap<>();
 
     private final List<RingObserver> listeners = new ArrayList<>();
-    private final CoordinatorReports requests = new CoordinatorReports(listeners);
+    private final CoordinatorReports coordinatorReports = new CoordinatorReports(listeners);
 
-    /** The node of each process, by the name of its actor. */
-    private final SortedMap<String, NodeId> processes = new TreeMap<>();
+    private final NodeProcesses processes = new NodeProcesses(this, listeners);
 
     private final NodeProbes probes = new NodeProbes(this);
     private final RingOperations operations = new RingOperations(this, listeners);
@@ -116,7 +108,11 @@ public final class RunningRing implements RingInspector, AutoCloseable {
     private final SteadyState steadyState = new SteadyState(this::now);
     private final IdleTick idleTick;
     private final long seed;
+
+    /** The samplers of request CPU times. Nodes with the same distribution share one. */
     private final Map<Latency, LatencySampler> requestTimes = new HashMap<>();
+
+    // The hooks and options that a run may set before the ring starts.
     private BiFunction<NodeId, Location, RingSettings> nodeSettingsSource;
     private Consumer<RunningNode> onNodeAdded = node -> {};
     private Consumer<NodeInspector> workObserver = node -> {};
@@ -124,8 +120,13 @@ public final class RunningRing implements RingInspector, AutoCloseable {
     private BiFunction<NodeId, Node.Command, Node.Command> commandTap = (node, command) -> command;
     private Set<Shortcut> shortcuts = EnumSet.of(Shortcut.LARGE_STEPS);
     private List<NodeId> nonVoters = List.of();
+
+    /** The number of helper actors so far, which makes their names unique. */
     private int helperCount;
+
+    /** The time of the simulation at which {@link #now} is zero. */
     private Duration timeZero = Duration.ZERO;
+
     private Optional<DiskObserver> diskObserver = Optional.empty();
 
     private RunningRing(
@@ -147,7 +148,7 @@ public final class RunningRing implements RingInspector, AutoCloseable {
         this.deployment = hasHosts() ? new WholeHosts(this, layout, subsystems) : new SharedSystem(this, subsystems);
         this.system = simulation.start(
                 "ringsim",
-                Guardian.create(this::onNodeEvent, this::onNotStarted),
+                Guardian.create(this::onNodeEvent, processes::onNotStarted),
                 hasHosts()
                         ? HostConfigs.SIMULATED.withFallback(LibraryConfig.DEFAULTS)
                         : LibraryConfig.WITHOUT_CLUSTER);
@@ -190,7 +191,7 @@ public final class RunningRing implements RingInspector, AutoCloseable {
         var ring = new RunningRing(design, settings, simulationSettings.policy(settings.policy()), layout, subsystems);
         try {
             beforeStart.accept(ring);
-            ring.probes.runUnlessAssertionFails(ring.deployment::startMembers);
+            ring.probes.runIgnoringFollowUpFailures(ring.deployment::startMembers);
         } catch (CancellationException cancelled) {
             ring.simulation.leave();
             throw cancelled;
@@ -246,6 +247,14 @@ public final class RunningRing implements RingInspector, AutoCloseable {
         return deployment;
     }
 
+    NodeProcesses processes() {
+        return processes;
+    }
+
+    ActorRef<Guardian.Command> guardian() {
+        return system;
+    }
+
     RingOperations operationTracker() {
         return operations;
     }
@@ -261,11 +270,12 @@ public final class RunningRing implements RingInspector, AutoCloseable {
 
     /** Spawns an actor that belongs to no node. The caller can use it at once, even inside another actor. */
     public <T> ActorRef<T> spawnHelper(Behavior<T> behavior) {
-        return system.systemActorOf(behavior, "helper-" + ++helperCount, Props.empty());
+        helperCount++;
+        return system.systemActorOf(behavior, "helper-" + helperCount, Props.empty());
     }
 
     /** Returns an actor that passes its first message to a callback, and stops. */
-    public static <T> Behavior<T> once(Consumer<T> callback) {
+    public static <T> Behavior<T> receiveOnce(Consumer<T> callback) {
         return Behaviors.receiveMessage(message -> {
             callback.accept(message);
             return Behaviors.stopped();
@@ -287,18 +297,18 @@ public final class RunningRing implements RingInspector, AutoCloseable {
         if (nodes.containsKey(id)) {
             throw new IllegalArgumentException("node " + id + " already exists");
         }
-        var node = enter(id, location, tokens, emptyDisk(id, location));
-        start(node);
+        var node = createNode(id, location, tokens, createEmptyDisk(id, location));
+        processes.start(node);
         return node;
     }
 
     @Override
     public NodeCpu.StreamCost streamCost(NodeId sender, NodeId receiver, TableId table) {
-        return new NodeCpu.StreamCost(disks.shapeOf(table).rewriteCost(), pacer().threads(sender, receiver));
+        return new NodeCpu.StreamCost(disks.shapeOf(table).rewriteCost(), pacer().receiverThreads(sender, receiver));
     }
 
     /** Creates a node with the given disk and places it in the network, without starting its process. */
-    RunningNode enter(NodeId id, Location location, List<Token> tokens, NodeDisk disk) {
+    RunningNode createNode(NodeId id, Location location, List<Token> tokens, NodeDisk disk) {
         var nodeSettings = settingsOf(id, location);
         var cpu = new NodeCpu(
                 nodeSettings.costs(),
@@ -308,7 +318,7 @@ public final class RunningRing implements RingInspector, AutoCloseable {
                 stream -> streamCost(stream.peer(), id, stream.table()));
         var node = new RunningNode(this, id, location, tokens, disk, cpu, nodeSettings);
         nodes.put(id, node);
-        processes.put(id.value(), id); // the name of its actor on a host
+        processes.register(id);
 
         network.place(id, location);
         network.setBandwidth(
@@ -319,22 +329,19 @@ public final class RunningRing implements RingInspector, AutoCloseable {
 
     @Override
     public Optional<NodeId> nodeOf(ActorPath actor) {
-        var process = actor;
-        for (int depth = actor.elements().size(); depth > PROCESS_PATH_DEPTH; depth--) {
-            process = process.parent();
-        }
-        return Optional.ofNullable(processes.get(process.name()));
+        return processes.nodeOf(actor);
     }
 
-    NodeDisk emptyDisk(NodeId id, Location location) {
+    /** Creates an empty disk for a new node, or for one that loses its disk, and notifies the observers. */
+    NodeDisk createEmptyDisk(NodeId id, Location location) {
         if (nodes.containsKey(id)) {
             listeners.forEach(listener -> listener.beforeDiskLoss(node(id)));
         }
         traffic.flush(); // the writes so far belong on the old disk
-        var disk = disks.empty(id, location);
+        var disk = disks.createEmpty(id, location);
         diskObserver.ifPresent(observer -> {
             if (nodes.containsKey(id)) {
-                observer.erased(id);
+                observer.onErased(id);
             }
             disk.observe(id, observer);
         });
@@ -349,7 +356,10 @@ public final class RunningRing implements RingInspector, AutoCloseable {
     @Override
     public boolean isMemberWithEmptyDisk(NodeId id) {
         var node = nodes.get(id);
-        return node != null && isStarting(node) && node.ownsTokens() && hasLostDisk(id);
+        if (node == null || !isStarting(node)) {
+            return false;
+        }
+        return node.ownsTokens() && hasLostDisk(id);
     }
 
     private static boolean isStarting(RunningNode node) {
@@ -360,22 +370,6 @@ public final class RunningRing implements RingInspector, AutoCloseable {
     public void observeDisks(DiskObserver observer) {
         diskObserver = Optional.of(observer);
         nodes.forEach((id, node) -> node.disk().observe(id, observer));
-    }
-
-    /** Starts a stopped node from the data on its disk. */
-    void start(RunningNode node) {
-        spawn(node);
-        simulation.runUntil(() -> node.sharingProcess().stream().allMatch(RunningNode::isRunning), INSTANT);
-    }
-
-    void spawn(RunningNode first) {
-        for (var node : first.sharingProcess()) {
-            node.startsAgain(false);
-            node.become(Mode.STARTING);
-            String process = node.nextProcessName();
-            processes.put(process, node.id());
-            system.tell(new Guardian.Spawn(process, watcher -> deployment.start(node, watcher), node::started));
-        }
     }
 
     @Override
@@ -389,15 +383,18 @@ public final class RunningRing implements RingInspector, AutoCloseable {
      * @param hardware returns a node's settings, of which the costs, the storage and the bandwidths apply
      * @param links sets the links of a node that has just been placed in the network
      */
-    public void override(BiFunction<NodeId, Location, RingSettings> hardware, Consumer<RunningNode> links) {
+    public void overrideHardware(BiFunction<NodeId, Location, RingSettings> hardware, Consumer<RunningNode> links) {
         nodeSettingsSource = hardware;
         onNodeAdded = links;
     }
 
-    /** Replaces the shortcuts, of which only large steps are on by default. Call this before the ring starts. */
+    /**
+     * Sets the shortcuts that may speed up the simulation. By default, only {@link Shortcut#LARGE_STEPS} is allowed. Call
+     * this before the ring starts.
+     */
     public void useShortcuts(Set<Shortcut> allowed) {
         shortcuts = allowed;
-        if (!uses(Shortcut.SKIP_STEADY_UPDATES)) {
+        if (!usesShortcut(Shortcut.SKIP_STEADY_UPDATES)) {
             limitIdleTick(Duration.ZERO);
         }
     }
@@ -407,7 +404,7 @@ public final class RunningRing implements RingInspector, AutoCloseable {
      * 100 ms to at most 30 s. A limit below 100 ms counts as 100 ms. Call this before the steady state begins.
      */
     public void limitIdleTick(Duration limit) {
-        idleTick.limit(limit);
+        idleTick.limitInterval(limit);
     }
 
     /**
@@ -423,7 +420,7 @@ public final class RunningRing implements RingInspector, AutoCloseable {
                 || nonVoters.size() == design.members().size();
     }
 
-    boolean uses(Shortcut shortcut) {
+    boolean usesShortcut(Shortcut shortcut) {
         return shortcuts.contains(shortcut);
     }
 
@@ -440,7 +437,7 @@ public final class RunningRing implements RingInspector, AutoCloseable {
         return disks;
     }
 
-    void started(RunningNode node) {
+    void onNodeStarted(RunningNode node) {
         if (traffic.isActive()) {
             system.tell(new Guardian.Subscribe(node.process(), traffic::onState));
         }
@@ -456,78 +453,31 @@ public final class RunningRing implements RingInspector, AutoCloseable {
         return pacer;
     }
 
-    /** Ends the steady state, and makes the streams send the bytes that have passed in their steps. Call this before a fault. */
+    /**
+     * Ends the steady state, and cuts the {@linkplain PacedSteps large steps} of all streams short at their current
+     * progress. Call this before injecting a fault, so that the fault affects only the bytes that are still to be sent.
+     */
     public void endShortcuts() {
         steadyState.end();
         pacer.flush();
     }
 
     /**
-     * {@return whether no bytes are missing} Otherwise the node's streams report their progress as soon as that many more
-     * bytes have passed.
+     * Makes a node's streams report their progress as soon as some more bytes have passed, for a condition that waits for them.
      *
      * @param node the sender or receiver
-     * @param missing the bytes that a condition still waits for
+     * @param missingBytes the bytes that the condition still waits for
+     * @return true if no bytes are missing, so that no report was requested
      */
-    public boolean reportAfter(NodeId node, double missing) {
-        if (missing > 0) {
-            pacer.endAfter(node, missing);
+    public boolean requestProgressAfter(NodeId node, double missingBytes) {
+        if (missingBytes > 0) {
+            pacer.endStepsAfter(node, missingBytes);
         }
-        return missing <= 0;
-    }
-
-    /** Pauses the node's process and holds back its messages; returns the action that resumes it. */
-    Runnable pause(RunningNode node) {
-        endShortcuts();
-        var heldMessages = network.hold(LinkSet.around(
-                node.sharingProcess().stream().map(RunningNode::id).toList()));
-        var resume = deployment.pause(node);
-        return () -> {
-            resume.run();
-            heldMessages.release();
-        };
-    }
-
-    void crash(RunningNode node, Shutdown shutdown) {
-        endShortcuts();
-        endProcess(node, shutdown, shutdown == Shutdown.ORDERLY ? "stopped" : "crashed");
-        simulation.runFor(Duration.ZERO);
-    }
-
-    /** Schedules another start of a node that could not open its storage. */
-    private void onNotStarted(ActorRef<?> process, String reason) {
-        nodes.values().stream()
-                .filter(node -> node.isRunning() && node.process().equals(process))
-                .findFirst()
-                .ifPresent(node ->
-                        restartLater(node, Shutdown.POWER_LOSS, "could not start: " + reason, START_RETRY_DELAY));
-    }
-
-    void restartLater(RunningNode node, Shutdown shutdown, String reason, Duration delay) {
-        listeners.forEach(listener -> listener.onProcessExit(now(), node, reason));
-        endProcess(node, shutdown, reason);
-        node.sharingProcess().forEach(ended -> ended.startsAgain(true));
-        simulation.events().schedule(delay.toNanos(), () -> {
-            if (!node.isRunning() && node.startsAgain()) {
-                spawn(node);
-            }
-        });
-    }
-
-    /** Ends the process of a node. Its operations stay open. */
-    void stopProcess(RunningNode first, Shutdown shutdown) {
-        deployment.stop(first, shutdown);
-        for (var node : first.sharingProcess()) {
-            probes.stopped(node.id());
-            system.tell(new Guardian.Stop(node.process()));
-            node.stopped();
-            streams.processEnded(node.id());
-            pacer.onProcessEnded(node.id());
-        }
+        return missingBytes <= 0;
     }
 
     /**
-     * Takes the disk from a process that has ended.
+     * Releases the disk of a process that has ended, and notifies the observers before and after.
      *
      * @param losesUnsynced whether the data that was not fsynced may be lost
      */
@@ -535,15 +485,9 @@ public final class RunningRing implements RingInspector, AutoCloseable {
         var afterStop = listeners.stream()
                 .map(listener -> listener.beforeStop(node, shutdown))
                 .toList();
-        diskObserver.ifPresent(observer -> observer.crashed(node.id()));
+        diskObserver.ifPresent(observer -> observer.onCrashed(node.id()));
         node.disk().release(losesUnsynced);
         afterStop.forEach(Runnable::run);
-    }
-
-    /** Ends the process of a node, and fails its operations with the given reason. */
-    void endProcess(RunningNode first, Shutdown shutdown, String reason) {
-        stopProcess(first, shutdown);
-        operations.interrupt(first, reason, any -> true);
     }
 
     /** Spawns an actor that belongs to no node, and whose failure ends the run. It starts when the ring next runs. */
@@ -556,20 +500,24 @@ public final class RunningRing implements RingInspector, AutoCloseable {
         clientPartitions.addAll(partitions);
     }
 
-    /** Sets the function through which each command to a node on a host passes. It may replace the reply address. */
+    /**
+     * Sets a function that intercepts each command to a node on a whole host. The function returns the command to
+     * deliver, which may have another reply address.
+     */
     public void tapCommands(BiFunction<NodeId, Node.Command, Node.Command> tap) {
         commandTap = tap;
     }
 
-    Node.Command tapped(NodeId node, Node.Command command) {
+    Node.Command applyCommandTap(NodeId node, Node.Command command) {
         return commandTap.apply(node, command);
     }
 
-    <T> PendingRequest<T> request(
+    /** Sends a command to a node, and returns the handle that will receive its reply. */
+    <T> PendingRequest<T> sendRequest(
             RunningNode node, Class<T> type, Function<ActorRef<? super T>, Node.Command> command) {
         var request = new PendingRequest<T>(node.id(), now());
         var process = node.process();
-        ask(type, replyTo -> process.tell(command.apply(replyTo)), outcome -> request.end(outcome, now()));
+        ask(type, replyTo -> process.tell(command.apply(replyTo)), outcome -> request.complete(outcome, now()));
         return request;
     }
 
@@ -582,7 +530,7 @@ public final class RunningRing implements RingInspector, AutoCloseable {
      * Waits for replies without advancing virtual time. Only a node that is still starting may fail to reply
      * immediately.
      */
-    void await(BooleanSupplier hasReplies) {
+    void awaitReplies(BooleanSupplier hasReplies) {
         simulation.runUntil(hasReplies, INSTANT);
         if (!hasReplies.getAsBoolean() && nodes().stream().noneMatch(RunningRing::isStarting)) {
             throw new IllegalStateException(
@@ -590,10 +538,11 @@ public final class RunningRing implements RingInspector, AutoCloseable {
         }
     }
 
+    /** Updates the ring's records from the event of a node, and then passes the event to the observers. */
     void onNodeEvent(Node.Event event) {
         if (event instanceof Node.ModeChanged changed) {
             steadyState.end();
-            node(changed.node()).become(changed.mode());
+            node(changed.node()).onModeChanged(changed.mode());
         } else if (event instanceof Node.Streamed streamed) {
             streams.add(now(), streamed);
             if (!(streamed.event() instanceof RangeStreamer.Progress)) {
@@ -624,7 +573,7 @@ public final class RunningRing implements RingInspector, AutoCloseable {
     }
 
     @Override
-    public Optional<Node.State> peek(NodeInspector node) {
+    public Optional<Node.State> peekState(NodeInspector node) {
         return Optional.ofNullable(probes.states.get(node.id()))
                 .filter(any -> node.isRunning())
                 .map(Supplier::get);
@@ -632,7 +581,7 @@ public final class RunningRing implements RingInspector, AutoCloseable {
 
     @Override
     public void observeStates(Consumer<Node.State> observer) {
-        probes.stateObservers.add(node -> peek(node(node)).ifPresent(observer));
+        probes.stateObservers.add(node -> peekState(node(node)).ifPresent(observer));
     }
 
     void onProcessChanged(RunningNode node) {
@@ -684,7 +633,7 @@ public final class RunningRing implements RingInspector, AutoCloseable {
     public List<Node.State> nodeStates() {
         return nodes().stream()
                 .filter(node -> !node.isPaused())
-                .flatMap(node -> peek(node).stream())
+                .flatMap(node -> peekState(node).stream())
                 .toList();
     }
 
@@ -731,8 +680,8 @@ public final class RunningRing implements RingInspector, AutoCloseable {
     }
 
     /** Asks the running nodes that are not paused for their open resources, without advancing virtual time. */
-    public NodeProbes.OpenResources openResources() {
-        return probes.openResources();
+    public NodeProbes.OpenResources queryOpenResources() {
+        return probes.queryOpenResources();
     }
 
     @Override
@@ -741,8 +690,8 @@ public final class RunningRing implements RingInspector, AutoCloseable {
     }
 
     @Override
-    public CoordinatorReports requests() {
-        return requests;
+    public CoordinatorReports coordinatorReports() {
+        return coordinatorReports;
     }
 
     @Override
@@ -801,7 +750,7 @@ public final class RunningRing implements RingInspector, AutoCloseable {
 
     @Override
     public List<TrackedOperation> operations() {
-        return operations.all();
+        return operations.allOperations();
     }
 
     @Override
@@ -813,8 +762,8 @@ public final class RunningRing implements RingInspector, AutoCloseable {
      * {@return the number of operations that have ended} This takes constant time, so it suits a {@link #runUntil}
      * condition.
      */
-    public int endedOperations() {
-        return operations.ended();
+    public int endedOperationCount() {
+        return operations.endedCount();
     }
 
     @Override
@@ -834,9 +783,11 @@ public final class RunningRing implements RingInspector, AutoCloseable {
 
     private List<Key> keysOf(Predicate<TableId> tables) {
         var keys = new LinkedHashSet<Key>();
-        clientPartitions.stream()
-                .filter(partition -> tables.test(partition.table()))
-                .forEach(partition -> keys.add(partition.key()));
+        for (var partition : clientPartitions) {
+            if (tables.test(partition.table())) {
+                keys.add(partition.key());
+            }
+        }
         for (var table : design.rowTables()) {
             if (tables.test(table.id())) {
                 keys.addAll(TableRows.of(table, design.partitioner(), simulation.randomness())
@@ -857,7 +808,7 @@ public final class RunningRing implements RingInspector, AutoCloseable {
         if (hasHosts()) {
             simulation.leave(); // an orderly shutdown of all hosts would cost as much as a short run
         } else {
-            probes.runUnlessAssertionFails(simulation::close);
+            probes.runIgnoringFollowUpFailures(simulation::close);
         }
     }
 }

@@ -65,7 +65,7 @@ final class SharedSystem implements Deployment, Subsystems {
     private final List<NodeId> seeds;
     private final Subsystems subsystems;
 
-    /** The nodes by the names of their actors, for every start. */
+    /** The nodes by the names of their actors. Each start of a node adds a new name. */
     private final Map<String, NodeId> nodesByActor = new HashMap<>();
 
     /**
@@ -108,25 +108,30 @@ final class SharedSystem implements Deployment, Subsystems {
         var disks = new TreeMap<NodeId, NodeDisk>();
         var peers = new ArrayList<Endpoint>();
         for (var member : design.members()) {
-            var disk = ring.disks().ofMember(member.node());
+            var disk = ring.disks().createForMember(member.node());
             disks.put(member.node(), disk);
             peers.add(design.endpoint(member, generation, disk.bytes()));
         }
 
         var knownPeers = List.copyOf(peers);
         memberships.preload(knownPeers);
-        if (memberships instanceof Gossip gossip && ring.uses(Shortcut.SKIP_QUIET_GOSSIP)) {
+        if (memberships instanceof Gossip gossip && ring.usesShortcut(Shortcut.SKIP_QUIET_GOSSIP)) {
             gossip.skipQuietRoundsAfter(SteadyState.isLongRun(ring.design()) ? Duration.ZERO : SteadyState.SHORT_RUN);
         }
 
         var metadata = foundingMetadata(knownPeers);
         for (var member : design.members()) {
-            var node = ring.enter(
+            var node = ring.createNode(
                     member.node(), member.location(), member.tokens(), requireNonNull(disks.get(member.node())));
             node.disk()
                     .writeRecord(new NodeRecord(
-                            0, member.tokens(), NodeRecord.Stage.COMPLETED, List.of(), knownPeers, metadata));
-            ring.start(node);
+                            /* generation= */ 0,
+                            member.tokens(),
+                            NodeRecord.Stage.COMPLETED,
+                            List.of(),
+                            knownPeers,
+                            metadata));
+            ring.processes().start(node);
             ring.onMemberStarted();
         }
         awaitNormalMode();
@@ -140,7 +145,7 @@ final class SharedSystem implements Deployment, Subsystems {
                         member.node(), member.location(), member.node().value()))
                 .toList();
         var first = members.get(0);
-        return SavedMetadata.founding(
+        return SavedMetadata.ofFounder(
                 new Founding("simulated", founders),
                 settingsOf(first.node(), first.location()).configuredSchema(),
                 peers);
@@ -166,7 +171,7 @@ final class SharedSystem implements Deployment, Subsystems {
     }
 
     @Override
-    public List<RunningNode> sharingProcess(RunningNode node) {
+    public List<RunningNode> nodesInProcessOf(RunningNode node) {
         return List.of(node);
     }
 
@@ -192,11 +197,11 @@ final class SharedSystem implements Deployment, Subsystems {
         return node != null || isRoot ? Optional.ofNullable(node) : nodeOf(actor.parent());
     }
 
-    /** An orderly shutdown needs no time, because the node has been drained. */
+    /** Stops the node at once. That also holds for an orderly shutdown, because the caller has already drained it. */
     @Override
     public void stop(RunningNode node, Shutdown shutdown) {
         network.detach(node.id());
-        ring.releaseDisk(node, shutdown, shutdown != Shutdown.KILL);
+        ring.releaseDisk(node, shutdown, /* losesUnsynced= */ shutdown != Shutdown.KILL);
     }
 
     @Override
@@ -222,9 +227,9 @@ final class SharedSystem implements Deployment, Subsystems {
     }
 
     @Override
-    public Launch launch(ActorContext<?> node, NodeId self) {
+    public Launch beginLaunch(ActorContext<?> node, NodeId self) {
         nodesByActor.put(node.getSelf().path().name(), self);
-        var machine = ring.node(self);
+        var runningNode = ring.node(self);
         boolean isGossip = settings.membership() == MembershipKind.GOSSIP;
         var protocol = isGossip
                 ? "a round every " + Amounts.duration(settings.gossip().interval())
@@ -232,15 +237,16 @@ final class SharedSystem implements Deployment, Subsystems {
         // A scenario turns auto_bootstrap off only for a single step, whose request is then a Join.
         boolean autoBootstrap = true;
         return new Launch(
-                machine.startupLog(),
+                runningNode.startupLog(),
                 isGossip ? Optional.of(settings.gossip().clusterName()) : Optional.empty(),
-                machine.tokens(),
-                machine.tokenOrigin(),
+                runningNode.tokens(),
+                runningNode.tokenOrigin(),
                 seeds.contains(self),
                 autoBootstrap,
                 "attached to the simulated network",
                 protocol + "; seeds " + seeds.stream().map(NodeId::value).collect(Collectors.joining(" ")),
-                steps -> steps.skipped(StartupLog.Step.GC_INSPECTOR, "a simulated node has no garbage collector"));
+                steps ->
+                        steps.reportSkipped(StartupLog.Step.GC_INSPECTOR, "a simulated node has no garbage collector"));
     }
 
     @Override
@@ -259,20 +265,20 @@ final class SharedSystem implements Deployment, Subsystems {
     }
 
     @Override
-    public ActorRef<LocalStore.Command> store(ActorContext<?> node, NodeId self) {
-        var machine = ring.node(self);
-        return node.spawn(machine.running(machine.disk().store(machine.startupLog())), "store");
+    public ActorRef<LocalStore.Command> spawnStore(ActorContext<?> node, NodeId self) {
+        var runningNode = ring.node(self);
+        return node.spawn(runningNode.attachStore(runningNode.disk().createStore(runningNode.startupLog())), "store");
     }
 
     @Override
-    public ActorRef<Membership.Command> membership(ActorContext<?> node, Self self) {
+    public ActorRef<Membership.Command> spawnMembership(ActorContext<?> node, Self self) {
         return node.spawn(
                 memberships.member(self.node(), self.location(), self.record().generation(), self.schema()),
                 "membership");
     }
 
     @Override
-    public ActorRef<RangeStreamer.Command> streamer(
+    public ActorRef<RangeStreamer.Command> spawnStreamer(
             ActorContext<?> node,
             Self self,
             ActorRef<LocalStore.Command> store,
@@ -290,7 +296,7 @@ final class SharedSystem implements Deployment, Subsystems {
     }
 
     @Override
-    public RequestListener requests() {
-        return ring.requests();
+    public RequestListener requestListener() {
+        return ring.coordinatorReports();
     }
 }

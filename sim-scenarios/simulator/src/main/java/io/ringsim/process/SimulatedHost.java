@@ -55,8 +55,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * One whole host across its restarts, and its service manager: a process that ends by itself is started again, unless
- * the host has found that it belongs to another ring.
+ * One whole host across its restarts. This class also acts as the host's service manager: it starts a process again that
+ * has ended by itself, unless the host has found that it belongs to another ring.
  *
  * <p>A host makes its nodes members by itself, and retries until that succeeds. A request to bootstrap or replace
  * therefore only configures the host, and receives the outcome of its next attempt.
@@ -75,13 +75,16 @@ public final class SimulatedHost implements HostDisks {
     private final HostSettings.Joining joining;
     private final Randomness random;
 
-    /** The dead node that each node of a new host replaces, which the host must know before that node's request. */
+    /**
+     * For each node of a new host, the dead node that it replaces. The host is configured once for all its nodes, so it
+     * needs this before each node has received its own request.
+     */
     private final SortedMap<NodeId, NodeId> replacements;
 
     /** The commands for each node that the process has not spawned yet. */
     private final SortedMap<NodeId, List<Node.Command>> earlyCommands = new TreeMap<>();
 
-    /** The subscriptions to each node, which outlast a restart that the ring has not requested. */
+    /** The subscriptions to each node. They are sent again when the host restarts the node's actor by itself. */
     private final SortedMap<NodeId, List<Node.Command>> watches = new TreeMap<>();
 
     /** The requests to join that wait for the outcome of an attempt. */
@@ -94,10 +97,13 @@ public final class SimulatedHost implements HostDisks {
 
     private String address;
 
-    /** Whether a node has been NORMAL. Until then, other hosts know this one only from their lists of seeds. */
+    /**
+     * Whether a node of this host has been NORMAL. Until then, the address must not change, because other hosts can find
+     * this host only through their lists of seeds.
+     */
     private boolean hasServed;
 
-    private SimulatedDisk ownDisk = SimulatedDisk.empty();
+    private SimulatedDisk hostDisk = SimulatedDisk.empty();
     private Optional<Incarnation> process = Optional.empty();
     private Optional<String> refusal = Optional.empty();
     private Duration clockAhead = Duration.ZERO;
@@ -125,7 +131,7 @@ public final class SimulatedHost implements HostDisks {
         this.wrongDirectories = new WrongDirectories(this, ring, random.fork("directories"));
     }
 
-    List<RunningNode> members() {
+    List<RunningNode> hostedNodes() {
         return List.copyOf(nodes);
     }
 
@@ -140,7 +146,7 @@ public final class SimulatedHost implements HostDisks {
 
     /** Checks the directories of a running host as its next start would, with one of them empty, old or foreign. */
     void tryWrongDirectory() {
-        liveProcess().ifPresent(running -> wrongDirectories.attempt(running.settings));
+        liveProcess().ifPresent(running -> wrongDirectories.maybeAttemptStart(running.settings));
     }
 
     /** Returns the attempts to start on a wrong directory, oldest first. */
@@ -148,7 +154,7 @@ public final class SimulatedHost implements HostDisks {
         return wrongDirectories.outcomes();
     }
 
-    /** Returns whether a fault has filled the disk of a node, which can otherwise be written. */
+    /** Returns whether an injected fault has filled the disk of a node, and the disk is not read-only as well. */
     public boolean hasFullDisk(NodeId node) {
         return diskOf(node).faultHistory().wasFull(Duration.ZERO, Duration.ZERO)
                 && !diskOf(node).files().faults().isReadOnly();
@@ -157,23 +163,23 @@ public final class SimulatedHost implements HostDisks {
     /** Returns the problem that {@code /ready} would report. Runs the simulation until the host responds. */
     public Optional<String> notReadyReason() {
         var states = new ArrayList<RingHost.State>();
-        system().ifPresent(
-                        system -> system.tell(new RingHost.GetState(ring.spawnHelper(RunningRing.once(states::add)))));
+        system().ifPresent(system ->
+                system.tell(new RingHost.GetState(ring.spawnHelper(RunningRing.receiveOnce(states::add)))));
         simulation.runUntil(() -> !states.isEmpty(), RESPONSE_TIMEOUT);
         if (states.isEmpty()) {
             return Optional.of("it does not respond");
         }
-        var nodeState = LiveRing.source(states.get(0)).map(ring::node).flatMap(ring::peek);
+        var nodeState = LiveRing.source(states.get(0)).map(ring::node).flatMap(ring::peekState);
         return Readiness.notReadyReason(new LiveRing(ring.design().partitioner(), states.get(0), nodeState));
     }
 
     /** Returns the identity of the ring that the host has stored. */
     public Optional<String> ringIdentity() {
         try {
-            return new LinesFile(ownDisk, ClusterFormation.IDENTITY)
+            return new LinesFile(hostDisk, ClusterFormation.IDENTITY)
                     .read().stream().findFirst();
-        } catch (IOException failed) {
-            throw new UnreadableDiskException(nodes.get(0).id(), failed);
+        } catch (IOException cause) {
+            throw new UnreadableDiskException(nodes.get(0).id(), cause);
         }
     }
 
@@ -181,7 +187,7 @@ public final class SimulatedHost implements HostDisks {
     Behavior<Node.Command> start(RunningNode node) {
         shouldRun = true;
         refusal = Optional.empty();
-        node.openToClients(false);
+        node.setOpenToClients(false);
         launchSoon();
         var subscribers = new ArrayList<Node.Command>();
         watches.put(node.id(), subscribers);
@@ -189,15 +195,17 @@ public final class SimulatedHost implements HostDisks {
             if (command instanceof Node.Watch) {
                 subscribers.add(command);
             }
-            if (command instanceof Node.Operate operate
-                    && operate.request().kind().has(Effect.JOINS)
-                    && !node.hasBeenNormal()) {
+            if (command instanceof Node.Operate operate && isFirstJoin(node, operate.request())) {
                 onJoinRequested(operate);
             } else {
                 forward(node.id(), command);
             }
             return Behaviors.same();
         });
+    }
+
+    private static boolean isFirstJoin(RunningNode node, Request request) {
+        return request.kind().has(Effect.JOINS) && !node.hasBeenNormal();
     }
 
     /** Sends a command to a node, or keeps it until the process has spawned the node. */
@@ -210,7 +218,11 @@ public final class SimulatedHost implements HostDisks {
         }
     }
 
-    /** An operator who changes the way in which a host joins must restart it. Once one node has begun, the others follow. */
+    /**
+     * Configures the host for a request to join. If that changes the settings of a running process, the process is
+     * restarted, as an operator would do. There is no restart once a node has begun to join, because the host's other
+     * nodes then join in the same way.
+     */
     private void onJoinRequested(Node.Operate operate) {
         pendingJoins.add(operate);
         joinRequest = Optional.of(operate.request());
@@ -232,7 +244,8 @@ public final class SimulatedHost implements HostDisks {
             return Optional.empty();
         }
         var request = joinRequest.get();
-        return request.dead().map(dead -> dead.equals(request.node()) ? node : replacements.getOrDefault(node, dead));
+        return request.deadNode()
+                .map(dead -> dead.equals(request.node()) ? node : replacements.getOrDefault(node, dead));
     }
 
     /** Returns the settings with the tokens, the location and the way of joining that this host needs. */
@@ -268,22 +281,22 @@ public final class SimulatedHost implements HostDisks {
     }
 
     private void launchSoon() {
-        simulation.events().schedule(LAUNCH_TIME.toNanos(), this::launch);
+        simulation.events().schedule(LAUNCH_TIME.toNanos(), this::maybeLaunch);
     }
 
-    private void launch() {
+    private void maybeLaunch() {
         if (!shouldRun || isPaused || process.isPresent()) {
             return;
         }
-        if (joinRequest.isEmpty() && !hosts.startsUnasked(nodes.get(0))) {
+        if (joinRequest.isEmpty() && !hosts.startsWithoutJoinRequest(nodes.get(0))) {
             return;
         }
 
         if (hasServed) {
-            address = hosts.relocate(nodes.get(0), random).orElse(address);
+            address = hosts.maybeRelocate(nodes.get(0), random).orElse(address);
         }
-        var incarnation = new Incarnation(hosts.config(address));
-        refusal = WrongDirectories.refusal(incarnation.settings, this);
+        var incarnation = new Incarnation(hosts.configOf(address));
+        refusal = WrongDirectories.checkDirectories(incarnation.settings, this);
         if (refusal.isEmpty()) {
             process = Optional.of(incarnation);
             incarnation.start();
@@ -330,7 +343,7 @@ public final class SimulatedHost implements HostDisks {
 
         boolean isPowerLoss = shutdown == Shutdown.POWER_LOSS;
         incarnation.system.filter(simulation::isRunning).ifPresent(isPowerLoss ? simulation::crash : simulation::kill);
-        ownDisk = isPowerLoss ? ownDisk.crash(random) : ownDisk.restart();
+        hostDisk = isPowerLoss ? hostDisk.crash(random) : hostDisk.restart();
         for (var node : nodes) {
             ring.network().detach(node.id());
             ring.releaseDisk(node, shutdown, isPowerLoss);
@@ -342,7 +355,7 @@ public final class SimulatedHost implements HostDisks {
 
     void erase() {
         halt(Shutdown.KILL);
-        ownDisk = SimulatedDisk.empty();
+        hostDisk = SimulatedDisk.empty();
         joinRequest = Optional.empty();
     }
 
@@ -370,11 +383,11 @@ public final class SimulatedHost implements HostDisks {
         return (RowsNodeDisk) ring.node(node).disk();
     }
 
-    /** The files of a node that the host itself reads. They cost no time until the node's store uses the disk. */
+    /** Returns the files of a node for the host's own reads, which take no virtual time until the store uses the disk. */
     @Override
     public HostDisks.NodeDisk of(NodeId node) {
         var files = diskOf(node).files();
-        return new HostDisks.NodeDisk(files, () -> files.reached().equals(files) ? 0 : Long.MAX_VALUE);
+        return new HostDisks.NodeDisk(files, () -> files.persistedView().equals(files) ? 0 : Long.MAX_VALUE);
     }
 
     @Override
@@ -384,7 +397,7 @@ public final class SimulatedHost implements HostDisks {
 
     @Override
     public SimulatedDisk ofHost() {
-        return ownDisk;
+        return hostDisk;
     }
 
     @Override
@@ -394,36 +407,42 @@ public final class SimulatedHost implements HostDisks {
 
     @Override
     public void crash(NodeId node) {
-        ring.releaseDisk(ring.node(node), Shutdown.POWER_LOSS, true);
+        ring.releaseDisk(ring.node(node), Shutdown.POWER_LOSS, /* losesUnsynced= */ true);
     }
 
-    /** One run of the host's actor system. Once it is stopping, the ring no longer hears of its nodes. */
+    /** One run of the host's actor system. Once it is stopping, its nodes' events no longer reach the ring. */
     private final class Incarnation implements NodeHooks, CqlHooks {
         private final HostSettings settings;
-        private final Config akka;
+        private final Config akkaConfig;
         private final SortedMap<NodeId, ActorRef<Node.Command>> actors = new TreeMap<>();
         private Optional<ActorSystem<RingHost.Command>> system = Optional.empty();
         private boolean isStopping;
 
-        /** Whether the last attempt made a node a member. The next node can begin before it has learned of that. */
+        /**
+         * Whether the last attempt made a node a member. The host's next node can begin its attempt before it has seen
+         * that join complete, and is then refused. Such a refusal is not reported, because the host retries.
+         */
         private boolean hasJustJoined;
 
         private Incarnation(HostConfig config) {
             this.settings = withJoinSettings(config.settings());
-            this.akka = config.akka();
+            this.akkaConfig = config.akka();
         }
 
-        /** Other events run while Akka binds its port, so the host may have been stopped or paused when this returns. */
+        /**
+         * Starts the actor system. Other events run while Akka binds its port, and may stop or pause the host. Such a stop
+         * or pause is applied at the end of this method.
+         */
         private void start() {
             var parts = new HostParts(
                             SimulatedHost.this,
-                            ring.requests(),
-                            hosts::tapped,
+                            ring.coordinatorReports(),
+                            hosts::tapNetwork,
                             (node, member) -> member,
                             Interceptor.NONE)
                     .with((NodeHooks) this)
                     .with((CqlHooks) this);
-            var started = simulation.start(HostConfig.SYSTEM, parts.host(settings), akka);
+            var started = simulation.start(HostConfig.SYSTEM, parts.hostBehavior(settings), akkaConfig);
             system = Optional.of(started);
             HostParts.drainOnShutdown(started);
             var unused = started.getWhenTerminated()
@@ -437,16 +456,18 @@ public final class SimulatedHost implements HostDisks {
             }
         }
 
+        /** Releases the host's resources, and schedules a new process unless the host has refused to run. */
         private void onTerminated() {
             if (!process.equals(Optional.of(this))) {
                 return;
             }
             refusal = system.flatMap(ClusterFormation::refusal);
             if (!isStopping) {
-                ring.restartLater(nodes.get(0), Shutdown.KILL, "had to restart", RunningRing.RESTART_DELAY);
+                ring.processes()
+                        .restartLater(nodes.get(0), Shutdown.KILL, "had to restart", NodeProcesses.RESTART_DELAY);
             }
             halt(Shutdown.KILL);
-            nodes.forEach(node -> node.startsAgain(node.startsAgain() && refusal.isEmpty()));
+            nodes.forEach(node -> node.setRestartPending(node.isRestartPending() && refusal.isEmpty()));
             launchSoon();
         }
 
@@ -463,12 +484,12 @@ public final class SimulatedHost implements HostDisks {
                     deliverEarlyCommands(node.id(), context.getSelf());
                 }
                 var observed = MembershipObserver.intercept(
-                        Node.create(nodeSettings, hosts.decorated(subsystems), watcher),
+                        Node.create(nodeSettings, hosts.decorate(subsystems), watcher),
                         event -> onMembershipEvent(node, event));
                 return Behaviors.transformMessages(
                         Node.Command.class,
                         observed,
-                        commands -> commands.matchAny(command -> ring.tapped(node.id(), command)));
+                        commands -> commands.matchAny(command -> ring.applyCommandTap(node.id(), command)));
             });
         }
 
@@ -491,7 +512,8 @@ public final class SimulatedHost implements HostDisks {
 
         @Override
         public Behavior<LocalStore.Command> store(NodeId node, Storage.Setup setup, StartupLog log) {
-            return ring.node(node).running(diskOf(node).store(log, setup.writing(), setup.opened(), setup.withheld()));
+            return ring.node(node)
+                    .attachStore(diskOf(node).createStore(log, setup.writing(), setup.opened(), setup.withheld()));
         }
 
         @Override
@@ -527,25 +549,28 @@ public final class SimulatedHost implements HostDisks {
                 ring.onNodeEvent(event);
             } else if (event instanceof Node.Streamed streamed
                     && streamed.event() instanceof RangeStreamer.Prepared prepared) {
-                ring.streams().preparedWhileStopping(streamed.node(), prepared);
+                ring.streams().onPreparedWhileStopping(streamed.node(), prepared);
             }
         }
 
         @Override
         public void onJoinAttempted(NodeId node, Operation.Outcome outcome) {
-            boolean isTooEarly = hasJustJoined && outcome instanceof Operation.Refused;
+            boolean isPrematureRefusal = hasJustJoined && outcome instanceof Operation.Refused;
             hasJustJoined = outcome instanceof Operation.Completed;
-            if (!isStopping && !isTooEarly) {
-                var answered = pendingJoins.stream()
+            if (!isStopping && !isPrematureRefusal) {
+                var answeredJoins = pendingJoins.stream()
                         .filter(waiting -> waiting.request().node().equals(node))
                         .toList();
-                pendingJoins.removeAll(answered);
-                answered.forEach(waiting -> waiting.replyTo().tell(outcome));
+                pendingJoins.removeAll(answeredJoins);
+                answeredJoins.forEach(waiting -> waiting.replyTo().tell(outcome));
                 ring.operationTracker().onJoinAttempted(ring.node(node), outcome);
             }
         }
 
-        /** A host stops its nodes when it has been downed. It keeps running if one fails, so an operator restarts it. */
+        /**
+         * Restarts the host after one of its nodes has stopped. With a problem, the node has failed; the host would keep
+         * running without it, so an operator restarts the host. Without a problem, the cluster has downed the host.
+         */
         @Override
         public void onStopped(NodeId node, Optional<String> problem) {
             simulation.events().schedule(0, () -> {
@@ -554,22 +579,25 @@ public final class SimulatedHost implements HostDisks {
                 }
                 if (problem.isPresent()) {
                     String reason = "could not start: " + problem.get();
-                    ring.restartLater(ring.node(node), Shutdown.KILL, reason, RunningRing.START_RETRY_DELAY);
+                    ring.processes()
+                            .restartLater(ring.node(node), Shutdown.KILL, reason, NodeProcesses.START_RETRY_DELAY);
                 } else {
-                    ring.restartLater(ring.node(node), Shutdown.ORDERLY, "had to restart", RunningRing.RESTART_DELAY);
+                    ring.processes()
+                            .restartLater(
+                                    ring.node(node), Shutdown.ORDERLY, "had to restart", NodeProcesses.RESTART_DELAY);
                 }
             });
         }
 
         @Override
         public Optional<InetSocketAddress> addressOf(NodeId node) {
-            return ring.find(node).map(running -> hosts.hostOf(running).cqlAddress(running));
+            return ring.find(node).map(running -> hosts.getOrCreateHost(running).cqlAddress(running));
         }
 
         @Override
         public void serverStarted(NodeId node, ActorRef<CqlServer.Command> server) {
             if (!isStopping) {
-                ring.node(node).openToClients(true);
+                ring.node(node).setOpenToClients(true);
             }
         }
     }

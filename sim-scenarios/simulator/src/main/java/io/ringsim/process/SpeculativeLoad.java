@@ -9,14 +9,15 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * An estimate of the speculative retries of declared reads in one datacenter, with exponentially distributed latencies.
+ * An estimate of the speculative retries of background reads in one datacenter, with exponentially distributed latencies.
  *
- * <p>Retries lengthen the queues, which makes more reads late. A percentile follows only once in each read timeout
- * [db/ColumnFamilyStore#updateSpeculationThreshold]. On busy replicas, a burst of retries therefore grows until every read
- * is retried. Times are nanoseconds.
+ * <p>Retries lengthen the queues, which makes more reads late. Cassandra recomputes a percentile threshold only once
+ * per read timeout ({@code ColumnFamilyStore#updateSpeculationThreshold}). On busy replicas, a burst of retries therefore
+ * grows until every read is retried. The estimate starts from such a burst, and iterates to see whether it dies down.
+ * Times are in nanoseconds.
  */
 final class SpeculativeLoad {
-    /** The share of late reads from which the replicas must recover. It is fitted to runs with real reads. */
+    /** The share of reads that are retried in the initial burst. The value is fitted to runs with real reads. */
     private static final double BURST_SHARE = 0.15;
 
     /** Fewer retries, such as the usual 1 % of {@code 99p}, are left out. */
@@ -51,9 +52,9 @@ final class SpeculativeLoad {
     private SpeculativeLoad() {}
 
     /** Returns the share of its possible retries that each node receives, in steps of 0.01. Omits nodes with few retries. */
-    static Map<NodeId, Double> shares(List<Replica> replicas, SpeculativeRetry policy, Duration timeout) {
+    static Map<NodeId, Double> estimateRetryShares(List<Replica> replicas, SpeculativeRetry policy, Duration timeout) {
         var byNode = new TreeMap<NodeId, Double>();
-        var delay = policy.delay(rank -> percentile(replicas, 1 - rank / 100, timeout))
+        var delay = policy.delay(rank -> latencyPercentile(replicas, 1 - rank / 100, timeout))
                 .orElse(timeout);
         if (delay.compareTo(timeout) >= 0) {
             return byNode;
@@ -62,7 +63,7 @@ final class SpeculativeLoad {
         var shares = new double[replicas.size()];
         Arrays.fill(shares, BURST_SHARE);
         for (int i = 0; i < ITERATIONS; i++) {
-            retryLateReads(replicas, delay.toNanos(), shares);
+            updateSharesFromLateReads(replicas, delay.toNanos(), shares);
         }
 
         for (int i = 0; i < shares.length; i++) {
@@ -74,7 +75,7 @@ final class SpeculativeLoad {
     }
 
     /** Returns the latency that a share of the slowest replica's reads exceeds, while that share is retried. */
-    private static Duration percentile(List<Replica> replicas, double tail, Duration timeout) {
+    private static Duration latencyPercentile(List<Replica> replicas, double tail, Duration timeout) {
         double nanos = 0;
         for (var replica : replicas) {
             if (replica.utilization > 1) {
@@ -85,8 +86,8 @@ final class SpeculativeLoad {
         return Duration.ofNanos(Math.min((long) nanos, timeout.toNanos() / 2));
     }
 
-    /** Replaces the share of each replica with that of the late reads on the other replicas. */
-    private static void retryLateReads(List<Replica> replicas, long delay, double[] shares) {
+    /** Runs one iteration: sets each replica's retry share to the share of reads that are late on the other replicas. */
+    private static void updateSharesFromLateReads(List<Replica> replicas, long delay, double[] shares) {
         var lateReads = new double[shares.length];
         for (int i = 0; i < shares.length; i++) {
             var replica = replicas.get(i);

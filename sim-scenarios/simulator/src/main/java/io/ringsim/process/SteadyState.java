@@ -13,7 +13,10 @@ import java.util.function.Supplier;
  * background traffic. Not thread-safe.
  */
 public final class SteadyState {
-    /** The first part of a run, which is never steady. A short run is cheap, and its trace shows every message; but see {@link #isLongRun}. */
+    /**
+     * The first part of a run, which never counts as steady. A short run is cheap without shortcuts, and its trace then
+     * shows every message. The exception is quiet gossip, which a {@linkplain #isLongRun long run} skips from the start.
+     */
     public static final Duration SHORT_RUN = Duration.ofMinutes(10);
 
     /** The data that one node streams in about a {@link #SHORT_RUN} at the default throttle of 24 MiB/s. */

@@ -19,7 +19,8 @@ import java.util.TreeSet;
 import java.util.function.ToLongFunction;
 
 /**
- * The results of all stream sessions, as reported by each of their two ends.
+ * The results of all stream sessions, as reported by each of their two ends. The ledger also tracks the open sessions,
+ * and the progress of each node's latest incoming and outgoing stream plan.
  */
 public final class StreamLedger {
     /** The result of one session, as one end reports it. */
@@ -41,7 +42,7 @@ public final class StreamLedger {
 
     private Duration lastCompletedAt = Duration.ZERO;
 
-    void processEnded(NodeId node) {
+    void onProcessEnded(NodeId node) {
         incomingPlans.remove(node);
         outgoingPlans.remove(node);
         interruptedSessions.addAll(openAt(node));
@@ -49,7 +50,7 @@ public final class StreamLedger {
     }
 
     /** Notes a session of a host that is draining, whose events the run no longer receives. */
-    void preparedWhileStopping(NodeId node, RangeStreamer.Prepared prepared) {
+    void onPreparedWhileStopping(NodeId node, RangeStreamer.Prepared prepared) {
         interruptedSessions.add(sessionName(prepared.plan(), node, prepared.peer()));
     }
 
@@ -76,6 +77,10 @@ public final class StreamLedger {
         }
     }
 
+    /**
+     * Applies an event to a node's last plan in one direction. A prepared session with bytes in that direction extends the
+     * last plan, or replaces it if the session belongs to another plan. Other events of other plans are ignored.
+     */
     private static void updateLastPlan(
             SortedMap<NodeId, LastPlan> plans,
             ToLongFunction<RangeStreamer.Prepared> bytes,
@@ -100,27 +105,27 @@ public final class StreamLedger {
     }
 
     /** Returns the bytes that a node has yet to receive for a fraction of its last incoming plan; infinite without a plan. */
-    public double untilReceived(NodeId node, double fraction) {
+    public double bytesUntilReceived(NodeId node, double fraction) {
         var plan = incomingPlans.get(node);
         return plan == null
                 ? Double.POSITIVE_INFINITY
-                : fraction * plan.bytes() - plan.progress().received();
+                : fraction * plan.bytes() - plan.progress().bytesReceived();
     }
 
     /** Returns the bytes that a node has yet to send for a fraction of its last outgoing plan; infinite without a plan. */
-    public double untilSent(NodeId node, double fraction) {
+    public double bytesUntilSent(NodeId node, double fraction) {
         var plan = outgoingPlans.get(node);
         return plan == null
                 ? Double.POSITIVE_INFINITY
                 : fraction * plan.bytes()
-                        - (plan.progress().bytes() - plan.progress().received());
+                        - (plan.progress().bytes() - plan.progress().bytesReceived());
     }
 
     /**
      * Returns the given time if a session is open, or else the time at which one last completed; zero if none has. A failed
      * session does not count, because it may be retried and fail for ever.
      */
-    public Duration lastActive(Duration now) {
+    public Duration lastActiveAt(Duration now) {
         return openSessions.values().stream().allMatch(Collection::isEmpty) ? lastCompletedAt : now;
     }
 
@@ -129,7 +134,7 @@ public final class StreamLedger {
     }
 
     /** Returns the nodes that have streamed the range of a token to a node, in the order of their sessions. */
-    public List<NodeId> sources(String keyspace, Token token, NodeId node) {
+    public List<NodeId> sourcesOf(String keyspace, Token token, NodeId node) {
         return entries.stream()
                 .flatMap(entry -> entry.result().done().stream())
                 .filter(transfer -> transfer.to().equals(node)
@@ -140,7 +145,7 @@ public final class StreamLedger {
                 .toList();
     }
 
-    /** Returns the reports of each session that did not fail, and that no end of a process has interrupted. */
+    /** Returns the reports of each session that did not fail, and whose processes did not stop during it. */
     public SortedMap<String, List<Entry>> completedSessions() {
         var ends = new TreeMap<String, List<Entry>>();
         for (var entry : entries) {

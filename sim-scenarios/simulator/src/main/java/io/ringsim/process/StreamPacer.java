@@ -28,7 +28,8 @@ import org.jspecify.annotations.Nullable;
  * bytes. A step loads the resources of both ends evenly, as the ordinary chunks that it stands for would. The sender is
  * ready as soon as its own resources allow, so a slow receiver holds it back only by its credit.
  *
- * <p>A stream keeps its ordinary chunks where a rate cannot describe it: if a fault can affect its messages, or if it
+ * <p>Ordinary chunks are the messages that a stream sends without this class, each with its own events. A stream keeps
+ * its ordinary chunks where a rate cannot describe it: if a fault can affect its messages, or if it
  * waits for round trips or retransmissions.
  *
  * <p>With the default settings, a stream between datacenters waits for round trips above about 44 MiB/s, and a stream
@@ -43,10 +44,13 @@ final class StreamPacer implements Pacer {
 
     private static final long STEP_BYTES_MIN = 32 << 20;
 
-    /** The number of ordinary chunks after which a stream that its link limits tests whether that is still so. */
+    /** A stream that waits for its link sends this many ordinary chunks, and then tries a large step again. */
     private static final int CHUNKS_PER_TEST = 256;
 
-    /** Two default windows. Ordinary chunks show how much of a fault the window absorbs. */
+    /**
+     * The number of ordinary chunks that a stream sends after a fault, which is two default windows. Only ordinary chunks
+     * show how much of the fault the flow-control window absorbs.
+     */
     private static final int CHUNKS_AFTER_FAULT = 16;
 
     /** The share of a stream's time that retransmissions may take, and that large steps then ignore. */
@@ -70,7 +74,7 @@ final class StreamPacer implements Pacer {
         private final RunningNode receiver;
 
         /** The threads of the stream, as one resource. */
-        private final Capacity thread = new Capacity(now -> 1);
+        private final Capacity threadCapacity = new Capacity(now -> 1);
 
         private Rest rest;
         private PacedSteps.@Nullable Step step;
@@ -79,11 +83,14 @@ final class StreamPacer implements Pacer {
         private @Nullable LongConsumer onReady;
 
         private EventQueue.@Nullable Event readyEvent;
+        /** Whether more ordinary chunks will follow, so that the paced transfers must leave capacity for this stream. */
         private boolean sendsOrdinaryChunks;
+
+        /** The number of ordinary chunks that must be sent before the next large step. */
         private int ordinaryChunksLeft;
 
         /** Whether the previous chunk was paced, so that the rate is known and the next step may be large. */
-        private boolean isSteady;
+        private boolean wasLastChunkPaced;
 
         private double rate;
 
@@ -91,7 +98,7 @@ final class StreamPacer implements Pacer {
         private double offeredBytes;
 
         private long offeredAt;
-        private double ownRate;
+        private double senderRate;
 
         Sender(Rest rest) {
             this.flow = rest.flow();
@@ -100,45 +107,56 @@ final class StreamPacer implements Pacer {
             this.rest = rest;
         }
 
+        /** Starts a large step if possible. Returns false if the caller must send an ordinary chunk instead. */
         boolean pace(Rest next, LongConsumer callback) {
             stop();
             rest = next;
             boolean isEligible = next.streamBytes() >= PacedSteps.TRANSFER_BYTES_MIN
-                    && ring.uses(Shortcut.LARGE_STEPS)
+                    && ring.usesShortcut(Shortcut.LARGE_STEPS)
                     && isSizeOnly(next.file().table());
             if (isEligible) {
                 ordinaryChunksLeft--;
             }
             boolean isPaced = isEligible && ordinaryChunksLeft < 0 && hasClearLinkToReceiver();
-
-            boolean wasOrdinary = sendsOrdinaryChunks;
-            sendsOrdinaryChunks = !isPaced && next.bytes() > next.chunkBytes();
             if (isPaced) {
-                onReady = callback;
-                offeredBytes = 0;
-                ownRate = 0;
-                // Faults of a disk and the check of its free space act on the first chunk of a file.
-                long length = Math.min(next.bytes(), isSteady && !next.isFirst() ? stepBytes() : next.chunkBytes());
-                step = steps.start(this, length, next.chunkBytes(), stepNanosMax);
+                startStep(callback);
             } else {
-                thread.charge(now(), threadNanosPerByte() * Math.min(next.bytes(), next.chunkBytes()));
-                if (sendsOrdinaryChunks && !wasOrdinary) {
-                    steps.update(); // the paced transfers make room before the chunk is queued
-                }
+                chargeOrdinaryChunk();
             }
-            isSteady = isPaced;
+            wasLastChunkPaced = isPaced;
             return isPaced;
         }
 
+        private void startStep(LongConsumer callback) {
+            sendsOrdinaryChunks = false;
+            onReady = callback;
+            offeredBytes = 0;
+            senderRate = 0;
+            // A file begins with a single chunk, because disk faults and the check of the free space act on that chunk.
+            long length =
+                    Math.min(rest.bytes(), wasLastChunkPaced && !rest.isFirst() ? stepBytes() : rest.chunkBytes());
+            step = steps.start(this, length, rest.chunkBytes(), stepNanosMax);
+        }
+
+        private void chargeOrdinaryChunk() {
+            boolean wasOrdinary = sendsOrdinaryChunks;
+            sendsOrdinaryChunks = rest.bytes() > rest.chunkBytes();
+            threadCapacity.charge(now(), threadNanosPerByte() * Math.min(rest.bytes(), rest.chunkBytes()));
+            if (sendsOrdinaryChunks && !wasOrdinary) {
+                steps.update(); // the paced transfers make room before the chunk is queued
+            }
+        }
+
         /**
-         * Steps get smaller while the receiver's disk fills up, so that the right chunk fails. The previous step of each
-         * sender may not be written yet; with a quarter of the free space, the steps still never overshoot.
+         * Returns the length of the next large step. Steps get smaller while the receiver's disk fills up, so that the
+         * stream fails at the same chunk as without steps. The previous step of each sender may not be written yet, so
+         * all senders together take at most a quarter of the free space.
          */
         private long stepBytes() {
-            long free = receiver.sizedDisk().free();
-            int count = Math.max(1, Math.min(STEPS, STEPS_OF_ALL / senders.size()));
-            long planned = Math.max(STEP_BYTES_MIN, rest.streamBytes() / count);
-            return Math.max(rest.chunkBytes(), Math.min(planned, free / (4L * senders.size())));
+            long freeBytes = receiver.sizedDisk().freeBytes();
+            int stepCount = Math.max(1, Math.min(STEPS, STEPS_OF_ALL / senders.size()));
+            long plannedBytes = Math.max(STEP_BYTES_MIN, rest.streamBytes() / stepCount);
+            return Math.max(rest.chunkBytes(), Math.min(plannedBytes, freeBytes / (4L * senders.size())));
         }
 
         private boolean hasClearLinkToReceiver() {
@@ -157,24 +175,24 @@ final class StreamPacer implements Pacer {
 
         @Override
         public List<Use> uses() {
-            var uses = ownUses();
-            uses.add(new Use(thread, threadNanosPerByte()));
-            uses.add(receiver.cpu().queue().use(now(), receivingNanosPerByte()));
-            uses.add(diskOf(receiver, receiver.settings().storage().writeBytesPerSecond()));
+            var uses = senderUses();
+            uses.add(new Use(threadCapacity, threadNanosPerByte()));
+            uses.add(receiver.cpu().queue().pacedCost(now(), receivingNanosPerByte()));
+            uses.add(diskUse(receiver, receiver.settings().storage().writeBytesPerSecond()));
             return uses;
         }
 
         /** Returns the shared resources that a byte passes before it reaches the receiver. */
-        private List<Use> ownUses() {
-            var uses = new ArrayList<>(ring.network().uses(flow.from(), flow.to()));
+        private List<Use> senderUses() {
+            var uses = new ArrayList<>(ring.network().transferCosts(flow.from(), flow.to()));
             uses.addAll(rest.throttles().apply(now()));
-            uses.add(sender.cpu().queue().use(now(), sendingNanosPerByte()));
-            uses.add(diskOf(sender, sender.settings().storage().readBytesPerSecond()));
+            uses.add(sender.cpu().queue().pacedCost(now(), sendingNanosPerByte()));
+            uses.add(diskUse(sender, sender.settings().storage().readBytesPerSecond()));
             return uses;
         }
 
         private double threadNanosPerByte() {
-            return Math.max(sendingNanosPerByte(), receivingNanosPerByte() / threads(flow.from(), flow.to()));
+            return Math.max(sendingNanosPerByte(), receivingNanosPerByte() / receiverThreads(flow.from(), flow.to()));
         }
 
         private double sendingNanosPerByte() {
@@ -185,8 +203,8 @@ final class StreamPacer implements Pacer {
             return receiverNanosPerByte(flow, rest.file());
         }
 
-        private Use diskOf(RunningNode node, long bytesPerSecond) {
-            return node.sizedDisk().queue().resource().use(now(), bytesPerSecond == 0 ? 0 : 1e9 / bytesPerSecond);
+        private Use diskUse(RunningNode node, long bytesPerSecond) {
+            return node.sizedDisk().queue().resource().pacedCost(now(), bytesPerSecond == 0 ? 0 : 1e9 / bytesPerSecond);
         }
 
         @Override
@@ -212,15 +230,15 @@ final class StreamPacer implements Pacer {
         /** Makes the sender ready before the end of the step, if its own resources are faster than the receiver's. */
         private void scheduleReady(PacedSteps.Step running) {
             cancelReady();
-            offeredBytes += ownRate * (now() - offeredAt);
+            offeredBytes += senderRate * (now() - offeredAt);
             offeredAt = now();
-            ownRate = Math.min(rate + steps.spareRate(ownUses()), 1 / sendingNanosPerByte());
-            if (ownRate > RATE_TOLERANCE_FACTOR * rate) {
+            senderRate = Math.min(rate + steps.spareRate(senderUses()), 1 / sendingNanosPerByte());
+            if (senderRate > RATE_TOLERANCE_FACTOR * rate) {
                 // The step's deadline will shorten it to what passes at this rate.
                 double length = Math.min((double) running.length(), Math.max(rest.chunkBytes(), rate * stepNanosMax));
                 readyEvent = ring.simulation()
                         .events()
-                        .schedule((long) ((length - offeredBytes) / ownRate), () -> becomeReady(running.length()));
+                        .schedule((long) ((length - offeredBytes) / senderRate), () -> becomeReady(running.length()));
             }
         }
 
@@ -257,7 +275,7 @@ final class StreamPacer implements Pacer {
     private final RunningRing ring;
     private final long windowBytes;
 
-    /** A session checks at each keep-alive whether it has made progress. */
+    /** The longest time of a step. A session checks at each keep-alive that it has made progress. */
     private final long stepNanosMax;
 
     private final PacedSteps steps;
@@ -314,7 +332,7 @@ final class StreamPacer implements Pacer {
     }
 
     /** Returns the threads with which a node receives a session of a peer. Before Cassandra 4.0, there is one. */
-    double threads(NodeId sender, NodeId receiver) {
+    double receiverThreads(NodeId sender, NodeId receiver) {
         return permits.containsKey(sender) ? permits.get(sender).threadsOf(receiver) : 1;
     }
 
@@ -334,9 +352,9 @@ final class StreamPacer implements Pacer {
     }
 
     @Override
-    public boolean awaitPermit(Flow flow, Runnable onPermit) {
+    public boolean maybeWaitForPermit(Flow flow, Runnable onPermit) {
         return permitsOf(flow)
-                .map(flowPermits -> flowPermits.await(flow, onPermit))
+                .map(flowPermits -> flowPermits.acquireOrEnqueue(flow, onPermit))
                 .orElse(false);
     }
 
@@ -388,9 +406,9 @@ final class StreamPacer implements Pacer {
     }
 
     /**
-     * Sends all bytes that have passed, and continues each stream with ordinary chunks. A fault that is injected next
-     * therefore cannot stop or corrupt their sending, but finds them in flight like any last chunk. Runs the simulation,
-     * without advancing its time.
+     * Ends each running step at its current progress, and continues each stream with ordinary chunks. A fault that is
+     * injected next therefore finds the step's bytes already in flight, like the last ordinary chunk. This method runs
+     * the simulation without advancing its time.
      */
     void flush() {
         var running =
@@ -406,24 +424,24 @@ final class StreamPacer implements Pacer {
     }
 
     /** Ends the running steps from and to a node at the latest when they have the given length in total. */
-    void endAfter(NodeId node, double bytes) {
+    void endStepsAfter(NodeId node, double bytes) {
         var flowSteps = new ArrayList<PacedSteps.Step>();
-        long shortenable = 0;
-        double missing = bytes;
+        long shortenableBytes = 0;
+        double missingBytes = bytes;
         double rate = 0;
         for (var sender : senders.values()) {
             var step = sender.step;
             if (step != null && (node.equals(sender.flow.from()) || node.equals(sender.flow.to()))) {
                 flowSteps.add(step);
-                shortenable += step.length() - sender.rest.chunkBytes();
-                missing -= step.passed();
+                shortenableBytes += step.length() - sender.rest.chunkBytes();
+                missingBytes -= step.passedBytes();
                 rate += step.rate();
             }
         }
-        // Only a real change may have an effect, so that the number of calls does not decide the trace.
-        if (shortenable > bytes) {
+        // A call that cannot shorten any step must schedule nothing, or the trace would depend on the number of calls.
+        if (shortenableBytes > bytes) {
             for (var step : flowSteps) {
-                step.endAfter(missing / rate);
+                step.endAfter(missingBytes / rate);
             }
             steps.updateSoon();
         }

@@ -23,14 +23,14 @@ public final class StreamTotals {
 
     private final List<Transfer> transfers = new ArrayList<>();
     private boolean hasFailedSession;
-    private @Nullable Duration began;
+    private @Nullable Duration startedAt;
 
     StreamTotals() {}
 
     /** The sessions of one plan with one peer. Progress events do not identify the individual session. */
     private static final class Sessions {
         private final SortedMap<String, Long> bytesByFile = new TreeMap<>();
-        private long total;
+        private long plannedBytes;
         private long bytesToSend;
 
         /** The bytes that progress events have reported, in both directions. */
@@ -55,6 +55,7 @@ public final class StreamTotals {
             receivedFileBytes += file.direction() == RangeStreamer.Direction.RECEIVED ? addedBytes : 0;
         }
 
+        /** Returns the received part of {@link #bytes}, from the same source: file progress or the ended sessions. */
         long received() {
             return openCount > 0 && fileBytes > endedSessionBytes ? receivedFileBytes : receivedEndedSessionBytes;
         }
@@ -69,12 +70,12 @@ public final class StreamTotals {
     }
 
     void add(Duration now, Event event) {
-        if (began == null) {
-            began = now;
+        if (startedAt == null) {
+            startedAt = now;
         }
         if (event instanceof Prepared prepared) {
             var session = sessionsWith(event, prepared.peer().value());
-            session.total += prepared.bytesToReceive() + prepared.bytesToSend();
+            session.plannedBytes += prepared.bytesToReceive() + prepared.bytesToSend();
             session.bytesToSend += prepared.bytesToSend();
             session.openCount++;
         } else if (event instanceof Progress progress) {
@@ -100,7 +101,7 @@ public final class StreamTotals {
     }
 
     /** {@return the bytes that the prepared sessions are to send to a peer} */
-    public long totalTo(NodeId peer) {
+    public long totalBytesTo(NodeId peer) {
         return sessions.values().stream()
                 .filter(session -> session.peer.equals(peer.value()))
                 .mapToLong(session -> session.bytesToSend)
@@ -113,27 +114,27 @@ public final class StreamTotals {
     }
 
     /** {@return the part of {@link #bytes} that the operation has received} */
-    public long received() {
+    public long bytesReceived() {
         return sessions.values().stream().mapToLong(Sessions::received).sum();
     }
 
-    /** {@return whether at least this share of the {@link #total} has been transferred} */
+    /** {@return whether at least this share of the {@link #totalBytes} has been transferred} */
     public boolean hasReached(int percent) {
-        return began != null && total() > 0 && 100.0 * bytes() >= (double) percent * total();
+        return startedAt != null && totalBytes() > 0 && 100.0 * bytes() >= (double) percent * totalBytes();
     }
 
     /** Describes the peer and the progress of each open session. */
-    List<String> openSessions() {
+    List<String> describeOpenSessions() {
         return sessions.values().stream()
                 .filter(session -> session.openCount > 0)
                 .map(session -> session.peer + " (" + Amounts.bytes(session.bytes()) + " of "
-                        + Amounts.bytes(session.total) + ")")
+                        + Amounts.bytes(session.plannedBytes) + ")")
                 .toList();
     }
 
     /** {@return the virtual time of the first stream event, or empty if streaming has not started} */
-    public Optional<Duration> began() {
-        return Optional.ofNullable(began);
+    public Optional<Duration> startedAt() {
+        return Optional.ofNullable(startedAt);
     }
 
     /** {@return the bytes transferred so far} */
@@ -142,7 +143,9 @@ public final class StreamTotals {
     }
 
     /** {@return the total bytes of all prepared sessions} The value grows as more sessions are prepared. */
-    public long total() {
-        return sessions.values().stream().mapToLong(session -> session.total).sum();
+    public long totalBytes() {
+        return sessions.values().stream()
+                .mapToLong(session -> session.plannedBytes)
+                .sum();
     }
 }

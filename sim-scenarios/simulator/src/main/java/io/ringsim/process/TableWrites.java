@@ -19,7 +19,10 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
-/** The data of one table's background writes: what was accepted, where it is stored, and what has expired. Not thread-safe. */
+/**
+ * Tracks the data of one table's background writes: accepts it, stores it on the replicas or as hints, and expires it.
+ * {@link #add} only counts bytes, which is cheap; {@link #flush} turns them into data on the disks. Not thread-safe.
+ */
 final class TableWrites {
     /** The number of steps in which the data of one TTL expires. */
     private static final int EXPIRY_STEPS = 100;
@@ -28,11 +31,13 @@ final class TableWrites {
     private final RingDesign.Table table;
     private final SortedMap<NodeId, HintBacklog> hints = new TreeMap<>();
 
-    /** The write time at each step of the expiry, by seconds since the start. */
+    /** The {@link #writeTime} at each step of the expiry, by the seconds since the start of the traffic. */
     private final NavigableMap<Long, Long> writeTimes = new TreeMap<>();
 
     private SizedData acceptedData = SizedData.NONE;
+    /** The logical write time, which advances by one with each flushed byte. */
     private long writeTime;
+
     private double unflushedBytes;
     private long version;
     private long flushesSinceRouting;
@@ -47,12 +52,16 @@ final class TableWrites {
         writeTimes.put(0L, 0L);
     }
 
+    RingDesign.Table table() {
+        return table;
+    }
+
     /** Returns the hints for each node that has ever been unreachable. */
     SortedMap<NodeId, HintBacklog> hints() {
         return hints;
     }
 
-    boolean hasMissed(NodeId node) {
+    boolean hasMissedWrites(NodeId node) {
         return hints.containsKey(node) || nodesWithoutSpace.contains(node);
     }
 
@@ -80,7 +89,7 @@ final class TableWrites {
             Map<NodeId, Double> shedShares,
             Function<RunningNode, Duration> hintWindow) {
         double bytes = table.shape()
-                .compressed(shares.writeRate() * seconds * table.traffic().rowBytes());
+                .compressedBytes(shares.writeRate() * seconds * table.traffic().rowBytes());
         unflushedBytes += bytes;
         shedShares.forEach((node, share) -> shedBytes.merge(node, share * bytes, Double::sum));
 
@@ -88,17 +97,19 @@ final class TableWrites {
         for (var routeEntry : shares.routes().entrySet()) {
             var route = routeEntry.getKey();
             var missedShares = missedShares(shares, route, shedShares);
-            route.unreachable().stream().filter(missedShares::containsKey).forEach(downReplicas::add);
+            downReplicas.addAll(route.unreachable().stream()
+                    .filter(replica -> missedShares.containsKey(replica))
+                    .toList());
             for (var missed : missedShares.entrySet()) {
                 var backlog = hints.computeIfAbsent(missed.getKey(), any -> new HintBacklog());
                 double rate = missed.getValue() * shares.writesOfCoordinator(route, missed.getKey());
                 for (var id : routeEntry.getValue()) {
                     var coordinator = ring.node(id);
-                    backlog.miss(coordinator, rate, seconds, hintWindow.apply(coordinator));
+                    backlog.storeMissedWrites(coordinator, rate, seconds, hintWindow.apply(coordinator));
                 }
             }
         }
-        hints.forEach((replica, backlog) -> backlog.pass(seconds, downReplicas.contains(replica)));
+        hints.forEach((replica, backlog) -> backlog.trackDowntime(seconds, downReplicas.contains(replica)));
     }
 
     /** Returns the share of a route's writes that each replica misses, because it is unreachable or overloaded. */
@@ -109,12 +120,12 @@ final class TableWrites {
         missedShares
                 .keySet()
                 .removeIf(node ->
-                        shares.of(node).ranges.isEmpty() || ring.node(node).mode() == Mode.DECOMMISSIONED);
+                        shares.shareOf(node).ranges.isEmpty() || ring.node(node).mode() == Mode.DECOMMISSIONED);
         return missedShares;
     }
 
     /**
-     * Puts the counted writes and the delivered hints on the disks. The routes divide the write times among them.
+     * Puts the counted writes and the delivered hints on the disks. Each route gets a part of the write times.
      *
      * @param onFull receives each node that has no space for its writes
      */
@@ -124,17 +135,20 @@ final class TableWrites {
         writeTime += bytes;
         unflushedBytes -= bytes;
 
-        // At a low rate, a replica lacks a whole row only after several flushes, so each doubling is a new version.
+        // At a low rate, a replica lacks a whole row only after several flushes. The version therefore also grows
+        // whenever the number of flushes on the current routes reaches a power of two.
         flushesSinceRouting++;
         if (Long.bitCount(flushesSinceRouting) == 1) {
             version++;
         }
 
         var byRoute = splitByRoute(newData, shares);
-        byRoute.values().forEach(data -> acceptedData = acceptedData.plus(data));
+        for (var data : byRoute.values()) {
+            acceptedData = acceptedData.plus(data);
+        }
         for (var node : ring.nodes()) {
             double shedShare = Math.min(1, shedBytes.getOrDefault(node.id(), 0.0) / Math.max(1, bytes));
-            var arrivals = takeArrivals(node.id(), shares.of(node.id()).ranges, byRoute, shedShare);
+            var arrivals = takeArrivals(node.id(), shares.shareOf(node.id()).ranges, byRoute, shedShare);
             store(node, arrivals, onFull);
         }
         shedBytes.clear();
@@ -144,11 +158,11 @@ final class TableWrites {
     private static Map<TrafficShares.Route, SizedData> splitByRoute(SizedData data, TrafficShares shares) {
         var byRoute = new LinkedHashMap<TrafficShares.Route, SizedData>();
         var unassigned = data;
-        int remaining = shares.coordinators();
+        int remainingCoordinators = shares.coordinatorCount();
         for (var route : shares.routes().entrySet()) {
-            var part = unassigned.first((double) route.getValue().size() / remaining);
+            var part = unassigned.first((double) route.getValue().size() / remainingCoordinators);
             unassigned = unassigned.minus(part);
-            remaining -= route.getValue().size();
+            remainingCoordinators -= route.getValue().size();
             byRoute.put(route.getKey(), part.within(route.getKey().available()));
         }
         return byRoute;
@@ -157,7 +171,7 @@ final class TableWrites {
     /** Writes as much of the data as fits on a node's disk. */
     private void store(RunningNode node, SizedData data, Consumer<NodeId> onFull) {
         var disk = node.sizedDisk();
-        long freeBytes = disk.faults().isReadOnly() ? 0 : disk.free();
+        long freeBytes = disk.faults().isReadOnly() ? 0 : disk.freeBytes();
         if (data.bytes() <= freeBytes) {
             disk.write(table.id(), data);
             return;
@@ -177,8 +191,10 @@ final class TableWrites {
             NodeId node, Coverage ranges, Map<TrafficShares.Route, SizedData> byRoute, double shedShare) {
         var received = new ArrayList<SizedData>();
         var missed = new ArrayList<SizedData>();
-        byRoute.forEach(
-                (route, data) -> (route.unreachable().contains(node) ? missed : received).add(data.within(ranges)));
+        for (var route : byRoute.entrySet()) {
+            var destination = route.getKey().unreachable().contains(node) ? missed : received;
+            destination.add(route.getValue().within(ranges));
+        }
         if (shedShare > 0) {
             received.forEach(data -> missed.add(data.first(shedShare)));
             received.replaceAll(data -> data.minus(data.first(shedShare)));
@@ -196,31 +212,33 @@ final class TableWrites {
     }
 
     /** Expires the writes that are older than the TTL. The initial data was written evenly during one TTL. */
-    void expire(long second) {
-        long ttl = table.shape().ttl().toSeconds();
-        boolean hasExpiringWrites = ttl != 0 && table.traffic().writes().peak() != 0;
-        if (!hasExpiringWrites || second - writeTimes.lastKey() < ttl / EXPIRY_STEPS) {
+    void maybeExpire(long second) {
+        long ttlSeconds = table.shape().ttl().toSeconds();
+        boolean hasExpiringWrites = ttlSeconds != 0 && table.traffic().writes().peak() != 0;
+        if (!hasExpiringWrites || second - writeTimes.lastKey() < ttlSeconds / EXPIRY_STEPS) {
             return;
         }
         writeTimes.put(second, writeTime);
         version++;
-        var expired = writeTimes.floorEntry(second - ttl);
-        long time = expired == null ? WriteTimes.PAST.oldest() / ttl * (ttl - second) : expired.getValue();
-        acceptedData = acceptedData.during(WriteTimes.since(time));
-        ring.disks().sized().expire(table.id(), time);
+        var expired = writeTimes.floorEntry(second - ttlSeconds);
+        // During the first TTL only initial data expires, whose write times lie before 0.
+        long oldestLiveWriteTime =
+                expired == null ? WriteTimes.PAST.oldest() / ttlSeconds * (ttlSeconds - second) : expired.getValue();
+        acceptedData = acceptedData.during(WriteTimes.since(oldestLiveWriteTime));
+        ring.disks().sized().expire(table.id(), oldestLiveWriteTime);
     }
 
     /**
      * Returns the accepted writes that a node lacks in some ranges. Less than one row is a rounding error.
      *
-     * @param includesHinted whether those count that hints will still bring
+     * @param includesHinted whether to include the writes that pending hints will still deliver
      */
-    SizedData missedBy(NodeId node, Coverage ranges, boolean includesHinted) {
+    SizedData writesMissedBy(NodeId node, Coverage ranges, boolean includesHinted) {
         var stored = ring.node(node).sizedDisk().store().table(table.id()).dataDuring(WriteTimes.since(0));
         var missed = acceptedData.within(ranges).minus(stored);
         if (!includesHinted && hints.containsKey(node)) {
             missed = missed.minus(hints.get(node).data());
         }
-        return missed.bytes() < table.shape().compressed(table.traffic().rowBytes()) ? SizedData.NONE : missed;
+        return missed.bytes() < table.shape().compressedBytes(table.traffic().rowBytes()) ? SizedData.NONE : missed;
     }
 }

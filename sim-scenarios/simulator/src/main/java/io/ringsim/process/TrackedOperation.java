@@ -25,20 +25,20 @@ public final class TrackedOperation {
     private final String name;
     private final Optional<Request> request;
     private final NodeId node;
-    private final Duration started;
+    private final Duration startedAt;
     private final StreamTotals progress = new StreamTotals();
     private final List<String> warnings = new ArrayList<>();
     private boolean wasInterrupted;
     private boolean isAutomatic;
     private String step = "";
-    private Duration ended = Duration.ZERO;
+    private Duration endedAt = Duration.ZERO;
     private @Nullable Outcome outcome;
 
     private TrackedOperation(RunningRing ring, String name, NodeId node, Optional<Request> request) {
         this.name = name;
         this.node = node;
         this.request = request;
-        this.started = ring.now();
+        this.startedAt = ring.now();
     }
 
     static TrackedOperation of(RunningRing ring, Request request) {
@@ -51,8 +51,10 @@ public final class TrackedOperation {
         return operation;
     }
 
-    /** {@return whether the node has begun the operation by itself} A host retries a join until it succeeds, and a
-     * Cassandra node repeats an unfinished join at each start. */
+    /**
+     * {@return whether the node has begun the operation by itself} A host retries a join until it succeeds, and a
+     * Cassandra node repeats an unfinished join at each start.
+     */
     public boolean isAutomatic() {
         return isAutomatic;
     }
@@ -79,23 +81,25 @@ public final class TrackedOperation {
 
     /** {@return the bytes that the operation's stream sessions have sent so far} */
     public long bytesSent() {
-        return progress.bytes() - progress.received();
+        return progress.bytes() - progress.bytesReceived();
     }
 
     /** Describes the step and the open streams that a running operation waits for. */
     public String describeWait() {
-        var open = progress.openSessions();
+        var open = progress.describeOpenSessions();
         return this
                 + (step.isEmpty() ? " waits for its node to accept the request" : " is at step '" + step + "'")
                 + (open.isEmpty() ? "" : ", and waits for its streams with " + String.join(", ", open));
     }
 
     /** Returns the other node that this operation has removed or replaced. */
-    Optional<NodeId> evicted() {
+    Optional<NodeId> evictedNode() {
         if (request.isEmpty() || !isCompleted()) {
             return Optional.empty();
         }
-        return request.get().isRunByAnotherNode() ? Optional.of(node) : dead().filter(dead -> !dead.equals(node));
+        return request.get().isRunByAnotherNode()
+                ? Optional.of(node)
+                : deadNode().filter(dead -> !dead.equals(node));
     }
 
     @Override
@@ -109,7 +113,7 @@ public final class TrackedOperation {
     }
 
     /** {@return whether the operation's request is of the given type} */
-    public boolean is(Class<? extends Request> kind) {
+    public boolean hasRequestType(Class<? extends Request> kind) {
         return request.filter(kind::isInstance).isPresent();
     }
 
@@ -119,13 +123,13 @@ public final class TrackedOperation {
     }
 
     /** {@return whether the operation has a request whose kind has the given effect} */
-    public boolean has(Effect effect) {
+    public boolean hasEffect(Effect effect) {
         return request.filter(requested -> requested.kind().has(effect)).isPresent();
     }
 
     /** {@return whether the operation can change replica placement, which is true of all but repair, cleanup and flush} */
     public boolean movesRanges() {
-        return !has(Effect.MAINTENANCE) && !isRestart();
+        return !hasEffect(Effect.MAINTENANCE) && !isRestart();
     }
 
     /** {@return whether this is a completed repair of all the node's data} */
@@ -158,8 +162,8 @@ public final class TrackedOperation {
     }
 
     /** {@return the dead member that the operation replaces or removes, if any} */
-    public Optional<NodeId> dead() {
-        return request.flatMap(Request::dead);
+    public Optional<NodeId> deadNode() {
+        return request.flatMap(Request::deadNode);
     }
 
     /** {@return the node that the operation applies to} For a removal this is the dead node, not the coordinator. */
@@ -168,13 +172,13 @@ public final class TrackedOperation {
     }
 
     /** {@return the virtual time at which the operation was requested} */
-    public Duration started() {
-        return started;
+    public Duration startedAt() {
+        return startedAt;
     }
 
     /** {@return the virtual time at which the operation ended, or empty while it is running} */
-    public Optional<Duration> ended() {
-        return outcome == null ? Optional.empty() : Optional.of(ended);
+    public Optional<Duration> endedAt() {
+        return outcome == null ? Optional.empty() : Optional.of(endedAt);
     }
 
     /** {@return whether the operation has ended, with any outcome} */
@@ -183,7 +187,7 @@ public final class TrackedOperation {
     }
 
     /** {@return whether the operation has not been refused, and so may have changed the ring} */
-    public boolean isBegun() {
+    public boolean hasBegun() {
         return !(outcome instanceof Refused);
     }
 
@@ -244,11 +248,11 @@ public final class TrackedOperation {
 
     void end(Outcome result, Duration now) {
         outcome = result;
-        ended = now;
+        endedAt = now;
     }
 
-    /** {@return whether the operation can affect a keyspace, which a change of another keyspace's replication cannot} */
-    public boolean concerns(String keyspace) {
+    /** {@return whether the operation can affect a keyspace} Only an alter of another keyspace cannot. */
+    public boolean affectsKeyspace(String keyspace) {
         return request(Alter.class)
                 .flatMap(Alter::keyspace)
                 .map(keyspace::equals)

@@ -31,7 +31,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 
-/** Chooses the replicas for the declared requests of one table, in one view of the ring. Not thread-safe. */
+/** Chooses the replicas for the background requests of one table, in one view of the ring. Not thread-safe. */
 public final class TrafficRouter {
 
     /**
@@ -41,14 +41,23 @@ public final class TrafficRouter {
      */
     public record Segment(List<TokenRange> ranges, List<NodeId> replicas, double share) {
 
-        /** Returns the replicas in a group of equivalent coordinators and one other node of it, each with the number of nodes that it stands for. */
+        /**
+         * Returns the coordinators of a group whose requests must be planned, each with the number of nodes that it
+         * stands for. A replica of this segment stands only for itself. All other nodes of the group choose the same
+         * replicas, so one node stands for all of them.
+         *
+         * @param group coordinators with the same location and the same unreachable peers
+         */
         public Map<NodeId, Integer> representatives(NavigableSet<NodeId> group) {
             var counts = new LinkedHashMap<NodeId, Integer>();
-            replicas.stream().filter(group::contains).forEach(node -> counts.put(node, 1));
-            group.stream()
-                    .filter(node -> !replicas.contains(node))
-                    .findFirst()
-                    .ifPresent(node -> counts.put(node, group.size() - counts.size()));
+            for (var replica : replicas) {
+                if (group.contains(replica)) {
+                    counts.put(replica, 1);
+                }
+            }
+            var nonReplica =
+                    group.stream().filter(node -> !replicas.contains(node)).findFirst();
+            nonReplica.ifPresent(node -> counts.put(node, group.size() - counts.size()));
             return counts;
         }
     }
@@ -64,13 +73,16 @@ public final class TrafficRouter {
 
     private static final int CACHED_PLANS_MAX = 10_000;
 
-    /** The plans with all replicas alive. Each DOWN mark has all requests planned again, and changes few of them. */
+    /**
+     * Caches the plans in which all replicas are alive. After each DOWN mark all requests are planned again, but only the
+     * few plans that involve the node change.
+     */
     private final Map<Route, RequestTargets> healthyPlans = new HashMap<>();
 
     private final Placement placement;
     private final RingView view;
     private final ConsistencyLevel level;
-    private final Optional<AcknowledgementRule> rule;
+    private final Optional<AcknowledgementRule> acknowledgementRule;
     private final List<Segment> segments = new ArrayList<>();
     private final NavigableMap<Double, Segment> segmentStarts = new TreeMap<>();
     private final Set<String> datacenters = new HashSet<>();
@@ -81,7 +93,8 @@ public final class TrafficRouter {
         this.view = placement.view;
         this.level = level;
         boolean usesLog = settings.operations().topologyProtocol() == TopologyProtocol.LOG;
-        this.rule = usesLog ? Optional.empty() : Optional.of(settings.requests().acknowledgements());
+        this.acknowledgementRule =
+                usesLog ? Optional.empty() : Optional.of(settings.requests().acknowledgements());
         var ringRanges = ranges(view);
         wholeRing = Coverage.of(ringRanges);
 
@@ -109,7 +122,7 @@ public final class TrafficRouter {
     /** Returns the ranges between all current and pending tokens, in ring order. */
     private static List<TokenRange> ranges(RingView view) {
         var tokens = new TreeSet<>(view.ring().tokens());
-        NaiveReplicas.after(view).ifPresent(after -> tokens.addAll(after.tokens()));
+        NaiveReplicas.ringAfterChanges(view).ifPresent(after -> tokens.addAll(after.tokens()));
         var ranges = new ArrayList<TokenRange>();
         var left = tokens.last();
         for (var token : tokens) {
@@ -155,7 +168,8 @@ public final class TrafficRouter {
 
     private RequestTargets plan(boolean isWrite, Token token, NodeId coordinator, Predicate<NodeId> isAlive) {
         return isWrite
-                ? RequestTargets.ofWrite(view, placement.keyspace, token, level, coordinator, rule, isAlive)
+                ? RequestTargets.ofWrite(
+                        view, placement.keyspace, token, level, coordinator, acknowledgementRule, isAlive)
                 : RequestTargets.ofRead(
                         view,
                         placement.keyspace,
@@ -167,7 +181,7 @@ public final class TrafficRouter {
     }
 
     private List<NodeId> byProximity(NodeId from, Collection<NodeId> peers) {
-        var sorted = new ArrayList<>(Proximity.BY_LOCATION.sorted(from, List.copyOf(peers), view::location));
+        var sorted = new ArrayList<>(Proximity.BY_LOCATION.sort(from, List.copyOf(peers), view::location));
         if (!placement.slow.isEmpty()) {
             var local = view.location(from).datacenter();
             sorted.sort(Comparator.comparing(

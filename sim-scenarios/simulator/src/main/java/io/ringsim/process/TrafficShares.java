@@ -46,14 +46,14 @@ final class TrafficShares {
     private record Group(Location location, List<NodeId> unreachable) {}
 
     /**
-     * The fate of the writes of some coordinators.
+     * Where the writes of some coordinators succeed, and which replicas they do not reach.
      *
      * @param available the ranges in which the writes are accepted
-     * @param unreachable the nodes that miss them
+     * @param unreachable the nodes that miss the writes
      */
     record Route(Coverage available, List<NodeId> unreachable) {}
 
-    /** The relative change of a rate after which the traffic is distributed again, which is too slow for every second. */
+    /** The relative change of a rate after which the traffic is distributed again. Doing so every second is too slow. */
     private static final double RATE_TOLERANCE = 0.01;
 
     private final SortedMap<NodeId, Share> shares = new TreeMap<>();
@@ -87,7 +87,7 @@ final class TrafficShares {
         var groups = groupCoordinators(router, serving, nodes, reaches);
         coordinatorCount = groups.values().stream().mapToInt(Set::size).sum();
         groups.forEach((group, members) -> distribute(router, members, group.unreachable));
-        commonRate = meanOfPairs();
+        commonRate = computeCommonRate();
     }
 
     private void assignRanges(TrafficRouter router) {
@@ -99,7 +99,7 @@ final class TrafficShares {
                         .addAll(segment.ranges());
             }
         }
-        rangesByReplica.forEach((replica, ranges) -> of(replica).ranges = Coverage.of(ranges));
+        rangesByReplica.forEach((replica, ranges) -> shareOf(replica).ranges = Coverage.of(ranges));
     }
 
     private static Map<Group, NavigableSet<NodeId>> groupCoordinators(
@@ -113,7 +113,7 @@ final class TrafficShares {
                 groups.computeIfAbsent(group, any -> new TreeSet<>()).add(node);
             }
         }
-        // Clients retry on another coordinator, so one that can serve nothing passes its requests on.
+        // Clients retry on another coordinator, so coordinators that cannot serve any read get no traffic.
         groups.values().removeIf(members -> !canServeAnyRead(router, members.first(), reaches));
         return groups;
     }
@@ -122,25 +122,28 @@ final class TrafficShares {
             TrafficRouter router, NodeId coordinator, BiPredicate<NodeId, NodeId> reaches) {
         Predicate<NodeId> isAlive = peer -> reaches.test(coordinator, peer);
         return router.segments().stream()
-                .anyMatch(segment -> !router.plan(false, segment, coordinator, isAlive)
+                .anyMatch(segment -> !router.plan(/* isWrite= */ false, segment, coordinator, isAlive)
                         .contacts()
                         .isEmpty());
     }
 
+    /** Adds the requests of one group of coordinators to the shares of the nodes, and records the group's route. */
     private void distribute(TrafficRouter router, NavigableSet<NodeId> group, List<NodeId> unreachable) {
         Predicate<NodeId> isAlive = Predicate.not(new HashSet<>(unreachable)::contains);
         var unavailable = new ArrayList<TokenRange>();
         var coordinatorShare = new Share();
         for (var segment : router.segments()) {
             segment.representatives(group).forEach((node, count) -> {
-                var targets = router.plan(false, segment, node, isAlive);
+                double requestShare = segment.share() * count / coordinatorCount;
+                var targets = router.plan(/* isWrite= */ false, segment, node, isAlive);
                 var readReplicas = targets.contacts();
                 for (var spare : targets.replicas()
                         .subList(readReplicas.size(), targets.replicas().size())) {
-                    of(spare).spareReads += readRate * segment.share() * count / coordinatorCount;
+                    shareOf(spare).spareReads += readRate * segment.share() * count / coordinatorCount;
                 }
-                var writeReplicas = router.plan(true, segment, node, isAlive).contacts();
-                add(readReplicas, writeReplicas, node, coordinatorShare, segment.share() * count / coordinatorCount);
+                var writeReplicas =
+                        router.plan(/* isWrite= */ true, segment, node, isAlive).contacts();
+                addRequests(readReplicas, writeReplicas, node, coordinatorShare, requestShare);
                 if (writeReplicas.isEmpty()) {
                     unavailable.addAll(segment.ranges());
                 }
@@ -150,12 +153,12 @@ final class TrafficShares {
         var route = new Route(wholeRing.minus(Coverage.of(unavailable)), unreachable);
         routes.computeIfAbsent(route, any -> new ArrayList<>()).addAll(group);
         for (var node : group) {
-            of(node).rowsSent += coordinatorShare.rowsSent / group.size();
-            of(node).rowsReceived += coordinatorShare.rowsReceived / group.size();
+            shareOf(node).rowsSent += coordinatorShare.rowsSent / group.size();
+            shareOf(node).rowsReceived += coordinatorShare.rowsReceived / group.size();
         }
     }
 
-    Share of(NodeId node) {
+    Share shareOf(NodeId node) {
         return shares.computeIfAbsent(node, any -> new Share());
     }
 
@@ -170,7 +173,7 @@ final class TrafficShares {
         return routes;
     }
 
-    int coordinators() {
+    int coordinatorCount() {
         return coordinatorCount;
     }
 
@@ -184,7 +187,8 @@ final class TrafficShares {
 
     /** Returns the writes per second that one coordinator of a route has for a replica. */
     double writesOfCoordinator(Route route, NodeId replica) {
-        double width = of(replica).ranges.intersect(route.available).width().doubleValue();
+        double width =
+                shareOf(replica).ranges.intersect(route.available).width().doubleValue();
         return writeRate * width / wholeRing.width().doubleValue() / coordinatorCount;
     }
 
@@ -193,7 +197,8 @@ final class TrafficShares {
         return commonRate;
     }
 
-    private double meanOfPairs() {
+    /** Returns the mean of the rates that two replicas have in common, with each pair weighted by its rate. */
+    private double computeCommonRate() {
         double sum = 0;
         double squares = 0;
         for (var share : shares.values()) {
@@ -205,7 +210,8 @@ final class TrafficShares {
         return sum == 0 ? 0 : squares / sum;
     }
 
-    private void add(
+    /** Adds a share of the table's requests, which one coordinator sends to the given replicas. */
+    private void addRequests(
             List<NodeId> readReplicas,
             List<NodeId> writeReplicas,
             NodeId coordinator,
@@ -214,28 +220,28 @@ final class TrafficShares {
         double reads = readRate * share;
         double writes = writeRate * share;
         for (var replica : readReplicas) {
-            of(replica).reads += reads;
+            shareOf(replica).reads += reads;
             if (!replica.equals(coordinator)) {
-                of(replica).rowsSent += reads;
+                shareOf(replica).rowsSent += reads;
                 coordinatorShare.rowsReceived += reads;
             }
         }
         for (var replica : writeReplicas) {
-            of(replica).writes += writes;
+            shareOf(replica).writes += writes;
             if (!replica.equals(coordinator)) {
-                of(replica).rowsReceived += writes;
+                shareOf(replica).rowsReceived += writes;
                 coordinatorShare.rowsSent += writes;
             }
         }
-        addPairs(readReplicas, reads);
-        addPairs(writeReplicas, writes);
+        addCommonRequests(readReplicas, reads);
+        addCommonRequests(writeReplicas, writes);
     }
 
-    private void addPairs(List<NodeId> replicas, double rate) {
+    private void addCommonRequests(List<NodeId> replicas, double rate) {
         for (var replica : replicas) {
             for (var other : replicas) {
                 if (replica.compareTo(other) < 0) {
-                    of(replica).commonRequests.merge(other, rate, Double::sum);
+                    shareOf(replica).commonRequests.merge(other, rate, Double::sum);
                 }
             }
         }

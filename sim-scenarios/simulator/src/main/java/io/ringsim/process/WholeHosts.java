@@ -54,48 +54,53 @@ final class WholeHosts implements Deployment {
         this.addresses = HostAddresses.install(ring);
         this.tap = new NetworkTap(
                 ring.network(),
-                channel -> streamsSizes() && channel.type() == StreamMessage.class,
+                channel -> hasSizeOnlyTables() && channel.type() == StreamMessage.class,
                 WholeHosts::isOfSizeOnlyTable);
     }
 
-    /** Ordinary credit stays on Artery, because it must not overtake the handshake. */
+    /**
+     * Returns whether a message carries data of a size-only table, and so crosses the model of the network. Ordinary credit
+     * messages stay on Artery, because they must not overtake the handshake.
+     */
     private static boolean isOfSizeOnlyTable(WireMessage message) {
         return message instanceof StreamMessage.File || message instanceof StreamMessage.Chunk || message.hasArrived();
     }
 
-    /** Adds the pacer, without which a streamer has only data channels. */
+    /** Adds the pacer if the ring has size-only tables. Without a pacer, a streamer sends all files over data channels. */
     Streamer.Setup withPacer(Streamer.Setup setup) {
-        return streamsSizes() ? setup.with(ring.pacer()) : setup;
+        return hasSizeOnlyTables() ? setup.with(ring.pacer()) : setup;
     }
 
-    private boolean streamsSizes() {
+    private boolean hasSizeOnlyTables() {
         return !ring.design().tables().isEmpty();
     }
 
     @Override
     public void startMembers() {
         for (var member : ring.design().members()) {
-            ring.enter(
+            ring.createNode(
                     member.node(),
                     member.location(),
                     member.tokens(),
-                    ring.disks().ofMember(member.node()));
+                    ring.disks().createForMember(member.node()));
         }
+        // Each host is represented by its first node.
         var founders = ring.nodes().stream()
-                .filter(node -> planOf(node).nodes().get(0).id().equals(node.id()))
+                .filter(node -> layoutOf(node).nodes().get(0).id().equals(node.id()))
                 .toList();
         if (layout.isFounding()) {
             seedCount = founders.size();
-            founders.forEach(this::hostOf);
+            founders.forEach(this::getOrCreateHost);
         } else {
             seedCount = Math.min(founders.size(), RingDesign.SEEDS);
             var founding = HostSettings.Joining.defaults().asSeed().withInitialHosts(founders.size());
-            founders.forEach(node -> addHost(planOf(node), founding));
+            founders.forEach(node -> addHost(layoutOf(node), founding));
             foundRing(founders);
         }
     }
 
-    private HostLayout.Host planOf(RunningNode node) {
+    /** Returns the host of a node as the layout declares it, or else a host with only that node. */
+    private HostLayout.Host layoutOf(RunningNode node) {
         for (var host : layout.hosts()) {
             if (host.nodes().stream().anyMatch(hosted -> hosted.id().equals(node.id()))) {
                 return host;
@@ -107,28 +112,33 @@ final class WholeHosts implements Deployment {
     }
 
     /** Creates a host, and those of its nodes that do not exist yet. */
-    private SimulatedHost addHost(HostLayout.Host plan, HostSettings.Joining joining) {
+    private SimulatedHost addHost(HostLayout.Host hostLayout, HostSettings.Joining joining) {
         var nodes = new ArrayList<RunningNode>();
         var replaced = new TreeMap<NodeId, NodeId>();
-        for (var node : plan.nodes()) {
+        for (var node : hostLayout.nodes()) {
             node.replaced().ifPresent(dead -> replaced.put(node.id(), dead));
-            nodes.add(ring.find(node.id()).orElseGet(() -> enter(node, plan.location())));
+            nodes.add(ring.find(node.id()).orElseGet(() -> createHostedNode(node, hostLayout.location())));
         }
-        var address = addresses.add(nodes.get(0).id());
+        var address = addresses.allocate(nodes.get(0).id());
         var host = new SimulatedHost(
-                ring, this, address, nodes, joining.withTokens(plan.numTokens(), plan.allocateFor()), replaced);
+                ring,
+                this,
+                address,
+                nodes,
+                joining.withTokens(hostLayout.numTokens(), hostLayout.allocateFor()),
+                replaced);
         nodes.forEach(node -> hosts.put(node.id(), host));
         return host;
     }
 
-    private RunningNode enter(HostLayout.Node node, Location location) {
+    private RunningNode createHostedNode(HostLayout.Node node, Location location) {
         var tokens = node.replaced().map(dead -> ring.node(dead).tokens()).orElse(node.tokens());
-        return ring.enter(node.id(), location, tokens, ring.emptyDisk(node.id(), location));
+        return ring.createNode(node.id(), location, tokens, ring.createEmptyDisk(node.id(), location));
     }
 
     /** Starts the hosts of the given nodes, and runs until each member accepts clients and is marked up by all others. */
     private void foundRing(List<RunningNode> founders) {
-        founders.forEach(ring::start);
+        founders.forEach(ring.processes()::start);
         while (!ring.nodes().stream().allMatch(RunningNode::isUp)) {
             if (ring.now().compareTo(FOUNDING_TIMEOUT) > 0) {
                 throw new IllegalStateException("the hosts did not found a ring (seed " + ring.seed() + ")");
@@ -138,26 +148,27 @@ final class WholeHosts implements Deployment {
         ring.resetTime();
     }
 
-    SimulatedHost hostOf(RunningNode node) {
+    /** Returns the host of a node. A host is created on first use, together with its other nodes. */
+    SimulatedHost getOrCreateHost(RunningNode node) {
         var existing = hosts.get(node.id());
-        return existing != null ? existing : addHost(planOf(node), HostSettings.Joining.defaults());
+        return existing != null ? existing : addHost(layoutOf(node), HostSettings.Joining.defaults());
     }
 
     /** Returns the new address of a host that is about to start, or empty if it keeps its address. */
-    Optional<String> relocate(RunningNode first, Randomness random) {
+    Optional<String> maybeRelocate(RunningNode first, Randomness random) {
         return layout.changesAddresses() && random.nextBoolean()
-                ? Optional.of(addresses.add(first.id()))
+                ? Optional.of(addresses.allocate(first.id()))
                 : Optional.empty();
     }
 
-    /** Returns whether a host may start without having been asked to join. A new host waits for that. */
-    boolean startsUnasked(RunningNode node) {
+    /** Returns whether a host may start without having been asked to join. Only the hosts of initial members may. */
+    boolean startsWithoutJoinRequest(RunningNode node) {
         return ring.design().ring().isMember(node.id());
     }
 
     /** Returns the configuration that the deployment guide recommends for a host, with the settings of the ring. */
-    HostConfig config(String address) {
-        var config = HostConfigs.of(address, addresses.first(seedCount), layout.config());
+    HostConfig configOf(String address) {
+        var config = HostConfigs.of(address, addresses.firstAddresses(seedCount), layout.config());
         var design = ring.design();
         var settings = config.settings()
                 .with(new HostSettings.RingSettings(
@@ -169,27 +180,27 @@ final class WholeHosts implements Deployment {
         return new HostConfig(config.name(), settings, config.admin(), config.akka(), config.warnings());
     }
 
-    Network tapped(Network transport) {
-        return tap.around(transport);
+    Network tapNetwork(Network transport) {
+        return tap.wrap(transport);
     }
 
-    Subsystems decorated(Subsystems subsystems) {
+    Subsystems decorate(Subsystems subsystems) {
         return decorator.apply(subsystems);
     }
 
     @Override
-    public List<RunningNode> sharingProcess(RunningNode node) {
-        return hostOf(node).members();
+    public List<RunningNode> nodesInProcessOf(RunningNode node) {
+        return getOrCreateHost(node).hostedNodes();
     }
 
     @Override
     public Behavior<Node.Command> start(RunningNode node, ActorRef<Node.Event> watcher) {
-        return hostOf(node).start(node);
+        return getOrCreateHost(node).start(node);
     }
 
     @Override
     public Optional<ActorRef<Node.Command>> actorOf(RunningNode node) {
-        return hostOf(node).actorOf(node.id());
+        return getOrCreateHost(node).actorOf(node.id());
     }
 
     @Override
@@ -205,22 +216,22 @@ final class WholeHosts implements Deployment {
 
     @Override
     public void stop(RunningNode node, Shutdown shutdown) {
-        hostOf(node).stop(shutdown);
+        getOrCreateHost(node).stop(shutdown);
     }
 
     @Override
     public Runnable pause(RunningNode node) {
-        return hostOf(node).pause();
+        return getOrCreateHost(node).pause();
     }
 
     @Override
     public void setClock(RunningNode node) {
-        hostOf(node).setClock(node.clockAhead());
+        getOrCreateHost(node).setClock(node.clockAhead());
     }
 
     @Override
     public void erase(RunningNode node) {
-        hostOf(node).erase();
+        getOrCreateHost(node).erase();
     }
 
     @Override
@@ -260,11 +271,11 @@ final class WholeHosts implements Deployment {
 
     @Override
     public boolean isShuttingDown(RunningNode node) {
-        return hostOf(node).isShuttingDown();
+        return getOrCreateHost(node).isShuttingDown();
     }
 
     @Override
     public void tryWrongDirectory(RunningNode node) {
-        hostOf(node).tryWrongDirectory();
+        getOrCreateHost(node).tryWrongDirectory();
     }
 }

@@ -28,7 +28,10 @@ public final class WrongDirectories {
      */
     public record Start(NodeId node, String directory, boolean isOfNode, boolean isRefused) {}
 
-    /** The time without faults in which a host makes a copy of its directories invalid, with a margin. */
+    /**
+     * The time after which a running host can detect that a copy of its directories is outdated, with a margin. Disk faults
+     * can lengthen this time.
+     */
     private static final Duration AGING_TIME = Duration.ofSeconds(15);
 
     /** The copies of the host's own disk and of a node's disk from the time at which the node became NORMAL. */
@@ -71,7 +74,7 @@ public final class WrongDirectories {
     }
 
     /** Returns the error with which {@code ringsim node} would exit on these disks. */
-    static Optional<String> refusal(HostSettings settings, HostDisks disks) {
+    static Optional<String> checkDirectories(HostSettings settings, HostDisks disks) {
         try {
             DirectoryIdentities.check(settings.directorySettings(), disks);
             return Optional.empty();
@@ -93,8 +96,11 @@ public final class WrongDirectories {
         backup = Optional.empty();
     }
 
-    /** Does nothing unless a node has been NORMAL, because a new host may start on any empty directory. */
-    void attempt(HostSettings settings) {
+    /**
+     * Runs the start-up check with one randomly chosen wrong directory, and records the outcome. Does nothing until a node
+     * has been NORMAL, because a new host may start on any empty directory.
+     */
+    void maybeAttemptStart(HostSettings settings) {
         if (backup.isEmpty()) {
             return;
         }
@@ -103,7 +109,7 @@ public final class WrongDirectories {
         var choice = random.pick(List.copyOf(wrongDisks(copy, isOfNode).entrySet()));
 
         Optional<NodeId> node = isOfNode ? Optional.of(copy.node()) : Optional.empty();
-        boolean isRefused = refusal(settings, new SubstitutedDisks(host, node, choice.getValue()))
+        boolean isRefused = checkDirectories(settings, new SubstitutedDisks(host, node, choice.getValue()))
                 .isPresent();
         outcomes.add(new Start(copy.node(), choice.getKey(), isOfNode, isRefused));
     }
@@ -122,18 +128,19 @@ public final class WrongDirectories {
             disks.put("an old copy", isOfNode ? copy.ofNode() : copy.ofHost());
         }
         if (isOfNode) {
-            withoutASegment(copy.node()).ifPresent(disk -> disks.put("a copy that lacks a commit log segment", disk));
+            copyWithoutSegment(copy.node())
+                    .ifPresent(disk -> disks.put("a copy that lacks a commit log segment", disk));
         }
         return disks;
     }
 
     private boolean isOutdated(Backup copy) {
         var age = ring.simulation().now().minus(copy.at());
-        return age.compareTo(host.diskOf(copy.node()).faultHistory().oldestUnsynced(AGING_TIME)) > 0;
+        return age.compareTo(host.diskOf(copy.node()).faultHistory().oldestUnsyncedAge(AGING_TIME)) > 0;
     }
 
     /** Returns a copy of a node's disk without one of the segments that its inventory lists. */
-    private Optional<SimulatedDisk> withoutASegment(NodeId node) {
+    private Optional<SimulatedDisk> copyWithoutSegment(NodeId node) {
         var disk = host.diskOf(node).files().copy(random);
         try {
             var segments = Inventory.read(disk).keySet().stream()
@@ -144,8 +151,8 @@ public final class WrongDirectories {
             }
             disk.delete(random.pick(segments));
             return Optional.of(disk);
-        } catch (IOException failed) {
-            throw new UnreadableDiskException(node, failed);
+        } catch (IOException cause) {
+            throw new UnreadableDiskException(node, cause);
         }
     }
 

@@ -17,35 +17,39 @@ public final class CheckText {
     private CheckText() {}
 
     /** Returns the status of a check, such as {@code passed} or {@code failed as expected}. */
-    static String status(InvariantRun check) {
+    static String describeStatus(InvariantRun check) {
         return check.status() + (check.status() == Status.FAILED && check.expected() ? " as expected" : "");
     }
 
-    /** Returns the first violation of a check, or what it examined, or why it examined nothing. */
-    static String detail(InvariantRun check) {
+    /**
+     * Returns the first violation of a failed check, the number of items that a passed check examined, or the reason why
+     * the check did not run.
+     */
+    static String describeDetail(InvariantRun check) {
         return switch (check.status()) {
             case FAILED ->
                 check.violations().get(0)
                         + (check.violations().size() > 1
                                 ? " (and " + (check.violations().size() - 1) + " more)"
                                 : "");
-            case PASSED -> examined(check) + (check.reason().isEmpty() ? "" : "; not examined: " + check.reason());
+            case PASSED ->
+                describeExamined(check) + (check.reason().isEmpty() ? "" : "; not examined: " + check.reason());
             case SKIPPED, NOT_APPLICABLE -> check.reason();
         };
     }
 
-    private static String examined(InvariantRun check) {
-        return Amounts.count(check.examined()) + " " + plural(check.unit(), check.examined());
+    private static String describeExamined(InvariantRun check) {
+        return Amounts.count(check.examined()) + " " + pluralize(check.unit(), check.examined());
     }
 
-    /** Returns the unit of a check in the form that follows the given number. */
-    public static String plural(String unit, long count) {
+    /** Returns the unit that a check counts, in the singular if {@code count} is 1 and otherwise in the plural. */
+    public static String pluralize(String unit, long count) {
         String suffix = unit.endsWith("ch") || unit.endsWith("s") ? "es" : "s";
         return count == 1 ? unit : unit + suffix;
     }
 
     /** Returns one line for each anomaly that a check tolerated, with the reason. */
-    public static List<String> tolerated(InvariantRun check) {
+    public static List<String> describeTolerated(InvariantRun check) {
         return check.tolerated().stream()
                 .map(tolerated -> tolerated.anomaly() + " (tolerated: " + tolerated.reason() + ")")
                 .toList();
@@ -59,29 +63,35 @@ public final class CheckText {
                 run.expectations().stream().filter(ExpectationRun::failsRun).count();
         long failedInvariants =
                 run.invariants().stream().filter(InvariantRun::failsRun).count();
-        long expectedFailures = invariantsWith(run, Status.FAILED).stream()
-                .filter(InvariantRun::expected)
-                .count();
+        long expectedFailures = expectedViolations(run).size();
         List<String> skipped = skippedNames(run);
-        long exemptedCount = invariantsWith(run, Status.PASSED).stream()
+        long exemptedChecks = invariantsWith(run, Status.PASSED).stream()
                 .filter(check -> !check.reason().isEmpty())
                 .count();
-        long tolerated = run.invariants().stream()
+        long anomalies = run.invariants().stream()
                 .mapToLong(check -> check.tolerated().size())
                 .sum();
 
         var parts = new ArrayList<String>();
         parts.add(passedExpectations + invariantsWith(run, Status.PASSED).size() + " passed"
-                + (exemptedCount == 0 ? "" : " (" + exemptedCount + " with exemptions)"));
-        addCount(parts, failedExpectations + failedInvariants, "failed");
-        addCount(parts, expectedFailures, "failed as expected");
-        addCount(
+                + (exemptedChecks == 0 ? "" : " (" + exemptedChecks + " with exemptions)"));
+        addUnlessZero(parts, failedExpectations + failedInvariants, "failed");
+        addUnlessZero(parts, expectedFailures, "failed as expected");
+        addUnlessZero(
                 parts,
                 skipped.size(),
                 skipped.size() > NAMED_MAX ? "skipped" : "skipped (" + String.join("; ", skipped) + ")");
-        addCount(parts, invariantsWith(run, Status.NOT_APPLICABLE).size(), "not applicable");
-        addCount(parts, tolerated, tolerated == 1 ? "anomaly tolerated" : "anomalies tolerated");
+        addUnlessZero(parts, invariantsWith(run, Status.NOT_APPLICABLE).size(), "not applicable");
+        addUnlessZero(parts, anomalies, anomalies == 1 ? "anomaly tolerated" : "anomalies tolerated");
         return String.join(", ", parts);
+    }
+
+    /** Returns the names of the invariants that were violated as the scenario expects. */
+    static List<String> expectedViolations(RunResult run) {
+        return invariantsWith(run, Status.FAILED).stream()
+                .filter(InvariantRun::expected)
+                .map(InvariantRun::name)
+                .toList();
     }
 
     private static List<String> skippedNames(RunResult run) {
@@ -98,7 +108,7 @@ public final class CheckText {
                 .toList();
     }
 
-    private static void addCount(List<String> parts, long count, String words) {
+    private static void addUnlessZero(List<String> parts, long count, String words) {
         if (count > 0) {
             parts.add(Amounts.count(count) + " " + words);
         }

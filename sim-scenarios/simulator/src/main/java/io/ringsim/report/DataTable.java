@@ -12,9 +12,12 @@ import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 
 /**
- * Rows of one type, and their columns. Text and HTML show the {@code columns}, whose type decides the format and the
- * alignment. CSV has the {@code fields}, which are not formatted. An empty {@code Optional} is an empty cell in every
- * format. Immutable: each method returns a new table.
+ * A table that can be rendered as terminal text, HTML or CSV. Text and HTML show the {@code columns}, whose values are
+ * formatted and aligned. CSV shows the {@code fields}, whose values are not formatted. An empty {@code Optional} is an
+ * empty cell in every format.
+ *
+ * <p>A table is immutable, and is built by chaining calls that each return a new table. {@link #csv(String)} and
+ * {@link #html} refer to the column that was added last.
  */
 public record DataTable<R>(List<R> rows, List<Column<R>> columns, List<Field<R>> fields) {
     /**
@@ -40,7 +43,8 @@ public record DataTable<R>(List<R> rows, List<Column<R>> columns, List<Field<R>>
 
     /** Adds a left-aligned column. */
     public DataTable<R> text(String heading, Function<R, ?> value) {
-        return with(new Column<>(heading, false, value, value.andThen(Csv::text), Optional.empty()));
+        return addColumn(
+                new Column<>(heading, /* isNumber= */ false, value, value.andThen(Csv::text), Optional.empty()));
     }
 
     /** Adds a right-aligned column whose values need no further formatting. */
@@ -50,7 +54,7 @@ public record DataTable<R>(List<R> rows, List<Column<R>> columns, List<Field<R>>
 
     /** Adds a right-aligned column with a custom format. */
     public <V> DataTable<R> number(String heading, Function<R, V> value, Function<? super V, String> format) {
-        return with(new Column<>(heading, true, value, value.andThen(format), Optional.empty()));
+        return addColumn(new Column<>(heading, /* isNumber= */ true, value, value.andThen(format), Optional.empty()));
     }
 
     public DataTable<R> count(String heading, ToLongFunction<R> count) {
@@ -75,12 +79,12 @@ public record DataTable<R>(List<R> rows, List<Column<R>> columns, List<Field<R>>
         return number(heading, time, Amounts::timestamp);
     }
 
-    /** Adds the unformatted values of the last column to CSV. */
+    /** Adds a CSV field that has the unformatted values of the column that was added last. */
     public DataTable<R> csv(String name) {
         return csv(name, columns.get(columns.size() - 1).value());
     }
 
-    /** Adds values that only CSV has. */
+    /** Adds a CSV field that has no corresponding column in text and HTML. */
     public DataTable<R> csv(String name, Function<R, ?> value) {
         return new DataTable<>(rows, columns, append(fields, new Field<>(name, value)));
     }
@@ -89,16 +93,17 @@ public record DataTable<R>(List<R> rows, List<Column<R>> columns, List<Field<R>>
     public DataTable<R> html(BiFunction<R, String, Element> cell) {
         var last = columns.get(columns.size() - 1);
         return new DataTable<>(rows, columns.subList(0, columns.size() - 1), fields)
-                .with(new Column<>(last.heading(), last.isNumber(), last.value(), last.text(), Optional.of(cell)));
+                .addColumn(new Column<>(last.heading(), last.isNumber(), last.value(), last.text(), Optional.of(cell)));
     }
 
     /** Removes the columns that have one of these headings. */
-    public DataTable<R> without(String... headings) {
-        var kept = columns.stream().filter(column -> !List.of(headings).contains(column.heading()));
-        return new DataTable<>(rows, kept.toList(), fields);
+    public DataTable<R> withoutColumns(String... headings) {
+        var remainingColumns =
+                columns.stream().filter(column -> !List.of(headings).contains(column.heading()));
+        return new DataTable<>(rows, remainingColumns.toList(), fields);
     }
 
-    private DataTable<R> with(Column<R> column) {
+    private DataTable<R> addColumn(Column<R> column) {
         return new DataTable<>(rows, append(columns, column), fields);
     }
 

@@ -40,27 +40,27 @@ final class EventJson {
     static final String AT_START = "node-at-start";
     static final String AT_END = "node-at-end";
 
-    private static final List<String> HEADER = List.of("at", "kind", "node");
+    private static final List<String> HEADER_FIELDS = List.of("at", "kind", "node");
     private static final Pattern CAPITAL = Pattern.compile("[A-Z]");
-    private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
+    private static final JsonNodeFactory JSON_NODES = JsonNodeFactory.instance;
 
     /**
      * The record classes of {@link RunEvent}, keyed by event kind. Initialization fails if two classes have the same
      * kind.
      */
-    private static final Map<String, Class<? extends RunEvent>> TYPES = recordTypes(RunEvent.class)
+    private static final Map<String, Class<? extends RunEvent>> TYPES_BY_KIND = recordTypes(RunEvent.class)
             .filter(type -> type != Untyped.class)
             .collect(Collectors.toUnmodifiableMap(EventJson::kind, type -> type));
 
-    /** The accessors of each event type's fields outside the header, by their names in a line. */
-    private static final ClassValue<Map<String, Method>> FIELDS = new ClassValue<>() {
+    /** For each event class, the accessors of its record components by JSON field name, without the header fields. */
+    private static final ClassValue<Map<String, Method>> ACCESSORS = new ClassValue<>() {
         @Override
         protected Map<String, Method> computeValue(Class<?> type) {
             var accessors = new TreeMap<String, Method>();
             for (var component : type.getRecordComponents()) {
                 accessors.put(fieldName(component), component.getAccessor());
             }
-            accessors.keySet().removeAll(HEADER);
+            accessors.keySet().removeAll(HEADER_FIELDS);
             return accessors;
         }
     };
@@ -86,6 +86,7 @@ final class EventJson {
 
     private EventJson() {}
 
+    /** Returns the leaves of a sealed hierarchy of event types. */
     private static Stream<Class<? extends RunEvent>> recordTypes(Class<? extends RunEvent> type) {
         return type.isSealed()
                 ? Arrays.stream(type.getPermittedSubclasses())
@@ -97,12 +98,13 @@ final class EventJson {
         return type.getAnnotation(JsonTypeName.class).value();
     }
 
+    /** Returns the name of a record component in snake case. */
     private static String fieldName(RecordComponent component) {
         return CAPITAL.matcher(component.getName()).replaceAll("_$0").toLowerCase(Locale.ROOT);
     }
 
-    static String line(RunEvent event) {
-        var untyped = untyped(event);
+    static String toLine(RunEvent event) {
+        var untyped = toUntyped(event);
         var line = new LinkedHashMap<String, Object>();
         line.put("at", untyped.at());
         line.put("kind", untyped.kind());
@@ -112,14 +114,14 @@ final class EventJson {
     }
 
     /** Converts an event to its untyped form, which has the same fields as the event's JSON line. */
-    static Untyped untyped(RunEvent event) {
+    static Untyped toUntyped(RunEvent event) {
         if (event instanceof Untyped untyped) {
             return untyped;
         }
         var fields = new TreeMap<String, String>();
-        for (var field : FIELDS.get(event.getClass()).entrySet()) {
+        for (var field : ACCESSORS.get(event.getClass()).entrySet()) {
             try {
-                fields.put(field.getKey(), text(field.getValue().invoke(event)));
+                fields.put(field.getKey(), formatField(field.getValue().invoke(event)));
             } catch (ReflectiveOperationException inaccessible) {
                 throw new LinkageError("cannot read " + field.getValue(), inaccessible);
             }
@@ -128,12 +130,12 @@ final class EventJson {
         return new Untyped(event.at(), kind(event.getClass()), event.subject(), fields);
     }
 
-    private static String text(Object value) {
+    private static String formatField(Object value) {
         if (value instanceof List<?> items) {
-            return items.stream().map(EventJson::text).collect(Collectors.joining(" "));
+            return items.stream().map(EventJson::formatField).collect(Collectors.joining(" "));
         }
         if (value instanceof Optional<?> optional) {
-            return optional.map(EventJson::text).orElse("");
+            return optional.map(EventJson::formatField).orElse("");
         }
         return value instanceof Expectation.Outcome outcome ? outcome.word() : value.toString();
     }
@@ -144,9 +146,9 @@ final class EventJson {
      * @param location the file and line, for error messages
      * @throws RunFolderException if the line has no valid {@link Header}
      */
-    static RunEvent event(String location, JsonNode line) {
+    static RunEvent parseEvent(String location, JsonNode line) {
         var header = Json.bind(location, line, Header.class);
-        var type = TYPES.get(header.kind());
+        var type = TYPES_BY_KIND.get(header.kind());
         return Optional.ofNullable(type)
                 .flatMap(eventType -> bindTyped(location, line, eventType))
                 .orElseGet(() -> bindUntyped(header, line));
@@ -155,16 +157,17 @@ final class EventJson {
     private static Untyped bindUntyped(Header header, JsonNode line) {
         var fields = new TreeMap<String, String>();
         line.forEachEntry((name, value) -> fields.put(name, value.asText()));
-        fields.keySet().removeAll(HEADER);
+        fields.keySet().removeAll(HEADER_FIELDS);
         return new Untyped(header.at(), header.kind(), header.node(), fields);
     }
 
+    /** Binds a line to an event record. Returns empty if the fields of the line do not fit the record. */
     private static Optional<RunEvent> bindTyped(String location, JsonNode line, Class<? extends RunEvent> type) {
         try {
-            var components = NODES.objectNode();
+            var components = JSON_NODES.objectNode();
             for (var component : type.getRecordComponents()) {
                 String text = line.path(fieldName(component)).asText();
-                components.set(component.getName(), value(location, component.getGenericType(), text));
+                components.set(component.getName(), parseField(location, component.getGenericType(), text));
             }
             return Optional.of(Json.bind(location, components, type));
         } catch (RunFolderException mismatch) {
@@ -172,27 +175,30 @@ final class EventJson {
         }
     }
 
-    /** Converts a field's text back to JSON that binds to the given type. This is the inverse of {@link #text}. */
-    private static JsonNode value(String location, Type type, String text) {
+    /** Converts a field's text back to JSON that binds to the given type. This is the inverse of {@link #formatField}. */
+    private static JsonNode parseField(String location, Type type, String text) {
         if (type instanceof ParameterizedType container) {
-            var item = container.getActualTypeArguments()[0];
+            var itemType = container.getActualTypeArguments()[0];
             if (container.getRawType().equals(Optional.class)) {
-                return text.isEmpty() ? NODES.nullNode() : value(location, item, text);
+                return text.isEmpty() ? JSON_NODES.nullNode() : parseField(location, itemType, text);
             }
             var words = text.isEmpty() ? Stream.<String>empty() : Stream.of(text.split(" ", -1));
-            return NODES.arrayNode()
-                    .addAll(words.map(word -> value(location, item, word)).toList());
+            return JSON_NODES
+                    .arrayNode()
+                    .addAll(words.map(word -> parseField(location, itemType, word))
+                            .toList());
         }
         boolean isLiteral =
                 type instanceof Class<?> plain && (plain.isPrimitive() || Number.class.isAssignableFrom(plain));
         if (!isLiteral) {
-            return NODES.textNode(text);
+            return JSON_NODES.textNode(text);
         }
+        // A value of 0 is omitted when the line is written.
         return Json.parse(location, text.isEmpty() ? "0" : text);
     }
 
     /** Returns the JSON line that describes a node at the start or the end of a run. */
-    static String line(Duration at, String kind, NodeRun node) {
+    static String toLine(Duration at, String kind, NodeRun node) {
         return Json.compact(new NodeLine(
                 at,
                 kind,
@@ -205,7 +211,7 @@ final class EventJson {
                 node.bytesIn(),
                 node.bytesOut(),
                 node.owns(),
-                node.tokens().stream().findFirst().map(EventJson::partitioner),
+                node.tokens().stream().findFirst().map(EventJson::partitionerOf),
                 node.tokens().stream().map(Token::toString).toList()));
     }
 
@@ -215,14 +221,16 @@ final class EventJson {
      * @param location the file and line, for error messages
      * @throws RunFolderException if a field is missing or invalid
      */
-    static NodeRun node(String location, JsonNode json) {
+    static NodeRun parseNode(String location, JsonNode json) {
         var line = Json.bind(location, json, NodeLine.class);
         String partitioner = line.partitioner().orElse("no partitioner");
         try {
             return new NodeRun(
                     line.node(),
                     new Location(line.datacenter(), line.rack()),
-                    line.tokens().stream().map(text -> token(partitioner, text)).toList(),
+                    line.tokens().stream()
+                            .map(text -> parseToken(partitioner, text))
+                            .toList(),
                     line.state(),
                     line.up(),
                     line.load(),
@@ -238,7 +246,7 @@ final class EventJson {
         }
     }
 
-    static String partitioner(Token token) {
+    static String partitionerOf(Token token) {
         if (token instanceof Token.LongToken) {
             return "Murmur3Partitioner";
         }
@@ -248,7 +256,7 @@ final class EventJson {
         return token instanceof Token.StringToken ? "OrderPreservingPartitioner" : "ByteOrderedPartitioner";
     }
 
-    static Token token(String partitioner, String text) {
+    static Token parseToken(String partitioner, String text) {
         return switch (partitioner) {
             case "Murmur3Partitioner" -> new Token.LongToken(Long.parseLong(text));
             case "RandomPartitioner" -> new Token.BigIntegerToken(new BigInteger(text));

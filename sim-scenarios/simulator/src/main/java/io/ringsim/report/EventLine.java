@@ -33,29 +33,29 @@ record EventLine(String json) {
         var words = switch (header().kind()) {
             case EventJson.AT_START -> describeNode("starts");
             case EventJson.AT_END -> describeNode("ends");
-            default -> LogLine.of(EventJson.event(RunFolder.EVENTS, parse()));
+            default -> LogLine.of(EventJson.parseEvent(RunFolder.EVENTS, parse()));
         };
         return new Divergence.Line(json, words);
     }
 
     private String describeNode(String verb) {
-        NodeRun node = EventJson.node(RunFolder.EVENTS, parse());
+        NodeRun node = EventJson.parseNode(RunFolder.EVENTS, parse());
         return Amounts.timestamp(at()) + " " + node.node() + " " + verb
                 + (node.up() ? " up, " : " down, ") + node.state() + " with "
                 + Amounts.count(node.tokens().size(), "token") + ", " + Amounts.bytes(node.load());
     }
 
     List<Divergence.Field> differences(EventLine other) {
-        var ownFields = fields();
-        var otherFields = other.fields();
-        var names = new TreeSet<>(ownFields.keySet());
-        names.addAll(otherFields.keySet());
+        var firstFields = fields();
+        var secondFields = other.fields();
+        var names = new TreeSet<>(firstFields.keySet());
+        names.addAll(secondFields.keySet());
         var differences = new ArrayList<Divergence.Field>();
         for (var name : names) {
-            var ownValue = ownFields.getOrDefault(name, "");
-            var otherValue = otherFields.getOrDefault(name, "");
-            if (!ownValue.equals(otherValue)) {
-                differences.add(new Divergence.Field(name, ownValue, otherValue));
+            var firstValue = firstFields.getOrDefault(name, "");
+            var secondValue = secondFields.getOrDefault(name, "");
+            if (!firstValue.equals(secondValue)) {
+                differences.add(new Divergence.Field(name, firstValue, secondValue));
             }
         }
         return differences;

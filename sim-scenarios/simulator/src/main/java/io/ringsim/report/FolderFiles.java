@@ -22,13 +22,23 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** File operations on a run folder. Every I/O error is reported as a {@link RunFolderException}. */
+/**
+ * Names, creates, writes and removes run folders, and maintains the {@code latest} link. Every I/O error is reported as a
+ * {@link RunFolderException}.
+ *
+ * <p>A <em>variant</em> is a scenario with overridden settings. Its directory has one run folder for each seed.
+ */
 public final class FolderFiles {
     static final String LATEST = "latest";
     private static final int MAX_NAME_LENGTH = 100;
     private static final int MAX_SETTINGS_LENGTH = 60;
-    private static final int HASH_LENGTH = 10;
+    /** The length of each of the two hashes at the end of a variant's name, in hexadecimal digits. */
+    private static final int HASH_LENGTH = 5;
+
     private static final int MAX_LINK_BYTES = 4096;
+
+    /** Matches the name of a run folder, which is the seed of the run. */
+    private static final String SEED_REGEX = "-?\\d+";
 
     private static final int WRITER_BUFFER_CHARS = 1 << 16;
 
@@ -48,21 +58,22 @@ public final class FolderFiles {
         if (settings.isEmpty()) {
             return "";
         }
-        var sorted = settings.stream().sorted().toList();
-        String readable = sorted.stream()
+        var sortedSettings = settings.stream().sorted().toList();
+        // The readable part omits each key up to its last dot, and has dashes in place of punctuation.
+        String settingsText = sortedSettings.stream()
                 .map(setting -> setting.replaceFirst("^[^=]*\\.", ""))
                 .collect(Collectors.joining("-"))
                 .toLowerCase(Locale.ROOT)
                 .replaceAll("[^a-z0-9_]+", "-");
-        String hash = digest(sorted.toString()).substring(0, HASH_LENGTH / 2)
-                + digest(ScenarioWriter.write(scenario.withSeed(0))).substring(0, HASH_LENGTH / 2);
-        return readable.substring(0, Math.min(readable.length(), MAX_SETTINGS_LENGTH))
-                        .replaceAll("^-|-$", "") + "-" + hash;
+        String settingsHash = digest(sortedSettings.toString()).substring(0, HASH_LENGTH);
+        String scenarioHash = digest(ScenarioWriter.write(scenario.withSeed(0))).substring(0, HASH_LENGTH);
+        String prefix = settingsText.substring(0, Math.min(settingsText.length(), MAX_SETTINGS_LENGTH));
+        return prefix.replaceAll("^-|-$", "") + "-" + settingsHash + scenarioHash;
     }
 
     /** Returns whether a directory name has the form of a {@link #variantName}. */
     public static boolean isVariantName(String name) {
-        return name.matches("[a-z0-9_-]+-[0-9a-f]{" + HASH_LENGTH + "}");
+        return name.matches("[a-z0-9_-]+-[0-9a-f]{" + 2 * HASH_LENGTH + "}");
     }
 
     /** Returns 32 hexadecimal digits that identify a text. */
@@ -76,21 +87,22 @@ public final class FolderFiles {
      * Converts a scenario name to a single directory name that is not hidden, is valid on every platform and is not
      * {@code latest} or the name of a result file.
      */
-    public static String name(String scenario) {
-        var safe = new StringBuilder();
-        scenario.codePoints()
-                .limit(MAX_NAME_LENGTH)
-                .forEach(c -> safe.appendCodePoint(Character.isLetterOrDigit(c) || "-_.+".indexOf(c) >= 0 ? c : '_'));
-        if (safe.toString().endsWith(".")) {
-            safe.append('_');
+    public static String toDirectoryName(String scenario) {
+        var safeName = new StringBuilder();
+        for (int codePoint : scenario.codePoints().limit(MAX_NAME_LENGTH).toArray()) {
+            boolean isAllowed = Character.isLetterOrDigit(codePoint) || "-_.+".indexOf(codePoint) >= 0;
+            safeName.appendCodePoint(isAllowed ? codePoint : '_');
         }
-        if (!isUsableName(safe.toString())) {
-            safe.insert(0, '_');
+        if (safeName.toString().endsWith(".")) {
+            safeName.append('_');
+        }
+        if (!isUsableName(safeName.toString())) {
+            safeName.insert(0, '_');
         }
         try {
-            return Path.of(safe.toString()).toString();
+            return Path.of(safeName.toString()).toString();
         } catch (InvalidPathException invalid) {
-            return safe.toString().replaceAll("[^\\p{ASCII}]", "_");
+            return safeName.toString().replaceAll("[^\\p{ASCII}]", "_");
         }
     }
 
@@ -110,7 +122,7 @@ public final class FolderFiles {
                     "move the file or choose another directory",
                     file);
         } catch (IOException cause) {
-            throw failure(folder, cause);
+            throw directoryError(folder, cause);
         }
     }
 
@@ -118,52 +130,53 @@ public final class FolderFiles {
     static void createOrClear(Path folder) {
         create(folder);
         try {
-            for (String old : RunFolder.FILES) {
-                Files.deleteIfExists(folder.resolve(old));
+            for (String name : RunFolder.FILES) {
+                Files.deleteIfExists(folder.resolve(name));
             }
             Files.deleteIfExists(folder.resolve(RunFolder.HISTORY));
             Files.deleteIfExists(folder.resolve(RunFolder.EXPLANATION));
             Files.deleteIfExists(folder.resolve(RunFolder.HOSTS_LOG));
         } catch (IOException cause) {
-            throw failure(folder, cause);
+            throw directoryError(folder, cause);
         }
     }
 
     /**
-     * Removes the plots and run folders of a variant, and the run folders of earlier versions of its scenario with the same settings. Files
-     * that RingSim did not write stay.
+     * Removes the plots ({@code experiment.html}) and the run folders of a variant. Also removes the run folders that
+     * other versions of the scenario produced with the same settings. Files that RingSim did not write are kept.
      *
-     * @param isKept tests whether a run folder stays
+     * @param variant the directory of the variant
+     * @param isKept tests whether a run folder must be kept
      */
     public static void removeRuns(Path variant, Predicate<Path> isKept) {
         deleteQuietly(variant.resolve("experiment.html"));
-        for (Path version : versions(variant)) {
-            for (Path run : children(version, "-?\\d+")) {
+        for (Path version : findVersions(variant)) {
+            for (Path run : subdirectories(version, SEED_REGEX)) {
                 if (!isKept.test(run)) {
-                    createOrClear(run);
-                    deleteQuietly(run); // a folder with other files stays
+                    createOrClear(run); // the folder exists, so this only deletes the files of the run
+                    deleteQuietly(run); // has no effect if the folder still contains other files
                 }
             }
         }
     }
 
     /** Returns the directories whose names differ from the variant's only in the hash of the scenario. */
-    private static List<Path> versions(Path variant) {
+    private static List<Path> findVersions(Path variant) {
         String name = String.valueOf(variant.getFileName());
         if (!isVariantName(name)) {
             return List.of(variant);
         }
-        String settingsPrefix = name.substring(0, name.length() - HASH_LENGTH / 2);
-        return children(variant.resolveSibling(""), Pattern.quote(settingsPrefix) + "[0-9a-f]+");
+        String settingsPrefix = name.substring(0, name.length() - HASH_LENGTH);
+        return subdirectories(variant.resolveSibling(""), Pattern.quote(settingsPrefix) + "[0-9a-f]+");
     }
 
-    private static List<Path> children(Path directory, String regex) {
+    private static List<Path> subdirectories(Path directory, String nameRegex) {
         try (var children = Files.list(directory)) {
             return children.filter(
-                            child -> String.valueOf(child.getFileName()).matches(regex) && Files.isDirectory(child))
+                            child -> String.valueOf(child.getFileName()).matches(nameRegex) && Files.isDirectory(child))
                     .toList();
         } catch (IOException cause) {
-            throw failure(directory, cause);
+            throw directoryError(directory, cause);
         }
     }
 
@@ -181,7 +194,8 @@ public final class FolderFiles {
     static void write(Path file, Stream<byte[]> parts) {
         Path temporary = file.resolveSibling("." + file.getFileName() + ".part");
         try {
-            Files.deleteIfExists(temporary); // in a received folder, it could be a link to any file
+            // In a folder from an untrusted source, the temporary file could be a symbolic link to any other file.
+            Files.deleteIfExists(temporary);
             try (var out = new BufferedOutputStream(Files.newOutputStream(temporary))) {
                 for (var iterator = parts.iterator(); iterator.hasNext(); ) {
                     out.write(iterator.next());
@@ -194,7 +208,8 @@ public final class FolderFiles {
         }
     }
 
-    static BufferedWriter append(Path file) {
+    /** Opens a buffered writer that replaces the content of the file. */
+    static BufferedWriter openWriter(Path file) {
         try {
             return new BufferedWriter(
                     new OutputStreamWriter(Files.newOutputStream(file), StandardCharsets.UTF_8), WRITER_BUFFER_CHARS);
@@ -224,17 +239,23 @@ public final class FolderFiles {
         }
     }
 
-    /** Resolves each {@code latest} in a path that is the text file of {@link #pointLatest}. Returns other paths unchanged. */
+    /**
+     * Resolves each component of a path that is a {@code latest} text file, which {@link #pointLatest} writes on file
+     * systems without symbolic links. Returns a path without such a component unchanged.
+     */
     public static Path followLatest(Path path) {
         Path parent = path.getParent();
         Path file = parent == null ? path : followLatest(parent).resolve(String.valueOf(path.getFileName()));
         try {
-            if (!file.endsWith(LATEST) || !Files.isRegularFile(file) || Files.size(file) > MAX_LINK_BYTES) {
+            boolean isLinkFile =
+                    file.endsWith(LATEST) && Files.isRegularFile(file) && Files.size(file) <= MAX_LINK_BYTES;
+            if (!isLinkFile) {
                 return file;
             }
-            String target = Source.text(file, MAX_LINK_BYTES).strip();
-            // A run folder is named after its seed.
-            return target.matches(".+/-?\\d+") ? file.resolveSibling(target).normalize() : file;
+            String target = Source.readText(file, MAX_LINK_BYTES).strip();
+            return target.matches(".+/" + SEED_REGEX)
+                    ? file.resolveSibling(target).normalize()
+                    : file;
         } catch (IOException | InvalidPathException notALink) {
             return file; // the caller reports the error when it opens the path
         }
@@ -252,7 +273,7 @@ public final class FolderFiles {
      * Returns an exception for a failed directory operation. If a component of the path is a regular file, the message
      * names that component.
      */
-    private static RunFolderException failure(Path folder, IOException cause) {
+    private static RunFolderException directoryError(Path folder, IOException cause) {
         for (Path part = folder; part != null; part = part.getParent()) {
             if (Files.exists(part) && !Files.isDirectory(part)) {
                 return RunFolderException.environment(

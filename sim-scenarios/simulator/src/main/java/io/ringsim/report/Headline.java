@@ -17,26 +17,27 @@ import java.util.Locale;
 final class Headline {
     private Headline() {}
 
+    /** Returns the header for a finished run. A run that passed with expected violations gets a separate verdict. */
     static Element of(StoredRun stored) {
         var run = stored.result();
         var summary = scenarioSummary(stored);
         if (!run.summary().isEmpty()) {
-            summary = summary.add(element("p", "reason").text(capitalised(run.summary())));
+            summary = summary.add(element("p", "reason").text(capitalize(run.summary())));
         }
 
-        var expectedViolations = Checks.expectedViolations(run);
+        var expectedViolations = CheckText.expectedViolations(run);
         Element header;
         if (run.outcome() == RunResult.Verdict.PASSED && !expectedViolations.isEmpty()) {
             header = verdictPanel("expected", "!", "Expected violation");
             summary = summary.add(element("p", "reason").text("Violated: " + String.join("; ", expectedViolations)));
         } else {
-            String verdict = RunJson.word(run.outcome());
-            header = verdictPanel(verdict, sign(run.outcome()), capitalised(verdict));
+            String verdict = RunJson.lowerCaseName(run.outcome());
+            header = verdictPanel(verdict, sign(run.outcome()), capitalize(verdict));
         }
         return header.add(summary)
                 .add(keyFacts(stored))
                 .add(element("div", "glance").add(overviewTables(run)))
-                .add(answer(Answer.brief(run), Answer.otherWarnings(run)));
+                .add(answerList(Answer.briefLinesOf(run), OtherWarnings.of(run)));
     }
 
     private static Element verdictPanel(String cssClass, String sign, String title) {
@@ -56,7 +57,7 @@ final class Headline {
     private static Element keyFacts(StoredRun stored) {
         var run = stored.result();
         long streamedBytes = stored.recording().sessions().stream()
-                .mapToLong(session -> session.moved())
+                .mapToLong(session -> session.transferredBytes())
                 .sum();
         return element("dl", "num")
                 .add(fact("Seed", element("dd").text(run.seed())))
@@ -65,7 +66,7 @@ final class Headline {
     }
 
     private static List<Element> overviewTables(RunResult run) {
-        var expectations = DataTable.of(Answer.expectations(run))
+        var expectations = DataTable.of(ExpectationSummary.of(run))
                 .text("Expectation", RunResult.ExpectationRun::name)
                 .text("Result", check -> check.status().toString())
                 .html((check, text) -> HtmlParts.verdictCell(check.passed(), text))
@@ -81,7 +82,8 @@ final class Headline {
         return tables;
     }
 
-    static Element answer(List<Answer.Line> lines, List<Warning> warnings) {
+    /** Returns the lines of an {@link Answer} and further warnings as a description list. */
+    static Element answerList(List<Answer.Line> lines, List<Warning> warnings) {
         var list = element("dl", "answer");
         for (var line : lines) {
             var text = element("dd", line.isWarning() ? "warning" : "")
@@ -101,7 +103,7 @@ final class Headline {
     }
 
     /** Returns the header for a run in progress. The page's script keeps its values up to date. */
-    static Element live(StoredRun stored) {
+    static Element liveHeader(StoredRun stored) {
         var run = stored.result();
         return element("header", "panel running")
                 .add(element("h1").text("Running"))
@@ -112,7 +114,7 @@ final class Headline {
     }
 
     /** Returns the details needed to replay the run or to compare it with another run. */
-    static Element identity(StoredRun stored) {
+    static Element runDetails(StoredRun stored) {
         var run = stored.result();
         var facts = element("div")
                 .add(element("dl", "num")
@@ -121,14 +123,15 @@ final class Headline {
                         .add(fact(
                                 "Trace hash",
                                 element("dd").text(run.traceHash().isEmpty() ? "none" : run.traceHash()))));
-        facts = facts.add(Answer.caveat(run).stream().map(HtmlParts::paragraph).toList());
+        facts = facts.add(
+                CalibrationCaveat.of(run).stream().map(HtmlParts::paragraph).toList());
         if (!stored.isSaved()) {
             return facts;
         }
-        facts = facts.add(command("Replay: ", stored.replay()));
+        facts = facts.add(command("Replay: ", stored.replayCommand()));
         boolean hasAssertionFailed =
                 run.failure().filter(Violation::isOfAssertion).isPresent();
-        return hasAssertionFailed ? facts.add(command("Explain: ", StoredRun.explain(stored.folder()))) : facts;
+        return hasAssertionFailed ? facts.add(command("Explain: ", StoredRun.explainCommand(stored.folder()))) : facts;
     }
 
     private static Element command(String label, String command) {
@@ -139,10 +142,11 @@ final class Headline {
         return element("div").add(element("dt").text(name), value);
     }
 
-    /** Capitalizes the first letter, unless the text starts with a node name. */
-    private static String capitalised(String word) {
-        return word.matches("\\S*[\\d:].*") || word.isEmpty()
-                ? word
-                : word.substring(0, 1).toUpperCase(Locale.ROOT) + word.substring(1);
+    /** Capitalizes the first letter, unless the first word has a digit or a colon and so looks like a node name. */
+    private static String capitalize(String text) {
+        boolean startsWithNodeName = text.matches("\\S*[\\d:].*");
+        return startsWithNodeName || text.isEmpty()
+                ? text
+                : text.substring(0, 1).toUpperCase(Locale.ROOT) + text.substring(1);
     }
 }

@@ -35,8 +35,19 @@ final class HistoryChart {
     private static final int LANE_HEIGHT = 58;
     private static final int BAR_HEIGHT = 24;
     private static final double CHARACTER_WIDTH = 7.2;
+    /** The step between the hues of successive values, in degrees. It keeps any number of hues well apart. */
     private static final double GOLDEN_ANGLE = 137.508;
+
+    private static final int FIRST_HUE = 210;
     private static final int TICKS_MAX = 12;
+    private static final int SECONDS_PER_HOUR = 3_600;
+
+    /** The time axis extends beyond the last event by a margin of one twelfth. */
+    private static final int END_MARGIN_DIVISOR = 12;
+
+    /** A label that would be truncated to this length or less is omitted. */
+    private static final int UNREADABLE_LABEL_LENGTH = 8;
+
     private static final List<Integer> TICK_STEPS_SECONDS =
             List.of(1, 2, 5, 10, 20, 30, 60, 120, 300, 600, 1_200, 1_800, 3_600);
 
@@ -48,20 +59,23 @@ final class HistoryChart {
     private static final int SYMBOL_SLOT_WIDTH = 3;
 
     /** The symbol of each kind of event that is drawn in a lane. The table shows the other kinds. */
-    private static final Map<Kind, String> SYMBOLS = new TreeMap<>(Map.of(
-            Kind.LOGGED, "\u25cf",
-            Kind.FLUSHED, "\u25bc",
-            Kind.COMPACTED, "\u25a0",
-            Kind.HINTED, "h",
-            Kind.STREAMED, "\u25b6",
-            Kind.REPAIRED, "+",
-            Kind.READ, "\u25cb",
-            Kind.LOST, "\u2718",
-            Kind.CLEANED, "c",
-            Kind.REJECTED, "!"));
+    private static final Map<Kind, String> SYMBOLS = new TreeMap<>();
+
+    static {
+        SYMBOLS.put(Kind.LOGGED, "\u25cf");
+        SYMBOLS.put(Kind.FLUSHED, "\u25bc");
+        SYMBOLS.put(Kind.COMPACTED, "\u25a0");
+        SYMBOLS.put(Kind.HINTED, "h");
+        SYMBOLS.put(Kind.STREAMED, "\u25b6");
+        SYMBOLS.put(Kind.REPAIRED, "+");
+        SYMBOLS.put(Kind.READ, "\u25cb");
+        SYMBOLS.put(Kind.LOST, "\u2718");
+        SYMBOLS.put(Kind.CLEANED, "c");
+        SYMBOLS.put(Kind.REJECTED, "!");
+    }
 
     /** A fault or an operation. */
-    private record Interval(Duration from, Duration until, String text, String style) {}
+    private record Interval(Duration from, Duration until, String text, String cssClass) {}
 
     private final KeyHistory history;
     private final Duration end;
@@ -70,12 +84,12 @@ final class HistoryChart {
 
     private HistoryChart(KeyHistory history) {
         this.history = history;
-        // A run may take much longer to settle than anything happens to the key.
-        var last = history.events().stream()
+        // The axis ends soon after the key's last event, because the run itself may continue for much longer.
+        var lastEventAt = history.events().stream()
                 .map(Entry::at)
                 .max(Comparator.naturalOrder())
                 .orElse(Duration.ZERO);
-        this.end = last.plus(last.dividedBy(12)).plusMillis(1);
+        this.end = lastEventAt.plus(lastEventAt.dividedBy(END_MARGIN_DIVISOR)).plusMillis(1);
     }
 
     static Element of(KeyHistory history) {
@@ -119,7 +133,7 @@ final class HistoryChart {
                 .mapToLong(Integer::longValue)
                 .filter(seconds -> end.toSeconds() / seconds < TICKS_MAX)
                 .findFirst()
-                .orElse((end.toHours() / TICKS_MAX + 1) * 3_600);
+                .orElse((end.toHours() / TICKS_MAX + 1) * SECONDS_PER_HOUR);
         var grid = new ArrayList<Element>();
         for (var tick = Duration.ZERO; tick.compareTo(end) <= 0; tick = tick.plusSeconds(step)) {
             grid.add(line(x(tick), AXIS_HEIGHT - 6, height, "grid"));
@@ -131,25 +145,25 @@ final class HistoryChart {
 
     /** Draws the faults and operations, each in the first row in which it fits, and returns the number of rows. */
     private int drawIntervals() {
-        var rowEnds = new ArrayList<Double>();
+        var rowEnds = new ArrayList<Double>(); // the x coordinate up to which each row is occupied
         for (var interval : faultsAndOperations()) {
             double from = x(interval.from());
             double until = Math.max(from + 2, x(interval.until()));
-            double label =
-                    Math.min(from + 4, RIGHT - CHARACTER_WIDTH * interval.text().length());
+            double labelWidth = CHARACTER_WIDTH * interval.text().length();
+            double labelLeft = Math.min(from + 4, RIGHT - labelWidth);
+
             int row = 0;
-            while (row < rowEnds.size() && rowEnds.get(row) > Math.min(from, label)) {
+            while (row < rowEnds.size() && rowEnds.get(row) > Math.min(from, labelLeft)) {
                 row++;
             }
             if (row == rowEnds.size()) {
                 rowEnds.add(0.0);
             }
-            rowEnds.set(
-                    row,
-                    Math.max(until, label + CHARACTER_WIDTH * interval.text().length()));
+            rowEnds.set(row, Math.max(until, labelLeft + labelWidth));
+
             int y = AXIS_HEIGHT + row * INTERVAL_HEIGHT;
-            shapes.add(box(from, y, until - from, INTERVAL_HEIGHT - 2, interval.style()));
-            shapes.add(text(label, y + 12, interval.text(), "name"));
+            shapes.add(box(from, y, until - from, INTERVAL_HEIGHT - 2, interval.cssClass()));
+            shapes.add(text(labelLeft, y + 12, interval.text(), "name"));
         }
         return rowEnds.size();
     }
@@ -157,7 +171,7 @@ final class HistoryChart {
     private List<Interval> faultsAndOperations() {
         var intervals = new ArrayList<Interval>();
         for (var event : history.events()) {
-            boolean isFaultStart = event.event() == Kind.FAULT && !event.has(Mark.FAULT_ENDED);
+            boolean isFaultStart = event.event() == Kind.FAULT && !event.hasMark(Mark.FAULT_ENDED);
             if (event.until().isPresent() || isFaultStart) {
                 String text = event.node().map(node -> node + ": ").orElse("") + event.detail();
                 intervals.add(new Interval(
@@ -180,8 +194,8 @@ final class HistoryChart {
                 .toList();
         drawBars(nodeEvents, barTop);
         drawSymbols(nodeEvents, barTop);
-        annotate(nodeEvents, Mark.TOMBSTONE_PURGED, barTop - LOWER_ROW, "tombstone purged");
-        annotate(nodeEvents, Mark.TOMBSTONE_OMITTED, barTop - UPPER_ROW, "read omits the expired tombstone");
+        labelLastMarked(nodeEvents, Mark.TOMBSTONE_PURGED, barTop - LOWER_ROW, "tombstone purged");
+        labelLastMarked(nodeEvents, Mark.TOMBSTONE_OMITTED, barTop - UPPER_ROW, "read omits the expired tombstone");
     }
 
     /** Draws one bar for each period in which the replica's data does not change. */
@@ -210,53 +224,58 @@ final class HistoryChart {
             if (isFirstInSlot) {
                 boolean isInUpperRow = event.event() == Kind.READ || event.event() == Kind.HINTED;
                 int y = barTop - (isInUpperRow ? UPPER_ROW : LOWER_ROW);
-                shapes.add(text(x(event.at()), y, symbol, isLoss(event) ? "faulty" : "symbol")
+                shapes.add(text(x(event.at()), y, symbol, isDataOrTombstoneLoss(event) ? "faulty" : "symbol")
                         .with("text-anchor", "middle")
                         .add(title(describe(event))));
             }
         }
     }
 
-    private static boolean isLoss(Entry event) {
-        return event.event() == Kind.LOST || event.has(Mark.TOMBSTONE_PURGED) || event.has(Mark.TOMBSTONE_OMITTED);
+    private static boolean isDataOrTombstoneLoss(Entry event) {
+        return event.event() == Kind.LOST
+                || event.hasMark(Mark.TOMBSTONE_PURGED)
+                || event.hasMark(Mark.TOMBSTONE_OMITTED);
     }
 
     /** Writes a label to the left of the last event with the given mark. */
-    private void annotate(List<Entry> events, Mark mark, int y, String label) {
+    private void labelLastMarked(List<Entry> events, Mark mark, int y, String label) {
         events.stream()
-                .filter(event -> event.has(mark))
+                .filter(event -> event.hasMark(mark))
                 .reduce((earlier, later) -> later)
                 .ifPresent(event -> shapes.add(
                         text(x(event.at()) - 8, y, label, "faulty halo").with("text-anchor", "end")));
     }
 
-    private void drawBar(int y, Duration from, Duration until, String holds) {
+    /** Draws the bar for one period. Its label is truncated to fit, and is omitted if too little of it would remain. */
+    private void drawBar(int y, Duration from, Duration until, String content) {
         double width = x(until) - x(from);
         if (from.equals(until)) {
             return;
         }
-        String style = switch (holds) {
+        String cssClass = switch (content) {
             case StoredValues.NOTHING -> "nothing";
             case StoredValues.DELETED -> "tombstone";
             default -> "value";
         };
-        var box = box(x(from), y, Math.max(width, 0.5), BAR_HEIGHT, style)
-                .add(title(holds + ", from " + Amounts.timestamp(from)));
-        shapes.add(style.equals("value") ? box.with("fill", colour(holds)) : box);
+        var box = box(x(from), y, Math.max(width, 0.5), BAR_HEIGHT, cssClass)
+                .add(title(content + ", from " + Amounts.timestamp(from)));
+        shapes.add(cssClass.equals("value") ? box.with("fill", assignColour(content)) : box);
+
         int maxCharacters = (int) ((width - 6) / CHARACTER_WIDTH);
-        String label = holds.length() <= maxCharacters ? holds : holds.replaceFirst("^value ", "");
-        if (label.length() <= maxCharacters || maxCharacters > 8) {
+        String label = content.length() <= maxCharacters ? content : content.replaceFirst("^value ", "");
+        if (label.length() <= maxCharacters || maxCharacters > UNREADABLE_LABEL_LENGTH) {
             shapes.add(text(
                     x(from) + 4,
                     y + 17,
-                    HtmlParts.shortened(label, maxCharacters),
-                    style.equals("value") ? "dark" : "name"));
+                    HtmlParts.truncate(label, maxCharacters),
+                    cssClass.equals("value") ? "dark" : "name"));
         }
     }
 
-    private String colour(String holds) {
-        int hue = (int) ((210 + colours.size() * GOLDEN_ANGLE) % 360);
-        return colours.computeIfAbsent(holds, any -> "hsl(" + hue + ",60%,78%)");
+    /** Returns the colour of a value, and assigns the next hue if the value has no colour yet. */
+    private String assignColour(String content) {
+        int hue = (int) ((FIRST_HUE + colours.size() * GOLDEN_ANGLE) % 360);
+        return colours.computeIfAbsent(content, any -> "hsl(" + hue + ",60%,78%)");
     }
 
     private static String describe(Entry event) {
@@ -273,20 +292,20 @@ final class HistoryChart {
         return element("title").text(text);
     }
 
-    private static Element text(double x, int y, String text, String style) {
-        return element("text", style).with("x", x).with("y", y).text(text);
+    private static Element text(double x, int y, String text, String cssClass) {
+        return element("text", cssClass).with("x", x).with("y", y).text(text);
     }
 
-    private static Element line(double x, int from, int to, String style) {
-        return element("line", style)
+    private static Element line(double x, int from, int to, String cssClass) {
+        return element("line", cssClass)
                 .with("x1", x)
                 .with("x2", x)
                 .with("y1", from)
                 .with("y2", to);
     }
 
-    private static Element box(double x, int y, double width, int height, String style) {
-        return element("rect", style)
+    private static Element box(double x, int y, double width, int height, String cssClass) {
+        return element("rect", cssClass)
                 .with("x", x)
                 .with("y", y)
                 .with("width", width)

@@ -15,6 +15,7 @@ import java.util.List;
 /** The section of the report that explains a failed data check: the failure, a chart of the replicas, and the events. */
 public final class HistorySection {
     private static final int ROWS_MAX = 1_000;
+    private static final String SIGN_HEADING = "";
 
     private HistorySection() {}
 
@@ -27,9 +28,9 @@ public final class HistorySection {
         var events = history.events();
         var failure =
                 events.stream().filter(event -> event.event() == Kind.FAILED).findFirst();
-        int end = failure.map(events::indexOf).orElse(events.size());
-        var recentEvents = events.subList(Math.max(0, end - ROWS_MAX), end);
-        String caption = (recentEvents.size() == end ? "All " : "The last ")
+        int failureIndex = failure.map(events::indexOf).orElse(events.size());
+        var recentEvents = events.subList(Math.max(0, failureIndex - ROWS_MAX), failureIndex);
+        String caption = (recentEvents.size() == failureIndex ? "All " : "The last ")
                 + Amounts.count(recentEvents.size(), "event") + " before the failure";
         var explainingEvents =
                 events.stream().filter(event -> event.focus().isPresent()).toList();
@@ -50,7 +51,10 @@ public final class HistorySection {
                         .add(element("code").text(command + " --all")));
     }
 
-    /** Returns what went wrong with the data. The header or the table of checks has the whole message. */
+    /**
+     * Returns the headline of the first violation that concerns the data in this history, or else the location of the
+     * data. The full message is in the page's header or in the table of checks.
+     */
     private static String headline(KeyHistory history, RunResult run) {
         var findings = new ArrayList<>(run.failure().stream().toList());
         run.invariants().forEach(check -> findings.addAll(check.findings()));
@@ -66,14 +70,17 @@ public final class HistorySection {
     private static Element table(String caption, List<Entry> events) {
         return HtmlTable.of(
                 caption,
-                table(events).without(""),
+                table(events).withoutColumns(SIGN_HEADING),
                 event -> event.event() + event.focus().map(focus -> " " + focus).orElse(""));
     }
 
-    /** Returns the events as a table. The sign of an event's focus has a column without a heading; HTML shows it with the time. */
+    /**
+     * Returns the events as a table. The events that explain the failure are marked with a sign. As text, the sign is in
+     * a first column without a heading. In HTML, the sign precedes the time.
+     */
     public static DataTable<Entry> table(List<Entry> events) {
         return DataTable.of(events)
-                .text("", event -> event.focus().map(KeyHistory.Focus::sign))
+                .text(SIGN_HEADING, event -> event.focus().map(KeyHistory.Focus::sign))
                 .timestamp("Time", Entry::at)
                 .csv("at")
                 .html((event, time) -> element("td", "number")

@@ -38,7 +38,7 @@ public final class HtmlPage {
     }
 
     /** Returns a page whose inline script may connect to the server that served the page. */
-    static String live(String title, String css, List<? extends Markup> body, String script) {
+    static String withLiveScript(String title, String css, List<? extends Markup> body, String script) {
         return chartPage(title, css, POLICY + "; connect-src 'self'", body, script);
     }
 

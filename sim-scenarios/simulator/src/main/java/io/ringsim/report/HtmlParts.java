@@ -31,12 +31,12 @@ final class HtmlParts {
         return element("td").add(verdict(isGood, word));
     }
 
-    static String shortened(String text, int length) {
+    static String truncate(String text, int length) {
         return text.length() <= length ? text : text.substring(0, length - 1) + "\u2026";
     }
 
     /** Returns {@code before → after}, with a dash in place of an empty value. */
-    static String change(String before, String after) {
+    static String formatChange(String before, String after) {
         if (before.isEmpty() || after.isEmpty()) {
             return before.isEmpty() ? "\u2013 \u2192 " + after : before + " \u2192 \u2013";
         }

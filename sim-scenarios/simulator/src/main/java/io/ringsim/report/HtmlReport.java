@@ -13,8 +13,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The self-contained HTML report of a run: the verdict, the charts of its bounds, the player, then the tables. The same facts are available
- * without JavaScript, in print and to a screen reader.
+ * The self-contained HTML report of a run. It shows the verdict, then the player, which charts and animates the run, and
+ * then the tables. The same facts are available without JavaScript, in print and to a screen reader.
  */
 final class HtmlReport {
     /** The player's resources, loaded and bundled once for all pages. */
@@ -25,40 +25,44 @@ final class HtmlReport {
     }
 
     private final StoredRun stored;
-    private final boolean isInFolder;
+    private final boolean linksToFolder;
     private final RunResult run;
     private final List<NodeTable.Row> nodes;
 
-    private HtmlReport(StoredRun stored, boolean isInFolder) {
+    private HtmlReport(StoredRun stored, boolean linksToFolder) {
         this.stored = stored;
-        this.isInFolder = isInFolder;
+        this.linksToFolder = linksToFolder;
         this.run = stored.result();
-        this.nodes = NodeTable.rows(stored.before(), run.nodes());
+        this.nodes = NodeTable.rows(stored.initialNodes(), run.nodes());
     }
 
-    /** Returns the report. If {@code isInFolder} is true, the report links to the other files of the run folder. */
-    static String of(StoredRun run, boolean isInFolder) {
-        return of(run, run.keyHistory(), isInFolder);
+    /** Returns a report that does not link to other files. */
+    static String renderStandalone(StoredRun run) {
+        var keyHistory = run.readKeyHistory();
+        return new HtmlReport(run, /* linksToFolder= */ false).page(keyHistory);
     }
 
-    /** Returns the report without reading the run folder, which {@link Json} cannot do with every version of Jackson. */
-    static String of(StoredRun run, Optional<KeyHistory> keyHistory, boolean isInFolder) {
-        return new HtmlReport(run, isInFolder).page(keyHistory);
+    /**
+     * Returns the report that links to the other files of the run folder. The key history is passed in rather than read
+     * from the folder, because this method also runs in JUnit tests, whose Jackson may be too old for {@link Json} to read.
+     */
+    static String renderForFolder(StoredRun run, Optional<KeyHistory> keyHistory) {
+        return new HtmlReport(run, /* linksToFolder= */ true).page(keyHistory);
     }
 
     /** Returns the page for a run in progress, which receives updates from the server. */
-    static String live(StoredRun run, String json) {
+    static String renderLive(StoredRun run, String json) {
         var body = new ArrayList<Element>();
-        body.add(Headline.live(run));
+        body.add(Headline.liveHeader(run));
         body.add(element("main")
                 .add(new Markup.Verbatim(Script.resource("live.html")))
                 .add(new Markup.Verbatim(Player.HTML)));
-        body.add(data(json));
-        return HtmlPage.live(
+        body.add(jsonScript(json));
+        return HtmlPage.withLiveScript(
                 run.result().scenario() + ", live", Player.CSS + Script.resource("live.css"), body, Player.SCRIPT);
     }
 
-    private static Element data(String json) {
+    private static Element jsonScript(String json) {
         return element("script")
                 .with("type", "application/json")
                 .with("id", "run")
@@ -76,22 +80,22 @@ final class HtmlReport {
         body.add(Headline.of(stored));
         keyHistory.map(this::historySection).ifPresent(body::add);
         body.add(main);
-        if (isInFolder) {
+        if (linksToFolder) {
             body.add(footer());
         }
 
-        var title = run.scenario() + ", seed " + run.seed() + ": " + RunJson.word(run.outcome());
+        var title = run.scenario() + ", seed " + run.seed() + ": " + RunJson.lowerCaseName(run.outcome());
         if (!hasPlayer) {
             return HtmlPage.of(title, Player.CSS, body);
         }
-        body.add(data(PlayJson.of(stored)));
+        body.add(jsonScript(PlayJson.of(stored)));
         return HtmlPage.withCharts(title, Player.CSS, body, Player.SCRIPT);
     }
 
     private Element historySection(KeyHistory history) {
         String heading = "History of "
                 + history.location().key().map(key -> "key " + key).orElse("a range");
-        return section("history", heading, HistorySection.of(history, run, StoredRun.explain(stored.folder())));
+        return section("history", heading, HistorySection.of(history, run, StoredRun.explainCommand(stored.folder())));
     }
 
     private List<Element> sections() {
@@ -99,13 +103,13 @@ final class HtmlReport {
         run.clients()
                 .ifPresent(clients ->
                         sections.add(section("clients", "Client requests", List.of(LoadTables.clients(clients)))));
-        sections.add(section("checks", "Checks", Checks.of(run)));
+        sections.add(section("checks", "Checks", ChecksSection.of(run)));
         sections.add(collapsible("operations", "Operations", List.of(Operations.table(run))));
         if (!nodes.isEmpty()) {
             sections.add(collapsible(
                     "nodes",
                     "Nodes before and after",
-                    List.of(NodeTable.html(nodes), BalanceTable.table(stored.before(), run.nodes()))));
+                    List.of(NodeTable.html(nodes), BalanceTable.table(stored.initialNodes(), run.nodes()))));
         }
         if (!run.resources().isEmpty()) {
             var caption = "On the busiest node. Above 100%, the demand exceeded the capacity";
@@ -120,7 +124,7 @@ final class HtmlReport {
         sections.add(collapsible(
                 "identity",
                 "Run details",
-                List.of(Headline.answer(Answer.of(run), List.of()), Headline.identity(stored))));
+                List.of(Headline.answerList(Answer.of(run), List.of()), Headline.runDetails(stored))));
         return sections;
     }
 
@@ -145,7 +149,8 @@ final class HtmlReport {
                 .timestamp("Time", RunEvent::at)
                 .text("Node", RunEvent::subject)
                 .text("Event", event -> event.briefText().orElseGet(() -> LogLine.describe(event)));
-        return List.of(HtmlTable.first(stored.events().size(), stored.eventCount(), "event", "events.ndjson", table));
+        return List.of(
+                HtmlTable.ofFirstRows(stored.events().size(), stored.eventCount(), "event", "events.ndjson", table));
     }
 
     private static Element footer() {

@@ -35,8 +35,14 @@ public final class HtmlTable {
                         .add(element("tbody").add(rows)));
     }
 
-    /** Renders at most {@code limit} rows. The caption counts all {@code total} rows, and names the file that has them. */
-    static <R> Element first(int limit, long total, String noun, String file, DataTable<R> table) {
+    /**
+     * Renders at most {@code limit} rows.
+     *
+     * @param total the number of rows that exist, which the caption states
+     * @param noun the singular word for a row, such as {@code event}
+     * @param file the file that has all rows, to which the caption refers if rows are omitted
+     */
+    static <R> Element ofFirstRows(int limit, long total, String noun, String file, DataTable<R> table) {
         var rows = table.rows().stream().limit(limit).toList();
         var totalText = Amounts.count(total, noun);
         return of(

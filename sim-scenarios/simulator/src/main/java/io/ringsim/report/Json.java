@@ -48,7 +48,6 @@ import java.time.format.DateTimeParseException;
 import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.function.Function;
 
 /**
@@ -59,29 +58,16 @@ import java.util.function.Function;
  * {@code [left, right]}.
  *
  * <p>Writing must work with Jackson 2.11, because JUnit tests write reports with the Jackson of their Akka application.
- * Only the commands read run folders, and they bring their own version.
+ * Reading may use newer features, because only the commands read run folders, and they bundle their own Jackson.
  *
  * <p>Loading this class loads jackson-databind, so code that prints only text should not call it.
  */
 public final class Json {
     private static final String RESTORE_ADVICE = "restore the file, or run the scenario again";
 
-    private static final Map<Class<?>, String> TYPE_DESCRIPTIONS = Map.of(
-            String.class, "a string",
-            int.class, "an integer",
-            long.class, "an integer",
-            Long.class, "an integer",
-            double.class, "a number",
-            boolean.class, "true or false",
-            Duration.class, "an ISO-8601 duration",
-            NodeId.class, "a node name");
-
     private static final ObjectMapper MAPPER = JsonMapper.builder()
-            .addModules(new Jdk8Module(), scalars())
-            .annotationIntrospector(
-                    PackageVersion.VERSION.getMinorVersion() < 12
-                            ? new RecordFields()
-                            : new JacksonAnnotationIntrospector())
+            .addModules(new Jdk8Module(), scalarModule())
+            .annotationIntrospector(supportsRecords() ? new JacksonAnnotationIntrospector() : new RecordFields())
             .defaultPropertyInclusion(JsonInclude.Value.construct(Include.NON_ABSENT, Include.ALWAYS))
             .disable(MapperFeature.AUTO_DETECT_IS_GETTERS, MapperFeature.ALLOW_COERCION_OF_SCALARS)
             .enable(MapperFeature.ACCEPT_CASE_INSENSITIVE_ENUMS)
@@ -173,7 +159,17 @@ public final class Json {
         if (type.isEnum()) {
             return "one of " + List.of(type.getEnumConstants());
         }
-        return TYPE_DESCRIPTIONS.getOrDefault(type, Collection.class.isAssignableFrom(type) ? "an array" : "an object");
+        if (type == NodeId.class) {
+            return "a node name";
+        }
+        return switch (type.getName()) {
+            case "java.lang.String" -> "a string";
+            case "int", "long", "java.lang.Long" -> "an integer";
+            case "double" -> "a number";
+            case "boolean" -> "true or false";
+            case "java.time.Duration" -> "an ISO-8601 duration";
+            default -> Collection.class.isAssignableFrom(type) ? "an array" : "an object";
+        };
     }
 
     private static String write(ObjectWriter writer, Object value) {
@@ -184,7 +180,12 @@ public final class Json {
         }
     }
 
-    private static SimpleModule scalars() {
+    /** Returns whether the Jackson on the class path is 2.12 or newer. */
+    private static boolean supportsRecords() {
+        return PackageVersion.VERSION.getMinorVersion() >= 12;
+    }
+
+    private static SimpleModule scalarModule() {
         return new SimpleModule()
                 .addSerializer(Duration.class, ToStringSerializer.instance)
                 .addSerializer(NodeId.class, ToStringSerializer.instance)
@@ -202,9 +203,12 @@ public final class Json {
                 .addDeserializer(NodeId.class, new FromString<>(NodeId.class, NodeId::new));
     }
 
-    /** A separate class, so that writing does not load the limits, which older versions of Jackson lack. */
+    /**
+     * Parses JSON within size limits. This is a separate class so that writing JSON does not load
+     * {@link StreamReadConstraints}, which older versions of Jackson lack.
+     */
     private static final class Parser {
-        /** The limits for files. A token of a parsed tree uses up to 100 bytes of heap. */
+        /** Bounds the memory that a parsed file can use. Each JSON token takes up to 100 bytes of heap in the tree. */
         private static final StreamReadConstraints LIMITS = StreamReadConstraints.builder()
                 .maxNestingDepth(100)
                 .maxTokenCount(Source.MAX_BYTES / 32)

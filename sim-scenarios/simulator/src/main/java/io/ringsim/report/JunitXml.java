@@ -25,7 +25,7 @@ public final class JunitXml {
         return document(group(
                 "testsuite",
                 run.scenario(),
-                List.of(testcase(run.scenario(), run, "").add(checks))));
+                List.of(testcase(run.scenario(), run, /* footer= */ "").add(checks))));
     }
 
     /** Returns the test case of a run. If the run did not pass, its text ends with {@code footer}. */
@@ -34,7 +34,7 @@ public final class JunitXml {
         if (run.outcome() == RunResult.Verdict.PASSED) {
             return test.add(warnings(run));
         }
-        String detail = run.endedBy(EarlyEnd.Kind.ERROR)
+        String detail = run.wasEndedBy(EarlyEnd.Kind.ERROR)
                 ? run.earlyEnd().orElseThrow().reason()
                 : run.summary() + "\n" + checkLines(run, CheckSelection.FAILING);
         return test.add(element(run.outcome() == RunResult.Verdict.FAILED ? "failure" : "error")
@@ -80,9 +80,9 @@ public final class JunitXml {
         }
         for (var invariant : run.invariants()) {
             if (selection == CheckSelection.ALL || invariant.failsRun()) {
-                text.append(invariant.name() + ": " + CheckText.status(invariant) + ": " + CheckText.detail(invariant)
-                        + "\n");
-                CheckText.tolerated(invariant).forEach(line -> text.append(line.indent(2)));
+                text.append(invariant.name() + ": " + CheckText.describeStatus(invariant) + ": "
+                        + CheckText.describeDetail(invariant) + "\n");
+                CheckText.describeTolerated(invariant).forEach(line -> text.append(line.indent(2)));
             }
         }
         return text.toString();
@@ -95,6 +95,7 @@ public final class JunitXml {
         return text.isEmpty() ? List.of() : List.of(element("system-err").text(text));
     }
 
+    /** Counts the elements with the given tag in a tree of markup. */
     private static long count(Markup markup, String tag) {
         if (!(markup instanceof Element parent)) {
             return 0;

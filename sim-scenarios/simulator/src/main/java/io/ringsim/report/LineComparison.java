@@ -14,8 +14,8 @@ final class LineComparison {
 
     private final BiPredicate<String, String> matcher;
     private final Deque<String> context = new ArrayDeque<>();
-    private long count;
-    private Optional<Divergence> found = Optional.empty();
+    private long matchingLines;
+    private Optional<Divergence> divergence = Optional.empty();
 
     LineComparison(BiPredicate<String, String> matcher) {
         this.matcher = matcher;
@@ -26,37 +26,39 @@ final class LineComparison {
      * difference onwards.
      */
     boolean compareNext(@Nullable String first, @Nullable String second) {
-        if (found.isPresent()) {
+        if (divergence.isPresent()) {
             return false;
         }
         if (first != null && second != null && matcher.test(first, second)) {
-            count++;
+            matchingLines++;
             context.addLast(first);
             if (context.size() > CONTEXT_LINES) {
                 context.removeFirst();
             }
             return true;
         }
-        found = Optional.of(divergence(Optional.ofNullable(first), Optional.ofNullable(second)));
+        divergence = Optional.of(describeDifference(Optional.ofNullable(first), Optional.ofNullable(second)));
         return false;
     }
 
-    private Divergence divergence(Optional<String> first, Optional<String> second) {
+    private Divergence describeDifference(Optional<String> first, Optional<String> second) {
         var firstLine = first.map(EventLine::new);
         var secondLine = second.map(EventLine::new);
         return new Divergence(
-                count,
+                matchingLines,
                 context.stream().map(line -> new EventLine(line).describe()).toList(),
                 firstLine.map(EventLine::describe),
                 secondLine.map(EventLine::describe),
                 firstLine.flatMap(line -> secondLine.map(line::differences)).orElse(List.of()));
     }
 
-    long count() {
-        return count;
+    /** Returns the number of leading lines that match. */
+    long matchingLines() {
+        return matchingLines;
     }
 
-    Optional<Divergence> found() {
-        return found;
+    /** Returns the first difference, or empty if all lines so far match. */
+    Optional<Divergence> divergence() {
+        return divergence;
     }
 }

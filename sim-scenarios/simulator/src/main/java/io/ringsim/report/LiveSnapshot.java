@@ -1,8 +1,6 @@
 package io.ringsim.report;
 
-import io.ringsim.history.RunResult;
 import io.ringsim.trace.StepTrace;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
@@ -42,18 +40,13 @@ public record LiveSnapshot(StoredRun run, Optional<Control> control) {
      */
     public record Playground(String next, List<List<String>> racks, List<StepTrace.Traced> requests) {}
 
-    /** Returns the recording as a run that has no folder on disk. */
-    public static StoredRun of(RunRecord run, RunResult now) {
-        return run.with(now, Path.of(""));
-    }
-
     /** Returns the HTML page that displays this snapshot and subscribes to later ones. */
     public String page() {
-        return HtmlReport.live(run, json());
+        return HtmlReport.renderLive(run, json());
     }
 
     /** Returns this snapshot as one line of JSON. */
     public String json() {
-        return PlayJson.live(run, control);
+        return PlayJson.ofLiveRun(run, control);
     }
 }

@@ -16,7 +16,8 @@ public final class LoadTables {
     /**
      * The total or one group of requests.
      *
-     * @param startsBlock whether the row is the first of its dimension, or of the phases of its step
+     * @param startsBlock whether the row is the first of a block. A block holds the groups of one dimension, such as all
+     *     consistency levels, or the phases of one step.
      */
     public record ClientRow(String label, RequestStats stats, boolean startsBlock) {}
 
@@ -24,7 +25,7 @@ public final class LoadTables {
 
     /** Returns a table with the total and the given groups. */
     public static DataTable<ClientRow> clients(RequestStats total, List<RequestGroup> groups) {
-        var rows = new ArrayList<>(List.of(new ClientRow("all", total, false)));
+        var rows = new ArrayList<>(List.of(new ClientRow("all", total, /* startsBlock= */ false)));
         String previousBlock = "";
         for (var group : groups) {
             String block =

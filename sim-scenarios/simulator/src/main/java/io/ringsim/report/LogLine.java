@@ -26,11 +26,11 @@ final class LogLine {
      * fields.
      */
     static String describe(RunEvent event) {
-        return event.logText().or(() -> EventJson.untyped(event).logText()).orElseThrow();
+        return event.logText().or(() -> EventJson.toUntyped(event).logText()).orElseThrow();
     }
 
-    static String verdict(RunResult run) {
-        return oneLine(Amounts.timestamp(run.virtualTime()) + " " + RunJson.word(run.outcome())
+    static String formatVerdict(RunResult run) {
+        return oneLine(Amounts.timestamp(run.virtualTime()) + " " + RunJson.lowerCaseName(run.outcome())
                 + (run.summary().isEmpty() ? "" : ": " + run.summary()) + "; " + run.scenario() + " seed " + run.seed()
                 + ", " + Amounts.count(run.events(), "event") + ", trace " + run.traceHash());
     }

@@ -22,17 +22,21 @@ final class LogLines {
     private static final Duration WINDOW = Duration.ofSeconds(10);
     private static final int NAMES_MAX = 5;
 
-    /** The same mark of one peer by several nodes. */
-    private record Marks(NodeId peer, boolean isUp, SortedMap<NodeId, Duration> observers) {}
+    /**
+     * The nodes that have marked one peer UP, or that have marked it DOWN. They share one line of the log.
+     *
+     * @param observers the time at which each node marked the peer
+     */
+    private record MarkGroup(NodeId peer, boolean isUp, SortedMap<NodeId, Duration> observers) {}
 
-    /** An event, with the marks that it was the first to make. */
-    private record PendingLine(RunEvent event, List<Marks> marks) {}
+    /** An event that is held back, with the groups that it opened by being the first to mark a peer UP or DOWN. */
+    private record PendingLine(RunEvent event, List<MarkGroup> openedGroups) {}
 
     private final Consumer<String> output;
     private final Deque<PendingLine> pendingLines = new ArrayDeque<>();
 
-    /** For each peer, the unwritten marks that further observers can still join. */
-    private final Map<NodeId, Marks> openMarks = new TreeMap<>();
+    /** For each peer, the group whose line is not written yet, so that more observers can still join it. */
+    private final Map<NodeId, MarkGroup> openGroups = new TreeMap<>();
 
     LogLines(Consumer<String> output) {
         this.output = output;
@@ -41,29 +45,29 @@ final class LogLines {
     void add(RunEvent event) {
         flushBefore(event.at().minus(WINDOW));
 
-        List<Marks> newMarks = event instanceof RunEvent.LivenessChanged change ? recordMarks(change) : List.of();
+        List<MarkGroup> newGroups = event instanceof RunEvent.LivenessChanged change ? addToGroups(change) : List.of();
         if (LogLine.isLogged(event)) {
-            pendingLines.add(new PendingLine(event, newMarks));
+            pendingLines.add(new PendingLine(event, newGroups));
         }
-        if (openMarks.isEmpty()) {
+        if (openGroups.isEmpty()) {
             flush();
         }
     }
 
-    /** Adds the observer to the open marks of each peer. Returns the marks that this event opened. */
-    private List<Marks> recordMarks(RunEvent.LivenessChanged change) {
-        var newMarks = new ArrayList<Marks>();
+    /** Adds the observing node to the open group of each peer that it marked. Returns the groups that were opened. */
+    private List<MarkGroup> addToGroups(RunEvent.LivenessChanged change) {
+        var newGroups = new ArrayList<MarkGroup>();
         boolean isUp = change.down().isEmpty();
         for (var peer : isUp ? change.up() : change.down()) {
-            var marks = openMarks.get(peer);
-            if (marks == null || marks.isUp() != isUp) {
-                marks = new Marks(peer, isUp, new TreeMap<>());
-                openMarks.put(peer, marks);
-                newMarks.add(marks);
+            var group = openGroups.get(peer);
+            if (group == null || group.isUp() != isUp) {
+                group = new MarkGroup(peer, isUp, new TreeMap<>());
+                openGroups.put(peer, group);
+                newGroups.add(group);
             }
-            marks.observers().put(change.node(), change.at());
+            group.observers().put(change.node(), change.at());
         }
-        return newMarks;
+        return newGroups;
     }
 
     private void flushBefore(Duration time) {
@@ -83,20 +87,20 @@ final class LogLines {
         if (!(line.event() instanceof RunEvent.LivenessChanged)) {
             output.accept(LogLine.of(line.event()));
         }
-        for (var marks : line.marks()) {
-            openMarks.remove(marks.peer(), marks);
-            output.accept(Amounts.timestamp(line.event().at()) + " " + describe(marks));
+        for (var group : line.openedGroups()) {
+            openGroups.remove(group.peer(), group);
+            output.accept(Amounts.timestamp(line.event().at()) + " " + describe(group));
         }
     }
 
-    private static String describe(Marks marks) {
-        var nodes = marks.observers().keySet().stream().map(NodeId::value).toList();
-        var state = marks.isUp() ? " up" : " down";
+    private static String describe(MarkGroup group) {
+        var nodes = group.observers().keySet().stream().map(NodeId::value).toList();
+        var state = group.isUp() ? " up" : " down";
         if (nodes.size() == 1) {
-            return nodes.get(0) + " marks " + marks.peer() + state;
+            return nodes.get(0) + " marks " + group.peer() + state;
         }
-        return marks.peer() + " is marked" + state + " by "
+        return group.peer() + " is marked" + state + " by "
                 + (nodes.size() > NAMES_MAX ? nodes.size() + " nodes" : String.join(" ", nodes)) + ", the last at "
-                + Amounts.timestamp(Collections.max(marks.observers().values()));
+                + Amounts.timestamp(Collections.max(group.observers().values()));
     }
 }

@@ -12,7 +12,9 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * The metrics of every node, as their highest values in intervals that all nodes share. A larger ring gets fewer intervals.
+ * The data for a chart of per-node metrics over time. The run is divided into intervals that are the same for all nodes,
+ * and each cell holds the peak of a metric on one node in one interval. A larger ring gets fewer intervals, which bounds
+ * the size of the report.
  *
  * @param edges the bounds of the intervals, in milliseconds
  * @param nodes for each node with an event, the values of each metric in each interval; the
@@ -28,7 +30,7 @@ record NodeGrid(List<Long> edges, SortedMap<String, List<List<Long>>> nodes) {
     private record Sample(NodeId node, long start, List<Long> values) {}
 
     /** Returns the percentages of CPU, disk, network in and network out. */
-    static NodeGrid ofUtilization(List<Utilization> events, long end) {
+    static NodeGrid ofUtilization(List<Utilization> events, long endMillis) {
         return of(
                 events.stream()
                         .map(event -> new Sample(
@@ -36,25 +38,25 @@ record NodeGrid(List<Long> edges, SortedMap<String, List<List<Long>>> nodes) {
                                 event.at().toMillis() - event.millis(),
                                 List.of(event.cpu(), event.disk(), event.networkIn(), event.networkOut())))
                         .toList(),
-                end);
+                endMillis);
     }
 
     /** Returns the compaction backlog in bytes, and the pending hints. */
-    static NodeGrid ofBacklogs(List<Backlog> events, long end) {
+    static NodeGrid ofBacklogs(List<Backlog> events, long endMillis) {
         return of(
                 events.stream()
                         .map(event -> new Sample(
                                 event.node(), event.at().toMillis(), List.of(event.compactionBytes(), event.hints())))
                         .toList(),
-                end);
+                endMillis);
     }
 
-    private static NodeGrid of(List<Sample> samples, long end) {
+    private static NodeGrid of(List<Sample> samples, long endMillis) {
         var samplesByNode = samples.stream()
                 .collect(Collectors.groupingBy(sample -> sample.node().value(), TreeMap::new, Collectors.toList()));
         int maxIntervals =
                 Math.min(INTERVALS_MAX, Math.max(INTERVALS_MIN, CELLS_MAX / Math.max(1, samplesByNode.size())));
-        List<Long> edges = chooseEdges(samples, end, maxIntervals);
+        List<Long> edges = chooseEdges(samples, endMillis, maxIntervals);
 
         var nodes = new TreeMap<String, List<List<Long>>>();
         samplesByNode.forEach((node, nodeSamples) -> nodes.put(node, peaksByMetric(nodeSamples, edges)));
@@ -62,28 +64,32 @@ record NodeGrid(List<Long> edges, SortedMap<String, List<List<Long>>> nodes) {
     }
 
     /** Starts with an interval for each sample, and merges ever wider intervals until at most {@code maxIntervals} remain. */
-    private static List<Long> chooseEdges(List<Sample> samples, long end, int maxIntervals) {
-        var times = Stream.concat(Stream.of(0L, end), samples.stream().map(Sample::start))
-                .filter(time -> time <= end)
+    private static List<Long> chooseEdges(List<Sample> samples, long endMillis, int maxIntervals) {
+        var times = Stream.concat(Stream.of(0L, endMillis), samples.stream().map(Sample::start))
+                .filter(time -> time <= endMillis)
                 .distinct()
                 .sorted()
                 .toList();
-        for (long width = MIN_WIDTH_MILLIS; ; width = width * 3 / 2) {
-            List<Long> edges = mergeShortIntervals(times, width);
+        for (long widthMillis = MIN_WIDTH_MILLIS; ; widthMillis = widthMillis * 3 / 2) {
+            List<Long> edges = mergeShortIntervals(times, widthMillis);
             if (edges.size() <= maxIntervals + 1) {
                 return edges;
             }
         }
     }
 
-    /** Merges short intervals up to the given width. A long interval keeps its start, so it does not prolong a burst before it. */
-    private static List<Long> mergeShortIntervals(List<Long> times, long width) {
+    /**
+     * Merges consecutive short intervals until they reach the given width, and returns the remaining edges. An interval
+     * that is already wide enough is never merged with its predecessor, because a short burst in the predecessor would
+     * then appear to last for the whole interval.
+     */
+    private static List<Long> mergeShortIntervals(List<Long> times, long widthMillis) {
         var edges = new ArrayList<Long>();
         for (int i = 0; i < times.size(); i++) {
             long time = times.get(i);
             boolean isEndpoint = i == 0 || i == times.size() - 1;
-            boolean bordersWideInterval =
-                    !isEndpoint && (time - edges.get(edges.size() - 1) >= width || times.get(i + 1) - time >= width);
+            boolean bordersWideInterval = !isEndpoint
+                    && (time - edges.get(edges.size() - 1) >= widthMillis || times.get(i + 1) - time >= widthMillis);
             if (isEndpoint || bordersWideInterval) {
                 edges.add(time);
             }
@@ -93,21 +99,28 @@ record NodeGrid(List<Long> edges, SortedMap<String, List<List<Long>>> nodes) {
 
     private static List<List<Long>> peaksByMetric(List<Sample> samples, List<Long> edges) {
         return IntStream.range(0, samples.get(0).values().size())
-                .mapToObj(metric -> peaks(samples, metric, edges))
+                .mapToObj(metricIndex -> peaks(samples, metricIndex, edges))
                 .toList();
     }
 
-    private static List<Long> peaks(List<Sample> samples, int metric, List<Long> edges) {
+    /**
+     * Returns the peak of one metric in each interval, or an empty list if all peaks are 0.
+     *
+     * @param samples the samples of one node, in time order
+     * @param metricIndex the index of the metric in {@link Sample#values}
+     */
+    private static List<Long> peaks(List<Sample> samples, int metricIndex, List<Long> edges) {
         var peaks = new ArrayList<Long>();
-        int next = 0;
-        long value = 0;
+        int nextSample = 0;
+        long currentValue = 0;
         for (int i = 1; i < edges.size(); i++) {
-            long peak = value;
-            while (next < samples.size() && samples.get(next).start() < edges.get(i)) {
-                var sample = samples.get(next++);
-                value = sample.values().get(metric);
+            long peak = currentValue;
+            while (nextSample < samples.size() && samples.get(nextSample).start() < edges.get(i)) {
+                var sample = samples.get(nextSample);
+                nextSample++;
+                currentValue = sample.values().get(metricIndex);
                 // A sample at the start of the interval replaces the value that was carried over.
-                peak = sample.start() <= edges.get(i - 1) ? value : Math.max(peak, value);
+                peak = sample.start() <= edges.get(i - 1) ? currentValue : Math.max(peak, currentValue);
             }
             peaks.add(peak);
         }

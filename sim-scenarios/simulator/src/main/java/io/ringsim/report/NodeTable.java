@@ -38,18 +38,18 @@ final class NodeTable {
         after.forEach(node -> rows.merge(
                 node.node(),
                 new Row(node.node(), Optional.empty(), Optional.of(node)),
-                (old, now) -> new Row(old.node(), old.before(), now.after())));
+                (atStart, atEnd) -> new Row(atStart.node(), atStart.before(), atEnd.after())));
         return rows.values().stream()
                 .sorted(Comparator.comparing(row -> row.node().value(), NaturalOrder.INSTANCE))
                 .toList();
     }
 
     static Element html(List<Row> nodes) {
-        return HtmlTable.first(ROWS_MAX, nodes.size(), "node", "nodes.csv", table(nodes));
+        return HtmlTable.ofFirstRows(ROWS_MAX, nodes.size(), "node", "nodes.csv", table(nodes));
     }
 
     static String csv(StoredRun run) {
-        return Csv.of(table(rows(run.before(), run.result().nodes())));
+        return Csv.of(table(rows(run.initialNodes(), run.result().nodes())));
     }
 
     private static DataTable<Row> table(List<Row> nodes) {
@@ -63,11 +63,12 @@ final class NodeTable {
                 .text("State", NodeTable::state)
                 .number(
                         "Tokens",
-                        row -> change(row, node -> Amounts.count(node.tokens().size())))
-                .number("Load", row -> change(row, node -> Amounts.bytes(node.load())))
+                        row -> formatChange(
+                                row, node -> Amounts.count(node.tokens().size())))
+                .number("Load", row -> formatChange(row, node -> Amounts.bytes(node.load())))
                 .bytes("Received", row -> row.latest().bytesIn())
                 .bytes("Sent", row -> row.latest().bytesOut())
-                .number("Owns", row -> change(row, node -> Amounts.percentage(node.owns())))
+                .number("Owns", row -> formatChange(row, node -> Amounts.percentage(node.owns())))
                 .csv("datacenter", row -> row.location().datacenter())
                 .csv("rack", row -> row.location().rack())
                 .csv("state", row -> row.after().map(NodeRun::state))
@@ -88,9 +89,9 @@ final class NodeTable {
     }
 
     /** Returns the node's value, or both the initial and the final value if they differ. */
-    private static String change(Row node, Function<NodeRun, String> value) {
+    private static String formatChange(Row node, Function<NodeRun, String> value) {
         String before = node.before().map(value).orElse("");
         String after = node.after().map(value).orElse("");
-        return before.equals(after) ? after : HtmlParts.change(before, after);
+        return before.equals(after) ? after : HtmlParts.formatChange(before, after);
     }
 }

@@ -18,28 +18,29 @@ final class Operations {
         }
         var table = DataTable.of(run.operations())
                 .text("Operation", operation -> operation.operation() + " " + operation.node())
-                .text(
-                        "Outcome",
-                        operation -> RunJson.word(operation.outcome())
-                                + (operation.reason().isEmpty() ? "" : ": " + operation.reason()))
+                .text("Outcome", Operations::describeOutcome)
                 .html((operation, text) ->
                         HtmlParts.verdictCell(operation.outcome() == Expectation.Outcome.COMPLETED, text))
                 .duration("Started", OperationRun::started)
                 .duration("Duration", operation -> operation.ended().minus(operation.started()))
-                .count(
-                        "Peers",
-                        operation -> operation.sessions().stream()
-                                .map(SessionRun::peer)
-                                .distinct()
-                                .count())
+                .count("Peers", Operations::countPeers)
                 .bytes("Received", operation -> sum(operation, SessionRun::bytesReceived))
                 .bytes("Sent", operation -> sum(operation, SessionRun::bytesSent))
                 .count(
                         "Files",
                         operation -> sum(operation, SessionRun::filesReceived) + sum(operation, SessionRun::filesSent))
                 .count("Retries", operation -> sum(operation, SessionRun::retries))
-                .text("Limited by", operation -> Answer.limits(operation, run));
+                .text("Limited by", operation -> OperationLimits.describe(operation, run));
         return HtmlTable.of(Amounts.count(run.operations().size(), "operation"), table);
+    }
+
+    private static String describeOutcome(OperationRun operation) {
+        return RunJson.lowerCaseName(operation.outcome())
+                + (operation.reason().isEmpty() ? "" : ": " + operation.reason());
+    }
+
+    private static long countPeers(OperationRun operation) {
+        return operation.sessions().stream().map(SessionRun::peer).distinct().count();
     }
 
     private static long sum(OperationRun operation, ToLongFunction<SessionRun> value) {

@@ -27,7 +27,7 @@ final class Palette {
         }
     }
 
-    String of(NodeId node) {
+    String colourOf(NodeId node) {
         return colours.getOrDefault(node, "hsl(0,0%,65%)");
     }
 }

@@ -17,13 +17,16 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** The fullest disk, the busiest resource and the clients' results before, during and after the change of a run. */
+/**
+ * A table that compares the phases of a run: before, during and after the change that the scenario makes. Its rows show
+ * the fullest disk, the busiest resources, and the clients' latency and error rate.
+ */
 public final class PhaseTable {
 
     /** One quantity, with its value in each phase that has one. */
     public record Row(String label, Function<PhaseRun, Optional<String>> value, String note) {}
 
-    /** A resource whose utilization never reaches this share has a row only under declared traffic. */
+    /** The peak utilization that a resource needs to get a row, unless the scenario declares client traffic. */
     private static final double BUSY_UTILIZATION = 0.5;
 
     private PhaseTable() {}
@@ -46,18 +49,19 @@ public final class PhaseTable {
         if (run.clients().isPresent()) {
             rows.add(requestsRow("p99 latency", stats -> Amounts.duration(stats.p99()), run));
             if (run.clients().get().total().failed() > 0) {
-                rows.add(requestsRow("Error rate", stats -> Metric.percentage(stats.errorRate()), run));
+                rows.add(requestsRow("Error rate", stats -> Metric.formatPercentage(stats.errorRate()), run));
             }
         }
         return rows;
     }
 
-    /** Returns the overall use of each resource that was the busiest in some phase. */
+    /** Returns the utilization, over the whole run, of each resource that was the busiest in at least one phase. */
     private static List<ResourceUse> busiestResources(RunResult run) {
+        // Only a run with declared traffic has a worst minute.
         boolean hasTraffic = run.worstMinute().isPresent();
         var resources = EnumSet.noneOf(NodeResource.class);
         for (var phase : run.phases()) {
-            phase.busiest()
+            phase.busiestResource()
                     .filter(use -> hasTraffic || use.peak() >= BUSY_UTILIZATION)
                     .ifPresent(use -> resources.add(use.resource()));
         }
@@ -74,6 +78,7 @@ public final class PhaseTable {
                 : Amounts.bytes(disk.bytes());
         var note = "peak on " + fullest.node()
                 + (isInPercent ? ", of " + Amounts.bytes(fullest.capacity().orElseThrow()) : "");
+        // If the peak depends on the SSTable sizes, the range holds its lowest and its highest value.
         if (!fullest.range().isEmpty()) {
             note += "; range " + format.apply(fullest.range().get(0)) + " to "
                     + format.apply(fullest.range().get(1));
@@ -91,14 +96,21 @@ public final class PhaseTable {
                 "of the time; peak on " + overall.node());
     }
 
+    /**
+     * Returns the row for one statistic of the client requests. Its note gives the value in the worst minute if the run
+     * has one, and otherwise the number of requests in each phase.
+     */
     private static Row requestsRow(String label, Function<RequestStats, String> format, RunResult run) {
-        var worst = run.worstMinute()
-                .map(minute -> format.apply(minute.clients())
-                        + (minute.clients().failed() > 0
-                                ? " in the minute with most errors, from "
-                                : " in the worst minute, from ")
-                        + Amounts.duration(Duration.ofSeconds(minute.from().toSeconds())));
-        var counts = run.phases().stream()
+        Optional<String> worstMinuteNote = Optional.empty();
+        if (run.worstMinute().isPresent()) {
+            var minute = run.worstMinute().get();
+            String criterion = minute.clients().failed() > 0
+                    ? " in the minute with most errors, from "
+                    : " in the worst minute, from ";
+            Duration start = Duration.ofSeconds(minute.from().toSeconds());
+            worstMinuteNote = Optional.of(format.apply(minute.clients()) + criterion + Amounts.duration(start));
+        }
+        String countsNote = run.phases().stream()
                 .map(phase -> Amounts.count(phase.clients().count()))
                 .collect(Collectors.joining(" / ", "of ", " requests"));
         return new Row(
@@ -106,6 +118,6 @@ public final class PhaseTable {
                 phase -> Optional.of(phase.clients())
                         .filter(stats -> stats.count() > 0)
                         .map(format),
-                worst.orElse(counts));
+                worstMinuteNote.orElse(countsNote));
     }
 }

@@ -25,10 +25,10 @@ final class Positions {
     }
 
     /** Returns the positions of the tokens, encoded in Base64. */
-    String of(List<Token> tokens) {
+    String encode(List<Token> tokens) {
         var bytes = new ByteArrayOutputStream(3 * tokens.size());
         for (Token token : tokens) {
-            int position = of(token);
+            int position = positionOf(token);
             bytes.write(position >> 16);
             bytes.write(position >> 8);
             bytes.write(position);
@@ -36,8 +36,9 @@ final class Positions {
         return Base64.getEncoder().encodeToString(bytes.toByteArray());
     }
 
-    private int of(Token token) {
+    private int positionOf(Token token) {
         if (token instanceof Token.LongToken murmur) {
+            // Flipping the sign bit puts the minimum token at position 0.
             return (int) ((murmur.value() ^ Long.MIN_VALUE) >>> (MURMUR_BITS - BITS));
         }
         if (token instanceof Token.BigIntegerToken random) {

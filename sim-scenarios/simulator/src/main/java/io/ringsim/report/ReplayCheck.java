@@ -30,6 +30,7 @@ public final class ReplayCheck implements RunListener, AutoCloseable {
     private final Optional<Duration> cutoff;
 
     private final LineComparison comparison = new LineComparison(String::equals);
+    /** Whether the comparison has stopped: at a difference, at the cutoff, or at the end of both runs. */
     private boolean isFinished;
 
     private ReplayCheck(StoredRun stored, Path file, BufferedReader lines, Optional<Duration> cutoff) {
@@ -43,7 +44,7 @@ public final class ReplayCheck implements RunListener, AutoCloseable {
     public static ReplayCheck of(StoredRun stored) {
         Path file = stored.folder().resolve(RunFolder.EVENTS);
         try {
-            boolean hasEndedEarly = stored.isPartial() || stored.result().endedBy(EarlyEnd.Kind.TEST_FAILED);
+            boolean hasEndedEarly = stored.isPartial() || stored.result().wasEndedBy(EarlyEnd.Kind.TEST_FAILED);
             var lines = Files.newBufferedReader(file);
             Optional<Duration> cutoff = hasEndedEarly ? Optional.of(lastTimestamp(file)) : Optional.empty();
             return new ReplayCheck(stored, file, lines, cutoff);
@@ -52,6 +53,7 @@ public final class ReplayCheck implements RunListener, AutoCloseable {
         }
     }
 
+    /** Returns the time of the last complete line. A run that was killed may have left a truncated line after it. */
     private static Duration lastTimestamp(Path file) throws IOException {
         var last = Duration.ZERO;
         try (var lines = Files.newBufferedReader(file)) {
@@ -64,12 +66,12 @@ public final class ReplayCheck implements RunListener, AutoCloseable {
 
     @Override
     public void onStart(List<NodeRun> nodes) {
-        nodes.forEach(node -> compare(EventJson.line(Duration.ZERO, EventJson.AT_START, node)));
+        nodes.forEach(node -> compareNextLine(EventJson.toLine(Duration.ZERO, EventJson.AT_START, node)));
     }
 
     @Override
     public void onEvent(RunEvent event) {
-        compare(EventJson.line(event));
+        compareNextLine(EventJson.toLine(event));
     }
 
     @Override
@@ -79,15 +81,16 @@ public final class ReplayCheck implements RunListener, AutoCloseable {
 
     /** Compares the final state of the nodes. Call this method with the result of the replay. */
     public void finish(RunResult result) {
-        result.nodes().forEach(node -> compare(EventJson.line(result.virtualTime(), EventJson.AT_END, node)));
-        compare(null);
+        result.nodes().forEach(node -> compareNextLine(EventJson.toLine(result.virtualTime(), EventJson.AT_END, node)));
+        compareNextLine(/* replayedLine= */ null);
     }
 
     /**
      * Returns the differences found so far. The stored run is the first run of the diff, and the replay is the second.
      */
     public RunDiff diff() {
-        return new RunDiff(comparison.count(), comparison.found(), comparison.found(), true);
+        return new RunDiff(
+                comparison.matchingLines(), comparison.divergence(), comparison.divergence(), /* isReplay= */ true);
     }
 
     /**
@@ -95,13 +98,13 @@ public final class ReplayCheck implements RunListener, AutoCloseable {
      * different messages.
      */
     public boolean hasDifferentTrace(RunResult result) {
-        return comparison.found().isEmpty()
+        return comparison.divergence().isEmpty()
                 && cutoff.isEmpty()
                 && !stored.result().traceHash().equals(result.traceHash());
     }
 
     /** Compares the replay's next line with the stored one. Null means that the replay has ended. */
-    private void compare(@Nullable String replayedLine) {
+    private void compareNextLine(@Nullable String replayedLine) {
         if (isFinished) {
             return;
         }

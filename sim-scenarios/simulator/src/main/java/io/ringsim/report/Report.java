@@ -40,7 +40,7 @@ public final class Report {
      */
     public static String render(StoredRun run, String format) {
         return switch (format) {
-            case "html" -> HtmlReport.of(run, false);
+            case "html" -> HtmlReport.renderStandalone(run);
             case "svg" -> RingSvg.of(run);
             case "json" -> RunJson.pretty(run.result());
             case "csv" -> StreamTable.csv(run.result());

@@ -23,9 +23,11 @@ final class RingPicture {
     private static final int RADIUS = 142;
     private static final int THICKNESS = 38;
     private static final int BAND_RADIUS = 170;
+    /** The minimum length of an arc in the outer band, as a fraction of a full turn. */
     private static final double NARROWEST_BAND = 0.002;
+
     private static final int LABEL_RADIUS = 186;
-    private static final int LABELLED_ARCS = 40;
+    private static final int LABELLED_ARCS_MAX = 40;
     /**
      * The number of nodes above which colours are no longer distinguishable, so nodes without an outer band are dimmed.
      */
@@ -47,9 +49,9 @@ final class RingPicture {
     record Band(String cssClass, String label, List<NodeId> nodes) {}
 
     /** Returns the SVG element. The title is used for screen readers. */
-    static Element drawing(String title, List<NodeRun> nodes, List<Band> bands, Palette palette) {
-        var owned = TokenCircle.owned(nodes);
-        var arcs = isCoarse(owned) ? TokenCircle.inSlots(owned) : owned;
+    static Element draw(String title, List<NodeRun> nodes, List<Band> bands, Palette palette) {
+        var ownedArcs = TokenCircle.ownedArcs(nodes);
+        var arcs = hasTooManyArcs(ownedArcs) ? TokenCircle.approximateWithSlots(ownedArcs) : ownedArcs;
         boolean isCrowded = nodes.size() > DIMMING_THRESHOLD;
         return element("svg", isCrowded ? "ring crowded" : "ring")
                 .with("viewBox", "0 0 " + WIDTH + " " + HEIGHT)
@@ -58,20 +60,20 @@ final class RingPicture {
                 .add(byNode(arcs).entrySet().stream()
                         .map(entry -> nodePath(entry.getKey(), entry.getValue(), bands, palette))
                         .toList())
-                .add(outerBands(nodes, owned, bands))
+                .add(outerBands(nodes, ownedArcs, bands))
                 .add(labels(arcs))
                 .add(centerText(nodes));
     }
 
-    private static boolean isCoarse(List<Arc> arcs) {
-        return arcs.size() > TokenCircle.ARCS_DRAWN;
+    private static boolean hasTooManyArcs(List<Arc> arcs) {
+        return arcs.size() > TokenCircle.MAX_DRAWN_ARCS;
     }
 
     private static Element nodePath(NodeId node, List<Arc> arcs, List<Band> bands, Palette palette) {
         boolean isMarked = bands.stream().anyMatch(band -> band.nodes().contains(node));
         return element("path", isMarked ? "marked" : "other")
                 .with("d", path(arcs, RADIUS))
-                .with("stroke", palette.of(node))
+                .with("stroke", palette.colourOf(node))
                 .with("stroke-width", THICKNESS)
                 .add(element("title").text(node + ", " + Amounts.percentage(share(arcs)) + " of the token ring"));
     }
@@ -86,7 +88,7 @@ final class RingPicture {
                 outerBands.add(band(bandArcs, "band " + band.cssClass()));
             }
         }
-        var joining = TokenCircle.joining(nodes);
+        var joining = TokenCircle.joiningArcs(nodes);
         if (!joining.isEmpty()) {
             outerBands.add(band(joining, "band joining"));
         }
@@ -104,12 +106,13 @@ final class RingPicture {
         return element("path", cssClass).with("d", path(widenedArcs, BAND_RADIUS));
     }
 
+    /** Returns the node names for the arcs that are wide enough for a label, or no names if there are too many arcs. */
     private static List<Element> labels(List<Arc> arcs) {
-        if (arcs.size() > LABELLED_ARCS) {
+        if (arcs.size() > LABELLED_ARCS_MAX) {
             return List.of();
         }
         return arcs.stream()
-                .filter(arc -> arc.size() * LABELLED_ARCS >= 1)
+                .filter(arc -> arc.size() * LABELLED_ARCS_MAX >= 1)
                 .map(RingPicture::label)
                 .toList();
     }
@@ -123,15 +126,15 @@ final class RingPicture {
                 .with("x", x)
                 .with("y", y(arc.middle(), LABEL_RADIUS) + 4)
                 .with("text-anchor", anchor)
-                .text(HtmlParts.shortened(arc.node().value(), LABEL_LENGTH_MAX));
+                .text(HtmlParts.truncate(arc.node().value(), LABEL_LENGTH_MAX));
     }
 
     private static List<Element> centerText(List<NodeRun> nodes) {
-        long owners = nodes.stream().filter(TokenCircle::isOwner).count();
+        long ownerCount = nodes.stream().filter(TokenCircle::isOwner).count();
         var line = element("text").with("x", WIDTH / 2).with("text-anchor", "middle");
         return List.of(
-                line.with("y", HEIGHT / 2 - 4).with("class", "large").text(Amounts.count(owners, "node")),
-                line.with("y", HEIGHT / 2 + 18).text(Amounts.count(TokenCircle.tokens(nodes), "token")));
+                line.with("y", HEIGHT / 2 - 4).with("class", "large").text(Amounts.count(ownerCount, "node")),
+                line.with("y", HEIGHT / 2 + 18).text(Amounts.count(TokenCircle.countTokens(nodes), "token")));
     }
 
     static String caption(List<NodeRun> nodes, List<Band> bands) {
@@ -150,7 +153,7 @@ final class RingPicture {
         if (!down.isEmpty()) {
             sentences.add("Down: " + names(down) + ".");
         }
-        if (isCoarse(TokenCircle.owned(nodes))) {
+        if (hasTooManyArcs(TokenCircle.ownedArcs(nodes))) {
             sentences.add("Too many tokens to draw individually: each half degree shows its largest owner.");
         }
         return sentences.isEmpty() ? summary(nodes) + "." : String.join(" ", sentences);
@@ -158,7 +161,7 @@ final class RingPicture {
 
     private static String summary(List<NodeRun> nodes) {
         var owners = nodes.stream().filter(TokenCircle::isOwner).toList();
-        return Amounts.count(owners.size(), "node") + " with " + Amounts.count(TokenCircle.tokens(nodes), "token");
+        return Amounts.count(owners.size(), "node") + " with " + Amounts.count(TokenCircle.countTokens(nodes), "token");
     }
 
     private static String names(List<NodeId> nodes) {
@@ -194,6 +197,7 @@ final class RingPicture {
         return path.toString();
     }
 
+    /** Returns the SVG command for a clockwise arc, of at most half the circle, to the given fraction of a full turn. */
     private static String arcTo(double turn, int radius) {
         return "A" + radius + " " + radius + " 0 0 1 " + point(turn, radius);
     }

@@ -22,7 +22,7 @@ final class RingSvg {
     private RingSvg() {}
 
     static String of(StoredRun stored) {
-        var before = stored.before();
+        var before = stored.initialNodes();
         var after = stored.result().nodes();
         var nodes = NodeTable.rows(before, after);
         var palette = new Palette(nodes.stream().map(NodeTable.Row::node).toList());
@@ -36,7 +36,7 @@ final class RingSvg {
                         .with("width", WIDTH)
                         .with("height", HEIGHT)
                         .with("rx", 8))
-                .add(panel("Before", 0, before, bandsAtStart(nodes), palette))
+                .add(panel("Before", /* left= */ 0, before, bandsAtStart(nodes), palette))
                 .add(panel("After", RingPicture.WIDTH, after, bandsAtEnd(nodes), palette))
                 .render(out);
         return out.toString();
@@ -74,7 +74,7 @@ final class RingSvg {
         return element("g")
                 .with("transform", "translate(" + left + " 0)")
                 .add(label(title, TITLE_HEIGHT).with("class", "large"))
-                .add(RingPicture.drawing(title, nodes, bands, palette)
+                .add(RingPicture.draw(title, nodes, bands, palette)
                         .with("y", TITLE_HEIGHT)
                         .with("width", RingPicture.WIDTH)
                         .with("height", RingPicture.HEIGHT))

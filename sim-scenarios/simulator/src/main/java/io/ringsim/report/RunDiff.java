@@ -13,18 +13,19 @@ import org.jspecify.annotations.Nullable;
  *
  * @param events the number of leading events that are identical
  * @param first the first event that differs in any field
- * @param story the first event that differs in more than times and quantities, which may be the same event as
+ * @param firstIgnoringAmounts the first event that differs in more than times and quantities, which may be the same event as
  *     {@code first}
  * @param isReplay whether both runs have the same scenario and seed, and should therefore be identical
  */
-public record RunDiff(long events, Optional<Divergence> first, Optional<Divergence> story, boolean isReplay) {
+public record RunDiff(
+        long events, Optional<Divergence> first, Optional<Divergence> firstIgnoringAmounts, boolean isReplay) {
     /** Compares the events in the folders of two runs. */
-    public static RunDiff of(StoredRun one, StoredRun other) {
+    public static RunDiff of(StoredRun firstRun, StoredRun secondRun) {
         var exact = new LineComparison(String::equals);
         var ignoringAmounts = new LineComparison(RunDiff::equalsIgnoringAmounts);
-        try (var firstLines = openEvents(one);
-                var secondLines = openEvents(other)) {
-            while (ignoringAmounts.found().isEmpty()) {
+        try (var firstLines = openEvents(firstRun);
+                var secondLines = openEvents(secondRun)) {
+            while (ignoringAmounts.divergence().isEmpty()) {
                 var firstLine = firstLines.readLine();
                 var secondLine = secondLines.readLine();
                 if (firstLine == null && secondLine == null) {
@@ -34,9 +35,10 @@ public record RunDiff(long events, Optional<Divergence> first, Optional<Divergen
                 ignoringAmounts.compareNext(firstLine, secondLine);
             }
         } catch (IOException unreadable) {
-            throw RunFolderException.of(one.folder(), unreadable);
+            throw RunFolderException.of(firstRun.folder(), unreadable);
         }
-        return new RunDiff(exact.count(), exact.found(), ignoringAmounts.found(), isReplay(one, other));
+        return new RunDiff(
+                exact.matchingLines(), exact.divergence(), ignoringAmounts.divergence(), isReplay(firstRun, secondRun));
     }
 
     private static boolean equalsIgnoringAmounts(String first, String second) {
@@ -53,15 +55,16 @@ public record RunDiff(long events, Optional<Divergence> first, Optional<Divergen
     }
 
     private static boolean isReplay(StoredRun first, StoredRun second) {
-        var lock = lock(first);
-        return first.result().seed() == second.result().seed() && lock != null && lock.equals(lock(second));
+        String lock = readLock(first);
+        return first.result().seed() == second.result().seed() && lock != null && lock.equals(readLock(second));
     }
 
-    private static @Nullable String lock(StoredRun run) {
+    /** Returns the text of the run's lock file, or null if it has none. */
+    private static @Nullable String readLock(StoredRun run) {
         try {
-            return Files.isRegularFile(run.lock()) ? Source.text(run.lock(), Source.MAX_BYTES) : null;
+            return Files.isRegularFile(run.lockFile()) ? Source.readText(run.lockFile(), Source.MAX_BYTES) : null;
         } catch (IOException unreadable) {
-            throw RunFolderException.of(run.lock(), unreadable);
+            throw RunFolderException.of(run.lockFile(), unreadable);
         }
     }
 }

@@ -62,9 +62,10 @@ public final class RunFolder implements RunListener, AutoCloseable {
     private static final String INTERRUPTED = "the run was interrupted before it ended";
 
     /**
-     * The number of progress reports per flush. Hundreds arrive per second, too many to write to the disk each time.
+     * The number of calls of {@link #onProgress} per flush. There are hundreds of calls per second, which is too many to
+     * write to the disk each time.
      */
-    private static final int REPORTS_PER_FLUSH = 16;
+    private static final int PROGRESS_CALLS_PER_FLUSH = 16;
 
     private final Path folder;
     private final String scenario;
@@ -72,12 +73,12 @@ public final class RunFolder implements RunListener, AutoCloseable {
     private final BufferedWriter events;
     private final BufferedWriter log;
     private final RunRecord record = new RunRecord();
-    private final SortedMap<Duration, List<String>> hostsLog = new TreeMap<>();
+    private final SortedMap<Duration, List<String>> hostsLogLinesByTime = new TreeMap<>();
     private Optional<KeyHistory> keyHistory = Optional.empty();
-    private final LogLines lines = new LogLines(this::log);
+    private final LogLines logLines = new LogLines(this::log);
     private boolean writesHostsLog;
-    private Duration now = Duration.ZERO;
-    private int progressReports;
+    private Duration lastEventAt = Duration.ZERO;
+    private int progressCallCount;
     private boolean isFinished;
 
     private RunFolder(Path folder, String scenario, long seed, BufferedWriter events, BufferedWriter log) {
@@ -96,17 +97,22 @@ public final class RunFolder implements RunListener, AutoCloseable {
      * @param lock the fully resolved scenario, as YAML
      */
     public static RunFolder open(Path base, String scenario, long seed, String lock) {
-        return open(base, base.resolve(FolderFiles.name(scenario)).resolve(Long.toString(seed)), scenario, seed, lock);
+        return open(
+                base,
+                base.resolve(FolderFiles.toDirectoryName(scenario)).resolve(Long.toString(seed)),
+                scenario,
+                seed,
+                lock);
     }
 
-    /** Opens the given folder below {@code base}, as {@link #open(Path, String, long, String)} opens the default one. */
+    /** Like {@link #open(Path, String, long, String)}, but the caller chooses the folder below {@code base}. */
     public static RunFolder open(Path base, Path folder, String scenario, long seed, String lock) {
         FolderFiles.createOrClear(folder);
-        FolderFiles.write(folder.resolve(VERDICT), RunJson.pretty(undecided(scenario, seed, Duration.ZERO)));
+        FolderFiles.write(folder.resolve(VERDICT), RunJson.pretty(undecidedResult(scenario, seed, Duration.ZERO)));
         FolderFiles.write(folder.resolve(LOCK), lock);
         FolderFiles.pointLatest(base, folder);
-        var events = FolderFiles.append(folder.resolve(EVENTS));
-        var run = new RunFolder(folder, scenario, seed, events, FolderFiles.append(folder.resolve(LOG)));
+        var events = FolderFiles.openWriter(folder.resolve(EVENTS));
+        var run = new RunFolder(folder, scenario, seed, events, FolderFiles.openWriter(folder.resolve(LOG)));
         run.log("0s ring " + scenario + " seed " + seed);
         return run;
     }
@@ -116,10 +122,11 @@ public final class RunFolder implements RunListener, AutoCloseable {
         return RunFolderReader.read(path);
     }
 
-    /** Returns whether a folder has the report of this run, rather than none or that of a different run. */
-    public static boolean holds(Path folder, Scenario scenario, RunResult result) {
-        // The comparison of the lock file would resume the token allocation.
-        boolean isSetUpInterrupted = result.endedBy(EarlyEnd.Kind.INTERRUPTED) && result.events() == 0;
+    /** Returns whether a folder has a report, and has the same trace hash and lock file as the given run. */
+    public static boolean hasReportOf(Path folder, Scenario scenario, RunResult result) {
+        // If the run was interrupted during its setup, the lock file is not compared: computing its expected text would
+        // resume the token allocation that was interrupted.
+        boolean isSetUpInterrupted = result.wasEndedBy(EarlyEnd.Kind.INTERRUPTED) && result.events() == 0;
         try {
             boolean hasSameTrace = Files.exists(folder.resolve(REPORT))
                     && Files.readString(folder.resolve(VERDICT)).contains('"' + result.traceHash() + '"');
@@ -143,30 +150,30 @@ public final class RunFolder implements RunListener, AutoCloseable {
     }
 
     /** Adds a message that a host logged at the given virtual time to {@code hosts.log}. */
-    public void hostLogged(Duration at, String message) {
-        addToHostsLog(at, Amounts.timestamp(at) + " " + message);
+    public void onHostLog(Duration at, String message) {
+        maybeAddToHostsLog(at, Amounts.timestamp(at) + " " + message);
     }
 
-    private void addToHostsLog(Duration at, String line) {
+    private void maybeAddToHostsLog(Duration at, String line) {
         if (writesHostsLog) {
-            hostsLog.computeIfAbsent(at, any -> new ArrayList<>()).add(line);
+            hostsLogLinesByTime.computeIfAbsent(at, any -> new ArrayList<>()).add(line);
         }
     }
 
     @Override
     public void onStart(List<NodeRun> nodes) {
         record.onStart(nodes);
-        nodes.forEach(node -> append(events, EventJson.line(Duration.ZERO, EventJson.AT_START, node)));
+        nodes.forEach(node -> append(events, EventJson.toLine(Duration.ZERO, EventJson.AT_START, node)));
     }
 
     @Override
     public void onEvent(RunEvent event) {
-        now = event.at();
+        lastEventAt = event.at();
         record.onEvent(event);
-        append(events, EventJson.line(event));
-        lines.add(event);
+        append(events, EventJson.toLine(event));
+        logLines.add(event);
         if (writesHostsLog && LogLine.isLogged(event)) {
-            addToHostsLog(now, LogLine.of(event));
+            maybeAddToHostsLog(lastEventAt, LogLine.of(event));
         }
     }
 
@@ -179,7 +186,7 @@ public final class RunFolder implements RunListener, AutoCloseable {
     public void onHistory(List<History> clients) {
         FolderFiles.write(
                 folder.resolve(HISTORY),
-                Edn.lines(clients).map(line -> (line + "\n").getBytes(StandardCharsets.UTF_8)));
+                Edn.formatLines(clients).map(line -> (line + "\n").getBytes(StandardCharsets.UTF_8)));
     }
 
     @Override
@@ -190,7 +197,9 @@ public final class RunFolder implements RunListener, AutoCloseable {
     /** Flushes the events and the log periodically. Always returns true, so the run continues. */
     @Override
     public boolean onProgress(Progress progress) {
-        if (progressReports++ % REPORTS_PER_FLUSH != 0) {
+        boolean isFlushDue = progressCallCount % PROGRESS_CALLS_PER_FLUSH == 0;
+        progressCallCount++;
+        if (!isFlushDue) {
             return true;
         }
         try {
@@ -203,50 +212,51 @@ public final class RunFolder implements RunListener, AutoCloseable {
     }
 
     /** Saves the history of the offending key. Call this before {@link #finish}, so that the report shows it. */
-    public void explain(KeyHistory history) {
+    public void saveKeyHistory(KeyHistory history) {
         keyHistory = Optional.of(history);
         FolderFiles.write(folder.resolve(EXPLANATION), Json.pretty(history));
     }
 
-    /** Writes the CSV files, the reports and, last, the verdict. Only the first call has an effect. */
+    /** Completes the logs, then writes the CSV files, the reports and the verdict. Later calls have no effect. */
     public void finish(RunResult result) {
         if (isFinished) {
             return;
         }
         isFinished = true;
-        result.nodes().forEach(node -> append(events, EventJson.line(result.virtualTime(), EventJson.AT_END, node)));
-        lines.flush();
-        log(LogLine.verdict(result));
+        result.nodes().forEach(node -> append(events, EventJson.toLine(result.virtualTime(), EventJson.AT_END, node)));
+        logLines.flush();
+        log(LogLine.formatVerdict(result));
         closeStreams();
 
         if (writesHostsLog) {
-            addToHostsLog(result.virtualTime(), LogLine.verdict(result));
-            var merged = hostsLog.values().stream().flatMap(List::stream);
+            maybeAddToHostsLog(result.virtualTime(), LogLine.formatVerdict(result));
+            var merged = hostsLogLinesByTime.values().stream().flatMap(List::stream);
             FolderFiles.write(folder.resolve(HOSTS_LOG), merged.collect(Collectors.joining("\n", "", "\n")));
         }
         writeReports(result);
+        // The verdict comes last, so that the run stays undecided if the process is killed before this point.
         FolderFiles.write(folder.resolve(VERDICT), RunJson.pretty(result));
     }
 
     private void writeReports(RunResult result) {
-        var run = record.with(result, folder);
+        var run = record.toStoredRun(result, folder);
         FolderFiles.write(folder.resolve(METRICS), SeriesCsv.write(run.series()));
         FolderFiles.write(
                 folder.resolve(DISKS), SeriesCsv.writeDisks(run.series().disks()));
         FolderFiles.write(folder.resolve(STREAMS), StreamTable.csv(result));
         FolderFiles.write(folder.resolve(NODES), NodeTable.csv(run));
         FolderFiles.write(folder.resolve(JUNIT), JunitXml.of(result));
-        FolderFiles.write(folder.resolve(REPORT), HtmlReport.of(run, keyHistory, true));
+        FolderFiles.write(folder.resolve(REPORT), HtmlReport.renderForFolder(run, keyHistory));
     }
 
     /** Finishes the run as undecided, unless {@link #finish} has been called. */
     @Override
     public void close() {
-        finish(undecided(scenario, seed, now));
+        finish(undecidedResult(scenario, seed, lastEventAt));
     }
 
-    private static RunResult undecided(String scenario, long seed, Duration now) {
-        return RunResult.undecided(scenario, seed, INTERRUPTED, now, List.of());
+    private static RunResult undecidedResult(String scenario, long seed, Duration lastEventAt) {
+        return RunResult.undecided(scenario, seed, INTERRUPTED, lastEventAt, List.of());
     }
 
     private void log(String line) {

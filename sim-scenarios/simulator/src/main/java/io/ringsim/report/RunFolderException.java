@@ -19,7 +19,11 @@ public final class RunFolderException extends RuntimeException {
     private final int exitCode;
 
     private RunFolderException(int exitCode, String place, String problem, String remedy, @Nullable Throwable cause) {
-        super(place + ": " + problem + "; " + remedy, cause, false, false);
+        super(
+                place + ": " + problem + "; " + remedy,
+                cause,
+                /* enableSuppression= */ false,
+                /* writableStackTrace= */ false);
         this.exitCode = exitCode;
     }
 

@@ -24,29 +24,31 @@ final class RunFolderReader {
 
     private static final long MAX_LINE_BYTES = Source.MAX_BYTES / 8;
 
-    private final Path file;
+    private final Path eventsFile;
     private final List<RunResult.NodeRun> initialNodes = new ArrayList<>();
     private final RunRecord record = new RunRecord();
     private final List<RunResult.NodeRun> finalNodes = new ArrayList<>();
 
-    private RunFolderReader(Path file) {
-        this.file = file;
+    private RunFolderReader(Path eventsFile) {
+        this.eventsFile = eventsFile;
     }
 
     static StoredRun read(Path path) {
-        Path folder = folder(FolderFiles.followLatest(path));
+        Path folder = resolveFolder(FolderFiles.followLatest(path));
         RunFolder.FILES.forEach(name -> rejectLink(folder.resolve(name)));
         rejectLink(folder.resolve(RunFolder.EXPLANATION));
 
         Path verdict = folder.resolve(RunFolder.VERDICT);
-        // The schema version comes first, because the events of another format would look corrupt.
-        var json = RunJson.parse(verdict.toString(), content(verdict));
+        // Parse the verdict first, which checks the schema version: the events of another version would look corrupt.
+        // The
+        // verdict is bound only after the events are read, because the final nodes are stored with the events.
+        var json = RunJson.parse(verdict.toString(), readText(verdict));
         var reader = new RunFolderReader(folder.resolve(RunFolder.EVENTS));
         reader.readEvents();
         var result = RunJson.bind(verdict.toString(), json, reader.finalNodes);
         reader.record.onStart(reader.initialNodes);
         readSeries(folder).ifPresent(reader.record::onSeries);
-        return reader.record.with(result, folder);
+        return reader.record.toStoredRun(result, folder);
     }
 
     /** Returns the metrics over time. A run that was killed has none. */
@@ -56,11 +58,14 @@ final class RunFolderReader {
             return Optional.empty();
         }
         Path disks = folder.resolve(RunFolder.DISKS);
-        var diskRows = SeriesCsv.readDisks(disks.toString(), Files.exists(disks) ? content(disks) : "");
-        return Optional.of(SeriesCsv.read(metrics.toString(), content(metrics), diskRows));
+        var diskRows = SeriesCsv.readDisks(disks.toString(), Files.exists(disks) ? readText(disks) : "");
+        return Optional.of(SeriesCsv.read(metrics.toString(), readText(metrics), diskRows));
     }
 
-    /** A link in a received folder could put a private file into an error message or a report. */
+    /**
+     * Throws if the file is a symbolic link. In a folder from an untrusted source, a link could leak the content of a
+     * private file into an error message or a report.
+     */
     private static void rejectLink(Path file) {
         if (Files.isSymbolicLink(file)) {
             throw RunFolderException.badInput(
@@ -69,10 +74,10 @@ final class RunFolderReader {
     }
 
     /** Returns the history of the offending key, or empty if the folder has none. */
-    static Optional<KeyHistory> history(Path folder) {
+    static Optional<KeyHistory> readKeyHistory(Path folder) {
         Path file = folder.resolve(RunFolder.EXPLANATION);
         return Files.exists(file)
-                ? Optional.of(Json.bind(file.toString(), Json.parse(file.toString(), content(file)), KeyHistory.class))
+                ? Optional.of(Json.bind(file.toString(), Json.parse(file.toString(), readText(file)), KeyHistory.class))
                 : Optional.empty();
     }
 
@@ -80,7 +85,7 @@ final class RunFolderReader {
      * Resolves a path to a run folder. The path may be the folder itself, the {@code latest} link, or a file in the
      * folder.
      */
-    private static Path folder(Path path) {
+    private static Path resolveFolder(Path path) {
         try {
             if (Files.isSymbolicLink(path)) {
                 return path.resolveSibling(Files.readSymbolicLink(path)).normalize();
@@ -101,38 +106,39 @@ final class RunFolderReader {
         return path;
     }
 
-    private static String content(Path file) {
+    private static String readText(Path file) {
         if (!Files.isRegularFile(file)) {
             throw RunFolderException.badInput(file.toString(), "does not exist", REMEDY);
         }
         try {
-            return new String(Source.bytes(file, Source.MAX_BYTES), StandardCharsets.UTF_8);
+            return new String(Source.readBytes(file, Source.MAX_BYTES), StandardCharsets.UTF_8);
         } catch (IOException unreadable) {
             throw RunFolderException.of(file, unreadable);
         }
     }
 
+    /** Parses {@code events.ndjson}, if it exists. Reads one line ahead, to recognize the last line. */
     private void readEvents() {
-        if (!Files.isRegularFile(file)) {
+        if (!Files.isRegularFile(eventsFile)) {
             return;
         }
-        try (var lines = new BufferedReader(
-                new InputStreamReader(new LineLimitingStream(Files.newInputStream(file)), StandardCharsets.UTF_8))) {
+        try (var lines = new BufferedReader(new InputStreamReader(
+                new LineLimitingStream(Files.newInputStream(eventsFile)), StandardCharsets.UTF_8))) {
             int number = 1;
             for (String line = lines.readLine(); line != null; number++) {
                 String next = lines.readLine();
-                readLine(number, line, next == null);
+                parseLine(number, line, /* isLast= */ next == null);
                 line = next;
             }
         } catch (IOException unreadable) {
-            throw RunFolderException.of(file, unreadable);
+            throw RunFolderException.of(eventsFile, unreadable);
         }
     }
 
-    /** Fails at an overlong line, which {@link BufferedReader} would read into memory whole. */
+    /** A stream that throws at an overlong line, before {@link BufferedReader} reads the whole line into memory. */
     private final class LineLimitingStream extends FilterInputStream {
-        private int line = 1;
-        private long length;
+        private int lineNumber = 1;
+        private long bytesInLine;
 
         private LineLimitingStream(InputStream in) {
             super(in);
@@ -140,31 +146,36 @@ final class RunFolderReader {
 
         @Override
         public int read(byte[] bytes, int offset, int count) throws IOException {
-            int read = super.read(bytes, offset, count);
-            for (int i = offset; i < offset + read; i++) {
+            int bytesRead = super.read(bytes, offset, count);
+            for (int i = offset; i < offset + bytesRead; i++) {
                 if (bytes[i] == '\n') {
-                    line++;
-                    length = 0;
-                } else if (++length > MAX_LINE_BYTES) {
+                    lineNumber++;
+                    bytesInLine = 0;
+                    continue;
+                }
+                bytesInLine++;
+                if (bytesInLine > MAX_LINE_BYTES) {
                     throw RunFolderException.badInput(
-                            file + ":" + line, "the line is longer than " + MAX_LINE_BYTES + " bytes", REMEDY);
+                            eventsFile + ":" + lineNumber,
+                            "the line is longer than " + MAX_LINE_BYTES + " bytes",
+                            REMEDY);
                 }
             }
-            return read;
+            return bytesRead;
         }
     }
 
     /** Parses one line. A truncated last line, which a killed run may leave behind, is skipped. */
-    private void readLine(int number, String line, boolean isLast) {
+    private void parseLine(int number, String line, boolean isLast) {
         if (isLast && !line.endsWith("}")) {
             return;
         }
-        String place = file + ":" + number;
+        String place = eventsFile + ":" + number;
         var entry = Json.parse(place, line);
         switch (entry.path("kind").asText()) {
-            case EventJson.AT_START -> initialNodes.add(EventJson.node(place, entry));
-            case EventJson.AT_END -> finalNodes.add(EventJson.node(place, entry));
-            default -> record.onEvent(EventJson.event(place, entry));
+            case EventJson.AT_START -> initialNodes.add(EventJson.parseNode(place, entry));
+            case EventJson.AT_END -> finalNodes.add(EventJson.parseNode(place, entry));
+            default -> record.onEvent(EventJson.parseEvent(place, entry));
         }
     }
 }

@@ -63,7 +63,7 @@ public final class RunJson {
     }
 
     /** Returns the name of an enum constant in lower case, as it appears in JSON. */
-    public static String word(Enum<?> constant) {
+    public static String lowerCaseName(Enum<?> constant) {
         return constant.name().toLowerCase(Locale.ROOT);
     }
 }

@@ -14,7 +14,7 @@ import java.util.List;
 /** Collects, during a run, the events and metrics that a report needs in addition to the run's result. */
 public final class RunRecord {
     /** The maximum number of events that a report lists. */
-    public static final int EVENTS_SHOWN = 500;
+    public static final int MAX_LISTED_EVENTS = 500;
 
     private final RunRecorder recorder = new RunRecorder();
     private final List<RunEvent> firstEvents = new ArrayList<>();
@@ -35,7 +35,7 @@ public final class RunRecord {
         recorder.onEvent(event);
         if (LogLine.isLogged(event)) {
             eventCount++;
-            if (firstEvents.size() < EVENTS_SHOWN) {
+            if (firstEvents.size() < MAX_LISTED_EVENTS) {
                 firstEvents.add(event);
             }
         }
@@ -46,12 +46,17 @@ public final class RunRecord {
         recorder.onStreams(now, streams);
     }
 
+    /** Returns everything recorded so far, as a run that has no folder on disk. */
+    public StoredRun snapshot(RunResult partialResult) {
+        return toStoredRun(partialResult, Path.of(""));
+    }
+
     /**
      * Returns the recorded run with the given result.
      *
      * @param folder the run folder, or an empty path if the run is not saved
      */
-    StoredRun with(RunResult result, Path folder) {
+    StoredRun toStoredRun(RunResult result, Path folder) {
         return new StoredRun(
                 result,
                 initialNodes,

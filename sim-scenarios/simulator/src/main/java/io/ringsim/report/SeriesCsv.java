@@ -9,7 +9,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The file {@code metrics.csv}: a row for each window, with its start in seconds and a column for each metric. Also {@code disks.csv}. */
+/**
+ * Writes and reads the two files of a run's {@link TimeSeries}. {@code metrics.csv} has a row for each time window, with
+ * the window's start in seconds and a column for each metric. {@code disks.csv} has a row for each {@link DiskRow}.
+ */
 final class SeriesCsv {
     /** Values are rounded to six decimal places. */
     private static final double ROUNDING_SCALE = 1e6;
@@ -22,9 +25,9 @@ final class SeriesCsv {
     static String write(TimeSeries series) {
         var text = new StringBuilder("start_s");
         series.values().keySet().forEach(column -> text.append(',').append(column));
-        int windows =
+        int windowCount =
                 series.values().values().stream().mapToInt(List::size).max().orElse(0);
-        for (int i = 0; i < windows; i++) {
+        for (int i = 0; i < windowCount; i++) {
             text.append('\n').append(i * series.window().toSeconds());
             for (var values : series.values().values()) {
                 text.append(',').append(format(values.get(i)));
@@ -34,7 +37,7 @@ final class SeriesCsv {
     }
 
     private static String format(double value) {
-        return Double.isNaN(value) ? "" : Metric.plain(Math.rint(value * ROUNDING_SCALE) / ROUNDING_SCALE);
+        return Double.isNaN(value) ? "" : Metric.formatPlain(Math.rint(value * ROUNDING_SCALE) / ROUNDING_SCALE);
     }
 
     /** Reads the text that {@link #write} returns. */
@@ -62,7 +65,7 @@ final class SeriesCsv {
                 .csv("node", DiskRow::node)
                 .csv("start_ms", DiskRow::millis)
                 .csv("capacity_bytes", DiskRow::capacity)
-                .csv("used_bytes", DiskRow::used);
+                .csv("used_bytes", DiskRow::usedBytes);
         for (var part : DiskRow.PARTS) {
             table = table.csv(part + "_bytes", row -> row.parts().get(DiskRow.PARTS.indexOf(part)));
         }

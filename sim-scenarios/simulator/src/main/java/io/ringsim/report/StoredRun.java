@@ -16,23 +16,23 @@ import java.util.stream.Collectors;
 /**
  * The contents of a run folder, from which every report is generated.
  *
- * @param before the nodes at the start of the run; empty if the run ended before the ring was built
+ * @param initialNodes the nodes at the start of the run; empty if the run ended before the ring was built
  * @param recording the data that the player displays
  * @param series the metrics over time
- * @param events the first logged events, up to {@link RunRecord#EVENTS_SHOWN}
+ * @param events the first logged events, up to {@link RunRecord#MAX_LISTED_EVENTS}
  * @param eventCount the total number of logged events
  * @param folder the run folder, or an empty path if the run is not saved
  */
 public record StoredRun(
         RunResult result,
-        List<RunResult.NodeRun> before,
+        List<RunResult.NodeRun> initialNodes,
         Recording recording,
         TimeSeries series,
         List<RunEvent> events,
         long eventCount,
         Path folder) {
     public StoredRun {
-        before = List.copyOf(before);
+        initialNodes = List.copyOf(initialNodes);
         events = List.copyOf(events);
     }
 
@@ -42,7 +42,7 @@ public record StoredRun(
     }
 
     /** Returns the path of the lock file, the fully resolved scenario that reproduces this run. */
-    public Path lock() {
+    public Path lockFile() {
         return folder.resolve(RunFolder.LOCK);
     }
 
@@ -52,39 +52,40 @@ public record StoredRun(
     }
 
     /** Returns the shell command that replays this run. */
-    public String replay() {
-        return replay(folder, result.seed());
+    public String replayCommand() {
+        return replayCommand(folder, result.seed());
     }
 
     /** Returns the shell command that replays the run in a folder. */
-    public static String replay(Path folder, long seed) {
-        return launcher() + " run " + quoted(folder.resolve(RunFolder.LOCK)) + " --seed " + seed + pluginOptions();
+    public static String replayCommand(Path folder, long seed) {
+        return launcher() + " run " + quoteForShell(folder.resolve(RunFolder.LOCK)) + " --seed " + seed
+                + pluginOptions();
     }
 
     /** Returns the shell command that shows the history of the offending key of the run in a folder. */
-    public static String explain(Path folder) {
-        return launcher() + " explain " + quoted(folder) + pluginOptions();
+    public static String explainCommand(Path folder) {
+        return launcher() + " explain " + quoteForShell(folder) + pluginOptions();
     }
 
     /** Returns the start of a suggested command: the launcher's name or path as it runs in the working directory. */
     public static String launcher() {
-        return ShellWord.quoted(System.getProperty("ringsim.launcher", "./ringsim"));
+        return ShellWord.quote(System.getProperty("ringsim.launcher", "./ringsim"));
     }
 
     /** Returns the {@code --plugin} options that a suggested command must repeat, each after a space. */
     public static String pluginOptions() {
         return PluginJars.current().stream()
-                .map(jar -> " " + PluginJars.OPTION + " " + quoted(jar))
+                .map(jar -> " " + PluginJars.OPTION + " " + quoteForShell(jar))
                 .collect(Collectors.joining());
     }
 
     /** Returns the history of the offending key, or empty if none was saved. */
-    Optional<KeyHistory> keyHistory() {
-        return isSaved() ? RunFolderReader.history(folder) : Optional.empty();
+    Optional<KeyHistory> readKeyHistory() {
+        return isSaved() ? RunFolderReader.readKeyHistory(folder) : Optional.empty();
     }
 
     /** Quotes a path for a shell command, if necessary. */
-    public static String quoted(Path path) {
-        return ShellWord.quoted(PlatformFiles.withSlashes(path));
+    public static String quoteForShell(Path path) {
+        return ShellWord.quote(PlatformFiles.withSlashes(path));
     }
 }

@@ -26,7 +26,7 @@ final class StreamTable {
 
     static Element html(RunResult run) {
         var table = table(run);
-        return HtmlTable.first(ROWS_MAX, table.rows().size(), "session", "streams.csv", table);
+        return HtmlTable.ofFirstRows(ROWS_MAX, table.rows().size(), "session", "streams.csv", table);
     }
 
     static String csv(RunResult run) {
@@ -58,9 +58,7 @@ final class StreamTable {
                 .csv("status", row -> status(row.session.state()))
                 .text("State", row -> row.session.state())
                 .csv("state")
-                .html((row, state) -> row.session.failure().isEmpty()
-                        ? Markup.element("td").text(state)
-                        : HtmlParts.verdictCell(false, state + ": " + row.session.failure()))
+                .html(StreamTable::stateCell)
                 .duration("Started", row -> row.session.started())
                 .csv("started_millis", row -> row.session.started().toMillis())
                 .csv("ended_millis", row -> row.session.ended().toMillis())
@@ -76,6 +74,13 @@ final class StreamTable {
                 .csv("files_sent", row -> row.session.filesSent())
                 .count("Retries", row -> row.session.retries())
                 .csv("retries");
+    }
+
+    private static Element stateCell(Row row, String state) {
+        String failure = row.session.failure();
+        return failure.isEmpty()
+                ? Markup.element("td").text(state)
+                : HtmlParts.verdictCell(/* isGood= */ false, state + ": " + failure);
     }
 
     /** Returns the direction of the transfer, such as {@code n2 → n7}. */

@@ -18,7 +18,7 @@ final class TokenCircle {
      * The maximum number of arcs that are drawn individually. More arcs would be thinner than a line, so slots of half
      * a degree are drawn instead.
      */
-    static final int ARCS_DRAWN = 1_440;
+    static final int MAX_DRAWN_ARCS = 1_440;
 
     private static final List<String> NON_MEMBER_STATES = List.of("JOINING", "LEFT", "DECOMMISSIONED");
     private static final int SLOTS = 720;
@@ -52,7 +52,7 @@ final class TokenCircle {
         return !node.tokens().isEmpty() && node.state().equals("JOINING");
     }
 
-    static int tokens(List<NodeRun> nodes) {
+    static int countTokens(List<NodeRun> nodes) {
         return nodes.stream()
                 .filter(TokenCircle::isOwner)
                 .mapToInt(node -> node.tokens().size())
@@ -60,12 +60,12 @@ final class TokenCircle {
     }
 
     /** Returns the arcs of all nodes that own token ranges. */
-    static List<Arc> owned(List<NodeRun> nodes) {
+    static List<Arc> ownedArcs(List<NodeRun> nodes) {
         return arcs(nodes, TokenCircle::isOwner);
     }
 
     /** Returns the ranges that the joining nodes are expected to own. Each range starts at the preceding token. */
-    static List<Arc> joining(List<NodeRun> nodes) {
+    static List<Arc> joiningArcs(List<NodeRun> nodes) {
         var joiners =
                 nodes.stream().filter(TokenCircle::isJoining).map(NodeRun::node).toList();
         return arcs(nodes, node -> isOwner(node) || isJoining(node)).stream()
@@ -77,7 +77,7 @@ final class TokenCircle {
      * Approximates the arcs with fixed slots. Each slot goes to the node that owns most of it, and adjacent slots of
      * the same node are merged.
      */
-    static List<Arc> inSlots(List<Arc> arcs) {
+    static List<Arc> approximateWithSlots(List<Arc> arcs) {
         var shares = new ArrayList<SortedMap<NodeId, Double>>();
         for (int slot = 0; slot < SLOTS; slot++) {
             shares.add(new TreeMap<>());
@@ -91,12 +91,13 @@ final class TokenCircle {
         return mergeSlots(shares.stream().map(TokenCircle::largestOwner).toList());
     }
 
-    private static List<Arc> mergeSlots(List<NodeId> slots) {
+    /** Returns one arc for each run of adjacent slots that have the same owner. */
+    private static List<Arc> mergeSlots(List<NodeId> slotOwners) {
         var arcs = new ArrayList<Arc>();
         int from = 0;
-        for (int slot = 1; slot <= slots.size(); slot++) {
-            if (slot == slots.size() || !slots.get(slot).equals(slots.get(from))) {
-                arcs.add(new Arc(slots.get(from), (double) from / SLOTS, (double) slot / SLOTS));
+        for (int slot = 1; slot <= slotOwners.size(); slot++) {
+            if (slot == slotOwners.size() || !slotOwners.get(slot).equals(slotOwners.get(from))) {
+                arcs.add(new Arc(slotOwners.get(from), (double) from / SLOTS, (double) slot / SLOTS));
                 from = slot;
             }
         }
@@ -120,9 +121,12 @@ final class TokenCircle {
         for (int i = 0; i < sortedTokens.size(); i++) {
             double to = turn(sortedTokens, i);
             double from = turn(sortedTokens, (i + sortedTokens.size() - 1) % sortedTokens.size());
-            // The first arc wraps around the top. Any other arc that does not advance belongs to a duplicate token.
-            double wrappedTo = i == 0 ? to + 1 : from;
-            arcs.add(new Arc(sortedTokens.get(i).node(), from, from < to ? to : wrappedTo));
+            if (from >= to) {
+                // The first arc wraps around the top of the circle. Any other such arc is empty: its token has the same
+                // position as the previous token.
+                to = i == 0 ? to + 1 : from;
+            }
+            arcs.add(new Arc(sortedTokens.get(i).node(), from, to));
         }
         return arcs;
     }

@@ -13,22 +13,23 @@ import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
-/** Draws a trace as a sequence diagram. Between two nodes there is room to show the content of each message. */
+/** Draws a trace as a sequence diagram. The content of the messages is shown only if there are at most two nodes. */
 final class TraceDiagram {
     private TraceDiagram() {}
 
     static SequenceDiagram of(String title, List<TraceRow> trace) {
         var nodes = participants(trace);
+        boolean hasRoomForContent = nodes.size() <= 2;
         var rows = new ArrayList<Row>();
         Optional<String> phase = Optional.empty();
         for (var row : trace) {
             if (!row.phase().equals(phase)) {
                 phase = row.phase();
-                rows.add(new Row("", "", "", phase.orElse(""), "", Style.SECTION, false));
+                rows.add(sectionHeading(phase.orElse("")));
             }
             rows.add(
                     row instanceof TracedMessage message
-                            ? arrow(message, nodes.size() <= 2)
+                            ? arrow(message, hasRoomForContent)
                             : box((TraceRow.Step) row));
         }
         return new SequenceDiagram(title, List.copyOf(nodes), rows);
@@ -44,6 +45,11 @@ final class TraceDiagram {
             }
         }
         return nodes;
+    }
+
+    /** Returns a row with only a label: it has no time, no nodes and no details. */
+    private static Row sectionHeading(String phase) {
+        return new Row("", "", "", phase, "", Style.SECTION, /* isHighlighted= */ false);
     }
 
     private static Row arrow(TracedMessage message, boolean showsContent) {

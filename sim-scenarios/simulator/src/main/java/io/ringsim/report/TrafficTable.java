@@ -23,14 +23,16 @@ final class TrafficTable {
                 .toList();
         var table = DataTable.of(kinds)
                 .text("Kind", kind -> kind)
-                .number(
-                        "Messages",
-                        kind -> Optional.ofNullable(counters.getOrDefault(MESSAGES + kind, counters.get(kind)))
-                                .map(Amounts::count))
+                .number("Messages", kind -> messageCount(counters, kind).map(Amounts::count))
                 .number(
                         "Bytes",
                         kind -> Optional.ofNullable(counters.get(BYTES + kind)).map(Amounts::bytes));
         return HtmlTable.of("Messages by kind", table);
+    }
+
+    /** Returns the number of messages of a kind. A counter without a prefix also counts messages. */
+    private static Optional<Long> messageCount(SortedMap<String, Long> counters, String kind) {
+        return Optional.ofNullable(counters.getOrDefault(MESSAGES + kind, counters.get(kind)));
     }
 
     private static String kind(String counter) {

@@ -11,13 +11,16 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Keeps the declared traffic running after the timeline, until it is clear whether the ring that is left can carry it. Workloads
- * have stopped and the data is frozen, so this extension of the run changes no final disk use. No duration includes it.
+ * Extends a run after its timeline, until it is clear whether the final ring can carry the declared traffic. Declared
+ * traffic is the rate of reads and writes that a scenario states for a table, which is computed and not sent.
+ *
+ * <p>The workloads are stopped and the data is frozen during the extension, so the final disk use does not change. The
+ * durations that the run reports exclude the extension.
  */
 final class AfterPhase {
 
-    /** The load must be stable for this long. */
-    private static final Duration STABLE_MIN = Duration.ofSeconds(30);
+    /** The time for which the load must have been stable before the phase ends. */
+    private static final Duration MIN_STABLE_TIME = Duration.ofSeconds(30);
 
     private final RunParts parts;
     private final RunLimits limits;
@@ -31,33 +34,36 @@ final class AfterPhase {
 
     /** Runs the phase, if the run needs it. Returns why the run was stopped, if it was. */
     Optional<EarlyEnd> finish() {
-        var lengthMax = parts.scenario().limits().after();
+        var maxLength = parts.scenario().limits().after();
         boolean hasTraffic = ring.traffic().isActive()
                 && parts.traffic.requests().series().stream()
                         .anyMatch(series -> series.rate().at(ring.now()) > 0);
-        // With an unfinished operation there is no final ring, and the operation's duration would grow.
+        // An unfinished operation rules out the extension: the ring is not final yet, and the extension would inflate
+        // the duration of the operation.
         boolean isNeeded =
-                hasTraffic && !lengthMax.isZero() && ring.unfinishedOperations().isEmpty();
+                hasTraffic && !maxLength.isZero() && ring.unfinishedOperations().isEmpty();
         if (isNeeded && settleBeforeDeadline()) {
             freezeData();
-            runUntilStable(lengthMax);
+            runUntilStable(maxLength);
         }
-        return parts.progress.end();
+        return parts.progress.earlyEnd();
     }
 
     private void freezeData() {
-        parts.clients.all().forEach(workload -> workload.clients().stop());
+        parts.clients.workloads().forEach(workload -> workload.clients().stop());
         ring.traffic().freezeData();
-        parts.sampler.endBacklogs();
+        parts.sampler.stopSamplingCompaction();
     }
 
-    private void runUntilStable(Duration lengthMax) {
+    private void runUntilStable(Duration maxLength) {
         var start = ring.now();
-        var lastChangeEnd = Period.spanning(parts.changes()).map(Period::until).orElse(Duration.ZERO);
-        var end = Collections.max(List.of(lastChangeEnd.plus(Phase.RECOVERY_TIME), start.plus(STABLE_MIN)));
-        while (ring.now().minus(start).compareTo(lengthMax) < 0 && !parts.progress.isStopped()) {
+        var lastChangeEnd = Period.spanOf(parts.dispatcher.changePeriods())
+                .map(Period::until)
+                .orElse(Duration.ZERO);
+        var end = Collections.max(List.of(lastChangeEnd.plus(Phase.RECOVERY_TIME), start.plus(MIN_STABLE_TIME)));
+        while (ring.now().minus(start).compareTo(maxLength) < 0 && !parts.progress.isStopped()) {
             if (isLoadChanging()) {
-                end = Collections.max(List.of(end, ring.now().plus(STABLE_MIN)));
+                end = Collections.max(List.of(end, ring.now().plus(MIN_STABLE_TIME)));
             } else if (ring.now().compareTo(end) >= 0) {
                 break;
             }
@@ -67,9 +73,13 @@ final class AfterPhase {
         }
     }
 
-    /** The extension does not count against a deadline, so a ring that has one must settle first. */
+    /**
+     * Waits for the ring to settle if an expectation sets a deadline for that, because the time of the extension would
+     * not count against the deadline. Returns false if the deadline has passed or the run was stopped.
+     */
     private boolean settleBeforeDeadline() {
-        while (limits.deadline().isPresent() && !parts.settling.unsettled().isEmpty()) {
+        while (limits.deadline().isPresent()
+                && !parts.settling.unfinishedActivities().isEmpty()) {
             if (limits.isPastDeadline() || !limits.runFor(SettlingPhase.STEP)) {
                 return false;
             }
@@ -77,7 +87,10 @@ final class AfterPhase {
         return true;
     }
 
-    /** A compaction backlog changes the cost of reads, and with that the replicas that get them. */
+    /**
+     * Returns whether a queue is still changing, or a node has a compaction backlog. A backlog changes the cost of
+     * reads, which in turn changes the replicas that the coordinators choose.
+     */
     private boolean isLoadChanging() {
         return ring.traffic().hasChangingQueue()
                 || ring.nodes().stream()

@@ -13,14 +13,15 @@ record ClientsHandle(RingHandle ring, WorkloadChecks checks) implements RingClie
     @Override
     public void moveTo(String datacenter) {
         ring.control()
-                .script("move the clients")
+                .requireScriptedRun("move the clients")
                 .inject("do: " + ClientStep.Move.NAME + ", workload: "
-                        + YamlText.quoted(checks.clients().workload().name()) + ", dc: " + YamlText.quoted(datacenter));
+                        + YamlText.quoteIfNeeded(checks.clients().workload().name()) + ", dc: "
+                        + YamlText.quoteIfNeeded(datacenter));
     }
 
     @Override
     public void stop() {
-        ring.control().script("stop the clients");
+        ring.control().requireScriptedRun("stop the clients");
         checks.clients().stop();
     }
 
@@ -36,7 +37,7 @@ record ClientsHandle(RingHandle ring, WorkloadChecks checks) implements RingClie
     @Override
     public long acknowledgedWritesLost() {
         if (!isDone()) {
-            ring.control().script("wait for the clients").finishClients();
+            ring.control().requireScriptedRun("wait for the clients").finishClients();
         }
         if (!isDone()) {
             ring.await("the final reads of the clients", checks.clients()::isDone, Optional.empty());

@@ -9,6 +9,7 @@ import io.ringsim.metric.Period;
 import io.ringsim.process.NodeInspector;
 import io.ringsim.process.RingInspector;
 import io.ringsim.ring.NodeId;
+import io.ringsim.scenario.Model;
 import io.ringsim.storage.sized.DiskForecast;
 import io.ringsim.storage.sized.DiskForecast.Level;
 import io.ringsim.storage.sized.DiskForecast.Measure;
@@ -16,31 +17,35 @@ import io.ringsim.storage.sized.DiskUsage;
 import io.ringsim.storage.sized.SizedDisk;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * Measures the use of the disks. Where the sizes of the SSTables are uncertain, the peak is that of the {@link DiskForecast},
- * so that it does not depend on the sizes that one seed has drawn. Not thread-safe.
+ * Samples the disk use of all nodes, and provides it as gauges, as chart rows and as the fullest disk of the run.
+ *
+ * <p>The peak use depends on the sizes of the initial SSTables, which a scenario often leaves open. The {@link
+ * DiskForecast} then replays the journal of a disk under several variants of these sizes. Its peak is reported in place
+ * of the sampled peak, so that the result does not depend on the sizes that one seed has generated. Not thread-safe.
  */
 final class DiskSampler implements DiskGauges.Source {
-    /** A range whose ends differ by a smaller factor is not reported. */
+    /** The factor by which the highest peak of a forecast must exceed the lowest for their range to be reported. */
     private static final double REPORTED_RANGE_FACTOR_MIN = 1.01;
 
-    /** The rows of all nodes together are about this many at most, so a larger ring gets fewer windows. */
+    /**
+     * The approximate limit on the chart rows of all nodes together. A larger ring therefore gets fewer time windows.
+     */
     private static final int ROWS_MAX = 20_000;
 
     private static final int WINDOWS_MIN = 20;
     private static final int WINDOWS_MAX = 400;
+
+    /** Selects the peak of the whole ring, in place of the peak of one node. */
+    private static final Optional<NodeId> ANY_NODE = Optional.empty();
 
     private final RingInspector ring;
     private final DiskGauges ringGauges;
@@ -53,7 +58,11 @@ final class DiskSampler implements DiskGauges.Source {
     /** The time of the simulation's clock at which the run began. */
     private final long originNanos;
 
-    private boolean includesComingCompactions;
+    /**
+     * Whether the peaks include the compactions that are pending at the end of the run; see {@link
+     * #includePendingCompactions}.
+     */
+    private boolean includesPendingCompactions;
 
     DiskSampler(RingInspector ring) {
         this.ring = ring;
@@ -62,18 +71,19 @@ final class DiskSampler implements DiskGauges.Source {
         ring.nodes()
                 .forEach(node ->
                         initialBytes.put(node.id(), node.sizedDisk().usage().bytes()));
-        this.ringGauges = withForecasts(Optional.empty());
+        this.ringGauges = createGauges(ANY_NODE);
     }
 
-    private DiskGauges withForecasts(Optional<NodeId> node) {
+    private DiskGauges createGauges(Optional<NodeId> node) {
         var gauges = new DiskGauges();
-        gauges.bytes.setForecast(periods -> judged(periods, Measure.BYTES, node).flatMap(this::inBytes));
+        gauges.bytes.setForecast(
+                periods -> expectedPeak(periods, Measure.BYTES, node).map(this::toBytesSample));
         gauges.percent.setForecast(
-                periods -> judged(periods, Measure.SHARE, node).flatMap(this::inPercent));
+                periods -> expectedPeak(periods, Measure.SHARE, node).flatMap(this::toPercentSample));
         gauges.worstBytes.setForecast(
-                periods -> range(periods, Measure.BYTES, node).flatMap(range -> inBytes(range.high())));
+                periods -> forecastRange(periods, Measure.BYTES, node).map(range -> toBytesSample(range.high())));
         gauges.worstPercent.setForecast(
-                periods -> range(periods, Measure.SHARE, node).flatMap(range -> inPercent(range.high())));
+                periods -> forecastRange(periods, Measure.SHARE, node).flatMap(range -> toPercentSample(range.high())));
         return gauges;
     }
 
@@ -83,29 +93,34 @@ final class DiskSampler implements DiskGauges.Source {
     }
 
     @Override
-    public DiskGauges of(String name) {
-        if (name.isEmpty()) {
-            return ringGauges;
-        }
+    public DiskGauges ofRing() {
+        return ringGauges;
+    }
+
+    @Override
+    public DiskGauges ofNode(String name) {
         var node = new NodeId(name);
-        var gauges = withForecasts(Optional.of(node));
+        var gauges = createGauges(Optional.of(node));
         samples.getOrDefault(node, List.of()).forEach(level -> addTo(gauges, List.of(level), timeOf(level)));
         return gauges;
     }
 
-    /** A peak between two samples, such as the copy that a cleanup writes, precedes the current value at one instant. */
+    /**
+     * Records two levels of each disk at the current instant: first its peak since the previous sample, such as the
+     * temporary copy that a cleanup has written, and then its current use.
+     */
     void sample() {
         sampleNodes(SizedDisk::takePeak);
         sampleNodes(SizedDisk::usage);
     }
 
     private void sampleNodes(Function<SizedDisk, DiskUsage> usageOf) {
-        var present = new ArrayList<Level>();
+        var presentLevels = new ArrayList<Level>();
         for (var node : ring.nodes()) {
             var usage = node.isPresent() ? usageOf.apply(node.sizedDisk()) : DiskUsage.NONE;
             var level = new Level(
                     node.id(),
-                    node.capacity().orElse(Long.MAX_VALUE),
+                    node.capacity().orElse(Model.Disk.UNKNOWN),
                     ring.clock().nanos(),
                     usage);
             var nodeSamples = samples.computeIfAbsent(node.id(), any -> new ArrayList<>());
@@ -114,10 +129,10 @@ final class DiskSampler implements DiskGauges.Source {
                 nodeSamples.add(level);
             }
             if (node.isPresent()) {
-                present.add(level);
+                presentLevels.add(level);
             }
         }
-        addTo(ringGauges, present, ring.now());
+        addTo(ringGauges, presentLevels, ring.now());
     }
 
     private static void addTo(DiskGauges gauges, List<Level> levels, Duration at) {
@@ -125,7 +140,7 @@ final class DiskSampler implements DiskGauges.Source {
         var percent = new Gauge.Tally();
         for (var level : levels) {
             bytes.add(level.node(), level.bytes());
-            if (level.capacity() < Long.MAX_VALUE) {
+            if (level.hasKnownCapacity()) {
                 percent.add(level.node(), 100 * level.bytes() / level.capacity());
             }
         }
@@ -139,128 +154,111 @@ final class DiskSampler implements DiskGauges.Source {
 
     @Override
     public List<DiskRow> rows() {
-        var whole = Period.fromStart(ring.now());
-        range(whole, Measure.SHARE, Optional.empty());
-        var forecasts = new HashMap<NodeId, List<Level>>();
-        long end = ring.clock().nanos();
-        for (var node : ring.disks().forecast().replayed()) {
-            var history = judged(whole, Measure.SHARE, Optional.of(node))
-                    .map(this::historyWith)
-                    .orElse(List.of());
-            forecasts.put(node, history);
+        Map<NodeId, List<Level>> forecasts = computeForecasts();
+        long endNanos = ring.clock().nanos();
+        for (var history : forecasts.values()) {
             if (!history.isEmpty()) {
-                end = Math.max(end, history.get(history.size() - 1).nanos());
+                endNanos = Math.max(endNanos, history.get(history.size() - 1).nanos());
             }
         }
 
         int windowCount = Math.max(WINDOWS_MIN, Math.min(WINDOWS_MAX, ROWS_MAX / samples.size()));
-        long window = 1 + (end - originNanos) / windowCount;
+        long windowNanos = 1 + (endNanos - originNanos) / windowCount;
+        var chart = new DiskChart(originNanos, windowNanos);
         var rows = new ArrayList<DiskRow>();
-        samples.forEach((node, nodeSamples) -> {
-            var forecast = withGrowingCopies(forecasts.getOrDefault(node, List.of()), window);
-            addRows(Disk.of(nodeSamples.get(0)), merge(nodeSamples, forecast), window, rows);
-        });
+        samples.forEach(
+                (node, nodeSamples) -> rows.addAll(chart.rowsOf(nodeSamples, forecasts.getOrDefault(node, List.of()))));
         return rows;
     }
 
-    /** The chart shows the peak that is judged, even if that is the required space of a variant with larger copies. */
+    /** Returns the forecast history of each disk that may be the fullest one. The other disks have only their samples. */
+    private Map<NodeId, List<Level>> computeForecasts() {
+        var wholeRun = Period.fromStart(ring.now());
+        var forecast = ring.disks().forecast();
+        forecast.replayFullestDisks(intervalsOf(wholeRun), Measure.SHARE);
+        var forecasts = new LinkedHashMap<NodeId, List<Level>>();
+        for (var node : forecast.replayedNodes()) {
+            forecasts.put(
+                    node,
+                    expectedPeak(wholeRun, Measure.SHARE, Optional.of(node))
+                            .map(this::historyWith)
+                            .orElse(List.of()));
+        }
+        return forecasts;
+    }
+
+    /**
+     * Returns the forecast history that leads to a peak. The history ends now, unless pending compactions are included.
+     * The output of compactions is limited, so that the chart does not exceed the peak that is checked against the
+     * limits.
+     */
     private List<Level> historyWith(Level peak) {
         return ring.disks().forecast().historyWith(peak).stream()
-                .filter(level -> includesComingCompactions
+                .filter(level -> includesPendingCompactions
                         || level.nanos() <= ring.clock().nanos())
                 .map(level -> new Level(
                         level.node(),
                         level.capacity(),
                         level.nanos(),
-                        level.usage().within(peak.usage().bytes())))
+                        level.usage().limitCompactionTo(peak.usage().bytes())))
                 .toList();
     }
 
-    /** A forecast has only the start and the end of a compaction, whose copy grows evenly between them. */
-    private static List<Level> withGrowingCopies(List<Level> forecast, long window) {
-        var levels = new ArrayList<Level>();
-        for (var next : forecast) {
-            var last = levels.isEmpty() ? next : levels.get(levels.size() - 1);
-            double growth = (double) (next.usage().compaction() - last.usage().compaction());
-            for (long nanos = last.nanos() + window; growth > 0 && nanos < next.nanos(); nanos += window) {
-                var copied =
-                        new DiskUsage(0, 0, (long) (growth * (nanos - last.nanos()) / (next.nanos() - last.nanos())));
-                levels.add(new Level(
-                        last.node(), last.capacity(), nanos, last.usage().plus(copied)));
-            }
-            levels.add(next);
-        }
-        return levels;
-    }
-
-    /** Returns the samples and the forecast of one node as one history, in order of time. */
-    private static List<Level> merge(List<Level> sampled, List<Level> forecast) {
-        var levels = new ArrayList<>(forecast);
-        // The samples lack the copies of the forecast's compactions, so they count only where none is running.
-        var forecastAt = new TreeMap<Long, DiskUsage>(Collections.singletonMap(Long.MIN_VALUE, DiskUsage.NONE));
-        forecast.forEach(level -> forecastAt.put(level.nanos(), level.usage()));
-        for (var level : sampled) {
-            var expected =
-                    Objects.requireNonNull(forecastAt.floorEntry(level.nanos())).getValue();
-            if (expected.compaction() == 0 || level.bytes() == 0 || level.bytes() > expected.bytes()) {
-                levels.add(level);
-            }
-        }
-        levels.sort(Comparator.comparingLong(Level::nanos));
-        return levels;
-    }
-
-    /** Adds the rows of one disk: for each window with a change, the highest use in it, and then the use at its end. */
-    private void addRows(Disk disk, List<Level> levels, long window, List<DiskRow> rows) {
-        var byWindow = new TreeMap<Long, DiskUsage>();
-        for (var level : levels) {
-            long index = timeOf(level).toNanos() / window;
-            byWindow.merge(index, level.usage(), DiskUsage::max);
-            byWindow.put(index + 1, level.usage());
-        }
-        byWindow.forEach((index, usage) -> rows.add(DiskRow.of(
-                disk.node(), Duration.ofNanos(index * window), disk.capacity().orElse(0L), usage)));
-    }
-
-    /** Samples the peaks of the compactions that are left, which could take many hours of virtual time. */
-    void finishCompactions() {
-        includesComingCompactions = true;
+    /**
+     * Makes all later results of this sampler include the compactions that are still pending. Called at the end of the
+     * run. Running these compactions could take hours of virtual time, so this method completes them at once and
+     * samples their peaks. From then on, a forecast for a period that reaches the present also covers the future.
+     */
+    void includePendingCompactions() {
+        includesPendingCompactions = true;
         ring.nodes().stream()
                 .filter(NodeInspector::isRunning)
                 .forEach(node -> node.sizedDisk().finishCompactions());
         sample();
     }
 
+    private List<DiskForecast.Interval> intervalsOf(List<Period> periods) {
+        return periods.stream().map(this::intervalOf).toList();
+    }
+
+    /** Converts a period to the simulation's clock. If pending compactions are included, the last period has no end. */
     private DiskForecast.Interval intervalOf(Period period) {
-        boolean isOpen = includesComingCompactions && period.until().compareTo(ring.now()) >= 0;
+        boolean includesFuture = includesPendingCompactions && period.until().compareTo(ring.now()) >= 0;
         return new DiskForecast.Interval(
                 originNanos + period.from().toNanos(),
-                isOpen ? Long.MAX_VALUE : originNanos + period.until().toNanos());
+                includesFuture ? Long.MAX_VALUE : originNanos + period.until().toNanos());
     }
 
-    private Optional<DiskForecast.Range> range(List<Period> periods, Measure measure, Optional<NodeId> node) {
-        return ring.disks()
-                .forecast()
-                .range(periods.stream().map(this::intervalOf).toList(), measure, node);
+    private Optional<DiskForecast.Range> forecastRange(List<Period> periods, Measure measure, Optional<NodeId> node) {
+        return ring.disks().forecast().range(intervalsOf(periods), measure, node);
     }
 
-    /** The variants peak at different times and nodes. The peak of the whole run must still be that of one window and one node. */
-    private Optional<Level> judged(List<Period> periods, Measure measure, Optional<NodeId> node) {
-        return Stream.of(Optional.<NodeId>empty(), node)
-                .flatMap(scope -> range(Period.fromStart(ring.now()), measure, scope).stream())
-                .map(DiskForecast.Range::judged)
+    /**
+     * Returns the {@linkplain DiskForecast.Range#expected expected} peak within the periods. The gauges report this
+     * peak, so it is the value that is checked against limits.
+     *
+     * <p>The variants of the forecast peak at different times and on different nodes, so a forecast for a part of the
+     * run could contradict the forecast for the whole run. To keep them consistent, the first of these peaks that lies
+     * within the periods and on the node is used: that of the whole run and ring, that of the whole run on the node,
+     * and that of the periods.
+     */
+    private Optional<Level> expectedPeak(List<Period> periods, Measure measure, Optional<NodeId> node) {
+        return Stream.of(ANY_NODE, node)
+                .flatMap(scope -> forecastRange(Period.fromStart(ring.now()), measure, scope).stream())
+                .map(DiskForecast.Range::expected)
                 .filter(level -> node.orElse(level.node()).equals(level.node()))
                 .filter(level ->
                         periods.stream().anyMatch(period -> intervalOf(period).contains(level.nanos())))
                 .findFirst()
-                .or(() -> range(periods, measure, node).map(DiskForecast.Range::judged));
+                .or(() -> forecastRange(periods, measure, node).map(DiskForecast.Range::expected));
     }
 
-    private Optional<Gauge.Sample> inBytes(Level level) {
-        return Optional.of(sampleOf(level, (double) Math.min(level.usage().bytes(), level.capacity())));
+    private Gauge.Sample toBytesSample(Level level) {
+        return sampleOf(level, (double) Math.min(level.usage().bytes(), level.capacity()));
     }
 
-    private Optional<Gauge.Sample> inPercent(Level level) {
+    /** Returns the used percentage of a disk, or empty if its capacity is unknown. */
+    private Optional<Gauge.Sample> toPercentSample(Level level) {
         return Disk.of(level).capacity().map(any -> sampleOf(level, 100 * Math.min(1, level.share())));
     }
 
@@ -268,15 +266,18 @@ final class DiskSampler implements DiskGauges.Source {
         return new Gauge.Sample(timeOf(level), value, Optional.of(level.node()), value);
     }
 
-    /** Returns the disk with the highest share in use or, if no capacity is known, with the most bytes. */
-    Optional<DiskUse> fullest() {
-        var whole = Period.fromStart(ring.now());
-        return fullest(gauge -> gauge.peak(whole))
-                .map(peak -> describe(peak, range(whole, Measure.SHARE, Optional.empty())));
+    /** Describes the disk that peaked at the highest share or, if no capacity is known, at the most bytes. */
+    Optional<DiskUse> fullestDiskUse() {
+        var wholeRun = Period.fromStart(ring.now());
+        return selectDisk(gauge -> gauge.peak(wholeRun))
+                .map(peak -> toDiskUse(peak, forecastRange(wholeRun, Measure.SHARE, ANY_NODE)));
     }
 
-    /** Returns the disk of a sample that a function selects from the ring's gauge. */
-    Optional<Disk> fullest(Function<Gauge, Optional<Gauge.Sample>> selector) {
+    /**
+     * Returns the disk of the sample that the selector picks from the ring's gauge of percentages or, if no capacity is
+     * known, from its gauge of bytes.
+     */
+    Optional<Disk> selectDisk(Function<Gauge, Optional<Gauge.Sample>> selector) {
         var byShare = selector.apply(ringGauges.percent);
         return byShare.or(() -> selector.apply(ringGauges.bytes)).map(sample -> {
             var node = ring.node(sample.node().orElseThrow());
@@ -287,13 +288,13 @@ final class DiskSampler implements DiskGauges.Source {
         });
     }
 
-    private DiskUse describe(Disk peak, Optional<DiskForecast.Range> forecast) {
+    private DiskUse toDiskUse(Disk peak, Optional<DiskForecast.Range> forecast) {
         var disk = ring.node(peak.node()).sizedDisk();
-        var copies = forecast.map(DiskForecast.Range::judged)
+        var peakUsage = forecast.map(DiskForecast.Range::expected)
                 .filter(level ->
                         level.node().equals(peak.node()) && level.usage().bytes() >= peak.bytes())
                 .map(Level::usage)
-                .orElseGet(() -> disk.peakSince(0));
+                .orElseGet(() -> disk.peakSince(/* nanos= */ 0));
         var required = new ArrayList<Disk>();
         ring.nodes()
                 .forEach(node ->
@@ -306,8 +307,8 @@ final class DiskSampler implements DiskGauges.Source {
                 initialBytes.getOrDefault(peak.node(), 0L),
                 peak.bytes(),
                 disk.usage().bytes(),
-                copies.compaction(),
-                copies.cleanup(),
+                peakUsage.compaction(),
+                peakUsage.cleanup(),
                 required.stream().max(Disk.BY_FULLNESS),
                 ends);
     }
@@ -319,15 +320,19 @@ final class DiskSampler implements DiskGauges.Source {
         if (!isWide) {
             return List.of();
         }
-        // A disk that no layout affects can be fuller than the low end.
-        var low = range.judged().node().equals(peak.node()) ? Disk.of(range.low()) : peak;
+        // If the fullest disk is not the one that the forecast expects, its use does not depend on the variant, and it
+        // is the low end of the range.
+        var low = range.expected().node().equals(peak.node()) ? Disk.of(range.low()) : peak;
         var high = Disk.of(range.high());
         return Disk.BY_FULLNESS.compare(high, peak) >= 0 ? List.of(low, high) : List.of();
     }
 
-    /** Returns the highest required space of any layout, unless that disk has already failed an operation. */
-    Optional<Disk> requiredByForecast() {
-        return range(Period.fromStart(ring.now()), Measure.SHARE, Optional.empty())
+    /**
+     * Returns the disk that needs the most space under any variant of the forecast. Returns empty if there is no
+     * forecast, or if that disk has actually run out of space, which is reported separately.
+     */
+    Optional<Disk> forecastRequiredSpace() {
+        return forecastRange(Period.fromStart(ring.now()), Measure.SHARE, ANY_NODE)
                 .filter(range -> !ring.node(range.required().node()).sizedDisk().hasRunOutOfSpace())
                 .map(range -> Disk.of(range.required()));
     }

@@ -1,12 +1,8 @@
 package io.ringsim.run;
 
-import io.ringsim.check.InvariantChecks;
 import io.ringsim.check.RingInvariants;
-import io.ringsim.check.client.ClientChecks;
 import io.ringsim.check.client.WorkloadChecks;
 import io.ringsim.check.expectation.Expectations;
-import io.ringsim.check.operation.HangDetector;
-import io.ringsim.check.statement.StatementChecks;
 import io.ringsim.history.RunLog;
 import io.ringsim.history.RunResult;
 import io.ringsim.metric.Measurements;
@@ -24,6 +20,7 @@ import io.ringsim.scenario.Expectation.Finding;
 import io.ringsim.scenario.Observations;
 import io.ringsim.scenario.OperatorAction;
 import io.ringsim.scenario.Scenario;
+import io.ringsim.scenario.Step;
 import io.ringsim.verdict.CheckResult;
 import io.ringsim.verdict.Violation;
 import io.ringsim.workload.RunningWorkload;
@@ -34,44 +31,24 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.Supplier;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Evaluates a scenario's expectations against a run, and determines which results can still change. */
 final class ExpectationChecker implements Observations {
+    /** The scenario at the start of the run, without the steps and expectations that a test adds later. */
     private final Scenario scenario;
+
+    private final RunParts parts;
     private final RunningRing ring;
-    private final RunLog log;
-    private final ClientChecks clients;
-    private final StatementChecks statements;
-    private final Supplier<Measurements> measurements;
-    private final SettlingTracker settling;
-    private final InvariantChecks invariants;
-    private final HangDetector hangs;
-    private final ProbeLog probes;
+
+    /** The differences between the nodes' ring views at each of the {@link #comparisonTimes}. */
     private final SortedMap<Duration, List<String>> disagreements = new TreeMap<>();
 
-    ExpectationChecker(
-            Scenario scenario,
-            RunningRing ring,
-            RunLog log,
-            ClientChecks clients,
-            StatementChecks statements,
-            Supplier<Measurements> measurements,
-            SettlingTracker settling,
-            InvariantChecks invariants,
-            HangDetector hangs,
-            ProbeLog probes) {
-        this.probes = probes;
-        this.hangs = hangs;
-        this.invariants = invariants;
-        this.scenario = scenario;
-        this.ring = ring;
-        this.log = log;
-        this.clients = clients;
-        this.statements = statements;
-        this.measurements = measurements;
-        this.settling = settling;
+    ExpectationChecker(RunParts parts) {
+        this.scenario = parts.scenario();
+        this.parts = parts;
+        this.ring = parts.ring;
     }
 
     /** Returns the virtual times at which the run must call {@link #compareViews}. */
@@ -85,16 +62,16 @@ final class ExpectationChecker implements Observations {
         disagreements.put(time, RingInvariants.problems(RingInvariants.viewsAgree(ring)));
     }
 
-    List<Finding> findings() {
+    List<Finding> evaluateAll() {
         return scenario.expect().stream()
                 .map(expectation -> expectation.evaluate(this))
                 .toList();
     }
 
     /** Lists the expectations, as the scenario words them, of a run whose ring cannot be queried any more. */
-    List<RunResult.ExpectationRun> skipAll(String earlyEnd) {
+    List<RunResult.ExpectationRun> skipAll(String earlyEndReason) {
         return scenario.expect().stream()
-                .map(expectation -> RunResult.ExpectationRun.skipped(Expectations.text(expectation), earlyEnd))
+                .map(expectation -> RunResult.ExpectationRun.skipped(Expectations.format(expectation), earlyEndReason))
                 .toList();
     }
 
@@ -103,7 +80,7 @@ final class ExpectationChecker implements Observations {
         return outcome == Expectation.Outcome.COMPLETED
                 || scenario.expect().stream()
                         .anyMatch(expectation -> expectation.expectsOutcome(
-                                requested.word(), requested.operation().node(), outcome));
+                                requested.name(), requested.operation().node(), outcome));
     }
 
     @Override
@@ -113,53 +90,56 @@ final class ExpectationChecker implements Observations {
 
     @Override
     public List<RunningWorkload> clients() {
-        return clients.all().stream().map(WorkloadChecks::clients).toList();
+        return parts.clients.workloads().stream().map(WorkloadChecks::clients).toList();
     }
 
     @Override
     public List<Violation> lostWrites() {
-        var lost = new ArrayList<>(clients.lostWrites());
-        lost.addAll(statements.lostWrites());
-        return lost;
+        var violations = new ArrayList<>(parts.clients.lostWrites());
+        violations.addAll(parts.statements.checks().lostWrites());
+        return violations;
     }
 
     @Override
     public Measurements measurements() {
-        return measurements.get();
+        return parts.takeMeasurements();
     }
 
     @Override
     public Optional<Duration> faultFreeSince() {
-        return settling.faultFreeSince();
+        return parts.settling.faultFreeSince();
     }
 
     @Override
-    public List<String> unsettled() {
-        return settling.unsettled();
+    public List<String> unsettledActivities() {
+        return parts.settling.unfinishedActivities();
     }
 
     @Override
     public Optional<TokenRing> members() {
         return nodeStates().stream()
-                .filter(state ->
-                        state.mode() == Mode.NORMAL || state.mode() == Mode.MOVING || state.mode() == Mode.LEAVING)
+                .filter(state -> isMemberMode(state.mode()))
                 .findFirst()
                 .map(state -> state.knowledge().view().ring());
     }
 
+    private static boolean isMemberMode(Mode mode) {
+        return mode == Mode.NORMAL || mode == Mode.MOVING || mode == Mode.LEAVING;
+    }
+
     @Override
     public List<ModeSince> modesOf(NodeId node) {
-        return log.modesOf(node);
+        return parts.log.modesOf(node);
     }
 
     @Override
     public boolean hasStreamed(NodeId node) {
-        return log.hasStreamed(node);
+        return parts.log.hasStreamed(node);
     }
 
     @Override
     public boolean isAt(NodeId node, Probe probe) {
-        return probes.isAt(node, probe);
+        return parts.probes.isAt(node, probe);
     }
 
     @Override
@@ -172,8 +152,8 @@ final class ExpectationChecker implements Observations {
 
     @Override
     public List<TrackedOperation> startedOperations(String operation, NodeId node) {
-        return Stream.concat(log.requested().stream(), log.adopted().stream())
-                .filter(requested -> requested.word().equals(operation))
+        return Stream.concat(parts.log.requested().stream(), parts.log.adoptedOperations().stream())
+                .filter(requested -> requested.name().equals(operation))
                 .map(RunLog.RequestedOperation::operation)
                 .distinct()
                 .filter(running -> running.node().equals(node))
@@ -182,17 +162,16 @@ final class ExpectationChecker implements Observations {
 
     @Override
     public boolean hangs(TrackedOperation operation) {
-        return hangs.hangs(operation);
+        return parts.hangs.hangs(operation);
     }
 
     @Override
-    public long planned(String operation, NodeId node) {
-        return scenario.timeline().stream()
-                        .filter(step -> OperatorAction.matches(step, operation, node))
-                        .count()
-                - log.leftOut().stream()
-                        .filter(step -> OperatorAction.matches(step, operation, node))
-                        .count();
+    public long plannedCount(String operation, NodeId node) {
+        Predicate<Step> isOfOperation = step -> OperatorAction.matches(step, operation, node);
+        long declaredSteps = scenario.timeline().stream().filter(isOfOperation).count();
+        long omittedSteps =
+                parts.log.leftOutSteps().stream().filter(isOfOperation).count();
+        return declaredSteps - omittedSteps;
     }
 
     @Override
@@ -202,7 +181,7 @@ final class ExpectationChecker implements Observations {
 
     @Override
     public Map<String, CheckResult> checks() {
-        return invariants.soFar();
+        return parts.invariants.currentResults();
     }
 
     @Override
@@ -212,8 +191,8 @@ final class ExpectationChecker implements Observations {
     }
 
     @Override
-    public boolean reportAfter(NodeId node, double missing) {
-        return ring.reportAfter(node, missing);
+    public boolean hasStreamedOrRequestReport(NodeId node, double missingBytes) {
+        return ring.requestProgressAfter(node, missingBytes);
     }
 
     @Override
@@ -224,6 +203,6 @@ final class ExpectationChecker implements Observations {
 
     @Override
     public Duration extension() {
-        return Period.total(settling.extension());
+        return Period.totalLength(parts.settling.extension());
     }
 }

@@ -14,22 +14,31 @@ import java.util.NavigableSet;
 import java.util.Set;
 import java.util.function.Predicate;
 
-/** Computes the shares of a table's reads or writes that are certain to fail, from all ranges and coordinators. */
+/**
+ * Computes the shares of a table's declared reads or writes that are certain to fail. The shares are exact, because all
+ * token ranges and all coordinators are considered.
+ *
+ * @param groups the coordinators in each group
+ */
 record FailureShares(TrafficRouter router, boolean isWrite, Map<Group, NavigableSet<NodeId>> groups) {
 
+    static final String NO_ERROR = "";
     static final String UNAVAILABLE = RequestListener.Result.UNAVAILABLE.toString();
     static final String TIMEOUT = RequestListener.Result.TIMEOUT.toString();
 
-    /** A kind of error, which is empty for none, in the datacenter of the coordinator. */
+    /**
+     * The outcome of a request, which is a kind of error or {@link #NO_ERROR}, and the datacenter of its coordinator.
+     */
     record Outcome(String datacenter, String error) {}
 
     /**
-     * Coordinators whose requests have the same outcomes, unless they are replicas themselves.
+     * The properties that a group of coordinators has in common. Requests for one token range have the same outcome on
+     * all of them, except on those that are replicas of the range.
      *
-     * @param down the replicas that they mark DOWN
+     * @param down the replicas that the coordinators mark DOWN
      * @param late the replicas that cannot respond within the timeout
-     * @param indispensable the late replicas for which no speculative retry stands in
-     * @param isPaused whether clients give up before the coordinators resume
+     * @param indispensable the late replicas that a speculative retry on another replica cannot make up for
+     * @param isPaused whether the coordinators are paused for longer than the clients wait
      */
     record Group(Location location, Set<NodeId> down, Set<NodeId> late, Set<NodeId> indispensable, boolean isPaused) {
 
@@ -42,43 +51,55 @@ record FailureShares(TrafficRouter router, boolean isWrite, Map<Group, Navigable
                 return UNAVAILABLE;
             }
             if (late.isEmpty()) {
-                return "";
+                return NO_ERROR;
             }
             var replicas = targets.replicas();
+            // A speculative retry reaches the spare replicas too, unless a contacted replica is indispensable.
             int contactedCount = Collections.disjoint(indispensable, targets.contacts())
                     ? replicas.size()
                     : targets.contacts().size();
-            var responses = new long[replicas.size()];
+            var responseNanos = new long[replicas.size()];
             Arrays.setAll(
-                    responses,
+                    responseNanos,
                     i -> i >= contactedCount || late.contains(replicas.get(i)) ? RequestConditions.NEVER : 0);
-            return targets.completion(responses) == 0 ? "" : TIMEOUT;
+            return targets.completionTime(responseNanos) == 0 ? NO_ERROR : TIMEOUT;
         }
     }
 
     /** Returns the share of each outcome. As in the Java driver, an unavailable request is retried once, on another coordinator. */
     Map<Outcome, Double> compute() {
-        int coordinators = groups.values().stream().mapToInt(Set::size).sum();
+        int coordinatorCount = groups.values().stream().mapToInt(Set::size).sum();
         var shares = new LinkedHashMap<Outcome, Double>();
         for (var segment : router.segments()) {
             var counts = countCoordinators(segment);
-            double unavailable = counts.entrySet().stream()
+            double unavailableCount = counts.entrySet().stream()
                     .filter(entry -> entry.getKey().error.equals(UNAVAILABLE))
                     .mapToInt(Map.Entry::getValue)
                     .sum();
-            counts.forEach((outcome, count) -> {
-                double otherCoordinators = coordinators - 1;
-                double retryFactor = outcome.error.equals(UNAVAILABLE)
-                        ? (unavailable - 1) / otherCoordinators
-                        : 1 + unavailable / otherCoordinators;
-                shares.merge(
-                        outcome,
-                        segment.share() * count / coordinators * (otherCoordinators == 0 ? 1 : retryFactor),
-                        Double::sum);
-            });
+            counts.forEach((outcome, count) -> shares.merge(
+                    outcome,
+                    segment.share()
+                            * count
+                            / coordinatorCount
+                            * retryFactor(outcome, unavailableCount, coordinatorCount),
+                    Double::sum));
         }
         shares.values().removeIf(share -> share == 0);
         return shares;
+    }
+
+    /**
+     * Returns the factor by which the retry changes the share of an outcome. A request stays unavailable only if its second
+     * coordinator is unavailable too, and the other outcomes gain the remaining retries.
+     */
+    private static double retryFactor(Outcome outcome, double unavailableCoordinators, int coordinatorCount) {
+        double otherCoordinators = coordinatorCount - 1;
+        if (otherCoordinators == 0) {
+            return 1;
+        }
+        return outcome.error.equals(UNAVAILABLE)
+                ? (unavailableCoordinators - 1) / otherCoordinators
+                : 1 + unavailableCoordinators / otherCoordinators;
     }
 
     /** Returns the number of coordinators at which the first attempt of a request for the segment has each outcome. */

@@ -30,15 +30,15 @@ final class FaultInjector implements InjectionContext {
         private final Fault fault;
         private final FaultStarted start;
         private final FaultHistory.Period period;
-        private final Runnable end;
-        private Optional<Duration> endsAt = Optional.empty();
-        private Optional<Duration> ended = Optional.empty();
+        private final Runnable clearAction;
+        private Optional<Duration> scheduledEnd = Optional.empty();
+        private Optional<Duration> actualEnd = Optional.empty();
 
-        private ActiveFault(Fault fault, FaultStarted start, FaultHistory.Period period, Runnable end) {
+        private ActiveFault(Fault fault, FaultStarted start, FaultHistory.Period period, Runnable clearAction) {
             this.fault = fault;
             this.start = start;
             this.period = period;
-            this.end = end;
+            this.clearAction = clearAction;
         }
 
         @Override
@@ -48,33 +48,37 @@ final class FaultInjector implements InjectionContext {
 
         /** Returns false for a permanent crash, which does not prevent the ring from settling. */
         private boolean preventsSettling() {
-            return endsAt.isPresent() || fault.crashed().isEmpty();
+            return scheduledEnd.isPresent() || fault.crashedNodes().isEmpty();
         }
     }
 
-    /** The faults of one step, including those that a plug-in injects later. */
+    /** The faults of one step, including those that its plug-in injects later. */
     private static final class StepFaults implements StepProgress {
         private final List<ActiveFault> faults = new ArrayList<>();
         private Duration lastInjection = Duration.ZERO;
         private int pendingInjections;
 
         @Override
-        public Optional<Duration> ended() {
-            if (pendingInjections > 0 || faults.stream().anyMatch(injected -> injected.ended.isEmpty())) {
+        public Optional<Duration> endTime() {
+            if (pendingInjections > 0 || faults.stream().anyMatch(injected -> injected.actualEnd.isEmpty())) {
                 return Optional.empty();
             }
-            var endTimes = faults.stream().flatMap(injected -> injected.ended.stream());
+            var endTimes = faults.stream().flatMap(injected -> injected.actualEnd.stream());
             return Stream.concat(Stream.of(lastInjection), endTimes).max(Comparator.naturalOrder());
         }
 
         @Override
         public boolean isFinished() {
             return pendingInjections == 0
-                    && faults.stream().allMatch(injected -> injected.ended.isPresent() || injected.endsAt.isEmpty());
+                    && faults.stream()
+                            .allMatch(injected -> injected.actualEnd.isPresent() || injected.scheduledEnd.isEmpty());
         }
     }
 
-    /** The limit that stops a custom fault which schedules itself for ever. */
+    /**
+     * The maximum number of faults that plug-ins may inject in a run. It stops a plug-in that reschedules itself for
+     * ever.
+     */
     private static final int PLUGIN_FAULTS_MAX = 10_000;
 
     private final RunningRing ring;
@@ -87,7 +91,10 @@ final class FaultInjector implements InjectionContext {
     private final List<ActiveFault> active = new ArrayList<>();
     private Duration lastChange = Duration.ZERO;
 
-    /** The step that is injecting a fault. The fault calls back {@link #recordStart}, which assigns it to this step. */
+    /**
+     * The step whose fault is being injected. {@link Fault#inject} calls back {@link #recordStart}, possibly through a
+     * plug-in, and neither knows the step. {@link #injectFor} therefore sets this field for the duration of that call.
+     */
     private StepFaults currentStep = new StepFaults();
 
     private int pluginFaultCount;
@@ -109,8 +116,8 @@ final class FaultInjector implements InjectionContext {
     }
 
     @Override
-    public Model.Disk disk(RunningNode node) {
-        return model.of(node.id(), node.location()).disk();
+    public Model.Disk normalDisk(RunningNode node) {
+        return model.forNode(node.id(), node.location()).disk();
     }
 
     @Override
@@ -118,7 +125,7 @@ final class FaultInjector implements InjectionContext {
         return random;
     }
 
-    /** Schedules a fault that a plug-in has written as a step. */
+    /** Schedules a fault for a plug-in. The fault is given in the YAML syntax of a timeline step. */
     void inject(Duration delay, String step) {
         if (delay.isNegative()) {
             throw new IllegalArgumentException("the delay of " + step + " is negative");
@@ -128,7 +135,7 @@ final class FaultInjector implements InjectionContext {
         var owner = currentStep;
         owner.pendingInjections++;
         pendingInjections++;
-        schedule.at(ring.now().plus(delay), () -> {
+        schedule.scheduleAt(ring.now().plus(delay), () -> {
             owner.pendingInjections--;
             pendingInjections--;
             lastChange = ring.now();
@@ -144,12 +151,12 @@ final class FaultInjector implements InjectionContext {
     }
 
     private void injectFor(StepFaults step, Fault fault) {
-        var outer = currentStep;
+        var outerStep = currentStep;
         currentStep = step;
         step.lastInjection = ring.now();
         ring.endShortcuts();
         fault.inject(this);
-        currentStep = outer;
+        currentStep = outerStep;
     }
 
     @Override
@@ -160,13 +167,15 @@ final class FaultInjector implements InjectionContext {
     /** Injects a fault that a plug-in has requested by a call on the ring. Returns the action that ends it after a delay. */
     Consumer<Duration> injectNow(Fault fault) {
         countPluginFault();
-        var before = active();
+        var faultsBefore = activeFaults();
         ring.endShortcuts();
         fault.inject(this);
-        var started =
-                active.stream().filter(injected -> !before.contains(injected)).toList();
+        var started = active.stream()
+                .filter(injected -> !faultsBefore.contains(injected))
+                .toList();
         return delay -> {
-            fault.lasting(delay); // rejects a fault that its handle cannot end
+            // The call only validates: it throws if the fault has no duration, or a fixed one.
+            fault.withDuration(delay);
             started.forEach(injected -> end(injected, delay));
         };
     }
@@ -186,52 +195,53 @@ final class FaultInjector implements InjectionContext {
     public void recordStart(Fault fault, String detail, Optional<Duration> duration, Runnable end) {
         var start = new FaultStarted(
                 ring.now(), fault.name(), detail, fault.target(), fault.impact(), Fault.Injection.LASTING);
-        var injected = new ActiveFault(fault, start, history.began(start, fault.linkSet(), fault.delay()), end);
+        var injected = new ActiveFault(fault, start, history.recordStart(start, fault.linkSet(), fault.delay()), end);
         active.add(injected);
         currentStep.faults.add(injected);
         lastChange = ring.now();
-        log.faultBegan(start);
+        log.logFaultStart(start);
         duration.ifPresent(length -> endAfter(injected, length));
     }
 
     /** Schedules the end of a fault, in place of any end that was scheduled before. */
     private void endAfter(ActiveFault injected, Duration delay) {
         var time = ring.now().plus(delay);
-        injected.endsAt = Optional.of(time);
-        schedule.at(time, () -> injected.endsAt.filter(time::equals).ifPresent(due -> end(injected)));
+        injected.scheduledEnd = Optional.of(time);
+        schedule.scheduleAt(
+                time, () -> injected.scheduledEnd.filter(time::equals).ifPresent(due -> end(injected)));
     }
 
     /** Returns a snapshot of the active faults, oldest first. */
-    List<ActiveFault> active() {
+    List<ActiveFault> activeFaults() {
         return List.copyOf(active);
     }
 
-    /** Two steps can have equal faults, each with its own messages. */
+    /** Compares the faults by identity, because two steps can have equal faults that each count their own messages. */
     @Override
     @SuppressWarnings("ReferenceEquality")
     public void recordMatch(Fault fault) {
         for (var injected : active) {
             if (injected.fault == fault) {
-                history.matched(injected.period);
+                history.recordMatch(injected.period);
             }
         }
     }
 
     @Override
     public void recordDisturbedMessage(NodeId from, NodeId to, Duration lasting) {
-        history.disturbed(from, to, ring.now().plus(lasting));
+        history.recordDisturbance(from, to, ring.now().plus(lasting));
     }
 
     @Override
     public void recordInstant(Fault fault, String detail, Fault.Injection injection) {
         var impact = injection == Fault.Injection.INSTANT ? fault.impact() : Impact.NONE;
         var start = new FaultStarted(ring.now(), fault.name(), detail, fault.target(), impact, injection);
-        history.began(start, fault.linkSet(), fault.delay());
-        log.faultBegan(start);
+        history.recordStart(start, fault.linkSet(), fault.delay());
+        log.logFaultStart(start);
     }
 
     @Override
-    public boolean end(Predicate<Fault> filter) {
+    public boolean endFaults(Predicate<Fault> filter) {
         var matching =
                 active.stream().filter(injected -> filter.test(injected.fault)).toList();
         matching.forEach(this::end);
@@ -250,11 +260,11 @@ final class FaultInjector implements InjectionContext {
     private void end(ActiveFault injected) {
         if (active.remove(injected)) {
             ring.steadyState().end();
-            injected.ended = Optional.of(ring.now());
-            history.cleared(injected.period);
-            injected.end.run();
+            injected.actualEnd = Optional.of(ring.now());
+            history.recordCleared(injected.period);
+            injected.clearAction.run();
             lastChange = ring.now();
-            log.faultEnded(ring.now(), injected.start);
+            log.logFaultEnd(ring.now(), injected.start);
         }
     }
 
@@ -283,10 +293,10 @@ final class FaultInjector implements InjectionContext {
      *
      * @param horizon the time beyond which a link counts as blocked for ever
      */
-    List<RequestConditions.LinkFault> onLinks(Duration horizon) {
+    List<RequestConditions.LinkFault> linkFaults(Duration horizon) {
         var faults = new ArrayList<RequestConditions.LinkFault>();
         for (var injected : active) {
-            long nanosLeft = injected.endsAt
+            long nanosLeft = injected.scheduledEnd
                     .map(end -> end.minus(ring.now()))
                     .filter(time -> time.compareTo(horizon) <= 0)
                     .map(Duration::toNanos)
@@ -295,7 +305,8 @@ final class FaultInjector implements InjectionContext {
                 case PAUSED, PARTITION, HOLD ->
                     faults.add(new RequestConditions.LinkFault(injected.fault, injected.period.links(), nanosLeft));
                 case LOSS, DELAY, BANDWIDTH, REQUEST_MESSAGES ->
-                    faults.add(new RequestConditions.LinkFault(injected.fault, injected.period.links(), 0));
+                    faults.add(new RequestConditions.LinkFault(
+                            injected.fault, injected.period.links(), /* blockedNanos= */ 0));
                 default -> {}
             }
         }
@@ -304,7 +315,7 @@ final class FaultInjector implements InjectionContext {
 
     /** Returns whether an active fault will end by itself. */
     boolean isAnyEndScheduled() {
-        return pendingInjections > 0 || active.stream().anyMatch(injected -> injected.endsAt.isPresent());
+        return pendingInjections > 0 || active.stream().anyMatch(injected -> injected.scheduledEnd.isPresent());
     }
 
     /** Returns the time at which a fault last started or ended. */
@@ -312,12 +323,15 @@ final class FaultInjector implements InjectionContext {
         return lastChange;
     }
 
-    /** Logs the end of the faults that are still active when the run ends. */
+    /**
+     * Logs the end of the faults that are still active when the run ends. Only the faults that report at their end are
+     * actually cleared.
+     */
     void close() {
-        end(Fault::reportsAtEnd);
+        endFaults(Fault::reportsAtEnd);
         for (var injected : active) {
-            history.cleared(injected.period);
-            log.faultEnded(ring.now(), injected.start);
+            history.recordCleared(injected.period);
+            log.logFaultEnd(ring.now(), injected.start);
         }
         active.clear();
     }

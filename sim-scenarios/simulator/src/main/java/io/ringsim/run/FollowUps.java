@@ -25,18 +25,21 @@ import java.util.TreeMap;
  * repairs, and removals of nodes that are still listed as members.
  */
 final class FollowUps {
-    /** A step that is not in the timeline, and a clause that can follow "because". */
+    /** A step that is not in the timeline, and the reason for it, worded to follow "because" in the log. */
     record Added(Step step, String reason) {}
 
     private final RunningRing ring;
 
     /**
-     * The nodes that left or were removed during a fault, with their steps. The change may have reached no node, or
-     * only nodes that crashed afterwards.
+     * The nodes that left or were removed during a fault, each with its step. Their peers may still list them, because
+     * the change may have reached no node, or only nodes that crashed afterwards.
      */
     private final SortedMap<NodeId, Step> unconfirmedDepartures = new TreeMap<>();
 
-    /** A step after which replicas may lack data. Later operations propagate such a gap to other nodes. */
+    /**
+     * The last step after which replicas may lack data. Later operations can propagate such a gap to other nodes, so
+     * the final repairs run on all members.
+     */
     private Optional<Step> lastStepWithGaps = Optional.empty();
 
     private String repairReason = "";
@@ -52,19 +55,19 @@ final class FollowUps {
      * @param wasFaultFree whether no fault was active since the operation started
      * @return a repair step for each replica that the operation reports as missing data
      */
-    List<Added> ended(TrackedOperation operation, Step step, boolean wasFaultFree) {
-        boolean removesNode = operation.has(Effect.LEAVES) && operation.has(Effect.STREAMS_GAINED_RANGES);
+    List<Added> onOperationEnded(TrackedOperation operation, Step step, boolean wasFaultFree) {
+        boolean removesNode = operation.hasEffect(Effect.LEAVES) && operation.hasEffect(Effect.STREAMS_GAINED_RANGES);
         if (removesNode && !wasFaultFree) {
             unconfirmedDepartures.put(operation.node(), step);
         }
         var missing = operation.outcome().orElseThrow() instanceof Operation.Completed completed
                 ? completed.missing()
                 : List.<MissingData>of();
-        boolean isUnreported = operation.wasInterrupted() && removesNode;
-        if (isUnreported || !missing.isEmpty() || operation.has(Effect.SKIPS_STREAMING)) {
+        boolean isInterruptedRemoval = operation.wasInterrupted() && removesNode;
+        if (isInterruptedRemoval || !missing.isEmpty() || operation.hasEffect(Effect.SKIPS_STREAMING)) {
             lastStepWithGaps = Optional.of(step);
-            repairReason = "a step with retry makes up for the data that " + (isUnreported ? "the interrupted " : "")
-                    + operation + " may not have streamed";
+            repairReason = "a step with retry makes up for the data that "
+                    + (isInterruptedRemoval ? "the interrupted " : "") + operation + " may not have streamed";
             operationsWithGaps.add(operation);
         }
         return missing.stream()
@@ -81,7 +84,7 @@ final class FollowUps {
      * Returns a removal step for each node that has left but is still a member in its peers' views. Each step is
      * returned only once.
      */
-    List<Added> removals() {
+    List<Added> takeRemovals() {
         var steps = unconfirmedDepartures.entrySet().stream()
                 .filter(departure -> isStillListed(departure.getKey()))
                 .map(departure -> followUpOf(
@@ -109,19 +112,20 @@ final class FollowUps {
     private boolean wasRemoved(NodeId node) {
         return !ring.node(node).isRunning()
                 && ring.operations().stream()
-                        .anyMatch(removal ->
-                                removal.is(RemoveNode.class) && removal.node().equals(node) && removal.isCompleted());
+                        .anyMatch(removal -> removal.hasRequestType(RemoveNode.class)
+                                && removal.node().equals(node)
+                                && removal.isCompleted());
     }
 
     /**
      * Returns a repair step for every member if replicas may lack data. Call this after the last topology change. The
      * steps are returned only once.
      */
-    List<Added> lastRepairs() {
+    List<Added> takeFinalRepairs() {
         var keyspaces = ring.design().keyspaces().stream().map(Keyspace::name).toList();
         // A repair of the other keyspaces would hide their losses from the checks.
         var affected = keyspaces.stream()
-                .filter(name -> operationsWithGaps.stream().anyMatch(operation -> operation.concerns(name)))
+                .filter(name -> operationsWithGaps.stream().anyMatch(operation -> operation.affectsKeyspace(name)))
                 .toList();
         var keyspaceFilter = affected.equals(keyspaces) ? new String[0] : affected.toArray(String[]::new);
         var steps = lastStepWithGaps.stream()

@@ -24,53 +24,53 @@ import java.util.Optional;
 
 /** The implementation of {@link SimulatedNode}. It turns each change into the action of a step. */
 record NodeHandle(RingHandle ring, NodeId id) implements SimulatedNode {
-    private Optional<RunningNode> started() {
-        return ring.started(id);
+    private Optional<RunningNode> startedNode() {
+        return ring.findStartedNode(id);
     }
 
     @Override
     public Location location() {
-        return ring.added(id).map(AddedNode::location).orElseGet(() -> node().location());
+        return ring.findAddedNode(id).map(AddedNode::location).orElseGet(() -> node().location());
     }
 
     @Override
     public List<Token> tokens() {
-        return ring.added(id).map(AddedNode::tokens).orElseGet(() -> node().tokens());
+        return ring.findAddedNode(id).map(AddedNode::tokens).orElseGet(() -> node().tokens());
     }
 
     @Override
     public long diskBytes() {
-        return started().map(node -> node.disk().bytes()).orElse(0L);
+        return startedNode().map(node -> node.disk().bytes()).orElse(0L);
     }
 
     @Override
     public Mode mode() {
-        return started().map(RunningNode::mode).orElse(Mode.STARTING);
+        return startedNode().map(RunningNode::mode).orElse(Mode.STARTING);
     }
 
     @Override
     public boolean isRunning() {
-        return started().filter(RunningNode::isRunning).isPresent();
+        return startedNode().filter(RunningNode::isRunning).isPresent();
     }
 
     @Override
     public boolean isPaused() {
-        return started().filter(RunningNode::isPaused).isPresent();
+        return startedNode().filter(RunningNode::isPaused).isPresent();
     }
 
     @Override
     public boolean isUp() {
-        return started().filter(RunningNode::isUp).isPresent();
+        return startedNode().filter(RunningNode::isUp).isPresent();
     }
 
     @Override
     public int starts() {
-        return started().map(RunningNode::starts).orElse(0);
+        return startedNode().map(RunningNode::startCount).orElse(0);
     }
 
     @Override
     public RunningOperation operate(Request request) {
-        return ring.handleOf(ring.operator().operate(request, Optional.of(id)));
+        return ring.handleOf(ring.runForOperation().operate(request, Optional.of(id)));
     }
 
     @Override
@@ -81,14 +81,15 @@ record NodeHandle(RingHandle ring, NodeId id) implements SimulatedNode {
     @Override
     public RunningOperation replace(String dead) {
         var replaced = new NodeId(dead);
-        boolean takesRack = ring.added(id).filter(node -> !node.isRackFixed()).isPresent();
-        var location = ring.started(replaced).filter(any -> takesRack).map(RunningNode::location);
+        boolean takesRack =
+                ring.findAddedNode(id).filter(node -> !node.isRackFixed()).isPresent();
+        var location = ring.findStartedNode(replaced).filter(any -> takesRack).map(RunningNode::location);
         return operate(new Replace(id, replaced, location.orElseGet(this::location)));
     }
 
     @Override
     public RunningOperation resumeOperation() {
-        return operate(node().resumption());
+        return operate(node().resumeRequest());
     }
 
     @Override
@@ -98,7 +99,7 @@ record NodeHandle(RingHandle ring, NodeId id) implements SimulatedNode {
 
     @Override
     public void forceRemoval() {
-        ring.operator().execute(List.of(new OperatorAction.ForceRemoval(node().id())));
+        ring.runForOperation().execute(List.of(new OperatorAction.ForceRemoval(node().id())));
     }
 
     @Override
@@ -107,7 +108,7 @@ record NodeHandle(RingHandle ring, NodeId id) implements SimulatedNode {
             throw new IllegalArgumentException(
                     "the downtime must not be negative, but is " + Amounts.duration(downtime));
         }
-        return ring.handleOf(ring.operator().start(new OperatorAction.DrainAndRestart(node().id(), downtime)));
+        return ring.handleOf(ring.runForOperation().start(new OperatorAction.DrainAndRestart(node().id(), downtime)));
     }
 
     @Override
@@ -152,14 +153,14 @@ record NodeHandle(RingHandle ring, NodeId id) implements SimulatedNode {
     }
 
     private RunningNode node() {
-        return started()
+        return startedNode()
                 .orElseThrow(
                         () -> new IllegalStateException(id + " has not started yet; call bootstrap or replace first"));
     }
 
     /** Returns the nodes that start, pause and stop together with this one. */
     private List<NodeId> processNodes() {
-        return node().sharingProcess().stream().map(RunningNode::id).toList();
+        return node().nodesInProcess().stream().map(RunningNode::id).toList();
     }
 
     private void require(boolean condition, String problem) {

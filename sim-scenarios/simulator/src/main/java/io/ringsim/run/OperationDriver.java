@@ -6,52 +6,35 @@ import io.ringsim.check.InvariantChecks;
 import io.ringsim.check.expectation.OperationEnds;
 import io.ringsim.check.operation.OperationOutcomes;
 import io.ringsim.history.RunLog;
-import io.ringsim.node.Mode;
 import io.ringsim.node.Node;
-import io.ringsim.operation.Bootstrap;
 import io.ringsim.operation.Operation;
 import io.ringsim.operation.Operation.Outcome;
 import io.ringsim.operation.OperationKind;
-import io.ringsim.operation.Rebuild;
 import io.ringsim.operation.RemoveNode;
 import io.ringsim.operation.Request;
 import io.ringsim.process.RingObserver;
-import io.ringsim.process.RunningNode;
 import io.ringsim.process.RunningRing;
 import io.ringsim.process.TrackedOperation;
-import io.ringsim.ring.NodeId;
-import io.ringsim.ring.Status;
 import io.ringsim.scenario.Expectation;
-import io.ringsim.scenario.Fault;
 import io.ringsim.scenario.OperatorAction;
 import io.ringsim.scenario.Step;
-import io.ringsim.scenario.fault.Crash;
-import io.ringsim.scenario.fault.Start;
-import io.ringsim.spi.NodeRecord;
 import io.ringsim.verdict.Check;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.function.Predicate;
 
 /**
- * Starts the operations of a run, retries those that have a retry interval, and reports unexpected outcomes.
+ * Starts the operations of a run, retries those whose step has a retry interval, and reports unexpected outcomes.
  *
- * <p>A node that failed to join or leave blocks the replacement of a dead member, and may itself need that member's
- * data. Its operation is therefore aborted as an operator would do it: the process is stopped, and the operation is
- * retried once the dead member has been replaced or removed. A node whose replacement of itself is rejected also exits,
- * as Cassandra does, and restarts on the next retry. If Cassandra 5.0 does not resume a join or rebuild, the retry restarts the node
- * with {@code cassandra.reset_bootstrap_progress=true}.
+ * <p>The {@link RetryPreparer} stops and restarts nodes where a retry requires it, and {@link FollowUps} adds the
+ * repairs and removals that are needed afterwards.
  */
 final class OperationDriver implements RingObserver {
-    private static final Duration RESTART_DELAY = Duration.ofSeconds(1);
-
     private final RunningRing ring;
     private final Operator operator;
     private final RunSchedule schedule;
@@ -61,16 +44,21 @@ final class OperationDriver implements RingObserver {
     private final InvariantChecks invariants;
     private final FaultInjector faults;
     private final FollowUps followUps;
-    /** The nodes that are stopped until a dead member has been replaced or removed. */
-    private final NavigableSet<NodeId> stoppedNodes = new TreeSet<>();
+    private final RetryPreparer preparer;
 
-    /** The operations that are retried until they complete. */
+    /** The step of each operation that is retried until it completes. */
     private final IdentityHashMap<TrackedOperation, Step> stepsByRetriedOperation = new IdentityHashMap<>();
 
-    /** The steps with retries, by operation name and node. An attempt that the node begins by itself belongs to them too. */
-    private final SortedMap<String, Step> retriedSteps = new TreeMap<>();
+    /**
+     * The steps with retries, by the label of their operation, such as {@code bootstrap n7}. The label identifies the
+     * step of an attempt that a node has begun by itself.
+     */
+    private final SortedMap<String, Step> retriedStepsByLabel = new TreeMap<>();
 
-    /** The operations of a running test, which may still inspect their outcomes. */
+    /**
+     * The operations of a running test. Their outcomes are checked when the test ends, because it may still accept a
+     * failure.
+     */
     private final List<RunLog.RequestedOperation> deferredOperations = new ArrayList<>();
 
     /** The refused requests of a test that are not in its timeline, so that no expectation can name them. */
@@ -82,7 +70,10 @@ final class OperationDriver implements RingObserver {
     /** The progress of the latest attempt of each step. */
     private final IdentityHashMap<Step, StepProgress> latestAttempts = new IdentityHashMap<>();
 
-    /** The joins that a node began at its start, and whose outcome is that of a later step. */
+    /**
+     * The joins that a node began by itself when it restarted, and that a later step has taken over. The outcome of
+     * such a join is checked under the name of that step, which is in the value.
+     */
     private final IdentityHashMap<TrackedOperation, RunLog.RequestedOperation> awaitedJoins = new IdentityHashMap<>();
 
     OperationDriver(
@@ -103,38 +94,45 @@ final class OperationDriver implements RingObserver {
         this.invariants = invariants;
         this.faults = faults;
         this.followUps = new FollowUps(ring);
+        this.preparer = new RetryPreparer(ring, log, faults, this::hasPendingDeadMember);
     }
 
-    StepProgress start(Step step, OperatorAction operation) {
-        if (operation instanceof OperatorAction.Resume resume) {
-            var joining = ring.find(resume.node())
+    /** Starts an attempt of a step's operation. A step with a retry interval ends only when an attempt has completed. */
+    StepProgress start(Step step, OperatorAction action) {
+        if (action instanceof OperatorAction.Resume resume) {
+            var joiningNode = ring.find(resume.node())
                     .filter(node -> node.unfinishedJoin().isPresent());
-            if (joining.isPresent() && resume.resetProgress().isPresent()) {
-                restart(joining.get(), resume.resetProgress().get());
+            if (joiningNode.isPresent() && resume.resetProgress().isPresent()) {
+                preparer.restart(joiningNode.get(), resume.resetProgress().get());
             }
         }
 
-        var tracked = begin(operation);
-        log.effects().onStep(step, tracked);
-        if (tracked.isAutomatic() && !ring.deployment().joinsAutomatically()) {
-            awaitedJoins.put(tracked, new RunLog.RequestedOperation(operation.name(), tracked));
+        var operation = begin(action);
+        log.operationLog().onStep(step, operation);
+        if (isJoinRepeatedAtStart(operation)) {
+            awaitedJoins.put(operation, new RunLog.RequestedOperation(action.name(), operation));
         }
 
-        // A removal that is forced still belongs to the step that began it.
-        boolean isRetried =
-                step.retry().isPresent() && !(operation instanceof OperatorAction.ForceRemoval && tracked.isBegun());
+        // Forcing a running removal returns the operation of the step that began it, and only that step may retry it.
+        boolean forcesRunningRemoval = action instanceof OperatorAction.ForceRemoval && operation.hasBegun();
+        boolean isRetried = step.retry().isPresent() && !forcesRunningRemoval;
         if (isRetried) {
-            stepsByRetriedOperation.put(tracked, step);
-            retriedSteps.put(tracked.toString(), step);
+            stepsByRetriedOperation.put(operation, step);
+            retriedStepsByLabel.put(operation.toString(), step);
         }
-        latestAttempts.put(step, () -> tracked.ended().filter(any -> !isRetried || hasCompleted(tracked)));
-        return () -> requireNonNull(latestAttempts.get(step)).ended();
+        latestAttempts.put(step, () -> operation.endedAt().filter(any -> !isRetried || hasCompleted(operation)));
+        return () -> requireNonNull(latestAttempts.get(step)).endTime();
+    }
+
+    /** Returns whether the operation is an unfinished join that a node has repeated by itself when it restarted. */
+    private boolean isJoinRepeatedAtStart(TrackedOperation operation) {
+        return operation.isAutomatic() && !ring.deployment().joinsAutomatically();
     }
 
     private TrackedOperation begin(OperatorAction action) {
         var operation = operator.begin(action);
         ring.steadyState().end();
-        log.requested(ring.now(), action.name(), operation);
+        log.logOperationStart(ring.now(), action.name(), operation);
         return operation;
     }
 
@@ -152,13 +150,13 @@ final class OperationDriver implements RingObserver {
     @Override
     public void onAutomaticOperation(Duration now, TrackedOperation operation) {
         if (!ring.deployment().joinsAutomatically()) {
-            log.add(operation.name(), operation.node(), "a node repeats an unfinished join when it starts");
+            log.logAddedStep(operation.name(), operation.node(), "a node repeats an unfinished join when it starts");
         }
         ring.steadyState().end();
-        log.requested(now, operation.name(), operation);
+        log.logOperationStart(now, operation.name(), operation);
     }
 
-    /** Starts an operation of a test. Its outcome is not checked before {@link #checkDeferred}. */
+    /** Starts an operation of a test. Its outcome is not checked before {@link #checkDeferredOutcomes}. */
     TrackedOperation startForTest(OperatorAction action) {
         var operation = begin(action);
         deferredOperations.add(new RunLog.RequestedOperation(action.name(), operation));
@@ -174,25 +172,23 @@ final class OperationDriver implements RingObserver {
     }
 
     /** Checks the outcomes that the test has not handled. Returns the failures that it has handled, as expectations. */
-    List<Expectation> checkDeferred(Predicate<TrackedOperation> wasHandled) {
+    List<Expectation> checkDeferredOutcomes(Predicate<TrackedOperation> wasHandled) {
         var expected = new ArrayList<Expectation>();
         for (var requested : deferredOperations) {
             var operation = requested.operation();
             if (wasHandled.test(operation)) {
                 handledOperations.add(requested);
-                operation
-                        .outcome()
-                        .map(Expectation.Outcome::of)
-                        .filter(ending ->
-                                ending != Expectation.Outcome.COMPLETED && !refusalsWithoutStep.contains(operation))
-                        .ifPresent(ending -> expected.add(
-                                new OperationEnds(requested.word(), operation.node(), ending, Optional.empty())));
+                var ending = operation.outcome().map(Expectation.Outcome::of);
+                boolean hasFailed = ending.isPresent() && ending.get() != Expectation.Outcome.COMPLETED;
+                if (hasFailed && !refusalsWithoutStep.contains(operation)) {
+                    expected.add(new OperationEnds(requested.name(), operation.node(), ending.get(), Optional.empty()));
+                }
             }
             if (operation.isDone() && !log.openOperations().contains(requested)) {
                 checkOutcome(
                         requested,
                         operation.outcome().orElseThrow(),
-                        operation.ended().orElseThrow());
+                        operation.endedAt().orElseThrow());
             }
         }
         deferredOperations.clear();
@@ -204,28 +200,25 @@ final class OperationDriver implements RingObserver {
         invariants.report(Check.OPERATIONS_COMPLETE, OperationOutcomes.check(requested, outcome, isExpected), at);
     }
 
-    /** Retries an operation, unless its goal has been reached in the meantime. */
-    private void retry(Step step, OperatorAction operation) {
-        startSoon(followUps.removals());
-        if (!targetsDeadMember(operation) && hasPendingDeadMember()) {
-            abort(operation);
-            retryLater(step, operation);
+    /**
+     * Starts the next attempt of a step. Postpones the attempt if it would conflict with the replacement or removal of
+     * a dead member, and ends the step if its goal has been reached in the meantime.
+     */
+    private void maybeRetry(Step step, OperatorAction action) {
+        scheduleNow(followUps.takeRemovals());
+        if (preparer.mustWaitForDeadMember(action)) {
+            preparer.maybeAbortAttempt(action);
+            retryLater(step, action);
             return;
         }
-        if (wouldAbortRemoval(operation)) {
-            retryLater(step, operation);
+        if (wouldAbortRemoval(action)) {
+            retryLater(step, action);
             return;
         }
-        settling.retried(step);
-        if (stoppedNodes.remove(operation.node())
-                && !ring.node(operation.node()).hasLostDisk()) {
-            prepareRetry(new Start(operation.node()), operation.node());
-        }
-        if (!hasJoinedByItself(step) && !operator.isDone(operation, checker.members())) {
-            if (isResumeDisabled(operation)) {
-                log.add("restart", operation.node(), "the failed operation cannot be retried otherwise");
-                restart(ring.node(operation.node()), true);
-            }
+        settling.removePendingRetry(step);
+        preparer.maybeStartStoppedNode(action.node());
+        if (!hasJoinedByItself(step) && !operator.isGoalReached(action, checker.members())) {
+            preparer.maybeResetProgress(action);
             startExtraStep(step, "the step did not complete and has the key retry");
         } else {
             var now = Optional.of(ring.now());
@@ -233,58 +226,38 @@ final class OperationDriver implements RingObserver {
         }
     }
 
-    /** A new removal of a node aborts the running one, so two steps with retries would take turns for ever. */
+    /**
+     * Returns whether the action removes a node whose removal is already running. A new removal aborts the running one,
+     * so two steps with retries would abort each other for ever.
+     */
     private boolean wouldAbortRemoval(OperatorAction action) {
         return action.name().equals(OperationKind.REMOVE.toString())
                 && !(action instanceof OperatorAction.ForceRemoval)
                 && ring.unfinishedOperations().stream()
-                        .anyMatch(running ->
-                                running.is(RemoveNode.class) && running.node().equals(action.node()));
+                        .anyMatch(running -> running.hasRequestType(RemoveNode.class)
+                                && running.node().equals(action.node()));
     }
 
-    /** Returns whether a host has completed the step's join by its own retries. Its mode does not show that while it restarts. */
+    /**
+     * Returns whether a host has completed the join by its own retries since the last attempt of the step. The
+     * operations are searched because the mode of a node does not show a completed join while the node restarts.
+     */
     private boolean hasJoinedByItself(Step step) {
         boolean hasJoined = false;
-        String attempt = "";
+        String attemptLabel = "";
         for (var operation : ring.operations()) {
             if (step.equals(stepsByRetriedOperation.get(operation))) {
-                attempt = operation.toString();
+                attemptLabel = operation.toString();
                 hasJoined = false;
-            } else if (operation.isAutomatic() && operation.toString().equals(attempt)) {
+            } else if (operation.isAutomatic() && operation.toString().equals(attemptLabel)) {
                 hasJoined |= operation.isCompleted();
             }
         }
         return hasJoined && ring.deployment().joinsAutomatically();
     }
 
-    private boolean isResumeDisabled(OperatorAction action) {
-        boolean isRebuild =
-                action instanceof OperatorAction.Requested requested && requested.request() instanceof Rebuild;
-        boolean isJoin = !(action instanceof OperatorAction.Requested);
-        return ring.operations().stream()
-                .filter(attempt -> attempt.node().equals(action.node()))
-                .filter(attempt -> attempt.is(Rebuild.class) ? isRebuild : isJoin && attempt.leadsTo(Status.NORMAL))
-                .reduce((earlier, later) -> later)
-                .flatMap(TrackedOperation::outcome)
-                .filter(outcome -> outcome.cause() == Operation.Cause.RESUME_DISABLED)
-                .isPresent();
-    }
-
-    /** Restarts a node with a value for {@code cassandra.reset_bootstrap_progress}. */
-    private void restart(RunningNode node, boolean resetProgress) {
-        if (node.isRunning()) {
-            new Crash(Crash.Kind.KILL, List.of(node.id()), Optional.empty()).inject(faults);
-        }
-        node.setResetBootstrapProgress(resetProgress);
-        new Start(node.id()).inject(faults);
-    }
-
-    private void retryLater(Step step, OperatorAction operation) {
-        schedule.at(ring.now().plus(step.retry().orElseThrow()), () -> retry(step, operation));
-    }
-
-    private static boolean targetsDeadMember(OperatorAction operation) {
-        return operation instanceof OperatorAction.Replace || operation.evicts();
+    private void retryLater(Step step, OperatorAction action) {
+        schedule.scheduleAt(ring.now().plus(step.retry().orElseThrow()), () -> maybeRetry(step, action));
     }
 
     /** Returns whether a dead member still has to be replaced or removed. */
@@ -292,115 +265,52 @@ final class OperationDriver implements RingObserver {
         return latestAttempts.keySet().stream()
                 .filter(step -> step.retry().isPresent())
                 .map(step -> (OperatorAction) step.action())
-                .filter(operation -> targetsDeadMember(operation) && !isCompletedReplacement(operation))
-                .anyMatch(operation -> !operator.isDone(operation, checker.members()));
+                .filter(action -> RetryPreparer.targetsDeadMember(action) && !isCompletedReplacement(action))
+                .anyMatch(action -> !operator.isGoalReached(action, checker.members()));
     }
 
-    /** A replacement stays done when its node later restarts or begins to leave. */
-    private boolean isCompletedReplacement(OperatorAction operation) {
-        return operation instanceof OperatorAction.Replace replace
+    /**
+     * Returns whether the action is a replacement whose new node has taken the place of the dead member. Unlike the
+     * mode of the new node, the membership does not change when that node restarts or begins to leave.
+     */
+    private boolean isCompletedReplacement(OperatorAction action) {
+        return action instanceof OperatorAction.Replace replace
                 && checker.members()
                         .filter(members -> members.isMember(replace.node()) && !members.isMember(replace.dead()))
                         .isPresent();
     }
 
     /** Schedules the follow-up operations after the timeline has finished. Returns false if there are none. */
-    boolean followUp() {
-        return startSoon(followUps.removals()) || startSoon(followUps.lastRepairs());
+    boolean scheduleFollowUps() {
+        return scheduleNow(followUps.takeRemovals()) || scheduleNow(followUps.takeFinalRepairs());
     }
 
-    private boolean startSoon(List<FollowUps.Added> steps) {
-        steps.forEach(added -> schedule.at(ring.now(), () -> startExtraStep(added.step(), added.reason())));
+    /** Schedules the steps for the current instant, and returns whether there were any. */
+    private boolean scheduleNow(List<FollowUps.Added> steps) {
+        steps.forEach(added -> schedule.scheduleAt(ring.now(), () -> startExtraStep(added.step(), added.reason())));
         return !steps.isEmpty();
     }
 
     /** Starts an operation that is not in the timeline. */
     private void startExtraStep(Step step, String reason) {
-        var operation = (OperatorAction) step.action();
-        log.add(operation.name(), operation.node(), reason);
-        start(step, operation);
+        var action = (OperatorAction) step.action();
+        log.logAddedStep(action.name(), action.node(), reason);
+        start(step, action);
     }
 
-    /** Stops or starts a process, as an operator would before a retry. */
-    private void prepareRetry(Fault fault, NodeId node) {
-        log.add(fault.name(), node, "the failed operation cannot be retried otherwise");
-        fault.inject(faults);
-    }
-
-    private void scheduleRepairsAfter(TrackedOperation operation) {
+    private void maybeScheduleRepairsAfter(TrackedOperation operation) {
         var step = stepsByRetriedOperation.get(operation);
-        if (step == null && operation.isAutomatic() && !ring.deployment().joinsAutomatically()) {
-            step = retriedSteps.get(operation.toString());
+        if (step == null && isJoinRepeatedAtStart(operation)) {
+            step = retriedStepsByLabel.get(operation.toString());
         }
         if (step != null) {
-            startSoon(followUps.ended(
-                    operation, step, faults.isFaultFreeFor(ring.now().minus(operation.started()))));
+            scheduleNow(followUps.onOperationEnded(
+                    operation, step, faults.isFaultFreeFor(ring.now().minus(operation.startedAt()))));
         }
-    }
-
-    /** Stops or restarts the node of a failed operation if its state prevents a retry or blocks a replacement. */
-    private void abort(OperatorAction failed) {
-        if (ring.find(failed.node()).filter(this::isStuckMoving).isPresent()) {
-            prepareRetry(new Crash(failed.node(), Optional.of(RESTART_DELAY)), failed.node());
-            return;
-        }
-
-        boolean replacesItself = failed instanceof OperatorAction.Replace replace
-                && replace.isSameNode()
-                && !ring.deployment().joinsAutomatically();
-        if (!replacesItself && (targetsDeadMember(failed) || !hasPendingDeadMember())) {
-            return;
-        }
-        var idleNode = ring.nodes().stream()
-                .filter(node -> node.id().equals(failed.node()) && node.isRunning() && isIdle(node))
-                .findFirst();
-        if (idleNode.isEmpty()) {
-            return;
-        }
-
-        Mode mode = idleNode.get().mode();
-        if (replacesItself) {
-            // The node was rejected before its peers saw the new generation, which would overwrite their state of the
-            // old one.
-            if (mode == Mode.STARTING) {
-                prepareRetry(new Crash(failed.node(), Optional.empty()), failed.node());
-            }
-        } else if (mode == Mode.JOINING || (mode == Mode.STARTING && hasBegunToJoin(failed))) {
-            stoppedNodes.add(failed.node());
-            prepareRetry(new Crash(failed.node(), Optional.empty()), failed.node());
-        } else if (mode == Mode.LEAVING) {
-            prepareRetry(new Crash(failed.node(), Optional.of(RESTART_DELAY)), failed.node());
-        }
-    }
-
-    /**
-     * Returns whether the node had started to bootstrap. After a restart, its peers see it as joining for as long as it
-     * runs.
-     */
-    private boolean hasBegunToJoin(OperatorAction failed) {
-        return ring.node(failed.node()).disk().stage() != NodeRecord.Stage.COMPLETED
-                && ring.operations().stream()
-                        .anyMatch(tracked -> tracked.is(Bootstrap.class)
-                                && tracked.node().equals(failed.node())
-                                && tracked.isBegun());
-    }
-
-    /** Returns whether a move of the node has failed that the metadata log does not hold, so that only a restart undoes it. */
-    private boolean isStuckMoving(RunningNode node) {
-        return node.mode() == Mode.MOVING
-                && isIdle(node)
-                && ring.peek(node)
-                        .filter(state ->
-                                state.knowledge().placementOf(node.id()).isEmpty())
-                        .isPresent();
-    }
-
-    private static boolean isIdle(RunningNode node) {
-        return node.operation().filter(operation -> !operation.isDone()).isEmpty();
     }
 
     /** Checks the outcome of each operation that has ended since the previous call, or schedules its retry. */
-    void checkEnded() {
+    void checkEndedOperations() {
         for (var requested : log.openOperations()) {
             requested.operation().outcome().ifPresent(outcome -> onEnded(requested, outcome));
         }
@@ -411,21 +321,21 @@ final class OperationDriver implements RingObserver {
         log.sessions()
                 .failSessionsOfStoppedNodes(ring.now(), node -> ring.node(node).isRunning());
         ring.steadyState().end();
-        log.ended(ring.now(), requested, outcome);
-        scheduleRepairsAfter(operation);
+        log.logOperationEnd(ring.now(), requested, outcome);
+        maybeScheduleRepairsAfter(operation);
 
-        if (isRetried(requested, outcome)) {
+        if (needsRetry(requested, outcome)) {
             var step = requireNonNull(stepsByRetriedOperation.get(operation));
             var action = (OperatorAction) step.action();
-            settling.failed(step, requested.word() + " " + operation.node() + ": " + outcome.reason());
-            abort(action);
+            settling.addPendingRetry(step, requested.name() + " " + operation.node() + ": " + outcome.reason());
+            preparer.maybeAbortAttempt(action);
             retryLater(step, action);
         } else if (!deferredOperations.contains(requested)) {
             checkOutcome(awaitedJoins.getOrDefault(operation, requested), outcome, ring.now());
         }
     }
 
-    private boolean isRetried(RunLog.RequestedOperation requested, Outcome outcome) {
+    private boolean needsRetry(RunLog.RequestedOperation requested, Outcome outcome) {
         return stepsByRetriedOperation.containsKey(requested.operation())
                 && Expectation.Outcome.of(outcome) != Expectation.Outcome.COMPLETED;
     }
@@ -436,7 +346,7 @@ final class OperationDriver implements RingObserver {
     boolean isExpected(RunLog.RequestedOperation requested, Expectation.Outcome outcome) {
         var operation = requested.operation();
         boolean willBeRetried =
-                operation.outcome().filter(end -> isRetried(requested, end)).isPresent();
+                operation.outcome().filter(end -> needsRetry(requested, end)).isPresent();
         boolean isOutsideTimeline = operation.isAutomatic() && !awaitedJoins.containsKey(operation);
         return willBeRetried
                 || isOutsideTimeline

@@ -33,7 +33,7 @@ record OperationHandle(RingHandle ring, TrackedOperation operation) implements R
             requireSuccess();
             if (progress.bytes() == 0) {
                 throw ring.control()
-                        .failure(this + " completed without streaming, so it never reached " + percent + "%");
+                        .createFailure(this + " completed without streaming, so it never reached " + percent + "%");
             }
         }
     }
@@ -42,7 +42,7 @@ record OperationHandle(RingHandle ring, TrackedOperation operation) implements R
     public Operation.Outcome awaitFailure() {
         ring.await(this + " to fail", operation::isDone, Optional.empty());
         if (hasSucceeded()) {
-            throw ring.control().failure(this + " completed, but was expected to fail");
+            throw ring.control().createFailure(this + " completed, but was expected to fail");
         }
         return outcome().orElseThrow();
     }
@@ -54,16 +54,21 @@ record OperationHandle(RingHandle ring, TrackedOperation operation) implements R
 
     private Operation.Completed requireSuccess() {
         if (!hasSucceeded()) {
-            var ending = operation.isBegun() ? " failed: " : " was refused: ";
+            var ending = operation.hasBegun() ? " failed: " : " was refused: ";
             var summary = operation.isCompleted() ? " left data missing: " : ending;
             var error = ring.control()
-                    .failure(this + summary + operation.outcome().orElseThrow().reason());
+                    .createFailure(
+                            this + summary + operation.outcome().orElseThrow().reason());
             ring.control().onOutcomeSeen(operation, Optional.of(error));
             throw error;
         }
         return (Operation.Completed) operation.outcome().orElseThrow();
     }
 
+    /**
+     * A test that has read the outcome is responsible for it, so a failure of the operation then no longer fails the
+     * run.
+     */
     @Override
     public Optional<Operation.Outcome> outcome() {
         if (isDone()) {
@@ -84,12 +89,12 @@ record OperationHandle(RingHandle ring, TrackedOperation operation) implements R
 
     @Override
     public Duration started() {
-        return operation.started();
+        return operation.startedAt();
     }
 
     @Override
     public Optional<Duration> ended() {
-        return operation.ended();
+        return operation.endedAt();
     }
 
     @Override
@@ -99,7 +104,7 @@ record OperationHandle(RingHandle ring, TrackedOperation operation) implements R
 
     @Override
     public long bytesReceived() {
-        return operation.progress().received();
+        return operation.progress().bytesReceived();
     }
 
     @Override
@@ -109,7 +114,7 @@ record OperationHandle(RingHandle ring, TrackedOperation operation) implements R
 
     @Override
     public long bytesTotal() {
-        return operation.progress().total();
+        return operation.progress().totalBytes();
     }
 
     @Override

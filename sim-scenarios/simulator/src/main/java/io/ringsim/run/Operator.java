@@ -37,85 +37,86 @@ final class Operator {
     private final RunningRing ring;
     private final Map<NodeId, List<Token>> joinerTokens;
     private final Set<NodeId> nodesWithAllocatedTokens = new TreeSet<>();
-    private final Supplier<TokenAllocator> allocator;
+    private final Supplier<TokenAllocator> allocatorFactory;
     private final Scenario scenario;
 
     /**
      * Creates the operator of a ring.
      *
      * @param joinerTokens the tokens of the nodes that will bootstrap
-     * @param allocator chooses the tokens of the other nodes when they start
+     * @param allocatorFactory chooses the tokens of the other nodes when they start
      */
     Operator(
             Scenario scenario,
             RunningRing ring,
             Map<NodeId, List<Token>> joinerTokens,
-            Supplier<TokenAllocator> allocator) {
+            Supplier<TokenAllocator> allocatorFactory) {
         this.scenario = scenario;
         this.ring = ring;
         this.joinerTokens = new TreeMap<>(joinerTokens);
-        this.allocator = allocator;
+        this.allocatorFactory = allocatorFactory;
     }
 
-    TrackedOperation begin(OperatorAction operation) {
-        if (operation instanceof OperatorAction.ForceRemoval force) {
+    /** Sends the request of a step to its node. If no node can receive it, the returned operation has been refused. */
+    TrackedOperation begin(OperatorAction action) {
+        if (action instanceof OperatorAction.ForceRemoval force) {
             return forceRemoval(force);
         }
-        if (operation instanceof OperatorAction.Requested requested
+        if (action instanceof OperatorAction.Requested requested
                 && requested.request().isRunByAnotherNode()) {
             return requestFromPeer(requested);
         }
 
-        var existing = find(operation.node());
-        if (operation instanceof OperatorAction.Replace replace) {
-            return replace(replace, existing);
+        var existingNode = ring.find(action.node());
+        if (action instanceof OperatorAction.Replace replace) {
+            return replace(replace, existingNode);
         }
-        if (existing.isPresent() && !existing.get().isRunning()) {
-            return refused(
-                    operation, Cause.NODE_DOWN, Refusal.down(operation.node()).reason());
+        if (existingNode.isPresent() && !existingNode.get().isRunning()) {
+            return refuse(action, Cause.NODE_DOWN, Refusal.down(action.node()).reason());
         }
-        if (existing.isEmpty() && !(operation instanceof OperatorAction.Bootstrap)) {
-            return refused(operation, Cause.NOT_A_MEMBER, "node " + operation.node() + " does not exist yet");
+        if (existingNode.isEmpty() && !(action instanceof OperatorAction.Bootstrap)) {
+            return refuse(action, Cause.NOT_A_MEMBER, "node " + action.node() + " does not exist yet");
         }
-        if (operation instanceof OperatorAction.Bootstrap bootstrap) {
-            return bootstrap(bootstrap, existing);
+        if (action instanceof OperatorAction.Bootstrap bootstrap) {
+            return bootstrap(bootstrap, existingNode);
         }
-        return operate(operation);
+        return operate(action);
     }
 
-    private TrackedOperation bootstrap(OperatorAction.Bootstrap bootstrap, Optional<RunningNode> existing) {
-        if (allocatesItself(bootstrap)) {
-            return existing.orElseGet(() -> ring.add(bootstrap.node(), bootstrap.location(), List.of()))
-                    .operate(withAllocation(bootstrap));
+    private TrackedOperation bootstrap(OperatorAction.Bootstrap bootstrap, Optional<RunningNode> existingNode) {
+        if (allocatesOwnTokens(bootstrap)) {
+            return existingNode
+                    .orElseGet(() -> ring.add(bootstrap.node(), bootstrap.location(), List.of()))
+                    .operate(requestWithAllocation(bootstrap));
         }
         try {
-            assignTokens(bootstrap, existing);
+            assignTokens(bootstrap, existingNode);
         } catch (CassandraTokenAllocator.Rejected rejected) {
-            return refused(bootstrap, Cause.INVALID_REQUEST, String.valueOf(rejected.getMessage()));
+            return refuse(bootstrap, Cause.INVALID_REQUEST, String.valueOf(rejected.getMessage()));
         }
         return operate(bootstrap);
     }
 
-    /** Starts an operation on its own node, which must be running. */
-    private TrackedOperation operate(OperatorAction operation) {
-        var node = ring.node(operation.node());
-        if (operation instanceof OperatorAction.DrainAndRestart restart) {
+    /** Sends the request of an action to the node that the action applies to, which must be running. */
+    private TrackedOperation operate(OperatorAction action) {
+        var node = ring.node(action.node());
+        if (action instanceof OperatorAction.DrainAndRestart restart) {
             return node.drainAndRestart(restart.downtime());
         }
-        return node.operate(operation.request(joinerTokens).orElseGet(node::resumption));
+        return node.operate(action.request(joinerTokens).orElseGet(node::resumeRequest));
     }
 
     /** Adds a new node with its tokens, or allocates tokens again for a node whose bootstrap was refused. */
-    private void assignTokens(OperatorAction.Bootstrap bootstrap, Optional<RunningNode> existing) {
-        if (existing.isEmpty()) {
+    private void assignTokens(OperatorAction.Bootstrap bootstrap, Optional<RunningNode> existingNode) {
+        if (existingNode.isEmpty()) {
             ring.add(
                     bootstrap.node(),
                     bootstrap.location(),
                     joinerTokens.computeIfAbsent(bootstrap.node(), any -> allocate(bootstrap)));
-        } else if (nodesWithAllocatedTokens.contains(bootstrap.node()) && wasRefused(existing.get())) {
+        } else if (nodesWithAllocatedTokens.contains(bootstrap.node()) && wasRefused(existingNode.get())) {
             // A refused node has saved no tokens, and another node may have taken them since.
-            existing.get().setTokens(allocate(bootstrap));
-            joinerTokens.put(bootstrap.node(), existing.get().tokens());
+            existingNode.get().setTokens(allocate(bootstrap));
+            joinerTokens.put(bootstrap.node(), existingNode.get().tokens());
         }
     }
 
@@ -124,56 +125,60 @@ final class Operator {
      *
      * @param members the token ring as seen by a running member
      */
-    boolean isDone(OperatorAction operation, Optional<TokenRing> members) {
-        Predicate<NodeId> isOutside =
+    boolean isGoalReached(OperatorAction action, Optional<TokenRing> members) {
+        Predicate<NodeId> isNonMember =
                 node -> members.filter(tokenRing -> !tokenRing.isMember(node)).isPresent();
-        if (operation.evicts()) {
-            return isOutside.test(operation.node());
+        if (action.evicts()) {
+            return isNonMember.test(action.node());
         }
-        boolean isReplacedNodeGone = operation instanceof OperatorAction.Replace replace
-                && isGivenUp(replace.dead(), isOutside)
-                && isOutside.test(replace.dead());
-        if (isReplacedNodeGone || isGivenUp(operation.node(), isOutside)) {
+        boolean isReplacedNodeGone = action instanceof OperatorAction.Replace replace
+                && isAbandoned(replace.dead(), isNonMember)
+                && isNonMember.test(replace.dead());
+        if (isReplacedNodeGone || isAbandoned(action.node(), isNonMember)) {
             return true;
         }
-        if (members.filter(tokenRing -> isCompletedMove(operation, tokenRing)).isPresent()) {
+        if (members.filter(tokenRing -> isCompletedMove(action, tokenRing)).isPresent()) {
             return true;
         }
-        return find(operation.node())
-                .filter(node -> isInTargetState(node, operation))
+        return ring.find(action.node())
+                .filter(node -> isInTargetState(node, action))
                 .isPresent();
     }
 
-    private static boolean isCompletedMove(OperatorAction operation, TokenRing members) {
-        return operation instanceof OperatorAction.Requested requested
+    private static boolean isCompletedMove(OperatorAction action, TokenRing members) {
+        return action instanceof OperatorAction.Requested requested
                 && requested.request() instanceof Move move
                 && members.isMember(move.node())
                 && members.tokensOf(move.node()).contains(move.token());
     }
 
-    private static boolean isInTargetState(RunningNode node, OperatorAction operation) {
-        if (operation instanceof OperatorAction.Requested requested
+    private static boolean isInTargetState(RunningNode node, OperatorAction action) {
+        if (action instanceof OperatorAction.Requested requested
                 && requested.request() instanceof TakeSnapshot snapshot) {
             // The node may have stopped between taking the snapshot and replying.
             return node.hasSnapshot(snapshot.scope().name());
         }
-        if (operation instanceof OperatorAction.DrainAndRestart) {
+        if (action instanceof OperatorAction.DrainAndRestart) {
             return !node.isPresent();
         }
-        if (operation instanceof OperatorAction.Bootstrap || operation instanceof OperatorAction.Replace) {
+        if (action instanceof OperatorAction.Bootstrap || action instanceof OperatorAction.Replace) {
             return node.mode() == Mode.NORMAL || node.mode() == Mode.DECOMMISSIONED;
         }
         return node.mode().hasLeft() || !node.isPresent();
     }
 
-    /** Returns whether the timeline removes a node, which has already lost its disk, or is down and no member. */
-    private boolean isGivenUp(NodeId id, Predicate<NodeId> isOutside) {
-        boolean isEvicted = scenario.timeline().stream()
+    /**
+     * Returns whether no operation on a node can succeed any more. That is the case if a step removes the node, and the
+     * node has either lost its disk, or is down and no longer a member.
+     */
+    private boolean isAbandoned(NodeId id, Predicate<NodeId> isNonMember) {
+        boolean hasEvictionStep = scenario.timeline().stream()
                 .anyMatch(step -> step.action() instanceof OperatorAction action
                         && action.evicts()
                         && action.node().equals(id));
-        return isEvicted
-                && find(id).filter(node -> node.hasLostDisk() || (!node.isRunning() && isOutside.test(id)))
+        return hasEvictionStep
+                && ring.find(id)
+                        .filter(node -> node.hasLostDisk() || (!node.isRunning() && isNonMember.test(id)))
                         .isPresent();
     }
 
@@ -181,25 +186,28 @@ final class Operator {
      * Starts a replacement: either restarts the dead node with an empty disk, or adds a new node with the dead node's
      * tokens.
      */
-    private TrackedOperation replace(OperatorAction.Replace replace, Optional<RunningNode> existing) {
-        if (find(replace.dead()).isEmpty()) {
-            return refused(replace, Cause.NOT_A_MEMBER, "node " + replace.dead() + " does not exist yet");
+    private TrackedOperation replace(OperatorAction.Replace replace, Optional<RunningNode> existingNode) {
+        if (ring.find(replace.dead()).isEmpty()) {
+            return refuse(replace, Cause.NOT_A_MEMBER, "node " + replace.dead() + " does not exist yet");
         }
         ring.newTokens().setOrigin(replace.node(), Launch.TokenOrigin.REPLACED);
-        if (replace.isSameNode() && existing.isPresent() && !existing.get().isRunning()) {
-            existing.get().loseDisk();
-            existing.get().restart();
+        if (replace.isSameNode()
+                && existingNode.isPresent()
+                && !existingNode.get().isRunning()) {
+            existingNode.get().loseDisk();
+            existingNode.get().restart();
         }
-        var node = existing.orElseGet(() -> ring.add(
+        var node = existingNode.orElseGet(() -> ring.add(
                 replace.node(), replace.location(), ring.node(replace.dead()).tokens()));
         return node.isRunning()
                 ? node.replace(replace.dead().value())
-                : refused(replace, Cause.NODE_DOWN, Refusal.down(node.id()).reason());
+                : refuse(replace, Cause.NODE_DOWN, Refusal.down(node.id()).reason());
     }
 
     private TrackedOperation requestFromPeer(OperatorAction.Requested requested) {
-        var coordinator =
-                requested.by().isPresent() ? requested.by().flatMap(this::find) : anyMemberBut(requested.node());
+        var coordinator = requested.by().isPresent()
+                ? requested.by().flatMap(ring::find)
+                : findIdleMemberExcept(requested.node());
         if (coordinator.isPresent() && coordinator.get().isRunning()) {
             return coordinator.get().operate(requested.request());
         }
@@ -207,38 +215,41 @@ final class Operator {
                 .by()
                 .map(node -> Refusal.down(node).reason())
                 .orElse("no other member is available to coordinate the operation");
-        return refused(requested, Cause.NODE_DOWN, reason);
+        return refuse(requested, Cause.NODE_DOWN, reason);
     }
 
     /** Forces the removal on the node that coordinates it. The original removal operation reports the outcome. */
     private TrackedOperation forceRemoval(OperatorAction.ForceRemoval force) {
         var coordinator = ring.nodes().stream()
                 .filter(RunningNode::isRunning)
-                .filter(node -> node.operation()
-                        .filter(running -> running.is(RemoveNode.class)
-                                && running.node().equals(force.node())
-                                && !running.isDone())
+                .filter(node -> unfinishedOperationOf(node)
+                        .filter(operation -> operation.hasRequestType(RemoveNode.class)
+                                && operation.node().equals(force.node()))
                         .isPresent())
                 .findFirst();
         coordinator.ifPresent(RunningNode::forceRemoval);
         return coordinator
                 .flatMap(RunningNode::operation)
                 .orElseGet(() ->
-                        refused(force, Cause.INVALID_REQUEST, "No nodes to force removal on, call 'removenode' first"));
+                        refuse(force, Cause.INVALID_REQUEST, "No nodes to force removal on, call 'removenode' first"));
     }
 
-    /** Returns whether the node runs Cassandra's allocator on its own view, in which other new nodes may be missing. */
-    private boolean allocatesItself(OperatorAction.Bootstrap join) {
+    /**
+     * Returns whether the joining node chooses its tokens itself, with Cassandra's allocator. It then uses its own view
+     * of the ring, which may lack other nodes that are joining.
+     */
+    private boolean allocatesOwnTokens(OperatorAction.Bootstrap join) {
         return join.tokens().isEmpty()
                 && !scenario.profile().has(Improvement.DISTINCT_TOKENS)
                 && scenario.model().plugins().usesCassandraAllocator(scenario.profile())
                 && !ring.deployment().joinsAutomatically();
     }
 
-    private Request withAllocation(OperatorAction.Bootstrap join) {
+    private Request requestWithAllocation(OperatorAction.Bootstrap join) {
         var plugins = scenario.model().plugins();
-        int replicas = plugins.allocateForReplicas().orElse(CassandraTokenAllocator.DEFAULT_REPLICATION_FACTOR);
-        var choice = Optional.of(new TokenChoice(join.numTokens(), replicas, plugins.allocateForKeyspace()));
+        int replicationFactor =
+                plugins.allocateForReplicas().orElse(CassandraTokenAllocator.DEFAULT_REPLICATION_FACTOR);
+        var choice = Optional.of(new TokenChoice(join.numTokens(), replicationFactor, plugins.allocateForKeyspace()));
         return join.streams()
                 ? new Bootstrap(join.node(), join.location(), List.of(), choice)
                 : new Join(join.node(), join.location(), List.of(), choice);
@@ -252,18 +263,21 @@ final class Operator {
                         .isPresent();
     }
 
+    /**
+     * Returns the tokens that the step lists. If it lists none, allocates tokens and records that they were allocated.
+     */
     private List<Token> allocate(OperatorAction.Bootstrap join) {
         if (!join.tokens().isEmpty()) {
             return join.tokens();
         }
         nodesWithAllocatedTokens.add(join.node());
         var reserved = joinerTokens.entrySet().stream()
-                .filter(joiner -> find(joiner.getKey()).isEmpty())
+                .filter(joiner -> ring.find(joiner.getKey()).isEmpty())
                 .flatMap(joiner -> joiner.getValue().stream())
                 .toList();
         return ring.newTokens()
                 .allocate(
-                        allocator.get(),
+                        allocatorFactory.get(),
                         join.node(),
                         join.location(),
                         join.numTokens(),
@@ -271,22 +285,19 @@ final class Operator {
                         RunningNode::hasAbandonedJoin);
     }
 
-    private Optional<RunningNode> anyMemberBut(NodeId dead) {
+    private Optional<RunningNode> findIdleMemberExcept(NodeId dead) {
         return ring.nodes().stream()
-                .filter(node -> node.isRunning()
-                        && node.mode() == Mode.NORMAL
-                        && !node.id().equals(dead)
-                        && node.operation()
-                                .filter(operation -> !operation.isDone())
-                                .isEmpty())
+                .filter(node -> node.isRunning() && node.mode() == Mode.NORMAL)
+                .filter(node ->
+                        !node.id().equals(dead) && unfinishedOperationOf(node).isEmpty())
                 .findFirst();
     }
 
-    private TrackedOperation refused(OperatorAction operation, Cause cause, String reason) {
-        return TrackedOperation.refused(operation.name(), operation.node(), ring, new Operation.Refused(cause, reason));
+    private static Optional<TrackedOperation> unfinishedOperationOf(RunningNode node) {
+        return node.operation().filter(operation -> !operation.isDone());
     }
 
-    private Optional<RunningNode> find(NodeId id) {
-        return ring.find(id);
+    private TrackedOperation refuse(OperatorAction action, Cause cause, String reason) {
+        return TrackedOperation.refused(action.name(), action.node(), ring, new Operation.Refused(cause, reason));
     }
 }

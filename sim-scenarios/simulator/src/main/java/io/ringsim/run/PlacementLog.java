@@ -20,7 +20,6 @@ import io.ringsim.storage.SizedData;
 import io.ringsim.verdict.Warning;
 import io.ringsim.verdict.WarningKind;
 import java.util.ArrayList;
-import java.util.DoubleSummaryStatistics;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
@@ -28,77 +27,76 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedSet;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The placement of the replicas over time: how even it is, and how many live copies the worst range lacks. A copy is
- * missing if its node is not serving, if the ring has too few nodes for the replication factor, or if its node has gained
- * the range without the data, or has missed background writes. Not thread-safe.
+ * Records over time how many live copies the worst token range lacks, and passes each new token ring to the {@link
+ * RingBalance}. A copy is missing if its node is not serving, if the ring has too few nodes for the replication factor,
+ * if its node has gained the range without the data, or if its node has missed writes of the declared traffic.
+ *
+ * <p>Reading the disks and the missed writes is expensive. Events therefore only set flags, and {@link #update} repeats
+ * just the work that the flags ask for. Not thread-safe.
  */
 final class PlacementLog {
-    /** The replicas of one or more ranges, and the number that their keyspace asks for. */
+    /** The nodes that replicate one or more ranges of a keyspace, and the replication factor of that keyspace. */
     private record ReplicaSet(Keyspace keyspace, List<NodeId> nodes, int factor, List<TokenRange> ranges) {}
 
     private final RingInspector ring;
     private final Gauges gauges;
     private final boolean hasWrites;
 
-    /** The initial bytes of each declared keyspace, before replication. */
-    private final Map<String, Double> keyspaceBytes = new HashMap<>();
+    private final RingBalance balance;
 
     private final SortedSet<NodeId> downMembers = new TreeSet<>();
-    private final SortedSet<NodeId> everDown = new TreeSet<>();
-    private final SortedSet<NodeId> everWithoutData = new TreeSet<>();
+    private final SortedSet<NodeId> nodesEverDown = new TreeSet<>();
+    private final SortedSet<NodeId> nodesEverWithoutData = new TreeSet<>();
     private boolean hadTooFewNodes;
 
-    /** The node whose view is used: that of the last operation, which learns of its change first. */
+    /**
+     * The node whose view of the ring is used. The node of the last operation is preferred, because it is the first to
+     * learn of the change that the operation has made.
+     */
     private @Nullable NodeInspector referenceNode;
 
     private @Nullable TokenRing members;
     private List<Keyspace> keyspaces = List.of();
 
-    /** The replica sets of each node, which are computed only once a node is down or may lack data or writes. */
-    private final Map<NodeId, List<ReplicaSet>> replicaSets = new HashMap<>();
+    /** The replica sets to which each node belongs. {@link #replicaSetsOf} fills this cache on first use. */
+    private final Map<NodeId, List<ReplicaSet>> replicaSetsByNode = new HashMap<>();
 
     /** The number of nodes that the ring lacks for the replication factor of its most demanding keyspace. */
     private int nodeShortage;
 
-    /** Whether an operation has left out data. Until then, the disks need not be read. */
+    /** Whether an operation has skipped or failed to stream data. Until that happens, the disks need not be read. */
     private boolean mayLackData;
 
     /** Whether the next {@link #update} must read the disks. */
-    private boolean areDisksDue;
+    private boolean mustReadDisks;
 
-    /** The replicas that lack the data of their ranges. Each set exists once, so it is found by identity. */
-    private final IdentityHashMap<ReplicaSet, List<NodeId>> gaps = new IdentityHashMap<>();
+    /**
+     * The replicas in each set that lack the data of its ranges. There is only one object for each set, so identity
+     * suffices.
+     */
+    private final IdentityHashMap<ReplicaSet, List<NodeId>> replicasWithoutData = new IdentityHashMap<>();
 
-    /** The same for the replicas that lack background writes. */
-    private final IdentityHashMap<ReplicaSet, List<NodeId>> missedWrites = new IdentityHashMap<>();
+    /** The replicas in each set that have missed writes of the declared traffic. */
+    private final IdentityHashMap<ReplicaSet, List<NodeId>> replicasWithoutWrites = new IdentityHashMap<>();
 
-    private final SortedSet<NodeId> everWithoutWrites = new TreeSet<>();
+    private final SortedSet<NodeId> nodesEverWithoutWrites = new TreeSet<>();
 
     /** Whether ranges may have moved, so that any node can lack writes. */
-    private boolean areAllWritesDue;
+    private boolean mustCheckWritesOfAllNodes;
 
-    /** The version of the background traffic from which {@link #missedWrites} was computed. */
-    private long comparedVersion;
+    /** The version of the background traffic from which {@link #replicasWithoutWrites} was computed. */
+    private long checkedTrafficVersion;
 
     PlacementLog(RingInspector ring, Gauges gauges) {
         this.ring = ring;
         this.gauges = gauges;
         this.hasWrites = ring.design().tables().stream()
                 .anyMatch(table -> table.traffic().writes().peak() > 0);
-        // The one byte gives equal weights to keyspaces that are all empty.
-        ring.design().keyspaces().forEach(keyspace -> keyspaceBytes.put(keyspace.name(), 1.0));
-        for (var table : ring.design().sizes()) {
-            var keyspace = table.id().keyspace();
-            double allCopies =
-                    table.bytes().values().stream().mapToDouble(bytes -> bytes).sum();
-            int factor = ring.design().replicationOf(keyspace).replicationFactor();
-            keyspaceBytes.merge(keyspace, allCopies / Math.max(1, factor), Double::sum);
-        }
+        this.balance = new RingBalance(ring, gauges);
     }
 
     boolean isAnyMemberDown() {
@@ -110,20 +108,22 @@ final class PlacementLog {
         boolean isDown = node.ownsTokens() && (!node.isServing() || node.isPaused());
         boolean hasChanged = isDown ? downMembers.add(node.id()) : downMembers.remove(node.id());
         if (hasChanged) {
-            compareWrites(node);
+            maybeCheckWritesOf(node);
             sampleMissingReplicas();
         }
     }
 
     void onOperationEnded(TrackedOperation operation) {
-        areAllWritesDue = true;
+        mustCheckWritesOfAllNodes = true;
         var outcome = Expectation.Outcome.of(operation.outcome().orElseThrow());
-        mayLackData |= operation.isBegun()
-                && (operation.has(Effect.SKIPS_STREAMING) || outcome == Expectation.Outcome.INCOMPLETE);
-        areDisksDue |=
-                mayLackData && (operation.movesRanges() || operation.has(Effect.REFILLS_REPLICAS) || !gaps.isEmpty());
+        mayLackData |= operation.hasBegun()
+                && (operation.hasEffect(Effect.SKIPS_STREAMING) || outcome == Expectation.Outcome.INCOMPLETE);
+        mustReadDisks |= mayLackData
+                && (operation.movesRanges()
+                        || operation.hasEffect(Effect.REFILLS_REPLICAS)
+                        || !replicasWithoutData.isEmpty());
         // A node that joins without streaming can be done before it has learned of the other members.
-        if (!operation.is(Join.class)) {
+        if (!operation.hasRequestType(Join.class)) {
             referenceNode = ring.find(operation.node())
                     .filter(NodeInspector::isServing)
                     .map(NodeInspector.class::cast)
@@ -131,7 +131,9 @@ final class PlacementLog {
         }
     }
 
-    /** Reads the token ring, the keyspaces and, if they may have changed, the disks. */
+    /**
+     * Reads the token ring, the keyspaces and, if they may have changed, the disks. Then samples the missing copies.
+     */
     void update() {
         downMembers.removeIf(node -> !ring.node(node).ownsTokens());
         if (referenceNode == null || !referenceNode.isServing()) {
@@ -140,68 +142,51 @@ final class PlacementLog {
                     .findFirst()
                     .orElse(null);
         }
-        var state = Optional.ofNullable(referenceNode).flatMap(ring::peek);
+        var state = Optional.ofNullable(referenceNode).flatMap(ring::peekState);
         state.ifPresent(
-                nodeState -> updatePlacement(nodeState.knowledge().view().ring(), nodeState.keyspaces()));
-        if (areDisksDue && members != null) {
-            areDisksDue = false;
-            readDisks(members);
+                nodeState -> maybeUpdatePlacement(nodeState.knowledge().view().ring(), nodeState.keyspaces()));
+        if (mustReadDisks && members != null) {
+            mustReadDisks = false;
+            findReplicasWithoutData(members);
         }
-        compareWrites();
+        maybeCheckWritesOfAllNodes();
         sampleMissingReplicas();
     }
 
-    private void updatePlacement(TokenRing tokenRing, List<Keyspace> currentKeyspaces) {
+    private void maybeUpdatePlacement(TokenRing tokenRing, List<Keyspace> currentKeyspaces) {
         if (tokenRing.equals(members) && currentKeyspaces.equals(keyspaces)) {
             return;
         }
         members = tokenRing;
         keyspaces = currentKeyspaces;
-        replicaSets.clear();
-        areAllWritesDue = true;
-        areDisksDue |= mayLackData;
+        replicaSetsByNode.clear();
+        mustCheckWritesOfAllNodes = true;
+        mustReadDisks |= mayLackData;
 
         nodeShortage = 0;
-        var loads = new TreeMap<NodeId, Double>();
+        var ownershipByKeyspace = new LinkedHashMap<String, Map<NodeId, Double>>();
         for (var keyspace : keyspaces) {
             var ownership = tokenRing.ownership(keyspace.replication());
             double copies =
                     ownership.values().stream().mapToDouble(share -> share).sum();
             nodeShortage = Math.max(
                     nodeShortage, keyspace.replication().replicationFactor(tokenRing) - (int) Math.round(copies));
-            var size = keyspaceBytes.get(keyspace.name());
-            if (size != null) {
-                gauges.skewOf(keyspace.name()).add(ring.now(), imbalance(ownership, tokenRing));
-                ownership.forEach((node, share) -> loads.merge(node, share * size, Double::sum));
-            }
+            ownershipByKeyspace.put(keyspace.name(), ownership);
         }
-        gauges.balance.add(ring.now(), imbalance(loads, tokenRing));
+        balance.sample(tokenRing, ownershipByKeyspace);
         hadTooFewNodes |= nodeShortage > 0;
     }
 
-    /** Returns the highest ratio, in any datacenter, of the largest amount of a node to the mean amount. */
-    private static double imbalance(Map<NodeId, Double> amounts, TokenRing tokenRing) {
-        var byDatacenter = new TreeMap<String, DoubleSummaryStatistics>();
-        amounts.forEach((node, amount) -> byDatacenter
-                .computeIfAbsent(tokenRing.location(node).datacenter(), any -> new DoubleSummaryStatistics())
-                .accept(amount));
-        double highest = 1;
-        for (var statistics : byDatacenter.values()) {
-            if (statistics.getAverage() > 0) {
-                highest = Math.max(highest, statistics.getMax() / statistics.getAverage());
-            }
-        }
-        return highest;
-    }
-
-    private void readDisks(TokenRing tokenRing) {
-        gaps.clear();
+    private void findReplicasWithoutData(TokenRing tokenRing) {
+        replicasWithoutData.clear();
         for (var node : ring.nodes()) {
             if (node.isServing() && tokenRing.isMember(node.id())) {
                 for (var set : replicaSetsOf(node.id())) {
                     if (lacksData(node.id(), set, tokenRing)) {
-                        gaps.computeIfAbsent(set, any -> new ArrayList<>()).add(node.id());
-                        everWithoutData.add(node.id());
+                        replicasWithoutData
+                                .computeIfAbsent(set, any -> new ArrayList<>())
+                                .add(node.id());
+                        nodesEverWithoutData.add(node.id());
                     }
                 }
             }
@@ -218,52 +203,58 @@ final class PlacementLog {
         return false;
     }
 
-    private void compareWrites() {
-        if (!areAllWritesDue && comparedVersion == ring.traffic().version()) {
+    /** Recomputes {@link #replicasWithoutWrites} if ranges may have moved or the traffic has changed. */
+    private void maybeCheckWritesOfAllNodes() {
+        if (!mustCheckWritesOfAllNodes
+                && checkedTrafficVersion == ring.traffic().version()) {
             return;
         }
-        comparedVersion = ring.traffic().version();
-        missedWrites.clear();
+        checkedTrafficVersion = ring.traffic().version();
+        replicasWithoutWrites.clear();
         if (hasWrites) {
-            ring.nodes().forEach(this::compareWrites);
+            ring.nodes().forEach(this::maybeCheckWritesOf);
         }
-        areAllWritesDue = false;
+        mustCheckWritesOfAllNodes = false;
     }
 
-    private void compareWrites(NodeInspector node) {
-        boolean isDue = areAllWritesDue
-                || everWithoutWrites.contains(node.id())
+    /** Records the writes that a serving node has missed, if there is reason to suspect any. */
+    private void maybeCheckWritesOf(NodeInspector node) {
+        boolean mayLackWrites = mustCheckWritesOfAllNodes
+                || nodesEverWithoutWrites.contains(node.id())
                 || ring.traffic().hasMissedWrites(node.id());
-        if (hasWrites && isDue && node.isServing()) {
+        if (hasWrites && mayLackWrites && node.isServing()) {
             for (var keyspace : keyspaces) {
-                missedBy(node.id(), keyspace, true).forEach(data -> addMissed(node.id(), keyspace, data));
+                writesMissedBy(node.id(), keyspace, /* includesHinted= */ true)
+                        .forEach(data -> recordMissedWrites(node.id(), keyspace, data));
             }
         }
     }
 
-    private void addMissed(NodeId node, Keyspace keyspace, SizedData missed) {
-        everWithoutWrites.add(node);
+    private void recordMissedWrites(NodeId node, Keyspace keyspace, SizedData missed) {
+        nodesEverWithoutWrites.add(node);
         for (var set : replicaSetsOf(node)) {
             if (set.keyspace.equals(keyspace)
                     && missed.within(Coverage.of(set.ranges)).bytes() > 0) {
-                missedWrites.computeIfAbsent(set, any -> new ArrayList<>()).add(node);
+                replicasWithoutWrites
+                        .computeIfAbsent(set, any -> new ArrayList<>())
+                        .add(node);
             }
         }
     }
 
-    private List<SizedData> missedBy(NodeId node, Keyspace keyspace, boolean includesHinted) {
+    private List<SizedData> writesMissedBy(NodeId node, Keyspace keyspace, boolean includesHinted) {
         var owned = replicaSetsOf(node).stream()
                 .filter(set -> set.keyspace.equals(keyspace))
                 .flatMap(set -> set.ranges.stream());
-        return ring.traffic().missedBy(node, keyspace.name(), Coverage.of(owned.toList()), includesHinted);
+        return ring.traffic().writesMissedBy(node, keyspace.name(), Coverage.of(owned.toList()), includesHinted);
     }
 
     /** Returns a warning for each replica that has served without background writes for which there are no hints. */
-    List<Warning> repairsDue() {
+    List<Warning> repairWarnings() {
         var warnings = new ArrayList<Warning>();
-        for (var node : everWithoutWrites) {
+        for (var node : nodesEverWithoutWrites) {
             long bytes = keyspaces.stream()
-                    .flatMap(keyspace -> missedBy(node, keyspace, false).stream())
+                    .flatMap(keyspace -> writesMissedBy(node, keyspace, /* includesHinted= */ false).stream())
                     .mapToLong(SizedData::bytes)
                     .sum();
             if (bytes > 0) {
@@ -276,43 +267,43 @@ final class PlacementLog {
     }
 
     private void sampleMissingReplicas() {
-        int missing = nodeShortage;
-        for (var set : missedWrites.keySet()) {
-            missing = Math.max(missing, missingIn(set));
+        int maxMissingCopies = nodeShortage;
+        for (var set : replicasWithoutWrites.keySet()) {
+            maxMissingCopies = Math.max(maxMissingCopies, countMissingCopies(set));
         }
-        for (var set : gaps.keySet()) {
-            missing = Math.max(missing, missingIn(set));
+        for (var set : replicasWithoutData.keySet()) {
+            maxMissingCopies = Math.max(maxMissingCopies, countMissingCopies(set));
         }
         for (var node : downMembers) {
             for (var set : replicaSetsOf(node)) {
-                missing = Math.max(missing, missingIn(set));
-                everDown.add(node);
+                maxMissingCopies = Math.max(maxMissingCopies, countMissingCopies(set));
+                nodesEverDown.add(node);
             }
         }
-        gauges.missingReplicas.add(ring.now(), missing);
+        gauges.missingReplicas.add(ring.now(), maxMissingCopies);
     }
 
-    private int missingIn(ReplicaSet set) {
-        var withoutData = gaps.getOrDefault(set, List.of());
-        var withoutWrites = missedWrites.getOrDefault(set, List.of());
-        int live = 0;
+    private int countMissingCopies(ReplicaSet set) {
+        var withoutData = replicasWithoutData.getOrDefault(set, List.of());
+        var withoutWrites = replicasWithoutWrites.getOrDefault(set, List.of());
+        int liveCopies = 0;
         for (var node : set.nodes) {
             boolean isMissing =
                     downMembers.contains(node) || withoutData.contains(node) || withoutWrites.contains(node);
             if (!isMissing) {
-                live++;
+                liveCopies++;
             }
         }
-        return set.factor - live;
+        return set.factor - liveCopies;
     }
 
     private List<ReplicaSet> replicaSetsOf(NodeId node) {
-        if (replicaSets.isEmpty() && members != null) {
+        if (replicaSetsByNode.isEmpty() && members != null) {
             for (var keyspace : keyspaces) {
                 indexReplicaSets(keyspace, members);
             }
         }
-        return replicaSets.getOrDefault(node, List.of());
+        return replicaSetsByNode.getOrDefault(node, List.of());
     }
 
     /** Groups the ranges of a keyspace by their replicas, and files each group under each of its nodes. */
@@ -326,14 +317,16 @@ final class PlacementLog {
 
         for (var set : sets.values()) {
             for (var replica : set.nodes) {
-                replicaSets.computeIfAbsent(replica, any -> new ArrayList<>()).add(set);
+                replicaSetsByNode
+                        .computeIfAbsent(replica, any -> new ArrayList<>())
+                        .add(set);
             }
         }
     }
 
     /** Returns why copies were missing, or empty if none ever was. */
-    Optional<UnderReplication> risk() {
-        var periods = gauges.missingReplicas.atLeast(1, Period.fromStart(ring.now()));
+    Optional<UnderReplication> underReplication() {
+        var periods = gauges.missingReplicas.periodsAtLeast(1, Period.fromStart(ring.now()));
         if (periods.isEmpty()) {
             return Optional.empty();
         }
@@ -341,9 +334,9 @@ final class PlacementLog {
         return Optional.of(new UnderReplication(
                 periods.get(0).from(),
                 until,
-                List.copyOf(everDown),
-                List.copyOf(everWithoutData),
-                List.copyOf(everWithoutWrites),
+                List.copyOf(nodesEverDown),
+                List.copyOf(nodesEverWithoutData),
+                List.copyOf(nodesEverWithoutWrites),
                 hadTooFewNodes));
     }
 }

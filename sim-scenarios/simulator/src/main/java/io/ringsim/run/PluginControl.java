@@ -11,8 +11,8 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /**
- * Executes the calls of a plug-in on the ring. A change that bypassed the run would be unknown to the checks, so faults
- * are recorded, and all other changes are rejected.
+ * Executes the calls that a plug-in makes on the ring. The checks must know of every change of the ring, so injected
+ * faults are recorded by the {@link FaultInjector}, and all other changes are rejected.
  */
 record PluginControl(RunParts parts, Caller caller) implements RingControl, FaultContext {
     enum Caller {
@@ -51,7 +51,7 @@ record PluginControl(RunParts parts, Caller caller) implements RingControl, Faul
 
     @Override
     public void clear(Predicate<Fault> filter) {
-        injector().end(filter);
+        injector().endFaults(filter);
     }
 
     private FaultInjector injector() {
@@ -75,7 +75,7 @@ record PluginControl(RunParts parts, Caller caller) implements RingControl, Faul
     }
 
     @Override
-    public ScriptedRun script(String action) {
+    public ScriptedRun requireScriptedRun(String action) {
         throw new IllegalStateException("a plug-in cannot " + action + "; do that in the scenario");
     }
 }

@@ -16,7 +16,10 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Records the probes that the nodes of a run reach. */
+/**
+ * Records the probes that the nodes of a run reach, and counts its moves. A move is the kind of a step together with
+ * the {@link NodeStage} of its node, and is reported like a probe.
+ */
 final class ProbeLog {
     private record Visit(Probe probe, NodeId node) {}
 
@@ -39,10 +42,10 @@ final class ProbeLog {
         });
     }
 
-    /** Counts the move of a step that is about to start, with the state of each of its nodes. */
+    /** Counts one move for each node of a step that is about to start. */
     void onStep(Step step) {
         if (step.action() instanceof CqlStep statement) {
-            countMove(NodeStage.moveOf(statement.kind()), statement.node());
+            countMove(NodeStage.actionNameOf(statement.kind()), statement.node());
         } else if (step.action() instanceof Fault fault) {
             fault.target().nodes().forEach(node -> countMove(fault.name(), node));
         } else if (step.action() instanceof OperatorAction operation) {
@@ -56,7 +59,7 @@ final class ProbeLog {
         boolean isInitial = ring.design().members().stream()
                 .anyMatch(member -> member.node().equals(id));
         var stage = ring.find(id).map(node -> NodeStage.of(node, isInitial)).orElse(NodeStage.STARTING);
-        moveCounts.merge(stage.probeOf(move), 1L, Long::sum);
+        moveCounts.merge(stage.probeNameOf(move), 1L, Long::sum);
     }
 
     /** Returns whether the node has reached the probe at the current instant. */

@@ -32,14 +32,15 @@ record RequestConditions(SortedMap<NodeId, Set<NodeId>> coordinators, Set<NodeId
     /**
      * A fault with the links on which it acts.
      *
-     * @param blocked the time for which it still blocks them
+     * @param blockedNanos the time for which it still blocks them
      */
-    record LinkFault(Fault fault, LinkSet links, long blocked) {}
+    record LinkFault(Fault fault, LinkSet links, long blockedNanos) {}
 
     static RequestConditions of(RunningRing ring, Workloads drivers, List<LinkFault> faults) {
         var stopped = new TreeSet<NodeId>();
         for (var node : ring.nodes()) {
-            // The routing learns a second late that a node has left.
+            // A decommissioned node does not count as stopped. Requests are still routed to it for a second after it
+            // has left, and they must not fail for that reason.
             boolean isStopped = !node.isRunning() || node.mode() == Mode.STARTING || node.mode() == Mode.DRAINED;
             if (isStopped && node.mode() != Mode.DECOMMISSIONED) {
                 stopped.add(node.id());
@@ -62,40 +63,41 @@ record RequestConditions(SortedMap<NodeId, Set<NodeId>> coordinators, Set<NodeId
     }
 
     /** Returns the time for which a node stays paused. */
-    long paused(NodeId node) {
-        long longest = 0;
+    long pausedNanos(NodeId node) {
+        long longestNanos = 0;
         for (var active : faults) {
             if (active.fault instanceof Pause pause && pause.node().equals(node)) {
-                longest = Math.max(longest, active.blocked);
+                longestNanos = Math.max(longestNanos, active.blockedNanos);
             }
         }
-        return longest;
+        return longestNanos;
     }
 
     /** Returns the time for which a coordinator gets no response from a replica, once the coordinator itself runs. */
-    long blocked(NodeId coordinator, NodeId replica) {
+    long blockedNanos(NodeId coordinator, NodeId replica) {
         if (stopped.contains(replica)) {
             return NEVER;
         }
-        long longest = 0;
+        long longestNanos = 0;
         for (var active : faults) {
             boolean isOnLink =
                     active.links.contains(coordinator, replica) || active.links.contains(replica, coordinator);
             if (isOnLink && !coordinator.equals(replica)) {
-                longest = Math.max(longest, active.blocked - paused(coordinator));
+                longestNanos = Math.max(longestNanos, active.blockedNanos - pausedNanos(coordinator));
             }
         }
-        return longest;
+        return longestNanos;
     }
 
     /** Returns the time that a message takes under the faults, given its time without them. */
-    long transit(NodeId from, NodeId to, Verb verb, long usual, Randomness random) {
-        long nanos = usual;
+    long transitNanos(NodeId from, NodeId to, Verb verb, long usualNanos, Randomness random) {
+        long nanos = usualNanos;
         for (var active : faults) {
             if (active.fault instanceof MessageFault fault && active.links.contains(from, to)) {
                 if (fault.selector().isEmpty()) {
                     nanos = Math.max(nanos, fault.delay().toNanos());
-                } else if (fault.selector().get().affectsDeclared(verb) && random.withProbability(fault.rate())) {
+                } else if (fault.selector().get().affectsDeclaredTraffic(verb)
+                        && random.withProbability(fault.rate())) {
                     nanos = fault.kind() == MessageFault.Kind.LOSS
                             ? NEVER
                             : nanos + fault.delay().toNanos();

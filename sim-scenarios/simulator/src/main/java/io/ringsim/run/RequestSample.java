@@ -18,13 +18,18 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Random reads or writes of one table, over the whole ring, for one set of {@link RequestConditions}. They are computed, and
- * not sent. Every sample of a run uses the same random numbers, so its latencies differ only because the ring does. Times are
- * nanoseconds. Not thread-safe.
+ * A sample of random reads or writes of one table, spread over the whole ring, for one set of {@link
+ * RequestConditions}. The requests are only computed, and never sent.
+ *
+ * <p>Every sample of a run uses the same random numbers, so the latencies of two samples differ only if the state of
+ * the ring differs. Times are nanoseconds. Not thread-safe.
  */
 final class RequestSample {
 
-    /** One replica's part in a request: the times and the draws that do not depend on the load. */
+    /**
+     * The part of a request that one replica serves. It has only the values that do not depend on the load: fixed
+     * times, and the random draws from which {@link ReplicaDelay} computes the waiting times.
+     */
     private record Visit(
             NodeId replica,
             long transitNanos,
@@ -34,7 +39,10 @@ final class RequestSample {
             double networkDraw,
             List<Crossing> crossings) {}
 
-    /** The time that a message takes of a link's bandwidth limit. */
+    /**
+     * The passage of a message over a link with a bandwidth limit, and the time for which the message occupies the
+     * link.
+     */
     private record Crossing(Capacity limit, double nanos) {}
 
     record Request(NodeId coordinator, RequestTargets targets, List<Visit> visits) {}
@@ -99,7 +107,8 @@ final class RequestSample {
     }
 
     private Request draw(NodeId coordinator, RequestTargets targets, Randomness random) {
-        // Writes reach their replicas together, and so meet the same bursts of other writes.
+        // All replicas of a write share one draw for the CPU queue. They receive the write at the same time, and so
+        // meet the same bursts of other writes.
         double commonDraw = Arrivals.gap(random.nextLong());
         var visits = new ArrayList<Visit>();
         for (var replica : targets.replicas()) {
@@ -114,7 +123,7 @@ final class RequestSample {
         double diskDraw = Arrivals.gap(random.nextLong());
         double networkDraw = Arrivals.gap(random.nextLong());
         var crossings = new ArrayList<Crossing>();
-        long transitNanos = conditions.blocked(coordinator, replica);
+        long transitNanos = conditions.blockedNanos(coordinator, replica);
         if (!replica.equals(coordinator)) {
             transitNanos += transitNanos(coordinator, replica, isWrite ? Verb.MUTATION : Verb.READ, crossings, random);
             transitNanos +=
@@ -123,15 +132,16 @@ final class RequestSample {
         return new Visit(replica, transitNanos, cpuNanos, cpuDraw, diskDraw, networkDraw, crossings);
     }
 
+    /** Draws the transit time of a message, and adds the limited links that the message passes to {@code crossings}. */
     private long transitNanos(NodeId from, NodeId to, Verb verb, List<Crossing> crossings, Randomness random) {
         int bytes = BackgroundTraffic.HEADER_BYTES + (verb == Verb.MUTATION || verb == Verb.READ_RSP ? rowBytes : 0);
         for (var use : ring.network().limitsOn(from, to)) {
             crossings.add(new Crossing(use.capacity(), use.nanosPerByte() * bytes));
         }
-        return conditions.transit(from, to, verb, ring.network().sampleTransit(from, to, bytes, random), random);
+        return conditions.transitNanos(from, to, verb, ring.network().sampleTransit(from, to, bytes, random), random);
     }
 
-    boolean isOf(TrafficRouter otherRouter, RequestConditions otherConditions) {
+    boolean wasDrawnFor(TrafficRouter otherRouter, RequestConditions otherConditions) {
         return router.equals(otherRouter) && conditions.equals(otherConditions);
     }
 
@@ -147,7 +157,7 @@ final class RequestSample {
         return requests;
     }
 
-    /** Returns the mean time that a request takes of each bandwidth limit. */
+    /** Returns the mean time for which a request occupies each link that has a bandwidth limit. */
     Map<Capacity, Double> linkNanos() {
         return linkNanos;
     }
@@ -155,21 +165,22 @@ final class RequestSample {
     /**
      * Returns the time that each replica of a request takes to respond.
      *
-     * @param links the utilization of each bandwidth limit by all declared traffic
+     * @param linkUtilization the utilization of each bandwidth limit by all declared traffic
      */
-    static long[] responses(Request request, Function<NodeId, ReplicaDelay> delays, Map<Capacity, Double> links) {
+    static long[] responseNanos(
+            Request request, Function<NodeId, ReplicaDelay> delays, Map<Capacity, Double> linkUtilization) {
         var responses = new long[request.visits.size()];
         var coordinator = delays.apply(request.coordinator);
         for (int i = 0; i < responses.length; i++) {
             var visit = request.visits.get(i);
             var replica = delays.apply(visit.replica);
-            responses[i] = visit.transitNanos + replica.service(visit.cpuNanos, visit.cpuDraw, visit.diskDraw);
+            responses[i] = visit.transitNanos + replica.serviceNanos(visit.cpuNanos, visit.cpuDraw, visit.diskDraw);
             if (!visit.replica.equals(request.coordinator)) {
-                responses[i] += replica.network(visit.networkDraw) + coordinator.network(visit.networkDraw);
+                responses[i] += replica.networkNanos(visit.networkDraw) + coordinator.networkNanos(visit.networkDraw);
             }
             for (var crossing : visit.crossings) {
-                double idle = 1 - links.getOrDefault(crossing.limit, 0.0);
-                responses[i] += idle > 0 ? (long) (crossing.nanos / idle) : RequestConditions.NEVER;
+                double idleShare = 1 - linkUtilization.getOrDefault(crossing.limit, 0.0);
+                responses[i] += idleShare > 0 ? (long) (crossing.nanos / idleShare) : RequestConditions.NEVER;
             }
         }
         return responses;

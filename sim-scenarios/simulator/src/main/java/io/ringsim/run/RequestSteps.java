@@ -31,29 +31,32 @@ record RequestSteps(ScriptedRun run, Request request, Optional<NodeId> receiver)
         return run.parts().ring;
     }
 
-    /** Returns why the request does not fit the nodes that it names. No valid step has such a request. */
+    /**
+     * Returns why the request is invalid for the nodes that it names, or empty if it is valid. A scenario file with
+     * such a request would be rejected, so the request cannot become a step.
+     */
     Optional<Refused> refusal() {
         var node = request.node();
         if (!request.isRunByAnotherNode() && !receiver.orElse(node).equals(node)) {
-            return refused(Cause.INVALID_REQUEST, "the request is for " + node + ", not for " + receiver.orElseThrow());
+            return refuse(Cause.INVALID_REQUEST, "the request is for " + node + ", not for " + receiver.orElseThrow());
         }
 
         boolean joins = request instanceof JoinRequest;
-        var requiredNodes = joins ? request.dead().stream().toList() : List.of(node, receiver.orElse(node));
+        var requiredNodes = joins ? request.deadNode().stream().toList() : List.of(node, receiver.orElse(node));
         for (var name : requiredNodes) {
             if (ring().find(name).isEmpty()) {
-                return refused(
+                return refuse(
                         Cause.NOT_A_MEMBER, name + " is not a node of the ring; check the name, or bootstrap it first");
             }
         }
         if (request instanceof Replace replace && !hasCrashed(replace.replaced())) {
-            return refused(
+            return refuse(
                     Cause.NODE_ALIVE, replace.replaced() + " has not crashed, and only a dead node can be replaced");
         }
 
         boolean isInitialMember = ring().design().ring().isMember(node);
         if (joins && isInitialMember && !replacesItself()) {
-            return refused(Cause.ALREADY_A_MEMBER, node + " has already joined the ring; use another name");
+            return refuse(Cause.ALREADY_A_MEMBER, node + " has already joined the ring; use another name");
         }
         return tokenConflict();
     }
@@ -62,18 +65,18 @@ record RequestSteps(ScriptedRun run, Request request, Optional<NodeId> receiver)
         List<Token> tokens = request instanceof JoinRequest join ? join.tokens() : List.of();
         for (var other : ring().nodes()) {
             if (!other.id().equals(request.node()) && !Collections.disjoint(other.tokens(), tokens)) {
-                return refused(Cause.TOKEN_TAKEN, other + " has or had a token of the request; choose unused tokens");
+                return refuse(Cause.TOKEN_TAKEN, other + " has or had a token of the request; choose unused tokens");
             }
         }
         return Optional.empty();
     }
 
     private boolean hasCrashed(NodeId node) {
-        return Fault.crashes(run.scenario().timeline(), node)
+        return Fault.anyStepCrashes(run.scenario().timeline(), node)
                 && !ring().node(node).isUp();
     }
 
-    private static Optional<Refused> refused(Cause cause, String reason) {
+    private static Optional<Refused> refuse(Cause cause, String reason) {
         return Optional.of(new Refused(cause, reason));
     }
 
@@ -86,7 +89,7 @@ record RequestSteps(ScriptedRun run, Request request, Optional<NodeId> receiver)
      *
      * @throws IllegalArgumentException if an option is invalid, or a scenario file cannot express it
      */
-    OperatorAction action() {
+    OperatorAction toAction() {
         var existing = ring().find(request.node());
         if (request instanceof JoinRequest && existing.isPresent() && !replacesItself()) {
             return resume(existing.get());
@@ -97,31 +100,34 @@ record RequestSteps(ScriptedRun run, Request request, Optional<NodeId> receiver)
                 .text("node", action.node().value());
         action.write(keys, run.scenario().ring());
         require(
-                run.read(String.join(", ", keys.entries())).equals(List.of(action)),
+                run.parseActions(String.join(", ", keys.entries())).equals(List.of(action)),
                 "a scenario has only the options " + keys + " of " + request + "; omit the others");
         return action;
     }
 
-    /** A node joins in one step. A later request continues that join, so it must not ask for another. */
+    /**
+     * Returns the action that resumes the join of a node that has already started. A scenario has only one join step
+     * for each node, so a further request must have the same options as the first.
+     */
     private OperatorAction resume(RunningNode node) {
-        var resumption = node.resumption();
-        boolean keepsTokens = request instanceof Bootstrap bootstrap
+        var resumption = node.resumeRequest();
+        boolean repeatsBootstrapWithoutTokens = request instanceof Bootstrap bootstrap
                 && bootstrap.tokens().isEmpty()
                 && bootstrap.location().equals(node.location())
                 && resumption instanceof Bootstrap;
         require(
-                keepsTokens || request.equals(resumption),
+                repeatsBootstrapWithoutTokens || request.equals(resumption),
                 node + " has already been started to join, with other options; resume that join, or use another name");
         return new OperatorAction.Resume(node.id(), Optional.empty());
     }
 
     private OperatorAction translate() {
         if (request instanceof Replace replace) {
-            requireLocation(replace.location());
+            requireLocationOfAddedNode(replace.location());
             return new OperatorAction.Replace(replace.node(), replace.replaced(), replace.location());
         }
         if (request instanceof JoinRequest join) {
-            requireLocation(join.location());
+            requireLocationOfAddedNode(join.location());
             var tokens = tokensOf(join);
             boolean streams = join instanceof Bootstrap;
             require(streams || !tokens.isEmpty(), join.node() + " has no tokens; give the tokens, or their number");
@@ -133,7 +139,10 @@ record RequestSteps(ScriptedRun run, Request request, Optional<NodeId> receiver)
                 request, OperatorAction.Requested.of(request).values(), coordinator);
     }
 
-    /** A step can allocate only with the allocator of its scenario, so it lists the tokens of the request's allocation. */
+    /**
+     * Returns the tokens for the step of a join. A step can only use the allocator of its scenario, so if the request
+     * chooses its own allocation, the tokens are allocated here and listed in the step.
+     */
     private List<Token> tokensOf(JoinRequest join) {
         if (!join.tokens().isEmpty()) {
             return join.tokens();
@@ -151,8 +160,8 @@ record RequestSteps(ScriptedRun run, Request request, Optional<NodeId> receiver)
         return run.allocate(isLenient ? allocator.lenient() : allocator, request.node(), location, choice.count());
     }
 
-    private void requireLocation(Location requested) {
-        var added = run.added().get(request.node());
+    private void requireLocationOfAddedNode(Location requested) {
+        var added = run.addedNodes().get(request.node());
         if (added != null && added.isRackFixed()) {
             require(
                     added.location().equals(requested),

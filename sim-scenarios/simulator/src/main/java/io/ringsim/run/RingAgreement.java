@@ -17,7 +17,7 @@ final class RingAgreement {
     static boolean isReached(RingInspector ring) {
         var liveKnowledge = ring.nodes().stream()
                 .filter(node -> node.isPresent() && !node.isPaused())
-                .flatMap(node -> ring.peek(node).stream())
+                .flatMap(node -> ring.peekState(node).stream())
                 .filter(state -> state.mode() != Mode.STARTING && !state.mode().hasLeft())
                 .map(Node.State::knowledge)
                 .toList();
@@ -31,7 +31,10 @@ final class RingAgreement {
         return areViewsEqual && ring.nodes().stream().noneMatch(node -> isBehind(first.view(), node));
     }
 
-    /** A node that stops just after its operation may have notified no peer, and the peers then agree on an outdated ring. */
+    /**
+     * Returns whether the view lacks a change that the node has completed. A node that stops just after its operation
+     * may have notified no peer, and the peers then agree on an outdated ring.
+     */
     private static boolean isBehind(RingView view, NodeInspector node) {
         if (node.mode().hasLeft()) {
             return view.ring().isMember(node.id());

@@ -14,14 +14,17 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /**
- * Executes the waits and changes that are requested from a {@link RingHandle}, so that the checks know all of them. A test
- * may request anything, through a {@link ScriptedRun}. A plug-in has a {@link PluginControl}, which allows less.
+ * Executes the waits and changes that are requested from a {@link RingHandle}. They pass through this interface so that
+ * the run can record them, because the checks must know which faults and operations have occurred.
+ *
+ * <p>A test uses a {@link ScriptedRun}, which allows every request. A plug-in uses a {@link PluginControl}, which
+ * allows at most faults or waits.
  */
 sealed interface RingControl permits ScriptedRun, PluginControl {
     RunParts parts();
 
     /** Returns the nodes that have been added, and have not started yet. */
-    default Map<NodeId, AddedNode> added() {
+    default Map<NodeId, AddedNode> addedNodes() {
         return Collections.emptySortedMap();
     }
 
@@ -44,9 +47,10 @@ sealed interface RingControl permits ScriptedRun, PluginControl {
     /**
      * Returns the run, for a request that only a test may make.
      *
-     * @param action the request, such as {@code add a node}, for the error of a plug-in
+     * @param action a description of the request for the error message, such as {@code add a node}
+     * @throws IllegalStateException if the caller is a plug-in
      */
-    ScriptedRun script(String action);
+    ScriptedRun requireScriptedRun(String action);
 
     /**
      * Records that the caller has seen the outcome of an operation.
@@ -56,7 +60,7 @@ sealed interface RingControl permits ScriptedRun, PluginControl {
     default void onOutcomeSeen(TrackedOperation operation, Optional<Throwable> error) {}
 
     /** Returns an error that also says what each running operation waits for, and which nodes and faults are involved. */
-    default AssertionError failure(String problem) {
+    default AssertionError createFailure(String problem) {
         var ring = parts().ring;
         var lines = new ArrayList<String>();
         lines.add(problem + " (at " + Amounts.timestamp(ring.now()) + ", seed " + ring.seed() + ")");
@@ -66,7 +70,7 @@ sealed interface RingControl permits ScriptedRun, PluginControl {
                 lines.add(node + (node.isPaused() ? " is paused" : " is down"));
             }
         }
-        parts().faults.active().forEach(fault -> lines.add("active fault: " + fault));
+        parts().faults.activeFaults().forEach(fault -> lines.add("active fault: " + fault));
         return new AssertionError(String.join("\n  ", lines));
     }
 }

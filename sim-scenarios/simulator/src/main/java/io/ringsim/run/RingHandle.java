@@ -54,8 +54,11 @@ final class RingHandle implements SimulatedRing {
     private final RunningRing ring;
     private final Runnable onClose;
 
-    /** The number of conditions and listeners of the caller that are running. The simulation is then inside a step. */
-    private int runningCallbacks;
+    /**
+     * The number of the caller's conditions and listeners that are executing. While one is, the simulation is in the
+     * middle of an event, and must be neither advanced nor changed.
+     */
+    private int runningCallbackCount;
 
     private boolean hasWatcherFailed;
 
@@ -71,77 +74,83 @@ final class RingHandle implements SimulatedRing {
         return control;
     }
 
-    /** Returns the ring after the nodes have processed what the caller has just sent. A callback sees it as it is. */
+    /**
+     * Lets the nodes process the messages that have arrived, and returns the ring. Inside a callback the simulation
+     * cannot run, so the messages stay pending.
+     */
     private RingInspector upToDateRing() {
-        if (runningCallbacks == 0) {
+        if (runningCallbackCount == 0) {
             ring.deliverPending();
         }
         return ring;
     }
 
     private void requireNoCallback() {
-        if (runningCallbacks > 0) {
+        if (runningCallbackCount > 0) {
             throw new IllegalStateException(
                     "a condition or a listener cannot change the ring or wait; make the call after the wait has returned");
         }
     }
 
-    private boolean callBack(BooleanSupplier callback) {
-        runningCallbacks++;
+    private boolean runCallback(BooleanSupplier callback) {
+        runningCallbackCount++;
         try {
             return callback.getAsBoolean();
         } finally {
-            runningCallbacks--;
+            runningCallbackCount--;
         }
     }
 
-    /** A condition that polls an outcome does not accept it. */
+    /**
+     * Records that the caller has seen, and thus accepted, the outcome of an operation. A read from inside a callback
+     * does not count, because a condition only polls the outcome.
+     */
     void onOutcomeSeen(TrackedOperation operation) {
-        if (runningCallbacks == 0) {
+        if (runningCallbackCount == 0) {
             control.onOutcomeSeen(operation, Optional.empty());
         }
     }
 
     @Override
     public SimulatedNode add(String name) {
-        var populated = datacenters().stream()
+        var populatedDatacenters = datacenters().stream()
                 .filter(dc -> countNodesIn(location -> location.datacenter().equals(dc.name())) > 0)
                 .toList();
-        if (populated.size() > 1) {
+        if (populatedDatacenters.size() > 1) {
             throw new IllegalArgumentException(
                     "the ring has several datacenters; use add(\"" + name + "\", datacenter, rack)");
         }
-        var datacenter = populated.get(0);
-        var emptiest = Collections.min(
+        var datacenter = populatedDatacenters.get(0);
+        var emptiestRack = Collections.min(
                 datacenter.racks(),
                 Comparator.comparingLong(rack -> countNodesIn(new Location(datacenter.name(), rack)::equals)));
-        return add(name, new Location(datacenter.name(), emptiest), false);
+        return add(name, new Location(datacenter.name(), emptiestRack), /* isRackFixed= */ false);
     }
 
     private List<RingSpec.Datacenter> datacenters() {
         return control.parts().scenario().ring().datacenters();
     }
 
-    private long countNodesIn(Predicate<Location> place) {
-        return nodes().stream().map(SimulatedNode::location).filter(place).count();
+    private long countNodesIn(Predicate<Location> isIncluded) {
+        return nodes().stream().map(SimulatedNode::location).filter(isIncluded).count();
     }
 
     @Override
     public SimulatedNode add(String name, String datacenter, String rack) {
-        return add(name, new Location(datacenter, rack), true);
+        return add(name, new Location(datacenter, rack), /* isRackFixed= */ true);
     }
 
     private SimulatedNode add(String name, Location location, boolean isRackFixed) {
         var id = new NodeId(name);
-        var run = control().script("add a node");
+        var run = control().requireScriptedRun("add a node");
         var datacenterNames =
                 datacenters().stream().map(RingSpec.Datacenter::name).toList();
-        var spec = run.datacenter(location.datacenter());
+        var spec = run.requireDatacenter(location.datacenter());
         if (!spec.racks().contains(location.rack())) {
             throw new IllegalArgumentException(
                     "unknown rack " + location.rack() + "; " + Suggestion.remedy(location.rack(), spec.racks()));
         }
-        boolean isNodeName = ring.find(id).isPresent() || added(id).isPresent();
+        boolean isNodeName = ring.find(id).isPresent() || findAddedNode(id).isPresent();
         boolean isLocationName = datacenterNames.contains(name) || spec.racks().contains(name);
         if (isNodeName || isLocationName) {
             throw new IllegalArgumentException(name + " already exists; give the new node an unused name");
@@ -153,22 +162,23 @@ final class RingHandle implements SimulatedRing {
     @Override
     public SimulatedNode node(String name) {
         var id = new NodeId(name);
-        return new NodeHandle(this, added(id).isPresent() ? id : ring.node(id).id());
+        return new NodeHandle(
+                this, findAddedNode(id).isPresent() ? id : ring.node(id).id());
     }
 
     /** Returns a node that has started, even if it is down now. */
-    Optional<RunningNode> started(NodeId id) {
+    Optional<RunningNode> findStartedNode(NodeId id) {
         return ring.find(id);
     }
 
     /** Returns a node that has been added, until it starts. */
-    Optional<AddedNode> added(NodeId id) {
-        return Optional.ofNullable(control.added().get(id));
+    Optional<AddedNode> findAddedNode(NodeId id) {
+        return Optional.ofNullable(control.addedNodes().get(id));
     }
 
     @Override
     public Collection<SimulatedNode> nodes() {
-        var ids = new TreeSet<>(control.added().keySet());
+        var ids = new TreeSet<>(control.addedNodes().keySet());
         ring.nodes().forEach(node -> ids.add(node.id()));
         return ids.stream().<SimulatedNode>map(id -> new NodeHandle(this, id)).toList();
     }
@@ -195,11 +205,11 @@ final class RingHandle implements SimulatedRing {
 
     @Override
     public RunningOperation operate(Request request) {
-        return handleOf(operator().operate(request, Optional.empty()));
+        return handleOf(runForOperation().operate(request, Optional.empty()));
     }
 
-    ScriptedRun operator() {
-        return control().script("start an operation");
+    ScriptedRun runForOperation() {
+        return control().requireScriptedRun("start an operation");
     }
 
     RunningOperation handleOf(TrackedOperation operation) {
@@ -217,7 +227,7 @@ final class RingHandle implements SimulatedRing {
 
     @Override
     public RingClients clients() {
-        var started = control.parts().clients.all();
+        var started = control.parts().clients.workloads();
         if (started.isEmpty()) {
             throw new IllegalStateException("the ring has no clients; start them with clients(QUORUM)");
         }
@@ -226,8 +236,10 @@ final class RingHandle implements SimulatedRing {
 
     @Override
     public RingClients run(Workload workload) {
+        // The lookup throws if the workload names an unknown coordinator.
         workload.policy().coordinators().forEach(coordinator -> node(coordinator.value()));
-        return new ClientsHandle(this, control().script("start clients").startClients(workload));
+        return new ClientsHandle(
+                this, control().requireScriptedRun("start clients").startClients(workload));
     }
 
     @Override
@@ -236,17 +248,17 @@ final class RingHandle implements SimulatedRing {
             throw new IllegalArgumentException(
                     "a partition needs two disjoint groups of at least one node, but got " + one + " and " + other);
         }
-        var links = new Links(List.of(partitionSide(one), partitionSide(other)), false);
+        var links = new Links(List.of(partitionSide(one), partitionSide(other)), /* oneWay= */ false);
         return inject(new LinkOutage(LinkOutage.Kind.PARTITION, links, Optional.empty()));
     }
 
     private List<NodeId> partitionSide(List<String> names) {
         var ids = names.stream().distinct().map(name -> node(name).id()).toList();
         for (var id : ids) {
-            var sharing = ring.find(id).map(RunningNode::sharingProcess).orElse(List.of());
-            if (!sharing.stream().map(RunningNode::id).allMatch(ids::contains)) {
+            var nodesOnHost = ring.find(id).map(RunningNode::nodesInProcess).orElse(List.of());
+            if (!nodesOnHost.stream().map(RunningNode::id).allMatch(ids::contains)) {
                 throw new IllegalArgumentException(
-                        "the nodes of a host share its links; put all of " + sharing + " on one side");
+                        "the nodes of a host share its links; put all of " + nodesOnHost + " on one side");
             }
         }
         return ids;
@@ -258,7 +270,7 @@ final class RingHandle implements SimulatedRing {
 
     @Override
     public InjectedFault inject(String kind, String options) {
-        return new FaultHandle(this, control().inject("fault: " + YamlText.quoted(kind) + ", " + options));
+        return new FaultHandle(this, control().inject("fault: " + YamlText.quoteIfNeeded(kind) + ", " + options));
     }
 
     @Override
@@ -268,7 +280,7 @@ final class RingHandle implements SimulatedRing {
 
     @Override
     public boolean runUntil(BooleanSupplier condition, Duration within) {
-        return runUntil(() -> callBack(condition), Optional.of(within));
+        return runUntil(() -> runCallback(condition), Optional.of(within));
     }
 
     private boolean runUntil(BooleanSupplier condition, Optional<Duration> within) {
@@ -280,21 +292,21 @@ final class RingHandle implements SimulatedRing {
 
     @Override
     public void await(String description, BooleanSupplier condition, Duration within) {
-        await(description, () -> callBack(condition), Optional.of(within));
+        await(description, () -> runCallback(condition), Optional.of(within));
     }
 
     /** Waits for a condition. Without a timeout, only a hanging operation or a limit of the run ends the wait. */
     void await(String description, BooleanSupplier condition, Optional<Duration> within) {
         var since = now();
         if (!runUntil(condition, within)) {
-            throw control.failure("timed out after " + Amounts.duration(now().minus(since))
+            throw control.createFailure("timed out after " + Amounts.duration(now().minus(since))
                     + " of virtual time, waiting for " + description);
         }
     }
 
     @Override
     public void settle() {
-        control().script("wait for the steps").finishSteps();
+        control().requireScriptedRun("wait for the steps").finishSteps();
         var end = now().plus(AGREEMENT_TIMEOUT);
         while (now().compareTo(end) < 0 && !viewDifferences().isEmpty()) {
             runFor(Duration.ofSeconds(1));
@@ -335,7 +347,7 @@ final class RingHandle implements SimulatedRing {
 
     @Override
     public double metric(String name) {
-        var measurements = control.parts().measurements();
+        var measurements = control.parts().takeMeasurements();
         var reading = measurements
                 .table()
                 .require(name, OperatorAction.NAMES, measurements)
@@ -351,7 +363,7 @@ final class RingHandle implements SimulatedRing {
         if (window.toSeconds() < 1) {
             throw new IllegalArgumentException("the window must be at least 1s, but is " + Amounts.duration(window));
         }
-        var measurements = control.parts().measurements();
+        var measurements = control.parts().takeMeasurements();
         var query = measurements.table().require(name, OperatorAction.NAMES, measurements);
         var values = TimeSeries.of(List.of(query), window, measurements)
                 .values()
@@ -366,7 +378,7 @@ final class RingHandle implements SimulatedRing {
 
     @Override
     public Map<Metric, Double> metrics() {
-        var measurements = control.parts().measurements();
+        var measurements = control.parts().takeMeasurements();
         return Collections.unmodifiableMap(measurements.table().values(measurements));
     }
 
@@ -381,7 +393,10 @@ final class RingHandle implements SimulatedRing {
         ring.probes().observeMessages(message -> notifyWatcher(watcher, message));
     }
 
-    /** Throws the first failure of a watcher from the test's wait. Thrown here, it would only fail the stream session. */
+    /**
+     * Passes a message to a watcher. The first failure of a watcher is rethrown from a separate event, so that it
+     * reaches the waiting test. If it were thrown here, it would only fail the stream session.
+     */
     private void notifyWatcher(Consumer<? super SessionMessage> watcher, SessionMessage message) {
         try {
             notifyListener(() -> watcher.accept(message));
@@ -396,7 +411,7 @@ final class RingHandle implements SimulatedRing {
     }
 
     private void notifyListener(Runnable listener) {
-        callBack(() -> {
+        runCallback(() -> {
             listener.run();
             return true;
         });

@@ -66,18 +66,18 @@ final class RingRun implements AutoCloseable {
     private RunResult run(Optional<String> testFailure) {
         try {
             begin();
-            var limit = testFailure.isPresent()
+            var earlyEnd = testFailure.isPresent()
                     ? Optional.of(new EarlyEnd(EarlyEnd.Kind.TEST_FAILED, "the test failed"))
-                    : unlessEnded(finishWorkload(), () -> new SettlingPhase(parts).finish(limits));
-            return verdict.conclude(limit, testFailure);
+                    : runUnlessEnded(finishWorkload(), () -> new SettlingPhase(parts).finish(limits));
+            return verdict.conclude(earlyEnd, testFailure);
         } catch (RuntimeException failure) {
             return verdict.abortIfFatal(failure).orElseThrow(() -> failure);
         }
     }
 
     /** Runs the next phase, unless the previous one has reached a limit or found a fatal violation. */
-    private Optional<EarlyEnd> unlessEnded(Optional<EarlyEnd> limit, Supplier<Optional<EarlyEnd>> nextPhase) {
-        return limit.isEmpty() && !parts.invariants.hasFatalViolation() ? nextPhase.get() : limit;
+    private Optional<EarlyEnd> runUnlessEnded(Optional<EarlyEnd> earlyEnd, Supplier<Optional<EarlyEnd>> nextPhase) {
+        return earlyEnd.isEmpty() && !parts.invariants.hasFatalViolation() ? nextPhase.get() : earlyEnd;
     }
 
     /** Starts the first phase. Only the first call has an effect. */
@@ -92,9 +92,9 @@ final class RingRun implements AutoCloseable {
 
     /** Runs the first two phases to their end. Returns the limit that was reached first, if any. */
     Optional<EarlyEnd> finishWorkload() {
-        var limit = unlessEnded(finishSteps(), new AfterPhase(parts, limits)::finish);
+        var earlyEnd = runUnlessEnded(finishSteps(), new AfterPhase(parts, limits)::finish);
         parts.ring.traffic().stop();
-        return unlessEnded(limit, workloads::finish);
+        return runUnlessEnded(earlyEnd, workloads::finish);
     }
 
     /** Runs the timeline until a condition is true or the timeout expires. Returns the limit that was reached first, if any. */
@@ -102,50 +102,50 @@ final class RingRun implements AutoCloseable {
         if (within.isEmpty()) {
             return timeline.runUntil(condition);
         }
-        var longest = parts.scenario().limits().virtual().plusNanos(1);
-        var end = parts.ring.now().plus(Collections.min(List.of(within.get(), longest)));
+        var longestWait = parts.scenario().limits().virtual().plusNanos(1);
+        var end = parts.ring.now().plus(Collections.min(List.of(within.get(), longestWait)));
         try {
             return timeline.runUntil(condition, end);
         } finally {
             if (parts.ring.now().compareTo(end) >= 0) {
-                workloads.ranUntil(end);
+                workloads.extendWorkloadsTo(end);
             }
         }
     }
 
     /** Returns the first violation, if a violation has ended the run. */
     Optional<String> fatalViolation() {
-        return parts.invariants.fatalViolation().map(first -> first.describe(parts.invariants.failedFirst()));
+        return parts.invariants.fatalViolation().map(first -> first.describe(parts.invariants.firstFailedCheck()));
     }
 
     /** Updates the record of the timeline, which the run saves for a replay. Executes no step. */
-    void amend(Consumer<List<Step>> change) {
+    void amendTimeline(Consumer<List<Step>> change) {
         var steps = new ArrayList<>(parts.scenario().timeline());
         change.accept(steps);
-        parts.amend(parts.scenario().withTimeline(steps));
+        parts.setScenario(parts.scenario().withTimeline(steps));
         timeline.reopen();
     }
 
     /** Starts a workload that a test has requested. */
     WorkloadChecks startClients(Workload workload) {
         var started = parts.startClients(workload, List.of());
-        timeline.include(workload);
+        timeline.extendForWorkload(workload);
         return started;
     }
 
     /** Executes an action that a test has requested. */
     void runInteractive(Step.Action action) {
         var step = new Step(new Step.At(parts.ring.now()), action);
-        parts.timeline.add(step, parts.act(step));
+        parts.timeline.add(step, parts.dispatcher.start(step));
         parts.agenda.runDue(parts.ring.now());
     }
 
     /** Starts an operation that a test has requested, and records it as a step. */
     TrackedOperation start(OperatorAction action) {
         var step = new Step(new Step.At(parts.ring.now()), action);
-        amend(steps -> steps.add(step));
+        amendTimeline(steps -> steps.add(step));
         var operation = parts.operations.startForTest(action);
-        parts.timeline.add(step, operation::ended);
+        parts.timeline.add(step, operation::endedAt);
         return operation;
     }
 
@@ -155,9 +155,9 @@ final class RingRun implements AutoCloseable {
      * @param wasHandled selects the operations whose outcome the test has accepted
      */
     RunResult runAfterTest(Optional<Throwable> thrown, Predicate<TrackedOperation> wasHandled) {
-        var expected = parts.operations.checkDeferred(wasHandled);
+        var expected = parts.operations.checkDeferredOutcomes(wasHandled);
         var scenario = parts.scenario();
-        parts.amend(scenario.withExpect(
+        parts.setScenario(scenario.withExpect(
                 Stream.concat(scenario.expect().stream(), expected.stream()).toList()));
         var testFailure = thrown.map(RingRun::oneLineMessage);
         return thrown.flatMap(verdict::abortIfFatal).orElseGet(() -> run(testFailure));
@@ -168,8 +168,8 @@ final class RingRun implements AutoCloseable {
         return message.strip().replaceAll("\\s+", " ");
     }
 
-    /** Returns the result of a run that has been closed. An assertion may have failed while the nodes stopped. */
-    RunResult afterClose(RunResult result) {
+    /** Returns the given result, unless it has no failure and an assertion has failed while the nodes were stopping. */
+    RunResult resultAfterClose(RunResult result) {
         return result.failure().isPresent()
                 ? result
                 : verdict.abortIfAssertionFailed().orElse(result);

@@ -46,6 +46,6 @@ public final class RingRunner implements ScenarioRunner {
         try (run) {
             result = run.run();
         }
-        return run.afterClose(result);
+        return run.resultAfterClose(result);
     }
 }

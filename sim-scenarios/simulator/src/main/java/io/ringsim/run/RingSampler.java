@@ -6,11 +6,14 @@ import io.ringsim.history.SamplingPeriod;
 import io.ringsim.history.UnderReplication;
 import io.ringsim.metric.Gauge;
 import io.ringsim.metric.Gauges;
+import io.ringsim.metric.MetricTable;
 import io.ringsim.node.Node;
 import io.ringsim.process.NodeInspector;
 import io.ringsim.process.RingObserver;
 import io.ringsim.process.RunningRing;
 import io.ringsim.scenario.CustomMetric;
+import io.ringsim.scenario.Scenario;
+import io.ringsim.scenario.condition.MetricCondition;
 import io.ringsim.sim.MetricPlugin;
 import io.ringsim.sim.SimulatedRing;
 import io.ringsim.spi.RangeStreamer;
@@ -28,14 +31,28 @@ import java.util.function.BooleanSupplier;
  * when the ring or its traffic changes, and whenever a metric is read. Sampling does not change the run.
  */
 final class RingSampler implements RingObserver {
-    /** A sample reads every node, so a larger ring is not sampled at each step and operation. */
-    private static final int NODES_MAX = 500;
+    /**
+     * The largest ring that is sampled at every step and operation. A sample reads every node, which is slow in a
+     * larger ring.
+     */
+    private static final int SMALL_RING_NODES_MAX = 500;
 
-    /** The interval between samples while hints are being delivered, in nanoseconds. */
-    private static final long DRAIN_INTERVAL_NANOS = 1_000_000_000;
+    /**
+     * The interval between samples while hints are being delivered, and the delay of the second sample after a change.
+     */
+    private static final long SHORT_INTERVAL_NANOS = 1_000_000_000;
+
+    /**
+     * The minimum number of ticks of an idle ring in one sampling period. Samples are taken only after the turn of an
+     * actor, so in an idle ring a sample is delayed until the next tick.
+     */
+    private static final int IDLE_TICKS_PER_PERIOD = 10;
 
     /** The due time of a sample that is not scheduled. */
     private static final long NEVER = Long.MAX_VALUE;
+
+    /** The due time of a sample that is taken after the next turn of an actor. */
+    private static final long NEXT_TURN = 0;
 
     private final RunningRing ring;
     private final LoadLog load;
@@ -49,17 +66,17 @@ final class RingSampler implements RingObserver {
     /** The indexes of the operations whose end the {@link PlacementLog} has been notified of. */
     private final BitSet reportedOperations = new BitSet();
 
-    private int endedOperations;
+    private int reportedOperationCount;
     private boolean measuresCompaction;
     private boolean hasHints;
-    private long sampledEvents = -1;
-    private Duration sampledAt = Duration.ZERO;
+    private long eventCountAtLastSample = -1;
+    private Duration lastSampleTime = Duration.ZERO;
 
-    /** The time of the clock at which the next sample is due, regardless of the period; 0 for the next turn. */
+    /** The clock time at which an extra sample is due, in addition to the periodic samples. */
     private long sampleDueNanos = NEVER;
 
-    /** The time of the clock at which the latest changes of the ring are sampled. */
-    private long changesDueNanos = NEVER;
+    /** The clock time of the second sample after a change, which also covers all further changes until then. */
+    private long sampleAfterChangeDueNanos = NEVER;
 
     RingSampler(RunningRing ring, LoadLog load, Gauges gauges, BooleanSupplier hasFaultOfRunningNodes) {
         this.ring = ring;
@@ -77,30 +94,46 @@ final class RingSampler implements RingObserver {
     }
 
     private boolean isSmallRing() {
-        return ring.nodes().size() <= NODES_MAX;
+        return ring.nodes().size() <= SMALL_RING_NODES_MAX;
     }
 
     private void onTrafficChange() {
         load.sampleAll();
         if (isSmallRing() || hasHints || placement.isAnyMemberDown()) {
-            sampleDueNanos = 0;
+            sampleDueNanos = NEXT_TURN;
         }
     }
 
+    /** Schedules one sample at once, and a second one for the time when the change has taken effect. */
     private void onChange() {
-        if (isSmallRing() && changesDueNanos == NEVER) {
-            sampleDueNanos = 0;
-            changesDueNanos = ring.clock().nanos() + DRAIN_INTERVAL_NANOS;
+        if (isSmallRing() && sampleAfterChangeDueNanos == NEVER) {
+            sampleDueNanos = NEXT_TURN;
+            sampleAfterChangeDueNanos = ring.clock().nanos() + SHORT_INTERVAL_NANOS;
+        }
+    }
+
+    /** Samples often enough for the expectations and conditions that look at a part of the run. */
+    void limitPeriodFor(Scenario scenario, MetricTable metrics) {
+        scenario.expect().forEach(expectation -> expectation.resolution().ifPresent(this::limitPeriod));
+        for (var step : scenario.timeline()) {
+            if (step.start().guard().orElse(null) instanceof MetricCondition condition
+                    && condition.query(metrics).row().source() == MetricTable.Source.GAUGES) {
+                limitPeriod(condition.interval());
+                load.limitPeriod(condition.interval());
+                // More frequent updates of the traffic change the run. A step may do that, but an expectation may not.
+                ring.traffic().limitUpdatePeriod(condition.interval());
+            }
         }
     }
 
     /** Keeps the time between two samples at or below a limit, but not below 1 s. */
-    void limitPeriod(Duration limit) {
-        period.limit(limit);
+    private void limitPeriod(Duration limit) {
+        period.limitTo(limit);
+        ring.limitIdleTick(limit.dividedBy(IDLE_TICKS_PER_PERIOD));
     }
 
     /** Takes the last sample of the compaction backlog. */
-    void endBacklogs() {
+    void stopSamplingCompaction() {
         sample();
         measuresCompaction = false;
     }
@@ -118,28 +151,31 @@ final class RingSampler implements RingObserver {
     public void onProcessChanged(Duration now, NodeInspector node) {
         load.beforeWork(node);
         placement.onNodeChanged(node);
-        sampleDraining();
+        sampleHintDeliveryAndReschedule();
     }
 
-    /** Called after each turn of an actor. */
+    /** Takes the sample that is due, if any. Called after each turn of an actor. */
     void afterTurn() {
         long now = ring.clock().nanos();
         load.afterTurn();
-        if (now >= changesDueNanos) {
-            changesDueNanos = NEVER;
+        if (now >= sampleAfterChangeDueNanos) {
+            sampleAfterChangeDueNanos = NEVER;
             load.sampleAll();
             sample();
-        } else if ((period.poll(now) && mayHaveChanged()) || now >= sampleDueNanos) {
-            sampleDueNanos = Math.max(sampleDueNanos, now + DRAIN_INTERVAL_NANOS);
+        } else if ((period.tryBeginPeriod(now) && mayHaveChanged()) || now >= sampleDueNanos) {
+            sampleDueNanos = Math.max(sampleDueNanos, now + SHORT_INTERVAL_NANOS);
             sample();
-        } else if (ring.endedOperations() > endedOperations) {
+        } else if (ring.endedOperationCount() > reportedOperationCount) {
             sampleAtBoundary();
         }
     }
 
-    /** Declared writes and the compactions of rows fill a disk without any event in the trace. */
+    /**
+     * Returns whether the gauges may have changed since the last sample. The number of events does not suffice, because
+     * declared writes and the compactions of rows fill a disk without any event in the trace.
+     */
     private boolean mayHaveChanged() {
-        return ring.trace().events() != sampledEvents
+        return ring.trace().events() != eventCountAtLastSample
                 || ring.design().hasRows()
                 || ring.traffic().isActive();
     }
@@ -156,30 +192,32 @@ final class RingSampler implements RingObserver {
     /** Samples all built-in gauges of the ring's state. */
     void sample() {
         sampleReplicas();
-        // Many expectations can read the metrics at one instant.
-        long events = ring.simulation().trace().events();
-        if (events == sampledEvents && ring.now().equals(sampledAt)) {
+        // Many expectations can read the metrics at one instant, and one sample serves them all.
+        long eventCount = ring.simulation().trace().events();
+        if (eventCount == eventCountAtLastSample && ring.now().equals(lastSampleTime)) {
             return;
         }
-        sampledEvents = events;
-        sampledAt = ring.now();
+        eventCountAtLastSample = eventCount;
+        lastSampleTime = ring.now();
         disks.sample();
         if (measuresCompaction) {
             sampleBacklog(NodeBacklog.COMPACTION_BACKLOG);
         }
         hasHints = sampleBacklog(NodeBacklog.PENDING_HINTS) > 0;
-        sampleDraining();
+        sampleHintDeliveryAndReschedule();
     }
 
-    /** Samples the peaks of the compactions that are left, which could take many hours of virtual time. */
+    /**
+     * Completes the pending compactions at once and samples their peaks. Running them could take hours of virtual time.
+     */
     void finishCompactions() {
         sample();
-        disks.finishCompactions();
+        disks.includePendingCompactions();
     }
 
     private void sampleReplicas() {
-        if (ring.endedOperations() > endedOperations) {
-            endedOperations = ring.endedOperations();
+        if (ring.endedOperationCount() > reportedOperationCount) {
+            reportedOperationCount = ring.endedOperationCount();
             var operations = ring.operations();
             for (int i = reportedOperations.nextClearBit(0);
                     i < operations.size();
@@ -193,7 +231,7 @@ final class RingSampler implements RingObserver {
         placement.update();
     }
 
-    /** Returns the highest value of a node. */
+    /** Records a backlog of all nodes in its gauge, and returns the highest backlog of any node. */
     private double sampleBacklog(NodeBacklog backlog) {
         var tally = new Gauge.Tally();
         ring.nodes().forEach(node -> tally.add(node.id(), (double) node.backlog(backlog)));
@@ -201,13 +239,14 @@ final class RingSampler implements RingObserver {
         return tally.highest();
     }
 
-    private void sampleDraining() {
+    /** Records whether hints are being delivered, and schedules the next extra sample if any hints can be delivered. */
+    private void sampleHintDeliveryAndReschedule() {
         boolean canDeliverHints = hasHints && !placement.isAnyMemberDown();
         boolean isDraining = (canDeliverHints && !hasFaultOfRunningNodes.getAsBoolean())
                 || (hasHints && ring.traffic().isDeliveringHints());
         gauges.drainingHints.add(ring.now(), isDraining ? 1 : 0);
         sampleDueNanos =
-                canDeliverHints && isSmallRing() ? ring.simulation().clock().nanos() + DRAIN_INTERVAL_NANOS : NEVER;
+                canDeliverHints && isSmallRing() ? ring.simulation().clock().nanos() + SHORT_INTERVAL_NANOS : NEVER;
     }
 
     /** Samples the metric of a plug-in. */
@@ -221,12 +260,12 @@ final class RingSampler implements RingObserver {
         gauges.ofPlugin(name).add(ring.now(), value);
     }
 
-    Optional<UnderReplication> risk() {
-        return placement.risk();
+    Optional<UnderReplication> underReplication() {
+        return placement.underReplication();
     }
 
-    List<Warning> repairsDue() {
-        return placement.repairsDue();
+    List<Warning> repairWarnings() {
+        return placement.repairWarnings();
     }
 
     DiskSampler disks() {

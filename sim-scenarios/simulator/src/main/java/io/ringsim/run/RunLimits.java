@@ -25,21 +25,24 @@ final class RunLimits {
         this.ring = parts.ring;
     }
 
-    /** Looks for an expectation whose deadline has passed. That is too slow for each call of {@link #reached}. */
+    /**
+     * Records whether the deadline of an expectation has passed. This is too slow to do in every call of {@link
+     * #reachedLimit}, which therefore uses the result of the last poll.
+     */
     void pollExpectations() {
         isOverdue = parts.scenario().expect().stream().anyMatch(expectation -> expectation.isOverdue(parts.checker));
     }
 
     /** Returns the future times at which a limit is reached. */
-    Stream<Duration> upcoming() {
+    Stream<Duration> upcomingLimitTimes() {
         return Stream.of(deadline(), Optional.of(parts.scenario().limits().virtual()))
                 .flatMap(Optional::stream)
                 .filter(limit -> limit.compareTo(ring.now()) > 0);
     }
 
-    Optional<EarlyEnd> reached() {
+    Optional<EarlyEnd> reachedLimit() {
         if (parts.progress.isStopped()) {
-            return parts.progress.end();
+            return parts.progress.earlyEnd();
         }
         if (isPastDeadline()) {
             return Optional.of(EarlyEnd.limit("the ring did not settle"));
@@ -68,10 +71,13 @@ final class RunLimits {
     }
 
     /**
-     * Returns whether a wait after the timeline continues: a ring that makes progress has not hung, so the timeout counts
-     * from the last progress. If only progress has prolonged the wait to a limit of the run, stops the run without a verdict.
+     * Returns whether a wait after the timeline should continue. The timeout counts from the last progress of the ring,
+     * because a ring that makes progress does not hang.
+     *
+     * <p>Progress could prolong a wait for ever. If the wait has outlasted its original timeout and has reached a limit
+     * of the run, this method therefore also stops the run, without a verdict.
      */
-    boolean keepsWaiting(Duration start, Duration timeout) {
+    boolean continueWaitingOrStopRun(Duration start, Duration timeout) {
         var since = Collections.max(List.of(start, parts.hangs.lastProgress()));
         if (since.compareTo(start.plus(timeout)) > 0) {
             exhaustedLimit().ifPresent(parts.progress::stop);
@@ -79,10 +85,13 @@ final class RunLimits {
         return !parts.progress.isStopped() && ring.now().compareTo(since.plus(timeout)) < 0;
     }
 
-    /** Runs the ring until a condition holds, or while it {@link #keepsWaiting}. Returns false if the run has been stopped. */
+    /**
+     * Runs the ring until a condition holds, or until {@link #continueWaitingOrStopRun} ends the wait. Returns false only if the
+     * run has been stopped, and not on a timeout.
+     */
     boolean await(BooleanSupplier condition, Duration interval, Duration timeout) {
         var start = ring.now();
-        while (!parts.progress.isStopped() && !condition.getAsBoolean() && keepsWaiting(start, timeout)) {
+        while (!parts.progress.isStopped() && !condition.getAsBoolean() && continueWaitingOrStopRun(start, timeout)) {
             runFor(interval);
         }
         return !parts.progress.isStopped();
@@ -90,7 +99,7 @@ final class RunLimits {
 
     /** Runs the ring outside the timeline. Returns false if the run has been stopped. */
     boolean runFor(Duration time) {
-        return !ring.runUntil(parts.progress::isInterrupted, time);
+        return !ring.runUntil(parts.progress::pollStopped, time);
     }
 
     /** Returns whether the time by which an expectation requires the ring to settle has passed. */
@@ -99,7 +108,7 @@ final class RunLimits {
     }
 
     /** Returns the time after the given delay, or the settling deadline if that is earlier. */
-    Duration within(Duration time) {
+    Duration endOfWait(Duration time) {
         var end = ring.now().plus(time);
         return deadline().filter(due -> due.compareTo(end) < 0).orElse(end);
     }

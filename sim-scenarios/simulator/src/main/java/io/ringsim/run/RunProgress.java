@@ -37,11 +37,11 @@ final class RunProgress {
 
     /** Returns whether the listener, a failed assertion or {@link #stop} has stopped the run. */
     boolean isStopped() {
-        return end().isPresent();
+        return earlyEnd().isPresent();
     }
 
     /** Returns why the run has been stopped, or empty if it continues. */
-    Optional<EarlyEnd> end() {
+    Optional<EarlyEnd> earlyEnd() {
         return stopReason.isEmpty() && hasAssertionFailed.getAsBoolean()
                 ? Optional.of(EarlyEnd.CHECK_FAILED)
                 : stopReason;
@@ -53,7 +53,7 @@ final class RunProgress {
     }
 
     /** Counts a turn of an actor, and returns {@link #isStopped}. Every wait outside the timeline calls this method. */
-    boolean isInterrupted() {
+    boolean pollStopped() {
         afterTurn();
         return isStopped();
     }
@@ -71,7 +71,7 @@ final class RunProgress {
     }
 
     /** Reports progress if the listener's pace requires it. Returns {@link #isStopped}. */
-    boolean keepPace() {
+    boolean reportIfDue() {
         if (ring.now().minus(reportedAt).compareTo(listener.pace()) >= 0) {
             reportProgress();
         }
@@ -80,20 +80,21 @@ final class RunProgress {
 
     private void reportProgress() {
         reportedAt = ring.now();
-        var underway = ring.unfinishedOperations().stream().map(this::underway).toList();
+        var operations =
+                ring.unfinishedOperations().stream().map(this::progressOf).toList();
         var progress = new RunListener.Progress(
                 ring.now(),
                 ring.simulation().trace().events(),
-                underway,
+                operations,
                 log.sessions().activeStreams());
         if (!listener.onProgress(progress)) {
             stop(EarlyEnd.INTERRUPTED);
         }
     }
 
-    private RunListener.Underway underway(TrackedOperation operation) {
+    private RunListener.Underway progressOf(TrackedOperation operation) {
         long bytes = operation.progress().bytes();
-        long total = operation.progress().total();
+        long total = operation.progress().totalBytes();
         return new RunListener.Underway(operation.name(), operation.node(), operation.step(), bytes, total);
     }
 }

@@ -17,7 +17,7 @@ final class RunSchedule {
     private final PriorityQueue<Entry> entries = new PriorityQueue<>();
     private long sequence;
 
-    void at(Duration time, Runnable task) {
+    void scheduleAt(Duration time, Runnable task) {
         entries.add(new Entry(time, sequence++, task));
     }
 
@@ -26,7 +26,7 @@ final class RunSchedule {
         return entries.removeIf(entry -> entry.task().equals(task));
     }
 
-    Optional<Duration> next() {
+    Optional<Duration> nextDueTime() {
         return Optional.ofNullable(entries.peek()).map(Entry::at);
     }
 

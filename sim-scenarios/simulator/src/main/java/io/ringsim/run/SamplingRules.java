@@ -8,9 +8,15 @@ import io.ringsim.scenario.condition.MetricCondition;
 import io.ringsim.setup.Shortcut;
 import io.ringsim.workload.Workload;
 
-/** Decides whether the workloads may send a sample of their requests, because they only measure. */
+/**
+ * Decides whether the workloads may send only a sample of their requests. That is allowed if they serve only to measure
+ * the ring, and are too light to affect it.
+ */
 final class SamplingRules {
-    /** The utilization of a CPU, disk or network interface by a workload, above which its pauses would speed up streams. */
+    /**
+     * The highest share of a CPU, disk or network interface that a sampled workload may use. Omitting the requests of a
+     * heavier workload would noticeably speed up the streams.
+     */
     private static final double UTILIZATION_MAX = 0.01;
 
     private static final double ASSUMED_REPLICAS = 3;
@@ -18,8 +24,11 @@ final class SamplingRules {
 
     private SamplingRules() {}
 
-    /** All workloads sample or none does, because the coordinators learn the latencies of replicas from all of them. */
-    static boolean allow(Scenario scenario, RunningRing ring) {
+    /**
+     * Returns whether all workloads may be sampled. They are never sampled individually, because the coordinators learn
+     * the latencies of the replicas from the requests of all workloads.
+     */
+    static boolean allowsSampling(Scenario scenario, RunningRing ring) {
         return scenario.model().shortcuts().contains(Shortcut.SAMPLE_REQUESTS)
                 && !needsEveryRequest(scenario)
                 && scenario.workloads().stream()
@@ -37,7 +46,10 @@ final class SamplingRules {
         return !scenario.invariants().isEmpty() || scenario.expect().stream().anyMatch(Expectation::needsEveryRequest);
     }
 
-    /** The number of a closed loop's requests is unknown, and the other kinds of requests are there to find bugs. */
+    /**
+     * Returns whether a workload sends only ordinary requests at a known rate. The rate of a closed loop is unknown,
+     * and special requests exist to find bugs, so all of them must be sent.
+     */
     private static boolean hasPlainRequests(Workload workload) {
         var mix = workload.mix();
         boolean isOpenLoop = workload.arrivals() != Workload.Arrivals.CLOSED
@@ -50,7 +62,10 @@ final class SamplingRules {
         return isOpenLoop && !hasSideWorkloads && !hasOddTimestamps && !isCustom;
     }
 
-    /** Assumes that every request reaches three replicas, and that each reads the value from its disk. */
+    /**
+     * Returns whether a workload stays within {@link #UTILIZATION_MAX} on every node. Assumes that every request
+     * reaches three replicas, and that each replica reads the value from its disk.
+     */
     private static boolean isLight(Workload workload, RunningRing ring) {
         double requestsPerNode = workload.rate().peak()
                 * Math.min(1, ASSUMED_REPLICAS / Math.max(1, ring.nodes().size()));

@@ -44,7 +44,7 @@ import java.util.function.UnaryOperator;
  * the settling and the result are those of a scenario file. The steps are recorded in {@link #scenario}.
  */
 public final class ScriptedRun implements RingControl, AutoCloseable {
-    private static final Duration INSTANT = Duration.ofNanos(1);
+    private static final Duration SMALLEST_DURATION = Duration.ofNanos(1);
 
     /** A step of the test, its index in the timeline, and the faults that it started. */
     private record Injection(int index, Duration at, Step.Action action, List<FaultInjector.ActiveFault> started) {}
@@ -72,8 +72,12 @@ public final class ScriptedRun implements RingControl, AutoCloseable {
 
     public ScriptedRun(Scenario scenario, long seed, RunListener listener) {
         // The steps of a test are not known in advance, so its clients send every request.
-        var chosen = scenario.withProfileFor(seed);
-        run = new RingRun(chosen.withModel(chosen.model().withoutSampling()), seed, listener, UnaryOperator.identity());
+        var scenarioWithProfile = scenario.withProfileFor(seed);
+        run = new RingRun(
+                scenarioWithProfile.withModel(scenarioWithProfile.model().withoutSampling()),
+                seed,
+                listener,
+                UnaryOperator.identity());
         parts = run.parts();
         ring = parts.ring;
         handle = new RingHandle(this, () -> {});
@@ -120,14 +124,15 @@ public final class ScriptedRun implements RingControl, AutoCloseable {
         return parts;
     }
 
+    /** Also forgets the added nodes that have started since the previous call. */
     @Override
-    public Map<NodeId, AddedNode> added() {
+    public Map<NodeId, AddedNode> addedNodes() {
         added.keySet().removeIf(node -> ring.find(node).isPresent());
         return added;
     }
 
     @Override
-    public ScriptedRun script(String action) {
+    public ScriptedRun requireScriptedRun(String action) {
         return this;
     }
 
@@ -171,7 +176,7 @@ public final class ScriptedRun implements RingControl, AutoCloseable {
         }
         var problem = run.fatalViolation().or(() -> limit.map(EarlyEnd::reason));
         if (problem.isPresent()) {
-            throw failure(problem.get());
+            throw createFailure(problem.get());
         }
     }
 
@@ -186,11 +191,14 @@ public final class ScriptedRun implements RingControl, AutoCloseable {
         }
     }
 
-    /** Moves to a point that {@code at:} can name, so that the recorded scenario repeats the run. */
+    /**
+     * Advances to a point at which a step with {@code at:} could start, so that the recorded scenario repeats the run.
+     * A wait for a condition can end between two events of one instant, which a scenario file cannot express.
+     */
     private void advanceToStepTime() {
         begin();
         if (wasConditionMet) {
-            runUntil(() -> false, Optional.of(INSTANT));
+            runUntil(() -> false, Optional.of(SMALLEST_DURATION));
         }
     }
 
@@ -201,11 +209,11 @@ public final class ScriptedRun implements RingControl, AutoCloseable {
 
     @Override
     public Consumer<Duration> inject(String keys) {
-        return execute(read(keys));
+        return execute(parseActions(keys));
     }
 
     /** Returns the actions of a step, given as the keys of a timeline entry without {@code at}. */
-    List<Step.Action> read(String keys) {
+    List<Step.Action> parseActions(String keys) {
         var nodes = ring.nodes().stream()
                 .map(node -> new RingSpec.Node(
                         node.id(), node.location(), node.tokens().size(), node.tokens()))
@@ -223,11 +231,11 @@ public final class ScriptedRun implements RingControl, AutoCloseable {
     private Injection execute(Step.Action action) {
         var at = ring.now();
         int index = scenario().timeline().size();
-        var before = parts.faults.active();
-        run.amend(timeline -> timeline.add(new Step(new Step.At(at), action)));
+        var faultsBefore = parts.faults.activeFaults();
+        run.amendTimeline(timeline -> timeline.add(new Step(new Step.At(at), action)));
         run.runInteractive(action);
-        var started = parts.faults.active().stream()
-                .filter(fault -> !before.contains(fault))
+        var started = parts.faults.activeFaults().stream()
+                .filter(fault -> !faultsBefore.contains(fault))
                 .toList();
         var injection = new Injection(index, at, action, started);
         injections.add(injection);
@@ -237,11 +245,12 @@ public final class ScriptedRun implements RingControl, AutoCloseable {
     /** Ends a fault after a delay, and records its duration in its step. */
     private void end(Injection injection, Duration delay) {
         advanceToStepTime();
-        var lasted = ring.now().plus(delay).minus(injection.at());
-        var boundedFault = ((Fault) injection.action()).lasting(lasted.isZero() ? INSTANT : lasted);
+        var faultDuration = ring.now().plus(delay).minus(injection.at());
+        var boundedFault =
+                ((Fault) injection.action()).withDuration(faultDuration.isZero() ? SMALLEST_DURATION : faultDuration);
         for (var fault : injection.started()) {
-            if (parts.faults.active().contains(fault)) {
-                run.amend(timeline ->
+            if (parts.faults.activeFaults().contains(fault)) {
+                run.amendTimeline(timeline ->
                         timeline.set(injection.index(), new Step(new Step.At(injection.at()), boundedFault)));
                 parts.faults.end(fault, delay);
             }
@@ -256,7 +265,7 @@ public final class ScriptedRun implements RingControl, AutoCloseable {
                 end(injection, Duration.ZERO);
             }
         }
-        parts.faults.end(filter); // those of the scenario's own timeline
+        parts.faults.endFaults(filter); // those of the scenario's own timeline
     }
 
     /** Adds a node with the tokens that a bootstrap step would give it. */
@@ -267,19 +276,19 @@ public final class ScriptedRun implements RingControl, AutoCloseable {
 
     /** Returns the tokens that a bootstrap step would give a node; none if the node asks a member for its token. */
     List<Token> defaultTokens(NodeId node, Location location) {
-        int count = datacenter(location.datacenter()).numTokens();
-        ring.newTokens().setOrigin(node, RunParts.generatedOrigin(scenario()));
+        int count = requireDatacenter(location.datacenter()).numTokens();
+        ring.newTokens().setOrigin(node, RingLauncher.originOfGeneratedTokens(scenario()));
         boolean asksForToken =
                 scenario().model().plugins().choosesTokenByLoad(scenario().profile());
-        return asksForToken ? List.of() : allocate(parts.tokenAllocator(), node, location, count);
+        return asksForToken ? List.of() : allocate(parts.newTokenAllocator(), node, location, count);
     }
 
     /** Returns unused tokens for a node. The other nodes that have yet to join count as members. */
     List<Token> allocate(TokenAllocator allocator, NodeId node, Location location, int count) {
-        var allocation = ring.newTokens().allocation(allocator, any -> false);
+        var allocation = ring.newTokens().newAllocation(allocator, any -> false);
         // A scenario file lists each token once, so not even the tokens of a node that has left are free.
         ring.nodes().forEach(other -> allocation.reserve(other.tokens()));
-        for (var other : added().values()) {
+        for (var other : addedNodes().values()) {
             if (!other.id().equals(node)) {
                 allocation.add(other.id(), other.location(), other.tokens());
             }
@@ -288,7 +297,7 @@ public final class ScriptedRun implements RingControl, AutoCloseable {
     }
 
     /** Returns a datacenter of the scenario. The saved scenario could not be read if it named any other. */
-    RingSpec.Datacenter datacenter(String name) {
+    RingSpec.Datacenter requireDatacenter(String name) {
         var spec = scenario().ring();
         return spec.datacenters().stream()
                 .filter(declared -> declared.name().equals(name))
@@ -311,7 +320,7 @@ public final class ScriptedRun implements RingControl, AutoCloseable {
         }
         OperatorAction action;
         try {
-            action = steps.action();
+            action = steps.toAction();
         } catch (IllegalArgumentException invalid) {
             var reason = String.valueOf(invalid.getMessage());
             return parts.operations.refuseForTest(
@@ -320,7 +329,7 @@ public final class ScriptedRun implements RingControl, AutoCloseable {
         return start(action);
     }
 
-    /** Adds an operation to the timeline, and starts it as the step of the recorded scenario will. */
+    /** Adds an operation to the timeline, and starts it in the same way as a replay of the recorded scenario would. */
     TrackedOperation start(OperatorAction action) {
         advanceToStepTime();
         ring.steadyState().end();
@@ -333,11 +342,12 @@ public final class ScriptedRun implements RingControl, AutoCloseable {
     WorkloadChecks startClients(Workload workload) {
         requireRunning();
         for (var other : scenario().workloads()) {
-            workload.conflictWith(other).ifPresent(conflict -> {
-                throw new IllegalStateException(conflict + "; give each workload its own name and keys");
-            });
+            var conflict = workload.conflictWith(other);
+            if (conflict.isPresent()) {
+                throw new IllegalStateException(conflict.get() + "; give each workload its own name and keys");
+            }
         }
-        workload.datacenter().ifPresent(this::datacenter);
+        workload.datacenter().ifPresent(this::requireDatacenter);
         return run.startClients(workload);
     }
 

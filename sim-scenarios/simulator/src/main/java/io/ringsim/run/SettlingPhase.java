@@ -24,7 +24,10 @@ final class SettlingPhase {
     /** The time without progress after which the ring must have settled. It exceeds the longest timeout of a node. */
     private static final Duration SETTLING_MAX = Duration.ofMinutes(30);
 
-    /** The same for the last metadata entry to spread. It exceeds the longest delay between two proposals of a voter. */
+    /**
+     * The time without progress after which the last metadata entry must have reached all nodes. It exceeds the longest
+     * delay between two proposals of a voter.
+     */
     private static final Duration SPREADING_MAX = Duration.ofMinutes(2);
 
     private final RunParts parts;
@@ -40,7 +43,7 @@ final class SettlingPhase {
     /** Waits for the ring to settle, then checks the end-of-run invariants. */
     Optional<EarlyEnd> finish(RunLimits limits) {
         var start = ring.now();
-        while (!limits.isPastDeadline() && limits.keepsWaiting(start, SETTLING_MAX)) {
+        while (!limits.isPastDeadline() && limits.continueWaitingOrStopRun(start, SETTLING_MAX)) {
             parts.scheduledChecks.runDue(ring.now());
             if (hasSettled()) {
                 break;
@@ -48,7 +51,7 @@ final class SettlingPhase {
             limits.runFor(STEP);
         }
         if (parts.progress.isStopped()) {
-            return parts.progress.end();
+            return parts.progress.earlyEnd();
         }
 
         if (parts.settling.faultFreeSince().isPresent()) {
@@ -56,7 +59,7 @@ final class SettlingPhase {
             checkMetadata(limits);
             awaitRequests();
             if (parts.progress.isStopped()) {
-                return parts.progress.end();
+                return parts.progress.earlyEnd();
             }
             ring.deliverPending();
             invariants.check(Check.LIVENESS_IS_KNOWN, () -> RingInvariants.livenessIsKnown(ring));
@@ -74,7 +77,7 @@ final class SettlingPhase {
     private boolean hasSettled() {
         return (parts.settling.isAgreed() || hasTokenCollision())
                 && RingInvariants.holds(RingInvariants.requestsEnd(ring))
-                && RingInvariants.holds(RingInvariants.nothingLeaks(ring, ring.openResources()));
+                && RingInvariants.holds(RingInvariants.nothingLeaks(ring, ring.queryOpenResources()));
     }
 
     private void checkMetadata(RunLimits limits) {
@@ -85,15 +88,21 @@ final class SettlingPhase {
         }
     }
 
-    /** A ring with a token collision never agrees, and the check of the views reports why. */
+    /**
+     * Returns whether two nodes have the same token. Such a ring never agrees, so the phase does not wait for
+     * agreement, and the check of the views reports the collision.
+     */
     private boolean hasTokenCollision() {
-        return !RingInvariants.tokenCollisions(ring).isEmpty();
+        return !RingInvariants.findTokenCollisions(ring).isEmpty();
     }
 
-    /** After its response, a read waits for late replicas. The delivery of a hint is a request too. */
+    /**
+     * Waits until the nodes have no open requests. Requests can outlive the clients: a read waits for late replicas
+     * after it has responded, and the delivery of a hint is a request too.
+     */
     private void awaitRequests() {
         ring.runUntil(
-                () -> parts.progress.isInterrupted() || RingInvariants.holds(RingInvariants.requestsEnd(ring)),
+                () -> parts.progress.pollStopped() || RingInvariants.holds(RingInvariants.requestsEnd(ring)),
                 parts.scenario().clientTimeout());
     }
 
@@ -104,7 +113,7 @@ final class SettlingPhase {
         var rangesResult = RingInvariants.replicasHoldTheirRanges(ring, Optional.of(parts.history));
         invariants.report(
                 Check.RANGES_ARE_HELD,
-                EmptyReplicas.addTo(rangesResult, parts.log.effects().ended()));
+                EmptyReplicas.addTo(rangesResult, parts.log.operationLog().endedOperations()));
         invariants.check(Check.BYTES_ARE_CONSERVED, () -> RingInvariants.bytesAreConserved(ring));
         invariants.check(Check.SESSIONS_AGREE, () -> RingInvariants.sessionsAgree(ring));
         invariants.check(Check.MEMBERSHIP_MATCHES_OPERATIONS, () -> RingInvariants.membershipMatchesOperations(ring));
@@ -113,7 +122,7 @@ final class SettlingPhase {
             awaitRequests(); // The checks above take virtual time, in which a batch of hints may have been sent.
         }
         invariants.check(Check.REQUESTS_END, () -> RingInvariants.requestsEnd(ring));
-        invariants.check(Check.NOTHING_LEAKS, () -> RingInvariants.nothingLeaks(ring, ring.openResources()));
+        invariants.check(Check.NOTHING_LEAKS, () -> RingInvariants.nothingLeaks(ring, ring.queryOpenResources()));
         parts.watchers.hosts().finish(parts.settling.faultFreeSince().isPresent());
 
         var disks = new DiskChecks(ring, parts.log, invariants);
@@ -127,7 +136,7 @@ final class SettlingPhase {
 
     private List<AcknowledgedWrite> liveWrites() {
         var writes = new ArrayList<>(parts.statements.checks().liveWrites());
-        parts.clients.all().forEach(workload -> writes.addAll(workload.liveWrites()));
+        parts.clients.workloads().forEach(workload -> writes.addAll(workload.liveWrites()));
         return writes;
     }
 }

@@ -18,15 +18,18 @@ final class SettlingTracker {
     /** An operation that did not complete and is waiting for its retry. */
     private record PendingRetry(Step step, String reason) {}
 
-    /** Longer than a host needs to reconnect after a partition, and to retry a failed join. */
+    /**
+     * The time allowed for a host to join by itself. It suffices to reconnect after a partition, and to retry a failed
+     * join.
+     */
     private static final Duration JOINING_MAX = Duration.ofMinutes(4);
 
     private final RunningRing ring;
     private final FaultInjector faults;
     private final List<PendingRetry> retries = new ArrayList<>();
     private List<Period> extension = List.of();
-    private int pendingSteps;
-    private Duration lastStep = Duration.ZERO;
+    private int pendingStepCount;
+    private Duration lastStepTime = Duration.ZERO;
 
     SettlingTracker(RunningRing ring, FaultInjector faults) {
         this.ring = ring;
@@ -34,13 +37,13 @@ final class SettlingTracker {
     }
 
     /** Records that a timed step is pending. */
-    void planned() {
-        pendingSteps++;
+    void addPendingStep() {
+        pendingStepCount++;
     }
 
     /** Withdraws a pending step. */
-    void cancelled() {
-        pendingSteps--;
+    void removePendingStep() {
+        pendingStepCount--;
     }
 
     void setExtension(Period period) {
@@ -52,21 +55,21 @@ final class SettlingTracker {
         return extension;
     }
 
-    void begun() {
-        lastStep = ring.now();
+    void onStepStarted() {
+        lastStepTime = ring.now();
     }
 
-    void failed(Step step, String reason) {
+    void addPendingRetry(Step step, String reason) {
         retries.add(new PendingRetry(step, reason));
     }
 
-    void retried(Step step) {
+    void removePendingRetry(Step step) {
         retries.removeIf(retry -> retry.step().equals(step));
     }
 
     /** Returns the time since which no fault has been active and no timed step pending, or empty if either still is. */
     Optional<Duration> faultFreeSince() {
-        return pendingSteps > 0 ? Optional.empty() : faults.faultFreeSince().map(this::notBeforeLastStep);
+        return pendingStepCount > 0 ? Optional.empty() : faults.faultFreeSince().map(this::notBeforeLastStep);
     }
 
     /**
@@ -74,13 +77,13 @@ final class SettlingTracker {
      * end may still be active.
      */
     Optional<Duration> undisturbedSince() {
-        return pendingSteps > 0 || faults.isAnyEndScheduled()
+        return pendingStepCount > 0 || faults.isAnyEndScheduled()
                 ? Optional.empty()
                 : Optional.of(notBeforeLastStep(faults.lastChange()));
     }
 
     private Duration notBeforeLastStep(Duration time) {
-        return time.compareTo(lastStep) > 0 ? time : lastStep;
+        return time.compareTo(lastStepTime) > 0 ? time : lastStepTime;
     }
 
     /**
@@ -97,7 +100,7 @@ final class SettlingTracker {
     }
 
     boolean isAnyNodeRestarting() {
-        return ring.nodes().stream().anyMatch(node -> node.startsAgain() || isStartingMember(node));
+        return ring.nodes().stream().anyMatch(node -> node.isRestartPending() || isStartingMember(node));
     }
 
     private static boolean isStartingMember(RunningNode node) {
@@ -123,16 +126,18 @@ final class SettlingTracker {
     }
 
     /** Returns one message for each unfinished activity. */
-    List<String> unsettled() {
+    List<String> unfinishedActivities() {
         var activities = new ArrayList<String>();
         ring.unfinishedOperations().forEach(operation -> activities.add(describeRunning(operation)));
         retries.forEach(
                 retry -> activities.add(retry.step().action().name() + " has not completed: " + retry.reason()));
-        ring.nodes().stream().filter(RunningNode::startsAgain).forEach(node -> activities.add(node + " cannot start"));
+        ring.nodes().stream()
+                .filter(RunningNode::isRestartPending)
+                .forEach(node -> activities.add(node + " cannot start"));
         ring.deliverPending();
         activities.addAll(RingInvariants.problems(RingInvariants.viewsAgree(ring)));
         activities.addAll(RingInvariants.problems(RingInvariants.livenessIsKnown(ring)));
-        activities.addAll(RingInvariants.problems(RingInvariants.nothingLeaks(ring, ring.openResources())));
+        activities.addAll(RingInvariants.problems(RingInvariants.nothingLeaks(ring, ring.queryOpenResources())));
         return activities;
     }
 

@@ -25,37 +25,37 @@ public final class StandaloneBuilder implements RingBuilder {
         if (count < 1) {
             throw new IllegalArgumentException("a ring needs at least one node, but got " + count);
         }
-        return with(template.datacenter(RingTemplate.FIRST_DATACENTER, count));
+        return setTemplate(template.withDatacenter(RingTemplate.FIRST_DATACENTER, count));
     }
 
     @Override
     public RingBuilder datacenter(String name, int nodes) {
-        return with(template.addDatacenter(name, nodes));
+        return setTemplate(template.addDatacenter(name, nodes));
     }
 
     @Override
     public RingBuilder racks(int count) {
-        return with(template.withRacks(count));
+        return setTemplate(template.withRacks(count));
     }
 
     @Override
     public RingBuilder replicationFactor(int factor) {
-        return with(template.withReplicas(OptionalInt.of(factor)));
+        return setTemplate(template.withReplicas(OptionalInt.of(factor)));
     }
 
     @Override
     public RingBuilder numTokens(int perNode) {
-        return with(template.withTokens(OptionalInt.of(perNode)));
+        return setTemplate(template.withTokens(OptionalInt.of(perNode)));
     }
 
     @Override
     public RingBuilder dataPerNode(String size) {
-        return with(template.dataPerNode(size));
+        return setTemplate(template.withDataPerNode(size));
     }
 
     @Override
     public RingBuilder rows(int count, int bytesEach) {
-        return with(template.rows(count, bytesEach));
+        return setTemplate(template.withRows(count, bytesEach));
     }
 
     @Override
@@ -69,7 +69,7 @@ public final class StandaloneBuilder implements RingBuilder {
         if (Profile.of(name).isEmpty()) {
             throw new IllegalArgumentException("profile '" + name + "' is not known; use one of " + Profile.names());
         }
-        return with(template.profile(name));
+        return setTemplate(template.withProfile(name));
     }
 
     @Override
@@ -77,10 +77,10 @@ public final class StandaloneBuilder implements RingBuilder {
         if (List.of("seed", "seeds", "vary", "variants").contains(key)) {
             throw new IllegalArgumentException(key + " selects runs, but a ring is one run; use seed(long), or a loop");
         }
-        return with(template.set(key, value));
+        return setTemplate(template.set(key, value));
     }
 
-    private RingBuilder with(RingTemplate changed) {
+    private RingBuilder setTemplate(RingTemplate changed) {
         template = changed;
         return this;
     }
@@ -93,7 +93,7 @@ public final class StandaloneBuilder implements RingBuilder {
 
     private Scenario scenario() {
         try {
-            return template.read("ring", new Problems()).first();
+            return template.read("ring", new Problems()).firstScenario();
         } catch (BadInputException invalid) {
             throw new IllegalArgumentException(invalid.getMessage(), invalid);
         }

@@ -44,18 +44,20 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
- * The client that sends the {@link CqlStep} steps of a run. {@link StatementChecks} judges its attempts. Once the ring has settled,
- * it waits for the hints, writes to a new table through every node, and reads every table through every node.
+ * The client that sends the {@link CqlStep} steps of a run. {@link StatementChecks} checks each attempt.
+ *
+ * <p>Once the ring has settled, {@link #finish} verifies that the ring still works: it waits for the hints, writes to a
+ * new table through every node, and reads every table through every node.
  */
 final class Statements {
 
     /** The interval between the rows of one step. */
     private static final Duration ROW_INTERVAL = Duration.ofMillis(5);
 
-    /** How long a step with {@code retry} is repeated. */
+    /** How long a step with {@code retryInterval} is repeated. */
     private static final Duration RETRYING_MAX = Duration.ofMinutes(2);
 
-    private static final Duration HINTS_MAX = Duration.ofMinutes(5);
+    private static final Duration HINT_DELIVERY_TIMEOUT = Duration.ofMinutes(5);
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(2);
 
     /** The table that proves that the settled ring accepts schema changes and writes. Steps cannot choose this name. */
@@ -71,17 +73,17 @@ final class Statements {
     private final InvariantChecks invariants;
     private final RingHealth ringHealth;
     private final Supplier<AvailabilityChecker> availability;
-    private final List<MeasuredRequest> measured = new ArrayList<>();
+    private final List<MeasuredRequest> measuredRequests = new ArrayList<>();
 
     private int sentCount;
-    private int openSteps;
+    private int openStepCount;
     private boolean hasEndedStep;
-    private long lastTimestamp;
+    private long lastTimestampMicros;
 
     /**
      * Creates the client.
      *
-     * @param availability returns the judge of whether a request had to succeed
+     * @param availability returns the checker that decides whether a request had to succeed
      */
     Statements(
             Scenario scenario,
@@ -109,56 +111,64 @@ final class Statements {
     }
 
     /** Returns the requests of the steps that have ended. */
-    List<MeasuredRequest> measured() {
-        return List.copyOf(measured);
+    List<MeasuredRequest> measuredRequests() {
+        return List.copyOf(measuredRequests);
     }
 
     boolean isIdle() {
-        return openSteps == 0;
+        return openStepCount == 0;
     }
 
     /** Returns whether a step has ended since the previous call. */
-    boolean poll() {
-        boolean ended = hasEndedStep;
+    boolean pollEndedSteps() {
+        boolean hasEnded = hasEndedStep;
         hasEndedStep = false;
-        return ended;
+        return hasEnded;
     }
 
-    /** Starts a step, and returns the time at which it has ended; empty until then. */
-    Supplier<Optional<Duration>> start(CqlStep step, Optional<Duration> retry) {
-        int requests = Math.max(1, step.rows());
-        var ends = new ArrayList<Duration>();
+    /** Starts a step. Returns a supplier of the time at which the step has ended, which is empty until then. */
+    Supplier<Optional<Duration>> start(CqlStep step, Optional<Duration> retryInterval) {
+        int requestCount = Math.max(1, step.rows());
+        var endTimes = new ArrayList<Duration>();
         Runnable onRowEnded = () -> {
-            ends.add(ring.now());
-            if (ends.size() == requests) {
-                openSteps--;
+            endTimes.add(ring.now());
+            if (endTimes.size() == requestCount) {
+                openStepCount--;
                 hasEndedStep = true;
             }
         };
-        openSteps++;
-        invariants.statementsStarted();
-        for (int row = 0; row < requests; row++) {
+        openStepCount++;
+        invariants.onStatementsStarted();
+        for (int row = 0; row < requestCount; row++) {
             int key = step.kind().changesRows() ? step.first() + row : StatementAttempt.ALL_KEYS;
-            scheduleAfter(ROW_INTERVAL.multipliedBy(row), () -> attempt(step, key, retry, ring.now(), 0, onRowEnded));
+            scheduleAfter(
+                    ROW_INTERVAL.multipliedBy(row),
+                    () -> sendWithRetries(step, key, retryInterval, ring.now(), /* retries= */ 0, onRowEnded));
         }
-        return () -> ends.stream().skip(requests - 1).findFirst();
+        return () -> endTimes.stream().skip(requestCount - 1).findFirst();
     }
 
     private void scheduleAfter(Duration delay, Runnable task) {
         ring.simulation().events().schedule(delay.toNanos(), task);
     }
 
-    private void attempt(
-            CqlStep step, int key, Optional<Duration> retry, Duration arrival, int retries, Runnable onEnded) {
+    /**
+     * Sends the statement of a step for one key. If the step has a retry interval, repeats the statement until it is
+     * acknowledged or rejected as invalid, or until {@link #RETRYING_MAX} has passed.
+     */
+    private void sendWithRetries(
+            CqlStep step, int key, Optional<Duration> retryInterval, Duration arrival, int retries, Runnable onEnded) {
         var table = new StatementAttempt.Table(
                 step.table(), Optional.of(replication()).filter(any -> step.ownsKeyspace()));
-        send(step.kind(), table, key, step.node(), ConsistencyLevel.QUORUM, call -> {
-            boolean isDecided = call.isAcknowledged() || call.response().status() == CqlReply.Status.INVALID;
-            boolean canRetry = retry.isPresent() && ring.now().compareTo(arrival.plus(RETRYING_MAX)) < 0;
+        send(step.kind(), table, key, step.node(), ConsistencyLevel.QUORUM, attempt -> {
+            boolean isDecided = attempt.isAcknowledged() || attempt.response().status() == CqlReply.Status.INVALID;
+            boolean canRetry = retryInterval.isPresent() && ring.now().compareTo(arrival.plus(RETRYING_MAX)) < 0;
             if (!isDecided && canRetry) {
-                scheduleAfter(retry.orElseThrow(), () -> attempt(step, key, retry, arrival, retries + 1, onEnded));
+                scheduleAfter(
+                        retryInterval.orElseThrow(),
+                        () -> sendWithRetries(step, key, retryInterval, arrival, retries + 1, onEnded));
             } else {
-                measured.add(measure(step, call.response(), arrival, retries));
+                measuredRequests.add(measure(step, attempt.response(), arrival, retries));
                 onEnded.run();
             }
         });
@@ -176,9 +186,9 @@ final class Statements {
                 ring.now(),
                 retries,
                 response.errorKind(),
-                Optional.empty(),
-                Optional.empty(),
-                0);
+                /* content= */ Optional.empty(),
+                /* staleness= */ Optional.empty(),
+                /* standsFor= */ 0);
     }
 
     /** Returns the replication of the scenario's first keyspace, as a CQL map. */
@@ -189,6 +199,10 @@ final class Statements {
                 .collect(Collectors.joining("", "{'class': '" + first.className() + "'", "}"));
     }
 
+    /**
+     * Sends one attempt of a statement. When it ends, records, checks and logs the attempt, and passes it to the
+     * callback.
+     */
     private void send(
             CqlStep.Kind kind,
             StatementAttempt.Table table,
@@ -197,24 +211,34 @@ final class Statements {
             ConsistencyLevel level,
             Consumer<StatementAttempt> callback) {
         long timestamp = nextTimestamp();
-        history.rings().watch();
+        history.rings().startWatching();
         var row = kind.changesRows()
-                ? Optional.of(row(table.id(), key, via, timestamp))
+                ? Optional.of(placeRow(table.id(), key, via, timestamp))
                 : Optional.<StatementAttempt.Row>empty();
         row.ifPresent(written -> history.losses().track(written.partition()));
         sentCount++;
-        var call = new StatementAttempt(
-                sentCount, kind, table, key, row, level, via, ring.now(), ring.now(), CqlReply.DONE);
+        // The end and the response are placeholders until the reply arrives.
+        var attempt = new StatementAttempt(
+                sentCount,
+                kind,
+                table,
+                key,
+                row,
+                level,
+                via,
+                /* start= */ ring.now(),
+                /* end= */ ring.now(),
+                /* response= */ CqlReply.DONE);
 
-        var mustSucceed = availability.get().requirement(via, request(call));
-        queryAfterPrerequisite(call, timestamp, reply -> {
-            var endedCall = call.ended(ring.now(), reply);
-            history.add(endedCall);
-            if (mustSucceed.test(reply.outcome())) {
-                checks.require(endedCall);
+        var tracked = availability.get().trackStepStatement(via, toRequest(attempt));
+        queryAfterPrerequisite(attempt, timestamp, reply -> {
+            var endedAttempt = attempt.withResponse(ring.now(), reply);
+            history.add(endedAttempt);
+            if (tracked.judgeAndReport(reply.outcome())) {
+                checks.require(endedAttempt);
             }
-            logEnd(endedCall);
-            callback.accept(endedCall);
+            logEnd(endedAttempt);
+            callback.accept(endedAttempt);
         });
     }
 
@@ -222,45 +246,51 @@ final class Statements {
     private long nextTimestamp() {
         long nowMicros = ChronoUnit.MICROS.between(
                 Instant.EPOCH, ring.simulation().clock().instant());
-        lastTimestamp = Math.max(lastTimestamp + 1, nowMicros);
-        return lastTimestamp;
+        lastTimestampMicros = Math.max(lastTimestampMicros + 1, nowMicros);
+        return lastTimestampMicros;
     }
 
-    private void logEnd(StatementAttempt call) {
-        CqlReply reply = call.response();
-        boolean hasRows = call.kind() == CqlStep.Kind.READ && call.isAcknowledged();
-        log.statementEnded(new RunEvent.StatementEnded(
-                call.end(),
-                call.via(),
-                call.start(),
-                call.cql().replace("\"", ""),
-                Optional.of(call.key()).filter(any -> call.kind().changesRows()),
+    private void logEnd(StatementAttempt attempt) {
+        CqlReply reply = attempt.response();
+        boolean hasRows = attempt.kind() == CqlStep.Kind.READ && attempt.isAcknowledged();
+        log.logStatement(new RunEvent.StatementEnded(
+                attempt.end(),
+                attempt.via(),
+                attempt.start(),
+                attempt.cql().replace("\"", ""),
+                Optional.of(attempt.key()).filter(any -> attempt.kind().changesRows()),
                 reply.status().name().toLowerCase(Locale.ROOT),
                 hasRows ? Amounts.count(reply.rows().size(), "row") : reply.error()));
     }
 
-    /** Sends the statement that a call depends on, if any, and then the call. A failed prerequisite is the call's reply. */
-    private void queryAfterPrerequisite(StatementAttempt call, long timestamp, Consumer<CqlReply> callback) {
-        NodeId via = call.via();
-        var prerequisite = call.prerequisite();
+    /**
+     * Sends the statement that an attempt depends on, if any, and then the attempt itself. If the prerequisite fails,
+     * its reply becomes the reply of the attempt.
+     */
+    private void queryAfterPrerequisite(StatementAttempt attempt, long timestamp, Consumer<CqlReply> callback) {
+        NodeId via = attempt.via();
+        var prerequisite = attempt.prerequisite();
         if (prerequisite.isEmpty()) {
-            query(via, call.cql(), call.level(), timestamp, callback);
+            query(via, attempt.cql(), attempt.level(), timestamp, callback);
             return;
         }
-        query(via, prerequisite.get(), call.level(), timestamp, reply -> {
+        query(via, prerequisite.get(), attempt.level(), timestamp, reply -> {
             if (reply.status() == CqlReply.Status.OK) {
-                query(via, call.cql(), call.level(), timestamp, callback);
+                query(via, attempt.cql(), attempt.level(), timestamp, callback);
             } else {
                 callback.accept(reply);
             }
         });
     }
 
-    /** Places a row by what its coordinator knows. A keyspace that a step creates is replicated like the first one. */
-    private StatementAttempt.Row row(TableId table, int id, NodeId via, long timestamp) {
+    /**
+     * Returns a row with the replicas to which its coordinator sends it, according to the coordinator's view. If the
+     * coordinator does not know the keyspace, a step creates it, with the replication of the scenario's first keyspace.
+     */
+    private StatementAttempt.Row placeRow(TableId table, int id, NodeId via, long timestamp) {
         var bytes = Bytes.wrap(ByteBuffer.allocate(Integer.BYTES).putInt(id).array());
         var key = Key.of(ring.design().partitioner(), bytes);
-        var knowledge = ring.find(via).flatMap(ring::peek).map(Node.State::knowledge);
+        var knowledge = ring.find(via).flatMap(ring::peekState).map(Node.State::knowledge);
         var replication = knowledge
                 .map(RingKnowledge::keyspaces)
                 .orElse(ring.design().keyspaces())
@@ -277,14 +307,17 @@ final class Statements {
         return new StatementAttempt.Row(new PartitionId(table, key), replication, sentTo, timestamp);
     }
 
-    /** Describes a call for the judge of availability. TRUNCATE needs all nodes, whatever the client's level. */
-    private CqlRequest request(StatementAttempt call) {
+    /**
+     * Describes an attempt for the availability checker. TRUNCATE needs all nodes, whatever the client's consistency
+     * level.
+     */
+    private CqlRequest toRequest(StatementAttempt attempt) {
         return new CqlRequest(
-                call.cql(),
-                typeOf(call.kind()),
-                call.table().id(),
-                call.row().stream().map(row -> row.partition().key()).toList(),
-                call.kind() == CqlStep.Kind.TRUNCATE ? ConsistencyLevel.ALL : call.level(),
+                attempt.cql(),
+                typeOf(attempt.kind()),
+                attempt.table().id(),
+                attempt.row().stream().map(row -> row.partition().key()).toList(),
+                attempt.kind() == CqlStep.Kind.TRUNCATE ? ConsistencyLevel.ALL : attempt.level(),
                 CqlRequest.Paging.NONE);
     }
 
@@ -306,7 +339,7 @@ final class Statements {
 
         var coordinator = ring.find(via).filter(RunningNode::isRunning);
         if (coordinator.isPresent()) {
-            workloads.cql(coordinator.get()).send(cql, level, timestamp, CqlRequest.Paging.NONE, onReply);
+            workloads.connectionTo(coordinator.get()).send(cql, level, timestamp, CqlRequest.Paging.NONE, onReply);
         } else {
             onReply.accept(CqlReply.notSent(via + " is not running"));
         }
@@ -329,7 +362,7 @@ final class Statements {
         if (!needsFinalRequests || scenario.keyspaces().isEmpty()) {
             return;
         }
-        if (!checkDelivery(limits)) {
+        if (!awaitAndCheckDelivery(limits)) {
             return;
         }
 
@@ -342,24 +375,27 @@ final class Statements {
         }
         readAllTables(coordinators, limits);
 
-        // The last schema change may have completed an earlier one of unknown outcome.
+        // Creating the probe table may have completed an earlier schema change of unknown outcome, so the schemas need
+        // time to agree again.
         if (limits.await(
-                () -> MetadataChecks.schemas(ring).violations().isEmpty(), POLL_INTERVAL, RingHealth.SETTLING)) {
+                () -> MetadataChecks.checkSchemas(ring).violations().isEmpty(),
+                POLL_INTERVAL,
+                RingHealth.SETTLING_TIME)) {
             checks.checkSchemas();
         }
     }
 
     /** Waits for the hints, and checks that the writes have reached their replicas. Returns false if the run was stopped. */
-    private boolean checkDelivery(RunLimits limits) {
-        if (!limits.await(() -> ringHealth.isSettledSince(ring.now()), POLL_INTERVAL, HINTS_MAX)) {
+    private boolean awaitAndCheckDelivery(RunLimits limits) {
+        if (!limits.await(() -> ringHealth.isSettledSince(ring.now()), POLL_INTERVAL, HINT_DELIVERY_TIMEOUT)) {
             return false;
         }
         ring.deliverPending();
-        checks.settled(ringHealth.isSettledSince(ring.now()));
-        if (!limits.await(() -> checks.delivery().violations().isEmpty(), POLL_INTERVAL, HINTS_MAX)) {
+        checks.onSettled(ringHealth.isSettledSince(ring.now()));
+        if (!limits.await(() -> checks.checkDelivery().violations().isEmpty(), POLL_INTERVAL, HINT_DELIVERY_TIMEOUT)) {
             return false;
         }
-        invariants.report(Check.WRITES_REACH_REPLICAS, checks.delivery());
+        invariants.report(Check.WRITES_REACH_REPLICAS, checks.checkDelivery());
         return true;
     }
 
@@ -374,7 +410,7 @@ final class Statements {
                     StatementAttempt.ALL_KEYS,
                     coordinators.get(0),
                     ConsistencyLevel.QUORUM,
-                    call -> {});
+                    attempt -> {});
         }
         awaitResponses(limits);
         if (!limits.runFor(RequestRules.SCHEMA_SPREADING)) {
@@ -382,7 +418,7 @@ final class Statements {
         }
 
         for (int key = 0; key < coordinators.size(); key++) {
-            send(CqlStep.Kind.WRITE, table, key, coordinators.get(key), ConsistencyLevel.QUORUM, call -> {});
+            send(CqlStep.Kind.WRITE, table, key, coordinators.get(key), ConsistencyLevel.QUORUM, attempt -> {});
         }
         awaitResponses(limits);
         return true;
@@ -405,7 +441,7 @@ final class Statements {
 
     private void read(List<StatementAttempt.Table> tables, NodeId via, ConsistencyLevel level) {
         for (var table : tables) {
-            send(CqlStep.Kind.READ, table, StatementAttempt.ALL_KEYS, via, level, call -> {});
+            send(CqlStep.Kind.READ, table, StatementAttempt.ALL_KEYS, via, level, attempt -> {});
         }
     }
 

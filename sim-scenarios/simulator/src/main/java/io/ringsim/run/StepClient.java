@@ -34,7 +34,7 @@ import java.util.function.Predicate;
 /** The client that sends the requests of {@code read} and {@code write} steps, and logs their outcomes. */
 final class StepClient {
 
-    /** A row that workloads neither write nor read. */
+    /** The clustering key of the row that steps use. Workloads neither write nor read this row. */
     private static final Bytes ROW = Bytes.utf8("step");
 
     private static final Bytes COLUMN = Bytes.utf8("value");
@@ -47,11 +47,11 @@ final class StepClient {
     private final Map<Integer, Duration> endTimes = new HashMap<>();
     private final Consumer<AcknowledgedWrite> onAcknowledged;
 
-    /** For each write that was sent, the report of its acknowledgement. */
+    /** The action that reports each write to {@link #onAcknowledged} once it has been acknowledged, by request id. */
     private final Map<Integer, Runnable> acknowledgementReports = new HashMap<>();
 
     private int requestCount;
-    private long lastTimestamp;
+    private long lastTimestampMicros;
 
     StepClient(
             RunningRing ring,
@@ -66,6 +66,7 @@ final class StepClient {
         this.listener = listener;
     }
 
+    /** Sends the request of a read or write step. The other client steps send nothing, and end at once. */
     StepProgress start(ClientStep step) {
         var now = ring.now();
         if (!(step instanceof ClientStep.Send send)) {
@@ -75,80 +76,94 @@ final class StepClient {
         requestCount++;
         var sent = new RunEvent.RequestSent(now, send.node(), requestCount, send.name(), send.key(), send.text());
         listener.onEvent(sent);
-        ring.nodes().stream()
+        var coordinator = ring.nodes().stream()
                 .filter(node -> node.id().equals(send.node()) && node.isRunning())
-                .findFirst()
-                .ifPresentOrElse(
-                        node -> openRequests.put(sent, send(send, node)),
-                        () -> end(sent, false, "connection refused: " + send.node() + " is not running"));
-        schedule.at(now.plus(timeout), () -> {
+                .findFirst();
+        if (coordinator.isPresent()) {
+            openRequests.put(sent, send(send, coordinator.get(), sent.request()));
+        } else {
+            fail(sent, "connection refused: " + send.node() + " is not running");
+        }
+        schedule.scheduleAt(now.plus(timeout), () -> {
             if (openRequests.containsKey(sent)) {
-                end(sent, false, "client timeout: " + send.node() + " did not respond");
+                fail(sent, "client timeout: " + send.node() + " did not respond");
             }
         });
         return () -> Optional.ofNullable(endTimes.get(sent.request()));
     }
 
-    private PendingRequest<?> send(ClientStep.Send step, RunningNode node) {
+    private PendingRequest<?> send(ClientStep.Send step, RunningNode node, int requestId) {
         var key = Key.of(ring.design().partitioner(), Bytes.utf8(step.key()));
         if (step.value().isEmpty()) {
-            return node.read(PartitionQuery.named(step.table(), key, List.of(ROW)), step.level());
+            return node.read(PartitionQuery.forClusterings(step.table(), key, List.of(ROW)), step.level());
         }
 
+        return write(step, key, node, requestId);
+    }
+
+    private PendingRequest<?> write(ClientStep.Send step, Key key, RunningNode node, int requestId) {
         // As in a driver, the later of two writes at one instant wins.
-        lastTimestamp = Math.max(
-                lastTimestamp + 1,
-                ChronoUnit.MICROS.between(
-                        Instant.EPOCH, ring.simulation().clock().instant()));
-        var row = Row.of(
-                ROW, Cell.live(COLUMN, lastTimestamp, Bytes.utf8(step.value().get())));
+        long nowMicros = ChronoUnit.MICROS.between(
+                Instant.EPOCH, ring.simulation().clock().instant());
+        lastTimestampMicros = Math.max(lastTimestampMicros + 1, nowMicros);
+        long timestamp = lastTimestampMicros;
+        var row =
+                Row.of(ROW, Cell.live(COLUMN, timestamp, Bytes.utf8(step.value().orElseThrow())));
 
         var start = ring.now();
-        long timestamp = lastTimestamp;
         Predicate<Partition> containsWrite = copy -> copy.rows().stream()
                 .flatMap(stored -> stored.cell(COLUMN).stream())
                 .anyMatch(cell -> cell.timestamp() >= timestamp);
         var partition = new PartitionId(step.table(), key);
         acknowledgementReports.put(
-                requestCount,
+                requestId,
                 () -> onAcknowledged.accept(new AcknowledgedWrite(
                         partition,
                         step.level(),
                         Optional.of(node.id()),
                         start,
                         ring.now(),
-                        List.of(),
-                        List.of(),
+                        /* acknowledgedBy= */ List.of(),
+                        /* sentTo= */ List.of(),
                         containsWrite)));
         return node.write(Mutation.of(step.table(), Partition.of(key, row)), step.level());
     }
 
     /** Logs the responses that have arrived, and returns whether there were any. */
-    boolean poll() {
-        int before = openRequests.size();
-        if (before > 0) {
+    boolean pollResponses() {
+        int openBefore = openRequests.size();
+        if (openBefore > 0) {
             new LinkedHashMap<>(openRequests)
-                    .forEach((sent, request) -> request.outcome().ifPresent(outcome -> end(sent, outcome)));
+                    .forEach((sent, request) -> request.outcome().ifPresent(outcome -> onOutcome(sent, outcome)));
         }
-        return openRequests.size() < before;
+        return openRequests.size() < openBefore;
     }
 
-    private void end(RunEvent.RequestSent sent, Object outcome) {
+    private void onOutcome(RunEvent.RequestSent sent, Object outcome) {
         if (outcome instanceof WriteOutcome.Written written) {
             requireNonNull(acknowledgementReports.remove(sent.request())).run();
-            end(
+            succeed(
                     sent,
-                    true,
-                    written.replicas().isEmpty() ? "stored as a hint" : "acknowledged by " + names(written.replicas()));
+                    written.replicas().isEmpty()
+                            ? "stored as a hint"
+                            : "acknowledged by " + formatNames(written.replicas()));
         } else if (outcome instanceof ReadOutcome.Found found) {
             var value = found.partition().rows().stream()
                     .flatMap(row -> row.cell(COLUMN).stream())
                     .map(cell -> "'" + cell.value().toUtf8() + "'")
                     .findFirst();
-            end(sent, true, value.orElse("no value") + " from " + names(found.replicas()));
+            succeed(sent, value.orElse("no value") + " from " + formatNames(found.replicas()));
         } else {
-            end(sent, false, outcome.toString());
+            fail(sent, outcome.toString());
         }
+    }
+
+    private void succeed(RunEvent.RequestSent sent, String result) {
+        end(sent, /* succeeded= */ true, result);
+    }
+
+    private void fail(RunEvent.RequestSent sent, String error) {
+        end(sent, /* succeeded= */ false, error);
     }
 
     private void end(RunEvent.RequestSent sent, boolean succeeded, String result) {
@@ -157,7 +172,7 @@ final class StepClient {
         listener.onEvent(new RunEvent.RequestEnded(ring.now(), sent.node(), sent.request(), succeeded, result));
     }
 
-    private static String names(List<NodeId> nodes) {
+    private static String formatNames(List<NodeId> nodes) {
         return String.join(", ", nodes.stream().map(NodeId::value).toList());
     }
 }

@@ -7,10 +7,10 @@ import java.util.Optional;
 interface StepProgress {
 
     /** Returns the time at which the operation ended or the fault was cleared, or empty if that has not happened yet. */
-    Optional<Duration> ended();
+    Optional<Duration> endTime();
 
     /** Returns whether the steps after this one may start. They do not wait for a fault that has no duration. */
     default boolean isFinished() {
-        return ended().isPresent();
+        return endTime().isPresent();
     }
 }

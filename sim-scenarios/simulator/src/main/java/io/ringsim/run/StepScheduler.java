@@ -34,11 +34,12 @@ import java.util.stream.IntStream;
 
 /**
  * Starts each step of a timeline when its trigger fires, and records when the steps start and end. Steps are identified
- * by their index.
+ * by their index. Consecutive entries with the same name are the parts of one step, and are recorded together.
  *
- * <p>A step passes through those of these waits that its trigger has: for other steps, for a time, for the nodes to
- * agree on an earlier topology change, and for a condition. A step with {@code when:} waits for its delay after the
- * condition. Timers run on the {@link RunSchedule}, and {@link #poll} ends the other waits.
+ * <p>Depending on its trigger, a step waits for some of the following, in this order: other steps, a time, the
+ * agreement of the nodes on an earlier topology change, and a condition. As an exception, a step with {@code when:}
+ * waits for its delay after its condition. Timers run on the {@link RunSchedule}, and {@link #poll} ends the other
+ * waits.
  */
 final class StepScheduler implements RunListener.Timeline {
 
@@ -56,7 +57,7 @@ final class StepScheduler implements RunListener.Timeline {
     private final RunSchedule agenda;
     private final SettlingTracker settling;
     private final Function<Step, StepProgress> stepExecutor;
-    private final SortedSet<Integer> awaitingSteps = new TreeSet<>();
+    private final SortedSet<Integer> awaitingOtherSteps = new TreeSet<>();
     private final SortedMap<Integer, Condition> awaitingConditions = new TreeMap<>();
 
     /** The steps that wait for the live nodes to agree on the ring, with the time since which they do. */
@@ -94,14 +95,17 @@ final class StepScheduler implements RunListener.Timeline {
         this.settling = settling;
         this.stepExecutor = stepExecutor;
         this.hasLivenessConditions =
-                steps.stream().flatMap(step -> step.start().guard().stream()).anyMatch(Condition::isAboutLiveness);
+                steps.stream().flatMap(step -> step.start().guard().stream()).anyMatch(Condition::dependsOnLiveness);
     }
 
     void begin() {
         awaitTriggersFrom(0);
     }
 
-    /** Cancels the pending steps that an amended timeline omits, and adds its new steps. Equal steps can differ in identity. */
+    /**
+     * Cancels the pending steps that an amended timeline omits, and adds its new steps. Steps are compared by identity,
+     * because a timeline can contain equal steps.
+     */
     void amend(List<Step> amended) {
         Set<Step> newSteps = Collections.newSetFromMap(new IdentityHashMap<>());
         newSteps.addAll(amended);
@@ -120,7 +124,7 @@ final class StepScheduler implements RunListener.Timeline {
     private void cancel(int index) {
         for (var timer : timers) {
             if (timer.step() == index && agenda.cancel(timer.task())) {
-                settling.cancelled();
+                settling.removePendingStep();
             }
         }
         awaitingRing.remove(index);
@@ -129,7 +133,7 @@ final class StepScheduler implements RunListener.Timeline {
 
     private void omit(int index) {
         awaitingConditions.remove(index);
-        awaitingSteps.remove(index);
+        awaitingOtherSteps.remove(index);
         begunSteps.set(index);
         finishedSteps.set(index);
         omittedSteps.set(index);
@@ -157,11 +161,11 @@ final class StepScheduler implements RunListener.Timeline {
         for (int i = first; i < steps.size(); i++) {
             var start = steps.get(i).start();
             if (start instanceof Step.At at) {
-                schedule(i, at.time());
+                scheduleStep(i, at.time());
             } else if (start instanceof Step.When when) {
-                await(i, when.condition());
+                awaitCondition(i, when.condition());
             } else {
-                awaitingSteps.add(i);
+                awaitingOtherSteps.add(i);
             }
         }
     }
@@ -169,15 +173,15 @@ final class StepScheduler implements RunListener.Timeline {
     /** Schedules a task of a step. The ring does not count as settled before it has run. */
     private void setTimer(int index, Duration time, Runnable task) {
         var timer = new Timer(index, () -> {
-            settling.cancelled();
+            settling.removePendingStep();
             task.run();
         });
         timers.add(timer);
-        settling.planned();
-        agenda.at(time, timer.task());
+        settling.addPendingStep();
+        agenda.scheduleAt(time, timer.task());
     }
 
-    private void schedule(int index, Duration time) {
+    private void scheduleStep(int index, Duration time) {
         setTimer(index, time, () -> {
             if (topologyChangeBefore(index).isPresent() && !RingAgreement.isReached(observations.ring())) {
                 awaitingRing.put(index, now());
@@ -190,13 +194,13 @@ final class StepScheduler implements RunListener.Timeline {
     private void trigger(int index) {
         var start = steps.get(index).start();
         if (start instanceof Step.Relative && start.guard().isPresent()) {
-            await(index, start.guard().orElseThrow());
+            awaitCondition(index, start.guard().orElseThrow());
         } else {
             start(index);
         }
     }
 
-    private void await(int index, Condition declaredCondition) {
+    private void awaitCondition(int index, Condition declaredCondition) {
         var condition = declaredCondition.startWaiting(now());
         awaitingConditions.put(index, condition);
         if (condition.deadline().isPresent()) {
@@ -210,23 +214,26 @@ final class StepScheduler implements RunListener.Timeline {
 
     /** Leaves out a step whose condition has expired, with its parts for the other nodes. */
     private void expire(int index, Condition condition) {
-        var reason = "'" + condition.text() + "' did not happen" + stateOf(condition);
+        var reason = "'" + condition.text() + "' did not happen" + describeState(condition);
         for (int part = index; part < order.partsOf(index).to(); part++) {
             if (part > index && steps.get(part).start().guard().isPresent()) {
                 break;
             }
-            log.expire(steps.get(part), reason);
+            log.logExpiredStep(steps.get(part), reason);
             omit(part);
         }
     }
 
-    /** Returns what the first condition for which a step waits has observed, as a suffix for {@link #untriggered}. */
-    String observed() {
-        return conditions().stream().findFirst().map(StepScheduler::stateOf).orElse("");
+    /** Returns what the first condition for which a step waits has observed, as a suffix for {@link #describeUntriggeredStep}. */
+    String describeObservation() {
+        return conditions().stream()
+                .findFirst()
+                .map(StepScheduler::describeState)
+                .orElse("");
     }
 
-    private static String stateOf(Condition condition) {
-        return condition.observed().isEmpty() ? "" : " (" + condition.observed() + ")";
+    private static String describeState(Condition condition) {
+        return condition.observation().isEmpty() ? "" : " (" + condition.observation() + ")";
     }
 
     /** Returns the topology change that all live nodes must know before the step starts. */
@@ -234,24 +241,23 @@ final class StepScheduler implements RunListener.Timeline {
         if (!(steps.get(index).start() instanceof Step.After after) || !after.waitsForRing()) {
             return Optional.empty();
         }
-        var last = steps.get(order.awaitedBy(index).orElseThrow().to() - 1);
+        var last = steps.get(order.stepsAwaitedBy(index).orElseThrow().to() - 1);
         return last.action() instanceof OperatorAction operation && operation.changesTopology()
                 ? Optional.of(operation)
                 : Optional.empty();
     }
 
-    /** A partition without an end can keep the nodes apart for ever, and the waiting step may be the one that heals it. */
+    /**
+     * Triggers the steps that wait for the nodes to agree on the ring. The wait has a timeout, because the waiting step
+     * may be the one that heals the partition which prevents the agreement.
+     */
     private void pollRing() {
         boolean isAgreed = !awaitingRing.isEmpty() && RingAgreement.isReached(observations.ring());
         for (var waiting : new TreeMap<>(awaitingRing).entrySet()) {
             int index = waiting.getKey();
-            var limit = now().minus(RING_WAIT_MAX);
-            boolean isOverdue = waiting.getValue().compareTo(limit) <= 0
-                    && settling.undisturbedSince()
-                            .filter(since -> since.compareTo(limit) <= 0)
-                            .isPresent();
+            boolean isOverdue = hasWaitedTooLong(waiting.getValue());
             if (isOverdue && !isAgreed) {
-                log.startWithoutAgreement(topologyChangeBefore(index).orElseThrow(), steps.get(index));
+                log.logStartWithoutAgreement(topologyChangeBefore(index).orElseThrow(), steps.get(index));
             }
             if (isAgreed || isOverdue) {
                 awaitingRing.remove(index);
@@ -261,6 +267,15 @@ final class StepScheduler implements RunListener.Timeline {
         }
     }
 
+    /** Returns whether both the start of a wait and the last disturbance are at least {@link #RING_WAIT_MAX} ago. */
+    private boolean hasWaitedTooLong(Duration waitingSince) {
+        var cutoff = now().minus(RING_WAIT_MAX);
+        return waitingSince.compareTo(cutoff) <= 0
+                && settling.undisturbedSince()
+                        .filter(since -> since.compareTo(cutoff) <= 0)
+                        .isPresent();
+    }
+
     /** Returns whether a step waits for the live nodes to agree on the ring. */
     boolean isWaitingForRing() {
         return !awaitingRing.isEmpty();
@@ -268,7 +283,7 @@ final class StepScheduler implements RunListener.Timeline {
 
     /** Starts the steps whose triggers have fired, and those that they trigger in turn. */
     void poll() {
-        boolean hasReleased;
+        boolean hasScheduledStep;
         do {
             pollRing();
             for (int index : List.copyOf(awaitingConditions.keySet())) {
@@ -276,8 +291,8 @@ final class StepScheduler implements RunListener.Timeline {
             }
             runningSteps.forEach((index, progress) -> finishedSteps.set(index, progress.isFinished()));
             runningSteps.keySet().removeIf(finishedSteps::get);
-            hasReleased = awaitingSteps.removeIf(this::scheduleIfDue);
-        } while (hasReleased);
+            hasScheduledStep = awaitingOtherSteps.removeIf(this::scheduleIfDue);
+        } while (hasScheduledStep);
     }
 
     /** Starts or expires a step that waits for a condition. An earlier step of the same poll may have ended the wait. */
@@ -290,7 +305,7 @@ final class StepScheduler implements RunListener.Timeline {
             awaitingConditions.remove(index);
             if (steps.get(index).start() instanceof Step.When when
                     && !when.delay().isZero()) {
-                schedule(index, now().plus(when.delay()));
+                scheduleStep(index, now().plus(when.delay()));
             } else {
                 start(index);
             }
@@ -304,33 +319,37 @@ final class StepScheduler implements RunListener.Timeline {
     private boolean armAndTest(int index) {
         var start = steps.get(index).start();
         var condition = requireNonNull(awaitingConditions.get(index));
-        armedSteps.set(
-                index, armedSteps.get(index) || start instanceof Step.Relative || condition.isArmed(observations));
-        return armedSteps.get(index) && condition.holds(observations);
+        boolean isArmed = armedSteps.get(index) || start instanceof Step.Relative || condition.isArmed(observations);
+        armedSteps.set(index, isArmed);
+        return isArmed && condition.holds(observations);
     }
 
-    /** Returns whether a condition such as {@code n1 is up} has become true. Does not run the simulation. */
+    /**
+     * Returns whether a condition such as {@code n1 is up} has become true. May arm conditions, but does not run the
+     * simulation.
+     */
     boolean hasLivenessTrigger() {
-        return hasLivenessConditions && hasTrigger(Condition::isAboutLiveness);
+        return hasLivenessConditions && armAndTestAny(Condition::dependsOnLiveness);
     }
 
     /** Returns whether a node is at a probe for which a step waits. Does not run the simulation. */
     boolean hasProbeTrigger() {
-        return hasTrigger(Reaches.class::isInstance);
+        return armAndTestAny(Reaches.class::isInstance);
     }
 
-    private boolean hasTrigger(Predicate<Condition> kind) {
+    private boolean armAndTestAny(Predicate<Condition> isOfKind) {
         return awaitingConditions.entrySet().stream()
-                .anyMatch(entry -> kind.test(entry.getValue()) && armAndTest(entry.getKey()));
+                .anyMatch(entry -> isOfKind.test(entry.getValue()) && armAndTest(entry.getKey()));
     }
 
     /** Schedules a step if the steps that it waits for have started or finished. Returns whether they have. */
     private boolean scheduleIfDue(int index) {
         var start = (Step.Relative) steps.get(index).start();
-        boolean isDue =
-                order.awaitedBy(index).orElseThrow().isIn(start instanceof Step.After ? finishedSteps : begunSteps);
+        boolean isDue = order.stepsAwaitedBy(index)
+                .orElseThrow()
+                .isIn(start instanceof Step.After ? finishedSteps : begunSteps);
         if (isDue) {
-            schedule(index, now().plus(start.delay()));
+            scheduleStep(index, now().plus(start.delay()));
             agenda.runDue(now());
         }
         return isDue;
@@ -340,16 +359,19 @@ final class StepScheduler implements RunListener.Timeline {
         var step = steps.get(index);
         begunSteps.set(index);
         if (step.ifPresent() && !isPresent(step)) {
-            log.leaveOut(step, "the node is not in the ring");
+            log.logLeftOutStep(step, "the node is not in the ring");
             finishedSteps.set(index);
             return;
         }
         var progress = stepExecutor.apply(step);
         runningSteps.put(index, progress);
-        record(order.partsOf(index).from(), step, progress);
+        recordStart(order.partsOf(index).from(), step, progress);
     }
 
-    /** A fault can also target a node that is still joining. */
+    /**
+     * Returns whether the node of a step is in the ring. For a fault or a resume, a node that is still joining counts
+     * too.
+     */
     private boolean isPresent(Step step) {
         boolean acceptsJoiningNode = step.action() instanceof Fault || step.action() instanceof OperatorAction.Resume;
         return step.node()
@@ -360,11 +382,12 @@ final class StepScheduler implements RunListener.Timeline {
 
     /** Records a step that a test or an interactive user has started now. */
     void add(Step step, StepProgress progress) {
-        record(steps.size() + stepRecords.size(), step, progress);
+        // The step has no index in the timeline, so it gets one that is beyond all indexes in use.
+        recordStart(steps.size() + stepRecords.size(), step, progress);
     }
 
-    private void record(int index, Step step, StepProgress progress) {
-        settling.begun();
+    private void recordStart(int index, Step step, StepProgress progress) {
+        settling.onStepStarted();
         stepRecords
                 .computeIfAbsent(index, any -> new StepRecord(step.label(), now(), new ArrayList<>()))
                 .parts()
@@ -377,13 +400,14 @@ final class StepScheduler implements RunListener.Timeline {
     }
 
     /** Describes the trigger of a step that has not started, or returns empty if all have. */
-    Optional<String> untriggered() {
+    Optional<String> describeUntriggeredStep() {
         if (!awaitingConditions.isEmpty()) {
             return Optional.of("when " + conditions().iterator().next().text());
         }
-        if (!awaitingSteps.isEmpty()) {
-            int index = awaitingSteps.first();
-            var awaitedStep = steps.get(order.awaitedBy(index).orElseThrow().from());
+        if (!awaitingOtherSteps.isEmpty()) {
+            int index = awaitingOtherSteps.first();
+            var awaitedStep =
+                    steps.get(order.stepsAwaitedBy(index).orElseThrow().from());
             return Optional.of(steps.get(index).label() + " waits for " + awaitedStep.label());
         }
         return begunSteps.stream()
@@ -394,13 +418,13 @@ final class StepScheduler implements RunListener.Timeline {
     }
 
     /** Returns the steps that have started, in that order. A step that is still in progress ends now. */
-    List<RunResult.StepRun> steps() {
+    List<RunResult.StepRun> stepRuns() {
         return stepRecords.values().stream()
                 .map(step -> new RunResult.StepRun(
                         step.label(),
                         step.at(),
                         step.parts().stream()
-                                .map(part -> part.ended().orElse(now()))
+                                .map(part -> part.endTime().orElse(now()))
                                 .max(Comparator.naturalOrder())
                                 .orElseThrow()))
                 .toList();

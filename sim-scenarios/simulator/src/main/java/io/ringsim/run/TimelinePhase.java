@@ -34,6 +34,7 @@ final class TimelinePhase {
     /** The time after the timeline for which a fault with {@code next:} still waits for its messages. */
     private static final Duration MESSAGE_WAIT_MAX = Duration.ofMinutes(1);
 
+    /** The least time that the nodes are given to rediscover each other after a fault. */
     static final Duration MIN_GOSSIP_LAG = Duration.ofSeconds(30);
 
     /** The interval at which a run polls whether all nodes have seen a state change. */
@@ -52,8 +53,11 @@ final class TimelinePhase {
     private final SettlingTracker settling;
     private final RunLimits limits;
     private State state = State.NEW;
-    private boolean areDisksDue;
-    private boolean areQuorumsDue;
+    /** Whether an event since the last check of the disks has restored data. */
+    private boolean mustCheckDisks;
+
+    /** Whether the data of a dead node has been restored since the last check of the quorums. */
+    private boolean mustCheckQuorums;
 
     TimelinePhase(RunParts parts, RunLimits limits) {
         this.parts = parts;
@@ -62,9 +66,9 @@ final class TimelinePhase {
         this.timeline = parts.timeline;
         this.settling = parts.settling;
         this.limits = limits;
-        ring.listen((now, event) -> areDisksDue |= parts.log.restoresData(event));
-        ring.listen((now, event) -> areQuorumsDue |= RunLog.hasRestoredDeadNode(event));
-        parts.scenario().workloads().forEach(this::include);
+        ring.listen((now, event) -> mustCheckDisks |= parts.log.endsRestartOrRepair(event));
+        ring.listen((now, event) -> mustCheckQuorums |= RunLog.hasRestoredDeadNode(event));
+        parts.scenario().workloads().forEach(this::extendForWorkload);
     }
 
     /** Schedules the timeline and the periodic checks. Only the first call has an effect. */
@@ -79,35 +83,37 @@ final class TimelinePhase {
         }
         try {
             ring.runFor(Duration.ZERO);
-            parts.listener.onStart(new RunVerdict(parts).nodes());
-            parts.log.began(parts.scenario());
+            parts.listener.onStart(new ResultCollector(parts).nodes());
+            parts.log.logScenarioStart(parts.scenario());
         } finally {
-            parts.assertions.reportTo(invariants); // a log begins with the ring, even if the start has failed
+            // Failed assertions are reported only now, so that the log begins with the description of the ring.
+            parts.assertions.reportTo(invariants);
         }
         timeline.begin();
         extendForTrafficStages();
         parts.checker
                 .comparisonTimes()
-                .forEach(dueTime -> parts.scheduledChecks.at(dueTime, () -> parts.checker.compareViews(dueTime)));
-        parts.scenario().invariants().forEach(this::schedule);
-        parts.scenario().metrics().forEach(this::sample);
-        pollHangs();
+                .forEach(dueTime ->
+                        parts.scheduledChecks.scheduleAt(dueTime, () -> parts.checker.compareViews(dueTime)));
+        parts.scenario().invariants().forEach(this::scheduleCheck);
+        parts.scenario().metrics().forEach(this::samplePeriodically);
+        runPeriodicChecks();
     }
 
     /** Keeps the phase going until the declared traffic has passed through all its stages. */
     private void extendForTrafficStages() {
-        for (var table : parts.start.design().tables()) {
+        for (var table : parts.initialRing.design().tables()) {
             for (var rate : List.of(table.traffic().reads(), table.traffic().writes())) {
                 if (!rate.length().isZero()) {
-                    parts.agenda.at(rate.length(), () -> {});
+                    parts.agenda.scheduleAt(rate.length(), () -> {});
                 }
             }
         }
     }
 
     /** Keeps the phase going for the duration of a workload that has just started. */
-    void include(Workload workload) {
-        parts.agenda.at(workload.duration().plus(state == State.NEW ? Duration.ZERO : ring.now()), () -> {});
+    void extendForWorkload(Workload workload) {
+        parts.agenda.scheduleAt(workload.duration().plus(state == State.NEW ? Duration.ZERO : ring.now()), () -> {});
         reopen();
     }
 
@@ -123,9 +129,9 @@ final class TimelinePhase {
         if (state == State.FINISHED) {
             return Optional.empty();
         }
-        var limit = runTimeline(this::isOver, () -> false);
-        while (limit.isEmpty() && !invariants.hasFatalViolation() && followUp()) {
-            limit = runTimeline(this::isOver, () -> false);
+        var limit = runTimeline(this::isOver, /* wakeUp= */ () -> false);
+        while (limit.isEmpty() && !invariants.hasFatalViolation() && awaitGossipAndScheduleFollowUps()) {
+            limit = runTimeline(this::isOver, /* wakeUp= */ () -> false);
         }
         state = limit.isEmpty() ? State.FINISHED : State.RUNNING;
         return limit;
@@ -137,16 +143,16 @@ final class TimelinePhase {
     }
 
     /**
-     * Also returns at a given time. That time counts as a pending step, because the caller may then unblock an operation
-     * that seems to hang.
+     * Runs the timeline until a condition is true, or until the given time. That time counts as a pending step: the
+     * caller may then unblock an operation, so the operation must not be reported as hanging before.
      */
     Optional<EarlyEnd> runUntil(BooleanSupplier condition, Duration end) {
-        parts.scheduledChecks.at(end, () -> {});
-        settling.planned();
+        parts.scheduledChecks.scheduleAt(end, () -> {});
+        settling.addPendingStep();
         try {
             return runTimeline(() -> condition.getAsBoolean() || ring.now().compareTo(end) >= 0, condition);
         } finally {
-            settling.cancelled();
+            settling.removePendingStep();
         }
     }
 
@@ -160,43 +166,49 @@ final class TimelinePhase {
         while (true) {
             runDueSteps();
 
-            int ended = ring.endedOperations(); // before the checks, which may run the simulation past another end
+            // The checks may run the simulation. If an operation ends meanwhile, it may trigger a step, so the
+            // timeline must not be considered finished in this iteration.
+            int endedOperationCount = ring.endedOperationCount();
             checkAfterEvents();
-            boolean mayStepBeDue = ring.endedOperations() > ended;
+            boolean mayStepBeDue = ring.endedOperationCount() > endedOperationCount;
             if (invariants.hasFatalViolation() || (!mayStepBeDue && isFinished.getAsBoolean())) {
                 return Optional.empty();
             }
-            var limit = limits.reached();
+            var limit = limits.reachedLimit();
             if (limit.isPresent()) {
                 return limit;
             }
 
             parts.log.clearNewEvents();
-            ring.runUntil(() -> pollForEvents(ended) || wakeUp.getAsBoolean(), timeUntilNextTask());
+            ring.runUntil(() -> pollForEvents(endedOperationCount) || wakeUp.getAsBoolean(), timeUntilNextTask());
         }
     }
 
     /** Runs the tasks that are due, handles the operations that have ended, and starts the steps that they trigger. */
     private void runDueSteps() {
         if (timeline.hasProbeTrigger()) {
-            timeline.poll(); // first, because the checks below may run the simulation
+            // A node is at a probe only for an instant, and the checks below may run the simulation past it.
+            timeline.poll();
         }
         parts.watchers.sources().poll(ring::deliverPending);
         parts.agenda.runDue(ring.now());
         parts.scheduledChecks.runDue(ring.now());
 
-        parts.operations.checkEnded();
-        amend(); // before the steps that have waited for those operations start
+        // The listener sees the ended operations first, so that it can cancel the steps that have waited for them.
+        parts.operations.checkEndedOperations();
+        applyAmendments();
         timeline.poll();
-        parts.operations.checkEnded(); // those that were rejected at once
-        amend();
+
+        // An operation that the poll has started may have been refused at once.
+        parts.operations.checkEndedOperations();
+        applyAmendments();
     }
 
     /** Lets the listener cancel and append steps. */
-    private void amend() {
+    private void applyAmendments() {
         var amended = parts.listener.amend(timeline);
         while (amended.isPresent()) {
-            parts.amend(amended.get());
+            parts.setScenario(amended.get());
             parts.listener.onAmended(amended.get());
             timeline.amend(amended.get().timeline());
             timeline.poll();
@@ -206,66 +218,67 @@ final class TimelinePhase {
 
     /** Checks the invariants that the events since the previous call may have broken. */
     private void checkAfterEvents() {
-        parts.log.takeMovers().forEach(this::checkPendingRanges);
-        if (areQuorumsDue) {
-            areQuorumsDue = false;
+        parts.log.takeMovingNodes().forEach(this::checkPendingRanges);
+        if (mustCheckQuorums) {
+            mustCheckQuorums = false;
             parts.clients.checkQuorums();
         }
         parts.clients.reportAnomalies();
-        if (areDisksDue) {
-            areDisksDue = false;
-            for (var workload : parts.clients.withFewWrites()) {
+        if (mustCheckDisks) {
+            mustCheckDisks = false;
+            for (var workload : parts.clients.smallRunningWorkloads()) {
                 ring.deliverPending();
                 parts.clients.checkDisks(workload);
             }
         }
     }
 
-    private void checkPendingRanges(NodeId mover) {
-        var collisions = RingInvariants.tokenCollisions(ring).stream()
-                .filter(violation -> violation.nodes().contains(mover))
+    private void checkPendingRanges(NodeId movingNode) {
+        var collisions = RingInvariants.findTokenCollisions(ring).stream()
+                .filter(violation -> violation.nodes().contains(movingNode))
                 .toList();
         if (!collisions.isEmpty()) {
-            // The run continues, to show what becomes of the two nodes.
+            // The violation is not fatal, so that the run shows what becomes of the two nodes with the same token.
             invariants.report(Check.VIEWS_AGREE, CheckResult.of(1, collisions));
             return;
         }
         var protocol = parts.watchers.protocol();
         BooleanSupplier isGossipTimely = () -> parts.faults.isFaultFreeFor(gossipLag())
                 && !hasRestartedRecently()
-                && !parts.watchers.quarantines().mayBeQuarantined(mover);
+                && !parts.watchers.quarantines().mayBeQuarantined(movingNode);
         ring.deliverPending();
-        protocol.checkPendingRanges(mover, isGossipTimely, invariants);
-        invariants.checkAlways(Check.WRITES_REACH_PENDING_REPLICAS, protocol::writesReachAllReplicas);
+        protocol.checkPendingRanges(movingNode, isGossipTimely, invariants);
+        invariants.checkAlways(Check.WRITES_REACH_PENDING_REPLICAS, protocol::checkWriteTargets);
     }
 
     /** Looks for hanging operations, incomplete indexes and missed deadlines, now and periodically. */
-    private void pollHangs() {
+    private void runPeriodicChecks() {
         parts.rethrowPluginFailure();
         parts.hangs.poll();
         new DiskChecks(ring, parts.log, invariants).checkIndexes();
         limits.pollExpectations();
-        parts.scheduledChecks.at(ring.now().plus(HangDetector.INTERVAL), this::pollHangs);
+        parts.scheduledChecks.scheduleAt(ring.now().plus(HangDetector.INTERVAL), this::runPeriodicChecks);
     }
 
-    private void schedule(CustomInvariant custom) {
+    private void scheduleCheck(CustomInvariant custom) {
         custom.every()
-                .ifPresent(interval -> parts.scheduledChecks.at(ring.now().plus(interval), () -> {
-                    invariants.check(custom, new PluginControl(parts, PluginControl.Caller.READ_ONLY).ring());
-                    schedule(custom);
-                }));
+                .ifPresent(interval ->
+                        parts.scheduledChecks.scheduleAt(ring.now().plus(interval), () -> {
+                            invariants.check(custom, new PluginControl(parts, PluginControl.Caller.READ_ONLY).ring());
+                            scheduleCheck(custom);
+                        }));
     }
 
-    private void sample(CustomMetric custom) {
-        parts.sample(custom);
-        parts.scheduledChecks.at(ring.now().plus(custom.every()), () -> sample(custom));
+    private void samplePeriodically(CustomMetric custom) {
+        parts.sampleCustomMetric(custom);
+        parts.scheduledChecks.scheduleAt(ring.now().plus(custom.every()), () -> samplePeriodically(custom));
     }
 
     private boolean hasRestartedRecently() {
         var since = ring.now().minus(gossipLag());
         return ring.operations().stream()
                 .anyMatch(operation -> operation.isRestart()
-                        && operation.ended().orElseGet(ring::now).compareTo(since) >= 0);
+                        && operation.endedAt().orElseGet(ring::now).compareTo(since) >= 0);
     }
 
     /**
@@ -276,29 +289,29 @@ final class TimelinePhase {
         return delay.compareTo(MIN_GOSSIP_LAG) > 0 ? delay : MIN_GOSSIP_LAG;
     }
 
-    private boolean pollForEvents(int endedOperations) {
-        return parts.stepClient.poll()
-                || parts.statements.poll()
+    /** Runs after each turn of an actor. Returns whether something has happened that the steps or checks must see. */
+    private boolean pollForEvents(int endedOperationCount) {
+        return parts.stepClient.pollResponses()
+                || parts.statements.pollEndedSteps()
                 || parts.progress.afterTurn()
-                || parts.progress.keepPace()
+                || parts.progress.reportIfDue()
                 || parts.log.hasNewEvents()
-                || ring.endedOperations() > endedOperations
+                || ring.endedOperationCount() > endedOperationCount
                 || timeline.hasLivenessTrigger()
                 || (parts.probes.takeNewVisits() && timeline.hasProbeTrigger());
     }
 
     private Duration timeUntilNextTask() {
         var taskTimes = Stream.concat(
-                        Stream.of(parts.agenda.next(), parts.scheduledChecks.next()),
+                        Stream.of(parts.agenda.nextDueTime(), parts.scheduledChecks.nextDueTime()),
                         timeline.conditions().stream().map(Condition::nextEvaluation))
                 .flatMap(Optional::stream);
-        var next = Stream.concat(limits.upcoming(), taskTimes)
+        var next = Stream.concat(limits.upcomingLimitTimes(), taskTimes)
                 .min(Comparator.naturalOrder())
                 .orElseThrow();
         var remaining = next.minus(ring.now());
-        return (isGossipSpreading() || settling.isAnyHostJoining()) && remaining.compareTo(POLL_INTERVAL) > 0
-                ? POLL_INTERVAL
-                : remaining;
+        boolean needsPolling = isGossipSpreading() || settling.isAnyHostJoining();
+        return needsPolling && remaining.compareTo(POLL_INTERVAL) > 0 ? POLL_INTERVAL : remaining;
     }
 
     /** Returns whether a node has reached a state that a step waits for, but not all peers have seen it yet. */
@@ -320,13 +333,13 @@ final class TimelinePhase {
 
     /** Returns whether a state change is still spreading, or a restarted node is still starting up. */
     private boolean mayStillTrigger() {
-        return isGossipSpreading() || settling.isAnyNodeRestarting() || mayStillBeMarked();
+        return isGossipSpreading() || settling.isAnyNodeRestarting() || awaitsFailureDetection();
     }
 
     /** Returns whether a step waits for the failure detectors, and they have not had their time yet. */
-    private boolean mayStillBeMarked() {
+    private boolean awaitsFailureDetection() {
         var detection = RingHealth.detectionTime(parts.scenario().model()).multipliedBy(2);
-        return timeline.conditions().stream().anyMatch(Condition::isAboutLiveness)
+        return timeline.conditions().stream().anyMatch(Condition::dependsOnLiveness)
                 && settling.wasDisturbedWithin(detection);
     }
 
@@ -334,14 +347,14 @@ final class TimelinePhase {
      * Waits for gossip to spread the last step, then schedules the follow-up operations. Returns false if there are
      * none.
      */
-    private boolean followUp() {
+    private boolean awaitGossipAndScheduleFollowUps() {
         awaitMessageFaults();
-        var end = limits.within(GOSSIP_WAIT_MAX);
+        var end = limits.endOfWait(GOSSIP_WAIT_MAX);
         while (ring.now().compareTo(end) < 0 && isConverging() && !parts.progress.isStopped()) {
             parts.scheduledChecks.runDue(ring.now());
-            ring.runUntil(parts.progress::isInterrupted, SettlingPhase.STEP);
+            ring.runUntil(parts.progress::pollStopped, SettlingPhase.STEP);
         }
-        return parts.operations.followUp();
+        return parts.operations.scheduleFollowUps();
     }
 
     private boolean isConverging() {
@@ -352,9 +365,9 @@ final class TimelinePhase {
     private void awaitMessageFaults() {
         if (parts.faults.isActive(Fault::awaitsMessages)) {
             ring.runUntil(
-                    () -> !parts.faults.isActive(Fault::awaitsMessages) || parts.progress.isInterrupted(),
+                    () -> !parts.faults.isActive(Fault::awaitsMessages) || parts.progress.pollStopped(),
                     MESSAGE_WAIT_MAX);
-            parts.faults.end(Fault::awaitsMessages);
+            parts.faults.endFaults(Fault::awaitsMessages);
         }
     }
 }

@@ -24,18 +24,26 @@ import java.util.stream.Collectors;
 /** Measures the declared traffic of all tables, whenever the ring or its load has changed. It does not change the run. Not thread-safe. */
 final class TrafficMeter {
 
-    /** The sampled requests of all tables together. Their p99 has a standard error of about 5 %. */
+    /** The number of sampled requests for all tables together. Their p99 has a standard error of about 5 %. */
     private static final int SAMPLE_SIZE = 4_000;
 
     private static final int SAMPLE_SIZE_MIN = 1_000;
 
-    /** The factor by which rare outcomes enlarge the sample: a bound on p99.9 or the maximum, or any bound under message loss. */
+    /**
+     * The factor by which the sample grows if an expectation depends on rare outcomes. That applies to a bound on p99.9
+     * or on the maximum, and to any bound in a scenario that loses messages.
+     */
     private static final int FAR_TAIL_FACTOR = 10;
 
-    /** Gossip spreads a change in many steps, which are measured together for this long, in nanoseconds. */
+    /**
+     * The delay of the measurement after a change. Gossip spreads a change in many steps, and one measurement covers
+     * all steps within this time.
+     */
     private static final long SPREADING_NANOS = 250_000_000;
 
-    /** The interval of the events for the report doubles whenever the run has had so many. */
+    /**
+     * The number of logging intervals after which their length doubles, so that a long run does not flood the report.
+     */
     private static final int INTERVALS_MAX = 240;
 
     private static final Duration FIRST_INTERVAL = Duration.ofSeconds(5);
@@ -43,7 +51,9 @@ final class TrafficMeter {
     private final RunningRing ring;
     private final RunLog log;
     private final Supplier<RequestConditions> conditions;
+    /** One flow for the reads and one for the writes of each table, if their rate is not zero. */
     private final List<TrafficOutcomes> flows = new ArrayList<>();
+
     private long measurementDueNanos;
     private Duration lastLoggedAt = Duration.ZERO;
     private Duration logInterval = FIRST_INTERVAL;
@@ -52,30 +62,34 @@ final class TrafficMeter {
         this.ring = ring;
         this.log = log;
         var timeout = scenario.clientTimeout();
-        this.conditions = () -> RequestConditions.of(ring, drivers, faults.onLinks(timeout));
+        this.conditions = () -> RequestConditions.of(ring, drivers, faults.linkFaults(timeout));
+        addFlows(needsFarTail(scenario) ? FAR_TAIL_FACTOR : 1, timeout);
+
+        if (!flows.isEmpty()) {
+            ring.traffic().observe(this::onLoadChanged);
+            ring.steadyState().onChange(() -> measureWithin(SPREADING_NANOS));
+            log.faults().addChangeObserver(() -> measureWithin(/* nanos= */ 1));
+            scheduleLog();
+        }
+    }
+
+    /** Adds the reads and the writes of each table. They share the sample in proportion to their peak rates. */
+    private void addFlows(int tailFactor, Duration clientTimeout) {
         var tables = ring.design().tables();
-        double total = tables.stream()
+        double totalRate = tables.stream()
                 .mapToDouble(table -> table.traffic().reads().peak()
                         + table.traffic().writes().peak())
                 .sum();
-        int tailFactor = needsFarTail(scenario) ? FAR_TAIL_FACTOR : 1;
         for (var table : tables) {
             for (var type : List.of(RequestType.READ, RequestType.WRITE)) {
                 var rate = type.isWrite()
                         ? table.traffic().writes()
                         : table.traffic().reads();
                 if (rate.peak() > 0) {
-                    int size = Math.max(SAMPLE_SIZE_MIN, (int) (SAMPLE_SIZE * rate.peak() / total)) * tailFactor;
-                    flows.add(new TrafficOutcomes(ring, table, type, rate, size, timeout));
+                    int size = Math.max(SAMPLE_SIZE_MIN, (int) (SAMPLE_SIZE * rate.peak() / totalRate)) * tailFactor;
+                    flows.add(new TrafficOutcomes(ring, table, type, rate, size, clientTimeout));
                 }
             }
-        }
-
-        if (!flows.isEmpty()) {
-            ring.traffic().observe(this::onLoadChanged);
-            ring.steadyState().onChange(() -> measureWithin(SPREADING_NANOS));
-            log.faults().beforeChange(() -> measureWithin(1));
-            scheduleLog();
         }
     }
 
@@ -84,8 +98,8 @@ final class TrafficMeter {
                 .anyMatch(
                         step -> step.action() instanceof MessageFault fault && fault.kind() == MessageFault.Kind.LOSS);
         return scenario.expect().stream()
-                .anyMatch(expectation ->
-                        expectation instanceof MetricThreshold threshold && (losesMessages || threshold.isOfFarTail()));
+                .anyMatch(expectation -> expectation instanceof MetricThreshold threshold
+                        && (losesMessages || threshold.isFarTailLatency()));
     }
 
     /** Returns all declared requests so far. */
@@ -94,6 +108,7 @@ final class TrafficMeter {
                 flows.stream().map(TrafficOutcomes::series).toList(), Period.fromStart(ring.now()), any -> true);
     }
 
+    /** Schedules a measurement after the given nanoseconds, unless one is already due by then. */
     private void measureWithin(long nanos) {
         long now = ring.clock().nanos();
         if (measurementDueNanos <= now || measurementDueNanos > now + nanos) {
@@ -104,16 +119,18 @@ final class TrafficMeter {
 
     private void measure() {
         if (ring.traffic().isActive()) {
-            var current = conditions.get();
-            var links = new HashMap<Capacity, Double>();
-            flows.forEach(flow -> flow.prepare(current, links));
+            var currentConditions = conditions.get();
+            var linkUtilization = new HashMap<Capacity, Double>();
+            // The flows share the links, so all of them must add their load before any of them computes its latencies.
+            flows.forEach(flow -> flow.prepare(currentConditions, linkUtilization));
             boolean hasChanged = false;
             for (var flow : flows) {
-                hasChanged |= flow.update(links);
+                hasChanged |= flow.maybeUpdate(linkUtilization);
             }
             boolean hasLongInterval = logInterval.compareTo(FIRST_INTERVAL) > 0;
             if (hasChanged && hasLongInterval && ring.now().minus(lastLoggedAt).toSeconds() > 0) {
-                logRequests(); // a long interval must not dilute a short burst
+                // The interval ends early, because the average over a long interval would hide a short burst of errors.
+                logRequests();
             }
         }
     }
@@ -141,7 +158,7 @@ final class TrafficMeter {
     private void logRequests() {
         var period = new Period(lastLoggedAt, ring.now());
         lastLoggedAt = ring.now();
-        var byTable = requests().in(List.of(period)).coarse().stream()
+        var byTable = requests().inPeriods(List.of(period)).coarseRequests().stream()
                 .collect(Collectors.groupingBy(MeasuredRequest::workload, TreeMap::new, Collectors.toList()));
         byTable.values().forEach(requests -> log.onEvent(ring.now(), new Clients.Counted(period.length(), requests)));
     }

@@ -21,15 +21,18 @@ final class WorkloadPhase {
     /** The time limit for the final reads. They exceed it only if nodes do not respond. */
     private static final Duration FINISHING_MAX = Duration.ofHours(1);
 
-    private static final Duration HINTS_STEP = Duration.ofSeconds(5);
+    private static final Duration HINTS_POLL_INTERVAL = Duration.ofSeconds(5);
 
     private final RunParts parts;
     private final RunLimits limits;
     private final RunningRing ring;
     private final InvariantChecks invariants;
 
-    /** The number of workloads that have had their final checks. A test may have ended their clients itself. */
-    private int finishedWorkloads;
+    /**
+     * The number of workloads that have had their final checks. Whether the clients are done does not tell that,
+     * because a test may have stopped them itself.
+     */
+    private int finishedWorkloadCount;
 
     WorkloadPhase(RunParts parts, RunLimits limits) {
         this.limits = limits;
@@ -39,16 +42,16 @@ final class WorkloadPhase {
     }
 
     private boolean isFinished() {
-        return finishedWorkloads == parts.clients.all().size();
+        return finishedWorkloadCount == parts.clients.workloads().size();
     }
 
     /** Records that a test has let the clients run until the given time, so that the recorded scenario does the same. */
-    void ranUntil(Duration end) {
+    void extendWorkloadsTo(Duration end) {
         if (!isFinished()) {
             var workloads = parts.scenario().workloads().stream()
                     .map(workload -> workload.duration().compareTo(end) < 0 ? workload.lasting(end) : workload)
                     .toList();
-            parts.amend(parts.scenario().withWorkloads(workloads));
+            parts.setScenario(parts.scenario().withWorkloads(workloads));
         }
     }
 
@@ -58,13 +61,12 @@ final class WorkloadPhase {
             return Optional.empty();
         }
         var running = List.copyOf(parts.clients
-                .all()
-                .subList(finishedWorkloads, parts.clients.all().size()));
-        finishedWorkloads += running.size();
+                .workloads()
+                .subList(finishedWorkloadCount, parts.clients.workloads().size()));
+        finishedWorkloadCount += running.size();
         running.forEach(workload -> workload.clients().stop());
         ring.runUntil(
-                () -> running.stream().allMatch(WorkloadPhase::isIdle) || parts.progress.isInterrupted(),
-                FINISHING_MAX);
+                () -> running.stream().allMatch(WorkloadPhase::isIdle) || parts.progress.pollStopped(), FINISHING_MAX);
 
         Optional<EarlyEnd> limit = Optional.empty();
         for (var workload : running) {
@@ -79,47 +81,47 @@ final class WorkloadPhase {
 
     private Optional<EarlyEnd> finish(WorkloadChecks workloadChecks) {
         var workloadClients = workloadChecks.clients();
-        if (!awaitHints(workloadChecks)) {
-            return parts.progress.end();
+        if (!awaitAndCheckHints(workloadChecks)) {
+            return parts.progress.earlyEnd();
         }
         var replicas = replicasOf(workloadChecks);
-        invariants.report(Check.WRITES_ARE_DURABLE, replicas.dropped());
-        invariants.report(Check.REPAIR_UPDATES_REPLICAS, replicas.missedByRepairs());
-        invariants.report(Check.SNAPSHOTS_ARE_COMPLETE, replicas.missedBySnapshots());
+        invariants.report(Check.WRITES_ARE_DURABLE, replicas.checkDurability());
+        invariants.report(Check.REPAIR_UPDATES_REPLICAS, replicas.checkRepairs());
+        invariants.report(Check.SNAPSHOTS_ARE_COMPLETE, replicas.checkSnapshots());
 
         if (!hasCoordinator()) {
-            ring.runUntil(() -> hasCoordinator() || parts.progress.isInterrupted(), TimelinePhase.MIN_GOSSIP_LAG);
+            ring.runUntil(() -> hasCoordinator() || parts.progress.pollStopped(), TimelinePhase.MIN_GOSSIP_LAG);
         }
         workloadClients.finish();
-        ring.runUntil(() -> workloadClients.isDone() || parts.progress.isInterrupted(), FINISHING_MAX);
+        ring.runUntil(() -> workloadClients.isDone() || parts.progress.pollStopped(), FINISHING_MAX);
         if (parts.progress.isStopped()) {
-            return parts.progress.end();
+            return parts.progress.earlyEnd();
         }
 
         parts.clients.reportResponses();
-        invariants.report(Check.REQUESTS_ARE_ANSWERED, workloadChecks.responses());
+        invariants.report(Check.REQUESTS_ARE_ANSWERED, workloadChecks.checkResponses());
         if (workloadClients.isDone()) {
             parts.availability().orElseThrow().checkFinalReads(workloadClients.history(), workloadClients.finishedAt());
         } else {
             invariants.skip(Check.FINAL_READS_SUCCEED, "the final reads did not finish");
         }
         invariants.report(
-                Check.READ_REPAIR_UPDATES_REPLICAS, replicasOf(workloadChecks).unrepaired());
+                Check.READ_REPAIR_UPDATES_REPLICAS, replicasOf(workloadChecks).checkReadRepair());
         return Optional.empty();
     }
 
     /**
-     * Waits for hint delivery, if hints alone can bring all replicas up to date. Returns false if the run was
-     * interrupted.
+     * Waits for hint delivery, and checks that the writes have reached their replicas. Skips the checks if a fault is
+     * active or hints are disabled. Returns false if the run was stopped.
      */
-    private boolean awaitHints(WorkloadChecks workloadChecks) {
-        var hints = parts.scenario()
+    private boolean awaitAndCheckHints(WorkloadChecks workloadChecks) {
+        var hintSettings = parts.scenario()
                 .tunings()
                 .map(tuning -> tuning.requests().hints())
                 .toList();
         boolean hasActiveFault = parts.settling.faultFreeSince().isEmpty();
         if (hasActiveFault
-                || hints.stream().allMatch(settings -> settings.window().isZero())) {
+                || hintSettings.stream().allMatch(settings -> settings.window().isZero())) {
             var reason = hasActiveFault ? SettlingPhase.FAULT_AT_END : "hinted handoff is disabled";
             invariants.skip(Check.WRITES_REACH_REPLICAS, reason);
             if (workloadChecks.clients().workload().mix().batches() > 0) {
@@ -129,25 +131,29 @@ final class WorkloadPhase {
         }
 
         var start = ring.now();
-        var timeout = hintTimeout(hints);
+        var timeout = hintTimeout(hintSettings);
         var replicas = replicasOf(workloadChecks);
-        while (!areUpToDate(replicas) && limits.keepsWaiting(start, timeout)) {
-            // Each test reads all replicas, so the interval grows: a lost write is awaited for the whole time.
+        while (!areUpToDate(replicas) && limits.continueWaitingOrStopRun(start, timeout)) {
+            // Each poll reads all replicas, and a lost write keeps the loop going until the timeout. The interval
+            // therefore grows with the time waited.
             var backoff = ring.now().minus(start).dividedBy(10);
-            limits.runFor(backoff.compareTo(HINTS_STEP) > 0 ? backoff : HINTS_STEP);
+            limits.runFor(backoff.compareTo(HINTS_POLL_INTERVAL) > 0 ? backoff : HINTS_POLL_INTERVAL);
             replicas = replicasOf(workloadChecks);
         }
         if (parts.progress.isStopped()) {
             return false; // hints may still be on their way
         }
-        invariants.report(Check.WRITES_REACH_REPLICAS, replicas.missed());
-        invariants.report(Check.BATCHES_ARE_ATOMIC, replicas.torn());
+        invariants.report(Check.WRITES_REACH_REPLICAS, replicas.checkDelivery());
+        invariants.report(Check.BATCHES_ARE_ATOMIC, replicas.checkBatchAtomicity());
         return true;
     }
 
-    /** The pause between two hints is longer in proportion to a lower throttle, so the slowest node sets the timeout. */
-    private static Duration hintTimeout(List<HintSettings> hints) {
-        long slowdown = hints.stream()
+    /**
+     * Returns the timeout for hint delivery. Delivery takes longer in proportion to a lower throttle, so the default
+     * timeout is scaled by the lowest throttle of the scenario.
+     */
+    private static Duration hintTimeout(List<HintSettings> hintSettings) {
+        long slowdown = hintSettings.stream()
                 .filter(settings -> settings.bytesPerSecond() > 0)
                 .mapToLong(settings -> HintSettings.defaults().bytesPerSecond() / settings.bytesPerSecond())
                 .max()
@@ -156,7 +162,7 @@ final class WorkloadPhase {
     }
 
     private static boolean areUpToDate(ReplicaData replicas) {
-        return RingInvariants.holds(replicas.missed()) && RingInvariants.holds(replicas.torn());
+        return RingInvariants.holds(replicas.checkDelivery()) && RingInvariants.holds(replicas.checkBatchAtomicity());
     }
 
     private boolean hasCoordinator() {

@@ -16,7 +16,7 @@ public sealed interface ClientStep extends Step.Action {
     default void write(InlineYaml step) {}
 
     @Override
-    default Optional<String> problem(List<Step> timeline) {
+    default Optional<String> findProblem(List<Step> timeline) {
         return Optional.empty();
     }
 
@@ -64,8 +64,9 @@ public sealed interface ClientStep extends Step.Action {
             step.text("dc", datacenter);
         }
 
-        public boolean moves(Workload other) {
-            return workload.map(other.name()::equals).orElse(true);
+        /** Returns whether this step moves the clients of the workload. */
+        public boolean appliesTo(Workload candidate) {
+            return workload.map(candidate.name()::equals).orElse(true);
         }
     }
 

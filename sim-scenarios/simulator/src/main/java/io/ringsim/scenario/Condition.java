@@ -38,18 +38,18 @@ public interface Condition {
     }
 
     /** Returns the reason why the condition can never become true in this timeline, or empty if it can. */
-    default Optional<String> problem(List<Step> timeline) {
+    default Optional<String> findProblem(List<Step> timeline) {
         return Optional.empty();
     }
 
     /** Returns whether the condition depends on the failure detectors. It is then evaluated after every event. */
-    default boolean isAboutLiveness() {
+    default boolean dependsOnLiveness() {
         return false;
     }
 
     /**
-     * Returns whether a step that has no other trigger starts to wait for this condition now. Otherwise {@code n1 is up}
-     * would fire at the start of every run.
+     * Returns whether the condition is armed. A step that has no other trigger ignores its condition until it has been
+     * armed. For example, {@code n1 is up} must not fire at the start of a run, only because n1 has never been down.
      */
     default boolean isArmed(Observations run) {
         return true;
@@ -71,7 +71,7 @@ public interface Condition {
     }
 
     /** Returns what the condition has seen while it was false, or an empty string. */
-    default String observed() {
+    default String observation() {
         return "";
     }
 }

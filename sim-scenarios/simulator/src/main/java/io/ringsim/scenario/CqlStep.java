@@ -48,7 +48,7 @@ public record CqlStep(Kind kind, TableId table, boolean ownsKeyspace, NodeId nod
     }
 
     /** Returns the statements of a timeline, in its order. */
-    public static List<CqlStep> of(List<Step> timeline) {
+    public static List<CqlStep> statementsOf(List<Step> timeline) {
         return timeline.stream()
                 .map(Step::action)
                 .filter(CqlStep.class::isInstance)
@@ -70,17 +70,20 @@ public record CqlStep(Kind kind, TableId table, boolean ownsKeyspace, NodeId nod
     }
 
     @Override
-    public Optional<String> problem(List<Step> timeline) {
-        var created = of(timeline).stream()
+    public Optional<String> findProblem(List<Step> timeline) {
+        var createdTables = statementsOf(timeline).stream()
                 .filter(other -> other.kind == Kind.CREATE)
                 .map(CqlStep::table)
                 .distinct()
                 .toList();
-        if (!created.contains(table)) {
+        if (!createdTables.contains(table)) {
             return Optional.of("no step creates the table " + table);
         }
-        return created.stream()
-                .filter(other -> ownsKeyspace && other.keyspace().equals(table.keyspace()) && !other.equals(table))
+        if (!ownsKeyspace) {
+            return Optional.empty();
+        }
+        return createdTables.stream()
+                .filter(other -> other.keyspace().equals(table.keyspace()) && !other.equals(table))
                 .findFirst()
                 .map(other -> "dropping " + table + " would drop its keyspace, and with it " + other);
     }

@@ -25,7 +25,7 @@ public record CustomInvariant(ConfiguredPlugin<Invariant> plugin, Optional<Durat
         var invariants = new ArrayList<CustomInvariant>();
         for (var item : items) {
             var keys = PluginSyntax.keys(item, "invariants", symbols.problems());
-            var every = keys.read("every", CustomInvariant::interval);
+            var every = keys.read("every", CustomInvariant::parseInterval);
             PluginSyntax.read(KIND, keys, "name", List.of("every"))
                     .ifPresent(plugin -> invariants.add(new CustomInvariant(plugin, every)));
             if (keys.value("name").orElse(null) instanceof Yaml.Scalar name) {
@@ -35,7 +35,7 @@ public record CustomInvariant(ConfiguredPlugin<Invariant> plugin, Optional<Durat
         return invariants;
     }
 
-    static Duration interval(String text) {
+    static Duration parseInterval(String text) {
         var interval = Units.time(text);
         if (interval.toMillis() == 0) {
             throw new MalformedTextException("the interval must be at least 1ms", "use every: 1s");

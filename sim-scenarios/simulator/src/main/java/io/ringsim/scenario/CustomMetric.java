@@ -27,17 +27,19 @@ public record CustomMetric(ConfiguredPlugin<MetricPlugin> plugin, Duration every
         var entries = new ArrayList<CustomMetric>();
         for (var item : items) {
             var keys = PluginSyntax.keys(item, "metrics", symbols.problems());
-            var every = keys.read("every", CustomInvariant::interval).orElse(DEFAULT_INTERVAL);
-            PluginSyntax.read(KIND, keys, "name", List.of("every")).ifPresent(plugin -> {
-                if (tableOf(entries).find(plugin.name()).isEmpty()) {
-                    entries.add(new CustomMetric(plugin, every));
-                } else {
-                    keys.error(
-                            "name",
-                            "there is already a metric " + plugin.name(),
-                            "list a metric once, or rename the plug-in");
-                }
-            });
+            var every = keys.read("every", CustomInvariant::parseInterval).orElse(DEFAULT_INTERVAL);
+            var plugin = PluginSyntax.read(KIND, keys, "name", List.of("every")).orElse(null);
+            if (plugin == null) {
+                continue;
+            }
+            if (tableOf(entries).find(plugin.name()).isEmpty()) {
+                entries.add(new CustomMetric(plugin, every));
+            } else {
+                keys.error(
+                        "name",
+                        "there is already a metric " + plugin.name(),
+                        "list a metric once, or rename the plug-in");
+            }
         }
         symbols.setMetrics(tableOf(entries));
         return entries;

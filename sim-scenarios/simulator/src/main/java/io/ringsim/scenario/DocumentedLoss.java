@@ -21,6 +21,6 @@ public record DocumentedLoss() implements Expectation {
     /** Always passes, because a check reports each loss that no rule explains. */
     @Override
     public Finding evaluate(Observations run) {
-        return new Finding("only documented data loss", true, true, "");
+        return new Finding("only documented data loss", /* holds= */ true, /* isOpen= */ true, /* detail= */ "");
     }
 }

@@ -57,7 +57,7 @@ public interface Expectation {
     }
 
     /** Returns whether this expectation is a bound on a metric. */
-    default boolean isOfMetric() {
+    default boolean isMetricBound() {
         return false;
     }
 
@@ -76,7 +76,10 @@ public interface Expectation {
         return Premise.TIMELINE;
     }
 
-    /** The parts of a scenario without which an expectation may fail by design, from the fewest to the most. */
+    /**
+     * The parts of a scenario that an expectation relies on, from the fewest to the most. If shrinking removed such a
+     * part, the expectation could fail even on a correct ring.
+     */
     enum Premise {
         /** None: a correct ring also meets the expectation with fewer nodes, steps and data. */
         NONE,
@@ -112,11 +115,13 @@ public interface Expectation {
             return !holds && !isOpen;
         }
 
-        public Finding since(Optional<Duration> time) {
+        /** Returns a copy with the time at which the result was reached. */
+        public Finding withDecisionTime(Optional<Duration> time) {
             return new Finding(name, holds, isOpen, detail, time, evidence, missed);
         }
 
-        public Finding about(Optional<Violation> violation) {
+        /** Returns a copy with the violation that the detail names first. */
+        public Finding withEvidence(Optional<Violation> violation) {
             return new Finding(name, holds, isOpen, detail, decided, violation, missed);
         }
     }

@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
  * {@link io.ringsim.scenario.fault.Faults} lists the kinds.
  */
 public non-sealed interface Fault extends Step.Action {
-    /** How the injection of a fault went. */
+    /** The result of injecting a fault. */
     enum Injection {
         /** The fault is active until it ends. */
         LASTING,
@@ -35,9 +35,9 @@ public non-sealed interface Fault extends Step.Action {
     Impact impact();
 
     /**
-     * The memberships under which a fault can have an effect.
+     * The membership implementations under which a fault can have an effect.
      *
-     * @param reason why it has none under the others
+     * @param reason why the fault has no effect under the other implementations
      */
     record Need(List<MembershipKind> memberships, String reason) {
         public static Need wholeHosts(String reason) {
@@ -49,8 +49,8 @@ public non-sealed interface Fault extends Step.Action {
         }
 
         /**
-         * Returns whether a ring that does not meet the need still has the fault's subject in another profile. That is the
-         * case if the two differ only in their model of membership, and neither has whole hosts.
+         * Returns whether another profile could meet the need. A profile chooses among the modelled membership protocols,
+         * but never between those and whole hosts.
          */
         public boolean dependsOnProfile(MembershipKind actual) {
             return actual != MembershipKind.AKKA_CLUSTER && !memberships.contains(MembershipKind.AKKA_CLUSTER);
@@ -86,7 +86,7 @@ public non-sealed interface Fault extends Step.Action {
 
     /** Returns whether this fault can crash the node. */
     default boolean mayCrash(NodeId node) {
-        return crashed().contains(node);
+        return crashedNodes().contains(node);
     }
 
     /**
@@ -97,17 +97,17 @@ public non-sealed interface Fault extends Step.Action {
     }
 
     /** Returns the nodes that this fault crashes; empty for all other kinds of fault. */
-    default List<NodeId> crashed() {
+    default List<NodeId> crashedNodes() {
         return List.of();
     }
 
-    /** Returns the time after which the {@link #crashed} nodes restart; empty if they stay down. */
+    /** Returns the time after which the {@link #crashedNodes} nodes restart; empty if they stay down. */
     default Optional<Duration> restartAfter() {
         return Optional.empty();
     }
 
     /** Returns the nodes that this step restarts. */
-    default List<NodeId> restarted() {
+    default List<NodeId> restartedNodes() {
         return List.of();
     }
 
@@ -126,7 +126,7 @@ public non-sealed interface Fault extends Step.Action {
      *
      * @throws IllegalArgumentException if the fault has no duration, or a fixed one
      */
-    default Fault lasting(Duration time) {
+    default Fault withDuration(Duration time) {
         throw new IllegalArgumentException(
                 hasFixedDuration()
                         ? "the duration of " + name() + " cannot be changed; set it with for: in its options"
@@ -138,18 +138,21 @@ public non-sealed interface Fault extends Step.Action {
         return false;
     }
 
-    /** Returns whether the fault reports at its end if it had no effect, so that it must be ended with the run. */
+    /**
+     * Returns whether the fault reports, when it ends, that it has had no effect. Such a fault must be ended explicitly
+     * at the end of the run, or the report would be lost.
+     */
     default boolean reportsAtEnd() {
         return false;
     }
 
     /** Returns whether a step of the timeline can crash the node. */
-    static boolean crashes(List<Step> timeline, NodeId node) {
+    static boolean anyStepCrashes(List<Step> timeline, NodeId node) {
         return timeline.stream().anyMatch(step -> step.action() instanceof Fault fault && fault.mayCrash(node));
     }
 
     @Override
-    default Optional<String> problem(List<Step> timeline) {
+    default Optional<String> findProblem(List<Step> timeline) {
         return Optional.empty();
     }
 }

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
  * @param oneWay whether only the direction from the first of two groups to the second is affected
  */
 public record FaultTarget(List<List<NodeId>> groups, boolean oneWay) {
-    public static final FaultTarget ALL = new FaultTarget(List.of(), false);
+    public static final FaultTarget ALL = new FaultTarget(List.of(), /* oneWay= */ false);
 
     public FaultTarget {
         groups = groups.stream().map(List::copyOf).toList();
@@ -25,7 +25,7 @@ public record FaultTarget(List<List<NodeId>> groups, boolean oneWay) {
     }
 
     public static FaultTarget of(List<NodeId> nodes) {
-        return new FaultTarget(List.of(nodes), false);
+        return new FaultTarget(List.of(nodes), /* oneWay= */ false);
     }
 
     /** Reads the form of {@link #toString}. */
@@ -34,12 +34,16 @@ public record FaultTarget(List<List<NodeId>> groups, boolean oneWay) {
             return ALL;
         }
         var groups = Stream.of(text.split(" (\\||->) ", -1))
-                .map(group -> Stream.of(group.split(" ", -1))
-                        .filter(name -> !name.isEmpty())
-                        .map(NodeId::new)
-                        .toList())
+                .map(FaultTarget::parseGroup)
                 .toList();
         return new FaultTarget(groups, text.contains(" -> "));
+    }
+
+    private static List<NodeId> parseGroup(String text) {
+        return Stream.of(text.split(" ", -1))
+                .filter(name -> !name.isEmpty())
+                .map(NodeId::new)
+                .toList();
     }
 
     /** Returns the nodes of all groups. */

@@ -1,7 +1,7 @@
 package io.ringsim.scenario;
 
 /**
- * The keys of {@code ring:} that need whole hosts.
+ * The keys of {@code ring:} that apply only if the run simulates whole hosts, as it does with Akka Cluster membership.
  *
  * @param nodesPerHost the number of nodes that one process runs; see {@link Processes}
  * @param isFounding whether the initial hosts start during the run, as seeds, and found the ring. Otherwise they have
@@ -11,5 +11,6 @@ package io.ringsim.scenario;
  */
 public record Hosting(int nodesPerHost, boolean isFounding, boolean changesAddresses, String config) {
     /** The values of a ring that has none of these keys, which suit every membership. */
-    public static final Hosting DEFAULTS = new Hosting(1, false, false, "");
+    public static final Hosting DEFAULTS = new Hosting(
+            /* nodesPerHost= */ 1, /* isFounding= */ false, /* changesAddresses= */ false, /* config= */ "");
 }

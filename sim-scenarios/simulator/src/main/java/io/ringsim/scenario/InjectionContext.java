@@ -20,7 +20,7 @@ public interface InjectionContext {
     void run(FaultPlugin plugin);
 
     /** Returns a node's normal disk settings, which apply when no fault is active. */
-    Model.Disk disk(RunningNode node);
+    Model.Disk normalDisk(RunningNode node);
 
     /**
      * Records the start of a fault that has a duration.
@@ -32,7 +32,7 @@ public interface InjectionContext {
     void recordStart(Fault fault, String detail, Optional<Duration> duration, Runnable end);
 
     /** Returns the target node. If the node has not been added to the ring yet, records that fact and returns empty. */
-    default Optional<RunningNode> find(Fault fault, NodeId node) {
+    default Optional<RunningNode> findTarget(Fault fault, NodeId node) {
         var target = ring().find(node);
         if (target.isEmpty()) {
             recordInstant(fault, node + " did not exist yet", Fault.Injection.NO_TARGET);
@@ -54,5 +54,5 @@ public interface InjectionContext {
     void recordInstant(Fault fault, String detail, Fault.Injection injection);
 
     /** Clears the active faults that match the predicate, and returns whether there were any. */
-    boolean end(Predicate<Fault> filter);
+    boolean endFaults(Predicate<Fault> filter);
 }

@@ -33,6 +33,14 @@ public record KeyspaceSpec(String name, Replication replication, List<Table> tab
         return new KeyspaceSpec(name, replication, tables.stream().map(change).toList(), rowTables);
     }
 
+    List<TableId> sizedTableIds() {
+        return tables.stream().map(table -> new TableId(name, table.name())).toList();
+    }
+
+    List<TableId> rowTableIds() {
+        return rowTables.stream().map(table -> new TableId(name, table.name())).toList();
+    }
+
     /**
      * A table that stores real rows.
      *
@@ -111,7 +119,7 @@ public record KeyspaceSpec(String name, Replication replication, List<Table> tab
                     InitialFiles.UNKNOWN,
                     new TreeMap<>(),
                     TableTraffic.NONE,
-                    false);
+                    /* needsCleanup= */ false);
         }
 
         /** Returns a copy in which each size of data or files is changed. */
@@ -125,9 +133,9 @@ public record KeyspaceSpec(String name, Replication replication, List<Table> tab
         }
 
         public Table mapFiles(UnaryOperator<InitialFiles> change) {
-            var ofNodes = new TreeMap<>(filesOfNodes);
-            ofNodes.replaceAll((node, nodeFiles) -> change.apply(nodeFiles));
-            return withFiles(change.apply(files)).withFilesOfNodes(ofNodes);
+            var filesByNode = new TreeMap<>(filesOfNodes);
+            filesByNode.replaceAll((node, nodeFiles) -> change.apply(nodeFiles));
+            return withFiles(change.apply(files)).withFilesOfNodes(filesByNode);
         }
 
         /** Returns the stated bytes of a node, or else the mean. */
@@ -141,14 +149,14 @@ public record KeyspaceSpec(String name, Replication replication, List<Table> tab
 
         /** Returns the initial bytes of each member, given its share of the ring. */
         public SortedMap<NodeId, Long> loads(Map<NodeId, Double> ownership) {
-            double mean = ownership.entrySet().stream()
+            double meanShare = ownership.entrySet().stream()
                     .filter(share -> share.getValue() > 0 && !exceptions.containsKey(share.getKey()))
                     .mapToDouble(Map.Entry::getValue)
                     .average()
                     .orElse(1);
             var loads = new TreeMap<NodeId, Long>();
             ownership.forEach((node, share) ->
-                    loads.put(node, exceptions.getOrDefault(node, Math.round(dataPerNode * share / mean))));
+                    loads.put(node, exceptions.getOrDefault(node, Math.round(dataPerNode * share / meanShare))));
             return loads;
         }
     }

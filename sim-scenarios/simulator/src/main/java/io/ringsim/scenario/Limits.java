@@ -3,15 +3,17 @@ package io.ringsim.scenario;
 import java.time.Duration;
 
 /**
- * The limits of a run. Reaching one of the first two ends it without a verdict.
+ * The limits of a run.
  *
+ * @param virtual the virtual time at which the run ends without a verdict
+ * @param events the number of events after which the run ends without a verdict
  * @param after the most time that is added after the timeline to measure declared traffic; it does not count against {@code virtual}
  */
 public record Limits(Duration virtual, long events, Duration after) {
     public static final Limits DEFAULTS = new Limits(Duration.ofDays(30), 500_000_000, Duration.ofHours(1));
 
     /** Returns a copy with other limits of time and events. */
-    public Limits with(Duration otherVirtual, long otherEvents) {
+    public Limits withTimeAndEvents(Duration otherVirtual, long otherEvents) {
         return new Limits(otherVirtual, otherEvents, after);
     }
 }

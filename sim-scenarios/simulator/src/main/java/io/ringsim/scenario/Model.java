@@ -26,7 +26,8 @@ import org.immutables.value.Value;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The {@code model} of a scenario: the settings that a host has too, and those that only a simulation has.
+ * The {@code model} section of a scenario. It has the settings that a real host would have too, and those that describe
+ * the simulated hardware and the simulation itself.
  *
  * @param tuning the values of the {@link SettingTable}
  * @param gcGrace the minimum time for which the tables with rows keep tombstones
@@ -98,13 +99,13 @@ public record Model(
     }
 
     /** Returns the model with the overrides that apply to a node. A node without a location has none. */
-    public Model of(NodeId node, @Nullable Location location) {
+    public Model forNode(NodeId node, @Nullable Location location) {
         return applyOverrides(override -> location != null && override.matches(node, location));
     }
 
     /**
-     * Returns the links from one datacenter to another, or within one. Both latencies are theirs, and the bandwidth is the
-     * one that they all share.
+     * Returns the settings of the links from one datacenter to another, or within one. Both latencies of the result apply
+     * to these links, and its bandwidth is shared by all of them.
      */
     public Network links(String from, String to) {
         var latency = from.equals(to) ? network.latency() : network.interDcLatency();
@@ -123,7 +124,7 @@ public record Model(
         return model;
     }
 
-    /** Returns the common network settings, followed by those that each override makes of them. */
+    /** Returns the common network settings, followed by the result of applying each override to them. */
     public Stream<Network> networks() {
         return Stream.concat(
                 Stream.of(network),
@@ -135,7 +136,7 @@ public record Model(
         return networks().allMatch(network -> network.loss() == 0);
     }
 
-    /** Returns the default model of the profile, which describes {@link RingSettings#of}. */
+    /** Returns the default model of the profile, whose values are those of {@link RingSettings#of}. */
     public static Model defaults(Profile profile) {
         var settings = RingSettings.of(profile);
         var network = settings.network();

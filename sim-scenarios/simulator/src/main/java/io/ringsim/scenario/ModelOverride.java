@@ -25,7 +25,7 @@ public record ModelOverride(List<String> targets, boolean isLink, UnaryOperator<
         return !isLink && !Collections.disjoint(targets, names);
     }
 
-    boolean connects(String one, String other) {
-        return isLink && (targets.equals(List.of(one, other)) || targets.equals(List.of(other, one)));
+    boolean connects(String from, String to) {
+        return isLink && (targets.equals(List.of(from, to)) || targets.equals(List.of(to, from)));
     }
 }

@@ -35,12 +35,17 @@ public record ModelPlugins(
     public static final ModelPlugins NONE = new ModelPlugins(
             Optional.empty(), Optional.empty(), Optional.empty(), OptionalInt.empty(), Optional.empty());
 
-    /** Each membership has its own variant of phi accrual. */
+    /**
+     * The kind of the failure detector plug-ins. The name {@code phi-accrual} is reserved and is no plug-in, because
+     * each membership implementation has its own variant of that detector.
+     */
     public static final PluginKind<FailureDetector> DETECTORS =
             new PluginKind<>("failure detector", FailureDetector.class, List.of(), List.of("phi-accrual"));
 
+    private static final Duration SILENCE_MAX = Duration.ofDays(365);
+
     /** Returns a copy that allocates tokens like a cassandra.yaml with these keys: the keyspace takes precedence, and without either, tokens are random. */
-    public ModelPlugins allocatingFor(OptionalInt replicas, Optional<String> keyspace) {
+    public ModelPlugins withAllocationFor(OptionalInt replicas, Optional<String> keyspace) {
         Optional<ConfiguredPlugin<TokenAllocator>> allocator = replicas.isPresent() || keyspace.isPresent()
                 ? Optional.empty()
                 : Optional.of(
@@ -51,10 +56,9 @@ public record ModelPlugins(
 
     /** Returns whether Cassandra's allocator chooses the tokens, which then depend on the ring at the time of the join. */
     public boolean usesCassandraAllocator(Profile profile) {
+        boolean isRequested = allocateForReplicas.isPresent() || allocateForKeyspace.isPresent();
         return tokenAllocator.isEmpty()
-                && (allocateForReplicas.isPresent()
-                        || allocateForKeyspace.isPresent()
-                        || profile.tokenAllocator().isPresent());
+                && (isRequested || profile.tokenAllocator().isPresent());
     }
 
     public boolean hasRandomTokens(Profile profile) {
@@ -88,10 +92,13 @@ public record ModelPlugins(
         return streamSources.map(ConfiguredPlugin::get).orElse(SourcePolicies.NEAREST);
     }
 
-    /** Returns the silence that a detector declares, and throws if the checks cannot compute with it. */
+    /**
+     * Returns the longest time for which a detector tolerates missing heartbeats. Throws if the detector declares a
+     * negative time, or one so long that the checks cannot compute with it.
+     */
     public static Duration maxSilence(ConfiguredPlugin<FailureDetector> detector) {
         var silence = detector.get().maxSilence();
-        if (silence.isNegative() || silence.compareTo(Duration.ofDays(365)) > 0) {
+        if (silence.isNegative() || silence.compareTo(SILENCE_MAX) > 0) {
             throw DETECTORS.invalidResult(
                     detector.name(),
                     "returned " + Amounts.duration(silence) + " from maxSilence; return 0 to 365 days");

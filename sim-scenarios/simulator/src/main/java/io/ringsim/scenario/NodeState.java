@@ -39,7 +39,7 @@ public enum NodeState {
     /** Parses a state name from a scenario file. */
     public static NodeState read(String word) {
         var words = Arrays.stream(values()).map(NodeState::name).toList();
-        return Suggestion.sameWord(word, words)
+        return Suggestion.findSameWord(word, words)
                 .map(NodeState::valueOf)
                 .orElseThrow(() -> new MalformedTextException(
                         "'" + word + "' is not a node state", Suggestion.remedy(word, words)));

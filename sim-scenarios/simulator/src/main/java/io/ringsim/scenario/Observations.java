@@ -42,7 +42,7 @@ public interface Observations {
     Optional<Duration> faultFreeSince();
 
     /** Returns one message for each unfinished activity, or an empty list if the ring has settled. */
-    List<String> unsettled();
+    List<String> unsettledActivities();
 
     /** Returns the token ring as seen by the first running member, or empty if no member is running. */
     Optional<TokenRing> members();
@@ -66,7 +66,7 @@ public interface Observations {
     boolean hangs(TrackedOperation operation);
 
     /** Returns the number of timeline steps that run the given operation on the node. */
-    long planned(String operation, NodeId node);
+    long plannedCount(String operation, NodeId node);
 
     /** Returns whether a step retries the operation until it completes. */
     boolean isRetried(String operation, NodeId node);
@@ -81,9 +81,9 @@ public interface Observations {
     Map<String, CheckResult> checks();
 
     /** Returns true if no bytes are missing. Otherwise asks the node to report once it has streamed that many more. */
-    boolean reportAfter(NodeId node, double missingBytes);
+    boolean hasStreamedOrRequestReport(NodeId node, double missingBytes);
 
-    /** For a condition: returns the states of the running nodes, after they have processed the messages that have arrived. */
+    /** Lets the running nodes process the messages that have arrived, and returns their states. */
     List<Node.State> nodeStates();
 
     /** Returns the time that was added after the timeline to measure declared traffic. */

@@ -66,7 +66,7 @@ public sealed interface OperatorAction extends Step.Action {
     boolean leadsTo(NodeState state);
 
     @Override
-    default Optional<String> problem(List<Step> timeline) {
+    default Optional<String> findProblem(List<Step> timeline) {
         return Optional.empty();
     }
 
@@ -81,7 +81,7 @@ public sealed interface OperatorAction extends Step.Action {
 
     /** Returns whether the step runs the operation that an expectation names. */
     static boolean matches(Step step, String name, NodeId node) {
-        return OperationKind.named(name)
+        return OperationKind.findByName(name)
                 .filter(kind -> matches(step, kind, node))
                 .isPresent();
     }
@@ -96,9 +96,9 @@ public sealed interface OperatorAction extends Step.Action {
     /**
      * Returns the request to send to the node, or empty if this action continues an earlier request.
      *
-     * @param joiners the generated tokens of the bootstrapping nodes
+     * @param joinerTokens the generated tokens of the bootstrapping nodes
      */
-    Optional<Request> request(Map<NodeId, List<Token>> joiners);
+    Optional<Request> request(Map<NodeId, List<Token>> joinerTokens);
 
     /**
      * The bootstrap of a new node.
@@ -118,8 +118,8 @@ public sealed interface OperatorAction extends Step.Action {
         }
 
         @Override
-        public Optional<Request> request(Map<NodeId, List<Token>> joiners) {
-            var joinTokens = joiners.getOrDefault(node, tokens);
+        public Optional<Request> request(Map<NodeId, List<Token>> joinerTokens) {
+            var joinTokens = joinerTokens.getOrDefault(node, tokens);
             return Optional.of(
                     streams
                             ? new io.ringsim.operation.Bootstrap(node, location, joinTokens)
@@ -130,7 +130,7 @@ public sealed interface OperatorAction extends Step.Action {
         public void write(InlineYaml step, RingSpec ring) {
             step.text("dc", location.datacenter()).text("rack", location.rack());
             if (!tokens.isEmpty()) {
-                step.put("tokens", RingSpec.write(2, tokens));
+                step.put("tokens", RingSpec.formatTokens(/* depth= */ 2, tokens));
             } else if (numTokens != ring.numTokensIn(location.datacenter())) {
                 step.put("num_tokens", Integer.toString(numTokens));
             }
@@ -181,18 +181,18 @@ public sealed interface OperatorAction extends Step.Action {
         }
 
         @Override
-        public Optional<Request> request(Map<NodeId, List<Token>> joiners) {
+        public Optional<Request> request(Map<NodeId, List<Token>> joinerTokens) {
             return Optional.of(request);
         }
 
         @Override
         public void write(InlineYaml step, RingSpec ring) {
             by.ifPresent(coordinator -> step.text("by", coordinator.value()));
-            var form = RequestForms.named(name()).orElseThrow();
+            var form = RequestForms.findByName(name()).orElseThrow();
             for (var field : form.fields()) {
                 var value = values.get(field.name());
-                boolean isPlain = field.kind() == RequestForm.Kind.FLAG || field.kind() == RequestForm.Kind.COUNT;
-                if (value != null && isPlain) {
+                boolean isUnquoted = field.kind() == RequestForm.Kind.FLAG || field.kind() == RequestForm.Kind.COUNT;
+                if (value != null && isUnquoted) {
                     step.put(field.name(), value);
                 } else if (value != null) {
                     step.text(field.name(), value);
@@ -214,7 +214,7 @@ public sealed interface OperatorAction extends Step.Action {
         }
 
         @Override
-        public Optional<Request> request(Map<NodeId, List<Token>> joiners) {
+        public Optional<Request> request(Map<NodeId, List<Token>> joinerTokens) {
             return Optional.empty();
         }
 
@@ -246,17 +246,17 @@ public sealed interface OperatorAction extends Step.Action {
         }
 
         @Override
-        public Optional<Request> request(Map<NodeId, List<Token>> joiners) {
+        public Optional<Request> request(Map<NodeId, List<Token>> joinerTokens) {
             return Optional.of(new io.ringsim.operation.Replace(node, dead, location));
         }
 
         @Override
         public void write(InlineYaml step, RingSpec ring) {
             step.text("dead", dead.value());
-            boolean isDefault = ring.nodes().stream()
+            boolean keepsLocation = ring.nodes().stream()
                     .anyMatch(member ->
                             member.node().equals(dead) && member.location().equals(location));
-            if (!isDefault) {
+            if (!keepsLocation) {
                 step.text("dc", location.datacenter()).text("rack", location.rack());
             }
         }
@@ -268,8 +268,8 @@ public sealed interface OperatorAction extends Step.Action {
         }
 
         @Override
-        public Optional<String> problem(List<Step> timeline) {
-            return Fault.crashes(timeline, dead)
+        public Optional<String> findProblem(List<Step> timeline) {
+            return Fault.anyStepCrashes(timeline, dead)
                     ? Optional.empty()
                     : Optional.of("no step crashes " + dead + ", and only a dead node can be replaced");
         }
@@ -296,7 +296,7 @@ public sealed interface OperatorAction extends Step.Action {
         }
 
         @Override
-        public Optional<Request> request(Map<NodeId, List<Token>> joiners) {
+        public Optional<Request> request(Map<NodeId, List<Token>> joinerTokens) {
             return Optional.empty();
         }
 
@@ -306,10 +306,10 @@ public sealed interface OperatorAction extends Step.Action {
         }
 
         @Override
-        public Optional<String> problem(List<Step> timeline) {
-            if (resetProgress.isPresent()
-                    && timeline.stream()
-                            .noneMatch(step -> matches(step, BOOTSTRAP, node) || matches(step, REPLACE, node))) {
+        public Optional<String> findProblem(List<Step> timeline) {
+            boolean hasJoin =
+                    timeline.stream().anyMatch(step -> matches(step, BOOTSTRAP, node) || matches(step, REPLACE, node));
+            if (resetProgress.isPresent() && !hasJoin) {
                 return Optional.of("reset_bootstrap_progress applies to a join, but no step joins " + node);
             }
             boolean hasResumable =
@@ -332,7 +332,7 @@ public sealed interface OperatorAction extends Step.Action {
         }
 
         @Override
-        public Optional<Request> request(Map<NodeId, List<Token>> joiners) {
+        public Optional<Request> request(Map<NodeId, List<Token>> joinerTokens) {
             return Optional.empty();
         }
 

@@ -57,7 +57,8 @@ public final class PluginSyntax {
             }
         });
         if (isUnknown) {
-            var guess = Suggestion.closest(name.get(), kind.names()).map(close -> " (did you mean " + close + "?)");
+            var guess = Suggestion.findClosest(name.get(), kind.names())
+                    .map(closestName -> " (did you mean " + closestName + "?)");
             keys.error(nameKey, kind.title() + " '" + name.get() + "' is not known" + guess.orElse(""), kind.remedy());
             return Optional.empty();
         }
@@ -82,11 +83,11 @@ public final class PluginSyntax {
     }
 
     public static void writeOptions(ConfiguredPlugin<?> plugin, InlineYaml yaml) {
-        plugin.options().forEach((key, text) -> yaml.put(YamlText.quoted(key), value(text)));
+        plugin.options().forEach((key, text) -> yaml.put(YamlText.quoteIfNeeded(key), formatValue(text)));
     }
 
     /** Returns the value of an option as YAML. */
-    public static String value(String text) {
-        return text.matches("-?\\d+(\\.\\d+)?|true|false") ? text : YamlText.quoted(text);
+    public static String formatValue(String text) {
+        return text.matches("-?\\d+(\\.\\d+)?|true|false") ? text : YamlText.quoteIfNeeded(text);
     }
 }

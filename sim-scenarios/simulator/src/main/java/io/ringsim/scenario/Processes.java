@@ -12,9 +12,9 @@ import java.util.regex.Pattern;
 /**
  * The groups of nodes that run in one process, and therefore start, pause and stop together.
  *
- * <p>The numbers at the end of the names decide. With two nodes per host, {@code n1} and {@code n2} share a host, and so
- * do {@code n3} and {@code n4}, provided that they are in the same rack. A node therefore keeps its host when steps are
- * generated or removed, and a lock file need not list the hosts.
+ * <p>The number at the end of a node's name determines its host. With two nodes per host, {@code n1} and {@code n2}
+ * share a host, and so do {@code n3} and {@code n4}, provided that they are in the same rack. A node therefore keeps
+ * its host when steps are generated or removed, and a lock file need not list the hosts.
  */
 public final class Processes {
     private static final Pattern NUMBERED = Pattern.compile("(.*?)(\\d{1,9})");
@@ -48,20 +48,23 @@ public final class Processes {
     }
 
     /** Returns the nodes in the process of the given one, including that node, in order of declaration. */
-    public List<NodeId> sharedWith(NodeId node) {
+    public List<NodeId> nodesSharingProcess(NodeId node) {
         return List.copyOf(byNode.getOrDefault(node, List.of(node)));
     }
 
     /** Returns the given nodes, and those that share a process with them. */
-    public List<NodeId> sharedWith(List<NodeId> nodes) {
+    public List<NodeId> nodesSharingProcess(List<NodeId> nodes) {
         return nodes.stream()
-                .flatMap(node -> sharedWith(node).stream())
+                .flatMap(node -> nodesSharingProcess(node).stream())
                 .distinct()
                 .toList();
     }
 
     /** Returns the first node of each process that runs one of the given nodes. */
     public List<NodeId> firstNodes(List<NodeId> nodes) {
-        return nodes.stream().map(node -> sharedWith(node).get(0)).distinct().toList();
+        return nodes.stream()
+                .map(node -> nodesSharingProcess(node).get(0))
+                .distinct()
+                .toList();
     }
 }

@@ -27,9 +27,8 @@ public record RandomSteps(List<String> kinds, Duration from, Duration until, Opt
         public static final Duration MIN_DURATION = Duration.ofMillis(100);
 
         public Pace {
-            if (every.compareTo(MIN_DURATION) < 0
-                    || shortest.compareTo(MIN_DURATION) < 0
-                    || longest.compareTo(shortest) < 0) {
+            boolean isTooShort = every.compareTo(MIN_DURATION) < 0 || shortest.compareTo(MIN_DURATION) < 0;
+            if (isTooShort || longest.compareTo(shortest) < 0) {
                 throw new IllegalArgumentException("invalid fault pace: interval " + Amounts.duration(every)
                         + ", duration " + Amounts.duration(shortest) + " to " + Amounts.duration(longest));
             }
@@ -50,15 +49,15 @@ public record RandomSteps(List<String> kinds, Duration from, Duration until, Opt
     }
 
     /** Returns these settings with some of the kinds, or empty if none is left. */
-    public Optional<RandomSteps> only(Predicate<String> isKept) {
-        var kept = kinds.stream().filter(isKept).toList();
-        return kept.isEmpty() ? Optional.empty() : Optional.of(new RandomSteps(kept, from, until, pace));
+    public Optional<RandomSteps> filterKinds(Predicate<String> isKept) {
+        var keptKinds = kinds.stream().filter(isKept).toList();
+        return keptKinds.isEmpty() ? Optional.empty() : Optional.of(new RandomSteps(keptKinds, from, until, pace));
     }
 
     /** Returns the operations among the {@link #kinds}. */
     public List<OperationKind> operations() {
         return kinds.stream()
-                .flatMap(name -> OperationKind.named(name).stream())
+                .flatMap(name -> OperationKind.findByName(name).stream())
                 .toList();
     }
 }

@@ -9,7 +9,7 @@ import io.ringsim.yaml.YamlText;
 import java.util.List;
 import java.util.function.UnaryOperator;
 
-/** The initial ring of a scenario. Unless they have yet to found it, its nodes start as running members. */
+/** The initial ring of a scenario. Its nodes start as running members, unless {@link Hosting#isFounding} is set. */
 public record RingSpec(Partitioner partitioner, List<Datacenter> datacenters, Hosting hosting) {
     public RingSpec(Partitioner partitioner, List<Datacenter> datacenters) {
         this(partitioner, datacenters, Hosting.DEFAULTS);
@@ -63,30 +63,29 @@ public record RingSpec(Partitioner partitioner, List<Datacenter> datacenters, Ho
         return Suggestion.remedy(name, names) + " (if it is new, add " + name + ": { nodes: 0 } to datacenters)";
     }
 
-    public RingSpec withDatacenters(List<Datacenter> others) {
-        return new RingSpec(partitioner, others, hosting);
+    public RingSpec withDatacenters(List<Datacenter> newDatacenters) {
+        return new RingSpec(partitioner, newDatacenters, hosting);
     }
 
     /** Returns a ring that has the same datacenters, in which each node is replaced. */
-    public RingSpec mapNodes(Partitioner other, UnaryOperator<Node> change) {
-        var changed = datacenters.stream()
+    public RingSpec mapNodes(Partitioner newPartitioner, UnaryOperator<Node> change) {
+        var newDatacenters = datacenters.stream()
                 .map(dc -> new Datacenter(
                         dc.name,
                         dc.racks,
                         dc.numTokens,
                         dc.nodes.stream().map(change).toList()));
-        return new RingSpec(other, changed.toList(), hosting);
+        return new RingSpec(newPartitioner, newDatacenters.toList(), hosting);
     }
 
     /** Formats tokens as a YAML list at the given nesting depth. */
-    public static String write(int depth, List<Token> tokens) {
-        return YamlText.list(
-                depth,
-                tokens.stream()
-                        .map(token -> token instanceof Token.LongToken || token instanceof Token.BigIntegerToken
-                                ? token.toString()
-                                : YamlText.quoted(token.toString()))
-                        .toList());
+    public static String formatTokens(int depth, List<Token> tokens) {
+        return YamlText.list(depth, tokens.stream().map(RingSpec::formatToken).toList());
+    }
+
+    private static String formatToken(Token token) {
+        boolean isNumber = token instanceof Token.LongToken || token instanceof Token.BigIntegerToken;
+        return isNumber ? token.toString() : YamlText.quoteIfNeeded(token.toString());
     }
 
     /** Returns all nodes, grouped by datacenter. */

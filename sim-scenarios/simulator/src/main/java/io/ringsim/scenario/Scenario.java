@@ -64,6 +64,9 @@ public record Scenario(
     /** A constant rather than the current time, so that runs are reproducible by default. */
     public static final long DEFAULT_SEED = 42;
 
+    /** The time by which the timeout of a step's client exceeds the longest timeout of a coordinator. */
+    private static final Duration CLIENT_TIMEOUT_MARGIN = Duration.ofSeconds(2);
+
     /** A further profile of a scenario, with the settings whose defaults depend on the profile. */
     public record Alternative(Profile profile, MembershipKind membership, Model model) {}
 
@@ -91,8 +94,10 @@ public record Scenario(
         return index == 0 ? withAlternatives(List.of()) : withAlternative(alternatives.get(index - 1));
     }
 
-    private Scenario withAlternative(Alternative chosen) {
-        return withProfile(chosen.profile()).withMembership(chosen.membership()).withModel(chosen.model());
+    private Scenario withAlternative(Alternative alternative) {
+        return withProfile(alternative.profile())
+                .withMembership(alternative.membership())
+                .withModel(alternative.model());
     }
 
     /** Returns the scenario with the given model and only its first profile, because each profile has its own model. */
@@ -145,13 +150,17 @@ public record Scenario(
         return locations;
     }
 
-    /** Returns the configured settings, and what the {@code set} steps make of them: each by itself, and all in turn. */
+    /**
+     * Returns the settings that a node can have during the run: the configured settings, and two results for each
+     * {@code set} step. One result includes the earlier steps, and the other does not, because a restart undoes them.
+     */
     public Stream<Tuning> tunings() {
         var tunings = new ArrayList<>(List.of(model.tuning()));
         for (var step : timeline) {
             if (step.action() instanceof SettingChange change) {
-                tunings.addAll(
-                        List.of(change.applyTo(model.tuning()), change.applyTo(tunings.get(tunings.size() - 1))));
+                Tuning previousTuning = tunings.get(tunings.size() - 1);
+                tunings.add(change.applyTo(model.tuning()));
+                tunings.add(change.applyTo(previousTuning));
             }
         }
         return tunings.stream();
@@ -165,7 +174,7 @@ public record Scenario(
                         limits.writeRequestTimeout(), limits.readRequestTimeout(), limits.rangeRequestTimeout()))
                 .max(Comparator.naturalOrder())
                 .orElseThrow()
-                .plusSeconds(2);
+                .plus(CLIENT_TIMEOUT_MARGIN);
     }
 
     /**
@@ -213,17 +222,17 @@ public record Scenario(
      *
      * @param operation the name, as returned by {@link OperatorAction#name()}
      */
-    public Optional<Step> step(String operation, NodeId node) {
+    public Optional<Step> findStep(String operation, NodeId node) {
         return timeline.stream()
-                .filter(step -> step.action() instanceof OperatorAction planned
-                        && planned.name().equals(operation)
-                        && planned.node().equals(node))
+                .filter(step -> step.action() instanceof OperatorAction action
+                        && action.name().equals(operation))
+                .filter(step -> step.node().equals(Optional.of(node)))
                 .findFirst();
     }
 
     /** Returns the nodes that are down at time zero, such as the dead nodes of an imported ring. */
-    public SortedSet<NodeId> initiallyDown() {
-        var down = new TreeSet<NodeId>();
+    public SortedSet<NodeId> initiallyDownNodes() {
+        var downNodes = new TreeSet<NodeId>();
         for (var step : new StepOrder(timeline).withKnownTimes()) {
             if (!(step.start() instanceof Step.At at) || at.time().compareTo(Duration.ZERO) > 0) {
                 continue;
@@ -233,13 +242,13 @@ public record Scenario(
                         .filter(downtime -> at.time().plus(downtime).compareTo(Duration.ZERO) <= 0)
                         .isPresent();
                 if (!restartsAtOnce) {
-                    down.addAll(fault.crashed());
+                    downNodes.addAll(fault.crashedNodes());
                 }
-                fault.restarted().forEach(down::remove);
+                fault.restartedNodes().forEach(downNodes::remove);
             } else if (step.action() instanceof OperatorAction.Replace replace) {
-                down.remove(replace.node());
+                downNodes.remove(replace.node());
             }
         }
-        return down;
+        return downNodes;
     }
 }

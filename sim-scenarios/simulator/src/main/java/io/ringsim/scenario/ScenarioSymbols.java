@@ -10,7 +10,6 @@ import io.ringsim.ring.Keyspace;
 import io.ringsim.ring.Location;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.Partitioner;
-import io.ringsim.ring.Token;
 import io.ringsim.setup.MembershipKind;
 import io.ringsim.setup.TableTraffic;
 import io.ringsim.verdict.Check;
@@ -19,7 +18,6 @@ import io.ringsim.yaml.Keys;
 import io.ringsim.yaml.Yaml;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -32,111 +30,60 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The symbol table of the scenario parser: the nodes, tokens and keyspaces declared so far. Later references are
- * validated against it.
+ * The symbol table of the scenario parser: the nodes, keyspaces, workloads and other names that a file has declared so far.
  *
- * <p>The reader of each section of a file records its result here, for the readers of the later sections. Until then, a
- * section has its default value. Not thread-safe.
+ * <p>{@link io.ringsim.file.ScenarioReader} reads the sections of a file in a fixed order, which is also the order of the
+ * methods here. The reader of each section records its result in this table, and the readers of later sections validate
+ * their references against it. A section that has not been read yet is empty. Not thread-safe.
  */
 public final class ScenarioSymbols {
-    private record TokenOwner(NodeId node, SourceSpan place) {}
+    /** The keys of a step whose values other steps and expectations can refer to. */
+    private static final List<String> IDENTIFYING_STEP_KEYS = List.of("name", "node", "do", "fault");
 
     private final Problems problems;
     private final List<Runnable> deferredChecks = new ArrayList<>();
 
-    /** The names that occur in steps with errors. */
-    private final Set<String> namesInInvalidSteps = new HashSet<>();
-
-    // The ring and its nodes.
-    private RingSpec ring = new RingSpec(Partitioner.MURMUR3, List.of());
     private MembershipKind membership = MembershipKind.CLUSTER;
-    private final Map<NodeId, SourceSpan> nodes = new LinkedHashMap<>();
-    private final Map<NodeId, Location> joiners = new LinkedHashMap<>();
-    private final Map<Token, TokenOwner> tokenOwners = new HashMap<>();
-
-    // The schema.
-    private List<String> keyspaceNames = List.of();
-    private List<String> systemKeyspaces = List.of();
-    private List<TableId> rowTables = List.of();
-    private List<TableId> sizedTables = List.of();
-    private Map<TableId, TableTraffic> traffic = Collections.emptyMap();
-
-    // The other sections.
     private List<String> drawnKeys = List.of();
+
+    private RingSpec ring = new RingSpec(Partitioner.MURMUR3, List.of());
+    private final Map<NodeId, SourceSpan> nodeDeclarations = new LinkedHashMap<>();
+    private final Map<NodeId, Location> joinerLocations = new LinkedHashMap<>();
+
+    private List<KeyspaceSpec> keyspaces = List.of();
+    private List<String> systemKeyspaceNames = List.of();
+
     private @Nullable Model model;
-    private @Nullable Model diskModel;
+    private @Nullable Model modelWithExplicitCapacities;
+
     private boolean hasClients;
     private List<Workload> workloads = List.of();
     private MetricTable metrics = MetricTable.BUILT_IN;
-    private final List<String> checks = new ArrayList<>(Check.titles());
+
     private List<Step> timeline = List.of();
+    private final Set<String> namesInInvalidSteps = new HashSet<>();
+    private final List<String> checkNames = new ArrayList<>(Check.titles());
 
     public ScenarioSymbols(Problems problems) {
         this.problems = problems;
     }
 
+    /** Returns the collector of the file's errors and warnings. */
     public Problems problems() {
         return problems;
     }
 
-    public void drawn(List<String> keys) {
-        drawnKeys = List.copyOf(keys);
-    }
-
-    /** Returns whether the seed chooses the value of a key, so that a placeholder will do. */
-    public boolean isDrawn(String key) {
-        return drawnKeys.contains(key);
-    }
-
-    public RingSpec ring() {
-        return ring;
-    }
-
-    public void setRing(RingSpec ring) {
-        this.ring = ring;
-    }
-
-    /** Returns the model, which is read before the timeline. */
-    public Model model() {
-        return Objects.requireNonNull(model);
-    }
-
-    public void setModel(Model model) {
-        this.model = model;
-    }
-
-    /** Returns the steps, which are read before the expectations. */
-    public List<Step> timeline() {
-        return timeline;
-    }
-
-    public void setTimeline(List<Step> steps) {
-        timeline = List.copyOf(steps);
-    }
-
-    /** Defers a check of a reference to a node, because a later step may declare that node. */
+    /** Defers the check of a reference, because a later step may declare the node that it names. */
     public void checkLater(Runnable check) {
         deferredChecks.add(check);
     }
 
-    /** Runs the deferred checks, once all nodes are declared. */
-    public void finish() {
+    /** Runs the checks that {@link #checkLater} has deferred. Call this once all sections have been read. */
+    public void runDeferredChecks() {
         deferredChecks.forEach(Runnable::run);
     }
 
-    public void keyspaces(List<KeyspaceSpec> specs, Profile profile) {
-        traffic = KeyspaceSpec.trafficOf(specs);
-        systemKeyspaces = profile.operations().rules().systemKeyspaces().stream()
-                .map(Keyspace::name)
-                .toList();
-        keyspaceNames = specs.stream().map(KeyspaceSpec::name).toList();
-        sizedTables = specs.stream()
-                .flatMap(spec -> spec.tables().stream().map(table -> new TableId(spec.name(), table.name())))
-                .toList();
-        rowTables = specs.stream()
-                .flatMap(spec -> spec.rowTables().stream().map(table -> new TableId(spec.name(), table.name())))
-                .toList();
-    }
+    // membership: and drawn:
 
     public void setMembership(MembershipKind membership) {
         this.membership = membership;
@@ -146,20 +93,83 @@ public final class ScenarioSymbols {
         return membership;
     }
 
-    /** Returns whether the nodes have a storage engine. A whole host has one even if no table has rows. */
-    public boolean storesRows() {
-        return !rowTables.isEmpty() || membership == MembershipKind.AKKA_CLUSTER;
+    public void setDrawnKeys(List<String> keys) {
+        drawnKeys = List.copyOf(keys);
+    }
+
+    /** Returns whether the value of a key is generated from the seed, so that the reader can use a placeholder. */
+    public boolean isDrawn(String key) {
+        return drawnKeys.contains(key);
+    }
+
+    // ring:, and the nodes that steps add to it
+
+    public void setRing(RingSpec ring) {
+        this.ring = ring;
+    }
+
+    /** Returns the initial ring. */
+    public RingSpec ring() {
+        return ring;
+    }
+
+    public List<String> datacenterNames() {
+        return ring.datacenters().stream().map(RingSpec.Datacenter::name).toList();
     }
 
     /**
-     * Reports a key that the scenario can use only on whole hosts, unless it has them.
+     * Validates the name of a datacenter, and returns it.
      *
-     * @param alternative the remedy that keeps the membership
+     * @throws MalformedTextException if no datacenter has that name
      */
-    public void requireWholeHosts(Keys keys, String key, String problem, String alternative) {
-        if (membership != MembershipKind.AKKA_CLUSTER) {
-            keys.error(key, problem, "use membership: akka-cluster, or " + alternative);
+    public String requireDatacenter(String name) {
+        if (!datacenterNames().contains(name)) {
+            throw new MalformedTextException("unknown datacenter " + name, ring.remedyForDatacenter(name));
         }
+        return name;
+    }
+
+    /** Declares a node. Reports an error and returns false if the name is already in use. */
+    public boolean addNode(NodeId node, SourceSpan place) {
+        SourceSpan firstPlace = nodeDeclarations.putIfAbsent(node, place);
+        if (firstPlace != null) {
+            problems.error(
+                    place, node + " is already defined in " + firstPlace.describe(), "give each node a unique name");
+        }
+        return firstPlace == null;
+    }
+
+    /** Records the location of a node that is not an initial member. */
+    public void setJoinerLocation(NodeId node, Location location) {
+        joinerLocations.put(node, location);
+    }
+
+    /** Returns the position in the file at which each node is declared. */
+    public Map<NodeId, SourceSpan> declarations() {
+        return Collections.unmodifiableMap(nodeDeclarations);
+    }
+
+    /** Returns whether the node belongs to the initial ring. */
+    public boolean isInitialMember(NodeId node) {
+        return ring.nodes().stream().anyMatch(member -> member.node().equals(node));
+    }
+
+    /** Returns the location of every node, in order of declaration. */
+    public Map<NodeId, Location> locations() {
+        var locations = new LinkedHashMap<NodeId, Location>();
+        ring.nodes().forEach(node -> locations.put(node.node(), node.location()));
+        locations.putAll(joinerLocations);
+        return locations;
+    }
+
+    /** Returns the racks of the initial ring, followed by the racks that joining nodes add. */
+    List<Location> racks() {
+        var racks = new LinkedHashSet<Location>();
+        for (var datacenter : ring.datacenters()) {
+            datacenter.racks().forEach(rack -> racks.add(new Location(datacenter.name(), rack)));
+        }
+        racks.addAll(joinerLocations.values());
+        return List.copyOf(racks);
     }
 
     /** Returns the processes of the nodes that are declared so far. */
@@ -167,17 +177,111 @@ public final class ScenarioSymbols {
         return new Processes(ring.hosting().nodesPerHost(), this::locations);
     }
 
-    /** Returns whether {@code keyspaces:} declares the table. */
+    /** Returns whether the name is {@code all}, a datacenter or a rack, and not also the name of a node. */
+    public boolean isGroup(String name) {
+        return new TargetResolver(this).isGroup(name);
+    }
+
+    /** Resolves the value of a key to a declared node, or reports an error and returns empty. */
+    public Optional<NodeId> resolveNode(Yaml value, String key) {
+        return new TargetResolver(this).resolveNode(value, key);
+    }
+
+    /** Resolves a node or a {@linkplain #isGroup group} to its nodes. Reports an error if there are none. */
+    public List<NodeId> resolveTarget(Yaml value, String key) {
+        return new TargetResolver(this).resolve(value, key);
+    }
+
+    /**
+     * Resolves a list of nodes and groups to their nodes, including the nodes that join later. Reports an error and returns
+     * empty if a target matches no node, or if two targets overlap.
+     */
+    public Optional<List<NodeId>> resolveTargets(Yaml value, String key) {
+        return new TargetResolver(this).resolveAll(value, key);
+    }
+
+    // keyspaces:
+
+    /** Records the declared keyspaces, and the system keyspaces of the profile. */
+    public void setKeyspaces(List<KeyspaceSpec> declaredKeyspaces, Profile profile) {
+        keyspaces = List.copyOf(declaredKeyspaces);
+        systemKeyspaceNames = profile.operations().rules().systemKeyspaces().stream()
+                .map(Keyspace::name)
+                .toList();
+    }
+
+    public List<String> keyspaceNames() {
+        return keyspaces.stream().map(KeyspaceSpec::name).toList();
+    }
+
+    public boolean isKeyspace(String name) {
+        return keyspaceNames().contains(name);
+    }
+
+    /** Returns the declared keyspaces, followed by the profile's other system keyspaces. */
+    public List<String> alterableKeyspaces() {
+        return Stream.concat(keyspaceNames().stream(), systemKeyspaceNames.stream())
+                .distinct()
+                .toList();
+    }
+
+    /** Returns whether the table is declared, either with rows or with only a size. */
     public boolean isTable(TableId table) {
-        return rowTables.contains(table) || sizedTables.contains(table);
+        return rowTables().contains(table)
+                || keyspaces.stream()
+                        .anyMatch(keyspace -> keyspace.sizedTableIds().contains(table));
     }
 
+    /** Returns the tables that store real rows, in order of declaration. */
     public List<TableId> rowTables() {
-        return rowTables;
+        return keyspaces.stream()
+                .flatMap(keyspace -> keyspace.rowTableIds().stream())
+                .toList();
     }
 
-    /** Records that the scenario has clients. The list is empty if the workloads are invalid. */
-    public void clients(List<Workload> validWorkloads) {
+    /** Returns whether the nodes have a storage engine. A whole host has one even if no table has rows. */
+    public boolean storesRows() {
+        return !rowTables().isEmpty() || membership == MembershipKind.AKKA_CLUSTER;
+    }
+
+    /** Returns the background traffic of each table that declares any. */
+    public Map<TableId, TableTraffic> traffic() {
+        return KeyspaceSpec.trafficOf(keyspaces);
+    }
+
+    public boolean hasBackgroundTraffic() {
+        return !traffic().isEmpty();
+    }
+
+    // model:
+
+    public void setModel(Model model) {
+        this.model = model;
+    }
+
+    /** Returns the model. It has no default, so only the readers of later sections may call this. */
+    public Model model() {
+        return Objects.requireNonNull(model);
+    }
+
+    /** Records a copy of the model in which each disk capacity that the file does not state is {@link Model.Disk#UNKNOWN}. */
+    public void setExplicitDiskCapacities(Model modelWithExplicitCapacities) {
+        this.modelWithExplicitCapacities = modelWithExplicitCapacities;
+    }
+
+    /** Returns whether the file states the capacity of the node's disk. */
+    public boolean hasDiskCapacity(NodeId node, Location location) {
+        if (modelWithExplicitCapacities == null) {
+            return false;
+        }
+        Model.Disk disk = modelWithExplicitCapacities.forNode(node, location).disk();
+        return disk.capacityOf(node) != Model.Disk.UNKNOWN;
+    }
+
+    // workloads: and metrics:
+
+    /** Records that the scenario has clients. The list lacks the workloads that have errors. */
+    public void setWorkloads(List<Workload> validWorkloads) {
         hasClients = true;
         workloads = List.copyOf(validWorkloads);
     }
@@ -186,174 +290,49 @@ public final class ScenarioSymbols {
         return workloads;
     }
 
+    /** Returns whether the file declares workloads, even if all of them are invalid. */
     public boolean hasClients() {
         return hasClients;
     }
 
-    /** Returns the built-in metrics and those of the scenario's plug-ins, which are read before the timeline. */
+    void setMetrics(MetricTable metrics) {
+        this.metrics = metrics;
+    }
+
+    /** Returns the built-in metrics and the metrics of the scenario's plug-ins. */
     public MetricTable metrics() {
         return metrics;
     }
 
-    void setMetrics(MetricTable table) {
-        metrics = table;
+    // timeline: and invariants:
+
+    public void setTimeline(List<Step> steps) {
+        timeline = List.copyOf(steps);
     }
 
-    void addCheck(String name) {
-        checks.add(name);
-    }
-
-    /** Returns the names of the built-in checks and the custom invariants. */
-    public List<String> checks() {
-        return List.copyOf(checks);
-    }
-
-    public List<String> datacenters() {
-        return ring.datacenters().stream().map(RingSpec.Datacenter::name).toList();
-    }
-
-    /**
-     * Returns the name of a declared datacenter.
-     *
-     * @throws MalformedTextException if no datacenter has that name
-     */
-    public String datacenter(String name) {
-        if (!datacenters().contains(name)) {
-            throw new MalformedTextException("unknown datacenter " + name, ring.remedyForDatacenter(name));
-        }
-        return name;
-    }
-
-    public boolean isKeyspace(String name) {
-        return keyspaceNames.contains(name);
-    }
-
-    public List<String> keyspaceNames() {
-        return keyspaceNames;
-    }
-
-    /** Returns the declared keyspaces, followed by the profile's other system keyspaces. */
-    public List<String> alterableKeyspaces() {
-        return Stream.concat(keyspaceNames.stream(), systemKeyspaces.stream())
-                .distinct()
-                .toList();
-    }
-
-    public boolean isMember(NodeId node) {
-        return ring.nodes().stream().anyMatch(member -> member.node().equals(node));
-    }
-
-    /** Declares a node. Reports an error and returns false if the name is already in use. */
-    public boolean addNode(NodeId node, SourceSpan place) {
-        SourceSpan firstPlace = nodes.putIfAbsent(node, place);
-        if (firstPlace != null) {
-            problems.error(
-                    place, node + " is already defined in " + firstPlace.describe(), "give each node a unique name");
-        }
-        return firstPlace == null;
-    }
-
-    /** Returns the position at which each node is declared. */
-    public Map<NodeId, SourceSpan> declarations() {
-        return Collections.unmodifiableMap(nodes);
+    public List<Step> timeline() {
+        return timeline;
     }
 
     /** Records the names in a step that has an error, so that references to them cause no further errors. */
-    public void invalidStep(Keys step) {
-        Stream.of("name", "node", "do", "fault")
-                .forEach(key -> step.peekText(key).ifPresent(namesInInvalidSteps::add));
+    public void recordInvalidStep(Keys step) {
+        for (String key : IDENTIFYING_STEP_KEYS) {
+            step.peekText(key).ifPresent(namesInInvalidSteps::add);
+        }
     }
 
-    /** Returns whether a node, or the name or label of a step, may refer to a step that has an error. */
+    /** Returns whether the name of a node or step, or a label such as {@code bootstrap n7}, may refer to an invalid step. */
     public boolean isInInvalidStep(String name) {
-        return namesInInvalidSteps.contains(name)
-                || namesInInvalidSteps.contains(name.substring(name.lastIndexOf(' ') + 1));
+        String lastWord = name.substring(name.lastIndexOf(' ') + 1);
+        return namesInInvalidSteps.contains(name) || namesInInvalidSteps.contains(lastWord);
     }
 
-    /** Resolves a YAML value to a declared node, or reports an error and returns empty. */
-    public Optional<NodeId> node(Yaml value, String key) {
-        return new TargetResolver(this).resolveNode(value, key);
+    void addCheck(String name) {
+        checkNames.add(name);
     }
 
-    /** Records the location of a node that is not an initial member. */
-    public void locate(NodeId node, Location location) {
-        joiners.put(node, location);
-    }
-
-    /** Returns the location of every node, in order of declaration. */
-    public Map<NodeId, Location> locations() {
-        var locations = new LinkedHashMap<NodeId, Location>();
-        ring.nodes().forEach(node -> locations.put(node.node(), node.location()));
-        locations.putAll(joiners);
-        return locations;
-    }
-
-    /** Returns the racks of the initial ring, followed by those that joining nodes add. */
-    List<Location> racks() {
-        var racks = new LinkedHashSet<Location>();
-        for (var datacenter : ring.datacenters()) {
-            datacenter.racks().forEach(rack -> racks.add(new Location(datacenter.name(), rack)));
-        }
-        racks.addAll(joiners.values());
-        return List.copyOf(racks);
-    }
-
-    /** Returns whether the name is {@code all}, a datacenter or a rack, and not also the name of a node. */
-    public boolean isGroup(String name) {
-        return new TargetResolver(this).isGroup(name);
-    }
-
-    /**
-     * Resolves nodes, datacenters, racks and {@code all} to their nodes, including those that join later. Reports an error
-     * and returns empty if a target matches no node, or if two targets overlap.
-     */
-    public Optional<List<NodeId>> targets(Yaml value, String key) {
-        return new TargetResolver(this).resolveAll(value, key);
-    }
-
-    /** Resolves a single target. Reports an error if the result is empty. */
-    public List<NodeId> target(Yaml value, String key) {
-        return new TargetResolver(this).resolve(value, key);
-    }
-
-    /**
-     * Parses a token and assigns it to the node. Reports an error and returns empty if the token is invalid or already
-     * assigned.
-     */
-    public Optional<Token> token(Yaml value, NodeId node, Partitioner partitioner) {
-        Optional<Token> token = Keys.read(value, "token", partitioner::parse, problems);
-        if (token.isEmpty()) {
-            return token;
-        }
-        TokenOwner owner = tokenOwners.putIfAbsent(token.get(), new TokenOwner(node, value.place()));
-        if (owner == null) {
-            return token;
-        }
-
-        var ownerName = owner.node().equals(node) ? "this node" : owner.node().value();
-        problems.error(
-                value.place(),
-                "token " + token.get() + " is already assigned to " + ownerName + ", in "
-                        + owner.place().describe(),
-                "each token belongs to one node");
-        return Optional.empty();
-    }
-
-    public boolean hasBackgroundTraffic() {
-        return !traffic.isEmpty();
-    }
-
-    /** Returns the traffic of each table that declares any. */
-    public Map<TableId, TableTraffic> traffic() {
-        return traffic;
-    }
-
-    /** Records a model that has only the disk capacities that the scenario gives. */
-    public void setDisks(Model model) {
-        diskModel = model;
-    }
-
-    public boolean hasDiskCapacity(NodeId node, Location location) {
-        return diskModel != null && diskModel.of(node, location).disk().capacityOf(node) != Model.Disk.UNKNOWN;
+    /** Returns the names of the built-in checks and the custom invariants. */
+    public List<String> checkNames() {
+        return List.copyOf(checkNames);
     }
 }

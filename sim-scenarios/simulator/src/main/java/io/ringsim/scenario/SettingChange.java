@@ -32,16 +32,16 @@ public record SettingChange(List<NodeId> nodes, SortedMap<String, String> values
     }
 
     @Override
-    public Optional<String> problem(List<Step> timeline) {
+    public Optional<String> findProblem(List<Step> timeline) {
         return Optional.empty();
     }
 
     public Tuning applyTo(Tuning tuning) {
-        var changed = tuning;
+        var changedTuning = tuning;
         for (var setting : SettingTable.changeableAtRunTime()) {
-            changed = apply(setting, changed);
+            changedTuning = apply(setting, changedTuning);
         }
-        return changed;
+        return changedTuning;
     }
 
     private <T> Tuning apply(Setting<T> setting, Tuning tuning) {
@@ -52,9 +52,10 @@ public record SettingChange(List<NodeId> nodes, SortedMap<String, String> values
     /** Writes the YAML keys of this step, except {@code do:}. */
     public void write(InlineYaml step) {
         if (!nodes.isEmpty()) {
-            var names =
-                    nodes.stream().map(node -> YamlText.quoted(node.value())).toList();
-            step.put("node", YamlText.list(2, names));
+            var names = nodes.stream()
+                    .map(node -> YamlText.quoteIfNeeded(node.value()))
+                    .toList();
+            step.put("node", YamlText.list(/* depth= */ 2, names));
         }
         values.forEach(step::put);
     }

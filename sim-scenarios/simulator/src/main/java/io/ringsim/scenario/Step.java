@@ -21,7 +21,7 @@ public record Step(Start start, Action action, Optional<Duration> retry, Optiona
 
     /** Creates a step without a name. */
     public Step(Start start, Action action, Optional<Duration> retry) {
-        this(start, action, retry, Optional.empty(), false);
+        this(start, action, retry, Optional.empty(), /* ifPresent= */ false);
     }
 
     /** Creates a step without retries. */
@@ -29,12 +29,14 @@ public record Step(Start start, Action action, Optional<Duration> retry, Optiona
         this(start, action, Optional.empty());
     }
 
-    public Step with(Action other) {
-        return new Step(start, other, retry, name, ifPresent);
+    /** Returns a copy with another action. */
+    public Step with(Action newAction) {
+        return new Step(start, newAction, retry, name, ifPresent);
     }
 
-    public Step with(Start other) {
-        return new Step(other, action, retry, name, ifPresent);
+    /** Returns a copy with another trigger. */
+    public Step with(Start newStart) {
+        return new Step(newStart, action, retry, name, ifPresent);
     }
 
     /** Returns the step's name or, without one, a text such as {@code decommission n4} or {@code partition}. */
@@ -62,7 +64,7 @@ public record Step(Start start, Action action, Optional<Duration> retry, Optiona
         String name();
 
         /** Returns the reason why this action can have no effect in the given timeline, or empty if it is valid. */
-        Optional<String> problem(List<Step> timeline);
+        Optional<String> findProblem(List<Step> timeline);
     }
 
     /** The trigger of a step. A condition is evaluated from the start of the run, and triggers its step only once. */
@@ -95,7 +97,7 @@ public record Step(Start start, Action action, Optional<Duration> retry, Optiona
             implements Relative {
         /** Creates a trigger that waits for the ring. */
         public After(String step, Duration delay, Optional<Condition> guard) {
-            this(step, delay, guard, true);
+            this(step, delay, guard, /* waitsForRing= */ true);
         }
     }
 

@@ -11,11 +11,15 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** The dependencies among the steps of a timeline. Steps are identified by their index. */
+/**
+ * The dependencies among the steps of a timeline. Steps are identified by their index. Consecutive entries with the
+ * same name are the parts of one step, such as the restarts of a rolling restart.
+ */
 public final class StepOrder {
 
     /** The steps with an index from {@code from}, inclusive, to {@code to}, exclusive. */
     public record Range(int from, int to) {
+        /** Returns whether the set has the index of every step in this range. */
         public boolean isIn(BitSet steps) {
             return steps.nextClearBit(from) >= to;
         }
@@ -38,7 +42,10 @@ public final class StepOrder {
         return first.to() == next.from() ? new Range(first.from(), next.to()) : first;
     }
 
-    /** A step may refer to a later one, so the passes repeat until one resolves no further step. */
+    /**
+     * Computes the earliest start of each step. A step may refer to a later one, so the passes over the timeline repeat
+     * until a pass resolves no further step.
+     */
     private void resolveEarliestStarts() {
         var resolvedSteps = new BitSet();
         int resolvedCount;
@@ -60,7 +67,7 @@ public final class StepOrder {
         if (!(start instanceof Step.Relative relative)) {
             return Optional.of(start.earliest());
         }
-        return awaitedBy(index)
+        return stepsAwaitedBy(index)
                 .filter(range -> range.isIn(resolvedSteps))
                 .map(range -> earliestStart(range.to() - 1).orElseThrow().plus(relative.delay()));
     }
@@ -74,7 +81,7 @@ public final class StepOrder {
      * Returns the steps whose start or end triggers the given one. A part that refers to its own step awaits the earlier
      * parts. Empty if the trigger is not relative, or refers to no step.
      */
-    public Optional<Range> awaitedBy(int index) {
+    public Optional<Range> stepsAwaitedBy(int index) {
         if (!(steps.get(index).start() instanceof Step.Relative relative)) {
             return Optional.empty();
         }
@@ -82,15 +89,15 @@ public final class StepOrder {
         if (isPrevious && index == 0) {
             return Optional.empty();
         }
-        var other = isPrevious ? partsOf(index - 1) : partsByName.get(relative.step());
-        if (other == null) {
+        var referencedParts = isPrevious ? partsOf(index - 1) : partsByName.get(relative.step());
+        if (referencedParts == null) {
             return Optional.empty();
         }
-        boolean isOwn = other.from() < index && index < other.to();
+        boolean isSelfReference = referencedParts.from() < index && index < referencedParts.to();
         if (relative instanceof Step.After) {
-            return Optional.of(isOwn ? new Range(other.from(), index) : other);
+            return Optional.of(isSelfReference ? new Range(referencedParts.from(), index) : referencedParts);
         }
-        int first = isOwn && isPrevious ? index - 1 : other.from();
+        int first = isSelfReference && isPrevious ? index - 1 : referencedParts.from();
         return Optional.of(new Range(first, first + 1));
     }
 
@@ -99,40 +106,53 @@ public final class StepOrder {
         return Optional.ofNullable(earliestStarts.get(index));
     }
 
-    /** Returns the steps, with a fixed time for each that starts with a step that has a fixed time. */
+    /**
+     * Returns the steps, in which a {@link Step.With} trigger is replaced by a fixed time wherever that time is known.
+     * It is known if the trigger has no guard, and refers to a step that has a fixed time.
+     */
     public List<Step> withKnownTimes() {
-        var timed = new ArrayList<>(steps);
-        for (int i = 0; i < timed.size(); i++) {
-            if (timed.get(i).start() instanceof Step.With with
-                    && with.guard().isEmpty()
-                    && timed.get(awaitedBy(i).orElseThrow().from()).start() instanceof Step.At at) {
-                timed.set(i, timed.get(i).with(new Step.At(at.time().plus(with.delay()))));
+        var timedSteps = new ArrayList<>(steps);
+        for (int i = 0; i < timedSteps.size(); i++) {
+            if (!(timedSteps.get(i).start() instanceof Step.With with)
+                    || with.guard().isPresent()) {
+                continue;
+            }
+            Step awaitedStep = timedSteps.get(stepsAwaitedBy(i).orElseThrow().from());
+            if (awaitedStep.start() instanceof Step.At at) {
+                timedSteps.set(i, timedSteps.get(i).with(new Step.At(at.time().plus(with.delay()))));
             }
         }
-        return timed;
+        return timedSteps;
     }
 
     /** Returns the steps with the given ascending indexes. A step that depends only on omitted steps inherits their trigger. */
-    public List<Step> only(List<Integer> indexes) {
-        var kept = new TreeSet<>(indexes);
+    public List<Step> retainSteps(List<Integer> indexes) {
+        var keptIndexes = new TreeSet<>(indexes);
         return indexes.stream()
-                .map(index -> steps.get(index).with(inheritedStart(index, kept)))
+                .map(index -> steps.get(index).with(inheritedStart(index, keptIndexes)))
                 .toList();
     }
 
     /** Follows the references of a step through the omitted steps, and returns the first trigger that remains valid. */
-    private Step.Start inheritedStart(int index, SortedSet<Integer> kept) {
+    private Step.Start inheritedStart(int index, SortedSet<Integer> keptIndexes) {
         var parts = partsOf(index);
-        boolean isFirstPart = kept.subSet(Math.min(parts.from(), index), index).isEmpty();
-        int source = isFirstPart ? parts.from() : index;
-        while (earliestStarts.containsKey(source) && steps.get(source).start() instanceof Step.Relative relative) {
-            var awaited = awaitedBy(source).orElseThrow();
-            var whole = isFirstPart || !relative.step().equals(Step.PREVIOUS) ? partsOf(awaited.from()) : awaited;
-            if (!kept.subSet(whole.from(), whole.to()).isEmpty()) {
+        boolean isFirstKeptPart =
+                keptIndexes.subSet(Math.min(parts.from(), index), index).isEmpty();
+        int sourceIndex = isFirstKeptPart ? parts.from() : index;
+        while (earliestStarts.containsKey(sourceIndex)
+                && steps.get(sourceIndex).start() instanceof Step.Relative relative) {
+            var awaitedRange = stepsAwaitedBy(sourceIndex).orElseThrow();
+            // For a later part, "previous" means only the parts before it. Any other reference means a whole step.
+            boolean refersToWholeStep = isFirstKeptPart || !relative.step().equals(Step.PREVIOUS);
+            var referencedRange = refersToWholeStep ? partsOf(awaitedRange.from()) : awaitedRange;
+            boolean isReferenceKept = !keptIndexes
+                    .subSet(referencedRange.from(), referencedRange.to())
+                    .isEmpty();
+            if (isReferenceKept) {
                 break;
             }
-            source = whole.from();
+            sourceIndex = referencedRange.from();
         }
-        return steps.get(source).start();
+        return steps.get(sourceIndex).start();
     }
 }

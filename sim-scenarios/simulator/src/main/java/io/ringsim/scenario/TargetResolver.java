@@ -134,7 +134,8 @@ final class TargetResolver {
         }
 
         var names = symbols.declarations().keySet().stream().map(NodeId::value).toList();
-        if (names.size() <= MAX_LISTED_NODES || Suggestion.closest(name, names).isPresent()) {
+        if (names.size() <= MAX_LISTED_NODES
+                || Suggestion.findClosest(name, names).isPresent()) {
             return Suggestion.remedy(name, names);
         }
         return "the scenario has " + names.size() + " nodes, " + names.get(0) + " to " + names.get(names.size() - 1);

@@ -27,10 +27,10 @@ public final class EvenTokens {
     /**
      * Returns evenly spaced tokens in ascending order, or empty if the partitioner's tokens are not numeric.
      *
-     * @param datacenter the index of the datacenter, which offsets the tokens slightly so that datacenters do not
+     * @param datacenterIndex the index of the datacenter, which offsets the tokens slightly so that datacenters do not
      *     collide
      */
-    public static Optional<List<Token>> of(Partitioner partitioner, int count, int datacenter) {
+    public static Optional<List<Token>> of(Partitioner partitioner, int count, int datacenterIndex) {
         BigInteger first;
         BigInteger ringSize;
         if (partitioner == Partitioner.MURMUR3) {
@@ -42,7 +42,7 @@ public final class EvenTokens {
         } else {
             return Optional.empty();
         }
-        BigInteger start = first.add(DATACENTER_OFFSET.multiply(BigInteger.valueOf(datacenter)));
+        BigInteger start = first.add(DATACENTER_OFFSET.multiply(BigInteger.valueOf(datacenterIndex)));
         var tokens = new ArrayList<Token>();
         for (int i = 0; i < count; i++) {
             BigInteger step = ringSize.multiply(BigInteger.valueOf(i)).divide(BigInteger.valueOf(count));
@@ -55,7 +55,8 @@ public final class EvenTokens {
      * Distributes evenly spaced tokens among nodes. The racks take turns, so ownership is balanced for any replication
      * factor. Within a rack the order is random, so that each token of a node has other neighbors.
      */
-    static Map<NodeId, List<Token>> balanced(Partitioner partitioner, List<Demand> members, RandomGenerator random) {
+    static Map<NodeId, List<Token>> distribute(Partitioner partitioner, List<Demand> members, RandomGenerator random) {
+        // Order the tokens within each rack: the i-th token of a node gets a random place in the i-th part of the ring.
         var racks = new LinkedHashMap<Location, List<Slot>>();
         for (var member : members) {
             var rack = racks.computeIfAbsent(member.location(), any -> new ArrayList<>());
@@ -64,6 +65,7 @@ public final class EvenTokens {
             }
         }
 
+        // Space each rack's tokens evenly, and shift each rack a little further so that the racks alternate.
         var slots = new ArrayList<Slot>();
         double offset = 0;
         for (var rack : racks.values()) {
@@ -75,7 +77,9 @@ public final class EvenTokens {
         }
         slots.sort(Comparator.comparingDouble(Slot::position));
 
-        var tokens = of(partitioner, slots.size(), 0).orElseThrow().iterator();
+        var tokens = of(partitioner, slots.size(), /* datacenterIndex= */ 0)
+                .orElseThrow()
+                .iterator();
         var byNode = new HashMap<NodeId, List<Token>>();
         for (var slot : slots) {
             byNode.computeIfAbsent(slot.node(), any -> new ArrayList<>()).add(tokens.next());

@@ -13,6 +13,7 @@ import org.apiguardian.api.API;
  */
 @API(status = API.Status.EXPERIMENTAL)
 public record RequestRate(List<Stage> stages) {
+    private static final double NANOS_PER_SECOND = 1_000_000_000.0;
     /**
      * A period in which the rate changes linearly.
      *
@@ -85,17 +86,17 @@ public record RequestRate(List<Stage> stages) {
             var end = start.plus(stage.length);
             if (time.compareTo(end) < 0) {
                 return requests
-                        + (stage.from + at(time)) / 2 * time.minus(start).toNanos() / 1e9;
+                        + (stage.from + at(time)) / 2 * time.minus(start).toNanos() / NANOS_PER_SECOND;
             }
-            requests += (stage.from + stage.to) / 2 * stage.length.toNanos() / 1e9;
+            requests += (stage.from + stage.to) / 2 * stage.length.toNanos() / NANOS_PER_SECOND;
             start = end;
         }
-        return requests + at(time) * time.minus(start).toNanos() / 1e9;
+        return requests + at(time) * time.minus(start).toNanos() / NANOS_PER_SECOND;
     }
 
     /** {@return the first end of a stage after a time, or empty if the rate stays as it is} */
     @API(status = API.Status.INTERNAL)
-    public Optional<Duration> nextStage(Duration time) {
+    public Optional<Duration> nextStageEnd(Duration time) {
         var end = Duration.ZERO;
         for (var stage : stages) {
             end = end.plus(stage.length);
@@ -120,6 +121,8 @@ public record RequestRate(List<Stage> stages) {
      */
     @API(status = API.Status.INTERNAL)
     public Optional<Duration> advance(Duration since, double nanosAtPeak) {
+        // Rates are fractions of the peak here, so the area under the rate curve is measured in nanoseconds at peak
+        // rate.
         double peak = peak();
         double remainingNanos = nanosAtPeak;
         var time = since;
@@ -127,20 +130,23 @@ public record RequestRate(List<Stage> stages) {
         for (var stage : stages) {
             end = end.plus(stage.length);
             if (time.compareTo(end) < 0) {
-                double first = at(time) / peak;
-                double last = stage.to / peak;
-                double span = (double) end.minus(time).toNanos();
-                double area = (first + last) / 2 * span;
+                double startRate = at(time) / peak;
+                double endRate = stage.to / peak;
+                double spanNanos = (double) end.minus(time).toNanos();
+                double area = (startRate + endRate) / 2 * spanNanos;
                 if (remainingNanos < area) {
                     // The rate is linear in time, so its square is linear in the number of requests.
-                    double finalRate = Math.sqrt(first * first + (last * last - first * first) * remainingNanos / area);
-                    return Optional.of(time.plusNanos((long) (2 * remainingNanos / (first + finalRate))));
+                    double finalRate = Math.sqrt(startRate * startRate
+                            + (endRate * endRate - startRate * startRate) * remainingNanos / area);
+                    return Optional.of(time.plusNanos((long) (2 * remainingNanos / (startRate + finalRate))));
                 }
                 remainingNanos -= area;
                 time = end;
             }
         }
-        double last = at(end);
-        return last == 0 ? Optional.empty() : Optional.of(time.plusNanos((long) (remainingNanos * (peak / last))));
+        double endRate = at(end);
+        return endRate == 0
+                ? Optional.empty()
+                : Optional.of(time.plusNanos((long) (remainingNanos * (peak / endRate))));
     }
 }

@@ -53,10 +53,10 @@ public record RingDesign(
     /** The number of initial members that are seeds. */
     public static final int SEEDS = 3;
 
-    /** The number of SSTables that {@link #sizes} assumes for a row table on each member. */
+    /** The number of SSTables that {@link #sizedTables} assumes for a row table on each member. */
     private static final int ROW_SSTABLES = 3;
 
-    /** The number of parts into which a range is split, twice, to obtain a negligible sliver. */
+    /** A range is split into this many parts, and the first part is split again, to obtain a negligible sliver. */
     private static final int SLIVERS = 10_000;
 
     /** An initial member of the ring. Immutable. */
@@ -82,9 +82,15 @@ public record RingDesign(
             SortedMap<NodeId, InitialFiles> files,
             TableTraffic traffic,
             boolean needsCleanup) {
-        /** Creates a size-tiered table with so many SSTables on each member, and without background traffic. */
+        /** Creates a size-tiered table with the given number of SSTables on each member, and without background traffic. */
         public Table(TableId id, SortedMap<NodeId, Long> bytes, int sstables) {
-            this(id, bytes, TableShape.DEFAULTS.withSstables(sstables), new TreeMap<>(), TableTraffic.NONE, false);
+            this(
+                    id,
+                    bytes,
+                    TableShape.DEFAULTS.withSstables(sstables),
+                    new TreeMap<>(),
+                    TableTraffic.NONE,
+                    /* needsCleanup= */ false);
         }
 
         /** Creates a table with an immutable copy of the sizes. */
@@ -117,7 +123,8 @@ public record RingDesign(
 
         /** Returns the table's schema. */
         public TableMetadata metadata() {
-            return TableMetadata.standard(id).with(TableOptions.defaults().withGcGrace(gcGrace));
+            return TableMetadata.standard(id)
+                    .withOptions(TableOptions.defaults().withGcGrace(gcGrace));
         }
 
         /**
@@ -190,24 +197,24 @@ public record RingDesign(
      * {@return all tables as size-only tables} The size of a row table is estimated from each member's effective
      * ownership.
      */
-    public List<Table> sizes() {
+    public List<Table> sizedTables() {
         if (!hasRows()) {
             return tables;
         }
         var ring = ring();
-        var sizes = new ArrayList<>(tables);
+        var sizedTables = new ArrayList<>(tables);
         for (var keyspace : keyspaces) {
-            var owned = ring.ownership(keyspace.replication());
+            var shareByNode = ring.ownership(keyspace.replication());
             for (var table : rowTables) {
                 if (table.id().keyspace().equals(keyspace.name())) {
                     double tableBytes = table.rows() * (table.rowBytes() * COMPRESSION_RATIO + ROW_OVERHEAD);
                     var bytes = new TreeMap<NodeId, Long>();
-                    owned.forEach((node, share) -> bytes.put(node, Math.round(tableBytes * share)));
-                    sizes.add(new Table(table.id(), bytes, ROW_SSTABLES));
+                    shareByNode.forEach((node, share) -> bytes.put(node, Math.round(tableBytes * share)));
+                    sizedTables.add(new Table(table.id(), bytes, ROW_SSTABLES));
                 }
             }
         }
-        return sizes;
+        return sizedTables;
     }
 
     /** {@return the token ring of the initial members} */
@@ -222,7 +229,7 @@ public record RingDesign(
     /**
      * Returns whether a table starts without data on every member.
      *
-     * @return true if the ring is size-only and no member has any bytes of the table
+     * @return true if the table has no real rows, and no member has any bytes of it
      */
     public boolean isEmpty(TableId table) {
         return !hasRows(table)
@@ -258,17 +265,17 @@ public record RingDesign(
      *
      * @param variant see {@link TableLayout#VARIANTS}
      */
-    public SortedMap<NodeId, SizedStore> stores(int variant) {
+    public SortedMap<NodeId, SizedStore> createStores(int variant) {
         var ring = ring();
         var layouts = layouts();
         var stores = new TreeMap<NodeId, SizedStore>();
         for (var member : members) {
             var node = member.node();
-            var owned = new HashMap<String, Coverage>();
+            var rangesByKeyspace = new HashMap<String, Coverage>();
             var nodeTables = new TreeMap<TableId, SizedTable>();
             for (int i = 0; i < tables.size(); i++) {
                 var table = tables.get(i);
-                var ranges = owned.computeIfAbsent(
+                var ranges = rangesByKeyspace.computeIfAbsent(
                         table.id().keyspace(),
                         keyspace -> Coverage.of(replicationOf(keyspace).rangesOf(ring, node)));
                 var data = SizedData.of(ranges, WriteTimes.PAST, table.bytes().getOrDefault(node, 0L));
@@ -302,11 +309,11 @@ public record RingDesign(
                 member.node(),
                 member.location(),
                 generation,
-                1,
+                /* version= */ 1,
                 Status.NORMAL,
                 member.tokens(),
-                List.of(),
-                NodeSettings.schemaOf(keyspaces),
+                /* movingTo= */ List.of(),
+                NodeSettings.schemaVersionOf(keyspaces),
                 load);
     }
 }

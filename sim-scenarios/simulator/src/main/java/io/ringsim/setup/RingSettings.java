@@ -74,13 +74,18 @@ public record RingSettings(
         return SettingTable.COMPACTION_THROUGHPUT.with(tuning, profile.compactionThroughput());
     }
 
+    /**
+     * Returns the gossip settings without seeds, which the ring adds. The releases since 3.11 differ in their wire format, and
+     * in the number of ring delays after which they evict a silent joining node.
+     */
     private static GossipSettings gossipOf(Profile profile) {
+        String release = profile + ".0";
         return switch (profile) {
             case V0_6 -> GossipSettings.profile06(List.of());
             case V2_1 -> GossipSettings.profile21(List.of());
-            case V3_11 -> GossipSettings.ofRelease(profile + ".0", WireFormat.V2_1, 1, List.of());
-            case V4_0 -> GossipSettings.ofRelease(profile + ".0", WireFormat.V4_1, 2, List.of());
-            case V5_0 -> GossipSettings.ofRelease(profile + ".0", WireFormat.V4_1, 10, List.of());
+            case V3_11 -> GossipSettings.ofRelease(release, WireFormat.V2_1, /* failedBootstrapDelays= */ 1, List.of());
+            case V4_0 -> GossipSettings.ofRelease(release, WireFormat.V4_1, /* failedBootstrapDelays= */ 2, List.of());
+            case V5_0 -> GossipSettings.ofRelease(release, WireFormat.V4_1, /* failedBootstrapDelays= */ 10, List.of());
             case V4_1, RINGSIM -> GossipSettings.profile41(List.of());
         };
     }
@@ -113,10 +118,10 @@ public record RingSettings(
     }
 
     /**
-     * Returns a copy of a profile's settings with the node settings that a user has set by key. A profile without
-     * consistent range movement cannot gain it.
+     * Returns a copy with the tuning that a user has configured, and with the storage settings that follow from it.
+     * Consistent range movement stays off if these settings have it off.
      */
-    public RingSettings tuned(Tuning other) {
+    public RingSettings withUserTuning(Tuning other) {
         var operations = other.operations();
         boolean isStrict = operations().consistentRangeMovement() && operations.consistentRangeMovement();
         var newTuning = other.with(other.streamingInEffect()).with(operations.withConsistentRangeMovement(isStrict));

@@ -21,12 +21,12 @@ public record ServiceCosts(
         int cores, Latency request, Duration perMebibyte, Duration perRewrittenMebibyte, long iops, long readBytes) {
     /** The defaults: 8 cores, 200 us per request, 500 us per streamed MiB, 25 ms per rewritten MiB, 50,000 IOPS, and 16 KiB per read. */
     public static final ServiceCosts DEFAULTS = new ServiceCosts(
-            8,
+            /* cores= */ 8,
             new Latency.Constant(Duration.ofNanos(200_000)),
             Duration.ofNanos(500_000),
             TableShape.USUAL_REWRITE,
-            50_000,
-            16 << 10);
+            /* iops= */ 50_000,
+            /* readBytes= */ 16 << 10);
 
     private static final int MEBIBYTE = 1 << 20;
 
@@ -69,7 +69,7 @@ public record ServiceCosts(
         return new ServiceCosts(cores, request, perMebibyte, perMebibyte, iops, readBytes);
     }
 
-    /** Returns the factor by which the CPU time of a read grows if it visits so many SSTables. */
+    /** Returns the factor by which the CPU time of a read grows if it visits the given number of SSTables. */
     public static double readCpuFactor(double sstables) {
         return 1 + (sstables - 1) * CPU_PER_SSTABLE;
     }

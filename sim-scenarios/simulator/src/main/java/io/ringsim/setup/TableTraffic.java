@@ -13,7 +13,8 @@ import io.ringsim.client.ConsistencyLevel;
  */
 public record TableTraffic(RequestRate reads, RequestRate writes, int rowBytes, ConsistencyLevel level) {
     /** No requests, with the defaults of a scenario file: rows of 1 KiB, and LOCAL_QUORUM. */
-    public static final TableTraffic NONE = new TableTraffic(0, 0, 1 << 10, ConsistencyLevel.LOCAL_QUORUM);
+    public static final TableTraffic NONE =
+            new TableTraffic(/* reads= */ 0, /* writes= */ 0, /* rowBytes= */ 1 << 10, ConsistencyLevel.LOCAL_QUORUM);
 
     /**
      * Validates the components.

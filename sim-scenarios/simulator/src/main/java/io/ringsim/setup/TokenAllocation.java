@@ -27,6 +27,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The assignment of tokens to successive nodes by a {@link TokenAllocator}. Not thread-safe. */
 public final class TokenAllocation {
+    /** The allocator that chooses uniformly random tokens. */
     public static final TokenAllocator RANDOM = new RandomTokens();
 
     public static final PluginKind<TokenAllocator> KIND =
@@ -40,14 +41,16 @@ public final class TokenAllocation {
     private final List<Keyspace> keyspaces;
     private final Randomness randomness;
 
-    /** The members that have been added since {@link #ring()} last built the ring. */
+    /** The members that have been added since the last call of {@link #mergedRing}. */
     private final Map<NodeId, TokenRing.Member> unmergedMembers = new TreeMap<>();
 
     /** The tokens that are owned or reserved. */
     private final Set<Token> takenTokens = new HashSet<>();
 
     private final Set<Token> ownedTokens = new HashSet<>();
+    /** The tokens that {@link #balanceIfLarge} has prepared for the members that have not been added yet. */
     private Map<NodeId, List<Token>> balancedTokens = new HashMap<>();
+
     private TokenRing ring;
 
     /** The incrementally updated ring of Cassandra's allocator, or null if it must be built again. */
@@ -64,7 +67,10 @@ public final class TokenAllocation {
         this.ring = TokenRing.empty(partitioner);
     }
 
-    /** Returns an allocation for nodes that are members from the start, which no rack layout can prevent from joining. */
+    /**
+     * Returns an allocation for the initial members. Unlike joining nodes, they get tokens even if Cassandra's
+     * allocator would reject their rack layout.
+     */
     public static TokenAllocation ofInitialRing(
             TokenAllocator allocator, Partitioner partitioner, List<Keyspace> keyspaces, long seed) {
         return new TokenAllocation(
@@ -79,14 +85,14 @@ public final class TokenAllocation {
     }
 
     /**
-     * Prepares {@link EvenTokens#balanced} tokens for {@link #allocate}, if there are too many initial members for
+     * Prepares {@link EvenTokens#distribute} tokens for {@link #allocate}, if there are too many initial members for
      * Cassandra's allocator. Returns whether it did.
      */
     public boolean balanceIfLarge(List<Demand> members) {
         if (allocator instanceof CassandraTokenAllocator
                 && !partitioner.preservesOrder()
                 && members.size() > CASSANDRA_NODES_MAX) {
-            balancedTokens = EvenTokens.balanced(partitioner, members, randomness.fork("balanced tokens"));
+            balancedTokens = EvenTokens.distribute(partitioner, members, randomness.fork("balanced tokens"));
         }
         return !balancedTokens.isEmpty();
     }
@@ -142,12 +148,12 @@ public final class TokenAllocation {
         }
         if (allocator instanceof CassandraTokenAllocator cassandra) {
             if (growingRing == null) {
-                growingRing = new GrowingRing(ring());
+                growingRing = new GrowingRing(mergedRing());
             }
             return cassandra.allocate(growingRing, location, count, randomOf(node), takenTokens::contains);
         }
-        return allocator.allocate(
-                new Candidate(node, location, count, partitioner, keyspaces, randomOf(node), this::ring, takenTokens));
+        return allocator.allocate(new Candidate(
+                node, location, count, partitioner, keyspaces, randomOf(node), this::mergedRing, takenTokens));
     }
 
     /** Returns whether the tokens are the ones that {@link #RANDOM} generates for the node from this seed. */
@@ -158,7 +164,7 @@ public final class TokenAllocation {
 
     /** Removes a member, and frees its tokens. */
     public void remove(NodeId node) {
-        for (var token : ring().tokensOf(node)) {
+        for (var token : mergedRing().tokensOf(node)) {
             takenTokens.remove(token);
             ownedTokens.remove(token);
         }
@@ -166,8 +172,11 @@ public final class TokenAllocation {
         growingRing = null;
     }
 
-    /** Builds the ring on demand, because that would dominate the start of a large ring with random tokens. */
-    private TokenRing ring() {
+    /**
+     * Merges the pending members into the ring, and returns it. Merging is deferred because updating the ring for each
+     * member would dominate the start of a large ring with random tokens.
+     */
+    private TokenRing mergedRing() {
         if (ring.size() == 0) {
             ring = TokenRing.of(partitioner, unmergedMembers.values());
         } else {
@@ -223,12 +232,12 @@ public final class TokenAllocation {
             Partitioner partitioner,
             List<Keyspace> keyspaces,
             RandomGenerator random,
-            Supplier<TokenRing> members,
+            Supplier<TokenRing> ringSupplier,
             Set<Token> takenTokens)
             implements TokenAllocator.NewNode {
         @Override
         public TokenRing ring() {
-            return members.get();
+            return ringSupplier.get();
         }
 
         @Override

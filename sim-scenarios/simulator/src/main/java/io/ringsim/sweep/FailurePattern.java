@@ -8,8 +8,9 @@ import java.util.Optional;
 /**
  * The fields of a run's failure that do not depend on the seed. Runs with equal patterns failed in the same way.
  *
- * @param kind the kind of the {@link RunResult#failure}; empty if the run reached a limit or was interrupted
- * @param end that limit or interruption
+ * @param kind the kind of the {@link RunResult#failure}; empty if the run has none, in which case {@code subject} and
+ *     {@code cause} are empty too
+ * @param end the limit or interruption that ended a run without a failure
  */
 public record FailurePattern(
         RunResult.Verdict outcome, Optional<ViolationKind> kind, String subject, String cause, Optional<EarlyEnd> end) {

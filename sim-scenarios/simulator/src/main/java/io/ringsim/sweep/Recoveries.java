@@ -22,24 +22,27 @@ import java.util.Optional;
 final class Recoveries {
     private Recoveries() {}
 
-    /** Returns the candidate without the steps whose recovery it has dropped from the given scenario. */
-    static Scenario withoutUnrecovered(Scenario candidate, Scenario before) {
-        var droppedSteps = before.timeline().stream()
-                .filter(step -> occurrences(candidate, step) < occurrences(before, step))
+    /** Returns the candidate without each step whose recovery is in the original scenario but not in the candidate. */
+    static Scenario withoutUnrecovered(Scenario candidate, Scenario original) {
+        var droppedSteps = original.timeline().stream()
+                .filter(step -> occurrences(candidate, step) < occurrences(original, step))
                 .toList();
 
         var steps = candidate.timeline();
         var keptIndexes = new ArrayList<Integer>();
         for (int i = 0; i < steps.size(); i++) {
             var cause = steps.get(i);
-            if (droppedSteps.stream().noneMatch(step -> mayFollow(step, cause) && recovers(step, cause, before))) {
+            if (droppedSteps.stream().noneMatch(step -> mayFollow(step, cause) && recovers(step, cause, original))) {
                 keptIndexes.add(i);
             }
         }
-        return candidate.withTimeline(new StepOrder(steps).only(keptIndexes));
+        return candidate.withTimeline(new StepOrder(steps).retainSteps(keptIndexes));
     }
 
-    /** Counts the steps that equal the given one, except for the tokens, duration or relative trigger that a reduction may change. */
+    /**
+     * Counts the steps that correspond to the given one: those with the same action name, target nodes and start. Other
+     * details are ignored because a reduction may change them, and so is a start that is relative to another step.
+     */
     private static long occurrences(Scenario scenario, Step step) {
         return scenario.timeline().stream()
                 .filter(other ->
@@ -53,14 +56,19 @@ final class Recoveries {
         if (step.action() instanceof OperatorAction operation) {
             return List.of(operation.node());
         }
-        return step.action() instanceof Fault fault ? fault.restarted() : List.of();
+        return step.action() instanceof Fault fault ? fault.restartedNodes() : List.of();
     }
 
+    /** Returns false only if both steps have fixed times, and those are in the opposite order. */
     private static boolean mayFollow(Step later, Step earlier) {
         return !(later.start() instanceof Step.At laterStart && earlier.start() instanceof Step.At earlierStart)
                 || laterStart.time().compareTo(earlierStart.time()) >= 0;
     }
 
+    /**
+     * Returns whether the first step recovers from the second: it refills replicas that lack data, ends a fault,
+     * replaces or removes a crashed node, or continues an operation.
+     */
     private static boolean recovers(Step recovery, Step cause, Scenario scenario) {
         var action = recovery.action();
         if (action instanceof OperatorAction.Requested requested
@@ -72,7 +80,9 @@ final class Recoveries {
                 return other.ends(fault);
             }
             return fault.restartAfter().isEmpty()
-                    && dead(recovery).filter(fault.crashed()::contains).isPresent();
+                    && deadMemberOf(recovery)
+                            .filter(fault.crashedNodes()::contains)
+                            .isPresent();
         }
         return action instanceof OperatorAction operation
                 && !(operation instanceof OperatorAction.DrainAndRestart)
@@ -106,19 +116,19 @@ final class Recoveries {
         boolean hasShortGcGrace =
                 scenario.model().gcGrace().compareTo(TableOptions.defaults().gcGrace()) < 0;
         long deadMembers = scenario.timeline().stream()
-                .flatMap(step -> dead(step).stream())
+                .flatMap(step -> deadMemberOf(step).stream())
                 .distinct()
                 .count();
         return comparesReplicas || hasShortGcGrace || deadMembers > 1;
     }
 
     /** Returns the dead member that the step replaces or removes. */
-    static Optional<NodeId> dead(Step step) {
+    static Optional<NodeId> deadMemberOf(Step step) {
         if (step.action() instanceof OperatorAction.Replace replace) {
             return Optional.of(replace.dead());
         }
         return step.action() instanceof OperatorAction.Requested requested
-                ? requested.request().dead()
+                ? requested.request().deadNode()
                 : Optional.empty();
     }
 }

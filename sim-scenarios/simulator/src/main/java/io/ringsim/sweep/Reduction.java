@@ -43,7 +43,7 @@ enum Reduction {
     /** The factors by which {@link #DATA} shrinks the tables. */
     private static final List<Long> DATA_DIVISORS = List.of(1_000L, 100L, 10L, 2L);
 
-    List<Scenario> of(Scenario scenario) {
+    List<Scenario> applyTo(Scenario scenario) {
         return switch (this) {
             case CLIENTS -> fewerClients(scenario);
             case STEPS -> fewerSteps(scenario);
@@ -64,7 +64,7 @@ enum Reduction {
         var order = new StepOrder(scenario.timeline());
         return sublistCandidates(
                 IntStream.range(0, scenario.timeline().size()).boxed().toList(),
-                kept -> scenario.withTimeline(order.only(kept)));
+                kept -> scenario.withTimeline(order.retainSteps(kept)));
     }
 
     private static List<Scenario> fewerClients(Scenario scenario) {
@@ -73,22 +73,23 @@ enum Reduction {
                 .toList();
     }
 
-    private static List<Scenario> fewerClients(Scenario scenario, Workload whole) {
+    /** Returns the candidates without the workload, with fewer of its clients, and with fewer of its keys. */
+    private static List<Scenario> fewerClients(Scenario scenario, Workload original) {
         Function<List<Workload>, Scenario> replaceWorkload =
-                others -> scenario.withWorkloads(scenario.workloads().stream()
-                        .flatMap(workload -> workload.equals(whole) ? others.stream() : Stream.of(workload))
+                replacements -> scenario.withWorkloads(scenario.workloads().stream()
+                        .flatMap(workload -> workload.equals(original) ? replacements.stream() : Stream.of(workload))
                         .toList());
         var candidates = new ArrayList<Scenario>();
         candidates.add(replaceWorkload.apply(List.of()));
-        for (int clients = 1; clients < whole.clients(); clients *= 2) {
-            int fewer = clients;
-            var rate = whole.rate().map(wholeRate -> Math.ceil(wholeRate * fewer / whole.clients()));
-            candidates.add(
-                    replaceWorkload.apply(List.of(whole.withClients(clients).withRate(rate))));
+        for (int count = 1; count < original.clients(); count *= 2) {
+            int clientCount = count;
+            var rate = original.rate().map(wholeRate -> Math.ceil(wholeRate * clientCount / original.clients()));
+            candidates.add(replaceWorkload.apply(
+                    List.of(original.withClients(clientCount).withRate(rate))));
         }
-        for (int keys = 1; keys < whole.keys().count(); keys *= 4) {
-            var fewer = new KeyChoice(keys, whole.keys().spread());
-            candidates.add(replaceWorkload.apply(List.of(whole.withKeys(fewer))));
+        for (int keyCount = 1; keyCount < original.keys().count(); keyCount *= 4) {
+            var fewerKeys = new KeyChoice(keyCount, original.keys().spread());
+            candidates.add(replaceWorkload.apply(List.of(original.withKeys(fewerKeys))));
         }
         return candidates;
     }
@@ -114,7 +115,7 @@ enum Reduction {
         var hosts = processes.firstNodes(
                 scenario.ring().nodes().stream().map(Node::node).toList());
         return sublistCandidates(
-                hosts, remaining -> withOnlyNodes(new TreeSet<>(processes.sharedWith(remaining)), scenario));
+                hosts, remaining -> withOnlyNodes(new TreeSet<>(processes.nodesSharingProcess(remaining)), scenario));
     }
 
     private static Scenario withOnlyNodes(Set<NodeId> ids, Scenario scenario) {
@@ -158,6 +159,10 @@ enum Reduction {
                 .toList());
     }
 
+    /**
+     * Replaces each initial member with the nodes that {@code replacement} returns for it, and applies {@code
+     * numTokens} to the default token count of each datacenter.
+     */
     private static Scenario mapNodes(
             Scenario scenario, Function<Node, List<Node>> replacement, UnaryOperator<Integer> numTokens) {
         var datacenters = new ArrayList<Datacenter>();
@@ -199,20 +204,20 @@ enum Reduction {
         for (long divisor : DATA_DIVISORS) {
             candidates.add(mapTables(
                     scenario,
-                    table -> divided(table, divisor),
+                    table -> divide(table, divisor),
                     table ->
                             new RowTable(table.name(), Math.max(1, (int) (table.rows() / divisor)), table.rowBytes())));
         }
         return candidates;
     }
 
-    private static Table divided(Table table, long divisor) {
-        var shape = table.shape().withSstables((int) divided(table.shape().sstables(), divisor));
-        return table.withShape(shape).mapSizes(bytes -> divided(bytes, divisor));
+    private static Table divide(Table table, long divisor) {
+        var shape = table.shape().withSstables((int) divide(table.shape().sstables(), divisor));
+        return table.withShape(shape).mapSizes(bytes -> divide(bytes, divisor));
     }
 
     /** Divides an amount, but not to zero: steps and checks rely on the table having data. */
-    private static long divided(long amount, long divisor) {
+    private static long divide(long amount, long divisor) {
         return Math.max(Math.min(amount, 1), amount / divisor);
     }
 

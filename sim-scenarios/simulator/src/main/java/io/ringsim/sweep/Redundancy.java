@@ -23,11 +23,12 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * How far a scenario stays within what its replication is designed to survive. Fewer nodes, other tokens or a missing
- * bootstrap can leave a keyspace with too few replicas, or put the nodes that crash on the same range.
+ * The shortages of a scenario: the amounts by which it exceeds what its replication is designed to survive. Fewer
+ * nodes, other tokens or a missing bootstrap can leave a keyspace with too few replicas, or make several replicas of
+ * one range crash. A smaller scenario with a greater shortage could fail without any bug.
  */
 final class Redundancy {
-    /** The size of each shortage, keyed by its description. */
+    /** The greatest size that each shortage reaches during the timeline, keyed by its description. */
     private final SortedMap<String, Integer> shortages = new TreeMap<>();
 
     private final Scenario scenario;
@@ -42,21 +43,21 @@ final class Redundancy {
     /** Follows the ring through the topology changes of the timeline, with the tokens of the scenario's seed. */
     Redundancy(Scenario scenario) {
         this.scenario = scenario;
-        var start = ScenarioRing.of(scenario, scenario.seed());
-        this.keyspaces = start.design().keyspaces();
+        var initialRing = ScenarioRing.of(scenario, scenario.seed());
+        this.keyspaces = initialRing.design().keyspaces();
         for (var step : scenario.timeline()) {
-            Recoveries.dead(step).ifPresent(lostNodes::add);
+            Recoveries.deadMemberOf(step).ifPresent(lostNodes::add);
             if (step.action() instanceof Fault fault) {
-                crashedNodes.addAll(fault.crashed());
-                lostNodes.addAll(fault.restartAfter().isEmpty() ? fault.crashed() : List.of());
+                crashedNodes.addAll(fault.crashedNodes());
+                lostNodes.addAll(fault.restartAfter().isEmpty() ? fault.crashedNodes() : List.of());
             }
         }
         crashedNodes.addAll(lostNodes);
 
-        var ring = start.design().ring();
+        var ring = initialRing.design().ring();
         recordShortages(ring);
         for (var step : sortedByTime(scenario.timeline())) {
-            var next = ringAfter(step, ring, start);
+            var next = ringAfter(step, ring, initialRing);
             if (!next.equals(ring)) {
                 ring = next;
                 recordShortages(ring);
@@ -65,7 +66,7 @@ final class Redundancy {
     }
 
     /** Returns the description of a shortage that is greater than in the other scenario. */
-    Optional<String> worseThan(Redundancy other) {
+    Optional<String> findShortageWorseThan(Redundancy other) {
         return shortages.entrySet().stream()
                 .filter(shortage -> shortage.getValue() > other.shortages.getOrDefault(shortage.getKey(), 0))
                 .map(Map.Entry::getKey)
@@ -88,12 +89,12 @@ final class Redundancy {
     }
 
     /**
-     * Returns the ring after a step. A replacement keeps the name of the dead node here, because it has the same ranges
-     * and lacks the same data.
+     * Returns the ring after a step. A replacement leaves the ring unchanged: the name of the dead node stands for its
+     * successor, which has the same ranges.
      */
-    private static TokenRing ringAfter(Step step, TokenRing ring, ScenarioRing start) {
+    private static TokenRing ringAfter(Step step, TokenRing ring, ScenarioRing initialRing) {
         if (step.action() instanceof OperatorAction.Bootstrap joining) {
-            var tokens = start.joiners().getOrDefault(joining.node(), List.of());
+            var tokens = initialRing.joiners().getOrDefault(joining.node(), List.of());
             boolean isFree = !tokens.isEmpty() && tokens.stream().allMatch(token -> ring.holder(token) == null);
             return isFree ? ring.with(joining.node(), joining.location(), tokens) : ring;
         }
@@ -104,15 +105,16 @@ final class Redundancy {
     }
 
     private void recordShortages(TokenRing ring) {
-        add("no member remains", ring.size() == 0 ? 1 : 0);
+        recordShortage("no member remains", ring.size() == 0 ? 1 : 0);
         for (var keyspace : keyspaces) {
             recordNodeShortages(keyspace, ring);
+            // A range tolerates the failure of one replica, so only further failures count as a shortage.
             if (crashedNodes.size() > 1) {
                 for (var replicas : keyspace.replication().replicas(ring).values()) {
-                    add(
+                    recordShortage(
                             "more replicas of a range of " + keyspace.name() + " are lost",
                             countAmong(replicas, lostNodes) - 1);
-                    add(
+                    recordShortage(
                             "more replicas of a range of " + keyspace.name() + " crash",
                             countAmong(replicas, crashedNodes) - 1);
                 }
@@ -123,21 +125,21 @@ final class Redundancy {
     private void recordNodeShortages(Keyspace keyspace, TokenRing ring) {
         String shortage = keyspace.name() + " has fewer nodes than replicas";
         var replication = keyspace.replication();
-        int altered = alteredFactor(keyspace);
-        add(
+        int alteredReplicas = alteredFactor(keyspace);
+        recordShortage(
                 shortage,
-                Math.max(altered, replication.replicationFactor(ring))
+                Math.max(alteredReplicas, replication.replicationFactor(ring))
                         - ring.nodes().size());
         for (var datacenter : scenario.ring().datacenters()) {
             if (replication.options().containsKey(datacenter.name())) {
-                long nodes = ring.nodes().stream()
+                long nodeCount = ring.nodes().stream()
                         .map(ring::location)
                         .map(Location::datacenter)
                         .filter(datacenter.name()::equals)
                         .count();
-                add(
+                recordShortage(
                         shortage + " in " + datacenter.name(),
-                        Math.max(altered, replication.replicationFactor(datacenter.name())) - (int) nodes);
+                        Math.max(alteredReplicas, replication.replicationFactor(datacenter.name())) - (int) nodeCount);
             }
         }
     }
@@ -159,7 +161,7 @@ final class Redundancy {
         return (int) replicas.stream().filter(nodes::contains).count();
     }
 
-    private void add(String shortage, int size) {
+    private void recordShortage(String shortage, int size) {
         shortages.merge(shortage, Math.max(0, size), Math::max);
     }
 }

@@ -31,9 +31,10 @@ final class SameFailure {
     }
 
     /**
-     * Returns why a failure of the candidate could be expected by design, without running it.
+     * Returns the reason why the candidate might fail even without the bug, or empty if there is none. Does not run the
+     * candidate.
      *
-     * @param before the scenario that the candidate is a reduction of
+     * @param before the scenario from which the candidate was reduced
      */
     Optional<String> rejectionReason(Scenario candidate, Scenario before) {
         boolean dropsPermission = before.expect().stream()
@@ -42,10 +43,10 @@ final class SameFailure {
             return Optional.of("an expected failure is no longer expected");
         }
 
-        var premise = premise(before);
+        var premise = premiseOf(before);
         boolean hasSameRing = candidate.ring().equals(before.ring())
                 && candidate.keyspaces().equals(before.keyspaces())
-                && operations(candidate).equals(operations(before));
+                && operationSteps(candidate).equals(operationSteps(before));
         if (premise != Premise.NONE && !hasSameRing) {
             return Optional.of("the ring, data or operations differ from those that the failed expectation is about");
         }
@@ -62,24 +63,31 @@ final class SameFailure {
      * Returns whether the run has the same failure, no other failure than the original, and the same outcome of each
      * operation that remains.
      */
-    boolean isShownBy(Scenario candidate, RunResult run) {
-        if (!isSameOrWorse(FailurePattern.of(run)) || !failures(original).containsAll(failures(run))) {
+    boolean isReproducedBy(Scenario candidate, RunResult run) {
+        if (!isSameOrWorse(FailurePattern.of(run))
+                || !failedCheckNames(original).containsAll(failedCheckNames(run))) {
             return false;
         }
-        var operationNames = Stream.concat(
-                operatorActions(candidate).map(SameFailure::name),
-                run.operations().stream().map(SameFailure::name));
-        return operationNames.distinct().allMatch(operation -> hasSameOutcome(operation, candidate, run));
+        var operationLabels = Stream.concat(
+                operatorActions(candidate).map(SameFailure::labelOf),
+                run.operations().stream().map(SameFailure::labelOf));
+        return operationLabels.distinct().allMatch(operation -> hasSameOutcome(operation, candidate, run));
     }
 
-    /** A stale read becomes a lost write when the reduction removes the last replica that had the write. */
+    /**
+     * Returns whether the pattern equals the original one, or is a lost write where the original was a stale read. A
+     * stale read becomes a lost write when the reduction removes the last replica that had the write.
+     */
     private boolean isSameOrWorse(FailurePattern other) {
         return other.equals(pattern)
                 || (pattern.kind().equals(Optional.of(ViolationKind.STALE_READ))
                         && other.kind().equals(Optional.of(ViolationKind.LOST_WRITE)));
     }
 
-    /** Returns whether the expectation makes something acceptable that the scenario can still cause. */
+    /**
+     * Returns whether the expectation tolerates a data loss, a violation or a failed operation that the scenario can
+     * still cause. Dropping such an expectation would create a new failure.
+     */
     private static boolean permits(Expectation expectation, Scenario scenario) {
         boolean permitsLoss =
                 expectation.allowsLostWrites() ? !scenario.workloads().isEmpty() : expectation.allowsDocumentedLoss();
@@ -97,8 +105,12 @@ final class SameFailure {
                 .anyMatch(outcome -> expectation.expectsOutcome(operation.name(), operation.node(), outcome));
     }
 
-    /** Built-in checks hold for every scenario. An expectation, or the condition of a step, may not. */
-    private Premise premise(Scenario scenario) {
+    /**
+     * Returns the parts of the scenario that a reduction must keep for the original failure to remain a bug. A violated
+     * invariant needs none, because invariants must hold in every scenario. If no invariant or expectation failed, the
+     * whole timeline is kept. Otherwise the strictest premise of the scenario's expectations applies.
+     */
+    private Premise premiseOf(Scenario scenario) {
         if (original.invariants().stream().anyMatch(RunResult.InvariantRun::failsRun)) {
             return Premise.NONE;
         }
@@ -111,13 +123,18 @@ final class SameFailure {
                 .orElse(Premise.NONE);
     }
 
+    /**
+     * Returns whether an operation ended in the candidate's run as it did in the original run, and none of its attempts
+     * had a new outcome.
+     */
     private boolean hasSameOutcome(String operation, Scenario candidate, RunResult run) {
-        var originalAttempts = attempts(original, operation);
-        var candidateAttempts = attempts(run, operation);
+        var originalAttempts = attemptsOf(original, operation);
+        var candidateAttempts = attemptsOf(run, operation);
         if (originalAttempts.isEmpty() || candidateAttempts.isEmpty()) {
-            // The repairs and removals that follow a disturbed operation are not steps, so only one run may have them.
-            boolean isStep =
-                    operatorActions(candidate).anyMatch(action -> name(action).equals(operation));
+            // An operation that is a step must have run in both runs or in neither. Any other operation, such as a
+            // repair after a failed operation, may occur in the candidate's run alone, but must then complete.
+            boolean isStep = operatorActions(candidate)
+                    .anyMatch(action -> labelOf(action).equals(operation));
             return isStep
                     ? originalAttempts.isEmpty() && candidateAttempts.isEmpty()
                     : last(candidateAttempts).outcome() == Outcome.COMPLETED;
@@ -132,7 +149,10 @@ final class SameFailure {
                 && (candidateEnd.expected() || hasSameCause(originalEnd, candidateEnd));
     }
 
-    /** A failure that moves to another node has another cause. A rejection has no sessions, so it must be of the same kind. */
+    /**
+     * Returns whether two failed attempts have the same cause. A refusal must be of the same kind. For any other
+     * failure, stream sessions may fail only with peers with which they failed before.
+     */
     private static boolean hasSameCause(OperationRun before, OperationRun after) {
         return after.outcome() == Outcome.REFUSED
                 ? after.refusal().equals(before.refusal())
@@ -146,7 +166,7 @@ final class SameFailure {
                 .toList();
     }
 
-    private static List<String> failures(RunResult run) {
+    private static List<String> failedCheckNames(RunResult run) {
         return Stream.concat(
                         run.invariants().stream()
                                 .filter(RunResult.InvariantRun::failsRun)
@@ -157,19 +177,19 @@ final class SameFailure {
                 .toList();
     }
 
-    private static List<Step> operations(Scenario scenario) {
+    private static List<Step> operationSteps(Scenario scenario) {
         return scenario.timeline().stream()
                 .filter(step -> step.action() instanceof OperatorAction)
                 .toList();
     }
 
     private static Stream<OperatorAction> operatorActions(Scenario scenario) {
-        return operations(scenario).stream().map(step -> (OperatorAction) step.action());
+        return operationSteps(scenario).stream().map(step -> (OperatorAction) step.action());
     }
 
-    private static List<OperationRun> attempts(RunResult run, String operation) {
+    private static List<OperationRun> attemptsOf(RunResult run, String operation) {
         return run.operations().stream()
-                .filter(attempt -> name(attempt).equals(operation))
+                .filter(attempt -> labelOf(attempt).equals(operation))
                 .toList();
     }
 
@@ -177,11 +197,11 @@ final class SameFailure {
         return attempts.get(attempts.size() - 1);
     }
 
-    private static String name(OperatorAction operation) {
+    private static String labelOf(OperatorAction operation) {
         return operation.name() + " " + operation.node();
     }
 
-    private static String name(OperationRun operation) {
+    private static String labelOf(OperationRun operation) {
         return operation.operation() + " " + operation.node();
     }
 }

@@ -75,27 +75,30 @@ public final class SweepResult {
     }
 
     /** Returns the probes that no run reached, in order of declaration. The list is empty if no run had a fault. */
-    public List<Probe> unreached() {
+    public List<Probe> unreachedProbes() {
         return Stream.of(Probe.values())
                 .filter(probe -> hasFaults && !reachedProbes.contains(probe.toString()))
                 .toList();
     }
 
     /** Returns the assertions that no run evaluated, in order of declaration. */
-    public List<Assertion> unevaluated() {
+    public List<Assertion> unevaluatedAssertions() {
         return Stream.of(Assertion.values())
                 .filter(assertion -> !evaluatedAssertions.contains(assertion.toString()))
                 .toList();
     }
 
-    /** Returns the states of a node in which no seed made each move; empty if no seed had a fault. */
-    public Map<String, List<NodeStage>> unreachedMoves() {
+    /**
+     * Returns, for each {@linkplain NodeStage#actionNames action}, the stages in which no run applied it to a node. The
+     * map is empty if no run had a fault.
+     */
+    public Map<String, List<NodeStage>> unreachedStagesByAction() {
         var unreached = new LinkedHashMap<String, List<NodeStage>>();
-        for (var move : NodeStage.moves()) {
+        for (var actionName : NodeStage.actionNames()) {
             unreached.put(
-                    move,
+                    actionName,
                     Stream.of(NodeStage.values())
-                            .filter(stage -> hasFaults && !reachedProbes.contains(stage.probeOf(move)))
+                            .filter(stage -> hasFaults && !reachedProbes.contains(stage.probeNameOf(actionName)))
                             .toList());
         }
         unreached.values().removeIf(List::isEmpty);

@@ -27,34 +27,34 @@ import org.slf4j.LoggerFactory;
  */
 @RealWorld("simulations run in parallel, each on its own real thread")
 public final class TrialExecutor {
-    private final Supplier<ScenarioRunner> runners;
+    private final Supplier<ScenarioRunner> runnerFactory;
     private final int jobs;
     private final BooleanSupplier isInterrupted;
-    private final Consumer<TrialQueue> remoteWorkers;
+    private final Consumer<TrialQueue> offerToRemoteWorkers;
 
     /**
      * Creates an executor.
      *
      * @param jobs the number of parallel runs; 0 for one per core
      */
-    public TrialExecutor(Supplier<ScenarioRunner> runners, int jobs, BooleanSupplier isInterrupted) {
-        this(runners, jobs, isInterrupted, queue -> {});
+    public TrialExecutor(Supplier<ScenarioRunner> runnerFactory, int jobs, BooleanSupplier isInterrupted) {
+        this(runnerFactory, jobs, isInterrupted, queue -> {});
     }
 
     private TrialExecutor(
-            Supplier<ScenarioRunner> runners,
+            Supplier<ScenarioRunner> runnerFactory,
             int jobs,
             BooleanSupplier isInterrupted,
-            Consumer<TrialQueue> remoteWorkers) {
-        this.remoteWorkers = remoteWorkers;
-        this.runners = runners;
+            Consumer<TrialQueue> offerToRemoteWorkers) {
+        this.offerToRemoteWorkers = offerToRemoteWorkers;
+        this.runnerFactory = runnerFactory;
         this.jobs = jobs > 0 ? jobs : Runtime.getRuntime().availableProcessors();
         this.isInterrupted = isInterrupted;
     }
 
     /** Returns a copy that offers each trial queue to remote workers. */
-    public TrialExecutor sharedWith(Consumer<TrialQueue> workers) {
-        return new TrialExecutor(runners, jobs, isInterrupted, workers);
+    public TrialExecutor withRemoteWorkers(Consumer<TrialQueue> workers) {
+        return new TrialExecutor(runnerFactory, jobs, isInterrupted, workers);
     }
 
     public int jobs() {
@@ -84,11 +84,11 @@ public final class TrialExecutor {
             BiPredicate<Long, RunResult> stopCondition,
             Consumer<RunResult> onResult) {
         var results = new TreeMap<Long, RunResult>();
-        long last = stream(trials, count, stopCondition, (number, result) -> {
+        long lastNumber = stream(trials, count, stopCondition, (number, result) -> {
             results.put(number, result);
             onResult.accept(result);
         });
-        return results.headMap(last, true);
+        return results.headMap(lastNumber, /* inclusive= */ true);
     }
 
     /**
@@ -103,7 +103,7 @@ public final class TrialExecutor {
             BiPredicate<Long, RunResult> stopCondition,
             BiConsumer<Long, RunResult> onResult) {
         var queue = new TrialQueue(trials, count, stopCondition, onResult, isInterrupted);
-        remoteWorkers.accept(queue);
+        offerToRemoteWorkers.accept(queue);
         LoggerFactory.getILoggerFactory(); // SLF4J warns when a thread logs while another one initializes it
         var pool = Executors.newFixedThreadPool(jobs);
         try {
@@ -111,36 +111,41 @@ public final class TrialExecutor {
                 worker.get();
             }
             return queue.close();
-        } catch (InterruptedException stopped) {
+        } catch (InterruptedException interruption) {
             Thread.currentThread().interrupt();
-            throw new IllegalStateException("interrupted while simulations were running", stopped);
-        } catch (ExecutionException failed) {
-            if (failed.getCause() instanceof OutOfMemoryError exhausted) {
+            throw new IllegalStateException("interrupted while simulations were running", interruption);
+        } catch (ExecutionException failure) {
+            if (failure.getCause() instanceof OutOfMemoryError exhausted) {
                 throw exhausted;
             }
-            throw failed.getCause() instanceof RuntimeException unchecked
+            throw failure.getCause() instanceof RuntimeException unchecked
                     ? unchecked
-                    : new IllegalStateException(failed.getCause());
+                    : new IllegalStateException(failure.getCause());
         } finally {
             pool.shutdownNow();
         }
     }
 
+    /** Runs trials until the queue has none left. The result is always true, and only makes the task a Callable. */
     private boolean drain(TrialQueue queue) {
         for (var next = queue.take(); next.isPresent(); next = queue.take()) {
-            run(queue, next.getAsLong());
+            runTrial(queue, next.getAsLong());
         }
         return true;
     }
 
-    private void run(TrialQueue queue, long number) {
+    private void runTrial(TrialQueue queue, long number) {
         boolean isDone = false;
         try {
             var trial = queue.trial(number);
-            queue.add(
+            queue.addResult(
                     number,
-                    runners.get()
-                            .run(trial.scenario(), trial.seed(), RunListener.until(() -> !queue.isWanted(number))));
+                    runnerFactory
+                            .get()
+                            .run(
+                                    trial.scenario(),
+                                    trial.seed(),
+                                    RunListener.stoppingWhen(() -> !queue.isWanted(number))));
             isDone = true;
         } finally {
             if (!isDone) { // the run threw an exception: cancel the other trials

@@ -67,6 +67,7 @@ public final class TrialQueue {
         return OptionalLong.of(nextNumber++);
     }
 
+    /** Returns whether the sweep still needs the result of a trial. */
     synchronized boolean isWanted(long number) {
         return number <= lastNumber && !finishedTrials.get(Math.toIntExact(number)) && !isInterrupted.getAsBoolean();
     }
@@ -75,7 +76,7 @@ public final class TrialQueue {
      * Records the result of a trial. Returns false if the trial already has a result, or the sweep stopped at an
      * earlier trial.
      */
-    public synchronized boolean add(long number, RunResult result) {
+    public synchronized boolean addResult(long number, RunResult result) {
         if (number > lastNumber || finishedTrials.get(Math.toIntExact(number))) {
             return false;
         }
@@ -89,6 +90,7 @@ public final class TrialQueue {
         return true;
     }
 
+    /** Cancels all trials, and rejects all further results. */
     synchronized void abandon() {
         lastNumber = -1;
     }

@@ -59,7 +59,7 @@ final class ValidScenario {
         }
 
         var stepIndexes = IntStream.range(0, scenario.timeline().size()).boxed().toList();
-        var validSteps = new StepOrder(scenario.timeline()).only(without(stepIndexes, invalidSteps));
+        var validSteps = new StepOrder(scenario.timeline()).retainSteps(without(stepIndexes, invalidSteps));
         return Optional.of(
                 scenario.withTimeline(validSteps).withExpect(without(scenario.expect(), invalidExpectations)));
     }

@@ -23,8 +23,8 @@ final class RingInvocations implements TestTemplateInvocationContextProvider {
 
         @Override
         public List<Extension> getAdditionalExtensions() {
-            return List.of(
-                    new RingLifecycle(scenario, seed, new TestReport(test.folder(), test.command(seed), keepsReport)));
+            return List.of(new RingLifecycle(
+                    scenario, seed, new TestReport(test.folder(), test.replayCommand(seed), keepsReport)));
         }
     }
 
@@ -39,7 +39,7 @@ final class RingInvocations implements TestTemplateInvocationContextProvider {
                 context.getRequiredTestClass(), context.getRequiredTestMethod().getName());
         var declared = findScenario(context);
         var scenario = declared.read(test.name());
-        var selected = SeededTests.selected(context::getConfigurationParameter);
+        var selected = SeededTests.selectedSeeds(context::getConfigurationParameter);
         boolean isSingleSeed = selected.filter(seeds -> seeds.count() == 1).isPresent();
         return selected.orElse(declared.seedRange()).stream()
                 .mapToObj(seed -> new Invocation(scenario, seed, test, isSingleSeed));

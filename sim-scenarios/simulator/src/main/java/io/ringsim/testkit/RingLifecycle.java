@@ -42,7 +42,7 @@ final class RingLifecycle
     private ScriptedRun ensureStarted() {
         if (run == null) {
             report.startTimer();
-            run = report.guarded(seed, () -> new ScriptedRun(scenario, seed, report));
+            run = report.runWithSeedDetails(seed, () -> new ScriptedRun(scenario, seed, report));
         }
         return run;
     }
@@ -81,10 +81,10 @@ final class RingLifecycle
         try {
             var failedRun = ensureStarted();
             var result = failedRun.finish(Optional.of(thrown));
-            var cause = PluginException.in(thrown);
-            return report.failure(cause.isPresent() ? cause.get() : thrown, failedRun.scenario(), result);
+            var cause = PluginException.findInCauses(thrown);
+            return report.saveFailure(cause.isPresent() ? cause.get() : thrown, failedRun.scenario(), result);
         } catch (RuntimeException unfinished) {
-            return report.withoutReport(thrown, seed, unfinished);
+            return report.failureWithoutReport(thrown, seed, unfinished);
         }
     }
 
@@ -95,7 +95,7 @@ final class RingLifecycle
         }
         try (var endingRun = run) {
             if (!hasFailed && context.getExecutionException().isEmpty()) {
-                var result = report.guarded(seed, () -> endingRun.finish(Optional.empty()));
+                var result = report.runWithSeedDetails(seed, () -> endingRun.finish(Optional.empty()));
                 report.requirePassed(endingRun.scenario(), result);
             }
         } finally {

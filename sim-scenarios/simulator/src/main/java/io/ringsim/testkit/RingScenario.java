@@ -28,11 +28,11 @@ public final class RingScenario implements Extension {
     private static final int DEFAULT_ROW_BYTES = 100;
 
     private final RingTemplate template;
-    private final int seeds;
+    private final int seedCount;
 
-    private RingScenario(RingTemplate template, int seeds) {
+    private RingScenario(RingTemplate template, int seedCount) {
         this.template = template;
-        this.seeds = seeds;
+        this.seedCount = seedCount;
     }
 
     /**
@@ -61,7 +61,7 @@ public final class RingScenario implements Extension {
      * @throws IllegalArgumentException if the datacenter already exists
      */
     public RingScenario datacenter(String name, int nodes) {
-        return new RingScenario(template.addDatacenter(name, nodes), seeds);
+        return new RingScenario(template.addDatacenter(name, nodes), seedCount);
     }
 
     /**
@@ -71,12 +71,12 @@ public final class RingScenario implements Extension {
      * @throws IllegalArgumentException if the count is less than 1
      */
     public RingScenario racks(int count) {
-        return new RingScenario(template.withRacks(count), seeds);
+        return new RingScenario(template.withRacks(count), seedCount);
     }
 
     /** Sets the number of vnodes, {@code num_tokens}. The default is the profile's. */
     public RingScenario numTokens(int perNode) {
-        return new RingScenario(template.withTokens(OptionalInt.of(perNode)), seeds);
+        return new RingScenario(template.withTokens(OptionalInt.of(perNode)), seedCount);
     }
 
     /**
@@ -86,7 +86,7 @@ public final class RingScenario implements Extension {
      * @param factor the number of replicas in each datacenter
      */
     public RingScenario replicationFactor(int factor) {
-        return new RingScenario(template.withReplicas(OptionalInt.of(factor)), seeds);
+        return new RingScenario(template.withReplicas(OptionalInt.of(factor)), seedCount);
     }
 
     /**
@@ -95,7 +95,7 @@ public final class RingScenario implements Extension {
      * @param name the name in scenario files, such as {@code 4.1}
      */
     public RingScenario profile(String name) {
-        return new RingScenario(template.profile(name), seeds);
+        return new RingScenario(template.withProfile(name), seedCount);
     }
 
     /**
@@ -104,7 +104,7 @@ public final class RingScenario implements Extension {
      * @param size the size on each node, with a unit, such as {@code 20GiB}
      */
     public RingScenario dataPerNode(String size) {
-        return new RingScenario(template.dataPerNode(size), seeds);
+        return new RingScenario(template.withDataPerNode(size), seedCount);
     }
 
     /**
@@ -123,7 +123,7 @@ public final class RingScenario implements Extension {
      * @param bytesEach the size of each row's value, in bytes
      */
     public RingScenario rows(int count, int bytesEach) {
-        return new RingScenario(template.rows(count, bytesEach), seeds);
+        return new RingScenario(template.withRows(count, bytesEach), seedCount);
     }
 
     /**
@@ -140,7 +140,7 @@ public final class RingScenario implements Extension {
             throw new IllegalArgumentException(
                     "a test runs with many seeds; use seeds(count) or -Dringsim.seed=" + value);
         }
-        return new RingScenario(template.set(key, value), seeds);
+        return new RingScenario(template.set(key, value), seedCount);
     }
 
     /**
@@ -149,10 +149,10 @@ public final class RingScenario implements Extension {
      * @throws IllegalArgumentException if the count is less than 1
      */
     public RingScenario seeds(int count) {
-        return new RingScenario(template, positive("seeds", count));
+        return new RingScenario(template, requirePositive("seeds", count));
     }
 
-    static int positive(String name, int count) {
+    static int requirePositive(String name, int count) {
         if (count < 1) {
             throw new IllegalArgumentException("the number of " + name + " must be at least 1, but is " + count);
         }
@@ -160,7 +160,7 @@ public final class RingScenario implements Extension {
     }
 
     SeedRange seedRange() {
-        return new SeedRange(1, seeds);
+        return new SeedRange(1, seedCount);
     }
 
     /** Parses the equivalent scenario file. */
@@ -173,7 +173,7 @@ public final class RingScenario implements Extension {
                         "variants, vary and seeds are keys of scenario files",
                         "use a parameterized test, or RingScenario.files");
             }
-            return experiment.first();
+            return experiment.firstScenario();
         } catch (BadInputException invalid) {
             throw new ExtensionConfigurationException("the RingScenario is invalid:\n" + invalid.getMessage(), invalid);
         }

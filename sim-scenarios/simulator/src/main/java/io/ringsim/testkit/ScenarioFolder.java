@@ -61,7 +61,7 @@ public final class ScenarioFolder {
      * @throws IllegalArgumentException if the count is less than 1
      */
     public ScenarioFolder seeds(int count) {
-        return new ScenarioFolder(folder, Optional.of(new SeedRange(1, RingScenario.positive("seeds", count))));
+        return new ScenarioFolder(folder, Optional.of(new SeedRange(1, RingScenario.requirePositive("seeds", count))));
     }
 
     /**
@@ -72,25 +72,25 @@ public final class ScenarioFolder {
      * @throws UncheckedIOException if the folder cannot be listed
      */
     public Stream<DynamicTest> tests() {
-        var factory = TestMethod.calling(ScenarioFolder.class);
-        var selectedFile = property(FILE_PROPERTY).map(name -> absolute(Path.of(name)));
+        var factory = TestMethod.findCallerOf(ScenarioFolder.class);
+        var selectedFile = property(FILE_PROPERTY).map(name -> toAbsolute(Path.of(name)));
         if (selectedFile.isPresent() && !Files.isRegularFile(selectedFile.get())) {
             throw new IllegalArgumentException(selectedFile.get() + " is not a file; correct -D" + FILE_PROPERTY);
         }
         return listFiles().stream()
-                .filter(file -> selectedFile.map(absolute(file)::equals).orElse(true))
+                .filter(file -> selectedFile.map(toAbsolute(file)::equals).orElse(true))
                 .flatMap(file -> testsOf(file, factory));
     }
 
     private List<Path> listFiles() {
         if (!Files.exists(folder)) {
             throw new IllegalArgumentException(
-                    absolute(folder) + " does not exist; give the path of a folder with scenario files");
+                    toAbsolute(folder) + " does not exist; give the path of a folder with scenario files");
         }
         var files = ScenarioDirectory.list(folder);
         if (files.isEmpty()) {
             throw new IllegalArgumentException(
-                    absolute(folder) + " has no .yaml or .yml file; add a scenario, or correct the path");
+                    toAbsolute(folder) + " has no .yaml or .yml file; add a scenario, or correct the path");
         }
         return files;
     }
@@ -102,15 +102,15 @@ public final class ScenarioFolder {
         Experiment experiment;
         try {
             experiment = read(problems -> ExperimentReader.read(
-                            Source.read(file), absolute(file.resolve("..")), List.of(), List.of(), problems))
-                    .map(scenario -> scenario.requireActivity(file.toString()));
+                            Source.read(file), toAbsolute(file.resolve("..")), List.of(), List.of(), problems))
+                    .mapScenarios(scenario -> scenario.requireActivity(file.toString()));
         } catch (BadInputException invalid) {
             return Stream.of(DynamicTest.dynamicTest(name, () -> {
                 throw new AssertionError(invalid.getMessage());
             }));
         }
 
-        var selected = SeededTests.selected(ScenarioFolder::property);
+        var selected = SeededTests.selectedSeeds(ScenarioFolder::property);
         boolean isSingleSeed = selected.filter(range -> range.count() == 1).isPresent();
         var range = selected.or(() -> seeds).orElse(experiment.seedRange());
         return experiment.variants().stream()
@@ -122,7 +122,8 @@ public final class ScenarioFolder {
         var variant = testCase.variant();
         return DynamicTest.dynamicTest(variant.label(testCase.name()) + ", seed " + testCase.seed(), () -> {
             var properties = List.of(Map.entry(FILE_PROPERTY, testCase.file().toString()));
-            var command = BuildTool.current().replay(factory.type(), factory.name(), testCase.seed(), properties);
+            var command =
+                    BuildTool.current().replayCommand(factory.type(), factory.name(), testCase.seed(), properties);
             var reports = factory.folder()
                     .resolve(testCase.name())
                     .resolve(FolderFiles.variantName(variant.settings(), variant.scenario()));
@@ -132,24 +133,28 @@ public final class ScenarioFolder {
 
     private static void run(Scenario scenario, long seed, TestReport report) {
         report.startTimer();
-        report.requirePassed(scenario, report.guarded(seed, () -> new RingRunner().run(scenario, seed, report)));
+        report.requirePassed(
+                scenario, report.runWithSeedDetails(seed, () -> new RingRunner().run(scenario, seed, report)));
     }
 
-    /** Reads a scenario, and logs its warnings. Idle plug-ins are reported after the run, when all steps are known. */
+    /**
+     * Reads a scenario, and logs its warnings. Warnings about plug-ins that have no effect are left out here, and are
+     * reported after the run, when all steps are known.
+     */
     static Experiment read(Function<Problems, Experiment> reader) {
         var problems = new Problems();
         var experiment = reader.apply(problems);
-        var idle = experiment.variants().stream()
-                .flatMap(variant -> PluginChecks.idle(variant.scenario()).stream())
+        var idlePluginWarnings = experiment.variants().stream()
+                .flatMap(variant -> PluginChecks.findIdlePlugins(variant.scenario()).stream())
                 .map(PluginChecks.Idle::what)
                 .toList();
         problems.warnings().stream()
-                .filter(warning -> !idle.contains(warning.what()))
+                .filter(warning -> !idlePluginWarnings.contains(warning.what()))
                 .forEach(warning -> TestReport.warn(warning.headline()));
         return experiment;
     }
 
-    private static Path absolute(Path path) {
+    private static Path toAbsolute(Path path) {
         return path.toAbsolutePath().normalize();
     }
 

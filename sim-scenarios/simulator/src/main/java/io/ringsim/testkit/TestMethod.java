@@ -9,7 +9,7 @@ import org.junit.platform.commons.support.AnnotationSupport;
 /** A JUnit method that runs scenarios. */
 record TestMethod(Class<?> type, String name) {
     /** Returns the {@code @TestFactory} method on the call stack, or else the nearest caller of the given class. */
-    static TestMethod calling(Class<?> callee) {
+    static TestMethod findCallerOf(Class<?> callee) {
         var callers = StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE)
                 .walk(frames -> frames.map(frame -> new TestMethod(frame.getDeclaringClass(), frame.getMethodName()))
                         .dropWhile(method -> method.type() == TestMethod.class || method.type() == callee)
@@ -25,10 +25,10 @@ record TestMethod(Class<?> type, String name) {
 
     /** Returns the parent directory of the method's run folders. */
     Path folder() {
-        return SeededTests.reports().resolve(SeededTests.name(type)).resolve(name);
+        return SeededTests.reportDirectory().resolve(SeededTests.name(type)).resolve(name);
     }
 
-    String command(long seed) {
-        return SeededTests.command(type, name, seed);
+    String replayCommand(long seed) {
+        return SeededTests.replayCommand(type, name, seed);
     }
 }

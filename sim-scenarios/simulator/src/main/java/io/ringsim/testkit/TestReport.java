@@ -21,12 +21,12 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * Turns the result of one run into the outcome of its test. The events are buffered, because only a failed or selected
- * seed gets a run folder.
+ * Turns the result of one run into the outcome of its test, and writes the run's folder. The events are buffered,
+ * because a folder is written only if the run fails or the user has selected this single seed.
  */
 final class TestReport implements RunListener {
-    private final Path parent;
-    private final String command;
+    private final Path parentFolder;
+    private final String replayCommand;
     private final boolean isAlwaysSaved;
     private final List<RunEvent> events = new ArrayList<>();
     private List<RunResult.NodeRun> nodes = List.of();
@@ -36,15 +36,17 @@ final class TestReport implements RunListener {
     /**
      * Creates the report of one seed.
      *
-     * @param parent the directory that gets the folder of the seed
-     * @param command the command that repeats the test with this seed
+     * @param parentFolder the directory in which the folder of the seed is created
+     * @param replayCommand the command that repeats the test with this seed
+     * @param isAlwaysSaved whether the folder is written even if the run passes
      */
-    TestReport(Path parent, String command, boolean isAlwaysSaved) {
-        this.parent = parent;
-        this.command = command;
+    TestReport(Path parentFolder, String replayCommand, boolean isAlwaysSaved) {
+        this.parentFolder = parentFolder;
+        this.replayCommand = replayCommand;
         this.isAlwaysSaved = isAlwaysSaved;
     }
 
+    /** Marks the start of the run, from which the saved report measures its wall-clock time. */
     void startTimer() {
         startNanos = wallNanos();
     }
@@ -61,7 +63,9 @@ final class TestReport implements RunListener {
 
     @Override
     public void onEvent(RunEvent event) {
-        // A test's operations are judged after the test, with the time at which they ended.
+        // A failed operation of a test is reported as a violation only after the test, but carries the time at which
+        // the
+        // operation ended. A violation is therefore inserted at its place in time order.
         int index = events.size();
         while (event instanceof RunEvent.InvariantViolated
                 && index > 0
@@ -83,18 +87,18 @@ final class TestReport implements RunListener {
     }
 
     /** Executes a part of the run, and adds the seed and the command to any exception. */
-    <T> T guarded(long seed, Supplier<T> part) {
+    <T> T runWithSeedDetails(long seed, Supplier<T> part) {
         try {
             return part.get();
         } catch (RuntimeException thrown) {
-            throw withoutReport(thrown, seed, thrown);
+            throw failureWithoutReport(thrown, seed, thrown);
         }
     }
 
     /** Throws unless the run has passed. A run without a verdict fails its test. */
     void requirePassed(Scenario scenario, RunResult result) {
         if (result.outcome() != RunResult.Verdict.PASSED) {
-            throw failure(new AssertionError(result.summary()), scenario, result);
+            throw saveFailure(new AssertionError(result.summary()), scenario, result);
         }
         result.warnings().forEach(warning -> warn(scenario.name() + ", seed " + result.seed() + ": " + warning));
         if (isAlwaysSaved) {
@@ -102,44 +106,50 @@ final class TestReport implements RunListener {
         }
     }
 
-    /** Uses the JDK's logger, which prints a warning even without a logging backend. */
+    /** Logs a warning with the JDK's logger, which prints it even without a logging backend. */
     static void warn(String warning) {
         System.getLogger(RingScenario.class.getName()).log(System.Logger.Level.WARNING, warning);
     }
 
     /** Writes the run folder, and returns the failure with the seed, the command and the path of the report. */
-    AssertionError failure(Throwable thrown, Scenario scenario, RunResult result) {
+    AssertionError saveFailure(Throwable thrown, Scenario scenario, RunResult result) {
         try {
             return withDetails(
                     thrown,
                     result.seed(),
                     save(scenario, result).resolve("report.html").toString());
         } catch (RunFolderException unwritten) {
-            return withoutReport(thrown, result.seed(), unwritten);
+            return failureWithoutReport(thrown, result.seed(), unwritten);
         }
     }
 
-    AssertionError withoutReport(Throwable thrown, long seed, RuntimeException reason) {
+    AssertionError failureWithoutReport(Throwable thrown, long seed, RuntimeException reason) {
         return withDetails(thrown, seed, "none, because of " + reason);
     }
 
     private AssertionError withDetails(Throwable thrown, long seed, String report) {
-        return SeededTests.withDetails(thrown, "Seed " + seed + " failed.\nRepeat: " + command + "\nReport: " + report);
+        return SeededTests.withDetails(
+                thrown, "Seed " + seed + " failed.\nRepeat: " + replayCommand + "\nReport: " + report);
     }
 
     private Path save(Scenario scenario, RunResult result) {
         var wallTime = Duration.ofNanos(wallNanos() - startNanos);
         var lock = ScenarioLock.text(scenario, result.seed());
         try (var folder = RunFolder.open(
-                parent.resolve("..").normalize(), String.valueOf(parent.getFileName()), result.seed(), lock)) {
+                parentFolder.resolve("..").normalize(),
+                String.valueOf(parentFolder.getFileName()),
+                result.seed(),
+                lock)) {
             folder.onStart(nodes);
             events.forEach(folder::onEvent);
             history.ifPresent(folder::onHistory);
             if (Offender.first(result).isPresent()) {
-                var recorder = new HistoryRecorder(result, "", "");
+                // The history of the offending key is recorded in a second run. The steps of a Java test may not repeat
+                // exactly, so the history is saved only if both runs have the same trace.
+                var recorder = new HistoryRecorder(result, /* key= */ "", /* table= */ "");
                 var replay = new RingRunner().run(scenario, result.seed(), recorder);
                 if (replay.traceHash().equals(result.traceHash())) {
-                    folder.explain(recorder.history(replay));
+                    folder.saveKeyHistory(recorder.history(replay));
                 }
             }
             folder.finish(result.withWallTime(wallTime));

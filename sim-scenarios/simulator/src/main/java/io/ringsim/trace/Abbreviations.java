@@ -25,7 +25,7 @@ final class Abbreviations {
     }
 
     /** Joins the items, and replaces the end of a long list by {@code and 12 more}. */
-    <T> String list(Collection<T> items, String separator, Function<T, String> text) {
+    <T> String formatList(Collection<T> items, String separator, Function<T, String> text) {
         int listedCount = isFull || items.size() <= MAX_ITEMS ? items.size() : MAX_ITEMS / 2;
         wasUsed |= listedCount < items.size();
         return items.stream().limit(listedCount).map(text).collect(Collectors.joining(separator))
@@ -35,7 +35,7 @@ final class Abbreviations {
     }
 
     /** Formats bytes in hexadecimal. A long value is followed by its size, and a checksum that tells values apart. */
-    String hex(Bytes bytes) {
+    String formatHex(Bytes bytes) {
         if (isFull || bytes.size() <= MAX_BYTES) {
             return "0x" + bytes.toHex();
         }

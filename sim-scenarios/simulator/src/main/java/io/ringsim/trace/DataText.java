@@ -32,7 +32,7 @@ import java.util.stream.Collectors;
 
 /** Formats mutations, rows and queries: {@code shop.orders key k7: rows a, b, c {value=17 @12.345678s}}. */
 final class DataText {
-    /** Timestamps further from the start of the run, such as those of the initial rows, are printed as numbers. */
+    /** A timestamp that is further than this from the start of the run, as in the initial rows, is printed as a number. */
     private static final long MAX_RELATIVE_MICROS = TimeUnit.DAYS.toMicros(3_650);
 
     private final long startMicros;
@@ -44,12 +44,12 @@ final class DataText {
     }
 
     /** Returns the wall-clock time at which the ring's virtual time is zero. */
-    static Instant began(RingInspector ring) {
+    static Instant runStartOf(RingInspector ring) {
         return ring.clock().instant().minus(ring.now());
     }
 
     /** Formats a write timestamp as the time since the start of the run, to the microsecond: {@code 1m2.345678s}. */
-    String timestamp(long micros) {
+    String formatTimestamp(long micros) {
         if (micros < startMicros - MAX_RELATIVE_MICROS || micros > startMicros + MAX_RELATIVE_MICROS) {
             return Long.toString(micros);
         }
@@ -57,24 +57,26 @@ final class DataText {
     }
 
     /** Formats the rows and tombstones of a partition, without its key. Rows with equal content are listed together. */
-    String partition(Partition partition) {
+    String formatPartition(Partition partition) {
         var parts = new ArrayList<String>();
         if (!partition.deletion().isLive()) {
-            parts.add("partition " + deletion(partition.deletion()));
+            parts.add("partition " + formatDeletion(partition.deletion()));
         }
         if (!partition.rangeTombstones().isEmpty()) {
-            parts.add(abbreviations.list(
+            parts.add(abbreviations.formatList(
                     partition.rangeTombstones(),
                     "; ",
-                    range -> "rows " + slice(range.slice()) + " " + deletion(range.deletion())));
+                    range -> "rows " + formatSlice(range.slice()) + " " + formatDeletion(range.deletion())));
         }
         if (!partition.staticRow().isEmpty()) {
-            parts.add("static row " + content(partition.staticRow()));
+            parts.add("static row " + formatRow(partition.staticRow()));
         }
         var rowGroups = clusteringsByContent(partition);
         if (!rowGroups.isEmpty()) {
-            parts.add(abbreviations.list(
-                    rowGroups.entrySet(), "; ", rows -> names("row", rows.getValue()) + " " + content(rows.getKey())));
+            parts.add(abbreviations.formatList(
+                    rowGroups.entrySet(),
+                    "; ",
+                    rows -> formatNames("row", rows.getValue()) + " " + formatRow(rows.getKey())));
         }
         return parts.isEmpty() ? "no data" : String.join("; ", parts);
     }
@@ -89,29 +91,29 @@ final class DataText {
         return clusterings;
     }
 
-    String mutation(Mutation mutation) {
+    String formatMutation(Mutation mutation) {
         return mutation.updates().stream()
-                .map(update -> place(update.table(), mutation.key()) + ": " + partition(update.partition()))
+                .map(update -> formatPlace(update.table(), mutation.key()) + ": " + formatPartition(update.partition()))
                 .collect(Collectors.joining(" | "));
     }
 
-    static String place(TableId table, Key key) {
-        return table + " key " + DataLocation.name(key);
+    static String formatPlace(TableId table, Key key) {
+        return table + " key " + DataLocation.nameOf(key);
     }
 
-    String query(PartitionQuery query) {
-        return place(query.table(), query.key()) + ": " + selection(query.slices(), query.columns())
-                + (query.reversed() ? ", reversed" : "") + limit("limit", query.limit());
+    String formatQuery(PartitionQuery query) {
+        return formatPlace(query.table(), query.key()) + ": " + formatSelection(query.slices(), query.columns())
+                + (query.reversed() ? ", reversed" : "") + formatLimit("limit", query.limit());
     }
 
-    String query(RangeQuery query) {
-        return query.table() + " range " + query.range() + ": " + selection(query.slices(), query.columns())
-                + query.after().map(after -> ", after " + position(after)).orElse("")
-                + query.candidates().map(DataText::candidates).orElse("")
-                + limit("per partition limit", query.perPartition()) + limit("limit", query.limit());
+    String formatQuery(RangeQuery query) {
+        return query.table() + " range " + query.range() + ": " + formatSelection(query.slices(), query.columns())
+                + query.after().map(after -> ", after " + formatPosition(after)).orElse("")
+                + query.candidates().map(DataText::formatCandidates).orElse("")
+                + formatLimit("per partition limit", query.perPartition()) + formatLimit("limit", query.limit());
     }
 
-    private static String candidates(Candidates candidates) {
+    private static String formatCandidates(Candidates candidates) {
         return candidates instanceof Candidates.Listed listed
                 ? ", " + listed.keys().size() + " listed keys"
                 : ", using index " + ((Candidates.Indexed) candidates).index().name();
@@ -122,102 +124,106 @@ final class DataText {
      *
      * @param first the key to list first, so that no abbreviation hides it
      */
-    String page(RangePage page, Optional<Key> first) {
+    String formatPage(RangePage page, Optional<Key> first) {
         var partitions = page.partitions().stream()
                 .sorted(Comparator.comparing(partition -> !first.equals(Optional.of(partition.key()))))
                 .toList();
-        String data = abbreviations.list(
+        String data = abbreviations.formatList(
                 partitions,
                 " | ",
-                partition -> "key " + DataLocation.name(partition.key()) + ": " + partition(partition));
+                partition -> "key " + DataLocation.nameOf(partition.key()) + ": " + formatPartition(partition));
         return (partitions.isEmpty() ? "no data" : data)
-                + page.end().map(end -> " | page ends at " + position(end)).orElse("");
+                + page.end()
+                        .map(end -> " | page ends at " + formatPosition(end))
+                        .orElse("");
     }
 
-    /** Formats a value: text in quotes, a number, or hexadecimal. The value of a client's write is its number. */
-    String value(Bytes value) {
+    /** Formats a value: text in quotes, a number, or hexadecimal. A workload's value is shown as its write number. */
+    String formatValue(Bytes value) {
         if (isText(value)) {
             return "'" + value.toUtf8().replace("'", "''") + "'";
         }
-        var number = TableRequests.numberOf(value);
-        return number.isPresent() ? Long.toString(number.getAsLong()) : abbreviations.hex(value);
+        var number = TableRequests.decodeValue(value);
+        return number.isPresent() ? Long.toString(number.getAsLong()) : abbreviations.formatHex(value);
     }
 
-    private String content(Row row) {
+    private String formatRow(Row row) {
         var parts = new ArrayList<String>();
         if (!row.deletion().isLive()) {
-            parts.add(deletion(row.deletion()));
+            parts.add(formatDeletion(row.deletion()));
         }
         if (!row.liveness().isEmpty()) {
-            parts.add("inserted @" + timestamp(row.liveness().timestamp())
-                    + (row.liveness().isExpiring() ? ttl(row.liveness().ttl()) : ""));
+            parts.add("inserted @" + formatTimestamp(row.liveness().timestamp())
+                    + (row.liveness().isExpiring() ? formatTtl(row.liveness().ttl()) : ""));
         }
         if (row.size() > 0) {
-            parts.add(abbreviations.list(row.cells(), ", ", this::cell));
+            parts.add(abbreviations.formatList(row.cells(), ", ", this::formatCell));
         }
         return "{" + String.join(", ", parts) + "}";
     }
 
-    private String cell(Cell cell) {
-        return name(cell.column())
-                + (cell.isElement() ? "[" + name(cell.element()) + "]" : "")
-                + (cell.isTombstone() ? " deleted" : "=" + value(cell.value()))
-                + " @" + timestamp(cell.timestamp())
-                + (cell.isExpiring() ? ttl(cell.ttl()) : "");
+    private String formatCell(Cell cell) {
+        return formatName(cell.column())
+                + (cell.isElement() ? "[" + formatName(cell.element()) + "]" : "")
+                + (cell.isTombstone() ? " deleted" : "=" + formatValue(cell.value()))
+                + " @" + formatTimestamp(cell.timestamp())
+                + (cell.isExpiring() ? formatTtl(cell.ttl()) : "");
     }
 
-    private String deletion(Deletion deletion) {
-        return "deleted @" + timestamp(deletion.markedForDeleteAt());
+    private String formatDeletion(Deletion deletion) {
+        return "deleted @" + formatTimestamp(deletion.markedForDeleteAt());
     }
 
-    private String selection(List<Slice> slices, List<Bytes> columns) {
-        String rows = selectedRows(slices);
-        return columns.isEmpty() ? rows : rows + ", " + names("column", columns);
+    private String formatSelection(List<Slice> slices, List<Bytes> columns) {
+        String rows = formatSlices(slices);
+        return columns.isEmpty() ? rows : rows + ", " + formatNames("column", columns);
     }
 
-    private String selectedRows(List<Slice> slices) {
+    private String formatSlices(List<Slice> slices) {
         if (slices.equals(List.of(Slice.ALL))) {
             return "all rows";
         }
-        return slices.isEmpty() ? "no rows" : "rows " + abbreviations.list(slices, ", ", this::slice);
+        return slices.isEmpty() ? "no rows" : "rows " + abbreviations.formatList(slices, ", ", this::formatSlice);
     }
 
     /** Formats a slice as one clustering, or as an interval: {@code [a, c)}. */
-    private String slice(Slice slice) {
+    private String formatSlice(Slice slice) {
         var from = slice.from();
         var to = slice.to();
         if (!from.isEdge() && slice.equals(Slice.of(from.clustering()))) {
-            return name(from.clustering());
+            return formatName(from.clustering());
         }
-        return (from.side() > 0 ? "(" : "[") + bound(from) + ", " + bound(to) + (to.side() < 0 ? ")" : "]");
+        boolean startsAfterRow = from.side() > 0;
+        boolean endsBeforeRow = to.side() < 0;
+        return (startsAfterRow ? "(" : "[") + formatBound(from) + ", " + formatBound(to) + (endsBeforeRow ? ")" : "]");
     }
 
-    private String bound(Position position) {
+    private String formatBound(Position position) {
         if (position.isEdge()) {
             return position.side() < 0 ? "first" : "last";
         }
-        return name(position.clustering());
+        return formatName(position.clustering());
     }
 
-    private String position(RangeQuery.PagingPosition position) {
-        return "key " + DataLocation.name(position.key())
-                + position.clustering().map(row -> " row " + name(row)).orElse("");
+    private String formatPosition(RangeQuery.PagingPosition position) {
+        return "key " + DataLocation.nameOf(position.key())
+                + position.clustering().map(row -> " row " + formatName(row)).orElse("");
     }
 
-    private String names(String noun, List<Bytes> names) {
-        return noun + (names.size() == 1 ? " " : "s ") + abbreviations.list(names, ", ", this::name);
+    private String formatNames(String noun, List<Bytes> names) {
+        return noun + (names.size() == 1 ? " " : "s ") + abbreviations.formatList(names, ", ", this::formatName);
     }
 
     /** Formats the name of a row or column, which needs no quotes if it is one word. */
-    private String name(Bytes name) {
-        return isText(name) && name.toUtf8().matches("\\w+") ? name.toUtf8() : value(name);
+    private String formatName(Bytes name) {
+        return isText(name) && name.toUtf8().matches("\\w+") ? name.toUtf8() : formatValue(name);
     }
 
-    private static String limit(String name, int rows) {
+    private static String formatLimit(String name, int rows) {
         return rows == Integer.MAX_VALUE ? "" : ", " + name + " " + rows;
     }
 
-    private static String ttl(int seconds) {
+    private static String formatTtl(int seconds) {
         return " ttl " + seconds + "s";
     }
 

@@ -1,6 +1,6 @@
 package io.ringsim.trace;
 
-import static io.ringsim.verdict.DataLocation.name;
+import static io.ringsim.verdict.DataLocation.nameOf;
 
 import io.ringsim.data.Amounts;
 import io.ringsim.data.Mutation;
@@ -37,62 +37,62 @@ final class EngineEvents {
 
     /** Replaces the observers of the engine's commit log and tables. */
     static void observe(StorageEngine engine, Sink sink) {
-        sink.add(ENGINE, "open", "the commit log continues at " + engine.log().appended());
+        sink.add(ENGINE, "open", "the commit log continues at " + engine.log().appendedPosition());
         engine.log().observe(new LogEvents(sink));
-        engine.tables().observe(store -> store.observe(new TableEvents(store, sink)));
+        engine.tables().observe(store -> store.setObserver(new TableEvents(store, sink)));
     }
 
-    private static String rows(Partition partition) {
+    private static String formatRowCount(Partition partition) {
         return Amounts.count(partition.rowCount(), "row");
     }
 
     private record LogEvents(Sink sink) implements CommitLogObserver {
         @Override
-        public void segmentCreated(long segment, String file, boolean isRecycled) {
+        public void onSegmentCreated(long segment, String file, boolean isRecycled) {
             sink.add(LOG, "create", "segment " + segment + ", " + file + (isRecycled ? ", from a recycled file" : ""));
         }
 
         @Override
-        public void allocated(long segment, int offset, int size) {
+        public void onAllocated(long segment, int offset, int size) {
             sink.add(LOG, "allocate", size + " bytes in segment " + segment + " at position " + offset);
         }
 
         @Override
-        public void serialized(Mutation mutation, int size, int checksum, CommitLogPosition end) {
+        public void onSerialized(Mutation mutation, int size, int checksum, CommitLogPosition end) {
             sink.add(
                     LOG,
                     "serialize",
-                    "mutation of " + name(mutation.key()) + ", " + size + " bytes, checksum "
+                    "mutation of " + nameOf(mutation.key()) + ", " + size + " bytes, checksum "
                             + HexFormat.of().toHexDigits(checksum) + ", ends at " + end);
         }
 
         @Override
-        public void written(CommitLogPosition upTo) {
+        public void onWritten(CommitLogPosition upTo) {
             sink.add(LOG, "write", "up to " + upTo + ", to the page cache");
         }
 
         @Override
-        public void syncStarted(String mode, int waiting) {
+        public void onSyncStarted(String mode, int waiting) {
             sink.add(LOG, "sync", mode + ", " + Amounts.count(waiting, "write") + " waiting");
         }
 
         @Override
-        public void synced(CommitLogPosition durable) {
+        public void onSynced(CommitLogPosition durable) {
             sink.add(LOG, "fsync", "up to " + durable);
         }
 
         @Override
-        public void released(int writes) {
+        public void onReleased(int writes) {
             sink.add(LOG, "acknowledge", Amounts.count(writes, "write") + " after the fsync");
         }
 
         @Override
-        public void markedClean(TableId table, CommitLogPosition after, CommitLogPosition upTo) {
+        public void onMarkedClean(TableId table, CommitLogPosition after, CommitLogPosition upTo) {
             sink.add(LOG, "clean", table + " no longer needs (" + after + ", " + upTo + "]");
         }
 
         @Override
-        public void segmentDiscarded(long segment, String file, boolean isKept) {
+        public void onSegmentDiscarded(long segment, String file, boolean isKept) {
             sink.add(
                     LOG,
                     "discard",
@@ -106,35 +106,35 @@ final class EngineEvents {
         }
 
         @Override
-        public void inserted(Partition update) {
-            add("insert", name(update.key()) + ": new memtable partition with " + rows(update));
+        public void onInserted(Partition update) {
+            add("insert", nameOf(update.key()) + ": new memtable partition with " + formatRowCount(update));
         }
 
         @Override
-        public void merged(Partition before, Partition update, Partition after, int attempts) {
+        public void onMerged(Partition before, Partition update, Partition after, int attempts) {
             long existing = update.rows().stream()
                     .filter(row -> before.row(row.clustering(), store.table().comparator())
                             .isPresent())
                     .count();
             add(
                     "merge",
-                    name(update.key()) + ": " + Amounts.count(existing, "row") + " merged, "
-                            + (update.rowCount() - existing) + " added, now " + rows(after)
+                    nameOf(update.key()) + ": " + Amounts.count(existing, "row") + " merged, "
+                            + (update.rowCount() - existing) + " added, now " + formatRowCount(after)
                             + "; compare-and-set, attempt " + attempts);
         }
 
         @Override
-        public void rejected(Partition update, IOException reason) {
-            add("reject", name(update.key()) + ": " + reason.getMessage());
+        public void onRejected(Partition update, IOException reason) {
+            add("reject", nameOf(update.key()) + ": " + reason.getMessage());
         }
 
         @Override
-        public void flushStarted(FlushReason reason) {
+        public void onFlushStarted(FlushReason reason) {
             add("flush", "reason " + reason);
         }
 
         @Override
-        public void switched(Memtable sealed) {
+        public void onMemtableSwitched(Memtable sealed) {
             add(
                     "switch",
                     "memtable with " + Amounts.count(sealed.partitionCount(), "partition") + " ("
@@ -143,17 +143,17 @@ final class EngineEvents {
         }
 
         @Override
-        public void barrierIssued(OpOrder.Barrier barrier) {
-            add("barrier", "issued; waits for " + Amounts.count(barrier.running(), "running write"));
+        public void onBarrierIssued(OpOrder.Barrier barrier) {
+            add("barrier", "issued; waits for " + Amounts.count(barrier.runningOperations(), "running write"));
         }
 
         @Override
-        public void barrierPassed() {
+        public void onBarrierPassed() {
             add("barrier", "passed; the sealed memtable is complete");
         }
 
         @Override
-        public void flushed(List<SSTableReader> written) {
+        public void onFlushed(List<SSTableReader> written) {
             for (var sstable : written) {
                 add(
                         "sstable",
@@ -164,26 +164,26 @@ final class EngineEvents {
         }
 
         @Override
-        public void compacted(boolean isCleanup) {
-            add(isCleanup ? "cleanup" : "compact", "done; " + sstables());
+        public void onCompacted(boolean isCleanup) {
+            add(isCleanup ? "cleanup" : "compact", "done; " + describeSSTableCount());
         }
 
         @Override
-        public void received(String plan, NodeId peer) {
-            add("receive", plan + " from " + peer + "; " + sstables());
+        public void onStreamReceived(String plan, NodeId peer) {
+            add("receive", plan + " from " + peer + "; " + describeSSTableCount());
         }
 
-        private String sstables() {
+        private String describeSSTableCount() {
             return "the table has " + Amounts.count(store.sstableCount(), "SSTable");
         }
 
         @Override
-        public void read(Partition result) {
-            add("read", name(result.key()) + ": " + rows(result));
+        public void onRead(Partition result) {
+            add("read", nameOf(result.key()) + ": " + formatRowCount(result));
         }
 
         @Override
-        public void read(RangeQuery query, RangePage result) {
+        public void onRead(RangeQuery query, RangePage result) {
             add("read", "range: " + Amounts.count(result.partitions().size(), "partition"));
         }
     }

@@ -15,33 +15,36 @@ final class GossipRound {
             List.of(Verb.GOSSIP_DIGEST_SYN, Verb.GOSSIP_DIGEST_ACK, Verb.GOSSIP_DIGEST_ACK2);
 
     private Sent lastMessage;
-    private int position;
+    private int lastVerbIndex;
     private boolean awaitsReply;
 
     GossipRound(Sent syn) {
         this.lastMessage = syn;
     }
 
-    /** Records a delivery. If a later message of the same type arrives first, the receiver has ignored this round's. */
+    /**
+     * Records a delivery. Once the round's last message has arrived, its reply is expected. If another message of the same
+     * type then arrives on the same route, the receiver has not replied to this round, and no reply is expected any more.
+     */
     @SuppressWarnings("ReferenceEquality")
-    void delivered(NodeId from, NodeId to, WireMessage message) {
+    void onDelivered(NodeId from, NodeId to, WireMessage message) {
         boolean isSameDirection =
                 lastMessage.from().equals(from) && lastMessage.to().equals(to);
-        if (isSameDirection && VERBS_IN_ORDER.get(position).matches(message)) {
-            awaitsReply = message == lastMessage.message() && position + 1 < VERBS_IN_ORDER.size();
+        if (isSameDirection && VERBS_IN_ORDER.get(lastVerbIndex).matches(message)) {
+            awaitsReply = message == lastMessage.message() && lastVerbIndex + 1 < VERBS_IN_ORDER.size();
         }
     }
 
     /** Returns whether a message is the next one of this round, and if so advances the round. */
-    boolean accepts(Sent sent) {
+    boolean tryAdvance(Sent sent) {
         boolean isOppositeDirection =
                 sent.from().equals(lastMessage.to()) && sent.to().equals(lastMessage.from());
         boolean isReply = awaitsReply
                 && isOppositeDirection
-                && VERBS_IN_ORDER.get(position + 1).matches(sent.message());
+                && VERBS_IN_ORDER.get(lastVerbIndex + 1).matches(sent.message());
         if (isReply) {
             lastMessage = sent;
-            position++;
+            lastVerbIndex++;
             awaitsReply = false;
         }
         return isReply;

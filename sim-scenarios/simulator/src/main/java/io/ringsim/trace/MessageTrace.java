@@ -12,7 +12,6 @@ import io.ringsim.process.RingInspector;
 import io.ringsim.ring.NodeId;
 import io.ringsim.scenario.Scenario;
 import io.ringsim.scenario.fault.Verb;
-import io.ringsim.setup.MembershipKind;
 import io.ringsim.streaming.SessionId;
 import io.ringsim.streaming.SessionStep;
 import io.ringsim.streaming.StreamMessage;
@@ -35,7 +34,16 @@ import java.util.function.Supplier;
 
 /**
  * Records the most recent inter-node messages that match a query. Runs are deterministic, so a stored run is replayed
- * to trace it, and normal runs have no tracing overhead.
+ * to trace it, and normal runs have no tracing overhead. Not thread-safe.
+ *
+ * <p>The query selects one of three modes:
+ *
+ * <ul>
+ *   <li>By default, the trace keeps the last matching messages.
+ *   <li>If the query names a stream session, the trace keeps the messages and steps of every session that may be the
+ *       named one. {@link SessionChoice} identifies the right session once the replay has ended.
+ *   <li>If the query asks for a gossip round, the trace keeps only the last matching Syn, with its Ack and Ack2.
+ * </ul>
  */
 public final class MessageTrace implements RunListener {
     /** The membership channels. They are omitted by default, because every node sends on them every second. */
@@ -48,7 +56,7 @@ public final class MessageTrace implements RunListener {
      *     all other subjects.
      * @param until the virtual time after which messages are ignored
      * @param limit the number of most recent messages to keep
-     * @param all whether to include membership, file content and flow control messages
+     * @param includesRoutine whether to include membership, file content and flow control messages
      * @param isFull whether to print long lists and values without abbreviation
      * @param isRound whether to keep only the last matching Syn, with its Ack and Ack2
      * @param hasPackets whether to include the serialized form of each message
@@ -57,7 +65,7 @@ public final class MessageTrace implements RunListener {
             List<String> subjects,
             Duration until,
             int limit,
-            boolean all,
+            boolean includesRoutine,
             boolean isFull,
             boolean isRound,
             boolean hasPackets) {
@@ -69,7 +77,7 @@ public final class MessageTrace implements RunListener {
     /** A recorded message and its delivery status. */
     private static final class Entry {
         private final Sent sent;
-        private Optional<Duration> arrived = Optional.empty();
+        private Optional<Duration> arrivedAt = Optional.empty();
 
         /** Why the message was dropped, or that it was corrupted; empty if neither. */
         private String trouble = "";
@@ -91,7 +99,7 @@ public final class MessageTrace implements RunListener {
                     || (message instanceof StreamMessage.StreamFinished end && end.again());
             return new TracedMessage(
                     sent.at(),
-                    arrived,
+                    arrivedAt,
                     trouble,
                     sent.from(),
                     sent.to(),
@@ -107,11 +115,11 @@ public final class MessageTrace implements RunListener {
     /** A message or a step of a session. The row is formatted only if it is shown. */
     private record SessionRow(SessionPhases.Phase phase, Supplier<TraceRow> row) {}
 
-    /** The record of a session that can be the one that the query names. */
+    /** The recorded rows of a stream session that may be the session that the query names. */
     private static final class Session {
         private final SessionPhases phases = new SessionPhases();
         private final List<SessionRow> rows = new ArrayList<>();
-        private long omitted;
+        private long omittedCount;
     }
 
     private final Scenario scenario;
@@ -123,16 +131,21 @@ public final class MessageTrace implements RunListener {
     private final IdentityHashMap<WireMessage, List<Entry>> inFlight = new IdentityHashMap<>();
 
     private final Abbreviations abbreviations;
+    /** Formats the content of a message. It needs the ring, so {@link #onRing} sets it before any message is recorded. */
     private Function<Sent, String> formatter = sent -> "";
+
     private final Map<SessionId, Session> sessions = new HashMap<>();
     private Optional<SessionChoice> sessionChoice = Optional.empty();
     private Optional<GossipRound> round = Optional.empty();
 
-    /** The entry of the message that is being sent, if that message is kept. */
+    /**
+     * The entry of the message that was sent last, or empty if that message is not kept. The network reports the bytes of
+     * a message in a separate call, which does not name the sender and receiver, so the bytes are added to this entry.
+     */
     private Optional<Entry> entryBeingSent = Optional.empty();
 
-    private long count;
-    private long omitted;
+    private long matchCount;
+    private long omittedCount;
 
     /**
      * Creates a trace for the replay of a run.
@@ -147,13 +160,13 @@ public final class MessageTrace implements RunListener {
     }
 
     /** Returns the number of matching rows, including those no longer kept. */
-    public long count() {
-        return chosenSession().map(session -> (long) session.rows.size()).orElse(count);
+    public long matchCount() {
+        return chosenSession().map(session -> (long) session.rows.size()).orElse(matchCount);
     }
 
     /** Returns the number of matching membership, file content and flow control messages that were left out. */
-    public long omitted() {
-        return chosenSession().map(session -> session.omitted).orElse(omitted);
+    public long omittedCount() {
+        return chosenSession().map(session -> session.omittedCount).orElse(omittedCount);
     }
 
     /** Returns whether {@link #rows} has abbreviated a text. */
@@ -176,8 +189,12 @@ public final class MessageTrace implements RunListener {
                 .toList();
     }
 
+    /**
+     * Returns the session that the query names, or empty if it names none. The session has no rows if the replay did not
+     * contain it.
+     */
     private Optional<Session> chosenSession() {
-        return sessionChoice.map(choice -> choice.chosen().map(sessions::get).orElseGet(Session::new));
+        return sessionChoice.map(choice -> choice.chosenId().map(sessions::get).orElseGet(Session::new));
     }
 
     /**
@@ -189,64 +206,32 @@ public final class MessageTrace implements RunListener {
     @Override
     public void onRing(RingInspector ring) {
         var filter = new TraceFilter(run, scenario.nodes(), RunKeys.of(ring), query.subjects());
-        validateQuery(ring, filter);
+        QueryValidation.validate(query, scenario, ring, filter);
         sessionChoice = filter.session();
-        var format = new WireMessageText(DataText.began(ring), abbreviations, filter.key(), context());
-        formatter = sent -> format.of(ring.deployment().decode(sent.message()), sent.request());
+        var format = new WireMessageText(DataText.runStartOf(ring), abbreviations, filter.key(), formatContext());
+        formatter = sent -> format.formatMessage(ring.deployment().decode(sent.message()), sent.request());
 
-        sessionChoice.ifPresent(choice -> observeSessions(ring, choice, filter));
+        sessionChoice.ifPresent(
+                choice -> ring.probes().observeSessions(step -> onSessionStep(ring.now(), step, choice, filter)));
         ring.network().observe(new Recorder(ring, filter));
     }
 
-    private void observeSessions(RingInspector ring, SessionChoice choice, TraceFilter filter) {
-        ring.probes().observeSessions(step -> {
-            choice.observe(ring.now(), step);
-            if (choice.isCandidate(step.session(), step.node(), step.peer()) && isInTime(ring.now())) {
-                addStep(ring.now(), step, !filter.hasTypes());
-            }
-        });
-    }
-
-    private void validateQuery(RingInspector ring, TraceFilter filter) {
-        if (query.hasPackets() && !ring.network().serializes()) {
-            throw BadInputException.in(
-                    "--wire",
-                    "a simulation of profile " + scenario.profile() + " does not serialize its messages",
-                    "run the scenario with profile: \"0.6\", or omit --wire");
+    /** Passes a step to the choice, and records it for a candidate session unless the query asks for message types. */
+    private void onSessionStep(Duration now, SessionStep step, SessionChoice choice, TraceFilter filter) {
+        choice.onStep(now, step);
+        if (!choice.isCandidate(step.session(), step.node(), step.peer()) || !isWithinTimeLimit(now)) {
+            return;
         }
-        if (query.isRound()) {
-            validateRound(filter);
+
+        var session = sessionOf(step.session());
+        var phase = session.phases.assignStep(step);
+        if (!filter.hasTypes()) {
+            var row = new TraceRow.Step(now, step.node(), step.type(), step.text(), Optional.of(phase.title));
+            session.rows.add(new SessionRow(phase, () -> row));
         }
     }
 
-    private void validateRound(TraceFilter filter) {
-        if (scenario.membership() != MembershipKind.GOSSIP) {
-            throw BadInputException.in(
-                    "--round",
-                    "this run uses the cluster layer, which has no Syn, Ack and Ack2",
-                    "run the scenario with membership: gossip, or omit --round");
-        }
-
-        boolean namesOnlyNodes =
-                !filter.hasTypes() && filter.key().isEmpty() && filter.session().isEmpty();
-        if (query.all() || !namesOnlyNodes) {
-            throw BadInputException.in(
-                    "--round",
-                    "only nodes and --until can select a round",
-                    "remove --all and any message type, key or session");
-        }
-
-        var nodes = filter.namedNodes();
-        if (nodes.size() > 2 || nodes.stream().distinct().count() < nodes.size()) {
-            throw BadInputException.in(
-                    "--round",
-                    "a round is between two different nodes, but the subjects are "
-                            + String.join(" ", query.subjects()),
-                    "name the sender of the Syn, and optionally another node as its receiver");
-        }
-    }
-
-    private Set<WireMessageText.Context> context() {
+    private Set<WireMessageText.Context> formatContext() {
         var context = EnumSet.noneOf(WireMessageText.Context.class);
         sessionChoice.ifPresent(any -> context.add(WireMessageText.Context.ONE_SESSION));
         if (query.isRound()) {
@@ -258,48 +243,46 @@ public final class MessageTrace implements RunListener {
         return context;
     }
 
-    private boolean isInTime(Duration now) {
+    private boolean isWithinTimeLimit(Duration now) {
         return now.compareTo(query.until()) <= 0;
     }
 
+    /** Replaces the recorded round if the message starts a matching one, or adds the message if it is the next reply. */
     private void followRound(Sent sent, TraceFilter filter) {
-        if (isInTime(sent.at()) && filter.startsRound(sent)) {
+        if (isWithinTimeLimit(sent.at()) && filter.startsRound(sent)) {
             entries.clear();
             inFlight.clear();
-            count = 0;
+            matchCount = 0;
             round = Optional.of(new GossipRound(sent));
             add(new Entry(sent));
-        } else if (round.isPresent() && round.get().accepts(sent)) {
+        } else if (round.isPresent() && round.get().tryAdvance(sent)) {
             add(new Entry(sent));
         }
     }
 
-    private void addMatch(Sent sent, boolean isShown) {
+    private void addMatch(Sent sent) {
         var entry = new Entry(sent);
         if (sessionChoice.isPresent() && sent.message() instanceof StreamMessage message) {
-            var session = sessions.computeIfAbsent(message.session(), any -> new Session());
-            var phase = session.phases.ofMessage(sent.from(), message);
-            if (isShown) {
-                session.rows.add(
-                        new SessionRow(phase, () -> entry.toMessage(formatter.apply(sent), Optional.of(phase.title))));
-            } else {
-                session.omitted++;
-            }
+            var session = sessionOf(message.session());
+            var phase = session.phases.assignMessage(sent.from(), message);
+            session.rows.add(
+                    new SessionRow(phase, () -> entry.toMessage(formatter.apply(sent), Optional.of(phase.title))));
         }
-        if (isShown) {
-            add(entry);
-        } else {
-            omitted++;
-        }
+        add(entry);
     }
 
-    private void addStep(Duration now, SessionStep step, boolean isShown) {
-        var session = sessions.computeIfAbsent(step.session(), any -> new Session());
-        var phase = session.phases.ofStep(step);
-        if (isShown) {
-            var row = new TraceRow.Step(now, step.node(), step.type(), step.text(), Optional.of(phase.title));
-            session.rows.add(new SessionRow(phase, () -> row));
+    /** Counts a matching message that is not shown. It can still advance the phase of its session. */
+    private void countOmittedMatch(Sent sent) {
+        if (sessionChoice.isPresent() && sent.message() instanceof StreamMessage message) {
+            var session = sessionOf(message.session());
+            session.phases.assignMessage(sent.from(), message);
+            session.omittedCount++;
         }
+        omittedCount++;
+    }
+
+    private Session sessionOf(SessionId id) {
+        return sessions.computeIfAbsent(id, any -> new Session());
     }
 
     private static boolean isRoutine(Channel<?> channel, WireMessage message) {
@@ -309,8 +292,9 @@ public final class MessageTrace implements RunListener {
                 || message instanceof StreamMessage.KeepAlive;
     }
 
+    /** Keeps an entry, and evicts the oldest one above the limit. The rows of a session are limited by {@link #rows}. */
     private void add(Entry entry) {
-        count++;
+        matchCount++;
         entryBeingSent = Optional.of(entry);
         entries.addLast(entry);
         inFlight.computeIfAbsent(entry.sent.message(), any -> new ArrayList<>()).add(entry);
@@ -335,7 +319,7 @@ public final class MessageTrace implements RunListener {
     /** Finds the message of which a fault has delivered a corrupted copy. */
     private Optional<Entry> findCorrupted(NodeId from, NodeId to, WireMessage copy) {
         return entries.stream()
-                .filter(entry -> entry.arrived.isEmpty() && entry.hasRoute(from, to))
+                .filter(entry -> entry.arrivedAt.isEmpty() && entry.hasRoute(from, to))
                 .filter(entry -> entry.sent.message().garbled().equals(copy))
                 .findFirst();
     }
@@ -350,47 +334,53 @@ public final class MessageTrace implements RunListener {
         Recorder(RingInspector ring, TraceFilter filter) {
             this.ring = ring;
             this.filter = filter;
-            this.showsRoutine = query.all() || filter.hasTypes();
+            this.showsRoutine = query.includesRoutine() || filter.hasTypes();
         }
 
         @Override
-        public void sent(NodeId from, NodeId to, Channel<?> channel, WireMessage message) {
+        public void onSent(NodeId from, NodeId to, Channel<?> channel, WireMessage message) {
             entryBeingSent = Optional.empty();
             if (query.isRound()) {
                 followRound(new Sent(ring.now(), from, to, message, Optional.empty()), filter);
-            } else if (isInTime(ring.now())) {
-                var sent = new Sent(ring.now(), from, to, message, requests.sent(from, to, channel, message));
-                if (filter.matches(sent)) {
-                    addMatch(sent, showsRoutine || !isRoutine(channel, message));
+            } else if (isWithinTimeLimit(ring.now())) {
+                var sent = new Sent(
+                        ring.now(), from, to, message, requests.recordAndFindReferenced(from, to, channel, message));
+                if (!filter.matches(sent)) {
+                    return;
+                }
+                if (showsRoutine || !isRoutine(channel, message)) {
+                    addMatch(sent);
+                } else {
+                    countOmittedMatch(sent);
                 }
             }
         }
 
         @Override
-        public void encoded(WireMessage message, Bytes bytes) {
+        public void onEncoded(WireMessage message, Bytes bytes) {
             if (query.hasPackets()) {
                 entryBeingSent.ifPresent(entry -> entry.packet = Optional.of(bytes));
             }
         }
 
         @Override
-        public void delivered(NodeId from, NodeId to, Channel<?> channel, WireMessage message) {
-            round.ifPresent(currentRound -> currentRound.delivered(from, to, message));
+        public void onDelivered(NodeId from, NodeId to, Channel<?> channel, WireMessage message) {
+            round.ifPresent(currentRound -> currentRound.onDelivered(from, to, message));
 
             var entry = findInFlight(from, to, message);
             boolean isShownChunk = showsRoutine && message instanceof StreamMessage.Chunk;
-            if (entry.isEmpty() && isShownChunk) {
+            if (entry.isEmpty() && isShownChunk) { // A corrupted chunk arrives as a different object than was sent.
                 entry = findCorrupted(from, to, message);
                 entry.ifPresent(original -> original.trouble = "corrupted");
             }
-            entry.ifPresent(arrival -> {
-                arrival.arrived = Optional.of(ring.now());
-                removeFromInFlight(arrival);
-            });
+            if (entry.isPresent()) {
+                entry.get().arrivedAt = Optional.of(ring.now());
+                removeFromInFlight(entry.get());
+            }
         }
 
         @Override
-        public void dropped(NodeId from, NodeId to, Channel<?> channel, WireMessage message, String reason) {
+        public void onDropped(NodeId from, NodeId to, Channel<?> channel, WireMessage message, String reason) {
             findInFlight(from, to, message).ifPresent(entry -> entry.trouble = reason);
         }
     }

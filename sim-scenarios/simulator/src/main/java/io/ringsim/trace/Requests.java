@@ -20,23 +20,29 @@ final class Requests {
 
     private final Map<Exchange, WireMessage> openingMessages = new HashMap<>();
 
-    /** Records a message, and returns the message that it refers to. Call this for all messages, in send order. */
-    Optional<WireMessage> sent(NodeId from, NodeId to, Channel<?> channel, WireMessage wrapped) {
+    /**
+     * Records a message, and returns the earlier message that it refers to. Only recorded messages can be found, so call
+     * this for all messages, in send order.
+     */
+    Optional<WireMessage> recordAndFindReferenced(NodeId from, NodeId to, Channel<?> channel, WireMessage wrapped) {
         var unstamped = StorageMessage.unstamped(wrapped);
         WireMessage message = unstamped instanceof StorageMessage.Traced traced ? traced.message() : unstamped;
-        var id = id(channel, message);
+        var id = exchangeIdOf(channel, message);
         if (id.isEmpty()) {
             return Optional.empty();
         } else if (message instanceof StorageMessage.RemoveBatch || message instanceof StreamMessage.Chunk) {
+            // These messages follow the opening message in the same direction.
             return Optional.ofNullable(openingMessages.get(new Exchange(from, to, id)));
         } else if (isResponse(message)) {
             return Optional.ofNullable(openingMessages.get(new Exchange(to, from, id)));
         }
+        // The message opens an exchange. A file that is sent again refers to its earlier header.
         var earlierHeader = openingMessages.put(new Exchange(from, to, id), message);
         return message instanceof StreamMessage.File ? Optional.ofNullable(earlierHeader) : Optional.empty();
     }
 
-    private static List<?> id(Channel<?> channel, WireMessage message) {
+    /** Returns the values that all messages of one exchange share, or an empty list if the message is part of none. */
+    private static List<?> exchangeIdOf(Channel<?> channel, WireMessage message) {
         if (message instanceof StorageMessage.StoreTrace) {
             return List.of();
         } else if (message instanceof StorageMessage storage) {
@@ -45,12 +51,12 @@ final class Requests {
             return List.of(file.session(), file.table(), file.sequence());
         } else if (message instanceof StreamMessage.Chunk chunk) {
             return List.of(chunk.session(), chunk.table(), chunk.sequence());
-        } else if (message instanceof StreamMessage.Received file) {
-            return List.of(file.session(), file.table(), file.sequence());
-        } else if (message instanceof StreamMessage.Retry file) {
-            return List.of(file.session(), file.table(), file.sequence());
-        } else if (message instanceof StreamMessage.StreamFinished file) {
-            return List.of(file.session(), file.table(), file.sequence());
+        } else if (message instanceof StreamMessage.Received received) {
+            return List.of(received.session(), received.table(), received.sequence());
+        } else if (message instanceof StreamMessage.Retry retry) {
+            return List.of(retry.session(), retry.table(), retry.sequence());
+        } else if (message instanceof StreamMessage.StreamFinished finished) {
+            return List.of(finished.session(), finished.table(), finished.sequence());
         }
         return channel.name().equals("repair")
                 ? List.of(channel.name(), Components.of((Record) message).getOrDefault("id", 0L))

@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
  * The partition keys of a run. Resolves a key in every form in which a failure prints it:
  *
  * <ul>
- *   <li>its name, such as {@code k7} or {@code 0x0e4e01}; see {@link io.ringsim.verdict.DataLocation#name}
+ *   <li>its name, such as {@code k7} or {@code 0x0e4e01}; see {@link io.ringsim.verdict.DataLocation#nameOf}
  *   <li>its bytes in hexadecimal, with or without {@code 0x}
  *   <li>its token, or {@code hex@token} as in the errors of the storage engine
  *   <li>a prefix that only one key has, such as {@code 0x0e4e} or {@code 0x0e4e...}
@@ -61,17 +61,24 @@ public final class RunKeys {
         var matcher = SURROUNDINGS.matcher(text.strip());
         String bareText = matcher.matches() ? matcher.group(1) : text;
         String lowerCase = bareText.toLowerCase(Locale.ROOT);
-        return findFirstKey(key -> DataLocation.name(key).equals(text))
-                .or(() -> findFirstKey(key -> DataLocation.name(key).equals(bareText)))
-                .or(() -> findFirstKey(key -> hex(key).equals(lowerCase) || hex(key).equals("0x" + lowerCase)))
-                .or(() -> findFirstKey(key -> key.token().toString().equals(bareText)))
-                .or(() -> findFirstKey(key -> key.toString().equals(bareText) || ("0x" + key).equals(bareText)))
-                .or(() -> withPrefix(text, bareText));
+        List<Predicate<Key>> formsByPriority = List.of(
+                key -> DataLocation.nameOf(key).equals(text),
+                key -> DataLocation.nameOf(key).equals(bareText),
+                key -> hex(key).equals(lowerCase) || hex(key).equals("0x" + lowerCase),
+                key -> key.token().toString().equals(bareText),
+                key -> key.toString().equals(bareText) || ("0x" + key).equals(bareText));
+        for (var form : formsByPriority) {
+            var match = keys.stream().filter(form).findFirst();
+            if (match.isPresent()) {
+                return match;
+            }
+        }
+        return findByPrefix(text, bareText);
     }
 
     /** Returns the names of all keys. */
     List<String> names() {
-        return keys.stream().map(DataLocation::name).toList();
+        return keys.stream().map(DataLocation::nameOf).toList();
     }
 
     /** Returns the names of a few keys, for an error message. */
@@ -79,19 +86,16 @@ public final class RunKeys {
         return examples(keys);
     }
 
-    private Optional<Key> findFirstKey(Predicate<Key> filter) {
-        return keys.stream().filter(filter).findFirst();
-    }
-
-    /** Resolves an abbreviation. Without dots, only hexadecimal is one: {@code k1} must not select {@code k10}. */
-    private Optional<Key> withPrefix(String text, String bareText) {
+    /**
+     * Resolves an abbreviated key. Text counts as an abbreviation only if it ends with an ellipsis or starts with
+     * {@code 0x}, so that {@code k1} does not select {@code k10}.
+     */
+    private Optional<Key> findByPrefix(String text, String bareText) {
         String prefix = ELLIPSIS.matcher(bareText).replaceFirst("");
         String lowerCase = prefix.toLowerCase(Locale.ROOT);
         boolean hasDots = !prefix.equals(bareText);
         Predicate<Key> hasPrefix = hasDots
-                ? key -> hex(key).startsWith(lowerCase)
-                        || hex(key).startsWith("0x" + lowerCase)
-                        || DataLocation.name(key).startsWith(prefix)
+                ? key -> hasPrefixInAnyForm(key, prefix)
                 : key -> lowerCase.startsWith("0x") && hex(key).startsWith(lowerCase);
 
         var matchingKeys = keys.stream().filter(hasPrefix).toList();
@@ -104,17 +108,23 @@ public final class RunKeys {
         return matchingKeys.stream().findFirst();
     }
 
+    private static boolean hasPrefixInAnyForm(Key key, String prefix) {
+        String lowerCase = prefix.toLowerCase(Locale.ROOT);
+        boolean isHexPrefix = hex(key).startsWith(lowerCase) || hex(key).startsWith("0x" + lowerCase);
+        return isHexPrefix || DataLocation.nameOf(key).startsWith(prefix);
+    }
+
     private String remedy(String text) {
         if (keys.isEmpty()) {
             return "its tables model only sizes; use a scenario whose tables have rows";
         }
-        return Suggestion.closest(text, names())
+        return Suggestion.findClosest(text, names())
                 .map(name -> "did you mean " + name + "?")
                 .orElseGet(() -> "use one of its " + keys.size() + " keys, such as " + examples());
     }
 
     private static String examples(List<Key> keys) {
-        return keys.stream().limit(MAX_EXAMPLES).map(DataLocation::name).collect(Collectors.joining(", "));
+        return keys.stream().limit(MAX_EXAMPLES).map(DataLocation::nameOf).collect(Collectors.joining(", "));
     }
 
     private static String hex(Key key) {

@@ -11,8 +11,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Finds the ID of a stored session during a replay. A stored run has only the ends and times of a session, and the same
- * two nodes can have several sessions at once. Not thread-safe.
+ * Finds the ID of a stored stream session during a replay. A stored run has only the two nodes and the end time of a
+ * session, and the same two nodes can have several sessions at once. This class therefore collects all sessions between
+ * those nodes as candidates, and chooses among them by their end times. Not thread-safe.
  */
 final class SessionChoice {
     /** The end time of a session that has not ended. It is far from every real time, and differences do not overflow. */
@@ -21,53 +22,60 @@ final class SessionChoice {
     private final Duration operationStarted;
     private final RunResult.SessionRun storedSession;
 
-    /** The number of earlier sessions of the operation with the same ends and the same end time. */
-    private final long earlierTies;
+    /** The number of earlier sessions of the operation with the same two nodes and the same end time. */
+    private final long earlierTieCount;
 
-    /** The sessions that the stored one can be, with the times at which their initiator ended them. */
-    private final Map<SessionId, Duration> candidates = new LinkedHashMap<>();
+    /** The sessions that may be the stored session, with the times at which their initiator ended them. */
+    private final Map<SessionId, Duration> endTimesByCandidate = new LinkedHashMap<>();
 
     SessionChoice(RunResult.OperationRun operation, int index) {
         this.operationStarted = operation.started();
         this.storedSession = operation.sessions().get(index);
-        this.earlierTies = operation.sessions().subList(0, index).stream()
-                .filter(other -> hasStoredEnds(other.node(), other.peer())
+        this.earlierTieCount = operation.sessions().subList(0, index).stream()
+                .filter(other -> hasStoredNodes(other.node(), other.peer())
                         && other.ended().equals(storedSession.ended()))
                 .count();
     }
 
-    private boolean hasStoredEnds(NodeId node, NodeId peer) {
+    private boolean hasStoredNodes(NodeId node, NodeId peer) {
         return node.equals(storedSession.node()) && peer.equals(storedSession.peer());
     }
 
-    void observe(Duration now, SessionStep step) {
+    /** Adds a session as a candidate when its initiator starts it, and records the time at which it ends. */
+    void onStep(Duration now, SessionStep step) {
         boolean isOfInitiator = step.session().initiator().equals(step.node());
-        if (!isOfInitiator || !hasStoredEnds(step.node(), step.peer())) {
+        if (!isOfInitiator || !hasStoredNodes(step.node(), step.peer())) {
             return;
         }
         if (step.type() == SessionStep.Type.INITIALIZED) {
-            if (now.compareTo(operationStarted) >= 0
-                    && now.compareTo(storedSession.ended().plusMillis(1)) <= 0) {
-                candidates.put(step.session(), OPEN);
+            // The extra millisecond allows for rounding in the stored time.
+            boolean beginsInTime = now.compareTo(operationStarted) >= 0
+                    && now.compareTo(storedSession.ended().plusMillis(1)) <= 0;
+            if (beginsInTime) {
+                endTimesByCandidate.put(step.session(), OPEN);
             }
         } else if (step.type() == SessionStep.Type.COMPLETE || step.type() == SessionStep.Type.FAILED) {
-            candidates.replace(step.session(), now);
+            endTimesByCandidate.replace(step.session(), now);
         }
     }
 
     /** Returns whether a message or step between two nodes can belong to the stored session. */
-    boolean isCandidate(SessionId id, NodeId one, NodeId other) {
-        return candidates.containsKey(id) && (one.equals(storedSession.peer()) || other.equals(storedSession.peer()));
+    boolean isCandidate(SessionId id, NodeId from, NodeId to) {
+        boolean involvesPeer = from.equals(storedSession.peer()) || to.equals(storedSession.peer());
+        return endTimesByCandidate.containsKey(id) && involvesPeer;
     }
 
-    /** Returns the candidate that ended with the stored session. Call this after the replay. */
-    Optional<SessionId> chosen() {
+    /**
+     * Returns the candidate whose end time is closest to the stored end time. The end times of all candidates are known
+     * only after the replay, so do not call this earlier.
+     */
+    Optional<SessionId> chosenId() {
         boolean wasOpen = storedSession.state().equals(SessionStep.Type.STREAMING.name());
         var storedEnd = wasOpen ? OPEN : storedSession.ended();
-        return candidates.entrySet().stream()
+        return endTimesByCandidate.entrySet().stream()
                 .sorted(Comparator.comparing(
                         candidate -> candidate.getValue().minus(storedEnd).abs()))
-                .skip(earlierTies)
+                .skip(earlierTieCount)
                 .map(Map.Entry::getKey)
                 .findFirst();
     }

@@ -7,8 +7,9 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Assigns the rows of one stream session to its four phases. The ends pass through the phases at different times, so a
- * message belongs to the phase of its sender's state. Not thread-safe.
+ * Assigns the rows of one stream session to its four phases. The two nodes pass through the phases at different
+ * times, so a message belongs to the current phase of its sender. Steps and messages advance that phase, so they must be
+ * assigned in the order of the run. Not thread-safe.
  */
 final class SessionPhases {
     enum Phase {
@@ -26,8 +27,8 @@ final class SessionPhases {
 
     private final Map<NodeId, Phase> phasesByNode = new HashMap<>();
 
-    /** Returns the phase of a step. Call this and {@link #ofMessage} in the order of the run. */
-    Phase ofStep(SessionStep step) {
+    /** Moves the step's node to the phase that the step begins, if any, and returns the node's phase. */
+    Phase assignStep(SessionStep step) {
         var phase = switch (step.type()) {
             case INITIALIZED -> Phase.INITIALIZATION;
             case PREPARING -> Phase.PREPARATION;
@@ -39,7 +40,8 @@ final class SessionPhases {
         return phase;
     }
 
-    Phase ofMessage(NodeId sender, StreamMessage message) {
+    /** Returns the sender's phase, after moving the sender to the last phase if the message ends the session. */
+    Phase assignMessage(NodeId sender, StreamMessage message) {
         if (message instanceof StreamMessage.Complete || message instanceof StreamMessage.SessionFailed) {
             phasesByNode.put(sender, Phase.COMPLETION);
         }

@@ -51,6 +51,7 @@ public final class StepTrace implements NetworkObserver {
     /** One message of an exchange. */
     private record Transit(Exchange exchange, String kind) {}
 
+    /** The request of a step, and the messages that it has caused. */
     private record Entry(RunEvent.RequestSent sent, Key key, Map<Transit, Hop> hops) {
         boolean hasSent(String verb, NodeId to) {
             return hops.values().stream()
@@ -62,12 +63,13 @@ public final class StepTrace implements NetworkObserver {
     private final WireMessageText format;
     private final List<Entry> entries = new ArrayList<>();
     private final Map<Integer, RunEvent.RequestEnded> endsByRequest = new HashMap<>();
-    private final Map<Exchange, Entry> exchanges = new HashMap<>();
+    private final Map<Exchange, Entry> entriesByExchange = new HashMap<>();
 
     /** Creates a trace, which the caller registers with the ring's network. */
     public StepTrace(RingInspector ring) {
         this.ring = ring;
-        this.format = new WireMessageText(DataText.began(ring), new Abbreviations(false), Optional.empty());
+        this.format = new WireMessageText(
+                DataText.runStartOf(ring), new Abbreviations(/* isFull= */ false), Optional.empty());
     }
 
     public void onEvent(RunEvent event) {
@@ -80,24 +82,30 @@ public final class StepTrace implements NetworkObserver {
     }
 
     @Override
-    public void sent(NodeId from, NodeId to, Channel<?> channel, WireMessage sent) {
+    public void onSent(NodeId from, NodeId to, Channel<?> channel, WireMessage sent) {
         var message = StorageMessage.unstamped(sent);
         if (entries.isEmpty() || !(message instanceof StorageMessage storage)) {
             return;
         }
         var transit = transit(from, to, channel, storage);
         if (!(message instanceof StorageMessage.Response)) {
-            exchanges.compute(
+            // Assign the exchange to its request. If no step has caused it, remove any earlier exchange with the same
+            // ID.
+            entriesByExchange.compute(
                     transit.exchange(), (any, old) -> causeOf(from, to, message).orElse(null));
         }
-        var entry = exchanges.get(transit.exchange());
+        var entry = entriesByExchange.get(transit.exchange());
         if (entry != null) {
-            var text = format.of(message, Optional.empty());
+            var text = format.formatMessage(message, Optional.empty());
             entry.hops().put(transit, new Hop(from, to, message.kind(), text, micros(ring.now()), NOT_YET));
         }
     }
 
-    /** Returns the oldest open request that has yet to send this message. A read sends a write only as a read repair. */
+    /**
+     * Returns the request that caused a message: the oldest open request with the message's coordinator and key that has
+     * not yet sent such a message to the receiver. A message that matches no write is attributed to a read, as a read
+     * repair.
+     */
     private Optional<Entry> causeOf(NodeId from, NodeId to, WireMessage message) {
         var candidates = entries.stream()
                 .filter(entry -> entry.sent().node().equals(from)
@@ -105,8 +113,8 @@ public final class StepTrace implements NetworkObserver {
                 .filter(entry -> Components.concerns(message, entry.key()))
                 .filter(entry -> !entry.hasSent(message.kind(), to))
                 .toList();
-        String type = message instanceof StorageMessage.Read ? "read" : "write";
-        return firstWithAction(candidates, type).or(() -> firstWithAction(candidates, "read"));
+        String action = message instanceof StorageMessage.Read ? "read" : "write";
+        return firstWithAction(candidates, action).or(() -> firstWithAction(candidates, "read"));
     }
 
     private static Optional<Entry> firstWithAction(List<Entry> candidates, String action) {
@@ -116,10 +124,10 @@ public final class StepTrace implements NetworkObserver {
     }
 
     @Override
-    public void delivered(NodeId from, NodeId to, Channel<?> channel, WireMessage message) {
+    public void onDelivered(NodeId from, NodeId to, Channel<?> channel, WireMessage message) {
         if (StorageMessage.unstamped(message) instanceof StorageMessage storage) {
             var transit = transit(from, to, channel, storage);
-            var entry = exchanges.get(transit.exchange());
+            var entry = entriesByExchange.get(transit.exchange());
             if (entry != null) {
                 entry.hops().computeIfPresent(transit, (any, hop) -> hop.withArrival(micros(ring.now())));
             }

@@ -36,7 +36,7 @@ public final class StorageTrace implements RunListener {
     private final Duration until;
     private final int limit;
     private final Deque<Entry> entries = new ArrayDeque<>();
-    private long count;
+    private long matchCount;
 
     /**
      * Creates a trace for the replay of a run.
@@ -57,8 +57,8 @@ public final class StorageTrace implements RunListener {
     }
 
     /** Returns the number of matching events, including those no longer kept. */
-    public long count() {
-        return count;
+    public long matchCount() {
+        return matchCount;
     }
 
     /**
@@ -83,7 +83,7 @@ public final class StorageTrace implements RunListener {
 
     private void add(Entry entry) {
         if (entry.at().compareTo(until) <= 0) {
-            count++;
+            matchCount++;
             entries.addLast(entry);
             if (entries.size() > limit) {
                 entries.removeFirst();
@@ -91,6 +91,7 @@ public final class StorageTrace implements RunListener {
         }
     }
 
+    /** Observes the storage engine of each traced node, whenever the node opens its disk. */
     private final class Disks implements DiskObserver {
         private final RingInspector ring;
 
@@ -102,29 +103,34 @@ public final class StorageTrace implements RunListener {
         }
 
         @Override
-        public void opened(NodeId node, StorageEngine engine, SimulatedDisk disk) {
+        public void onOpened(NodeId node, StorageEngine engine, SimulatedDisk disk) {
             if (isTraced(node)) {
                 engines.put(node, engine);
-                EngineEvents.observe(engine, (component, event, detail) -> {
-                    if (engines.get(node) == engine) {
-                        add(new Entry(ring.now(), node, component, event, detail));
-                    }
-                });
+                EngineEvents.observe(
+                        engine,
+                        (component, event, detail) ->
+                                addIfCurrent(engine, new Entry(ring.now(), node, component, event, detail)));
+            }
+        }
+
+        private void addIfCurrent(StorageEngine engine, Entry entry) {
+            if (engines.get(entry.node()) == engine) {
+                add(entry);
             }
         }
 
         @Override
-        public void crashed(NodeId node) {
+        public void onCrashed(NodeId node) {
             var engine = engines.remove(node);
             if (engine != null) {
-                var detail = "the commit log is durable up to " + engine.log().durable() + " of "
-                        + engine.log().appended();
+                var detail = "the commit log is durable up to " + engine.log().durablePosition() + " of "
+                        + engine.log().appendedPosition();
                 add(new Entry(ring.now(), node, EngineEvents.ENGINE, "crash", detail));
             }
         }
 
         @Override
-        public void erased(NodeId node) {
+        public void onErased(NodeId node) {
             if (isTraced(node)) {
                 add(new Entry(
                         ring.now(), node, EngineEvents.ENGINE, "erase", "the disk is replaced with an empty one"));
@@ -132,12 +138,12 @@ public final class StorageTrace implements RunListener {
         }
 
         @Override
-        public void loaded(NodeId node, SizedStore store) {
+        public void onLoaded(NodeId node, SizedStore store) {
             // Size-only tables have no storage engine.
         }
 
         @Override
-        public void resized(NodeId node, SizedStore store, Optional<ReceiveId> received) {
+        public void onResized(NodeId node, SizedStore store, Optional<ReceiveId> received) {
             // Size-only tables have no storage engine.
         }
     }

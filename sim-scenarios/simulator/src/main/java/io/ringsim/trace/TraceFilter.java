@@ -28,7 +28,7 @@ final class TraceFilter {
 
     private final RunResult run;
     private final RunKeys runKeys;
-    private final List<NodeId> nodes;
+    private final List<NodeId> allNodes;
     private final List<Predicate<Sent>> conditions = new ArrayList<>();
     private final List<NodeId> namedNodes = new ArrayList<>();
     private final List<Verb> types = new ArrayList<>();
@@ -39,12 +39,12 @@ final class TraceFilter {
      * Creates a filter for the messages that match all subjects.
      *
      * @param run the result of the run that is replayed
-     * @param nodes all nodes of the scenario
+     * @param allNodes all nodes of the scenario
      * @throws BadInputException if the run has no such node, session, key or message type
      */
-    TraceFilter(RunResult run, List<NodeId> nodes, RunKeys runKeys, List<String> subjects) {
+    TraceFilter(RunResult run, List<NodeId> allNodes, RunKeys runKeys, List<String> subjects) {
         this.run = run;
-        this.nodes = nodes;
+        this.allNodes = allNodes;
         this.runKeys = runKeys;
         subjects.forEach(this::addSubject);
     }
@@ -79,8 +79,9 @@ final class TraceFilter {
                 && matches(sent);
     }
 
+    /** Restricts the filter to a subject, which is read as a node, a session, a message type or a key, in this order. */
     private void addSubject(String subject) {
-        var node = nodes.stream()
+        var node = allNodes.stream()
                 .filter(candidate -> candidate.value().equals(subject))
                 .findFirst();
         var sessionName = SESSION.matcher(subject);
@@ -130,21 +131,22 @@ final class TraceFilter {
     }
 
     private BadInputException unknownSubject(String subject) {
-        var nodeNames = nodes.stream().map(NodeId::value).toList();
+        var nodeNames = allNodes.stream().map(NodeId::value).toList();
         var sessionNames = sessionNames();
         var validSubjects = new ArrayList<>(nodeNames);
         validSubjects.addAll(Verb.names());
         validSubjects.addAll(sessionNames);
         validSubjects.addAll(runKeys.names());
 
-        String choices = "use a node (" + new Abbreviations(false).list(nodeNames, ", ", name -> name) + "), "
+        String choices = "use a node ("
+                + new Abbreviations(/* isFull= */ false).formatList(nodeNames, ", ", name -> name) + "), "
                 + (runKeys.names().isEmpty() ? "" : "a key (such as " + runKeys.examples() + "), ")
                 + (sessionNames.isEmpty() ? "" : "a session (such as " + sessionNames.get(0) + "), ")
                 + "or a message type (such as MUTATION, PAXOS_PROPOSE or FILE)";
         return BadInputException.in(
                 subject,
                 "this run has no such node, key, session or message type",
-                Suggestion.closest(subject, validSubjects)
+                Suggestion.findClosest(subject, validSubjects)
                         .map(name -> "did you mean " + name + "?")
                         .orElse(choices));
     }

@@ -41,8 +41,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Formats the content of messages. A type without a format of its own is printed as the list of its components, so a
- * new message needs an entry here only if that is hard to read.
+ * Formats the content of messages. A type without a registered format is printed as the list of its record components,
+ * so a new message needs a format here only if that list is hard to read.
  */
 final class WireMessageText {
     /** The components that only route a message or model its size. */
@@ -69,18 +69,18 @@ final class WireMessageText {
      * Creates a formatter.
      *
      * @param runStart the wall-clock time at the start of the run
-     * @param focus the key that no abbreviation may hide
+     * @param focusKey the key that the user is tracing; a page lists it first, so that no abbreviation hides it
      */
-    WireMessageText(Instant runStart, Abbreviations abbreviations, Optional<Key> focus) {
-        this(runStart, abbreviations, focus, EnumSet.noneOf(Context.class));
+    WireMessageText(Instant runStart, Abbreviations abbreviations, Optional<Key> focusKey) {
+        this(runStart, abbreviations, focusKey, EnumSet.noneOf(Context.class));
     }
 
-    WireMessageText(Instant runStart, Abbreviations abbreviations, Optional<Key> focus, Set<Context> context) {
+    WireMessageText(Instant runStart, Abbreviations abbreviations, Optional<Key> focusKey, Set<Context> context) {
         this.context = context;
         this.abbreviations = abbreviations;
         this.data = new DataText(runStart, abbreviations);
         registerValues();
-        registerStorage(focus);
+        registerStorage(focusKey);
         registerPaxos();
         registerStreaming();
         registerMembership();
@@ -90,123 +90,131 @@ final class WireMessageText {
      * Formats a message, without its type.
      *
      * @param message the message, or its decoded form
-     * @param request the request, if the message is a response
+     * @param request the earlier message that this message refers to: the request of a response, or the header of a file
      */
-    String of(Object message, Optional<WireMessage> request) {
-        String body = format(message).orElseGet(() -> message instanceof Record composite ? components(composite) : "");
+    String formatMessage(Object message, Optional<WireMessage> request) {
+        String body = tryRegisteredFormat(message)
+                .orElseGet(() -> message instanceof Record composite ? formatComponents(composite) : "");
         if (!(message instanceof StreamMessage stream)) {
-            return join(": ", request.map(this::subject).orElse(""), body);
+            return join(": ", request.map(this::formatSubject).orElse(""), body);
         }
         if (request.orElse(null) instanceof StreamMessage.File file) {
             body = stream instanceof StreamMessage.File
                     ? "resent " + body
                     : body + ", SSTable " + file.header().sstable();
         }
-        return context.contains(Context.ONE_SESSION) ? body : join(": ", session(stream), body);
+        return context.contains(Context.ONE_SESSION) ? body : join(": ", formatSession(stream), body);
     }
 
     /** Returns what a request is about, which its response does not repeat. */
-    private String subject(WireMessage request) {
+    private String formatSubject(WireMessage request) {
         if (request instanceof StorageMessage.Mutate mutate) {
-            return places(mutate.mutation());
+            return formatPlaces(mutate.mutation());
         } else if (request instanceof StorageMessage.Hint hint) {
-            return places(hint.write());
-        } else if (request instanceof StorageMessage.CounterMutation count) {
-            return places(count.steps());
+            return formatPlaces(hint.write());
+        } else if (request instanceof StorageMessage.CounterMutation counterUpdate) {
+            return formatPlaces(counterUpdate.steps());
         } else if (request instanceof StorageMessage.StoreBatch batch) {
-            return abbreviations.list(batch.writes(), ", ", WireMessageText::places);
+            return abbreviations.formatList(batch.writes(), ", ", WireMessageText::formatPlaces);
         } else if (request instanceof StorageMessage.Read read) {
-            return DataText.place(read.query().table(), read.query().key());
+            return DataText.formatPlace(read.query().table(), read.query().key());
         } else if (request instanceof StorageMessage.ReadRange read) {
             return read.query().table() + " range " + read.query().range();
         } else if (request instanceof StorageMessage.PaxosRequest paxos) {
-            return DataText.place(paxos.table(), paxos.key());
+            return DataText.formatPlace(paxos.table(), paxos.key());
         }
         return "";
     }
 
-    private static String places(Mutation mutation) {
+    private static String formatPlaces(Mutation mutation) {
         return mutation.updates().stream()
-                .map(update -> DataText.place(update.table(), mutation.key()))
+                .map(update -> DataText.formatPlace(update.table(), mutation.key()))
                 .collect(Collectors.joining(", "));
     }
 
     private void registerValues() {
         Stream.of(NodeId.class, Token.class, TokenRange.class, TableId.class, Transfer.class)
                 .forEach(type -> register(type, Object::toString));
-        register(Key.class, DataLocation::name);
-        register(Bytes.class, data::value);
-        register(Mutation.class, data::mutation);
-        register(Partition.class, data::partition);
-        register(PartitionQuery.class, data::query);
-        register(RangeQuery.class, data::query);
+        register(Key.class, DataLocation::nameOf);
+        register(Bytes.class, data::formatValue);
+        register(Mutation.class, data::formatMutation);
+        register(Partition.class, data::formatPartition);
+        register(PartitionQuery.class, data::formatQuery);
+        register(RangeQuery.class, data::formatQuery);
         register(
                 KeyspaceRanges.class,
                 keyspaceRanges -> keyspaceRanges.keyspace() + " " + countAndList(keyspaceRanges.ranges(), "range"));
         register(ClusterMetadata.class, Object::toString);
-        register(WriteOutcome.Written.class, written -> "applied by " + value(written.replicas()));
+        register(WriteOutcome.Written.class, written -> "applied by " + formatValue(written.replicas()));
         register(WriteOutcome.class, Object::toString);
     }
 
-    private void registerStorage(Optional<Key> focus) {
-        register(StorageMessage.Mutate.class, mutate -> value(mutate.mutation()));
+    private void registerStorage(Optional<Key> focusKey) {
+        register(StorageMessage.Mutate.class, mutate -> formatValue(mutate.mutation()));
         register(StorageMessage.Mutated.class, any -> "applied");
         register(StorageMessage.HintStored.class, stored -> "for " + stored.replica());
-        register(StorageMessage.Hint.class, hint -> "for " + hint.replica() + ", " + value(hint.write()));
-        register(StorageMessage.Read.class, read -> value(read.query()));
-        register(StorageMessage.Rows.class, rows -> value(rows.partition()));
-        register(StorageMessage.ReadRange.class, read -> value(read.query()));
-        register(StorageMessage.Page.class, page -> data.page(page.page(), focus));
+        register(StorageMessage.Hint.class, hint -> "for " + hint.replica() + ", " + formatValue(hint.write()));
+        register(StorageMessage.Read.class, read -> formatValue(read.query()));
+        register(StorageMessage.Rows.class, rows -> formatValue(rows.partition()));
+        register(StorageMessage.ReadRange.class, read -> formatValue(read.query()));
+        register(StorageMessage.Page.class, page -> data.formatPage(page.page(), focusKey));
         register(StorageMessage.Refused.class, refused -> "refused: " + refused.reason());
-        register(StorageMessage.StoreBatch.class, batch -> abbreviations.list(batch.writes(), " | ", this::value));
+        register(
+                StorageMessage.StoreBatch.class,
+                batch -> abbreviations.formatList(batch.writes(), " | ", this::formatValue));
         register(StorageMessage.BatchStored.class, any -> "batch stored");
         register(StorageMessage.RemoveBatch.class, any -> "batch complete");
         register(
                 StorageMessage.CounterMutation.class,
-                count -> "at " + count.level() + ", add to " + value(count.steps()));
-        register(StorageMessage.CounterResponse.class, response -> value(response.outcome()));
+                counterUpdate -> "at " + counterUpdate.level() + ", add to " + formatValue(counterUpdate.steps()));
+        register(StorageMessage.CounterResponse.class, response -> formatValue(response.outcome()));
         register(
-                StorageMessage.Stamped.class, stamped -> value(stamped.message()) + " (epoch " + stamped.epoch() + ")");
-        register(StorageMessage.Traced.class, traced -> value(traced.message()) + " (traced)");
+                StorageMessage.Stamped.class,
+                stamped -> formatValue(stamped.message()) + " (epoch " + stamped.epoch() + ")");
+        register(StorageMessage.Traced.class, traced -> formatValue(traced.message()) + " (traced)");
     }
 
     private void registerPaxos() {
-        register(Ballot.class, ballot -> data.timestamp(ballot.micros()) + "/" + ballot.coordinator());
-        register(Proposal.class, this::proposal);
-        register(StorageMessage.Prepare.class, prepare -> subject(prepare) + ": ballot " + value(prepare.ballot()));
-        register(StorageMessage.Propose.class, propose -> subject(propose) + ": " + value(propose.proposal()));
-        register(StorageMessage.Commit.class, commit -> subject(commit) + ": " + value(commit.proposal()));
-        register(StorageMessage.Promised.class, this::promise);
+        register(Ballot.class, ballot -> data.formatTimestamp(ballot.micros()) + "/" + ballot.coordinator());
+        register(Proposal.class, this::formatProposal);
+        register(
+                StorageMessage.Prepare.class,
+                prepare -> formatSubject(prepare) + ": ballot " + formatValue(prepare.ballot()));
+        register(
+                StorageMessage.Propose.class,
+                propose -> formatSubject(propose) + ": " + formatValue(propose.proposal()));
+        register(StorageMessage.Commit.class, commit -> formatSubject(commit) + ": " + formatValue(commit.proposal()));
+        register(StorageMessage.Promised.class, this::formatPromise);
         register(
                 StorageMessage.Accepted.class,
                 accepted -> accepted.granted()
-                        ? "accepted ballot " + value(accepted.ballot())
-                        : rejection(accepted.ballot(), accepted.promised()));
-        register(StorageMessage.Committed.class, committed -> "committed ballot " + value(committed.ballot()));
+                        ? "accepted ballot " + formatValue(accepted.ballot())
+                        : formatRejection(accepted.ballot(), accepted.promised()));
+        register(StorageMessage.Committed.class, committed -> "committed ballot " + formatValue(committed.ballot()));
     }
 
-    private String proposal(Proposal<?> proposal) {
+    private String formatProposal(Proposal<?> proposal) {
         String content = proposal.value().orElse(null) instanceof Mutation write
                 ? write.updates().stream()
-                        .map(update -> value(update.partition()))
+                        .map(update -> formatValue(update.partition()))
                         .collect(Collectors.joining(" | "))
-                : value(proposal.value());
-        return "ballot " + value(proposal.ballot()) + " with " + (content.isEmpty() ? "no update" : content);
+                : formatValue(proposal.value());
+        return "ballot " + formatValue(proposal.ballot()) + " with " + (content.isEmpty() ? "no update" : content);
     }
 
-    private String promise(StorageMessage.Promised promise) {
+    private String formatPromise(StorageMessage.Promised promise) {
         PaxosState<Mutation> state = promise.state();
         return join(
                 " | ",
                 promise.granted()
-                        ? "promised ballot " + value(promise.ballot())
-                        : rejection(promise.ballot(), state.promised()),
-                labelled("last accepted", value(state.accepted())),
-                labelled("last committed", value(state.committed())));
+                        ? "promised ballot " + formatValue(promise.ballot())
+                        : formatRejection(promise.ballot(), state.promised()),
+                withLabel("last accepted", formatValue(state.accepted())),
+                withLabel("last committed", formatValue(state.committed())));
     }
 
-    private String rejection(Ballot ballot, Optional<Ballot> promised) {
-        return join(", ", "rejected ballot " + value(ballot), labelled("has promised", value(promised)));
+    private String formatRejection(Ballot ballot, Optional<Ballot> promised) {
+        return join(", ", "rejected ballot " + formatValue(ballot), withLabel("has promised", formatValue(promised)));
     }
 
     private void registerStreaming() {
@@ -214,36 +222,38 @@ final class WireMessageText {
                 StreamMessage.Summary.class,
                 summary -> summary.table() + " " + Amounts.count(summary.files(), "file") + " of "
                         + Amounts.bytes(summary.bytes()) + " in total");
-        register(StreamMessage.StreamInit.class, init -> init.operation() + ", " + connection(init));
-        register(StreamMessage.Prepare.class, prepare -> offer(prepare.requests(), prepare.summaries()));
-        register(StreamMessage.PrepareSyn.class, prepare -> offer(prepare.requests(), prepare.summaries()));
-        register(StreamMessage.PrepareSynAck.class, prepare -> offer(List.of(), prepare.summaries()));
+        register(StreamMessage.StreamInit.class, init -> init.operation() + ", " + formatConnection(init));
+        register(StreamMessage.Prepare.class, prepare -> formatOffer(prepare.requests(), prepare.summaries()));
+        register(StreamMessage.PrepareSyn.class, prepare -> formatOffer(prepare.requests(), prepare.summaries()));
+        register(StreamMessage.PrepareSynAck.class, prepare -> formatOffer(List.of(), prepare.summaries()));
         register(
                 StreamMessage.StreamRequest.class,
-                request -> request.operation() + ", " + offer(request.requests(), request.summaries()));
+                request -> request.operation() + ", " + formatOffer(request.requests(), request.summaries()));
         register(
                 StreamMessage.StreamInitiate.class,
-                offer -> offer.operation() + ", " + offer(List.of(), offer.summaries()));
+                offer -> offer.operation() + ", " + formatOffer(List.of(), offer.summaries()));
         register(
                 StreamMessage.File.class,
-                file -> file(file.table(), file.sequence(), file.offset()) + ", SSTable "
+                file -> formatFile(file.table(), file.sequence(), file.offset()) + ", SSTable "
                         + file.header().sstable() + ", "
                         + Amounts.bytes(file.header().bytes()) + " in "
                         + countAndList(file.header().sections(), "range"));
         register(
                 StreamMessage.Chunk.class,
-                chunk -> file(chunk.table(), chunk.sequence(), chunk.offset()) + ", " + Amounts.bytes(chunk.length())
-                        + (chunk.corrupt() ? ", corrupt" : ""));
-        register(StreamMessage.Received.class, received -> file(received.table(), received.sequence(), 0));
-        register(StreamMessage.Retry.class, retry -> file(retry.table(), retry.sequence(), retry.offset()));
+                chunk -> formatFile(chunk.table(), chunk.sequence(), chunk.offset()) + ", "
+                        + Amounts.bytes(chunk.length()) + (chunk.corrupt() ? ", corrupt" : ""));
+        register(
+                StreamMessage.Received.class,
+                received -> formatFile(received.table(), received.sequence(), /* offset= */ 0));
+        register(StreamMessage.Retry.class, retry -> formatFile(retry.table(), retry.sequence(), retry.offset()));
         register(
                 StreamMessage.StreamFinished.class,
-                end -> (end.again() ? "resend " : "received ") + file(end.table(), end.sequence(), end.offset()));
+                end -> (end.again() ? "resend " : "received ") + formatFile(end.table(), end.sequence(), end.offset()));
         register(StreamMessage.Credit.class, credit -> Amounts.bytes(credit.bytes()));
         register(StreamMessage.SessionFailed.class, StreamMessage.SessionFailed::reason);
     }
 
-    private String connection(StreamMessage.StreamInit init) {
+    private String formatConnection(StreamMessage.StreamInit init) {
         if (context.contains(Context.SHARED_CONNECTION)) {
             return "one connection for both directions";
         }
@@ -251,61 +261,61 @@ final class WireMessageText {
                 + init.session().initiator();
     }
 
-    private static String session(StreamMessage message) {
+    private static String formatSession(StreamMessage message) {
         var session = message.session();
         return session.plan() + " of " + session.initiator()
                 + (session.index() == 0 ? "" : ", connection " + session.index());
     }
 
-    private String offer(List<KeyspaceRanges> requests, List<StreamMessage.Summary> summaries) {
+    private String formatOffer(List<KeyspaceRanges> requests, List<StreamMessage.Summary> summaries) {
         return join(
                 "; ",
-                labelled("requests", value(requests)),
-                summaries.isEmpty() ? "sends no files" : "will send " + value(summaries));
+                withLabel("requests", formatValue(requests)),
+                summaries.isEmpty() ? "sends no files" : "will send " + formatValue(summaries));
     }
 
-    private static String file(TableId table, int sequence, long offset) {
+    private static String formatFile(TableId table, int sequence, long offset) {
         return table + " file " + sequence + (offset == 0 ? "" : " from byte " + Amounts.count(offset));
     }
 
     private void registerMembership() {
-        register(Endpoint.class, endpoint -> endpoint(endpoint, endpoint.version(), List.of()));
+        register(Endpoint.class, endpoint -> formatEndpoint(endpoint, endpoint.version(), List.of()));
         register(
                 AnnouncedState.class,
-                state -> endpoint(
+                state -> formatEndpoint(
                         state.endpoint(),
                         state.version(),
                         state.unreachable().stream()
                                 .map(AnnouncedState.UnreachablePeer::peer)
                                 .toList()));
         register(MembershipDigest.class, digest -> "of " + Amounts.bytes(digest.bytes()));
-        register(DecodedGossip.class, this::gossip);
+        register(DecodedGossip.class, this::formatGossip);
     }
 
-    private String gossip(DecodedGossip gossip) {
+    private String formatGossip(DecodedGossip gossip) {
         var parts = new String[] {
-            gossipPart("digest", gossip.digests(), WireMessageText::digest),
-            gossipPart("request", gossip.requests(), WireMessageText::digest),
-            gossipPart("state", gossip.states(), this::state)
+            formatGossipPart("digest", gossip.digests(), WireMessageText::formatDigest),
+            formatGossipPart("request", gossip.requests(), WireMessageText::formatDigest),
+            formatGossipPart("state", gossip.states(), this::formatState)
         };
         String text = join(context.contains(Context.ONE_ROUND) ? "\n" : "; ", parts);
         return text.isEmpty() ? "no digests or states" : text;
     }
 
-    private <T> String gossipPart(String noun, List<T> items, Function<T, String> text) {
+    private <T> String formatGossipPart(String noun, List<T> items, Function<T, String> text) {
         return context.contains(Context.ONE_ROUND)
-                ? abbreviations.list(items, "\n", item -> noun + " " + text.apply(item))
-                : labelled(noun + "s", abbreviations.list(items, ", ", text));
+                ? abbreviations.formatList(items, "\n", item -> noun + " " + text.apply(item))
+                : withLabel(noun + "s", abbreviations.formatList(items, ", ", text));
     }
 
-    private static String digest(DecodedGossip.Digest digest) {
+    private static String formatDigest(DecodedGossip.Digest digest) {
         return digest.endpoint()
                 + (digest.generation() == 0 && digest.version() == 0
                         ? " (unknown so far)"
                         : " (generation " + digest.generation() + ", version " + digest.version() + ")");
     }
 
-    private String state(DecodedGossip.State state) {
+    private String formatState(DecodedGossip.State state) {
         String separator = context.contains(Context.ONE_ROUND) ? "\n  " : " ";
         return state.endpoint() + " (generation " + state.generation() + ", heartbeat " + state.heartbeat() + ")"
                 + state.applicationStates().stream()
@@ -313,7 +323,7 @@ final class WireMessageText {
                         .collect(Collectors.joining());
     }
 
-    private String endpoint(Endpoint endpoint, int version, List<NodeId> unreachable) {
+    private String formatEndpoint(Endpoint endpoint, int version, List<NodeId> unreachable) {
         return endpoint.node() + " " + endpoint.status() + " ("
                 + join(
                         ", ",
@@ -321,51 +331,56 @@ final class WireMessageText {
                         "version " + version,
                         Amounts.count(endpoint.tokens().size(), "token"),
                         "load " + Amounts.bytes(endpoint.load()),
-                        labelled("moving to", value(endpoint.movingTo())),
-                        labelled("replaces", value(endpoint.replaces())),
-                        labelled("removed by", value(endpoint.remover())),
-                        labelled("cannot reach", value(unreachable)))
+                        withLabel("moving to", formatValue(endpoint.movingTo())),
+                        withLabel("replaces", formatValue(endpoint.replaces())),
+                        withLabel("removed by", formatValue(endpoint.remover())),
+                        withLabel("cannot reach", formatValue(unreachable)))
                 + ")";
     }
 
-    private String value(Object value) {
-        return format(value).orElseGet(() -> defaultText(value));
+    private String formatValue(Object value) {
+        return tryRegisteredFormat(value).orElseGet(() -> formatByDefault(value));
     }
 
-    private String defaultText(Object value) {
+    private String formatByDefault(Object value) {
         if (value instanceof Optional<?> optional) {
-            return optional.map(this::value).orElse("");
+            return optional.map(this::formatValue).orElse("");
         } else if (value instanceof Collection<?> items) {
-            return abbreviations.list(items, ", ", this::value);
+            return abbreviations.formatList(items, ", ", this::formatValue);
         } else if (value instanceof Map<?, ?> map) {
-            return abbreviations.list(
-                    map.entrySet(), ", ", entry -> value(entry.getKey()) + "=" + value(entry.getValue()));
+            return abbreviations.formatList(
+                    map.entrySet(), ", ", entry -> formatValue(entry.getKey()) + "=" + formatValue(entry.getValue()));
         }
-        return value instanceof Record composite ? "(" + components(composite) + ")" : value.toString();
+        return value instanceof Record composite ? "(" + formatComponents(composite) + ")" : value.toString();
     }
 
-    /** Lists the components as {@code name value}. A flag is its name if it is set, and an empty value is left out. */
-    private String components(Record composite) {
+    /**
+     * Lists the components of a record as {@code name value}. A boolean is shown as its name if it is true. False and
+     * empty values are left out.
+     */
+    private String formatComponents(Record composite) {
         var parts = new ArrayList<String>();
-        Components.of(composite).forEach((name, value) -> {
+        for (var component : Components.of(composite).entrySet()) {
+            var name = component.getKey();
+            var value = component.getValue();
             String words =
                     name.replaceAll("([A-Z])", " $1").toLowerCase(Locale.ROOT).replaceFirst("^is ", "");
             if (value instanceof Boolean isSet) {
                 parts.add(isSet ? words : "");
             } else if (value instanceof TableId || value instanceof KeyspaceRanges) {
-                parts.add(value(value));
+                parts.add(formatValue(value));
             } else if (!(composite instanceof WireMessage && HIDDEN_COMPONENTS.contains(name))) {
-                parts.add(labelled(words, value(value)));
+                parts.add(withLabel(words, formatValue(value)));
             }
-        });
+        }
         return join("; ", parts.toArray(String[]::new));
     }
 
     private String countAndList(List<?> items, String noun) {
-        return join(" ", Amounts.count(items.size(), noun), value(items));
+        return join(" ", Amounts.count(items.size(), noun), formatValue(items));
     }
 
-    private Optional<String> format(Object value) {
+    private Optional<String> tryRegisteredFormat(Object value) {
         return formats.entrySet().stream()
                 .filter(format -> format.getKey().isInstance(value))
                 .findFirst()
@@ -376,7 +391,7 @@ final class WireMessageText {
         formats.put(type, value -> format.apply(type.cast(value)));
     }
 
-    private static String labelled(String label, String text) {
+    private static String withLabel(String label, String text) {
         return text.isEmpty() ? "" : label + " " + text;
     }
 

@@ -141,7 +141,10 @@ public enum Check {
         return unit;
     }
 
-    /** Returns why the check is not applicable to a complete run in which it examined nothing and gave no reason. */
+    /**
+     * Returns the default explanation for the status "not applicable". It is used if the run was complete, and the check
+     * examined nothing and gave no explanation itself.
+     */
     public String idleReason() {
         return idleReason;
     }

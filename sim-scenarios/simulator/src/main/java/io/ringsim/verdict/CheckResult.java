@@ -5,7 +5,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What a check examined and found. The {@link #status} follows from that, so a check that examined nothing cannot pass.
+ * What a check examined and found. The {@link #status} is derived from the components, so a check that examined
+ * nothing cannot pass.
  * Use {@link CheckTally} to build a result piece by piece.
  *
  * @param examined the number of things that the check judged, in the {@link Check#unit} of the check
@@ -78,7 +79,7 @@ public record CheckResult(
 
     /** Returns the result of a check that applies to the run, but cannot judge it. */
     public static CheckResult skipped(String reason) {
-        return new CheckResult(0, List.of(), List.of(), List.of(reason), "");
+        return new CheckResult(/* examined= */ 0, List.of(), List.of(), List.of(reason), /* inapplicable= */ "");
     }
 
     /** Returns the result of a check whose subject does not occur in the run. */

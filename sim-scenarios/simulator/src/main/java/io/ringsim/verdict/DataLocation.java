@@ -48,11 +48,12 @@ public record DataLocation(
     }
 
     /**
-     * Data that a disk should have and lacks, or has and should not.
+     * Data that is missing from a disk, or that the disk should not hold. For a table with rows the data is identified
+     * by a key, and for a table that models only sizes by token ranges.
      *
-     * @param text the problem, as a predicate of the node: {@code lacks data of shop.orders}
-     * @param key the first such key; empty on a size-only disk
-     * @param ranges the token ranges on a size-only disk, where the list is not empty
+     * @param text the problem, worded to follow the name of the node: {@code lacks data of shop.orders}
+     * @param key the first affected key; empty for a table that models only sizes
+     * @param ranges the affected token ranges; empty for a table with rows
      */
     public record Finding(String text, Optional<Key> key, List<TokenRange> ranges) {
         public Finding {
@@ -82,7 +83,7 @@ public record DataLocation(
     public static DataLocation of(TableId table, Key key, TokenRing ring, List<NodeId> replicas) {
         var range = ends(ring.primaryRange(key.token()));
         return new DataLocation(
-                table.toString(), Optional.of(name(key)), key.token().toString(), range, replicas, List.of());
+                table.toString(), Optional.of(nameOf(key)), key.token().toString(), range, replicas, List.of());
     }
 
     /** Returns the location of a range that has one set of replicas, without senders. */
@@ -91,8 +92,11 @@ public record DataLocation(
                 table.toString(), Optional.empty(), range.right().toString(), ends(range), replicas, List.of());
     }
 
-    /** Returns a copy that also says that one of the nodes, if there are any, should have sent the data to a replica. */
-    public DataLocation sentBy(List<NodeId> from, NodeId to) {
+    /**
+     * Returns a copy that also says that one of the nodes {@code from} should have sent the data to the replica
+     * {@code to}. Adds nothing if {@code from} has no node other than that replica.
+     */
+    public DataLocation withSender(List<NodeId> from, NodeId to) {
         var otherNodes =
                 from.stream().filter(node -> !node.equals(to)).distinct().toList();
         var allSenders = new ArrayList<>(senders);
@@ -112,7 +116,7 @@ public record DataLocation(
         return table.equals(other.table) && subject().equals(other.subject());
     }
 
-    /** Returns the text without its brackets. */
+    /** Returns the text of {@link #toString}, without its brackets. */
     public String describe() {
         return key.map(name -> "key " + name + " of ").orElse("table ") + table + ", token " + token + ", range "
                 + rangeText() + ", replicas " + (replicas.isEmpty() ? "none" : join(replicas, ", "))
@@ -144,7 +148,7 @@ public record DataLocation(
     }
 
     /** Returns the name of a key in messages: its text if that is printable ASCII, else {@code 0x} and its bytes. */
-    public static String name(Key key) {
+    public static String nameOf(Key key) {
         var text = key.bytes().toUtf8();
         return text.chars().allMatch(c -> c > ' ' && c <= '~')
                 ? text

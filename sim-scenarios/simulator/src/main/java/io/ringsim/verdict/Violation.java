@@ -7,15 +7,16 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * A failure that a check, an expectation or a test found. Readers decide by the kind and the other fields; the message
- * is only printed. Start with {@link #of}, and add the fields that apply. Immutable.
+ * A failure that a check, an expectation or a test found. Code must base its decisions on the kind and the other
+ * fields, never on the message, which is only printed. Start with {@link #of}, and add the fields that apply. Immutable.
  *
  * @param subject the name that completes the {@link #headline}, such as an operation or the class of an exception; empty
  *     if the kind needs none. It must not depend on the seed, because a sweep groups failures by it.
- * @param cause what else separates failures of one kind, such as the place of an exception; it must not depend on the
- *     seed either, and may be empty
+ * @param cause a further detail that distinguishes failures of one kind, such as the source line of an exception; may be
+ *     empty. It must not depend on the seed either.
  * @param nodes the nodes that the violation is about, the one at fault first
- * @param requests first the request that went wrong, if there is one, and last the request that is contradicted
+ * @param requests the client requests involved. The request that went wrong, if any, comes first, and the request whose
+ *     result is contradicted comes last.
  * @param keys the names of the keys that the violation is about
  * @param epochs the metadata entries that the violation is about
  * @param location the place of the data in the ring, if {@code ringsim explain} can show its history
@@ -44,11 +45,20 @@ public record Violation(
     }
 
     public static Violation of(ViolationKind kind, String message, List<NodeId> nodes) {
-        return new Violation(kind, "", "", nodes, List.of(), List.of(), List.of(), Optional.empty(), message);
+        return new Violation(
+                kind,
+                /* subject= */ "",
+                /* cause= */ "",
+                nodes,
+                List.of(),
+                List.of(),
+                List.of(),
+                Optional.empty(),
+                message);
     }
 
-    /** Returns the violation for the root cause of an exception. Its place is the topmost RingSim stack frame. */
-    public static Violation thrown(Throwable failure) {
+    /** Returns the violation for the root cause of an exception. Its cause is the topmost RingSim stack frame. */
+    public static Violation ofException(Throwable failure) {
         var root = failure;
         for (var nextCause = failure.getCause(); nextCause != null; nextCause = nextCause.getCause()) {
             root = nextCause;
@@ -92,12 +102,12 @@ public record Violation(
     }
 
     /** Returns a copy whose message starts with the given text. */
-    public Violation prefixed(String context) {
+    public Violation withPrefix(String context) {
         return withMessage(context + message);
     }
 
     /** Returns a copy that is about the data at a location, and whose message ends with that location. */
-    public Violation at(DataLocation data) {
+    public Violation withLocation(DataLocation data) {
         var key = data.key().stream().toList();
         return new Violation(
                 kind, subject, cause, nodes, requests, key, epochs, Optional.of(data), message + " " + data);
@@ -116,8 +126,9 @@ public record Violation(
 
     /** Returns the headline, the message, and the name of the check that found the violation, if a check did. */
     public String describe(Optional<String> check) {
+        // An undelivered write has a cause only if hints have expired, so that they can no longer deliver it.
         boolean needsRepair = kind == ViolationKind.WRITE_NOT_DELIVERED && !cause.isEmpty();
-        // Such a message starts with, for example, "bootstrap n5 failed: ".
+        // The message of an operation's outcome already starts with the headline, for example, "bootstrap n5 failed: ".
         boolean messageHasHeadline = kind == ViolationKind.OPERATION_OUTCOME;
         return (messageHasHeadline ? "" : headline() + ": ")
                 + (needsRepair ? cause + ", so " + nodes.get(0) + " needs a repair" : message)

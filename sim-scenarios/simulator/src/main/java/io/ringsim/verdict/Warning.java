@@ -10,7 +10,7 @@ import java.util.stream.Collectors;
 import org.immutables.value.Value;
 
 /**
- * A sign of trouble that does not fail a run. No decision may depend on its text. Immutable.
+ * A sign of trouble that does not fail a run. Code must not base decisions on its message. Immutable.
  *
  * @param subject distinguishes warnings of one kind that must not be merged, such as those of two keyspaces
  * @param nodes the affected nodes, those of the most severe case first; may be empty
@@ -36,14 +36,14 @@ public record Warning(
     }
 
     public static Warning of(WarningKind kind, String message, String remedy, NodeId... nodes) {
-        return new Warning(kind, "", List.of(nodes), 0, message, remedy);
+        return new Warning(kind, /* subject= */ "", List.of(nodes), /* severity= */ 0, message, remedy);
     }
 
     public Group group() {
         return new Group(kind, subject);
     }
 
-    /** Returns a few words for the first line of a run that has passed; empty unless the warning is serious. */
+    /** Returns a short note for the first line of a passed run's report, or empty if the warning is not that serious. */
     public Optional<String> consequence() {
         return Optional.ofNullable(
                 switch (kind) {
@@ -58,12 +58,12 @@ public record Warning(
                 });
     }
 
-    public Warning prefixed(String prefix) {
+    public Warning withPrefix(String prefix) {
         return withMessage(prefix + message);
     }
 
     /** Returns the most severe warning of each group, with the nodes of the others, in the order of {@link #BY_RANK}. */
-    public static List<Warning> ranked(List<Warning> warnings) {
+    public static List<Warning> mergeAndRank(List<Warning> warnings) {
         var groups = warnings.stream()
                 .sorted(BY_RANK)
                 .collect(Collectors.groupingBy(Warning::group, LinkedHashMap::new, Collectors.toList()));

@@ -4,7 +4,7 @@ package io.ringsim.verdict;
 public enum WarningKind {
     /** The severity is the number of acknowledged writes that no replica has. */
     LOST_WRITES(Origin.DATA),
-    /** The same for writes that only a minority has. */
+    /** The severity is the number of acknowledged writes that only a minority of the replicas has. */
     MINORITY_WRITES(Origin.DATA),
     MISSING_DATA(Origin.CHANGE),
     /** A replica lacks background writes for which no hints exist. The severity is their bytes. */
@@ -16,7 +16,7 @@ public enum WarningKind {
     NO_SPACE(Origin.CHANGE),
     /** The severity is the share of the disk in use. */
     FULL_DISK(Origin.LOAD),
-    /** Other SSTable sizes would take a disk above a bound, which is the subject. */
+    /** With other SSTable sizes, the usage of a disk could exceed a bound. The subject is that bound. */
     UNCERTAIN_PEAK(Origin.LOAD),
     /** The severity is the number of bytes that are missing. */
     COMPACTION_SPACE(Origin.CHANGE),
@@ -38,7 +38,7 @@ public enum WarningKind {
     IDLE_VARIATION(Origin.SETUP),
     BALANCED_TOKENS(Origin.SETUP);
 
-    /** What gives rise to a kind. A sweep omits the origins that its random steps intend. */
+    /** The cause of a kind of warning. A sweep uses it to omit the warnings that its random steps cause on purpose. */
     public enum Origin {
         DATA,
         CHANGE,

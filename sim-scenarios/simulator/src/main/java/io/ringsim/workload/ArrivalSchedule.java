@@ -9,7 +9,10 @@ import java.util.Optional;
 
 /**
  * The arrival times of one client's requests. Arrivals are generated one at a time, so the backlog of a client that is
- * behind its schedule takes no memory.
+ * behind its schedule takes no memory. Not thread-safe.
+ *
+ * <p>In an open loop, requests arrive regardless of the responses. In a closed loop, the next request arrives a random
+ * pause after the previous request has completed.
  */
 final class ArrivalSchedule {
     /** The delay before an application retry, and the minimum pause of a closed-loop client after a failure. */
@@ -21,16 +24,17 @@ final class ArrivalSchedule {
     private final Randomness random;
     private final Duration start;
 
-    /** The index of the next interval; with fixed arrivals, each interval has exactly one. */
-    private long slots;
+    /** The index of the next interval. Only fixed arrivals use it: they place exactly one arrival in each interval. */
+    private long nextInterval;
 
     private boolean isPaused;
     private Optional<Duration> next;
     private Optional<Duration> end = Optional.empty();
 
     /** Creates a closed loop with the given mean pause, which may be 0. */
-    ArrivalSchedule(double pauseSeconds, Randomness random, Duration start) {
-        this(Workload.Arrivals.CLOSED, RequestRate.of(1), pauseSeconds, random, start);
+    static ArrivalSchedule closedLoop(double pauseSeconds, Randomness random, Duration start) {
+        // Every constant rate has the same effect here, because only the rate relative to its peak matters.
+        return new ArrivalSchedule(Workload.Arrivals.CLOSED, RequestRate.of(1), pauseSeconds, random, start);
     }
 
     /** Creates a schedule that follows the stages of a rate, with the given mean time between arrivals at its peak. */
@@ -44,17 +48,21 @@ final class ArrivalSchedule {
         this.next = drawArrivalAfter(start);
     }
 
+    /** Generates a random arrival, or returns empty if the rate has dropped to zero for good. */
     private Optional<Duration> drawArrivalAfter(Duration previous) {
         var elapsed = previous.minus(start);
         var offset = switch (arrivals) {
-            case FIXED -> rate.advance(Duration.ZERO, intervalNanos * (slots++ + random.nextDouble()));
+            case FIXED -> rate.advance(Duration.ZERO, intervalNanos * (nextInterval++ + random.nextDouble()));
             case POISSON -> rate.advance(elapsed, intervalNanos * random.nextExponential());
             case CLOSED -> rate.advance(elapsed, intervalNanos * 2 * random.nextDouble());
         };
         return offset.map(start::plus);
     }
 
-    /** Returns the next arrival. It is empty after the end, during a pause, and while a closed-loop client waits for a response. */
+    /**
+     * Returns the time of the next arrival. The result is empty after the end, during a pause, and while a closed-loop
+     * client waits for a response.
+     */
     Optional<Duration> next() {
         return isPaused ? Optional.empty() : next.filter(time -> end.isEmpty() || time.compareTo(end.get()) < 0);
     }
@@ -71,8 +79,8 @@ final class ArrivalSchedule {
         return arrival;
     }
 
-    /** Records the final outcome of a request, from which a closed loop continues. */
-    void completed(MeasuredRequest request) {
+    /** Schedules the next arrival of a closed loop after a request has completed. Has no effect on an open loop. */
+    void onCompleted(MeasuredRequest request) {
         if (arrivals == Workload.Arrivals.CLOSED) {
             var earliest = request.ended().plus(request.isSuccess() ? Duration.ZERO : BACKOFF);
             next = drawArrivalAfter(request.ended()).map(time -> Collections.max(List.of(earliest, time)));
@@ -87,8 +95,8 @@ final class ArrivalSchedule {
     /** Continues with the first arrival from the given time on. */
     void resume(Duration now) {
         isPaused = false;
-        double slotsSoFar = rate.requestsBy(now.minus(start)) / rate.peak() * 1e9 / intervalNanos;
-        slots = Math.max(slots, (long) slotsSoFar);
+        double elapsedIntervals = rate.requestsBy(now.minus(start)) / rate.peak() * 1e9 / intervalNanos;
+        nextInterval = Math.max(nextInterval, (long) elapsedIntervals);
         while (next.isPresent() && next.get().compareTo(now) < 0) {
             next = drawArrivalAfter(now);
         }
@@ -99,7 +107,7 @@ final class ArrivalSchedule {
         end = end.filter(earlier -> earlier.compareTo(time) < 0).or(() -> Optional.of(time));
     }
 
-    boolean isOver() {
+    boolean hasEnded() {
         return end.isPresent() && next().isEmpty();
     }
 }

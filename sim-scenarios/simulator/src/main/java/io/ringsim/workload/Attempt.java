@@ -106,7 +106,7 @@ public record Attempt(
         }
     }
 
-    public Attempt ended(Duration now, Result newResult) {
+    public Attempt withResult(Duration now, Result newResult) {
         return new Attempt(client, request, coordinator, datacenter, known, began, now, newResult);
     }
 

@@ -15,8 +15,9 @@ import java.util.function.Function;
 
 /** A client's view of its connections, which routes its requests by their {@link QueryPlan}s. Not thread-safe. */
 final class ClientSession {
-    /** The final reads may use every node, and {@link FinalReads} retries them. */
-    private static final ClientPolicy FINAL_READS = new ClientPolicy(ClientPolicy.Routing.RANDOM, List.of(), 0, 0);
+    /** The final reads may use every node. The driver does not retry them, because {@link FinalReads} does. */
+    private static final ClientPolicy FINAL_READS =
+            new ClientPolicy(ClientPolicy.Routing.RANDOM, List.of(), /* retries= */ 0, /* applicationRetries= */ 0);
 
     /** The coordinator of an attempt, which is the first node of the plan. */
     record Route(Contact coordinator, QueryPlan plan) {}
@@ -26,7 +27,7 @@ final class ClientSession {
     private final boolean isForFinalReads;
     private final Randomness firstNodeRandom;
     private final Randomness shuffleRandom;
-    private final Map<NodeId, Integer> inFlight = new HashMap<>();
+    private final Map<NodeId, Integer> inFlightCounts = new HashMap<>();
 
     ClientSession(Clients.Setup setup, boolean isForFinalReads, Randomness random) {
         this.setup = setup;
@@ -38,7 +39,7 @@ final class ClientSession {
 
     private Map<NodeId, Contact> connectedNodes(Optional<String> localDatacenter) {
         var connectedNodes = new LinkedHashMap<NodeId, Contact>();
-        for (var contact : setup.handle().contacts()) {
+        for (var contact : setup.running().contacts()) {
             boolean isLocal = localDatacenter.map(contact.datacenter()::equals).orElse(true);
             boolean isAllowed =
                     policy.coordinators().isEmpty() || policy.coordinators().contains(contact.node());
@@ -50,18 +51,21 @@ final class ClientSession {
     }
 
     /**
-     * Returns the function from the routing key of a new request to its first route, which is empty if no node is
-     * connected. Equal keys give equal routes, so a write can take its timestamp from the clock of its coordinator.
+     * Draws a random order of the connected nodes for one new request, and returns a function that maps the request's
+     * routing key to its first route. The route is empty if no node is connected.
+     *
+     * <p>The function draws no further random numbers. A caller can therefore look up the coordinator of a key, take a
+     * write timestamp from that node's clock, and then route the write to the same node.
      */
-    Function<Optional<Key>, Optional<Route>> router() {
+    Function<Optional<Key>, Optional<Route>> newRouter() {
         var connectedNodes = connectedNodes(
-                isForFinalReads ? Optional.empty() : setup.handle().datacenter());
+                isForFinalReads ? Optional.empty() : setup.running().datacenter());
         if (connectedNodes.isEmpty()) {
             return key -> Optional.empty();
         }
 
         var shuffled = new ArrayList<>(connectedNodes.keySet());
-        // The caller's random numbers advance by one, whatever the size of the ring.
+        // firstNodeRandom is shared with the caller, so it supplies exactly one number, whatever the size of the ring.
         Collections.swap(shuffled, 0, firstNodeRandom.nextInt(shuffled.size()));
         shuffleRandom.shuffle(shuffled.subList(1, shuffled.size()));
 
@@ -72,26 +76,32 @@ final class ClientSession {
                     .map(token -> controlNode
                             .replication()
                             .replicas(controlNode.view().ring(), token));
-            return route(QueryPlan.of(policy, shuffled, replicas.orElse(List.of()), inFlight), connectedNodes);
+            return route(QueryPlan.of(policy, shuffled, replicas.orElse(List.of()), inFlightCounts), connectedNodes);
         };
     }
 
     /** Returns the route of the attempt after a response, or empty if the request is not retried. */
     Optional<Route> retry(Route last, RequestListener.Outcome outcome, RequestType type) {
         boolean isIdempotent = type != RequestType.COUNTER && type != RequestType.CONDITIONAL;
-        return last.plan().after(outcome, isIdempotent).flatMap(next -> route(next, connectedNodes(Optional.empty())));
+        return last.plan()
+                .retryAfter(outcome, isIdempotent)
+                .flatMap(next -> route(next, connectedNodes(Optional.empty())));
     }
 
     private static Optional<Route> route(QueryPlan plan, Map<NodeId, Contact> connectedNodes) {
-        var remainingPlan = plan.skipping(node -> !connectedNodes.containsKey(node));
+        var remainingPlan = plan.skipClosed(node -> !connectedNodes.containsKey(node));
         return remainingPlan.nodes().stream()
                 .findFirst()
                 .map(connectedNodes::get)
                 .map(first -> new Route(first, remainingPlan));
     }
 
-    /** Changes the number of requests that a coordinator has not answered. */
-    void addInFlight(Route route, int requests) {
-        inFlight.merge(route.coordinator().node(), requests, Integer::sum);
+    /** Counts a request as in flight at its coordinator. Token routing prefers replicas with fewer such requests. */
+    void incrementInFlight(Route route) {
+        inFlightCounts.merge(route.coordinator().node(), 1, Integer::sum);
+    }
+
+    void decrementInFlight(Route route) {
+        inFlightCounts.merge(route.coordinator().node(), -1, Integer::sum);
     }
 }

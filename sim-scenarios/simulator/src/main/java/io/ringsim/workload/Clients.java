@@ -19,15 +19,21 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.IntFunction;
+import java.util.function.Supplier;
 
 /**
- * The parent actor of a workload's clients. It passes their attempts to the record and to an observer.
- * On {@link Finish}, every key is read a final time from all replicas.
+ * The parent actor of a workload's clients. The main clients ({@link WorkloadClient}) read and write the workload's keys,
+ * and the side clients ({@link SideClients}) run the additional workloads on other partitions.
+ *
+ * <p>This actor passes their attempts to the {@link RunningWorkload} and to an observer, publishes the completed requests
+ * periodically, and pauses the main clients when the {@link RequestSampling} asks for it. On {@link Finish}, it stops the
+ * clients and reads every key a final time from all replicas.
  */
 public final class Clients extends AbstractBehavior<Clients.Command> {
-    static final Duration COUNTING = Duration.ofSeconds(5);
+    /** The time between two {@link Counted} events, unless the clients are paused. */
+    static final Duration COUNT_INTERVAL = Duration.ofSeconds(5);
 
-    /** A report merges its intervals until it has at most this many, so a pause needs no shorter ones. */
+    /** The greatest number of intervals in a report. The report of a longer run merges adjacent intervals. */
     private static final int INTERVALS_PER_RUN = 500;
 
     /** The number of requests whose history fits into about 1 GiB of heap. */
@@ -37,21 +43,21 @@ public final class Clients extends AbstractBehavior<Clients.Command> {
      * The settings and collaborators of the clients.
      *
      * @param table translates workload requests into node commands
-     * @param handle supplies the coordinators, and records the attempts and events
-     * @param begin the clock time that is time zero of the history
+     * @param running supplies the coordinators, and records the attempts and events
+     * @param timeOrigin the clock time that is time zero of the history
      */
     public record Setup(
             Workload workload,
             TableRequests table,
             List<SideWorkload> sides,
-            RunningWorkload handle,
+            RunningWorkload running,
             AttemptObserver observer,
             Randomness random,
-            Duration begin) {
+            Duration timeOrigin) {
 
         /** Returns the datacenter under which a request is counted. */
-        String datacenter(Optional<Contact> coordinator) {
-            return coordinator.map(Contact::datacenter).or(handle::datacenter).orElse("none");
+        String datacenterOf(Optional<Contact> coordinator) {
+            return coordinator.map(Contact::datacenter).or(running::datacenter).orElse("none");
         }
     }
 
@@ -91,7 +97,18 @@ public final class Clients extends AbstractBehavior<Clients.Command> {
         INSTANCE
     }
 
-    /** An event for the subscriber. */
+    /** The stages of a workload, in their order. */
+    private enum Phase {
+        RUNNING,
+        /** The clients are stopping or have stopped, and the final reads have not been requested. */
+        STOPPING,
+        /** The clients are stopping, and the final reads start once the last client has stopped. */
+        FINISHING,
+        /** The final reads are running or have finished. */
+        FINAL_READS
+    }
+
+    /** An event for the listener that is set with {@link RunningWorkload#listen}. */
     public sealed interface Event {}
 
     /** The requests that ended in an interval, without the final reads. */
@@ -118,12 +135,11 @@ public final class Clients extends AbstractBehavior<Clients.Command> {
     private final List<ActorRef<WorkloadClient.Command>> mainClients = new ArrayList<>();
     private final List<ActorRef<SideClients.Command>> sideClients = new ArrayList<>();
 
-    /** Whether the final reads follow once the clients have stopped. */
-    private boolean isFinishing;
+    private Phase phase = Phase.RUNNING;
 
-    private boolean isStopping;
-    private boolean isInFinalReads;
+    /** The requests that have ended since {@link #countedAt}, which the next {@link Counted} event publishes. */
     private final List<MeasuredRequest> uncountedRequests = new ArrayList<>();
+
     private Duration countedAt;
 
     private Clients(ActorContext<Command> context, TimerScheduler<Command> timers, Setup setup) {
@@ -131,16 +147,12 @@ public final class Clients extends AbstractBehavior<Clients.Command> {
         this.setup = setup;
         this.timers = timers;
         this.countedAt = now();
-        var workload = setup.workload();
         this.table = setup.table();
-        var keys = table.keys();
-        var shares = workload.keys().cumulative(keys.size());
-        var clock = Clock.of(context.getSystem());
 
-        startMainClients(client ->
-                new RandomRequests(workload, client, shares, setup.random().fork("requests " + client), clock));
+        var keyShares = setup.workload().keys().cumulativeShares(table.keys().size());
+        startMainClients(client -> newRequestSource(client, keyShares));
         setup.sides().forEach(this::startSideClients);
-        timers.startTimerWithFixedDelay(Count.INSTANCE, COUNTING);
+        timers.startTimerWithFixedDelay(Count.INSTANCE, COUNT_INTERVAL);
     }
 
     /** Creates the behavior. The clients start immediately. */
@@ -149,29 +161,44 @@ public final class Clients extends AbstractBehavior<Clients.Command> {
     }
 
     private Duration now() {
-        return Clock.of(getContext().getSystem()).now().minus(setup.begin());
+        return Clock.of(getContext().getSystem()).now().minus(setup.timeOrigin());
+    }
+
+    private boolean isInFinalReads() {
+        return phase == Phase.FINAL_READS;
+    }
+
+    private RequestSource newRequestSource(int client, double[] cumulativeKeyShares) {
+        var workload = setup.workload();
+        var clock = Clock.of(getContext().getSystem());
+        var random = setup.random().fork("requests " + client);
+        var factory = new RequestFactory(workload, client, cumulativeKeyShares, random, clock);
+        return workload.generator()
+                .map(Supplier::get)
+                .<RequestSource>map(generator -> new PluginRequests(generator, client, factory, clock))
+                .orElseGet(() -> new RandomRequests(workload, factory));
     }
 
     private ArrivalSchedule newSchedule(int client) {
         var workload = setup.workload();
         var random = setup.random().fork("arrivals " + client);
-        if (isInFinalReads || workload.rate().peak() == 0) {
-            return new ArrivalSchedule(0, random, now());
+        if (isInFinalReads() || workload.rate().peak() == 0) {
+            return ArrivalSchedule.closedLoop(/* pauseSeconds= */ 0, random, now());
         }
         double intervalSeconds = workload.clients() / workload.rate().peak();
         return new ArrivalSchedule(workload.arrivals(), workload.rate(), intervalSeconds, random, now());
     }
 
-    private void startMainClients(IntFunction<RequestSource> requests) {
+    private void startMainClients(IntFunction<RequestSource> sourceOfClient) {
         mainClients.clear();
         for (int client = 1; client <= setup.workload().clients(); client++) {
             var child = getContext()
                     .spawnAnonymous(WorkloadClient.create(new WorkloadClient.Setup(
                             client,
                             setup,
-                            requests.apply(client),
+                            sourceOfClient.apply(client),
                             newSchedule(client),
-                            setup.random().fork((isInFinalReads ? "last contacts " : "contacts ") + client),
+                            setup.random().fork((isInFinalReads() ? "last contacts " : "contacts ") + client),
                             getContext().getSelf())));
             getContext().watch(child);
             mainClients.add(child);
@@ -189,26 +216,26 @@ public final class Clients extends AbstractBehavior<Clients.Command> {
                 .onMessage(Ended.class, this::onEnded)
                 .onMessage(Completed.class, completed -> onCompleted(completed.request()))
                 .onMessage(Disconnected.class, this::onDisconnected)
-                .onMessageEquals(Count.INSTANCE, this::onCount)
-                .onMessageEquals(Resume.INSTANCE, this::onResume)
+                .onMessageEquals(Count.INSTANCE, this::publishCounts)
+                .onMessageEquals(Resume.INSTANCE, this::resumeIfPaused)
                 .onMessageEquals(Stop.INSTANCE, this::onStop)
                 .onMessageEquals(Finish.INSTANCE, this::onFinish)
-                .onSignal(ChildFailed.class, failed -> {
-                    throw new IllegalStateException("a client failed", failed.cause());
+                .onSignal(ChildFailed.class, childFailed -> {
+                    throw new IllegalStateException("a client failed", childFailed.cause());
                 })
                 .onSignal(Terminated.class, ended -> onClientEnded(ended.getRef()))
                 .build();
     }
 
     private Behavior<Command> onBegan(Began began) {
-        setup.handle().began(began.attempt());
-        setup.observer().began(began.attempt());
+        setup.running().onAttemptBegan(began.attempt());
+        setup.observer().onBegan(began.attempt());
         return this;
     }
 
     private Behavior<Command> onEnded(Ended ended) {
-        setup.handle().ended(ended.attempt());
-        setup.observer().ended(ended.attempt(), ended.view());
+        setup.running().onAttemptEnded(ended.attempt());
+        setup.observer().onEnded(ended.attempt(), ended.view());
         return this;
     }
 
@@ -219,72 +246,77 @@ public final class Clients extends AbstractBehavior<Clients.Command> {
     }
 
     private Behavior<Command> onCompleted(MeasuredRequest request) {
-        setup.handle().completed(request, isInFinalReads);
-        if (!isInFinalReads) {
+        setup.running().onRequestCompleted(request, isInFinalReads());
+        if (!isInFinalReads()) {
             uncountedRequests.add(request);
         }
-        if (!isStopping) {
-            setup.handle()
+        if (phase == Phase.RUNNING) {
+            setup.running()
                     .sampling()
                     .flatMap(sampling -> sampling.onCompleted(request))
-                    .ifPresent(this::pause);
+                    .ifPresent(this::pauseMainClients);
         }
         return this;
     }
 
-    private void pause(Duration length) {
+    private void pauseMainClients(Duration length) {
         mainClients.forEach(client -> client.tell(WorkloadClient.Sampling.PAUSE));
         timers.startSingleTimer(Resume.INSTANCE, length);
     }
 
-    private Behavior<Command> onResume() {
-        setup.handle().sampling().filter(RequestSampling::isPaused).ifPresent(sampling -> {
-            uncountedRequests.addAll(setup.handle().estimate());
+    private Behavior<Command> resumeIfPaused() {
+        setup.running().sampling().filter(RequestSampling::isPaused).ifPresent(sampling -> {
+            uncountedRequests.addAll(setup.running().recordEstimates());
             sampling.beginBurst();
             timers.cancel(Resume.INSTANCE);
-            countAtNextMultipleOf(COUNTING);
+            countAtNextMultipleOf(COUNT_INTERVAL);
             mainClients.forEach(client -> client.tell(WorkloadClient.Sampling.RESUME));
         });
         return this;
     }
 
-    private Behavior<Command> onCount() {
-        uncountedRequests.addAll(setup.handle().estimate());
+    /** Publishes the requests since the previous count, with estimates for those that the sampling has left out. */
+    private Behavior<Command> publishCounts() {
+        uncountedRequests.addAll(setup.running().recordEstimates());
         if (!uncountedRequests.isEmpty()) {
-            setup.handle().onEvent(new Counted(now().minus(countedAt), List.copyOf(uncountedRequests)));
+            setup.running().onEvent(new Counted(now().minus(countedAt), List.copyOf(uncountedRequests)));
         }
         uncountedRequests.clear();
         countedAt = now();
-        if (setup.handle().sampling().filter(RequestSampling::isPaused).isPresent()) {
-            long merged = Long.highestOneBit(countedAt.dividedBy(COUNTING) / INTERVALS_PER_RUN);
-            countAtNextMultipleOf(COUNTING.multipliedBy(Math.max(1, 2 * merged)));
+        if (setup.running().sampling().filter(RequestSampling::isPaused).isPresent()) {
+            // A long run's report merges its intervals anyway, so a pause is counted in longer intervals.
+            long mergeFactor = Long.highestOneBit(countedAt.dividedBy(COUNT_INTERVAL) / INTERVALS_PER_RUN);
+            countAtNextMultipleOf(COUNT_INTERVAL.multipliedBy(Math.max(1, 2 * mergeFactor)));
         }
         return this;
     }
 
     private void countAtNextMultipleOf(Duration interval) {
         var delay = interval.minusNanos(now().toNanos() % interval.toNanos());
-        timers.startTimerWithFixedDelay(Count.INSTANCE, Count.INSTANCE, delay, COUNTING);
+        timers.startTimerWithFixedDelay(Count.INSTANCE, Count.INSTANCE, delay, COUNT_INTERVAL);
     }
 
     private Behavior<Command> onFinish() {
-        if (isFinishing) {
+        if (phase == Phase.FINISHING || phase == Phase.FINAL_READS) {
             return this;
         }
-        isFinishing = true;
-        stopClients();
-        return hasClients() ? this : advanceFinalReads();
+        stopClientsIfRunning();
+        phase = Phase.FINISHING;
+        return maybeAdvancePhase();
     }
 
     private Behavior<Command> onStop() {
-        stopClients();
-        return hasClients() ? this : notifyStopped();
+        stopClientsIfRunning();
+        if (!hasClients()) {
+            setup.running().onEvent(Stopped.INSTANCE);
+        }
+        return this;
     }
 
-    private void stopClients() {
-        if (!isStopping) {
-            isStopping = true;
-            onResume();
+    private void stopClientsIfRunning() {
+        if (phase == Phase.RUNNING) {
+            phase = Phase.STOPPING;
+            resumeIfPaused();
             mainClients.forEach(client -> client.tell(WorkloadClient.Finish.INSTANCE));
             sideClients.forEach(client -> client.tell(SideClients.Finish.INSTANCE));
         }
@@ -297,45 +329,40 @@ public final class Clients extends AbstractBehavior<Clients.Command> {
         sideClients.add(child);
     }
 
-    private Behavior<Command> notifyStopped() {
-        setup.handle().onEvent(Stopped.INSTANCE);
-        return this;
-    }
-
     private Behavior<Command> onClientEnded(ActorRef<?> client) {
         mainClients.removeIf(client::equals);
         sideClients.removeIf(client::equals);
+        return maybeAdvancePhase();
+    }
+
+    /** If no client is left, takes the step that the current phase has been waiting for. */
+    private Behavior<Command> maybeAdvancePhase() {
         if (hasClients()) {
             return this;
         }
-        if (isFinishing) {
-            return advanceFinalReads();
-        }
-        return isStopping ? notifyStopped() : this;
-    }
-
-    /** Starts the final reads once all clients have stopped, or reports that those reads have finished. */
-    private Behavior<Command> advanceFinalReads() {
-        if (isInFinalReads) {
-            onCount();
-            timers.cancel(Count.INSTANCE);
-            setup.handle().onEvent(Finished.INSTANCE);
-        } else {
+        if (phase == Phase.STOPPING) {
+            setup.running().onEvent(Stopped.INSTANCE);
+        } else if (phase == Phase.FINISHING) {
             startFinalReads();
+        } else if (phase == Phase.FINAL_READS) {
+            publishCounts();
+            timers.cancel(Count.INSTANCE);
+            setup.running().onEvent(Finished.INSTANCE);
         }
         return this;
     }
 
     private void startFinalReads() {
-        isInFinalReads = true;
-        int clients = setup.workload().clients();
+        phase = Phase.FINAL_READS;
+        int clientCount = setup.workload().clients();
         long firstNumber = setup.workload().requests() + 1;
 
         // If the workload has scans, every second key is read as the range from its predecessor.
         boolean hasScans = setup.workload().mix().scans() > 0;
-        var predecessors = table.keysBefore();
+        var predecessors = table.predecessorIndexes();
         IntFunction<OptionalInt> rangeStart =
                 key -> hasScans && key % 2 == 1 ? OptionalInt.of(predecessors.get(key)) : OptionalInt.empty();
-        startMainClients(client -> new FinalReads(firstNumber, table.keys().size(), client - 1, clients, rangeStart));
+        startMainClients(client -> new FinalReads(
+                firstNumber, table.keys().size(), /* firstKey= */ client - 1, /* step= */ clientCount, rangeStart));
     }
 }

@@ -1,7 +1,7 @@
 package io.ringsim.workload;
 
-import static io.ringsim.workload.TableRequests.blob;
-import static io.ringsim.workload.TableRequests.quoted;
+import static io.ringsim.workload.CqlStatements.blob;
+import static io.ringsim.workload.TableRequests.quotedName;
 
 import io.ringsim.client.CasRequest;
 import io.ringsim.client.ConditionalOutcome;
@@ -21,7 +21,7 @@ public record CompareAndSet(TableId table, Key key, Bytes clustering, long expec
     public static final long EMPTY = 0;
 
     /** Returns the value of a register in its partition. */
-    public static long value(Partition partition, Bytes clustering) {
+    public static long valueIn(Partition partition, Bytes clustering) {
         return partition.rows().stream()
                 .filter(row -> row.clustering().equals(clustering))
                 .flatMap(row -> row.cell(TableRequests.COLUMN).stream())
@@ -32,7 +32,7 @@ public record CompareAndSet(TableId table, Key key, Bytes clustering, long expec
 
     @Override
     public Optional<Mutation> evaluate(Partition current, long timestamp) {
-        return value(current, clustering) == expected
+        return valueIn(current, clustering) == expected
                 ? Optional.of(Mutation.of(table, partition(Bytes.ofLong(next), timestamp)))
                 : Optional.empty();
     }
@@ -41,19 +41,23 @@ public record CompareAndSet(TableId table, Key key, Bytes clustering, long expec
         return Partition.of(key, Row.of(clustering, Cell.live(TableRequests.COLUMN, timestamp, value)));
     }
 
-    /** Returns the equivalent CQL statement. Every second one is a conditional batch. */
-    String cql() {
-        var update = "UPDATE " + quoted(table) + " SET value = " + blob(Bytes.ofLong(next)) + " WHERE key = "
+    /** Returns the equivalent CQL statement. If the new value is odd, the update is wrapped in a conditional batch. */
+    String toCql() {
+        var update = "UPDATE " + quotedName(table) + " SET value = " + blob(Bytes.ofLong(next)) + " WHERE key = "
                 + blob(key.bytes()) + " AND column1 = " + blob(clustering) + " IF value = "
                 + (expected == EMPTY ? "null" : blob(Bytes.ofLong(expected)));
         return next % 2 == 0 ? update : "BEGIN BATCH " + update + "; APPLY BATCH";
     }
 
-    /** Decodes the result of {@link #cql}: {@code [applied]}, and last the current value if the condition failed on one. */
-    ConditionalOutcome outcome(List<Bytes> result) {
+    /**
+     * Decodes the result row of {@link #toCql}. Its first column is {@code [applied]}. If the condition failed and the
+     * register has a value, the last column is that value.
+     */
+    ConditionalOutcome decodeOutcome(List<Bytes> result) {
         boolean isApplied = result.get(0).at(0) != 0;
         var lastColumn = result.get(result.size() - 1);
-        var current = lastColumn.size() == Long.BYTES ? partition(lastColumn, 0) : Partition.empty(key);
+        var current =
+                lastColumn.size() == Long.BYTES ? partition(lastColumn, /* timestamp= */ 0) : Partition.empty(key);
         return new ConditionalOutcome.Decided(isApplied, current);
     }
 }

@@ -13,7 +13,7 @@ import java.util.Optional;
  * shares no code with the server, so that the two cannot agree on a mistake.
  */
 final class CqlFrames {
-    static final int HEADER = 9;
+    static final int HEADER_BYTES = 9;
 
     // The header has a version (1 byte), flags (1), a stream ID (2), an opcode (1) and the length of the body (4).
     private static final int FLAGS_OFFSET = 1;
@@ -27,23 +27,31 @@ final class CqlFrames {
     private static final int QUERY_OVERHEAD_BYTES = 24;
 
     private static final int VERSION = 4;
+
+    // The flags of a frame
+    private static final int NO_FLAGS = 0x00;
     private static final int HAS_WARNINGS = 0x08;
 
+    // Opcodes
     private static final int ERROR = 0x00;
     private static final int STARTUP = 0x01;
     private static final int QUERY = 0x07;
     private static final int RESULT = 0x08;
 
+    // The flags of a query
     private static final int WITH_PAGE_SIZE = 0x04;
     private static final int WITH_PAGING_STATE = 0x08;
     private static final int WITH_TIMESTAMP = 0x20;
+
+    // The kind of a result set, and the flags of its metadata
     private static final int ROWS = 2;
     private static final int ONE_TABLE = 0x01;
     private static final int HAS_MORE_PAGES = 0x02;
 
     private CqlFrames() {}
 
-    static ByteString startup(int stream) {
+    static ByteString encodeStartup(int stream) {
+        // The body is a string map with one entry.
         var body = ByteBuffer.allocate(STARTUP_BYTES_MAX).putShort((short) 1);
         for (var text : new String[] {"CQL_VERSION", "3.0.0"}) {
             body.putShort((short) text.length()).put(text.getBytes(StandardCharsets.UTF_8));
@@ -51,11 +59,11 @@ final class CqlFrames {
         return frame(stream, STARTUP, body);
     }
 
-    /** Returns a request. As with drivers, the client supplies the write timestamp, in microseconds. */
-    static ByteString query(int stream, String cql, int consistency, long timestamp, CqlRequest.Paging paging) {
+    /** Returns the frame of a QUERY request. As with drivers, the client supplies the write timestamp, in microseconds. */
+    static ByteString encodeQuery(int stream, String cql, int consistency, long timestamp, CqlRequest.Paging paging) {
         var text = cql.getBytes(StandardCharsets.UTF_8);
-        int size = text.length + paging.state().map(Bytes::size).orElse(0);
-        var body = ByteBuffer.allocate(size + QUERY_OVERHEAD_BYTES)
+        int variableBytes = text.length + paging.state().map(Bytes::size).orElse(0);
+        var body = ByteBuffer.allocate(variableBytes + QUERY_OVERHEAD_BYTES)
                 .putInt(text.length)
                 .put(text)
                 .putShort((short) consistency);
@@ -68,25 +76,26 @@ final class CqlFrames {
 
     private static ByteString frame(int stream, int opcode, ByteBuffer body) {
         body.flip();
-        var frame = ByteBuffer.allocate(HEADER + body.remaining());
-        frame.put((byte) VERSION).put((byte) 0).putShort((short) stream).put((byte) opcode);
+        var frame = ByteBuffer.allocate(HEADER_BYTES + body.remaining());
+        frame.put((byte) VERSION).put((byte) NO_FLAGS).putShort((short) stream).put((byte) opcode);
         return ByteString.fromArrayUnsafe(
                 frame.putInt(body.remaining()).put(body).array());
     }
 
     /** Returns the size of the frame that starts with the given header. */
     static int sizeOf(ByteString header) {
-        return HEADER + header.slice(LENGTH_OFFSET, HEADER).toByteBuffer().getInt();
+        return HEADER_BYTES
+                + header.slice(LENGTH_OFFSET, HEADER_BYTES).toByteBuffer().getInt();
     }
 
     static int streamOf(ByteString frame) {
         return frame.slice(STREAM_OFFSET, OPCODE_OFFSET).toByteBuffer().getShort();
     }
 
-    static CqlReply response(ByteString frame) {
-        var body = frame.drop(HEADER).toByteBuffer();
-        int warnings = (frame.apply(FLAGS_OFFSET) & HAS_WARNINGS) == 0 ? 0 : body.getShort();
-        for (int i = 0; i < warnings; i++) {
+    static CqlReply decodeResponse(ByteString frame) {
+        var body = frame.drop(HEADER_BYTES).toByteBuffer();
+        int warningCount = (frame.apply(FLAGS_OFFSET) & HAS_WARNINGS) == 0 ? 0 : body.getShort();
+        for (int i = 0; i < warningCount; i++) {
             readString(body);
         }
 
@@ -124,6 +133,7 @@ final class CqlFrames {
     private static List<String> readColumnNames(ByteBuffer body, int count, int flags) {
         var columns = new ArrayList<String>();
         while (columns.size() < count) {
+            // If all columns belong to one table, the table is named only before the first column.
             if (columns.isEmpty() || (flags & ONE_TABLE) == 0) {
                 readString(body); // the keyspace
                 readString(body); // the table

@@ -59,7 +59,7 @@ public record CqlReply(Status status, String errorKind, String error, List<Strin
         return failed(Status.REJECTED, MeasuredRequest.NO_COORDINATOR, reason);
     }
 
-    static CqlReply lost(String reason) {
+    static CqlReply connectionLost(String reason) {
         return failed(Status.UNKNOWN, MeasuredRequest.CONNECTION_LOST, reason);
     }
 

@@ -30,10 +30,14 @@ final class CqlSocket implements CqlClient {
     private record Pending(ByteString frame, Consumer<CqlReply> callback) {}
 
     private final Map<Integer, Pending> pendingRequests = new LinkedHashMap<>();
+    /** The queue of outgoing frames, and the switch that aborts the connection. */
     private final Pair<BoundedSourceQueue<ByteString>, UniqueKillSwitch> socket;
+
     private ByteString receiveBuffer = ByteString.emptyByteString();
     private int lastStream;
+    /** Whether the server has accepted the STARTUP request. Until then, statements are held back. */
     private boolean isReady;
+
     private boolean isClosed;
 
     CqlSocket(ActorSystem<?> system, InetSocketAddress server) {
@@ -41,9 +45,9 @@ final class CqlSocket implements CqlClient {
                 .via(Tcp.get(system).outgoingConnection(server.getHostString(), server.getPort()))
                 .viaMat(KillSwitches.single(), Keep.both())
                 .map(this::onBytes)
-                .to(Sink.onComplete(done -> close(isReady ? "the connection was closed" : "cannot connect")))
+                .to(Sink.onComplete(any -> close(isReady ? "the connection was closed" : "cannot connect")))
                 .run(system);
-        write(CqlFrames.startup(0));
+        write(CqlFrames.encodeStartup(/* stream= */ 0));
     }
 
     @Override
@@ -55,9 +59,10 @@ final class CqlSocket implements CqlClient {
     @Override
     public void send(
             String cql, ConsistencyLevel level, long timestamp, CqlRequest.Paging paging, Consumer<CqlReply> callback) {
+        // Stream IDs cycle from 1 to the limit. ID 0 belongs to the STARTUP request.
         lastStream = lastStream % (STREAM_ID_LIMIT - 1) + 1;
         var request = new Pending(
-                CqlFrames.query(lastStream, cql, ConsistencyCodes.codeOf(level), timestamp, paging), callback);
+                CqlFrames.encodeQuery(lastStream, cql, ConsistencyCodes.codeOf(level), timestamp, paging), callback);
         pendingRequests.put(lastStream, request);
         if (isReady) {
             write(request.frame());
@@ -75,13 +80,14 @@ final class CqlSocket implements CqlClient {
         while (hasCompleteFrame() && !isClosed) {
             var frame = receiveBuffer.take(CqlFrames.sizeOf(receiveBuffer));
             receiveBuffer = receiveBuffer.drop(frame.size());
-            onResponse(CqlFrames.streamOf(frame), CqlFrames.response(frame));
+            onResponse(CqlFrames.streamOf(frame), CqlFrames.decodeResponse(frame));
         }
         return bytes;
     }
 
     private boolean hasCompleteFrame() {
-        return receiveBuffer.size() >= CqlFrames.HEADER && receiveBuffer.size() >= CqlFrames.sizeOf(receiveBuffer);
+        return receiveBuffer.size() >= CqlFrames.HEADER_BYTES
+                && receiveBuffer.size() >= CqlFrames.sizeOf(receiveBuffer);
     }
 
     /** Handles a response. The first one answers the STARTUP request. */
@@ -104,10 +110,10 @@ final class CqlSocket implements CqlClient {
         if (!isClosed) {
             isClosed = true;
             socket.second().abort(new IOException(reason));
-            var failure = isReady ? CqlReply.lost(reason) : CqlReply.notSent(reason);
-            var failed = List.copyOf(pendingRequests.values());
+            var failure = isReady ? CqlReply.connectionLost(reason) : CqlReply.notSent(reason);
+            var failedRequests = List.copyOf(pendingRequests.values());
             pendingRequests.clear();
-            failed.forEach(request -> request.callback().accept(failure));
+            failedRequests.forEach(request -> request.callback().accept(failure));
         }
     }
 }

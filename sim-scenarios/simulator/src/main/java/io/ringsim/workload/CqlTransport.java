@@ -30,17 +30,25 @@ import java.util.stream.Collectors;
 /**
  * Carries the requests of workloads over the native protocol, through the CQL servers of whole hosts.
  *
- * <p>The values and the success of a request are those of the CQL response. The checks also need to know which
- * replicas responded, which the protocol does not say, so that is taken from the coordinator's own outcome.
+ * <p>A client sends its usual commands to a gateway actor, which translates them into CQL. The values and the success of
+ * a request are taken from the CQL response. The checks also need to know which replicas responded, which the protocol
+ * does not say. {@link #tap} therefore recognizes the command that the CQL server sends to its coordinator, and
+ * intercepts the coordinator's outcome, which lists the replicas.
  */
 final class CqlTransport {
-    /** What identifies a request at its coordinator. Requests with equal ones are matched in the order of sending. */
+    /**
+     * The properties by which a command at the coordinator is matched with the statement that caused it. Statements with
+     * equal signatures are matched in the order in which they were sent.
+     */
     private record Signature(NodeId coordinator, Class<?> command, Object keyOrRange, ConsistencyLevel level) {}
 
     /** A statement that waits for its response, and the coordinator's own outcome of it. */
     private static final class Exchange {
         private final Signature signature;
-        private boolean hasArrived;
+
+        /** Whether a command at the coordinator has been matched with this exchange. */
+        private boolean isMatched;
+
         private Optional<Outcome> outcome = Optional.empty();
 
         private Exchange(Signature signature) {
@@ -53,10 +61,10 @@ final class CqlTransport {
 
         private void onOutcome(Outcome coordinatorOutcome) {
             outcome = Optional.of(coordinatorOutcome);
-            // The server continues a scan with further commands, and the last one reaches the end of the range.
+            // The CQL server sends one command for each page of a scan, so the next page's command must match again.
             boolean hasMorePages = coordinatorOutcome instanceof ReadOutcome.Page page
                     && page.next().isPresent();
-            hasArrived = !hasMorePages;
+            isMatched = !hasMorePages;
         }
     }
 
@@ -70,8 +78,8 @@ final class CqlTransport {
         this.ring = ring;
     }
 
-    /** Returns an actor that sends the commands of clients to a node as CQL. */
-    ActorRef<Node.Command> to(RunningNode node) {
+    /** Returns the actor that sends the commands of clients to a node as CQL. Spawns the actor on first use. */
+    ActorRef<Node.Command> getOrSpawnGateway(RunningNode node) {
         return gateways.computeIfAbsent(node.id(), any -> ring.spawnHelper(gateway(node)));
     }
 
@@ -96,20 +104,23 @@ final class CqlTransport {
     private void sendRead(RunningNode node, ClientCommand.Read read) {
         var key = read.query().key();
         var exchange = new Exchange(signature(node.id(), read));
-        send(node, TableRequests.cql(read.query()), exchange, read.replyTo(), reply -> {
-            var found = exchange.outcomeAs(ReadOutcome.Found.class);
-            var replicas = found.map(ReadOutcome.Found::replicas).orElse(List.of());
+        send(node, CqlStatements.formatRead(read.query()), exchange, read.replyTo(), reply -> {
+            var coordinatorOutcome = exchange.outcomeAs(ReadOutcome.Found.class);
+            var replicas = coordinatorOutcome.map(ReadOutcome.Found::replicas).orElse(List.of());
             return new ReadOutcome.Found(partitions(reply).stream().findFirst().orElse(Partition.empty(key)), replicas);
         });
     }
 
-    /** Reads the first part of a range in one page. CQL cannot express a range that wraps around. */
+    /**
+     * Reads a range in one page. CQL cannot express a range that wraps around, so only the first part of such a range is
+     * read, and the outcome names the second part as the next page.
+     */
     private void sendScan(RunningNode node, ClientCommand.ReadRange scan) {
         var parts = scan.query().remainingRanges().stream()
-                .map(scan.query()::within)
+                .map(scan.query()::restrictTo)
                 .toList();
         var exchange = new Exchange(signature(node.id(), parts.get(0), scan.level()));
-        send(node, TableRequests.cql(parts.get(0)), exchange, scan.replyTo(), reply -> {
+        send(node, CqlStatements.formatRangeRead(parts.get(0)), exchange, scan.replyTo(), reply -> {
             var page = exchange.outcomeAs(ReadOutcome.Page.class);
             var replicas = page.map(ReadOutcome.Page::replicas).orElse(List.of());
             return new ReadOutcome.Page(
@@ -124,23 +135,25 @@ final class CqlTransport {
         var update = (CompareAndSet) write.casRequest();
         send(
                 node,
-                update.cql(),
+                update.toCql(),
                 new Exchange(signature(node.id(), write)),
                 write.replyTo(),
-                reply -> update.outcome(reply.rows().get(0)));
+                reply -> update.decodeOutcome(reply.rows().get(0)));
     }
 
     private List<Partition> partitions(CqlReply reply) {
-        return TableRequests.partitions(ring.design().partitioner(), reply.rows());
+        return CqlStatements.parsePartitions(ring.design().partitioner(), reply.rows());
     }
 
     private void sendBatch(
             RunningNode node,
             List<Mutation> writes,
-            String begin,
+            String batchPrefix,
             ConsistencyLevel level,
             ActorRef<? super WriteOutcome> replyTo) {
-        var cql = writes.stream().flatMap(TableRequests::cql).collect(Collectors.joining("; ", begin, "; APPLY BATCH"));
+        var cql = writes.stream()
+                .flatMap(CqlStatements::formatWrite)
+                .collect(Collectors.joining("; ", batchPrefix, "; APPLY BATCH"));
         var exchange = new Exchange(signature(node.id(), writes, level));
         send(node, cql, exchange, replyTo, reply -> {
             var written = exchange.outcomeAs(WriteOutcome.Written.class);
@@ -148,17 +161,37 @@ final class CqlTransport {
         });
     }
 
-    /** Sends a statement. The client accepts every kind of outcome, which the type of its command does not show. */
+    /**
+     * Sends a statement, and passes its outcome to the client. The reply address of a command is declared with a narrower
+     * type, but the clients of a workload accept every {@link Outcome}, so the upcast is safe.
+     */
     private void send(
-            RunningNode node, String cql, Exchange exchange, ActorRef<?> client, Function<CqlReply, Outcome> success) {
+            RunningNode node,
+            String cql,
+            Exchange exchange,
+            ActorRef<?> client,
+            Function<CqlReply, Outcome> decodeSuccess) {
         openExchanges.add(exchange);
-        workloads.cql(node).send(cql, exchange.signature.level(), 0, CqlRequest.Paging.NONE, reply -> {
-            openExchanges.remove(exchange);
-            var outcome = reply.status() == CqlReply.Status.OK ? success.apply(reply) : failure(reply, exchange);
-            client.unsafeUpcast().tell(outcome);
-        });
+        workloads
+                .connectionTo(node)
+                .send(
+                        cql,
+                        exchange.signature.level(),
+                        /* timestamp= */ 0,
+                        CqlRequest.Paging.NONE,
+                        reply -> {
+                            openExchanges.remove(exchange);
+                            var outcome = reply.status() == CqlReply.Status.OK
+                                    ? decodeSuccess.apply(reply)
+                                    : failure(reply, exchange);
+                            client.unsafeUpcast().tell(outcome);
+                        });
     }
 
+    /**
+     * Returns the outcome of a failed statement. The coordinator's failure is preferred because it has more detail,
+     * unless the connection was lost, in which case the client cannot have seen that failure.
+     */
     private static Outcome failure(CqlReply reply, Exchange exchange) {
         var atCoordinator = exchange.outcome.filter(outcome -> outcome.result() != RequestListener.Result.OK);
         if (atCoordinator.isPresent() && !reply.errorKind().equals(MeasuredRequest.CONNECTION_LOST)) {
@@ -187,45 +220,53 @@ final class CqlTransport {
         return new Signature(
                 coordinator,
                 ClientCommand.ReadRange.class,
-                List.of(query.table().named(), query.range()),
+                List.of(query.table().withoutIncarnation(), query.range()),
                 level);
     }
 
-    /** Returns a command that a node receives, changed so that its outcome is also seen here if it came over CQL. */
+    /**
+     * Intercepts a command before a node receives it, and returns the command to deliver. If the command belongs to an
+     * open exchange, its reply address is replaced so that the exchange also receives the outcome.
+     */
     public Node.Command tap(NodeId node, Node.Command command) {
         if (openExchanges.isEmpty()) {
             return command;
         } else if (command instanceof ClientCommand.Read read) {
             return new ClientCommand.Read(
-                    read.query(), read.level(), this.<ReadOutcome>copyOutcome(signature(node, read), read.replyTo()));
+                    read.query(),
+                    read.level(),
+                    this.<ReadOutcome>interceptOutcome(signature(node, read), read.replyTo()));
         } else if (command instanceof ClientCommand.ReadRange scan) {
             var signature = signature(node, scan.query(), scan.level());
             return new ClientCommand.ReadRange(
-                    scan.query(), scan.level(), this.<ReadOutcome>copyOutcome(signature, scan.replyTo()));
+                    scan.query(), scan.level(), this.<ReadOutcome>interceptOutcome(signature, scan.replyTo()));
         } else if (command instanceof ClientCommand.WriteIf write) {
-            var replyTo = this.<ConditionalOutcome>copyOutcome(signature(node, write), write.replyTo());
+            var replyTo = this.<ConditionalOutcome>interceptOutcome(signature(node, write), write.replyTo());
             return new ClientCommand.WriteIf(write.read(), write.casRequest(), write.serial(), write.commit(), replyTo);
         } else if (command instanceof ClientCommand.Write write) {
             var signature = signature(node, List.of(write.mutation()), write.level());
             return new ClientCommand.Write(
-                    write.mutation(), write.level(), this.<WriteOutcome>copyOutcome(signature, write.replyTo()));
+                    write.mutation(), write.level(), this.<WriteOutcome>interceptOutcome(signature, write.replyTo()));
         } else if (command instanceof ClientCommand.WriteBatch batch) {
             var signature = signature(node, batch.writes(), batch.level());
             return new ClientCommand.WriteBatch(
                     batch.writes(),
                     batch.logged(),
                     batch.level(),
-                    this.<WriteOutcome>copyOutcome(signature, batch.replyTo()));
+                    this.<WriteOutcome>interceptOutcome(signature, batch.replyTo()));
         }
         return command;
     }
 
-    /** Returns a reply address that also passes the outcome to the first matching exchange, if there is one. */
-    private <T extends Outcome> ActorRef<? super T> copyOutcome(Signature signature, ActorRef<? super T> server) {
+    /**
+     * Marks the first unmatched exchange with the signature as matched, and spawns an actor that passes the outcome to
+     * both that exchange and the CQL server. Returns that actor, or {@code server} if there is no such exchange.
+     */
+    private <T extends Outcome> ActorRef<? super T> interceptOutcome(Signature signature, ActorRef<? super T> server) {
         for (var exchange : openExchanges) {
-            if (!exchange.hasArrived && exchange.signature.equals(signature)) {
-                exchange.hasArrived = true;
-                return ring.spawnHelper(RunningRing.<T>once(outcome -> {
+            if (!exchange.isMatched && exchange.signature.equals(signature)) {
+                exchange.isMatched = true;
+                return ring.spawnHelper(RunningRing.<T>receiveOnce(outcome -> {
                     exchange.onOutcome(outcome);
                     server.tell(outcome);
                 }));

@@ -34,7 +34,7 @@ final class DirectCqlClient implements CqlClient {
     @Override
     public void send(
             String cql, ConsistencyLevel level, long timestamp, CqlRequest.Paging paging, Consumer<CqlReply> callback) {
-        var state = ring.peek(node).filter(any -> node.acceptsClients());
+        var state = ring.peekState(node).filter(any -> node.acceptsClients());
         if (state.isEmpty()) {
             callback.accept(CqlReply.notSent("cannot connect"));
             return;
@@ -67,7 +67,7 @@ final class DirectCqlClient implements CqlClient {
         var cause = failure instanceof CompletionException ? failure.getCause() : failure;
         return cause instanceof CqlError error
                 ? CqlReply.error(error.response().code, error.response().message)
-                : CqlReply.lost(String.valueOf(cause));
+                : CqlReply.connectionLost(String.valueOf(cause));
     }
 
     @Override
@@ -75,7 +75,7 @@ final class DirectCqlClient implements CqlClient {
         var failedCallbacks = List.copyOf(pendingCallbacks);
         pendingCallbacks.clear();
         session = null;
-        failedCallbacks.forEach(callback -> callback.accept(CqlReply.lost(reason)));
+        failedCallbacks.forEach(callback -> callback.accept(CqlReply.connectionLost(reason)));
     }
 
     @Override

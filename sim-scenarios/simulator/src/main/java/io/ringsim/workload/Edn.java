@@ -32,7 +32,7 @@ public final class Edn {
     /**
      * A request with all its attempts.
      *
-     * @param firstKey the number in the file of the workload's first key
+     * @param firstKey the offset that is added to the workload's key indexes, so that keys are unique across workloads
      * @param measured empty for a final read, the second write of a batch, and a request without a final outcome
      */
     private record Entry(Workload workload, int firstKey, Optional<MeasuredRequest> measured, List<Attempt> attempts) {
@@ -67,6 +67,7 @@ public final class Edn {
                             .map(Attempt::ended));
         }
 
+        /** Returns Jepsen's type of the completion. A failed write is indeterminate unless all attempts were refused. */
         String outcome() {
             boolean isSuccess = measured.map(MeasuredRequest::isSuccess)
                     .orElseGet(() -> lastAttempt().orElseThrow().result().isSuccess());
@@ -84,7 +85,7 @@ public final class Edn {
     private Edn() {}
 
     /** Returns the lines of one file for all workloads, without line breaks. They are formatted on demand. */
-    public static Stream<String> lines(List<History> histories) {
+    public static Stream<String> formatLines(List<History> histories) {
         var lines = new ArrayList<Line>();
         var pendingCompletions = new PriorityQueue<Line>(Comparator.comparing(Line::at));
         var freeProcesses = new PriorityQueue<Integer>();
@@ -95,12 +96,13 @@ public final class Edn {
                 freeProcesses.add(pendingCompletions.remove().process());
             }
             int process = freeProcesses.isEmpty() ? processCount++ : freeProcesses.remove();
-            lines.add(new Line(entry.began(), entry, process, true));
+            lines.add(new Line(entry.began(), entry, process, /* isInvocation= */ true));
 
             var end = entry.ended();
             if (end.isPresent()) {
-                var completion = new Line(end.get(), entry, process, false);
+                var completion = new Line(end.get(), entry, process, /* isInvocation= */ false);
                 lines.add(completion);
+                // The process of an indeterminate operation is never freed.
                 if (!entry.outcome().equals(INDETERMINATE)) {
                     pendingCompletions.add(completion);
                 }
@@ -148,24 +150,24 @@ public final class Edn {
 
     private static String formatLine(int index, Line line) {
         var entry = line.entry();
-        var function = function(entry);
+        var function = formatFunction(entry);
         var value = entry.content()
-                .map(content -> "[" + (entry.firstKey() + content.key()) + " " + value(line, content) + "]")
+                .map(content -> "[" + (entry.firstKey() + content.key()) + " " + formatValue(line, content) + "]")
                 .orElse("nil");
         return "{:index " + index + ", :time " + line.at().toNanos() + ", :type "
                 + (line.isInvocation() ? ":invoke" : entry.outcome()) + ", :process " + line.process() + ", :f "
-                + function + ", :value " + value + (line.isInvocation() ? "" : details(entry))
+                + function + ", :value " + value + (line.isInvocation() ? "" : formatDetails(entry))
                 + (entry.isFinalRead() ? ", :final true}" : "}");
     }
 
-    private static String function(Entry entry) {
+    private static String formatFunction(Entry entry) {
         if (entry.content().isEmpty()) {
             return ":other";
         }
         return entry.type().isRead() ? ":read" : ":write";
     }
 
-    private static String value(Line line, WorkloadRequest content) {
+    private static String formatValue(Line line, WorkloadRequest content) {
         if (content instanceof Write write) {
             return write.version().isDeletion()
                     ? "nil"
@@ -178,31 +180,31 @@ public final class Edn {
         return result instanceof Found found && found.value() != Found.NOTHING ? Long.toString(found.value()) : "nil";
     }
 
-    private static String details(Entry entry) {
+    private static String formatDetails(Entry entry) {
         var level = entry.measured()
                 .map(MeasuredRequest::level)
                 .orElseGet(() -> entry.content().orElseThrow().level());
         return ", :level :" + level.name().toLowerCase(Locale.ROOT)
-                + entry.lastAttempt().map(Edn::response).orElse("")
-                + entry.measured().map(Edn::measurement).orElse("");
+                + entry.lastAttempt().map(Edn::formatResponse).orElse("")
+                + entry.measured().map(Edn::formatMeasurement).orElse("");
     }
 
-    private static String response(Attempt attempt) {
+    private static String formatResponse(Attempt attempt) {
         var replicas =
-                attempt.replicas().stream().map(NodeId::value).map(Edn::quoted).collect(Collectors.joining(" "));
-        return ", :node " + quoted(attempt.coordinator().value())
+                attempt.replicas().stream().map(NodeId::value).map(Edn::quote).collect(Collectors.joining(" "));
+        return ", :node " + quote(attempt.coordinator().value())
                 + (attempt.result() instanceof Failure failure
-                        ? ", :error " + quoted(failure.reason())
+                        ? ", :error " + quote(failure.reason())
                         : ", :replicas [" + replicas + "]");
     }
 
-    private static String measurement(MeasuredRequest request) {
-        return ", :workload " + quoted(request.workload()) + ", :request "
-                + quoted(request.type().toString()) + ", :datacenter " + quoted(request.datacenter()) + ", :retries "
+    private static String formatMeasurement(MeasuredRequest request) {
+        return ", :workload " + quote(request.workload()) + ", :request "
+                + quote(request.type().toString()) + ", :datacenter " + quote(request.datacenter()) + ", :retries "
                 + request.retries() + (request.isSuccess() ? "" : ", :error-kind :" + request.error());
     }
 
-    private static String quoted(String text) {
+    private static String quote(String text) {
         return "\"" + text.replace("\\", "\\\\").replace("\"", "\\\"") + "\"";
     }
 }

@@ -49,9 +49,9 @@ final class FinalReads implements RequestSource {
     }
 
     @Override
-    public Optional<WorkloadRequest> retry(WorkloadRequest failed, int failures) {
+    public Optional<WorkloadRequest> retry(WorkloadRequest request, int failures) {
         return failures >= ATTEMPTS_MAX
                 ? Optional.empty()
-                : Optional.of(new WorkloadRequest.Read(failed.number(), failed.key(), ConsistencyLevel.QUORUM));
+                : Optional.of(new WorkloadRequest.Read(request.number(), request.key(), ConsistencyLevel.QUORUM));
     }
 }

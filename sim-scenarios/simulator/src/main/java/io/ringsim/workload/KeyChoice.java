@@ -56,7 +56,7 @@ public record KeyChoice(int count, Spread spread) {
      * @param tokens the nodes' tokens; with {@link Spread#ON_TOKENS} there is at most one key per token
      * @throws IllegalArgumentException if the partitioner cannot derive a key from a token
      */
-    List<Key> keys(String prefix, Partitioner partitioner, List<Token> tokens, Randomness random) {
+    List<Key> generateKeys(String prefix, Partitioner partitioner, List<Token> tokens, Randomness random) {
         var keys = new ArrayList<Key>();
         if (spread != Spread.ON_TOKENS) {
             for (int i = 0; i < count; i++) {
@@ -79,7 +79,7 @@ public record KeyChoice(int count, Spread spread) {
     }
 
     /** Returns the cumulative probability distribution over the given number of keys. */
-    double[] cumulative(int keys) {
+    double[] cumulativeShares(int keys) {
         var shares = new double[keys];
         double sum = 0;
         int hotKeys = (int) Math.max(1, keys * HOT_KEY_SHARE);
@@ -97,7 +97,7 @@ public record KeyChoice(int count, Spread spread) {
         return shares;
     }
 
-    /** Returns the index of a random key, given the result of {@link #cumulative}. */
+    /** Returns the index of a random key, given the result of {@link #cumulativeShares}. */
     static int pick(double[] cumulative, Randomness random) {
         int index = Arrays.binarySearch(cumulative, random.nextDouble());
         return Math.min(index >= 0 ? index + 1 : -index - 1, cumulative.length - 1);

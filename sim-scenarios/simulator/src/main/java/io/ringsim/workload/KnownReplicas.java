@@ -20,7 +20,7 @@ public record KnownReplicas(int changes, List<NodeId> nodes, List<NodeId> unknow
      * Returns whether this view is older than the other and includes a node that is no longer a replica. A read may
      * then miss the other request's write, as in Cassandra while gossip spreads a join or departure.
      */
-    public boolean areOlderThan(KnownReplicas others) {
+    public boolean isOlderThan(KnownReplicas others) {
         return changes < others.changes && !others.nodes.containsAll(nodes);
     }
 
@@ -28,7 +28,7 @@ public record KnownReplicas(int changes, List<NodeId> nodes, List<NodeId> unknow
      * Returns whether one of the other view's replicas is unknown in this view. In Cassandra, a partitioned node
      * removes a joining node from gossip and quarantines it for a minute.
      */
-    public boolean lackOneOf(KnownReplicas others) {
+    public boolean lacksReplicaOf(KnownReplicas others) {
         return others.nodes.stream().anyMatch(unknownMembers::contains);
     }
 }

@@ -18,11 +18,12 @@ import java.util.function.Predicate;
  * @param retries the number of attempts after the first
  * @param error the kind of the last attempt's error, such as {@code timeout}; empty if the request succeeded
  * @param content the key and version; empty for counter, conditional, queue and CQL requests
- * @param staleness present for a successful read with a {@code content} that returned an older value than a write or
- *     deletion that was acknowledged before the read was sent: the time from the first such acknowledgement until the
- *     read was sent. Writes are ordered by when their clients issued them, whatever their timestamps and levels.
- * @param standsFor 0 for a request that was sent. Otherwise this is the copy of a sampled request, and stands for so many
- *     requests that were left out.
+ * @param staleness for a stale read, the time from the acknowledgement of the first write that it missed until the read
+ *     was sent; otherwise empty. A successful read with a {@code content} is stale if it returned an older value than
+ *     a write or deletion that was acknowledged before the read was sent. Writes are ordered by when their clients
+ *     issued them, whatever their timestamps and levels.
+ * @param standsFor 0 for a request that was really sent. A positive number marks an estimate: a copy of a sampled
+ *     request that represents this many requests that the sampling has left out.
  */
 public record MeasuredRequest(
         String workload,
@@ -45,6 +46,7 @@ public record MeasuredRequest(
     /** The error of a request whose connection closed before the response. */
     public static final String CONNECTION_LOST = "connection-lost";
 
+    /** Returns the {@link #error} of a request with the given outcome, which is empty for a success. */
     static String errorOf(RequestListener.Outcome outcome) {
         if (outcome instanceof TransportFailure failure) {
             return failure.error();
@@ -55,7 +57,7 @@ public record MeasuredRequest(
     }
 
     /** Returns a copy that stands for requests that were left out around the given time. */
-    public MeasuredRequest standingFor(long requests, Duration time, Duration latency) {
+    public MeasuredRequest weightedCopy(long requests, Duration time, Duration latency) {
         return new MeasuredRequest(
                 workload,
                 type,
@@ -70,7 +72,7 @@ public record MeasuredRequest(
                 requests);
     }
 
-    /** {@return the number of requests as which this one counts in every metric} */
+    /** {@return the number of requests that this record represents in every metric; at least 1} */
     public long weight() {
         return Math.max(1, standsFor);
     }

@@ -33,21 +33,21 @@ record QueryPlan(ClientPolicy policy, List<NodeId> nodes, int retries) {
     static QueryPlan of(
             ClientPolicy policy, List<NodeId> shuffled, List<NodeId> replicas, Map<NodeId, Integer> inFlight) {
         if (policy.routing() == ClientPolicy.Routing.RANDOM) {
-            return new QueryPlan(policy, shuffled, 0);
+            return new QueryPlan(policy, shuffled, /* retries= */ 0);
         }
         var nodes = shuffled.stream().filter(replicas::contains).collect(Collectors.toCollection(ArrayList::new));
         if (nodes.size() > 2 && inFlight.getOrDefault(nodes.get(0), 0) > inFlight.getOrDefault(nodes.get(1), 0)) {
             Collections.swap(nodes, 0, 1);
         }
-        shuffled.stream().filter(node -> !replicas.contains(node)).forEach(nodes::add);
-        return new QueryPlan(policy, List.copyOf(nodes), 0);
+        nodes.addAll(shuffled.stream().filter(node -> !replicas.contains(node)).toList());
+        return new QueryPlan(policy, List.copyOf(nodes), /* retries= */ 0);
     }
 
     /**
      * Returns the plan for the attempt after a response, or empty if the request is not retried.
      * [CqlRequestHandler.processErrorResponse and onFailure; DefaultRetryPolicy]
      */
-    Optional<QueryPlan> after(RequestListener.Outcome outcome, boolean isIdempotent) {
+    Optional<QueryPlan> retryAfter(RequestListener.Outcome outcome, boolean isIdempotent) {
         var otherNodes = nodes.subList(1, nodes.size());
         boolean mayRetry = retries < policy.retries();
         if (outcome instanceof Unavailable) {
@@ -72,7 +72,7 @@ record QueryPlan(ClientPolicy policy, List<NodeId> nodes, int retries) {
     }
 
     /** Skips the nodes without a connection, which may leave none. [CqlRequestHandler.sendRequest] */
-    QueryPlan skipping(Predicate<NodeId> isClosed) {
+    QueryPlan skipClosed(Predicate<NodeId> isClosed) {
         return new QueryPlan(policy, nodes.stream().dropWhile(isClosed).toList(), retries);
     }
 }

@@ -11,9 +11,13 @@ import java.util.function.Supplier;
 /**
  * Decides when the clients of a workload pause in a steady state, and estimates the requests that they then leave out.
  *
- * <p>The clients send bursts at their full rate, so that the requests of a burst overlap as all requests would. The
- * requests of a burst stand for those of the pause that follows it. A pause must therefore not depend on their outcomes,
- * or failures would count too little: a failure ends the sampling only after that pause, and until the ring changes. Not thread-safe.
+ * <p>The clients alternate between bursts and pauses. They send a burst at their full rate, so that its requests overlap
+ * as they would without sampling. Weighted copies of a burst's requests then represent the requests of the pause that
+ * follows the burst. Not thread-safe.
+ *
+ * <p>Whether a pause follows a burst must not depend on the outcomes of that burst, or the metrics would underestimate
+ * the failures. A burst with a failure is therefore still followed by its pause. After that pause, the clients send all
+ * requests until the ring changes.
  *
  * <p>The latencies that speculative retry and the dynamic snitch have learned do not age during a pause, so both decide
  * as they would with all requests.
@@ -22,21 +26,25 @@ final class RequestSampling {
     /** All requests are sent for this long after a change of the ring or of the pending hints. */
     private static final Duration AFTER_CHANGE = Duration.ofMinutes(1);
 
+    /** A pause ends at least this long before the next step of the scenario. */
     private static final Duration BEFORE_STEP = Duration.ofSeconds(30);
+
+    // A burst has at least this many requests, and lasts at least this long.
     private static final int BURST_REQUESTS = 10;
     private static final Duration BURST_MIN = Duration.ofMillis(250);
+
     private static final Duration PAUSE_MAX = Duration.ofMinutes(10);
 
-    /** A pause lasts at most this fraction of the steady state before it. */
+    /** A pause lasts at most the length of the preceding steady state, divided by this number. */
     private static final int PAUSES_PER_STEADY_STATE = 5;
 
     /**
-     * A request stands for at most this fraction of all requests so far. However long a run is, its percentiles are then
-     * about as precise as those of twice as many requests.
+     * A sampled request represents at most the number of all requests so far, divided by this number. However long a run
+     * is, its percentiles are then about as precise as those of a sample of twice this size.
      */
     private static final int SAMPLE_SIZE = 2_000;
 
-    /** The sample size beside declared traffic, which then provides the percentiles of the run. */
+    /** Replaces {@link #SAMPLE_SIZE} while the ring has background traffic, which then provides the run's percentiles. */
     private static final int SAMPLE_SIZE_WITH_TRAFFIC = 250;
 
     private final RunningRing ring;
@@ -50,16 +58,19 @@ final class RequestSampling {
     /** The end of the last burst that had a failure although the ring was steady. */
     private Optional<Duration> failedAt = Optional.empty();
 
-    private long hintChanges;
+    private long hintChangesAtBurstStart;
 
     /** The length of the running pause, or zero. */
-    private Duration pause = Duration.ZERO;
+    private Duration pauseLength = Duration.ZERO;
 
-    private Duration estimatedUntil = Duration.ZERO;
-    private Duration pausedAt = Duration.ZERO;
+    /** The total length of the pauses that have ended. */
     private long earlierPausesNanos;
+
+    // The start of the running pause, and how far takeEstimates has progressed through it
+    private Duration pausedAt = Duration.ZERO;
+    private Duration estimatedUntil = Duration.ZERO;
     private long estimatedRequests;
-    private int copyCount;
+    private int nextSampleIndex;
 
     /**
      * Creates the sampling of clients that start now.
@@ -76,7 +87,7 @@ final class RequestSampling {
     }
 
     boolean isPaused() {
-        return !pause.isZero();
+        return !pauseLength.isZero();
     }
 
     /** Returns the total time of the pauses so far. */
@@ -99,77 +110,86 @@ final class RequestSampling {
             beginBurst();
             return Optional.empty();
         }
-        pause = longest;
+        pauseLength = longest;
         pausedAt = now;
         estimatedUntil = now;
         estimatedRequests = 0;
-        copyCount = 0;
-        return Optional.of(pause);
+        nextSampleIndex = 0;
+        return Optional.of(pauseLength);
     }
 
+    /** Returns the longest pause that all limits allow now. The result is zero or negative if they allow none. */
     private Duration longestPause(Duration now, Duration burstLength) {
         var steadyTime = Collections.min(List.of(ring.steadyState().length(), now.minus(hintsChangedAt)));
         var changedAt = now.minus(ring.steadyState().length());
         boolean hasFailed = failedAt.isPresent() && failedAt.get().compareTo(changedAt) > 0;
-        // Hints depend on every write, so the pending ones must not have changed during this burst either.
-        boolean haveHintsChanged = ring.requests().hintChanges() != hintChanges;
+        // Every write can create a hint, so no write may be left out while the pending hints are changing.
+        boolean haveHintsChanged = ring.coordinatorReports().hintChanges() != hintChangesAtBurstStart;
         if (hasFailed || haveHintsChanged || steadyTime.compareTo(AFTER_CHANGE) < 0) {
             return Duration.ZERO;
         }
 
         var limits = new ArrayList<>(List.of(PAUSE_MAX, steadyTime.dividedBy(PAUSES_PER_STEADY_STATE)));
-        nextStep.get().ifPresent(time -> limits.add(time.minus(now).minus(BEFORE_STEP)));
-        int size = ring.traffic().isActive() ? SAMPLE_SIZE_WITH_TRAFFIC : SAMPLE_SIZE;
-        limits.add(burstLength.multipliedBy(arrivalsBy(now) / size - 1));
+        nextStep.get().ifPresent(stepTime -> limits.add(stepTime.minus(now).minus(BEFORE_STEP)));
+        int sampleSize = ring.traffic().isActive() ? SAMPLE_SIZE_WITH_TRAFFIC : SAMPLE_SIZE;
+        limits.add(burstLength.multipliedBy(arrivalsBy(now) / sampleSize - 1));
         var elapsed = now.minus(start);
-        workload.rate().nextStage(elapsed).ifPresent(time -> limits.add(time.minus(elapsed)));
+        workload.rate().nextStageEnd(elapsed).ifPresent(stageStart -> limits.add(stageStart.minus(elapsed)));
         return Collections.min(limits);
     }
 
-    /** Ends the pause, if any. The caller must have called {@link #estimate}. */
+    /**
+     * Ends the pause, if any, and starts a new burst. This discards the requests from which a pause is estimated, so
+     * call {@link #takeEstimates} first to end a pause.
+     */
     void beginBurst() {
         boolean hasFailure = !burst.stream().allMatch(MeasuredRequest::isSuccess);
         if (hasFailure && ring.steadyState().hasLasted(AFTER_CHANGE)) {
             failedAt = Optional.of(ring.now());
         }
-        if (ring.requests().hintChanges() != hintChanges) {
+        if (ring.coordinatorReports().hintChanges() != hintChangesAtBurstStart) {
             hintsChangedAt = ring.now();
         }
-        hintChanges = ring.requests().hintChanges();
+        hintChangesAtBurstStart = ring.coordinatorReports().hintChanges();
         earlierPausesNanos = pausedNanos();
         burst.clear();
         burstStart = ring.now();
-        pause = Duration.ZERO;
+        pauseLength = Duration.ZERO;
     }
 
     /**
-     * Returns weighted copies of the burst's requests, for the arrivals of the pause since the previous call. They are
-     * spread over that time, so every window of a metric has its share. Returns none outside a pause.
+     * Returns weighted copies of the burst's requests, which represent the requests that the pause has left out since
+     * the previous call. The copies are spread evenly over that time, so that every window of a metric has its share.
+     * Returns an empty list outside a pause.
      */
-    List<MeasuredRequest> estimate() {
+    List<MeasuredRequest> takeEstimates() {
         if (!isPaused()) {
             return List.of();
         }
         var from = estimatedUntil;
         estimatedUntil = ring.now();
-        var time = estimatedUntil.minus(from);
-        // A burst ends with a request, so it has slightly more than its time would suggest.
+        var span = estimatedUntil.minus(from);
+        // Count from the start of the burst: it ends with a request, so it has slightly more requests than its length
+        // implies.
         long skippedRequests =
                 Math.max(0, arrivalsBy(estimatedUntil) - arrivalsBy(burstStart) - burst.size() - estimatedRequests);
         estimatedRequests += skippedRequests;
 
-        long share = (long) Math.ceil((double) burst.size() * time.toNanos() / pause.toNanos());
-        long count = Math.min(skippedRequests, Math.max(share, time.dividedBy(Clients.COUNTING)));
+        // Over the whole pause, copy each request of the burst about once, but make at least one copy per count
+        // interval.
+        long burstShare = (long) Math.ceil((double) burst.size() * span.toNanos() / pauseLength.toNanos());
+        long estimateCount = Math.min(skippedRequests, Math.max(burstShare, span.dividedBy(Clients.COUNT_INTERVAL)));
         var estimates = new ArrayList<MeasuredRequest>();
-        for (long i = 0; i < count; i++) {
-            long weight = (i + 1) * skippedRequests / count - i * skippedRequests / count;
-            var arrival = from.plus(time.multipliedBy(i).dividedBy(count));
-            var sample = burst.get(copyCount++ % burst.size());
-            estimates.add(sample.standingFor(weight, arrival, sample.latency()));
+        for (long i = 0; i < estimateCount; i++) {
+            long weight = (i + 1) * skippedRequests / estimateCount - i * skippedRequests / estimateCount;
+            var arrival = from.plus(span.multipliedBy(i).dividedBy(estimateCount));
+            var sample = burst.get(nextSampleIndex++ % burst.size());
+            estimates.add(sample.weightedCopy(weight, arrival, sample.latency()));
         }
         return estimates;
     }
 
+    /** Returns the number of requests that the workload's rate schedules from its start until the given time. */
     private long arrivalsBy(Duration time) {
         return Math.round(workload.rate().requestsBy(time.minus(start)));
     }

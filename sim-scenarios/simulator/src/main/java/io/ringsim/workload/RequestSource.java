@@ -14,5 +14,5 @@ interface RequestSource {
     Optional<WorkloadRequest> next(IntFunction<Duration> clockAhead);
 
     /** Returns the request to send after the driver has given up the given number of times, or empty to fail. */
-    Optional<WorkloadRequest> retry(WorkloadRequest failed, int failures);
+    Optional<WorkloadRequest> retry(WorkloadRequest request, int failures);
 }

@@ -14,7 +14,8 @@ import org.apiguardian.api.API;
 
 /**
  * The counts and latencies of a set of {@linkplain MeasuredRequest requests}. Latencies are in virtual time, include the
- * failed requests, and are zero for an empty set. Percentiles are exact, by the nearest-rank method; a sampled request counts with its {@linkplain MeasuredRequest#weight weight}. Immutable.
+ * failed requests, and are zero for an empty set. Percentiles are exact, by the nearest-rank method. A sampled request
+ * counts with its {@linkplain MeasuredRequest#weight weight}. Immutable.
  *
  * @param count the number of requests; a request with its retries counts once
  * @param failed the number of requests whose last attempt failed
@@ -58,50 +59,56 @@ public record RequestStats(
         long failed = 0;
         long retries = 0;
         double totalNanos = 0;
-        var nanos = new long[selected.size()];
+        var latencyNanos = new long[selected.size()];
         var extraWeights = new HashMap<Long, Long>();
-        for (int i = 0; i < nanos.length; i++) {
+        for (int i = 0; i < latencyNanos.length; i++) {
             var request = selected.get(i);
             long weight = request.weight();
-            nanos[i] = request.latency().toNanos();
+            latencyNanos[i] = request.latency().toNanos();
             count += weight;
             failed += request.isSuccess() ? 0 : weight;
             retries += weight * request.retries();
-            totalNanos += (double) weight * nanos[i];
+            totalNanos += (double) weight * latencyNanos[i];
             if (weight > 1) {
-                extraWeights.merge(nanos[i], weight - 1, Long::sum);
+                extraWeights.merge(latencyNanos[i], weight - 1, Long::sum);
             }
         }
-        Arrays.sort(nanos);
-        var ranks = ranks(nanos, extraWeights);
+        Arrays.sort(latencyNanos);
+        var cumulativeWeights = cumulativeWeights(latencyNanos, extraWeights);
         return new RequestStats(
                 count,
                 failed,
                 retries,
                 Duration.ofNanos((long) (totalNanos / Math.max(1, count))),
-                percentile(nanos, ranks, 500),
-                percentile(nanos, ranks, 950),
-                percentile(nanos, ranks, 990),
-                percentile(nanos, ranks, 999),
-                percentile(nanos, ranks, 1000));
+                percentile(latencyNanos, cumulativeWeights, 500),
+                percentile(latencyNanos, cumulativeWeights, 950),
+                percentile(latencyNanos, cumulativeWeights, 990),
+                percentile(latencyNanos, cumulativeWeights, 999),
+                percentile(latencyNanos, cumulativeWeights, 1000));
     }
 
-    /** Returns the total weight up to each of the sorted latencies. Removes the weights beyond 1 from the map. */
-    private static long[] ranks(long[] sorted, Map<Long, Long> extraWeights) {
-        var ranks = new long[sorted.length];
-        long rank = 0;
+    /**
+     * Returns, for each of the sorted latencies, the total weight of the requests up to and including that position.
+     *
+     * @param extraWeights for each latency, the weight that its requests have in excess of 1 each. This method empties
+     *     the map, so that a latency that occurs several times adds its extra weight only once.
+     */
+    private static long[] cumulativeWeights(long[] sorted, Map<Long, Long> extraWeights) {
+        var cumulativeWeights = new long[sorted.length];
+        long totalWeight = 0;
         for (int i = 0; i < sorted.length; i++) {
-            rank += 1 + requireNonNullElse(extraWeights.remove(sorted[i]), 0L);
-            ranks[i] = rank;
+            totalWeight += 1 + requireNonNullElse(extraWeights.remove(sorted[i]), 0L);
+            cumulativeWeights[i] = totalWeight;
         }
-        return ranks;
+        return cumulativeWeights;
     }
 
-    private static Duration percentile(long[] sorted, long[] ranks, long perMille) {
+    private static Duration percentile(long[] sorted, long[] cumulativeWeights, long perMille) {
         if (sorted.length == 0) {
             return Duration.ZERO;
         }
-        int index = Arrays.binarySearch(ranks, (ranks[ranks.length - 1] * perMille + 999) / 1000);
+        long rank = (cumulativeWeights[cumulativeWeights.length - 1] * perMille + 999) / 1000; // rounded up
+        int index = Arrays.binarySearch(cumulativeWeights, rank);
         return Duration.ofNanos(sorted[index >= 0 ? index : -index - 1]);
     }
 

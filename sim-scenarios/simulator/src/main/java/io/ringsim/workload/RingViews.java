@@ -8,7 +8,7 @@ import io.ringsim.ring.TokenRing;
 /** The views of the ring that the nodes have reported, from which clients learn the topology. */
 public interface RingViews {
     /** Returns the newest token ring that any node has seen. */
-    TokenRing latest();
+    TokenRing latestRing();
 
     /** Returns the last view that a node has reported while it served clients, or else the initial ring. */
     RingView viewOf(NodeId node);

@@ -42,8 +42,8 @@ public final class RunningWorkload {
     private @Nullable ActorRef<Clients.Command> actor;
     private Optional<Duration> finishedAt = Optional.empty();
     private Optional<RequestSampling> sampling = Optional.empty();
-    private long completedRequests;
-    private long successes;
+    private long completedCount;
+    private long successCount;
     private boolean isAtLimit;
     private boolean isStopped;
     private boolean isDone;
@@ -66,11 +66,11 @@ public final class RunningWorkload {
         table.keys().forEach(key -> partitions.add(new PartitionId(table.table(), key)));
         sides.forEach(side -> partitions.addAll(side.partitions()));
         ring.addClientPartitions(partitions);
-        var begin = ring.simulation().now().minus(ring.now());
-        var setup = new Clients.Setup(workload, table, sides, this, checks, random, begin);
+        var timeOrigin = ring.simulation().now().minus(ring.now());
+        var setup = new Clients.Setup(workload, table, sides, this, checks, random, timeOrigin);
         ring.spawnChild(Clients.create(setup), child -> actor = child);
         ring.runUntil(() -> actor != null, Duration.ofNanos(1));
-        workloads.started(this);
+        workloads.onStarted(this);
     }
 
     public Workload workload() {
@@ -98,8 +98,8 @@ public final class RunningWorkload {
     }
 
     /** Makes the clients send their next requests to the nodes of a datacenter. Open requests keep their coordinators. */
-    public void moveTo(String other) {
-        datacenter = Optional.of(other);
+    public void moveTo(String newDatacenter) {
+        datacenter = Optional.of(newDatacenter);
     }
 
     /** Returns the datacenter whose nodes the clients use now; empty if they use all nodes. */
@@ -112,10 +112,10 @@ public final class RunningWorkload {
      *
      * @param nextStep returns the time of the next step or end of a fault, if one is scheduled
      */
-    public void sample(Supplier<Optional<Duration>> nextStep) {
+    public void enableSampling(Supplier<Optional<Duration>> nextStep) {
         var newSampling = new RequestSampling(ring, workload, nextStep);
         sampling = Optional.of(newSampling);
-        ring.requests().addPauses(newSampling::pausedNanos);
+        ring.coordinatorReports().addPauseSource(newSampling::pausedNanos);
         ring.steadyState().onEnd(() -> {
             if (newSampling.isPaused()) {
                 tell(Clients.Resume.INSTANCE);
@@ -128,8 +128,8 @@ public final class RunningWorkload {
     }
 
     /** Records and returns the estimates for the requests that have been left out since the previous call. */
-    List<MeasuredRequest> estimate() {
-        var estimates = sampling.map(RequestSampling::estimate).orElse(List.of());
+    List<MeasuredRequest> recordEstimates() {
+        var estimates = sampling.map(RequestSampling::takeEstimates).orElse(List.of());
         requests.addAll(estimates);
         return estimates;
     }
@@ -170,8 +170,8 @@ public final class RunningWorkload {
     }
 
     /** Returns the number of requests that have succeeded, including the final reads. */
-    public long successes() {
-        return successes;
+    public long successCount() {
+        return successCount;
     }
 
     /** Returns whether an attempt is one of the reads that follow the workload. */
@@ -179,8 +179,10 @@ public final class RunningWorkload {
         return attempt.request() instanceof WorkloadRequest.Read read && read.number() > workload.requests();
     }
 
-    /** Returns an unmodifiable view of the requests that have ended, in that order, without the final reads. The copies of a
-     * {@link RequestSampling} are among them, in about that order. */
+    /**
+     * Returns an unmodifiable view of the requests that have ended, in order of completion and without the final reads.
+     * The list includes the weighted copies of a {@link RequestSampling}, which are only approximately in order.
+     */
     public List<MeasuredRequest> requests() {
         return Collections.unmodifiableList(requests);
     }
@@ -189,33 +191,33 @@ public final class RunningWorkload {
     public History history() {
         var allAttempts = new ArrayList<>(attempts);
         allAttempts.addAll(openAttempts.values());
-        var keys = table.keys().stream().map(DataLocation::name).toList();
+        var keys = table.keys().stream().map(DataLocation::nameOf).toList();
         return new History(workload, requests, keys, allAttempts, unreadKeys);
     }
 
     /** Sets the listener for the clients' events, replacing any previous one. */
-    public void listen(Consumer<Clients.Event> other) {
-        listener = other;
+    public void listen(Consumer<Clients.Event> newListener) {
+        listener = newListener;
     }
 
     /** Sets the observer of the clients' requests, replacing any previous one. */
-    public void observe(RequestObserver other) {
-        observer = other;
+    public void observe(RequestObserver newObserver) {
+        observer = newObserver;
     }
 
     RequestObserver observer() {
         return observer;
     }
 
-    /** Sends a CQL statement, and returns the callback of its observer. */
+    /** Sends a CQL statement. Returns the observer's callback, which the caller must notify when the request ends. */
     RequestObserver.Pending send(NodeId coordinator, CqlRequest statement, ActorRef<RequestListener.Outcome> replyTo) {
         var pending = observer.onStatement(coordinator, statement);
         workloads
-                .cql(ring.node(coordinator))
+                .connectionTo(ring.node(coordinator))
                 .send(
                         statement.cql(),
                         statement.level(),
-                        0,
+                        /* timestamp= */ 0,
                         statement.paging(),
                         reply -> replyTo.tell(reply.outcome()));
         return pending;
@@ -225,26 +227,26 @@ public final class RunningWorkload {
         requireNonNull(actor, "the clients have not started").tell(command);
     }
 
-    void began(Attempt attempt) {
+    void onAttemptBegan(Attempt attempt) {
         openAttempts.put(attempt.request().number(), attempt);
     }
 
-    void ended(Attempt attempt) {
+    void onAttemptEnded(Attempt attempt) {
         openAttempts.remove(attempt.request().number());
         attempts.add(attempt);
     }
 
-    void completed(MeasuredRequest request, boolean isFinalRead) {
-        successes += request.isSuccess() ? 1 : 0;
+    void onRequestCompleted(MeasuredRequest request, boolean isFinalRead) {
+        successCount += request.isSuccess() ? 1 : 0;
         if (!isFinalRead) {
             requests.add(request);
-            completedRequests++;
-            if (completedRequests == Clients.REQUESTS_MAX && workload.requests() == Workload.UNLIMITED) {
+            completedCount++;
+            if (completedCount == Clients.REQUESTS_MAX && workload.requests() == Workload.UNLIMITED) {
                 onEvent(Clients.LimitReached.INSTANCE);
             }
         } else if (!request.isSuccess()) {
             int key = request.content().orElseThrow().key();
-            unreadKeys.add(DataLocation.name(table.keys().get(key)));
+            unreadKeys.add(DataLocation.nameOf(table.keys().get(key)));
         }
     }
 

@@ -24,7 +24,10 @@ import java.util.TreeMap;
 /**
  * The actor that runs the clients of one {@link SideWorkload}. The checks need each client's requests in sequence, so
  * a request that arrives while its client is busy waits, for at most the timeout. The wait counts towards its latency.
- * A retry is a new request to the {@link SideWorkload}, whose model thus sees every attempt.
+ * Each retry is obtained from the {@link SideWorkload} as a new request, so that its model of the data sees every attempt.
+ *
+ * <p>Clients are numbered from 1. Each client has one timer, whose key is the client's number. The timer signals either
+ * the next arrival or the timeout of the open request.
  */
 final class SideClients extends AbstractBehavior<SideClients.Command> {
     /** The mean pause between a client's requests if the workload has no rate. */
@@ -60,7 +63,7 @@ final class SideClients extends AbstractBehavior<SideClients.Command> {
             ActorRef<RequestListener.Outcome> replyTo,
             RequestObserver.Pending pending) {}
 
-    /** A request, which may have several pages. */
+    /** A request without a final outcome. It may span several attempts and pages, each an {@link OpenRequest}. */
     private record ActiveRequest(int client, RequestType type, Duration arrival, int retries) {}
 
     private final TimerScheduler<Command> timers;
@@ -83,7 +86,7 @@ final class SideClients extends AbstractBehavior<SideClients.Command> {
         this.setup = setup;
         this.sideWorkload = sideWorkload;
         var random = sideWorkload.random();
-        this.session = new ClientSession(setup, false, random);
+        this.session = new ClientSession(setup, /* isForFinalReads= */ false, random);
         this.parent = parent;
         this.clock = Clock.of(context.getSystem());
 
@@ -97,7 +100,7 @@ final class SideClients extends AbstractBehavior<SideClients.Command> {
         var workload = setup.workload();
         double rate = workload.rate().peak() * sideWorkload.share();
         if (rate == 0) {
-            return new ArrivalSchedule(CLOSED_LOOP_PAUSE_SECONDS, random, now());
+            return ArrivalSchedule.closedLoop(CLOSED_LOOP_PAUSE_SECONDS, random, now());
         }
         return new ArrivalSchedule(workload.arrivals(), workload.rate(), sideWorkload.clients() / rate, random, now());
     }
@@ -124,18 +127,21 @@ final class SideClients extends AbstractBehavior<SideClients.Command> {
     }
 
     private Behavior<Command> stopIfDone() {
-        return openRequests.isEmpty() && schedules.stream().allMatch(ArrivalSchedule::isOver)
+        return openRequests.isEmpty() && schedules.stream().allMatch(ArrivalSchedule::hasEnded)
                 ? Behaviors.stopped()
                 : this;
     }
 
-    /** Sends the next request of an idle client, or waits for its arrival. */
+    /**
+     * Sends the next request of an idle client, or waits for its arrival. Requests that have waited past their deadline,
+     * or for which there is no coordinator, fail without being sent.
+     */
     private Behavior<Command> startDueRequest(int client) {
-        var schedule = schedules.get(client - 1);
+        var schedule = scheduleOf(client);
         while (schedule.isDue(now())) {
-            var active = new ActiveRequest(client, sideWorkload.nextType(), schedule.take(), 0);
+            var active = new ActiveRequest(client, sideWorkload.nextType(), schedule.take(), /* retries= */ 0);
             var deadline = active.arrival().plus(setup.workload().timeout());
-            var router = session.router();
+            var router = session.newRouter();
             var key = sideWorkload.nextKey();
             var route = router.apply(Optional.of(key));
             if (deadline.compareTo(now()) <= 0) {
@@ -143,19 +149,19 @@ final class SideClients extends AbstractBehavior<SideClients.Command> {
             } else if (route.isEmpty()) {
                 complete(active, Optional.empty(), now(), MeasuredRequest.NO_COORDINATOR);
             } else {
-                return attempt(active, key, route.get());
+                return beginAttempt(active, key, route.get());
             }
         }
         schedule.next().ifPresent(next -> timers.startSingleTimer(client, new Arrived(client), next.minus(now())));
         return stopIfDone();
     }
 
-    private Behavior<Command> attempt(ActiveRequest active, Key key, Route route) {
+    private Behavior<Command> beginAttempt(ActiveRequest active, Key key, Route route) {
         var node = route.coordinator().node();
-        return ask(active, key, route, sideWorkload.next(active.type(), key, active.client(), node, now()));
+        return send(active, key, route, sideWorkload.next(active.type(), key, active.client(), node, now()));
     }
 
-    private Behavior<Command> ask(ActiveRequest active, Key key, Route route, SideWorkload.Ask ask) {
+    private Behavior<Command> send(ActiveRequest active, Key key, Route route, SideWorkload.Ask ask) {
         var contact = route.coordinator();
         int client = active.client();
         var self = getContext().getSelf();
@@ -167,7 +173,7 @@ final class SideClients extends AbstractBehavior<SideClients.Command> {
 
         var pending = ask.request().send(setup, contact, replyTo);
         openRequests.put(client, new OpenRequest(active, key, ask, route, replyTo, pending));
-        session.addInFlight(route, 1);
+        session.incrementInFlight(route);
         timers.startSingleTimer(client, new TimedOut(client), setup.workload().timeout());
         return this;
     }
@@ -180,15 +186,15 @@ final class SideClients extends AbstractBehavior<SideClients.Command> {
         }
         boolean isSuccess = answered.outcome().result() == RequestListener.Result.OK;
         var step = (isSuccess ? request.ask().then() : request.ask().onFailure()).apply(answered.outcome());
-        close(request, Optional.of(answered.outcome()));
+        endOpenRequest(request, Optional.of(answered.outcome()));
         return step instanceof SideWorkload.Ask nextPage
-                ? ask(request.active(), request.key(), request.route(), nextPage)
+                ? send(request.active(), request.key(), request.route(), nextPage)
                 : retryOrComplete(request, answered.outcome());
     }
 
     private Behavior<Command> onTimedOut(TimedOut timeout) {
         var request = Objects.requireNonNull(openRequests.get(timeout.client()));
-        close(request, Optional.empty());
+        endOpenRequest(request, Optional.empty());
         complete(request.active(), Optional.of(request.route().coordinator()), now(), MeasuredRequest.CLIENT_TIMEOUT);
         return startDueRequest(timeout.client());
     }
@@ -196,19 +202,19 @@ final class SideClients extends AbstractBehavior<SideClients.Command> {
     private Behavior<Command> onDisconnected(NodeId node) {
         for (var request : List.copyOf(openRequests.values())) {
             if (request.route().coordinator().node().equals(node)) {
-                close(request, Optional.empty());
+                endOpenRequest(request, Optional.empty());
                 retryOrComplete(request, TransportFailure.CLOSED);
             }
         }
         return stopIfDone();
     }
 
-    private void close(OpenRequest request, Optional<RequestListener.Outcome> response) {
+    private void endOpenRequest(OpenRequest request, Optional<RequestListener.Outcome> response) {
         openRequests.remove(request.active().client());
         timers.cancel(request.active().client());
         request.pending().onEnd(response);
         getContext().stop(request.replyTo());
-        session.addInFlight(request.route(), -1);
+        session.decrementInFlight(request.route());
     }
 
     private Behavior<Command> retryOrComplete(OpenRequest request, RequestListener.Outcome outcome) {
@@ -216,7 +222,7 @@ final class SideClients extends AbstractBehavior<SideClients.Command> {
         var retry = session.retry(request.route(), outcome, active.type());
         if (retry.isPresent()) {
             var retried = new ActiveRequest(active.client(), active.type(), active.arrival(), active.retries() + 1);
-            return attempt(retried, request.key(), retry.get());
+            return beginAttempt(retried, request.key(), retry.get());
         }
         complete(active, Optional.of(request.route().coordinator()), now(), MeasuredRequest.errorOf(outcome));
         return startDueRequest(active.client());
@@ -227,19 +233,23 @@ final class SideClients extends AbstractBehavior<SideClients.Command> {
                 setup.workload().name(),
                 active.type(),
                 SideWorkload.levelOf(active.type()),
-                setup.datacenter(coordinator),
+                setup.datacenterOf(coordinator),
                 active.arrival(),
                 ended,
                 active.retries(),
                 error,
-                Optional.empty(),
-                Optional.empty(),
-                0);
-        schedules.get(active.client() - 1).completed(measured);
+                /* content= */ Optional.empty(),
+                /* staleness= */ Optional.empty(),
+                /* standsFor= */ 0);
+        scheduleOf(active.client()).onCompleted(measured);
         parent.tell(new Clients.Completed(measured));
     }
 
+    private ArrivalSchedule scheduleOf(int client) {
+        return schedules.get(client - 1);
+    }
+
     private Duration now() {
-        return clock.now().minus(setup.begin());
+        return clock.now().minus(setup.timeOrigin());
     }
 }

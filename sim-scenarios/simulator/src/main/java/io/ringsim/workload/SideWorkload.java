@@ -13,9 +13,8 @@ import java.util.List;
 import java.util.function.Function;
 
 /**
- * An additional workload on partitions that no other client uses. Its requests depend on a model of the data, so the
- * checks that own that model implement it.
- * {@link SideClients} sends its requests.
+ * An additional workload on partitions that no other client uses. Its requests depend on a model of the expected data,
+ * so it is implemented by the check that maintains the model. {@link SideClients} sends the requests.
  */
 public interface SideWorkload {
     /** Returns the number of concurrent clients. */
@@ -49,11 +48,11 @@ public interface SideWorkload {
     Ask next(RequestType type, Key partition, int client, NodeId coordinator, Duration now);
 
     /** Returns the sender of a CQL statement. */
-    static Sender cql(CqlRequest statement) {
-        return (setup, coordinator, replyTo) -> setup.handle().send(coordinator.node(), statement, replyTo);
+    static Sender cqlSender(CqlRequest statement) {
+        return (setup, coordinator, replyTo) -> setup.running().send(coordinator.node(), statement, replyTo);
     }
 
-    /** Sends a request, and returns the callback of its observer. */
+    /** A function that sends a request, and returns the {@link RequestObserver}'s callback for the end of the request. */
     @FunctionalInterface
     interface Sender {
         RequestObserver.Pending send(
@@ -82,7 +81,8 @@ public interface SideWorkload {
             this(
                     (setup, contact, replyTo) -> {
                         var command = request.apply(replyTo);
-                        var pending = setup.handle().observer().onRequest(contact.node(), command, false);
+                        var pending =
+                                setup.running().observer().onRequest(contact.node(), command, /* isFinalRead= */ false);
                         contact.actor().tell(command);
                         return pending;
                     },
@@ -90,7 +90,7 @@ public interface SideWorkload {
                     onFailure);
         }
 
-        /** Creates a command whose failure contradicts nothing. */
+        /** Creates a request that is a command to the coordinator, and whose failure needs no handling. */
         public Ask(
                 Function<ActorRef<RequestListener.Outcome>, Node.Command> request,
                 Function<RequestListener.Outcome, Step> then) {

@@ -28,13 +28,16 @@ final class Staleness {
     /**
      * The writes of one key.
      *
-     * @param acknowledged the time of the acknowledgement by issue time, for each write that was then the newest one
-     *     acknowledged. Both ascend, and the first acknowledged write that is newer than a value is always among them.
+     * @param acknowledged maps the issue time of a write to the time of its acknowledgement. A write is omitted if a
+     *     newer write was acknowledged before it, because a read that misses it also misses that newer write. The keys
+     *     and the values therefore both ascend.
      * @param deletions the issue time of each attempt of a deletion that was not rejected, newest first
      */
     private record Writes(NavigableMap<Duration, Duration> acknowledged, Queue<Duration> deletions) {}
 
+    /** The issue time of each write and deletion, by its request number, which is also the value that a read finds. */
     private final Map<Long, Duration> issueTimes = new HashMap<>();
+
     private final Map<Integer, Writes> writesByKey = new HashMap<>();
 
     private Writes writesOf(WorkloadRequest request) {
@@ -43,35 +46,37 @@ final class Staleness {
     }
 
     /** Records a new request, before its first attempt. */
-    void issued(WorkloadRequest request, Duration now) {
+    void onIssued(WorkloadRequest request, Duration now) {
         if (request instanceof Write write) {
             issueTimes.put(write.number(), now);
             write.together().forEach(other -> issueTimes.put(other.number(), now));
         }
     }
 
-    void began(Attempt attempt) {
+    void onAttemptBegan(Attempt attempt) {
         if (attempt.request() instanceof Write write && write.version().isDeletion()) {
             writesOf(write).deletions().add(requireNonNull(issueTimes.get(write.number())));
         }
     }
 
-    void ended(Attempt attempt) {
+    void onAttemptEnded(Attempt attempt) {
         if (!(attempt.request() instanceof Write write)) {
             return;
         }
-        var time = requireNonNull(issueTimes.get(write.number()));
+        var issuedAt = requireNonNull(issueTimes.get(write.number()));
         var writes = writesOf(write);
-        if (attempt.result().isSuccess() && writes.acknowledged().ceilingKey(time) == null) {
-            writes.acknowledged().put(time, attempt.ended());
+        boolean isNewestAcknowledged =
+                attempt.result().isSuccess() && writes.acknowledged().ceilingKey(issuedAt) == null;
+        if (isNewestAcknowledged) {
+            writes.acknowledged().put(issuedAt, attempt.ended());
         } else if (attempt.result() instanceof Attempt.Refused
                 && write.version().isDeletion()) {
-            writes.deletions().remove(time);
+            writes.deletions().remove(issuedAt);
         }
     }
 
     /** Returns the {@linkplain MeasuredRequest#staleness staleness} of the response to an attempt. */
-    Optional<Duration> of(Attempt read, Attempt.Result result) {
+    Optional<Duration> measure(Attempt read, Attempt.Result result) {
         if (!(result instanceof Attempt.Found found)) {
             return Optional.empty();
         }

@@ -9,8 +9,8 @@ import io.ringsim.client.RequestListener;
  * @param mayHaveEffect whether the coordinator may have received the request
  */
 public record TransportFailure(String error, boolean mayHaveEffect, String reason) implements RequestListener.Outcome {
-    static final TransportFailure CLOSED =
-            new TransportFailure(MeasuredRequest.CONNECTION_LOST, true, "the connection was closed");
+    static final TransportFailure CLOSED = new TransportFailure(
+            MeasuredRequest.CONNECTION_LOST, /* mayHaveEffect= */ true, "the connection was closed");
 
     @Override
     public RequestListener.Result result() {

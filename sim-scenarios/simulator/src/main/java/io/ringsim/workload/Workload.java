@@ -83,7 +83,7 @@ public record Workload(
     @API(status = API.Status.INTERNAL)
     public static final Duration CLOCK_SKEW_MAX = Duration.ofDays(1);
 
-    /** The types of the requests of {@link Mix#statements} to rows. A type is repeated to make it more frequent. */
+    /** The request types of {@link Mix#statements}, except schema changes. A repeated type is chosen more often. */
     @API(status = API.Status.INTERNAL)
     public static final List<RequestType> STATEMENT_TYPES = List.of(
             RequestType.WRITE,
@@ -225,14 +225,14 @@ public record Workload(
                 List.of(ConsistencyLevel.QUORUM),
                 DEFAULT_TIMEOUT,
                 ClientPolicy.DEFAULTS,
-                0,
-                Duration.ZERO,
+                /* equalTimestamps= */ 0,
+                /* clockSkew= */ Duration.ZERO,
                 DEFAULT_VALUE_BYTES,
                 DEFAULT_DURATION,
                 UNLIMITED,
-                Optional.empty(),
+                /* generator= */ Optional.empty(),
                 DEFAULT_NAME,
-                Optional.empty(),
+                /* datacenter= */ Optional.empty(),
                 Arrivals.FIXED,
                 Transport.DIRECT);
     }
@@ -375,10 +375,10 @@ public record Workload(
     }
 
     private boolean isSentBySideClients(RequestType type) {
-        boolean isAdd = mix.adds() > 0 && addTypes().contains(type);
+        boolean isCounterOrPaxosRequest = mix.adds() > 0 && addTypes().contains(type);
         boolean isStatement = mix.statements() > 0 && (type == RequestType.SCHEMA || STATEMENT_TYPES.contains(type));
         boolean isQueueRequest = mix.queues() > 0 && (type == RequestType.READ || type == RequestType.WRITE);
-        return isAdd || isStatement || isQueueRequest;
+        return isCounterOrPaxosRequest || isStatement || isQueueRequest;
     }
 
     /** {@return why this workload cannot run in one scenario with another, or empty if it can} */
@@ -406,7 +406,10 @@ public record Workload(
         return new WorkloadBuilder().from(this);
     }
 
-    /** {@return the types of the requests of {@link Mix#adds}} CQL sees no counter column in the workload's table. */
+    /**
+     * Returns the request types of {@link Mix#adds}. The CQL transport omits the counter updates and their reads, because
+     * CQL sees no counter column in the workload's table.
+     */
     @API(status = API.Status.INTERNAL)
     public List<RequestType> addTypes() {
         return transport == Transport.CQL

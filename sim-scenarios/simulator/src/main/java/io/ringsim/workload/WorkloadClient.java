@@ -30,17 +30,20 @@ import java.util.function.IntFunction;
  * <p>Each open request has a child actor that acts as a connection. After a timeout that actor is not reused, so
  * that a late response is not mistaken for another one. Requests beyond the limit of open requests wait, and fail if
  * they cannot be sent within the timeout.
+ *
+ * <p>Requests are retried on two levels. The driver retries at once, as its {@link QueryPlan} allows. When the driver
+ * gives up, the application may send the request again after a backoff, as its {@link RequestSource} decides.
  */
 final class WorkloadClient extends AbstractBehavior<WorkloadClient.Command> {
-    /** The limits of the open requests of a workload, which bound the memory of a saturated ring. */
+    // The limits on the number and the total value size of a workload's open requests. They bound the memory of a
+    // saturated ring, and are divided evenly among the clients.
     private static final int OPEN_MAX = 10_000;
-
     private static final int OPEN_BYTES_MAX = 32 << 20;
 
     /**
      * The settings and collaborators of a client.
      *
-     * @param clients the parent, which is notified of every request and response
+     * @param parent the actor that is notified of every request and response
      */
     record Setup(
             int number,
@@ -48,7 +51,7 @@ final class WorkloadClient extends AbstractBehavior<WorkloadClient.Command> {
             RequestSource requests,
             ArrivalSchedule schedule,
             Randomness random,
-            ActorRef<Clients.Command> clients) {}
+            ActorRef<Clients.Command> parent) {}
 
     sealed interface Command {}
 
@@ -106,13 +109,16 @@ final class WorkloadClient extends AbstractBehavior<WorkloadClient.Command> {
     private final Staleness staleness;
     private final Clock clock;
     private final TimerScheduler<Command> timers;
-    private final int openMax;
+    private final int maxOpenRequests;
     private final ArrayDeque<Connection> idleConnections = new ArrayDeque<>();
+    /** The requests that are waiting for a response, by connection number. */
     private final Map<Integer, SentRequest> sentRequests = new TreeMap<>();
     /** The requests that have timed out, by connection. As in the driver, they count as in flight until a response. */
     private final Map<Integer, SentRequest> orphans = new TreeMap<>();
 
+    /** The requests that the application will send again after the backoff, by request number. */
     private final Map<Long, ActiveRequest> pendingRetries = new TreeMap<>();
+
     private int connectionCount;
 
     private WorkloadClient(ActorContext<Command> context, TimerScheduler<Command> timers, Setup setup) {
@@ -122,10 +128,11 @@ final class WorkloadClient extends AbstractBehavior<WorkloadClient.Command> {
         this.table = setup.shared().table();
         this.schedule = setup.schedule();
         this.session = new ClientSession(setup.shared(), isForFinalReads(), setup.random());
-        this.staleness = setup.shared().handle().staleness();
+        this.staleness = setup.shared().running().staleness();
         this.clock = Clock.of(context.getSystem());
         this.timers = timers;
-        this.openMax = Math.max(1, Math.min(OPEN_MAX, OPEN_BYTES_MAX / workload.valueBytes()) / workload.clients());
+        this.maxOpenRequests =
+                Math.max(1, Math.min(OPEN_MAX, OPEN_BYTES_MAX / workload.valueBytes()) / workload.clients());
         timers.startSingleTimer(Arrived.INSTANCE, Duration.ZERO);
     }
 
@@ -147,18 +154,21 @@ final class WorkloadClient extends AbstractBehavior<WorkloadClient.Command> {
     }
 
     private Duration now() {
-        return clock.now().minus(setup.shared().begin());
+        return clock.now().minus(setup.shared().timeOrigin());
     }
 
     private boolean isForFinalReads() {
         return setup.requests() instanceof FinalReads;
     }
 
-    /** Starts the requests that have arrived, as far as the limit allows, and waits for the next arrival. */
+    /**
+     * Starts the requests that have arrived, as far as the limit allows, and sets the timer for the next arrival. Stops
+     * the actor if the schedule has ended and no request is open.
+     */
     private Behavior<Command> startDueRequests() {
         var now = now();
         failOverdueRequests(now);
-        while (schedule.isDue(now) && sentRequests.size() + pendingRetries.size() < openMax) {
+        while (schedule.isDue(now) && sentRequests.size() + pendingRetries.size() < maxOpenRequests) {
             startNextRequest();
         }
         if (!schedule.isDue(now) && !timers.isTimerActive(Arrived.INSTANCE)) {
@@ -166,13 +176,13 @@ final class WorkloadClient extends AbstractBehavior<WorkloadClient.Command> {
         }
 
         boolean hasOpenRequests = !sentRequests.isEmpty() || !pendingRetries.isEmpty();
-        return schedule.isOver() && !hasOpenRequests ? Behaviors.stopped() : this;
+        return schedule.hasEnded() && !hasOpenRequests ? Behaviors.stopped() : this;
     }
 
     /** Fails the requests that could not be sent within the timeout. */
     private void failOverdueRequests(Duration now) {
         while (schedule.isDue(now.minus(workload.timeout()))) {
-            take(key -> Duration.ZERO).ifPresent(overdue -> {
+            takeRequest(key -> Duration.ZERO).ifPresent(overdue -> {
                 var deadline = overdue.arrival().plus(workload.timeout());
                 complete(overdue, Optional.empty(), deadline, MeasuredRequest.CLIENT_TIMEOUT, Optional.empty());
             });
@@ -180,43 +190,49 @@ final class WorkloadClient extends AbstractBehavior<WorkloadClient.Command> {
     }
 
     private void startNextRequest() {
-        var router = session.router();
+        var router = session.newRouter();
         IntFunction<Duration> clockAhead =
                 key -> router.apply(Optional.of(table.keys().get(key)))
                         .map(route -> route.coordinator().clockAhead())
                         .orElse(Duration.ZERO);
-        take(clockAhead).ifPresent(active -> attempt(active, router.apply(table.routingKey(active.request()))));
+        takeRequest(clockAhead)
+                .ifPresent(active -> sendAttempt(active, router.apply(table.routingKey(active.request()))));
     }
 
     /** Removes the next arrival from the schedule, and returns its request. Ends the schedule if there are no more. */
-    private Optional<ActiveRequest> take(IntFunction<Duration> clockAhead) {
+    private Optional<ActiveRequest> takeRequest(IntFunction<Duration> clockAhead) {
         var arrival = schedule.take();
         var request = setup.requests().next(clockAhead);
         if (request.isEmpty()) {
             schedule.endAt(arrival);
         }
-        request.ifPresent(next -> staleness.issued(next, now()));
-        return request.map(next -> new ActiveRequest(next, arrival, 0, 0));
+        request.ifPresent(next -> staleness.onIssued(next, now()));
+        return request.map(next -> new ActiveRequest(next, arrival, /* retries= */ 0, /* failures= */ 0));
     }
 
-    private void attempt(ActiveRequest active, Optional<Route> firstRoute) {
-        if (firstRoute.isEmpty()) {
+    private void sendAttempt(ActiveRequest active, Optional<Route> maybeRoute) {
+        if (maybeRoute.isEmpty()) {
             retryOrComplete(active, Optional.empty(), MeasuredRequest.NO_COORDINATOR);
             return;
         }
-        var route = firstRoute.get();
+        var route = maybeRoute.get();
         var contact = route.coordinator();
         var attempts = new ArrayList<>(List.of(beginAttempt(setup.number(), active.request(), contact)));
         if (active.request() instanceof WorkloadRequest.Write write) {
             for (var other : write.together()) {
-                // recorded as a concurrent write of another client
+                // Each further write of a batch is recorded under a client number that no real client has.
                 attempts.add(beginAttempt(setup.number() + attempts.size() * workload.clients(), other, contact));
             }
         }
         var connection = idleConnections.isEmpty() ? connect() : idleConnections.pop();
-        long seconds = clock.instant().plus(contact.clockAhead()).getEpochSecond();
-        session.addInFlight(route, 1);
-        send(active, attempts, route, connection, table.command(active.request(), connection.replyTo(), seconds));
+        long coordinatorSeconds = clock.instant().plus(contact.clockAhead()).getEpochSecond();
+        session.incrementInFlight(route);
+        send(
+                active,
+                attempts,
+                route,
+                connection,
+                table.toCommand(active.request(), connection.replyTo(), coordinatorSeconds));
     }
 
     private Attempt beginAttempt(int client, WorkloadRequest request, Contact contact) {
@@ -226,17 +242,18 @@ final class WorkloadClient extends AbstractBehavior<WorkloadClient.Command> {
                 request,
                 contact.node(),
                 contact.datacenter(),
-                table.replicas(request, contact),
+                table.knownReplicas(request, contact),
                 now,
                 now,
                 Open.INSTANCE);
-        staleness.began(attempt);
-        setup.clients().tell(new Clients.Began(attempt));
+        staleness.onAttemptBegan(attempt);
+        setup.parent().tell(new Clients.Began(attempt));
         return attempt;
     }
 
     private Connection connect() {
-        int number = ++connectionCount;
+        connectionCount++;
+        int number = connectionCount;
         var self = getContext().getSelf();
         return new Connection(number, getContext().spawnAnonymous(Behaviors.receiveMessage(outcome -> {
             self.tell(new Answered(number, outcome));
@@ -247,99 +264,106 @@ final class WorkloadClient extends AbstractBehavior<WorkloadClient.Command> {
     private void send(
             ActiveRequest active, List<Attempt> attempts, Route route, Connection connection, Node.Command command) {
         var contact = route.coordinator();
-        var pending = setup.shared().handle().observer().onRequest(contact.node(), command, isForFinalReads());
+        var pending = setup.shared().running().observer().onRequest(contact.node(), command, isForFinalReads());
         sentRequests.put(connection.number(), new SentRequest(active, attempts, route, connection, pending));
         contact.actor().tell(command);
         timers.startSingleTimer(new TimedOut(connection.number()), workload.timeout());
     }
 
     private Behavior<Command> onAnswered(Answered answered) {
-        var open = sentRequests.remove(answered.connection());
-        if (open == null) {
-            Optional.ofNullable(orphans.remove(answered.connection())).ifPresent(this::close);
+        var sentRequest = sentRequests.remove(answered.connection());
+        if (sentRequest == null) { // The request has timed out, or its node has been disconnected.
+            Optional.ofNullable(orphans.remove(answered.connection())).ifPresent(this::closeConnection);
             return this;
         }
         var outcome = answered.outcome();
-        var request = open.active().request();
-        open.pending().onEnd(Optional.of(outcome));
-        var nextPage = table.nextPage(request, outcome, open.connection().replyTo());
+        var request = sentRequest.active().request();
+        sentRequest.pending().onEnd(Optional.of(outcome));
+        var nextPage = table.nextPage(request, outcome, sentRequest.connection().replyTo());
         if (nextPage.isPresent()) {
-            send(open.active(), open.attempts(), withCurrentView(open.route()), open.connection(), nextPage.get());
+            send(
+                    sentRequest.active(),
+                    sentRequest.attempts(),
+                    withCurrentView(sentRequest.route()),
+                    sentRequest.connection(),
+                    nextPage.get());
             return this;
         }
 
         timers.cancel(new TimedOut(answered.connection()));
-        idleConnections.push(open.connection());
-        session.addInFlight(open.route(), -1);
-        onOutcome(open, outcome);
+        idleConnections.push(sentRequest.connection());
+        session.decrementInFlight(sentRequest.route());
+        onOutcome(sentRequest, outcome);
         return startDueRequests();
     }
 
     /** Updates the route for another page, which is read from the replicas in the coordinator's ring view at that time. */
     private Route withCurrentView(Route route) {
-        var coordinator = setup.shared().handle().contacts().stream()
+        var coordinator = setup.shared().running().contacts().stream()
                 .filter(contact -> contact.actor().equals(route.coordinator().actor()))
                 .findFirst()
                 .orElse(route.coordinator());
         return new Route(coordinator, route.plan());
     }
 
-    private Behavior<Command> onTimedOut(TimedOut late) {
-        var open = Objects.requireNonNull(sentRequests.remove(late.connection()));
-        open.pending().onEnd(Optional.empty());
-        orphans.put(late.connection(), open);
-        endAttempts(open, Attempt.ClientTimeout.INSTANCE);
-        retryOrComplete(open.active(), Optional.of(open.route().coordinator()), MeasuredRequest.CLIENT_TIMEOUT);
+    private Behavior<Command> onTimedOut(TimedOut timeout) {
+        var sentRequest = Objects.requireNonNull(sentRequests.remove(timeout.connection()));
+        sentRequest.pending().onEnd(Optional.empty());
+        orphans.put(timeout.connection(), sentRequest);
+        endAttempts(sentRequest, Attempt.ClientTimeout.INSTANCE);
+        retryOrComplete(
+                sentRequest.active(), Optional.of(sentRequest.route().coordinator()), MeasuredRequest.CLIENT_TIMEOUT);
         return startDueRequests();
     }
 
     private Behavior<Command> onDisconnected(NodeId node) {
-        removeAll(orphans, node).forEach(this::close);
-        for (var open : removeAll(sentRequests, node)) {
-            timers.cancel(new TimedOut(open.connection().number()));
-            open.pending().onEnd(Optional.empty());
-            close(open);
-            onOutcome(open, TransportFailure.CLOSED);
+        removeRequestsTo(orphans, node).forEach(this::closeConnection);
+        for (var sentRequest : removeRequestsTo(sentRequests, node)) {
+            timers.cancel(new TimedOut(sentRequest.connection().number()));
+            sentRequest.pending().onEnd(Optional.empty());
+            closeConnection(sentRequest);
+            onOutcome(sentRequest, TransportFailure.CLOSED);
         }
         return startDueRequests();
     }
 
-    private static List<SentRequest> removeAll(Map<Integer, SentRequest> requests, NodeId coordinator) {
+    private static List<SentRequest> removeRequestsTo(Map<Integer, SentRequest> requests, NodeId coordinator) {
         var removed = requests.values().stream()
-                .filter(open -> open.route().coordinator().node().equals(coordinator))
+                .filter(sentRequest -> sentRequest.route().coordinator().node().equals(coordinator))
                 .toList();
-        removed.forEach(open -> requests.remove(open.connection().number()));
+        removed.forEach(sentRequest -> requests.remove(sentRequest.connection().number()));
         return removed;
     }
 
-    private void close(SentRequest open) {
-        session.addInFlight(open.route(), -1);
-        getContext().stop(open.connection().replyTo());
+    private void closeConnection(SentRequest sentRequest) {
+        session.decrementInFlight(sentRequest.route());
+        getContext().stop(sentRequest.connection().replyTo());
     }
 
-    private void onOutcome(SentRequest open, RequestListener.Outcome outcome) {
-        var active = open.active();
+    /** Ends the attempts of a request. Then retries the request in the driver or the application, or completes it. */
+    private void onOutcome(SentRequest sentRequest, RequestListener.Outcome outcome) {
+        var active = sentRequest.active();
         var request = active.request();
-        var result = table.result(request, outcome, clock.instant().getEpochSecond());
-        endAttempts(open, result);
+        var result = table.toResult(request, outcome, clock.instant().getEpochSecond());
+        endAttempts(sentRequest, result);
 
-        var retry = session.retry(open.route(), outcome, RequestType.of(request));
+        var retry = session.retry(sentRequest.route(), outcome, RequestType.of(request));
         if (retry.isPresent()) {
-            attempt(new ActiveRequest(request, active.arrival(), active.retries() + 1, active.failures()), retry);
+            sendAttempt(new ActiveRequest(request, active.arrival(), active.retries() + 1, active.failures()), retry);
         } else if (result.isSuccess()) {
-            var age = staleness.of(open.attempts().get(0), result);
-            complete(active, Optional.of(open.route().coordinator()), now(), "", age);
+            var readStaleness = staleness.measure(sentRequest.attempts().get(0), result);
+            complete(active, Optional.of(sentRequest.route().coordinator()), now(), /* error= */ "", readStaleness);
         } else {
-            retryOrComplete(active, Optional.of(open.route().coordinator()), MeasuredRequest.errorOf(outcome));
+            retryOrComplete(active, Optional.of(sentRequest.route().coordinator()), MeasuredRequest.errorOf(outcome));
         }
     }
 
-    private void endAttempts(SentRequest open, Attempt.Result result) {
-        var view = open.route().coordinator().view();
-        for (var attempt : open.attempts()) {
-            var ended = attempt.ended(now(), result);
-            staleness.ended(ended);
-            setup.clients().tell(new Clients.Ended(ended, view));
+    private void endAttempts(SentRequest sentRequest, Attempt.Result result) {
+        var view = sentRequest.route().coordinator().view();
+        for (var attempt : sentRequest.attempts()) {
+            var ended = attempt.withResult(now(), result);
+            staleness.onAttemptEnded(ended);
+            setup.parent().tell(new Clients.Ended(ended, view));
         }
     }
 
@@ -359,27 +383,31 @@ final class WorkloadClient extends AbstractBehavior<WorkloadClient.Command> {
 
     private Behavior<Command> onRetry(Retry retry) {
         var active = Objects.requireNonNull(pendingRetries.remove(retry.request()));
-        attempt(active, session.router().apply(table.routingKey(active.request())));
+        sendAttempt(active, session.newRouter().apply(table.routingKey(active.request())));
         return startDueRequests();
     }
 
     private void complete(
-            ActiveRequest active, Optional<Contact> coordinator, Duration ended, String error, Optional<Duration> age) {
+            ActiveRequest active,
+            Optional<Contact> coordinator,
+            Duration ended,
+            String error,
+            Optional<Duration> readStaleness) {
         var request = active.request();
         var measured = new MeasuredRequest(
                 workload.name(),
                 RequestType.of(request),
                 request.level(),
-                setup.shared().datacenter(coordinator),
+                setup.shared().datacenterOf(coordinator),
                 active.arrival(),
                 ended,
                 active.retries(),
                 error,
                 Optional.of(request),
-                age,
-                0);
-        schedule.completed(measured);
-        setup.clients().tell(new Clients.Completed(measured));
+                readStaleness,
+                /* standsFor= */ 0);
+        schedule.onCompleted(measured);
+        setup.parent().tell(new Clients.Completed(measured));
     }
 
     private Behavior<Command> onSampling(Sampling command) {

@@ -29,18 +29,19 @@ public final class Workloads implements RingObserver {
 
     private final RunningRing ring;
 
-    /** Keeps those facts about the age of a view that can excuse a response. */
-    private final UnaryOperator<Contact> withExcuses;
+    /** Applies {@link Contact#withoutViewAge} to a contact, unless the checks tolerate out-of-date ring views. */
+    private final UnaryOperator<Contact> viewAgeFilter;
 
     private final List<RunningWorkload> startedWorkloads = new ArrayList<>();
     private final RingViews views;
     private final CqlTransport cqlTransport;
     private final Map<NodeId, CqlClient> connections = new HashMap<>();
 
+    /** The time at which the latest pause of each node began. */
     private final SortedMap<NodeId, Duration> pauseStarts = new TreeMap<>();
 
-    public Workloads(RunningRing ring, RingViews views, UnaryOperator<Contact> withExcuses) {
-        this.withExcuses = withExcuses;
+    public Workloads(RunningRing ring, RingViews views, UnaryOperator<Contact> viewAgeFilter) {
+        this.viewAgeFilter = viewAgeFilter;
         this.ring = ring;
         this.views = views;
         this.cqlTransport = new CqlTransport(this, ring);
@@ -51,10 +52,10 @@ public final class Workloads implements RingObserver {
     /**
      * Chooses the keys of a workload, and returns its clients, which have yet to {@linkplain RunningWorkload#start start}.
      *
-     * @param joining the tokens of nodes that will join, on which keys may also lie
+     * @param joiningTokens the tokens of nodes that will join, on which keys may also lie
      * @throws IllegalArgumentException if the ring lacks the workload's table, transport or datacenter
      */
-    public RunningWorkload prepare(Workload workload, List<Token> joining) {
+    public RunningWorkload prepare(Workload workload, List<Token> joiningTokens) {
         var table = workload.table();
         if (!ring.design().hasRows(table)) {
             throw new IllegalArgumentException("a workload needs a table with rows, but " + table + " has none");
@@ -63,11 +64,11 @@ public final class Workloads implements RingObserver {
             throw new IllegalArgumentException("only whole hosts have CQL servers; use membership akka-cluster");
         }
         var datacenter = workload.datacenter();
-        if (datacenter.isPresent() && !hasNodeIn(datacenter.get()) && joining.isEmpty()) {
+        if (datacenter.isPresent() && !hasNodeIn(datacenter.get()) && joiningTokens.isEmpty()) {
             throw new IllegalArgumentException("the workload's datacenter " + datacenter.get() + " has no node");
         }
 
-        var tokens = new ArrayList<>(joining);
+        var tokens = new ArrayList<>(joiningTokens);
         ring.nodes().forEach(node -> tokens.addAll(node.tokens()));
         var random = ring.simulation().randomness().fork("clients of " + table + " " + startedWorkloads.size());
         var requests = TableRequests.of(workload, ring.design().partitioner(), tokens, random);
@@ -79,12 +80,15 @@ public final class Workloads implements RingObserver {
                 .anyMatch(node -> node.location().datacenter().equals(datacenter));
     }
 
-    void started(RunningWorkload clients) {
+    void onStarted(RunningWorkload clients) {
         startedWorkloads.add(clients);
     }
 
-    /** Returns an open connection to a running node for CQL statements. On a host it uses the native protocol. */
-    public CqlClient cql(RunningNode node) {
+    /**
+     * Returns the CQL connection to a running node, and opens a new one if there is none or it has closed. The connection
+     * uses the native protocol if the node has a CQL server.
+     */
+    public CqlClient connectionTo(RunningNode node) {
         var connection = connections.get(node.id());
         if (connection == null || connection.isClosed()) {
             connection = node.cqlAddress()
@@ -98,13 +102,15 @@ public final class Workloads implements RingObserver {
     @Override
     public void onEvent(Duration now, Node.Event event) {}
 
+    /** Disconnects the clients from a node as soon as it stops, or once it has been paused for too long. */
     @Override
     public void onProcessChanged(Duration now, NodeInspector node) {
         if (!node.isRunning()) {
             disconnect(node.id());
             var connection = connections.remove(node.id());
             if (connection != null) {
-                connection.close("the node has stopped"); // after a power loss, only a driver's heartbeat would notice
+                // This is a simplification: after a power loss, a real driver would notice only at its next heartbeat.
+                connection.close("the node has stopped");
             }
         } else if (node.isPaused()) {
             pauseStarts.put(node.id(), now);
@@ -119,13 +125,17 @@ public final class Workloads implements RingObserver {
     /** Returns the running members that clients can use as coordinators. */
     List<Contact> contacts(Workload workload) {
         var serving = ring.nodes().stream().filter(RunningNode::isServing).toList();
-        var members = new TreeSet<>(views.latest().nodes());
+        var members = new TreeSet<>(views.latestRing().nodes());
         serving.forEach(node -> members.add(node.id()));
-        ring.operations().stream().filter(Workloads::willBeResumed).forEach(join -> members.add(join.node()));
+        for (var operation : ring.operations()) {
+            if (willBeResumed(operation)) {
+                members.add(operation.node());
+            }
+        }
         var memberList = List.copyOf(members);
         return serving.stream()
                 .filter(RunningNode::acceptsClients)
-                .map(node -> withExcuses.apply(contact(node, workload, memberList)))
+                .map(node -> viewAgeFilter.apply(contact(node, workload, memberList)))
                 .toList();
     }
 
@@ -134,14 +144,17 @@ public final class Workloads implements RingObserver {
      * Cassandra, misses the writes made meanwhile by coordinators that did not know the node.
      */
     private static boolean willBeResumed(TrackedOperation operation) {
-        return operation.is(Bootstrap.class) && operation.isBegun() && operation.isDone() && !operation.isCompleted();
+        return operation.hasRequestType(Bootstrap.class)
+                && operation.hasBegun()
+                && operation.isDone()
+                && !operation.isCompleted();
     }
 
     private Contact contact(RunningNode node, Workload workload, List<NodeId> members) {
         return new Contact(
                 node.id(),
                 node.location().datacenter(),
-                workload.transport() == Workload.Transport.CQL ? cqlTransport.to(node) : node.process(),
+                workload.transport() == Workload.Transport.CQL ? cqlTransport.getOrSpawnGateway(node) : node.process(),
                 views.viewOf(node.id()),
                 views.replicationOn(node.id(), workload.table().keyspace()),
                 views.changesSeenBy(node.id()),

@@ -17,11 +17,11 @@ class SchemaAgreementTest {
     void aNodeThatMissedASchemaChangeIsReported() {
         var replication = ReplicationStrategy.of("SimpleStrategy", new TreeMap<>(Map.of("replication_factor", "1")));
         var old = Schema.configured("initial", List.of(new Keyspace("app", replication)), List.of());
-        var changed = old.without(old.keyspace("app").orElseThrow());
+        var changed = old.drop(old.keyspace("app").orElseThrow());
         var schemas =
                 new TreeMap<>(Map.of(new NodeId("n1"), changed, new NodeId("n2"), changed, new NodeId("n3"), old));
 
-        assertThat(MetadataChecks.differentSchemas(schemas))
+        assertThat(MetadataChecks.findSchemaDifferences(schemas))
                 .map(Violation::message)
                 .singleElement()
                 .asString()

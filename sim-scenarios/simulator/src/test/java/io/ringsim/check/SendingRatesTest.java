@@ -29,7 +29,7 @@ class SendingRatesTest {
     }
 
     private static List<String> tooFast(SessionRun... sessions) {
-        return SendingRates.tooFast(List.of(sessions), (node, sent) -> new Rate(10_000_000)).stream()
+        return SendingRates.findExcessiveRates(List.of(sessions), (node, sent) -> new Rate(10_000_000)).stream()
                 .map(Violation::message)
                 .toList();
     }

@@ -27,11 +27,11 @@ class SilentPeersTest {
         var target = FaultTarget.parse(node);
         var start = new RunEvent.FaultStarted(
                 Duration.ofSeconds(15), "pause", node, target, Impact.PAUSED, Fault.Injection.LASTING);
-        faults.cleared(faults.began(start, target.links(), Duration.ZERO));
+        faults.recordCleared(faults.recordStart(start, target.links(), Duration.ZERO));
     }
 
     private List<String> tooLong(Silence silence) {
-        return SilentPeers.tooLong(List.of(silence), faults, TIMEOUT).stream()
+        return SilentPeers.findExcessiveWaits(List.of(silence), faults, TIMEOUT).stream()
                 .map(Violation::message)
                 .toList();
     }

@@ -39,7 +39,7 @@ class SweepWarningsTest {
     private static String warnings(RunResult run, String steps) {
         var warnings = new SweepWarnings();
         warnings.add(run, scenario(steps));
-        return warnings.ranked().stream().map(Warning::toString).collect(Collectors.joining("\n"));
+        return warnings.rankedWarnings().stream().map(Warning::toString).collect(Collectors.joining("\n"));
     }
 
     @Test
@@ -65,7 +65,7 @@ class SweepWarningsTest {
         sweep.add(runWith(5, Warning.of(WarningKind.LOST_WRITES, "15 lost", "").withSeverity(15)), scenario(WRITTEN));
         sweep.add(runWith(7, Warning.of(WarningKind.LOST_WRITES, "44 lost", "").withSeverity(44)), scenario(WRITTEN));
 
-        assertThat(sweep.ranked()).hasSize(2).first().asString().startsWith("44 lost (seed 7; 2 of 3 seeds");
+        assertThat(sweep.rankedWarnings()).hasSize(2).first().asString().startsWith("44 lost (seed 7; 2 of 3 seeds");
     }
 
     @Test
@@ -74,7 +74,7 @@ class SweepWarningsTest {
         var worse = Warning.of(WarningKind.COMPACTION_SPACE, "n2 is full", "add nodes", new NodeId("n2"))
                 .withSeverity(9);
 
-        assertThat(Warning.ranked(List.of(tight, worse)))
+        assertThat(Warning.mergeAndRank(List.of(tight, worse)))
                 .singleElement()
                 .hasToString("n2 is full (likewise n1); add nodes");
     }

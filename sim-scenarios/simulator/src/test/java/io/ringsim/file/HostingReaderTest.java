@@ -66,7 +66,7 @@ class HostingReaderTest {
 
         assertThat(read(ScenarioWriter.write(suite))).isEqualTo(suite);
         for (int seed = 1; seed <= 100; seed++) {
-            var locked = ScenarioLock.of(suite, seed);
+            var locked = ScenarioLock.resolve(suite, seed);
             locked.timeline().stream()
                     .map(Step::action)
                     .filter(action -> !(action instanceof MessageFault fault
@@ -138,7 +138,7 @@ class HostingReaderTest {
     void aKeyForWholeHostsIsRejectedWithAnotherMembershipAndSurvivesInALockFile(String key) {
         assertOneError(ringWith(key), "hosts.yaml:5:", "needs whole hosts; use membership: akka-cluster");
 
-        var locked = ScenarioLock.of(read(ringWith(key) + "\nmembership: akka-cluster"), 1);
+        var locked = ScenarioLock.resolve(read(ringWith(key) + "\nmembership: akka-cluster"), 1);
 
         assertThat(locked.ring().hosting()).isNotEqualTo(Hosting.DEFAULTS);
         assertThat(read(ScenarioWriter.write(locked))).isEqualTo(locked);
@@ -178,8 +178,8 @@ class HostingReaderTest {
         assertThat(scenario.timeline())
                 .extracting(step -> step.node().orElseThrow())
                 .isEqualTo(nodes("n7", "n8", "n9", "n4"));
-        assertThat(scenario.processes().sharedWith(new NodeId("n8"))).isEqualTo(nodes("n7", "n8"));
-        assertThat(scenario.processes().sharedWith(new NodeId("n9"))).isEqualTo(nodes("n9"));
+        assertThat(scenario.processes().nodesSharingProcess(new NodeId("n8"))).isEqualTo(nodes("n7", "n8"));
+        assertThat(scenario.processes().nodesSharingProcess(new NodeId("n9"))).isEqualTo(nodes("n9"));
         assertThat(read(ScenarioWriter.write(scenario))).isEqualTo(scenario);
     }
 

@@ -201,7 +201,7 @@ class PluginsTest {
                 "timeline=[{ name: join, at: 5s, do: bootstrap, count: 1 }, { when: 'Members > 5', do: flush, node: n1 }]",
                 "expect=[{ Members: 5, before: join }, { metric: Members, min: 6 }]");
 
-        assertThat(result.values())
+        assertThat(result.metricValues())
                 .containsEntry(
                         new Metric(
                                 "Members", Metric.Unit.COUNT, Metric.Direction.LOWER_IS_BETTER, "Members of the ring"),

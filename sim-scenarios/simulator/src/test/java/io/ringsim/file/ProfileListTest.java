@@ -31,7 +31,7 @@ class ProfileListTest {
         var scenario = read(THREE);
 
         assertThat(LongStream.rangeClosed(-1, 3)
-                        .mapToObj(seed -> ScenarioLock.of(scenario, seed).profile()))
+                        .mapToObj(seed -> ScenarioLock.resolve(scenario, seed).profile()))
                 .containsExactly(Profile.V4_1, Profile.RINGSIM, Profile.V2_1, Profile.V4_1, Profile.RINGSIM);
     }
 
@@ -39,7 +39,7 @@ class ProfileListTest {
     void aRunIsTheSameAsOneThatNamesTheChosenProfile() {
         var locked = read(ScenarioLock.text(read(THREE), 1));
 
-        assertThat(locked).isEqualTo(ScenarioLock.of(read(THREE, "profile=2.1"), 1));
+        assertThat(locked).isEqualTo(ScenarioLock.resolve(read(THREE, "profile=2.1"), 1));
         assertThat(locked.membership()).isEqualTo(MembershipKind.GOSSIP);
         assertThat(locked.model().streaming().socketTimeout()).isEqualTo(Duration.ofMinutes(10));
     }

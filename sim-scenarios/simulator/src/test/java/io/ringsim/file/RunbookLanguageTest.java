@@ -64,8 +64,8 @@ class RunbookLanguageTest {
 
         var experiment = ExperimentReader.read(file, folder, List.of(), List.of(), problems);
 
-        assertThat(experiment.runs()).isOne();
-        assertThat(experiment.first().model().ringDelay()).hasMinutes(1);
+        assertThat(experiment.runCount()).isOne();
+        assertThat(experiment.firstScenario().model().ringDelay()).hasMinutes(1);
     }
 
     @Test

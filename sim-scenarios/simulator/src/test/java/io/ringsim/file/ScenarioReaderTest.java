@@ -81,7 +81,7 @@ class ScenarioReaderTest {
         assertThat(scenario.expect())
                 .containsExactly(
                         new ReachesState(n7, NodeState.NORMAL, Optional.of(Duration.ofHours(9))), new ReplicasAgree());
-        assertThat(scenario.limits()).isEqualTo(Limits.DEFAULTS.with(Duration.ofHours(24), 50_000_000));
+        assertThat(scenario.limits()).isEqualTo(Limits.DEFAULTS.withTimeAndEvents(Duration.ofHours(24), 50_000_000));
     }
 
     @Test

@@ -123,9 +123,10 @@ class WrittenScenariosTest {
 
     @Test
     void aBuilderAcceptsADotInTheNameOfADatacenter() {
-        var template = RingTemplate.ofNodes(3).datacenter("eu.west", 3).set("ring.datacenters.eu.west.num_tokens", "2");
+        var template =
+                RingTemplate.ofNodes(3).withDatacenter("eu.west", 3).set("ring.datacenters.eu.west.num_tokens", "2");
 
-        assertThat(template.read("ring", new Problems()).first().ring().datacenters())
+        assertThat(template.read("ring", new Problems()).firstScenario().ring().datacenters())
                 .anyMatch(datacenter -> datacenter.name().equals("eu.west") && datacenter.numTokens() == 2);
     }
 }

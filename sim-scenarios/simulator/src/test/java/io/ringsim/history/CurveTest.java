@@ -11,7 +11,7 @@ class CurveTest {
         var curve = new Curve(1_000, 0, 5);
         for (int second = 1; second <= 60; second++) {
             boolean isStill = second > 20 && second <= 45;
-            curve.add(1_000 + second * 1_000L, isStill ? curve.last() : curve.last() + 100);
+            curve.add(1_000 + second * 1_000L, isStill ? curve.lastValue() : curve.lastValue() + 100);
         }
 
         assertThat(curve.points()).containsExactly(1_000L, 0L, 21_000L, 2_000L, 46_000L, 2_000L, 61_000L, 3_500L);

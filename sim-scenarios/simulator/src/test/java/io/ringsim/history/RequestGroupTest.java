@@ -35,7 +35,7 @@ class RequestGroupTest {
                 .filter(group -> group.by() == RequestGroup.Dimension.LEVEL)
                 .findFirst()
                 .orElseThrow()
-                .failures(requests);
+                .describeFailures(requests);
     }
 
     @Test

@@ -37,7 +37,7 @@ class RunActivityTest {
         activity.onStreams(ofSeconds(1), sessions.activeStreams());
 
         assertThat(activity.sessions())
-                .extracting(session -> session.start().node(), RunActivity.Session::moved)
+                .extracting(session -> session.start().node(), RunActivity.Session::transferredBytes)
                 .containsExactly(tuple(N1, 40L), tuple(N2, 40L));
     }
 

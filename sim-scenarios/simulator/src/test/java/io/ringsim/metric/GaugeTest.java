@@ -26,7 +26,7 @@ class GaugeTest {
         assertThat(gauge.peak(between(22, 28))).map(Gauge.Sample::highest).contains(5.0);
         assertThat(gauge.peak(between(30, 99))).map(Gauge.Sample::highest).contains(2.0);
         assertThat(gauge.mean(between(15, 35))).isEqualTo((5 * 1 + 10 * 5 + 5 * 2) / 20.0);
-        assertThat(gauge.atLeast(2, between(0, 40))).isEqualTo(between(20, 40));
+        assertThat(gauge.periodsAtLeast(2, between(0, 40))).isEqualTo(between(20, 40));
     }
 
     @Test
@@ -37,7 +37,11 @@ class GaugeTest {
 
     @Test
     void aPeriodEndsWithTheLevelAtItsEndButNotWithTheIntervalThatBeginsThere() {
-        assertThat(steps(false).end(between(10, 20))).map(Gauge.Sample::highest).contains(5.0);
-        assertThat(steps(true).end(between(10, 20))).map(Gauge.Sample::highest).contains(1.0);
+        assertThat(steps(false).lastSample(between(10, 20)))
+                .map(Gauge.Sample::highest)
+                .contains(5.0);
+        assertThat(steps(true).lastSample(between(10, 20)))
+                .map(Gauge.Sample::highest)
+                .contains(1.0);
     }
 }

@@ -62,7 +62,7 @@ class AkkaClusterLayerContractTest extends MembershipContract {
                         akka.remote.artery.canonical { hostname = %s, port = 25520 }
                         akka.cluster.seed-nodes = ["akka://ring@n1:25520"]
                         """.formatted(node))
-                .withFallback(ClusterLayer.recommended())
+                .withFallback(ClusterLayer.recommendedConfig())
                 .withFallback(LibraryConfig.DEFAULTS);
     }
 }

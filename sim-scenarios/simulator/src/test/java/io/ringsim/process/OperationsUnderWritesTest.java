@@ -139,7 +139,7 @@ class OperationsUnderWritesTest {
                 running = operation.equals("remove") || operation.equals("assassinate")
                         ? begin(subject, asked)
                         : ring.node(running.node())
-                                .operate(ring.node(running.node()).resumption());
+                                .operate(ring.node(running.node()).resumeRequest());
                 ring.runUntil(running::isDone, HOUR);
             }
             assertThat(isOver(running, subject))
@@ -170,7 +170,7 @@ class OperationsUnderWritesTest {
             Rings.expect(
                     RingInvariants.viewsAgree(ring),
                     RingInvariants.sessionsAgree(ring),
-                    RingInvariants.nothingLeaks(ring, ring.openResources()));
+                    RingInvariants.nothingLeaks(ring, ring.queryOpenResources()));
             if (isWhole || !OF_THE_DEAD.contains(operation)) {
                 Rings.expect(RingInvariants.replicasHoldTheirRanges(ring));
             }

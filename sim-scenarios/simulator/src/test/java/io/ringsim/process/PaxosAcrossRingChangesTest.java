@@ -33,7 +33,7 @@ class PaxosAcrossRingChangesTest {
     void onlyInCassandraDoesAReplacementReviveAWriteThatASerialReadHadRuledOut(String profile, int rows) {
         try (var ring = Rings.of(3).profile(profile).rows(5, 10).start()) {
             var table = ring.design().rowMetadata().get(0).id();
-            var query = PartitionQuery.named(table, ring.keys().get(0), List.of(ROW));
+            var query = PartitionQuery.forClusterings(table, ring.keys().get(0), List.of(ROW));
             var lostProposals = ring.network()
                     .filter((from, to, message) ->
                             message.kind().equals("PAXOS_PROPOSE") ? List.of() : MessageFilter.PASS);

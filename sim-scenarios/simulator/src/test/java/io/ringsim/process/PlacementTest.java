@@ -26,7 +26,7 @@ class PlacementTest {
                         : moving.operate(new Decommission(moving.id(), false));
                 while (!operation.isDone()) {
                     ring.runFor(Duration.ofSeconds(5));
-                    Rings.expect(ProtocolChecks.of(ring).writesReachAllReplicas());
+                    Rings.expect(ProtocolChecks.of(ring).checkWriteTargets());
                 }
                 assertThat(operation.isCompleted()).isTrue();
             }

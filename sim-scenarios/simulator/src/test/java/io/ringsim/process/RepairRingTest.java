@@ -66,7 +66,7 @@ class RepairRingTest {
             Rings.expect(
                     RingInvariants.replicasHoldTheirRanges(ring),
                     RingInvariants.sessionsAgree(ring),
-                    RingInvariants.nothingLeaks(ring, ring.openResources()),
+                    RingInvariants.nothingLeaks(ring, ring.queryOpenResources()),
                     RingInvariants.viewsAgree(ring));
         }
     }

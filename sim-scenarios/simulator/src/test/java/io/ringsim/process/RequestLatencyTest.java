@@ -167,7 +167,7 @@ class RequestLatencyTest {
                 assertThat(((RequestListener.Outcome) request.outcome().orElseThrow()).result())
                         .isSameAs(RequestListener.Result.OK);
                 latencies[ended++] =
-                        request.ended().orElseThrow().minus(request.began()).toNanos();
+                        request.endedAt().orElseThrow().minus(request.sentAt()).toNanos();
             }
         }
         Arrays.sort(latencies);

@@ -53,7 +53,7 @@ class ReturningHostsTest {
         var config = HostConfig.of(Path.of("host.conf"), ConfigFactory.parseString(text), () -> LibraryConfig.DEFAULTS);
         var ring = config.settings().ring();
         var tables = ring.schema().stream()
-                .map(table -> table.with(table.options().withGcGrace(GC_GRACE)))
+                .map(table -> table.withOptions(table.options().withGcGrace(GC_GRACE)))
                 .toList();
         var settings = config.settings()
                 .with(new HostSettings.RingSettings(ring.cluster(), ring.partitioner(), ring.keyspaces(), tables));
@@ -80,7 +80,7 @@ class ReturningHostsTest {
     private Optional<String> refusal() {
         var disks = new SimulatedHostDisks(hosts.simulation().clock(), Randomness.of(1));
         disks.byName().putAll(backUp());
-        return WrongDirectories.refusal(hosts.settings(3), disks);
+        return WrongDirectories.checkDirectories(hosts.settings(3), disks);
     }
 
     private Map<NodeId, SimulatedDisk> backUp() {

@@ -36,7 +36,7 @@ public final class Rings {
             RingInvariants::replicasHoldTheirRanges,
             RingInvariants::sessionsAgree,
             RingInvariants::membershipMatchesOperations,
-            ring -> RingInvariants.nothingLeaks(ring, ring.openResources()));
+            ring -> RingInvariants.nothingLeaks(ring, ring.queryOpenResources()));
 
     private static final TableId TABLE = new TableId("ks", "t");
 

@@ -57,7 +57,10 @@ class RowsRingTest {
             var table = new DataLocator(
                     ring, ring.design().ring(), ring.keyspaces().get(0).replication(), new TableId("ks", "t"));
 
-            assertThat(table.missing(new NodeId("n1"), all)).get().asString().contains(" of its 600 rows of ks.t");
+            assertThat(table.findMissingData(new NodeId("n1"), all))
+                    .get()
+                    .asString()
+                    .contains(" of its 600 rows of ks.t");
         }
     }
 
@@ -171,7 +174,7 @@ class RowsRingTest {
                     RingInvariants.viewsAgree(ring),
                     RingInvariants.sessionsAgree(ring),
                     RingInvariants.membershipMatchesOperations(ring),
-                    RingInvariants.nothingLeaks(ring, ring.openResources()));
+                    RingInvariants.nothingLeaks(ring, ring.queryOpenResources()));
         }
     }
 
@@ -183,7 +186,7 @@ class RowsRingTest {
             var node = Rings.add(ring, "n6");
             var first = node.bootstrap();
             ring.runUntil(() -> first.progress().bytes() > 20_000, HOURS);
-            node.disk().full(true);
+            node.disk().setFull(true);
             ring.runUntil(first::isDone, HOURS);
             assertThat(first.outcome())
                     .get()
@@ -193,10 +196,10 @@ class RowsRingTest {
             settle(ring);
             Rings.expect(
                     RingInvariants.sessionsAgree(ring),
-                    RingInvariants.nothingLeaks(ring, ring.openResources()),
+                    RingInvariants.nothingLeaks(ring, ring.queryOpenResources()),
                     RingInvariants.viewsAgree(ring));
 
-            node.disk().full(false);
+            node.disk().setFull(false);
             var second = node.bootstrap();
             ring.runUntil(second::isDone, HOURS);
 

@@ -96,8 +96,8 @@ class SchemaRingTest {
             change(
                     ring,
                     "n1",
-                    schema ->
-                            schema.with(Definitions.keyspace("cart", 3)).with(Definitions.table("cart", "items", "")));
+                    schema -> schema.withDefinition(Definitions.keyspace("cart", 3))
+                            .withDefinition(Definitions.table("cart", "items", "")));
             write(ring, "n2");
             assertThat(read(ring, "n3")).hasSize(ROWS);
 
@@ -108,7 +108,7 @@ class SchemaRingTest {
             }
             ring.node("n2").crash();
             ring.runFor(Duration.ofMinutes(1));
-            change(ring, "n1", schema -> schema.with(Definitions.keyspace("late", 1)));
+            change(ring, "n1", schema -> schema.withDefinition(Definitions.keyspace("late", 1)));
             ring.node("n2").restart();
             ring.runFor(Duration.ofMinutes(1));
 
@@ -128,8 +128,8 @@ class SchemaRingTest {
             change(
                     ring,
                     "n1",
-                    schema ->
-                            schema.with(Definitions.keyspace("cart", 3)).with(Definitions.table("cart", "items", "")));
+                    schema -> schema.withDefinition(Definitions.keyspace("cart", 3))
+                            .withDefinition(Definitions.table("cart", "items", "")));
             write(ring, "n2");
             var node = Rings.add(ring, "n4");
             ring.runFor(Duration.ofSeconds(5));

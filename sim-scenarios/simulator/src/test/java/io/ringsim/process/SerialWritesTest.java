@@ -37,7 +37,7 @@ class SerialWritesTest {
     private static final TableId TABLE = new TableId("ks", "t");
     private static final Key KEY = Key.of(Partitioner.MURMUR3, Bytes.utf8("number"));
     private static final Bytes ROW = Bytes.utf8("row");
-    private static final PartitionQuery QUERY = PartitionQuery.named(TABLE, KEY, List.of(ROW));
+    private static final PartitionQuery QUERY = PartitionQuery.forClusterings(TABLE, KEY, List.of(ROW));
 
     private record Add(PendingRequest<ConditionalOutcome> request) {
         private Optional<Long> from() {
@@ -125,16 +125,16 @@ class SerialWritesTest {
                 .doesNotHaveDuplicates();
         for (var add : done) {
             long after = add.from().orElseThrow() + 1;
-            var ended = add.request().ended().orElseThrow();
+            var ended = add.request().endedAt().orElseThrow();
             for (var later : done) {
-                if (later.request().began().compareTo(ended) > 0) {
+                if (later.request().sentAt().compareTo(ended) > 0) {
                     assertThat(later.from().orElseThrow())
                             .as("seed %d: added to after %d was there at %s", seed, after, ended)
                             .isGreaterThanOrEqualTo(after);
                 }
             }
             for (var read : reads) {
-                if (read.began().compareTo(ended) > 0
+                if (read.sentAt().compareTo(ended) > 0
                         && read.outcome().orElse(null) instanceof ReadOutcome.Found found) {
                     assertThat(number(found.partition()))
                             .as("seed %d: read after %d was there at %s", seed, after, ended)

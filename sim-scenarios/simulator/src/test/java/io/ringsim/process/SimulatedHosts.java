@@ -94,12 +94,12 @@ public class SimulatedHosts implements AutoCloseable {
             throw new IllegalStateException("host " + number + " is already running");
         }
         var host = host(number);
-        host.disks.processDied(false);
+        host.disks.onProcessDied(false);
         var settings = host.config
                 .settings()
                 .with(withSmallBuffers(host.config.settings().tuning().engine()));
         var system = simulation.start(
-                HostConfig.SYSTEM, HostParts.of(host.disks, host.requests).host(settings), host.config.akka());
+                HostConfig.SYSTEM, HostParts.of(host.disks, host.requests).hostBehavior(settings), host.config.akka());
         HostParts.drainOnShutdown(system);
         host.system = Optional.of(system);
     }
@@ -122,7 +122,7 @@ public class SimulatedHosts implements AutoCloseable {
     /** Simulates a power loss of a host. Data that was not fsynced is lost. */
     public void crash(int number) {
         simulation.crash(system(number));
-        host(number).disks.processDied(true);
+        host(number).disks.onProcessDied(true);
     }
 
     /** Kills the process of a host. Its connections are reset, and its disks keep what was not fsynced. */

@@ -24,13 +24,13 @@ class SnapshotCheckTest {
             var repair = node.operate(new Repair(node.id(), RepairOptions.ALL));
             Rings.await(ring, node.operate(new TakeSnapshot(node.id(), new SnapshotScope("monday"), Duration.ZERO)));
             Rings.await(ring, repair);
-            var check = clients.checks().replicaData().missedBySnapshots();
+            var check = clients.checks().replicaData().checkSnapshots();
             assertThat(check.examined()).isPositive();
             assertThat(check.messages()).isEmpty();
 
             ((RowsNodeDisk) node.disk()).files().delete("snapshots/monday/snapshot-manifest");
 
-            assertThat(clients.checks().replicaData().missedBySnapshots().messages())
+            assertThat(clients.checks().replicaData().checkSnapshots().messages())
                     .containsExactly("n1 has lost its snapshot monday");
         }
     }

@@ -30,7 +30,7 @@ class StreamLedgerTest {
 
     @Test
     void aReceiverThatCrashesBetweenTwoSessionsCannotReportTheSecond() {
-        ledger.processEnded(RECEIVER);
+        ledger.onProcessEnded(RECEIVER);
 
         assertThat(RingInvariants.sessionsAgree(ledger).violations()).isEmpty();
     }
@@ -38,7 +38,7 @@ class StreamLedgerTest {
     @Test
     void aLaterCrashDoesNotHideMissingBytes() {
         add(RECEIVER, completed(SENDER, 0, 99));
-        ledger.processEnded(RECEIVER);
+        ledger.onProcessEnded(RECEIVER);
 
         assertThat(RingInvariants.sessionsAgree(ledger).violations())
                 .singleElement()

@@ -27,7 +27,7 @@ class StreamTotalsTest {
 
         progress.add(Duration.ofSeconds(2), ended(300));
         assertThat(progress.bytes()).isEqualTo(400);
-        assertThat(progress.total()).isEqualTo(400);
+        assertThat(progress.totalBytes()).isEqualTo(400);
     }
 
     @Test

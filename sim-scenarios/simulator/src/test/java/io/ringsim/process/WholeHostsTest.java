@@ -73,7 +73,7 @@ class WholeHostsTest {
             partition.heal();
             ring.runFor(Duration.ofSeconds(30));
 
-            assertThat(ring.node("n3").starts()).isEqualTo(1);
+            assertThat(ring.node("n3").startCount()).isEqualTo(1);
             assertThat(up(ring, "n2")).containsExactly("n1", "n3");
             Rings.expect(RingInvariants.viewsAgree(ring));
         }

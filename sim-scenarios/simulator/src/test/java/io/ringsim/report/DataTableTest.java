@@ -37,15 +37,16 @@ class DataTableTest {
 
     @Test
     void aRemovedColumnStaysInCsv() {
-        assertThat(render(HtmlTable.of("Files", FILES.without("Size")))).doesNotContain("KiB");
-        assertThat(Csv.of(FILES.without("Size"))).isEqualTo(Csv.of(FILES));
+        assertThat(render(HtmlTable.of("Files", FILES.withoutColumns("Size")))).doesNotContain("KiB");
+        assertThat(Csv.of(FILES.withoutColumns("Size"))).isEqualTo(Csv.of(FILES));
     }
 
     @Test
     void aTruncatedTableSaysWhereTheOtherRowsAre() {
-        assertThat(render(HtmlTable.first(1, 2, "file", "files.csv", FILES)))
+        assertThat(render(HtmlTable.ofFirstRows(1, 2, "file", "files.csv", FILES)))
                 .contains("The first 1 of 2 files; see files.csv for all")
                 .doesNotContain(">b<");
-        assertThat(render(HtmlTable.first(2, 2, "file", "files.csv", FILES))).contains("<caption>2 files<");
+        assertThat(render(HtmlTable.ofFirstRows(2, 2, "file", "files.csv", FILES)))
+                .contains("<caption>2 files<");
     }
 }

@@ -167,13 +167,13 @@ class EventJsonTest {
     }
 
     private static RunEvent read(String line) {
-        return EventJson.event("events.ndjson:1", Json.parse("events.ndjson:1", line));
+        return EventJson.parseEvent("events.ndjson:1", Json.parse("events.ndjson:1", line));
     }
 
     @ParameterizedTest
     @MethodSource("examples")
     void writesReadsAndDescribesAnEvent(Example example) {
-        assertThat(EventJson.line(example.event())).isEqualTo(line(example.line()));
+        assertThat(EventJson.toLine(example.event())).isEqualTo(line(example.line()));
         assertThat(read(line(example.line()))).isEqualTo(example.event());
         assertThat(LogLine.of(example.event())).isEqualTo("12.5s " + example.text());
     }
@@ -207,7 +207,7 @@ class EventJsonTest {
         var event = read(line(rest));
 
         assertThat(event).isInstanceOf(RunEvent.Untyped.class);
-        assertThat(EventJson.line(event)).isEqualTo(line(rest));
+        assertThat(EventJson.toLine(event)).isEqualTo(line(rest));
     }
 
     @Test

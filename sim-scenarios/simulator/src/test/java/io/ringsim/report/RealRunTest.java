@@ -56,7 +56,7 @@ class RealRunTest {
 
         assertThat(result.outcome()).as(result.reason()).isEqualTo(Verdict.PASSED);
         assertThat(read.result()).isEqualTo(result);
-        assertThat(read.before())
+        assertThat(read.initialNodes())
                 .hasSize(4)
                 .allSatisfy(node -> assertThat(node.tokens()).hasSize(4));
         assertThat(read.recording().operations())

@@ -54,11 +54,12 @@ class RunFolderTest {
             var read = RunFolder.read(write(run, ""));
 
             assertThat(read.result()).isEqualTo(run.result());
-            assertThat(read.before()).isEqualTo(run.before());
+            assertThat(read.initialNodes()).isEqualTo(run.initialNodes());
             assertThat(read.events()).isEqualTo(run.events());
             assertThat(read.recording()).isEqualTo(run.recording());
             assertThat(read.eventCount()).isEqualTo(run.eventCount());
-            assertThat(HtmlReport.of(read, true)).isEqualTo(Read.file(out.resolve("latest/report.html")));
+            assertThat(HtmlReport.renderForFolder(read, read.readKeyHistory()))
+                    .isEqualTo(Read.file(out.resolve("latest/report.html")));
         }
     }
 
@@ -90,7 +91,7 @@ class RunFolderTest {
     void isUndecidedFromTheStart() {
         var run = Samples.generated(3);
         var killed = RunFolder.open(out, "killed", 3, "");
-        killed.onStart(run.before());
+        killed.onStart(run.initialNodes());
         run.events().forEach(killed::onEvent);
         assertThat(killed.onProgress(SOME)).isTrue();
 
@@ -98,7 +99,7 @@ class RunFolderTest {
 
         assertThat(read.result().outcome()).isEqualTo(Verdict.UNDECIDED);
         assertThat(read.result().reason()).contains("interrupted");
-        assertThat(read.before()).isEqualTo(run.before());
+        assertThat(read.initialNodes()).isEqualTo(run.initialNodes());
         assertThat(read.events()).isEqualTo(run.events());
         killed.close();
     }
@@ -112,7 +113,7 @@ class RunFolderTest {
         for (int cut = 1; cut < 200; cut += 7) {
             Files.writeString(events, all.substring(0, all.length() - cut));
 
-            assertThat(RunFolder.read(folder).before()).isEqualTo(run.before());
+            assertThat(RunFolder.read(folder).initialNodes()).isEqualTo(run.initialNodes());
         }
     }
 
@@ -121,7 +122,7 @@ class RunFolderTest {
         var run = Samples.generated(5);
         Path folder;
         try (var interrupted = RunFolder.open(out, "interrupted", 5, "")) {
-            interrupted.onStart(run.before());
+            interrupted.onStart(run.initialNodes());
             run.events().forEach(interrupted::onEvent);
             folder = interrupted.path();
         }
@@ -168,7 +169,7 @@ class RunFolderTest {
     private static String kept(String folder, long seed) {
         var run = Samples.generated(seed);
         return new StoredRun(run.result(), List.of(), run.recording(), run.series(), List.of(), 0, Path.of(folder))
-                .replay();
+                .replayCommand();
     }
 
     @Test
@@ -285,7 +286,7 @@ class RunFolderTest {
     private Path write(StoredRun run, String lock) {
         var result = run.result();
         try (var folder = RunFolder.open(out, result.scenario(), result.seed(), lock)) {
-            folder.onStart(run.before());
+            folder.onStart(run.initialNodes());
             run.events().forEach(folder::onEvent);
             folder.finish(result);
             return folder.path();
@@ -311,7 +312,7 @@ class RunFolderTest {
                         .isEqualTo(-2);
                 assertThat(FolderFiles.followLatest(base.resolve("latest/scenario.lock.yaml")))
                         .hasContent("second");
-                assertThat(StoredRun.quoted(base.resolve("latest"))).isEqualTo("out/latest");
+                assertThat(StoredRun.quoteForShell(base.resolve("latest"))).isEqualTo("out/latest");
             }
         }
     }
@@ -319,7 +320,7 @@ class RunFolderTest {
     @Test
     void avoidsNamesThatWindowsReserves() {
         assertThat(List.of("nul", "COM1.x", "end.", "console"))
-                .map(FolderFiles::name)
+                .map(FolderFiles::toDirectoryName)
                 .containsExactly("_nul", "_COM1.x", "end._", "console");
     }
 }

@@ -95,7 +95,7 @@ final class Samples {
                 before,
                 recording(events, result.virtualTime()),
                 TimeSeries.EMPTY,
-                events.subList(0, Math.min(events.size(), RunRecord.EVENTS_SHOWN)),
+                events.subList(0, Math.min(events.size(), RunRecord.MAX_LISTED_EVENTS)),
                 events.size(),
                 Path.of("out/grow/42"));
     }
@@ -169,7 +169,13 @@ final class Samples {
                 .withFaults(old.faults())
                 .withNodes(old.nodes());
         return new StoredRun(
-                result, run.before(), run.recording(), TimeSeries.EMPTY, run.events(), run.eventCount(), run.folder());
+                result,
+                run.initialNodes(),
+                run.recording(),
+                TimeSeries.EMPTY,
+                run.events(),
+                run.eventCount(),
+                run.folder());
     }
 
     /** Names with characters that are special in at least one report format. */

@@ -16,7 +16,7 @@ class TokenCircleTest {
     @Test
     void arcsCoverTheCircleOnce() {
         for (long seed = 0; seed < 100; seed++) {
-            var arcs = TokenCircle.owned(Samples.generated(seed).before());
+            var arcs = TokenCircle.ownedArcs(Samples.generated(seed).initialNodes());
 
             assertThat(total(arcs)).isCloseTo(1, within(1e-9));
             assertThat(arcs).allSatisfy(arc -> assertThat(arc.size()).isNotNegative());
@@ -26,8 +26,8 @@ class TokenCircleTest {
     @Test
     void slotsCoverTheCircleOnceAndKeepTheLargestOwners() {
         for (long seed = 0; seed < 20; seed++) {
-            var arcs = TokenCircle.owned(Samples.generated(seed).before());
-            var slots = TokenCircle.inSlots(arcs);
+            var arcs = TokenCircle.ownedArcs(Samples.generated(seed).initialNodes());
+            var slots = TokenCircle.approximateWithSlots(arcs);
 
             assertThat(total(slots)).isCloseTo(1, within(1e-9));
             arcs.stream()
@@ -46,7 +46,7 @@ class TokenCircleTest {
                 new Token.BigIntegerToken(BigInteger.TWO.pow(127)),
                 new Token.StringToken("m"),
                 new Token.BytesToken("ff"))) {
-            assertThat(total(TokenCircle.owned(List.of(node("n1", "NORMAL", token)))))
+            assertThat(total(TokenCircle.ownedArcs(List.of(node("n1", "NORMAL", token)))))
                     .isCloseTo(1, within(1e-9));
         }
     }
@@ -56,8 +56,8 @@ class TokenCircleTest {
         var ring = List.of(
                 node("n1", "NORMAL", new Token.LongToken(0)), node("n2", "JOINING", new Token.LongToken(1L << 62)));
 
-        assertThat(TokenCircle.owned(ring)).extracting(Arc::node).containsOnly(new NodeId("n1"));
-        assertThat(total(TokenCircle.joining(ring))).isCloseTo(0.25, within(1e-9));
+        assertThat(TokenCircle.ownedArcs(ring)).extracting(Arc::node).containsOnly(new NodeId("n1"));
+        assertThat(total(TokenCircle.joiningArcs(ring))).isCloseTo(0.25, within(1e-9));
     }
 
     @Test
@@ -65,7 +65,7 @@ class TokenCircleTest {
         var ring = List.of(
                 node("n1", "NORMAL", new Token.LongToken(0)), node("n2", "DRAINED", new Token.LongToken(1L << 62)));
 
-        assertThat(TokenCircle.owned(ring)).extracting(Arc::node).contains(new NodeId("n2"));
+        assertThat(TokenCircle.ownedArcs(ring)).extracting(Arc::node).contains(new NodeId("n2"));
     }
 
     private static double total(List<Arc> arcs) {

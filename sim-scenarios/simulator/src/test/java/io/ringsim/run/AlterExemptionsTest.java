@@ -43,7 +43,7 @@ class AlterExemptionsTest {
         Optional<Exemption> mayMissWriteAt(int second, ConsistencyLevel reader) {
             var at = Duration.ofSeconds(second);
             var write = AcknowledgedWrite.atQuorum(partition, at, at, copy -> false);
-            return rules.mayMiss(write, new Reach(reader, "dc1"), Duration.ZERO, now, now);
+            return rules.excuseMiss(write, new Reach(reader, "dc1"), Duration.ZERO, now, now);
         }
 
         Optional<Exemption> mayMissIncrements(int missing, int... seconds) {
@@ -51,7 +51,7 @@ class AlterExemptionsTest {
                     .mapToObj(Duration::ofSeconds)
                     .map(at -> new ReadRules.Increment(at, at))
                     .toList();
-            return rules.mayMissIncrements(partition, Duration.ZERO, missing, increments, copy -> 0);
+            return rules.excuseMissedIncrements(partition, Duration.ZERO, missing, increments, copy -> 0);
         }
     }
 
@@ -96,7 +96,7 @@ class AlterExemptionsTest {
             assertThat(judge.rules().hasGapAfter(judge.partition(), Duration.ZERO))
                     .isEqualTo(isExcused);
             assertThat(judge.rules()
-                            .mayContradict(judge.partition(), Duration.ZERO)
+                            .excuseNonLinearizable(judge.partition(), Duration.ZERO)
                             .isPresent())
                     .isEqualTo(isExcused);
             assertThat(judge.mayMissIncrements(1, 1).isPresent()).isEqualTo(isExcused);

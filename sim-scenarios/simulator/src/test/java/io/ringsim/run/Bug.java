@@ -85,7 +85,7 @@ enum Bug {
                     command instanceof LocalStore.ReadRange read
                                     && read.query().candidates().isPresent()
                             ? new LocalStore.ReadRange(
-                                    read.query().among(new Candidates.Listed(List.of())),
+                                    read.query().withCandidates(new Candidates.Listed(List.of())),
                                     read.replyTo(),
                                     read.tracing())
                             : command);
@@ -97,8 +97,9 @@ enum Bug {
         void store(BuggySubsystems.BugState node, LocalStore.Command command, Consumer<LocalStore.Command> next) {
             next.accept(withUpdates(
                     command,
-                    update ->
-                            DataLocation.name(update.key()).equals("total") ? Partition.empty(update.key()) : update));
+                    update -> DataLocation.nameOf(update.key()).equals("total")
+                            ? Partition.empty(update.key())
+                            : update));
         }
     },
     /** A write counts as acknowledged by a replica as soon as it is sent. */
@@ -156,7 +157,7 @@ enum Bug {
         void event(BuggySubsystems.BugState node, Membership.Event event, Consumer<Membership.Event> next) {
             next.accept(event);
             for (var joined : joinedPeers(node, event)) {
-                var old = joined.with(joined.version() - 1, Status.BOOT, joined.tokens(), List.of());
+                var old = joined.withStatus(joined.version() - 1, Status.BOOT, joined.tokens(), List.of());
                 next.accept(new Membership.EndpointsChanged(List.of(old)));
                 next.accept(new Membership.EndpointsChanged(List.of(joined)));
             }

@@ -115,17 +115,17 @@ final class BuggySubsystems implements Subsystems {
     }
 
     @Override
-    public ActorRef<LocalStore.Command> store(ActorContext<?> node, NodeId self) {
+    public ActorRef<LocalStore.Command> spawnStore(ActorContext<?> node, NodeId self) {
         return between(
                 node,
                 LocalStore.Command.class,
-                well.store(node, self),
+                well.spawnStore(node, self),
                 (command, next) -> bug.store(memory(self), command, next));
     }
 
     @Override
-    public ActorRef<Membership.Command> membership(ActorContext<?> node, Self self) {
-        var membership = well.membership(node, self);
+    public ActorRef<Membership.Command> spawnMembership(ActorContext<?> node, Self self) {
+        var membership = well.spawnMembership(node, self);
         return node.spawnAnonymous(Behaviors.setup(context -> relay(
                 Membership.Command.class,
                 membership::tell,
@@ -146,12 +146,13 @@ final class BuggySubsystems implements Subsystems {
     }
 
     @Override
-    public ActorRef<RangeStreamer.Command> streamer(
+    public ActorRef<RangeStreamer.Command> spawnStreamer(
             ActorContext<?> node,
             Self self,
             ActorRef<LocalStore.Command> store,
             ActorRef<? super RangeStreamer.Event> watcher) {
-        return between(node, RangeStreamer.Command.class, well.streamer(node, self, store, watcher), bug::streamer);
+        return between(
+                node, RangeStreamer.Command.class, well.spawnStreamer(node, self, store, watcher), bug::streamer);
     }
 
     @Override
@@ -187,12 +188,12 @@ final class BuggySubsystems implements Subsystems {
     private <M extends WireMessage> void answer(NodeId asker, NodeId asked, Channel<M> channel, WireMessage answer) {
         var inbox = (Inbox<M>) inboxes.get(asker + " " + channel.name());
         if (inbox != null) {
-            inbox.received(asked, channel.type().cast(answer));
+            inbox.onMessage(asked, channel.type().cast(answer));
         }
     }
 
     @Override
-    public RequestListener requests() {
-        return well.requests();
+    public RequestListener requestListener() {
+        return well.requestListener();
     }
 }

@@ -8,6 +8,7 @@ import io.ringsim.history.RunResult;
 import io.ringsim.input.Problems;
 import io.ringsim.input.Source;
 import io.ringsim.report.Answer;
+import io.ringsim.report.CalibrationCaveat;
 import io.ringsim.scenario.Expectation.Outcome;
 import io.ringsim.verdict.ViolationKind;
 import java.nio.file.Path;
@@ -241,11 +242,11 @@ class CassandraHazardsTest {
 
     @Test
     void aResultSaysWhatWasNeverCalibrated() {
-        assertThat(Answer.caveat(List.of("5.0", "ringsim"), false)).isEmpty();
-        assertThat(Answer.caveat(run(RING + "  []", "profile=4.1")).orElseThrow())
+        assertThat(CalibrationCaveat.of(List.of("5.0", "ringsim"), false)).isEmpty();
+        assertThat(CalibrationCaveat.of(run(RING + "  []", "profile=4.1")).orElseThrow())
                 .contains("profile 4.1")
                 .doesNotContain("latency");
-        assertThat(Answer.caveat(run(POWER_LOSS)).orElseThrow())
+        assertThat(CalibrationCaveat.of(run(POWER_LOSS)).orElseThrow())
                 .contains("latency model")
                 .doesNotContain("profile");
     }

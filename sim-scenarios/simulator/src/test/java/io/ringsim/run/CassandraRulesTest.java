@@ -96,7 +96,7 @@ class CassandraRulesTest {
     @CsvSource({"STCS, false", "LCS, true", "UCS, true"})
     void theCompactionStrategyDecidesWhetherAJoinStreamsEntireSSTables(String compaction, boolean entire) {
         var ring = ScenarioRing.of(read(RING, TABLE + "compaction=" + compaction, TABLE + "data_per_node=1TiB"), 42);
-        var store = requireNonNull(ring.design().stores(0).get(new NodeId("n2")));
+        var store = requireNonNull(ring.design().createStores(0).get(new NodeId("n2")));
         var ranges = ring.design()
                 .keyspaces()
                 .get(0)

@@ -44,7 +44,7 @@ class ChangingModelTest {
 
     /** Runs the lock file, which must have lost nothing. */
     private static RunResult run(String... settings) {
-        var scenario = ScenarioLock.of(read(RING, settings), 1);
+        var scenario = ScenarioLock.resolve(read(RING, settings), 1);
         assertThat(read(ScenarioLock.text(scenario, 1))).isEqualTo(scenario);
         var run = new RingRunner().run(scenario, 1, RunListener.SILENT);
         assertThat(run.reason()).isEmpty();

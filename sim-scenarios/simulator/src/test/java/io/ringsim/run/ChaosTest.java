@@ -62,7 +62,7 @@ class ChaosTest {
     }
 
     private static Stream<Scenario> generated(Scenario written) {
-        return LongStream.range(0, 100).mapToObj(seed -> ScenarioGenerator.of(written, seed));
+        return LongStream.range(0, 100).mapToObj(seed -> ScenarioGenerator.generate(written, seed));
     }
 
     private static RunResult run(Scenario scenario, long seed) {
@@ -123,7 +123,7 @@ class ChaosTest {
         var storm =
                 ScenarioReader.read(Source.read(SUITES.resolve("stress/disks.yaml")), SUITES, settings, new Problems());
         var crashes = LongStream.rangeClosed(1, 100)
-                .mapToObj(seed -> ScenarioGenerator.of(storm, seed).timeline())
+                .mapToObj(seed -> ScenarioGenerator.generate(storm, seed).timeline())
                 .flatMap(List::stream)
                 .toList();
 
@@ -142,7 +142,7 @@ class ChaosTest {
         var selections = new HashSet<TreeSet<String>>();
         for (int seed = 0; seed < 200; seed++) {
             var drawn = new TreeSet<String>();
-            for (Step step : ScenarioGenerator.of(CHAOS, seed).timeline()) {
+            for (Step step : ScenarioGenerator.generate(CHAOS, seed).timeline()) {
                 if (step.action() instanceof Fault fault) {
                     boolean selects = fault instanceof MessageFault some
                             && some.selector().isPresent();

@@ -333,22 +333,22 @@ class CheckResultsTest {
         }
 
         @Override
-        public ActorRef<LocalStore.Command> store(ActorContext<?> node, NodeId self) {
-            return altering(node, well.store(node, self), toStore);
+        public ActorRef<LocalStore.Command> spawnStore(ActorContext<?> node, NodeId self) {
+            return altering(node, well.spawnStore(node, self), toStore);
         }
 
         @Override
-        public ActorRef<Membership.Command> membership(ActorContext<?> node, Self self) {
-            return well.membership(node, self);
+        public ActorRef<Membership.Command> spawnMembership(ActorContext<?> node, Self self) {
+            return well.spawnMembership(node, self);
         }
 
         @Override
-        public ActorRef<RangeStreamer.Command> streamer(
+        public ActorRef<RangeStreamer.Command> spawnStreamer(
                 ActorContext<?> node,
                 Self self,
                 ActorRef<LocalStore.Command> store,
                 ActorRef<? super RangeStreamer.Event> watcher) {
-            return altering(node, well.streamer(node, self, store, watcher), toStreamer);
+            return altering(node, well.spawnStreamer(node, self, store, watcher), toStreamer);
         }
     }
 }

@@ -63,7 +63,7 @@ class ClientMetricsTest {
 
             @Override
             public void onHistory(List<History> histories) {
-                edn.addAll(Edn.lines(histories).toList());
+                edn.addAll(Edn.formatLines(histories).toList());
             }
         });
     }

@@ -67,8 +67,10 @@ class DeclaredTrafficTest {
         var run = run(BUSY, LEAVE, "expect=[{ p99: 20ms }]");
 
         assertThat(run.summary()).contains("after the change", "the CPU of n", "is overloaded");
-        assertThat(phase(run, Phase.BEFORE).busiest().orElseThrow().peak()).isCloseTo(0.825, withinPercentage(1));
-        assertThat(phase(run, Phase.AFTER).busiest().orElseThrow().mean()).isCloseTo(1.1 * 3 / 4, withinPercentage(3));
+        assertThat(phase(run, Phase.BEFORE).busiestResource().orElseThrow().peak())
+                .isCloseTo(0.825, withinPercentage(1));
+        assertThat(phase(run, Phase.AFTER).busiestResource().orElseThrow().mean())
+                .isCloseTo(1.1 * 3 / 4, withinPercentage(3));
     }
 
     @Tag("full")

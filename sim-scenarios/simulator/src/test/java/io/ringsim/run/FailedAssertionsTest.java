@@ -107,7 +107,7 @@ class FailedAssertionsTest {
             var run = run(at(time, ring -> fail(N2)), RunListener.SILENT);
 
             assertThat(run.summary()).startsWith(HEADLINE).contains(RULE.sentence());
-            assertThat(run.endedBy(EarlyEnd.Kind.CHECK_FAILED)).isTrue();
+            assertThat(run.wasEndedBy(EarlyEnd.Kind.CHECK_FAILED)).isTrue();
             assertThat(run.virtualTime()).isBetween(time, time.plusMillis(10));
         }
     }
@@ -160,7 +160,7 @@ class FailedAssertionsTest {
         var violation = run.failure().orElseThrow();
         assertThat(violation.nodes()).containsExactly(N2);
         assertThat(violation.location().map(DataLocation::subject).stream()).isEqualTo(violation.keys());
-        assertThat(Offender.isMissing(run)).isFalse();
+        assertThat(Offender.hasFailedWithoutOffender(run)).isFalse();
         assertThat(shown(history.events())).last().asString().contains(RULE.sentence());
     }
 
@@ -170,13 +170,14 @@ class FailedAssertionsTest {
 
         var run = run(
                 at(Duration.ofSeconds(5), ring -> {
-                    var state = ring.peek(ring.node(N2)).orElseThrow();
+                    var state = ring.peekState(ring.node(N2)).orElseThrow();
                     fail(N2, state.record().metadata().committed().orElseThrow());
                 }),
                 recorder);
 
         var shown = shown(recorder.log(run).events());
-        assertThat(Offender.isMissing(run) && Offender.hasExplanation(run)).isTrue();
+        assertThat(Offender.hasFailedWithoutOffender(run) && Offender.hasExplanation(run))
+                .isTrue();
         assertThat(run.failure().orElseThrow().epochs()).hasSize(1);
         assertThat(shown).extracting(KeyHistory.Entry::event).contains(Kind.FAULT, Kind.CHOSEN, Kind.REACHED);
         assertThat(shown)
@@ -188,10 +189,10 @@ class FailedAssertionsTest {
     @Test
     void aSweepListsTheAssertionsThatNoSeedEvaluated() {
         var sweep = new SweepResult();
-        assertThat(sweep.unevaluated()).containsExactly(Assertion.values());
+        assertThat(sweep.unevaluatedAssertions()).containsExactly(Assertion.values());
 
         sweep.add(run(at(Duration.ZERO, ring -> RULE.check(true, "unused")), RunListener.SILENT));
 
-        assertThat(sweep.unevaluated()).doesNotContain(RULE);
+        assertThat(sweep.unevaluatedAssertions()).doesNotContain(RULE);
     }
 }

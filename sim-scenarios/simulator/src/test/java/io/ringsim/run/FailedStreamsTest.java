@@ -68,22 +68,22 @@ class FailedStreamsTest {
         }
 
         @Override
-        public ActorRef<LocalStore.Command> store(ActorContext<?> node, NodeId self) {
-            return well.store(node, self);
+        public ActorRef<LocalStore.Command> spawnStore(ActorContext<?> node, NodeId self) {
+            return well.spawnStore(node, self);
         }
 
         @Override
-        public ActorRef<Membership.Command> membership(ActorContext<?> node, Self self) {
-            return well.membership(node, self);
+        public ActorRef<Membership.Command> spawnMembership(ActorContext<?> node, Self self) {
+            return well.spawnMembership(node, self);
         }
 
         @Override
-        public ActorRef<RangeStreamer.Command> streamer(
+        public ActorRef<RangeStreamer.Command> spawnStreamer(
                 ActorContext<?> node,
                 Self self,
                 ActorRef<LocalStore.Command> store,
                 ActorRef<? super RangeStreamer.Event> watcher) {
-            var streamer = well.streamer(node, self, store, watcher);
+            var streamer = well.spawnStreamer(node, self, store, watcher);
             return node.spawnAnonymous(Behaviors.<RangeStreamer.Command>receive((context, command) -> {
                 if (command instanceof RangeStreamer.Stream stream) {
                     var cancel = new RangeStreamer.Cancel(stream.plan(), "a planted bug");

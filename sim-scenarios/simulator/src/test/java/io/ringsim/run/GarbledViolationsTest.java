@@ -193,7 +193,7 @@ class GarbledViolationsTest {
             sweep.failures()
                     .forEach(group ->
                             lines.add(group.seeds() + " " + group.first().headline()));
-            warnings.ranked()
+            warnings.rankedWarnings()
                     .forEach(warning -> lines.add(warning.group() + " " + warning.nodes() + " " + warning.severity()));
             var failed = sweep.failures().get(0).first();
             for (var event : excerpt(runner, scenario, failed)) {
@@ -213,7 +213,7 @@ class GarbledViolationsTest {
         }
 
         private static List<KeyHistory.Entry> excerpt(RingRunner runner, Scenario scenario, RunResult failed) {
-            if (Offender.isMissing(failed)) {
+            if (Offender.hasFailedWithoutOffender(failed)) {
                 var recorder = new MetadataRecorder();
                 return recorder.log(runner.run(scenario, failed.seed(), recorder))
                         .events();

@@ -276,7 +276,7 @@ class HostsSuiteTest {
         var operations = run(ScenarioReader.read(Golden.resource("scenarios/hosts/every-operation.yaml")), 1);
 
         assertThat(faults.reason() + operations.reason()).isEmpty();
-        assertThat(Faults.shapes().keySet())
+        assertThat(Faults.schemas().keySet())
                 .filteredOn(kind -> faults.faults().stream()
                         .noneMatch(fault -> fault.fault().equals(kind) && fault.impact() != Impact.NONE))
                 .as("the kinds without an impact")

@@ -113,11 +113,12 @@ class MetricsTest {
         };
         var result = passed(settings);
         var scenario = read(settings);
-        assertThat(ScenarioMetrics.of(scenario)).containsAll(result.values().keySet());
-        assertThat(result.values()).hasSameSizeAs(result.metrics());
+        assertThat(ScenarioMetrics.of(scenario))
+                .containsAll(result.metricValues().keySet());
+        assertThat(result.metricValues()).hasSameSizeAs(result.metrics());
 
         var entries = new StringBuilder();
-        result.values().forEach((metric, value) -> {
+        result.metricValues().forEach((metric, value) -> {
             entries.append("{ metric: " + metric.column() + ", min: 0 }, ");
             if (!metric.name().matches("clients\\.\\w+\\..+")) {
                 entries.append("{ metric: " + metric.column() + ", min: 0, during: join, window: 2s }, ");

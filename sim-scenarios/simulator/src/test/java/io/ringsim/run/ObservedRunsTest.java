@@ -53,7 +53,7 @@ class ObservedRunsTest {
 
     private static String traceOf(RingTemplate template) {
         return new RingRunner()
-                .run(template.read("test", new Problems()).first(), 1, RunListener.SILENT)
+                .run(template.read("test", new Problems()).firstScenario(), 1, RunListener.SILENT)
                 .traceHash();
     }
 

@@ -180,7 +180,7 @@ class PlantedBugsTest {
                 seed++;
             }
             ScenarioRunner runner = new RingRunner(parts -> new BuggySubsystems(bug, parts));
-            var failing = ScenarioGenerator.of(CHAOS, seed).withSeed(seed);
+            var failing = ScenarioGenerator.generate(CHAOS, seed).withSeed(seed);
             var small = Shrinker.shrink(failing, new TrialExecutor(() -> runner, 1, () -> false), progress -> {})
                     .orElseThrow();
             System.out.printf(

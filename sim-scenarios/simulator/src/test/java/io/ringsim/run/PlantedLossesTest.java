@@ -105,22 +105,22 @@ class PlantedLossesTest {
         }
 
         @Override
-        public ActorRef<LocalStore.Command> store(ActorContext<?> node, NodeId self) {
-            return bug.wrap(node, well.store(node, self));
+        public ActorRef<LocalStore.Command> spawnStore(ActorContext<?> node, NodeId self) {
+            return bug.wrap(node, well.spawnStore(node, self));
         }
 
         @Override
-        public ActorRef<Membership.Command> membership(ActorContext<?> node, Self self) {
-            return well.membership(node, self);
+        public ActorRef<Membership.Command> spawnMembership(ActorContext<?> node, Self self) {
+            return well.spawnMembership(node, self);
         }
 
         @Override
-        public ActorRef<RangeStreamer.Command> streamer(
+        public ActorRef<RangeStreamer.Command> spawnStreamer(
                 ActorContext<?> node,
                 Self self,
                 ActorRef<LocalStore.Command> store,
                 ActorRef<? super RangeStreamer.Event> watcher) {
-            return well.streamer(node, self, store, watcher);
+            return well.spawnStreamer(node, self, store, watcher);
         }
     }
 

@@ -77,7 +77,7 @@ class ProbesTest {
         var faultFree = new SweepResult().add(new RingRunner().run(scenario(""), 1, RunListener.SILENT));
         var crashed = new SweepResult().add(crashWhen("n2 reaches vote-synced"));
 
-        assertThat(faultFree.unreached()).isEmpty();
-        assertThat(crashed.unreached()).contains(Probe.FILE_RETRIED).doesNotContain(Probe.VOTE_RESTORED);
+        assertThat(faultFree.unreachedProbes()).isEmpty();
+        assertThat(crashed.unreachedProbes()).contains(Probe.FILE_RETRIED).doesNotContain(Probe.VOTE_RESTORED);
     }
 }

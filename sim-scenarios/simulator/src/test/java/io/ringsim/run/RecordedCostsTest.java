@@ -73,7 +73,7 @@ class RecordedCostsTest {
     }
 
     private static String fullestDisk(RunResult run) {
-        return RunText.disk(run.fullestDisk().orElseThrow(), run);
+        return RunText.describeDisk(run.fullestDisk().orElseThrow(), run);
     }
 
     private static double seconds(Duration from, Duration until) {

@@ -297,7 +297,7 @@ class RelationsTest {
         assertClose("duration", seconds(plan.duration().likely()), duration(run), 0.03);
         assertClose(
                 "fullest disk",
-                (double) plan.slowest().facts().fullestDisk().orElseThrow().bytes(),
+                (double) plan.slowestPlan().facts().fullestDisk().orElseThrow().bytes(),
                 metric(run, "disk_used.peak_bytes"),
                 0.03);
     }

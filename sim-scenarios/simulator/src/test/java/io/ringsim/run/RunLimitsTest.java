@@ -36,7 +36,7 @@ class RunLimitsTest {
                     .events()
                     .schedule(
                             STEP.multipliedBy(second).toNanos(),
-                            () -> ring.requests().onPendingHints(new NodeId("n9"), left, left));
+                            () -> ring.coordinatorReports().onPendingHints(new NodeId("n9"), left, left));
         }
         return run;
     }
@@ -55,7 +55,7 @@ class RunLimitsTest {
         try (var run = delivering(100)) {
             assertThat(new RunLimits(run.parts()).await(() -> false, STEP, TIMEOUT))
                     .isFalse();
-            assertThat(run.parts().progress.end().map(EarlyEnd::kind)).contains(EarlyEnd.Kind.LIMIT);
+            assertThat(run.parts().progress.earlyEnd().map(EarlyEnd::kind)).contains(EarlyEnd.Kind.LIMIT);
         }
     }
 

@@ -58,7 +58,7 @@ class ShippedScenariosOnHostsTest {
         }
 
         @Override
-        public void sent(NodeId from, NodeId to, Channel<?> channel, WireMessage message) {
+        public void onSent(NodeId from, NodeId to, Channel<?> channel, WireMessage message) {
             hasDataChannel |= message instanceof StreamMessage.Listening;
             if (message instanceof StreamMessage.Chunk chunk) {
                 chunks.add(chunk);

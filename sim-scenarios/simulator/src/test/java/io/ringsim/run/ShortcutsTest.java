@@ -394,7 +394,7 @@ class ShortcutsTest {
 
     @Test
     void aSweepForBugsNeverSamples() {
-        var generated = ScenarioGenerator.of(read(HOUR_OF_CLIENTS + "faults: { mix: all, until: 1m }"), 1);
+        var generated = ScenarioGenerator.generate(read(HOUR_OF_CLIENTS + "faults: { mix: all, until: 1m }"), 1);
 
         assertThat(generated.model().shortcuts()).doesNotContain(Shortcut.SAMPLE_REQUESTS);
     }

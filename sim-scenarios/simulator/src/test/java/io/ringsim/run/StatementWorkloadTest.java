@@ -146,21 +146,21 @@ class StatementWorkloadTest {
     private static DiskObserver engineObserver(Consumer<StorageEngine> onOpened) {
         return new DiskObserver() {
             @Override
-            public void opened(NodeId node, StorageEngine engine, SimulatedDisk disk) {
+            public void onOpened(NodeId node, StorageEngine engine, SimulatedDisk disk) {
                 onOpened.accept(engine);
             }
 
             @Override
-            public void loaded(NodeId node, SizedStore store) {}
+            public void onLoaded(NodeId node, SizedStore store) {}
 
             @Override
-            public void resized(NodeId node, SizedStore store, Optional<ReceiveId> received) {}
+            public void onResized(NodeId node, SizedStore store, Optional<ReceiveId> received) {}
 
             @Override
-            public void crashed(NodeId node) {}
+            public void onCrashed(NodeId node) {}
 
             @Override
-            public void erased(NodeId node) {}
+            public void onErased(NodeId node) {}
         };
     }
 }

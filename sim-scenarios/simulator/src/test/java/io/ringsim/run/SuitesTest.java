@@ -234,7 +234,7 @@ class SuitesTest {
             for (var file : files.filter(Files::isRegularFile).toList()) {
                 if (!Files.readString(file).contains("\nprofile:")) {
                     var written = read(file, profile);
-                    var generated = ScenarioGenerator.of(written, 1);
+                    var generated = ScenarioGenerator.generate(written, 1);
 
                     assertThat(generated.profile()).isEqualTo(profile);
                     assertThat(ScenarioReader.read(

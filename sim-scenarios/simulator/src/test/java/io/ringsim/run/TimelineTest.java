@@ -201,7 +201,7 @@ class TimelineTest {
     void aStepInheritsTheTriggerOfTheStepsThatShrinkingOmits() {
         var steps = read(RING + "timeline: [{ at: 7s, do: rolling-restart }]").timeline();
 
-        assertThat(new StepOrder(steps).only(List.of(2, 4)))
+        assertThat(new StepOrder(steps).retainSteps(List.of(2, 4)))
                 .containsExactly(steps.get(2).with(steps.get(0).start()), steps.get(4));
     }
 

@@ -56,14 +56,14 @@ class VerbFaultTest {
         }
 
         @Override
-        public void sent(NodeId from, NodeId to, Channel<?> channel, WireMessage message) {
+        public void onSent(NodeId from, NodeId to, Channel<?> channel, WireMessage message) {
             if (to.equals(receiver) && verb.matches(message)) {
                 sent.add(message);
             }
         }
 
         @Override
-        public void delivered(NodeId from, NodeId to, Channel<?> channel, WireMessage message) {
+        public void onDelivered(NodeId from, NodeId to, Channel<?> channel, WireMessage message) {
             if (to.equals(receiver) && verb.matches(message)) {
                 delivered.add(message);
             }

@@ -239,17 +239,17 @@ class VerdictTest {
         }
 
         @Override
-        public ActorRef<LocalStore.Command> store(ActorContext<?> node, NodeId self) {
-            return well.store(node, self);
+        public ActorRef<LocalStore.Command> spawnStore(ActorContext<?> node, NodeId self) {
+            return well.spawnStore(node, self);
         }
 
         @Override
-        public ActorRef<Membership.Command> membership(ActorContext<?> node, Self self) {
-            return well.membership(node, self);
+        public ActorRef<Membership.Command> spawnMembership(ActorContext<?> node, Self self) {
+            return well.spawnMembership(node, self);
         }
 
         @Override
-        public ActorRef<RangeStreamer.Command> streamer(
+        public ActorRef<RangeStreamer.Command> spawnStreamer(
                 ActorContext<?> node,
                 Self self,
                 ActorRef<LocalStore.Command> store,
@@ -259,7 +259,7 @@ class VerdictTest {
                         throw new IllegalStateException("a screw is loose");
                     })
                     .build();
-            well.streamer(node, self, store, watcher);
+            well.spawnStreamer(node, self, store, watcher);
             return node.spawn(loose, "loose");
         }
     }
@@ -291,7 +291,7 @@ class VerdictTest {
         var breaking = new RunListener() {
             @Override
             public void onRing(RingInspector ring) {
-                ((RunningRing) ring).node("n2").disk().readOnly(true);
+                ((RunningRing) ring).node("n2").disk().setReadOnly(true);
             }
         };
 

@@ -255,7 +255,7 @@ class EveryRequestTest {
             members.add(node(number) + ": { tokens: ['" + token(10 * number) + "'] }");
         }
         return RingTemplate.ofNodes(MEMBERS)
-                .rows(40, 20)
+                .withRows(40, 20)
                 .set("ring.datacenters.dc1", "{ racks: [r1], nodes: " + members + " }")
                 .set(
                         "keyspaces.other",

@@ -26,7 +26,8 @@ final class LockFiles {
     static RunResult assertReplays(RingTemplate template, Consumer<SimulatedRing> test) {
         RunResult result;
         String lock;
-        try (var run = new ScriptedRun(template.read("test", new Problems()).first(), SEED, RunListener.SILENT)) {
+        try (var run =
+                new ScriptedRun(template.read("test", new Problems()).firstScenario(), SEED, RunListener.SILENT)) {
             test.accept(run.ring());
             result = run.finish(Optional.empty());
             lock = ScenarioLock.text(run.scenario(), SEED);

@@ -32,7 +32,7 @@ class RequestStepsTest {
     private static final Location R1 = new Location("dc1", "r1");
     private static final Location R2 = new Location("dc1", "r2");
     private static final RingTemplate RACKS =
-            RingTemplate.ofNodes(6).withRacks(3).withTokens(OptionalInt.of(4)).dataPerNode("100MiB");
+            RingTemplate.ofNodes(6).withRacks(3).withTokens(OptionalInt.of(4)).withDataPerNode("100MiB");
 
     private static void assertPasses(RingTemplate template, Consumer<SimulatedRing> test) {
         var result = LockFiles.assertReplays(template, test);
@@ -106,7 +106,7 @@ class RequestStepsTest {
     @ParameterizedTest
     @ValueSource(strings = {"0.6", "2.1", "5.0"})
     void aRequestCreatesItsNodeInACassandraProfile(String profile) {
-        assertPasses(RingTemplate.ofNodes(3).profile(profile).dataPerNode("10MiB"), ring -> {
+        assertPasses(RingTemplate.ofNodes(3).withProfile(profile).withDataPerNode("10MiB"), ring -> {
             ring.operate(Bootstrap.of("n4", R1, 1)).await();
             ring.runFor(ofMinutes(2));
             ring.add("n5").bootstrap().await();
@@ -171,7 +171,7 @@ class RequestStepsTest {
     @Tag("full")
     @Test
     void aRequestCreatesAWholeHost() {
-        assertPasses(RingTemplate.ofNodes(3).rows(20, 20).set("membership", "akka-cluster"), ring -> {
+        assertPasses(RingTemplate.ofNodes(3).withRows(20, 20).set("membership", "akka-cluster"), ring -> {
             ring.operate(Bootstrap.of("n4", R1, 2)).await();
             assertThat(ring.node("n4").tokens()).hasSize(2);
         });

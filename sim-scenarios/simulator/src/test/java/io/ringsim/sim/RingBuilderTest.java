@@ -54,7 +54,7 @@ class RingBuilderTest {
 
     @Test
     void theRingHasTheRequestedTokensAndRacks() {
-        var random = Partitioner.named("RandomPartitioner");
+        var random = Partitioner.forName("RandomPartitioner");
         try (var ring = SimulatedRing.ofNodes(4)
                 .racks(3)
                 .set("ring.partitioner", random.name())

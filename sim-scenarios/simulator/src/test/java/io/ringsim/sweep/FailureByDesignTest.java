@@ -53,12 +53,12 @@ class FailureByDesignTest {
         var leave = "{ at: 5m, do: decommission, node: n1 }";
         var three = new Redundancy(scenario(3, List.of(CRASH, REMOVE)));
 
-        assertThat(three.worseThan(new Redundancy(scenario(4, List.of(CRASH, REMOVE)))))
+        assertThat(three.findShortageWorseThan(new Redundancy(scenario(4, List.of(CRASH, REMOVE)))))
                 .isEmpty();
-        assertThat(new Redundancy(scenario(2, List.of(CRASH, REMOVE))).worseThan(three))
+        assertThat(new Redundancy(scenario(2, List.of(CRASH, REMOVE))).findShortageWorseThan(three))
                 .hasValue("shop has fewer nodes than replicas");
         assertThat(new Redundancy(scenario(2, List.of(leave)))
-                        .worseThan(new Redundancy(scenario(2, List.of(BOOTSTRAP, leave)))))
+                        .findShortageWorseThan(new Redundancy(scenario(2, List.of(BOOTSTRAP, leave)))))
                 .hasValue("shop has fewer nodes than replicas");
     }
 
@@ -66,7 +66,7 @@ class FailureByDesignTest {
     void nodesThatCrashDoNotBecomeReplicasOfTheSameRange() {
         var steps = List.of("{ at: 1s, fault: crash, node: [n1, n3], restart_after: 1m }");
 
-        assertThat(new Redundancy(scenario(3, steps)).worseThan(new Redundancy(scenario(4, steps))))
+        assertThat(new Redundancy(scenario(3, steps)).findShortageWorseThan(new Redundancy(scenario(4, steps))))
                 .hasValue("more replicas of a range of shop crash");
     }
 
@@ -98,8 +98,8 @@ class FailureByDesignTest {
         var failure = new SameFailure(original);
 
         assertThat(FailurePattern.of(other)).isEqualTo(FailurePattern.of(original));
-        assertThat(failure.isShownBy(removed, original)).isTrue();
-        assertThat(failure.isShownBy(alive, other)).isFalse();
+        assertThat(failure.isReproducedBy(removed, original)).isTrue();
+        assertThat(failure.isReproducedBy(alive, other)).isFalse();
         assertThat(failure.rejectionReason(alive.withExpect(removed.expect()), alive))
                 .hasValue("an expected failure is no longer expected");
     }
@@ -108,7 +108,7 @@ class FailureByDesignTest {
     void fewerTokensKeepTheRetriesOfABootstrap() {
         var whole = scenario(3, List.of("{ at: 2s, do: bootstrap, node: n9, retry: 20s }"));
 
-        assertThat(Reduction.TOKENS.of(whole))
+        assertThat(Reduction.TOKENS.applyTo(whole))
                 .isNotEmpty()
                 .allSatisfy(fewer -> assertThat(fewer.timeline().get(0).retry()).isPresent());
     }

@@ -43,11 +43,11 @@ class FailurePatternTest {
     @Test
     void exceptionsAreTheSameFailureIfTheirClassAndPlaceAre() {
         var thrown = Stream.of("n1", "n2")
-                .map(node -> Violation.thrown(new IllegalStateException(node)))
+                .map(node -> Violation.ofException(new IllegalStateException(node)))
                 .toList();
 
         assertThat(pattern(thrown.get(0)))
                 .isEqualTo(pattern(thrown.get(1)))
-                .isNotEqualTo(pattern(Violation.thrown(new IllegalStateException("n1"))));
+                .isNotEqualTo(pattern(Violation.ofException(new IllegalStateException("n1"))));
     }
 }

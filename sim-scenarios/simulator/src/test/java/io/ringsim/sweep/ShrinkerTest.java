@@ -38,7 +38,7 @@ class ShrinkerTest {
 
     @Test
     void leavesOnlyWhatTheFailureNeeds() {
-        var whole = ScenarioLock.of(read(BUSY), 1);
+        var whole = ScenarioLock.resolve(read(BUSY), 1);
         var worlds = new TrialExecutor(RingRunner::new, 2, () -> false);
 
         var shrunk = Shrinker.shrink(whole, worlds, progress -> {}).orElseThrow();

@@ -230,7 +230,7 @@ class FailedRingTestsTest {
     private static RunResult assertReplays(Class<?> type, String method) {
         var stored = RunFolder.read(folder(type, method));
         try (var check = ReplayCheck.of(stored)) {
-            var result = new RingRunner().run(ScenarioReader.read(stored.lock()), 7, check);
+            var result = new RingRunner().run(ScenarioReader.read(stored.lockFile()), 7, check);
             check.finish(result);
             assertThat(check.diff().first()).isEmpty();
             assertThat(check.hasDifferentTrace(result)).isFalse();

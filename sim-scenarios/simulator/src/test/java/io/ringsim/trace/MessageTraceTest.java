@@ -117,7 +117,7 @@ class MessageTraceTest {
                 var keys = ring.keys();
                 ring.network().observe(new NetworkObserver() {
                     @Override
-                    public void sent(NodeId from, NodeId to, Channel<?> channel, WireMessage message) {
+                    public void onSent(NodeId from, NodeId to, Channel<?> channel, WireMessage message) {
                         if (Verb.MUTATION.matches(message) || Verb.PAXOS_PREPARE.matches(message)) {
                             assertThat(keys).anyMatch(key -> Components.concerns(message, key));
                         }
@@ -143,9 +143,9 @@ class MessageTraceTest {
         var brief = new Abbreviations(false);
         var full = new Abbreviations(true);
 
-        assertThat(new WireMessageText(Instant.EPOCH, brief, Optional.empty()).of(message, Optional.empty()))
+        assertThat(new WireMessageText(Instant.EPOCH, brief, Optional.empty()).formatMessage(message, Optional.empty()))
                 .matches("items 0, 1, 2, and 7 more; payload 0xf{16}\\.{3} \\(20 B, CRC \\w+\\); urgent");
-        assertThat(new WireMessageText(Instant.EPOCH, full, Optional.empty()).of(message, Optional.empty()))
+        assertThat(new WireMessageText(Instant.EPOCH, full, Optional.empty()).formatMessage(message, Optional.empty()))
                 .matches("items 0, .*, 9; payload 0xf{40}; urgent");
         assertThat(brief.wasUsed()).isTrue();
         assertThat(full.wasUsed()).isFalse();

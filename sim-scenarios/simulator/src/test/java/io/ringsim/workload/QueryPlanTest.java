@@ -39,7 +39,7 @@ class QueryPlanTest {
                         Optional.of(first),
                         Optional::isPresent,
                         plan -> plan.orElseThrow()
-                                .after(outcome, isIdempotent)
+                                .retryAfter(outcome, isIdempotent)
                                 .filter(next -> !next.nodes().isEmpty()))
                 .map(plan -> plan.orElseThrow().nodes().get(0))
                 .toList();
@@ -85,11 +85,11 @@ class QueryPlanTest {
     void aLostConnectionUsesUpTheRetryButASkippedNodeDoesNot() {
         var plan = new QueryPlan(ClientPolicy.DEFAULTS, NODES, 0);
 
-        assertThat(plan.after(TransportFailure.CLOSED, true).orElseThrow().after(UNAVAILABLE, true))
+        assertThat(plan.retryAfter(TransportFailure.CLOSED, true).orElseThrow().retryAfter(UNAVAILABLE, true))
                 .isEmpty();
-        assertThat(plan.after(NOT_SENT, true).orElseThrow().after(UNAVAILABLE, true))
+        assertThat(plan.retryAfter(NOT_SENT, true).orElseThrow().retryAfter(UNAVAILABLE, true))
                 .isPresent();
-        assertThat(plan.skipping(nodes("n1 n2")::contains))
+        assertThat(plan.skipClosed(nodes("n1 n2")::contains))
                 .isEqualTo(new QueryPlan(plan.policy(), nodes("n3 n4 n5"), 0));
     }
 

@@ -171,7 +171,7 @@ class ReferencePagesTest {
         for (var setting : SettingTable.ofRealNodes()) {
             var key = setting.hostKey();
             page.append(
-                    "| `" + key + "` | `" + HostKeys.KNOWN.getString(key) + "` | " + setting.description() + " |\n");
+                    "| `" + key + "` | `" + HostKeys.DEFAULTS.getString(key) + "` | " + setting.description() + " |\n");
         }
 
         Repository.assertGenerated("docs/reference/host-configuration.md", page);

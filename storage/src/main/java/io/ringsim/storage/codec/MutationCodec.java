@@ -22,7 +22,7 @@ import java.util.ArrayList;
  *
  * <pre>
  * mutation    bytes key, varint updates, updates
- * update      bytes keyspace, bytes table, byte flags, [varint created, varint truncations], [deletion],
+ * update      bytes keyspace, bytes table, byte flags, [varint created, varint truncations, varint tag], [deletion],
  *             [row static], varint rows, rows,
  *             varint tombstones, range tombstones as pairs of markers
  *   flags     1 has a partition deletion, 2 has a static row, 4 the incarnation is not the initial one
@@ -33,8 +33,11 @@ public final class MutationCodec {
     private static final int STATIC = 2;
     private static final int INCARNATION = 4;
 
+    private static final char MAX_ASCII = 0x7F;
+
     private MutationCodec() {}
 
+    /** Returns the serialized size of the mutation, in bytes. */
     public static int size(Mutation mutation) {
         int size = Varint.size(mutation.key().bytes())
                 + Varint.size(mutation.updates().size());
@@ -55,7 +58,7 @@ public final class MutationCodec {
     }
 
     private static int size(Partition partition) {
-        int size = 1;
+        int size = Byte.BYTES; // the flags
         size += partition.deletion().isLive() ? 0 : RowCodec.size(partition.deletion());
         size += partition.staticRow().isEmpty() ? 0 : RowCodec.size(partition.staticRow());
         size += Varint.size(partition.rowCount());
@@ -64,7 +67,7 @@ public final class MutationCodec {
         }
         size += Varint.size(partition.rangeTombstones().size());
         for (var range : partition.rangeTombstones()) {
-            size += RowCodec.size(from(range)) + RowCodec.size(to(range));
+            size += RowCodec.size(openMarker(range)) + RowCodec.size(closeMarker(range));
         }
         return size;
     }
@@ -74,22 +77,22 @@ public final class MutationCodec {
         Varint.put(to, mutation.key().bytes());
         Varint.put(to, mutation.updates().size());
         for (var update : mutation.updates()) {
-            putText(update.table().keyspace(), to);
-            putText(update.table().table(), to);
+            writeText(update.table().keyspace(), to);
+            writeText(update.table().table(), to);
             write(update.table(), update.partition(), to);
         }
     }
 
     private static void write(TableId table, Partition partition, ByteBuffer to) {
-        boolean deleted = !partition.deletion().isLive();
+        boolean hasDeletion = !partition.deletion().isLive();
         boolean hasStatic = !partition.staticRow().isEmpty();
-        to.put((byte) ((deleted ? DELETED : 0) | (hasStatic ? STATIC : 0) | (table.isInitial() ? 0 : INCARNATION)));
+        to.put((byte) ((hasDeletion ? DELETED : 0) | (hasStatic ? STATIC : 0) | (table.isInitial() ? 0 : INCARNATION)));
         if (!table.isInitial()) {
             Varint.put(to, table.incarnation().created());
             Varint.put(to, table.incarnation().truncations());
             Varint.put(to, table.incarnation().tag());
         }
-        if (deleted) {
+        if (hasDeletion) {
             RowCodec.write(partition.deletion(), to);
         }
         if (hasStatic) {
@@ -101,8 +104,8 @@ public final class MutationCodec {
         }
         Varint.put(to, partition.rangeTombstones().size());
         for (var range : partition.rangeTombstones()) {
-            RowCodec.write(from(range), to);
-            RowCodec.write(to(range), to);
+            RowCodec.write(openMarker(range), to);
+            RowCodec.write(closeMarker(range), to);
         }
     }
 
@@ -115,19 +118,19 @@ public final class MutationCodec {
                 updates.add(readUpdate(key, from));
             }
             return new Mutation(key, updates);
-        } catch (IllegalArgumentException refused) {
-            throw new MalformedException("invalid mutation: " + refused.getMessage(), refused);
+        } catch (IllegalArgumentException invalid) {
+            throw new MalformedException("invalid mutation: " + invalid.getMessage(), invalid);
         }
     }
 
     private static Mutation.Update readUpdate(Key key, ByteBuffer from) throws MalformedException {
-        var table = new TableId(text(from), text(from));
+        var table = new TableId(readText(from), readText(from));
         int flags = Varint.getByte(from);
         if ((flags & ~(DELETED | STATIC | INCARNATION)) != 0) {
             throw new MalformedException("a partition update has unknown flags " + flags);
         }
         if ((flags & INCARNATION) != 0) {
-            table = table.with(new TableId.Incarnation(
+            table = table.withIncarnation(new TableId.Incarnation(
                     Varint.getInt(from, Integer.MAX_VALUE),
                     Varint.getInt(from, Integer.MAX_VALUE),
                     Varint.getInt(from, Integer.MAX_VALUE)));
@@ -167,18 +170,19 @@ public final class MutationCodec {
         throw new MalformedException("expected a range tombstone marker, but found a row");
     }
 
-    private static RangeTombstoneMarker from(RangeTombstone range) {
+    private static RangeTombstoneMarker openMarker(RangeTombstone range) {
         return new RangeTombstoneMarker(range.slice().from(), Deletion.LIVE, range.deletion());
     }
 
-    private static RangeTombstoneMarker to(RangeTombstone range) {
+    private static RangeTombstoneMarker closeMarker(RangeTombstone range) {
         return new RangeTombstoneMarker(range.slice().to(), range.deletion(), Deletion.LIVE);
     }
 
+    /** Returns the size of a name in UTF-8, including its length prefix. An ASCII name is measured without encoding it. */
     private static int textSize(String text) {
         int length = text.length();
         for (int i = 0; i < length; i++) {
-            if (text.charAt(i) >= 0x80) {
+            if (text.charAt(i) > MAX_ASCII) {
                 length = text.getBytes(StandardCharsets.UTF_8).length;
                 break;
             }
@@ -187,8 +191,9 @@ public final class MutationCodec {
     }
 
     /** Writes a name as UTF-8. Nearly all names are ASCII, and are written without an intermediate copy. */
-    private static void putText(String text, ByteBuffer to) {
-        if (textSize(text) != Varint.size(text.length()) + text.length()) {
+    private static void writeText(String text, ByteBuffer to) {
+        boolean hasOneBytePerChar = textSize(text) == Varint.size(text.length()) + text.length();
+        if (!hasOneBytePerChar) {
             Varint.put(to, Bytes.utf8(text));
             return;
         }
@@ -198,7 +203,7 @@ public final class MutationCodec {
         }
     }
 
-    private static String text(ByteBuffer from) throws MalformedException {
+    private static String readText(ByteBuffer from) throws MalformedException {
         return Varint.getBytes(from).toUtf8();
     }
 }

@@ -33,20 +33,23 @@ import java.util.List;
  * </pre>
  */
 public final class RowCodec {
-    private static final int INSERTED = 1;
+    private static final int HAS_LIVENESS = 1;
     private static final int EXPIRES = 2;
     private static final int DELETED = 4;
     private static final int MARKER = 8;
-    private static final int BEFORE = 16;
-    private static final int AFTER = 32;
+    private static final int MARKER_CLOSES = 16;
+    private static final int MARKER_OPENS = 32;
 
     private static final int CELL_EXPIRES = 1;
     private static final int CELL_TOMBSTONE = 2;
     private static final int CELL_VALUE = 4;
     private static final int CELL_ELEMENT = 8;
 
+    /** Added to the side of a position, which may be negative, to store it in an unsigned byte. */
+    private static final int SIDE_OFFSET = 2;
+
     /** The size above which a row is written cell by cell. */
-    private static final int PIECE_BYTES = 64 << 10;
+    private static final int LARGE_ROW_BYTES = 64 << 10;
 
     /** The receiver of serialized rows. */
     public interface Output {
@@ -54,10 +57,14 @@ public final class RowCodec {
         ByteBuffer ensureRemaining(int bytes) throws IOException;
     }
 
-    /** A row without its cells, and their number. */
+    /**
+     * The part of a row that precedes its cells.
+     *
+     * @param cells the number of cells that follow
+     */
     public record Head(Bytes clustering, Liveness liveness, Deletion deletion, int cells) {
-        public Row with(List<Cell> sorted) {
-            return Row.of(clustering, liveness, deletion, sorted);
+        public Row toRow(List<Cell> sortedCells) {
+            return Row.of(clustering, liveness, deletion, sortedCells);
         }
     }
 
@@ -75,8 +82,8 @@ public final class RowCodec {
         return size;
     }
 
-    private static int headSize(RowData row, int cells) {
-        int size = 1 + Varint.size(row.clustering()) + Varint.size(cells);
+    private static int headSize(RowData row, int cellCount) {
+        int size = Byte.BYTES + Varint.size(row.clustering()) + Varint.size(cellCount);
         var liveness = row.liveness();
         if (!liveness.isEmpty()) {
             size += Long.BYTES;
@@ -91,7 +98,7 @@ public final class RowCodec {
     }
 
     private static int size(Cell cell) {
-        int size = 1 + Varint.size(cell.column()) + Long.BYTES;
+        int size = Byte.BYTES + Varint.size(cell.column()) + Long.BYTES;
         size += cell.isElement() ? Varint.size(cell.element()) : 0;
         size += cell.isExpiring() ? Varint.size(cell.ttl()) : 0;
         size += cell.localDeletionTime() == Cell.NEVER ? 0 : Varint.size(cell.localDeletionTime());
@@ -99,7 +106,7 @@ public final class RowCodec {
     }
 
     private static int size(RangeTombstoneMarker marker) {
-        return 2
+        return 2 // the flags and the side
                 + Varint.size(marker.position().clustering())
                 + (marker.closes() ? size(marker.before()) : 0)
                 + (marker.opens() ? size(marker.after()) : 0);
@@ -118,12 +125,14 @@ public final class RowCodec {
     }
 
     /**
-     * Writes the length of a row or marker, and then its content. Needs no more buffer than for its largest cell. The
-     * calls to the output depend only on the content, and not on whether a row is on the heap.
+     * Writes the length of a row or marker, and then its content. A large row is written cell by cell, so the output
+     * never has to buffer all of it. The calls to the output depend only on the content: they are the same for a
+     * {@link Row} and for an equal {@link LazyRow}.
      */
     public static void writeItem(Unfiltered item, Output to) throws IOException {
+        // The size of a lazy row is unknown until its cells have been read, so it is treated as large.
         int size = item instanceof LazyRow ? Integer.MAX_VALUE : size(item);
-        if (size > PIECE_BYTES && item instanceof RowData row) {
+        if (size > LARGE_ROW_BYTES && item instanceof RowData row) {
             writeLarge(row, to);
             return;
         }
@@ -132,21 +141,22 @@ public final class RowCodec {
         write(item, buffer);
     }
 
+    /** Iterates over the cells twice: first to compute their number and size, which precede them, then to write them. */
     private static void writeLarge(RowData row, Output to) throws IOException {
-        int cells = 0;
+        int cellCount = 0;
         long size = 0;
         for (var cell : row.cells()) {
-            cells++;
+            cellCount++;
             size += size(cell);
         }
-        int headSize = headSize(row, cells);
+        int headSize = headSize(row, cellCount);
         size += headSize;
-        boolean isOnePiece = size <= PIECE_BYTES; // what is left of a lazy row after deletions
-        var buffer = to.ensureRemaining(Varint.size(size) + (isOnePiece ? (int) size : headSize));
+        boolean isSmall = size <= LARGE_ROW_BYTES; // deletions can make a lazy row small
+        var buffer = to.ensureRemaining(Varint.size(size) + (isSmall ? (int) size : headSize));
         Varint.put(buffer, size);
-        writeHead(row, cells, buffer);
+        writeHead(row, cellCount, buffer);
         for (var cell : row.cells()) {
-            write(cell, isOnePiece ? buffer : to.ensureRemaining(size(cell)));
+            write(cell, isSmall ? buffer : to.ensureRemaining(size(cell)));
         }
     }
 
@@ -157,9 +167,9 @@ public final class RowCodec {
         }
     }
 
-    private static void writeHead(RowData row, int cells, ByteBuffer to) {
+    private static void writeHead(RowData row, int cellCount, ByteBuffer to) {
         var liveness = row.liveness();
-        to.put((byte) ((liveness.isEmpty() ? 0 : INSERTED)
+        to.put((byte) ((liveness.isEmpty() ? 0 : HAS_LIVENESS)
                 | (liveness.isExpiring() ? EXPIRES : 0)
                 | (row.deletion().isLive() ? 0 : DELETED)));
         Varint.put(to, row.clustering());
@@ -173,7 +183,7 @@ public final class RowCodec {
         if (!row.deletion().isLive()) {
             write(row.deletion(), to);
         }
-        Varint.put(to, cells);
+        Varint.put(to, cellCount);
     }
 
     private static void write(Cell cell, ByteBuffer to) {
@@ -198,7 +208,7 @@ public final class RowCodec {
     }
 
     private static void write(RangeTombstoneMarker marker, ByteBuffer to) {
-        to.put((byte) (MARKER | (marker.closes() ? BEFORE : 0) | (marker.opens() ? AFTER : 0)));
+        to.put((byte) (MARKER | (marker.closes() ? MARKER_CLOSES : 0) | (marker.opens() ? MARKER_OPENS : 0)));
         write(marker.position(), to);
         if (marker.closes()) {
             write(marker.before(), to);
@@ -215,33 +225,38 @@ public final class RowCodec {
 
     public static Unfiltered read(ByteBuffer from) throws MalformedException {
         int flags = Varint.getByte(from);
-        return (flags & MARKER) != 0 ? readMarker(flags, from) : readRow(flags, from);
+        return isRow(flags) ? readRow(flags, from) : readMarker(flags, from);
     }
 
     /** Reads only the position of the next row or marker, and leaves the buffer just after its clustering. */
     public static Position readPosition(ByteBuffer from) throws MalformedException {
         int flags = Varint.getByte(from);
-        int side = (flags & MARKER) != 0 ? Varint.getByte(from) - 2 : 0;
+        int side = isRow(flags) ? 0 : readSide(from); // A row lies at its clustering, on neither side of it.
         return position(Varint.getBytes(from), side);
     }
 
     private static Position position(Bytes clustering, int side) throws MalformedException {
         try {
             return new Position(clustering, side);
-        } catch (IllegalArgumentException refused) {
-            throw new MalformedException("invalid clustering position: " + refused.getMessage(), refused);
+        } catch (IllegalArgumentException invalid) {
+            throw new MalformedException("invalid clustering position: " + invalid.getMessage(), invalid);
         }
     }
 
     /** Writes a position as in a marker: {@code byte side + 2, bytes clustering}. */
     public static void write(Position position, ByteBuffer to) {
-        to.put((byte) (position.side() + 2));
+        to.put((byte) (position.side() + SIDE_OFFSET));
         Varint.put(to, position.clustering());
     }
 
-    public static Position readEnd(ByteBuffer from) throws MalformedException {
-        int side = Varint.getByte(from) - 2;
+    /** Reads a position that {@link #write(Position, ByteBuffer)} has written. */
+    public static Position readSliceBound(ByteBuffer from) throws MalformedException {
+        int side = readSide(from);
         return position(Varint.getBytes(from), side);
+    }
+
+    private static int readSide(ByteBuffer from) throws MalformedException {
+        return Varint.getByte(from) - SIDE_OFFSET;
     }
 
     /** Returns true if the next item in the buffer is a row rather than a marker. Does not advance the buffer. */
@@ -268,15 +283,17 @@ public final class RowCodec {
         for (int i = 0; i < head.cells(); i++) {
             cells.add(readCell(from));
         }
-        return head.with(cells);
+        return head.toRow(cells);
     }
 
     private static Head readHead(int flags, ByteBuffer from) throws MalformedException {
-        if (flags > (INSERTED | EXPIRES | DELETED) || (flags & (INSERTED | EXPIRES)) == EXPIRES) {
+        boolean hasUnknownFlags = flags > (HAS_LIVENESS | EXPIRES | DELETED);
+        boolean expiresWithoutLiveness = (flags & (HAS_LIVENESS | EXPIRES)) == EXPIRES;
+        if (hasUnknownFlags || expiresWithoutLiveness) {
             throw new MalformedException("a row has unknown flags " + flags);
         }
         var clustering = Varint.getBytes(from);
-        var liveness = (flags & INSERTED) == 0 ? Liveness.NONE : readLiveness((flags & EXPIRES) != 0, from);
+        var liveness = (flags & HAS_LIVENESS) == 0 ? Liveness.NONE : readLiveness((flags & EXPIRES) != 0, from);
         var deletion = (flags & DELETED) == 0 ? Deletion.LIVE : readDeletion(from);
         return new Head(clustering, liveness, deletion, Varint.getInt(from, Integer.MAX_VALUE));
     }
@@ -294,34 +311,38 @@ public final class RowCodec {
     public static Cell readCell(ByteBuffer from) throws MalformedException {
         int flags = Varint.getByte(from);
         boolean expires = (flags & CELL_EXPIRES) != 0;
-        boolean tombstone = (flags & CELL_TOMBSTONE) != 0;
-        if (flags > (CELL_EXPIRES | CELL_TOMBSTONE | CELL_VALUE | CELL_ELEMENT) || (expires && tombstone)) {
+        boolean isTombstone = (flags & CELL_TOMBSTONE) != 0;
+        boolean hasUnknownFlags = flags > (CELL_EXPIRES | CELL_TOMBSTONE | CELL_VALUE | CELL_ELEMENT);
+        if (hasUnknownFlags || (expires && isTombstone)) {
             throw new MalformedException("a cell has unknown flags " + flags);
         }
         var column = Varint.getBytes(from);
         var path = (flags & CELL_ELEMENT) == 0 ? List.<Bytes>of() : List.of(Varint.getBytes(from));
         long timestamp = Varint.getLong(from);
         int ttl = expires ? Varint.getInt(from, Cell.MAX_TTL) : 0;
-        long deleted = expires || tombstone ? Varint.get(from) : Cell.NEVER;
+        boolean hasDeletionTime = expires || isTombstone;
+        long localDeletionTime = hasDeletionTime ? Varint.get(from) : Cell.NEVER;
         var value = (flags & CELL_VALUE) == 0 ? Bytes.EMPTY : Varint.getBytes(from);
-        if ((expires && ttl == 0) || ((expires || tombstone) && deleted == Cell.NEVER)) {
+        boolean lacksTtl = expires && ttl == 0;
+        boolean lacksDeletionTime = hasDeletionTime && localDeletionTime == Cell.NEVER;
+        if (lacksTtl || lacksDeletionTime) {
             throw new MalformedException("an expiring or deleted cell has no TTL or no local deletion time");
         }
-        return new Cell(column, path, timestamp, ttl, deleted, value);
+        return new Cell(column, path, timestamp, ttl, localDeletionTime, value);
     }
 
     private static RangeTombstoneMarker readMarker(int flags, ByteBuffer from) throws MalformedException {
-        if ((flags & ~(MARKER | BEFORE | AFTER)) != 0) {
+        if ((flags & ~(MARKER | MARKER_CLOSES | MARKER_OPENS)) != 0) {
             throw new MalformedException("a marker has unknown flags " + flags);
         }
-        int side = Varint.getByte(from) - 2;
+        int side = readSide(from);
         var clustering = Varint.getBytes(from);
-        var before = (flags & BEFORE) == 0 ? Deletion.LIVE : readDeletion(from);
-        var after = (flags & AFTER) == 0 ? Deletion.LIVE : readDeletion(from);
+        var before = (flags & MARKER_CLOSES) == 0 ? Deletion.LIVE : readDeletion(from);
+        var after = (flags & MARKER_OPENS) == 0 ? Deletion.LIVE : readDeletion(from);
         try {
             return new RangeTombstoneMarker(new Position(clustering, side), before, after);
-        } catch (IllegalArgumentException refused) {
-            throw new MalformedException("invalid range tombstone marker: " + refused.getMessage(), refused);
+        } catch (IllegalArgumentException invalid) {
+            throw new MalformedException("invalid range tombstone marker: " + invalid.getMessage(), invalid);
         }
     }
 

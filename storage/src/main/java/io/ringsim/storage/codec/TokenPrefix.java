@@ -5,7 +5,7 @@ import java.math.BigInteger;
 
 /**
  * Order-preserving 64-bit prefixes of tokens. A smaller token never has a larger prefix, so the prefixes decide most
- * comparisons.
+ * comparisons. Prefixes are compared as signed numbers, so the highest bit of an unsigned prefix is flipped.
  */
 public final class TokenPrefix {
     /** RandomPartitioner tokens range from 0 to 2^127 inclusive; -1 is the minimum token. */

@@ -36,6 +36,7 @@ public final class CommitLog implements Closeable {
     private final LogSegments segments;
     private final Sections sections;
     private final WriteBehind writeBehind;
+    /** The number of the first segment that this instance creates; see {@link SegmentFormat}. */
     private final long generation;
 
     /** Held while segments are fsynced or freed. Must be acquired before {@link #writeLock}. */
@@ -46,9 +47,12 @@ public final class CommitLog implements Closeable {
 
     private final UnsyncedSegments unsynced;
     private volatile Section current;
-    private @Nullable Section pending;
-    private volatile CommitLogPosition written;
-    private volatile CommitLogPosition durable;
+    /** The section that was swapped out and is not written yet. It stays here if its write fails, for a retry. */
+    private @Nullable Section unwrittenSection;
+
+    private volatile CommitLogPosition writtenPosition;
+    private volatile CommitLogPosition durablePosition;
+    /** The reason why the log rejects all writes: an fsync has failed, or the log is closed. */
     private volatile @Nullable IOException failure;
 
     private CommitLog(LogSegments segments, CommitLogSettings settings, WriteBehind writeBehind) {
@@ -57,10 +61,10 @@ public final class CommitLog implements Closeable {
         this.writeBehind = writeBehind;
         this.unsynced = new UnsyncedSegments(2L * settings.bufferSize());
         this.sections = new Sections(settings, segments);
-        this.generation = segments.next();
-        this.current = Section.none(generation);
-        this.written = current.endPosition();
-        this.durable = written;
+        this.generation = segments.nextNumber();
+        this.current = Section.placeholder(generation);
+        this.writtenPosition = current.endPosition();
+        this.durablePosition = writtenPosition;
     }
 
     /**
@@ -78,13 +82,16 @@ public final class CommitLog implements Closeable {
             WriteBehind writeBehind)
             throws IOException {
         var segments = LogSegments.open(disk, directory, settings);
-        segments.skip(highestKnown.segment());
+        segments.skipNumbersUpTo(highestKnown.segment());
         return new CommitLog(segments, settings, writeBehind);
     }
 
-    /** Returns whether a file name is that of a segment. A log that has had a segment always has one, also after a crash. */
+    /**
+     * Returns whether a file name is that of a segment. Once a log has created its first segment, its directory always
+     * contains at least one, even after a crash.
+     */
     public static boolean isSegment(String name) {
-        return SegmentFormat.segment(name).isPresent();
+        return SegmentFormat.parseSegmentNumber(name).isPresent();
     }
 
     /**
@@ -100,28 +107,29 @@ public final class CommitLog implements Closeable {
         if (size < 0 || size > settings.maxMutationSize()) {
             throw new MutationTooLargeException(mutation, Integer.toUnsignedLong(size), settings.maxMutationSize());
         }
-        int entry = size + SegmentFormat.ENTRY_OVERHEAD;
+        int entrySize = size + SegmentFormat.ENTRY_OVERHEAD;
         while (true) {
             checkUsable();
             var section = current;
-            int at = section.reserve(entry);
-            if (at >= 0) {
+            int offset = section.reserve(entrySize);
+            if (offset != Section.NO_ROOM) {
                 try {
-                    return section.put(at, mutation, size, observer());
+                    return section.put(offset, mutation, size, observer());
                 } finally {
                     section.release();
                 }
             }
-            makeRoom(section, entry);
+            makeRoom(section, entrySize);
         }
     }
 
-    private void makeRoom(Section full, int entry) throws IOException {
+    /** Replaces a section that has no room for an entry, unless another thread has already replaced it. */
+    private void makeRoom(Section full, int entrySize) throws IOException {
         writeLock.lock();
         try {
             if (current == full) {
                 checkUsable();
-                replaceCurrent(entry);
+                replaceCurrent(entrySize);
             }
         } finally {
             writeLock.unlock();
@@ -144,7 +152,7 @@ public final class CommitLog implements Closeable {
      * process crash.
      */
     public void writeThrough(CommitLogPosition position) throws IOException {
-        if (!writeLock.lockUnless(() -> !position.isAfter(written))) {
+        if (!writeLock.lockUnless(() -> !position.isAfter(writtenPosition))) {
             return;
         }
         try {
@@ -164,34 +172,36 @@ public final class CommitLog implements Closeable {
      *     all writes
      */
     public CommitLogPosition sync() throws IOException {
-        return sync(appended());
+        return sync(appendedPosition());
     }
 
     /**
-     * Fsyncs all entries appended so far, unless the log is already durable up to {@code wanted}. Blocks, and returns
+     * Fsyncs all entries appended so far, unless the log is already durable up to {@code position}. Blocks, and returns
      * the durable position.
      */
-    public CommitLogPosition sync(CommitLogPosition wanted) throws IOException {
-        if (!wanted.isAfter(durable)) {
-            return durable;
+    public CommitLogPosition sync(CommitLogPosition position) throws IOException {
+        if (!position.isAfter(durablePosition)) {
+            return durablePosition;
         }
         syncLock.lock();
         try {
-            if (wanted.isAfter(durable)) {
+            if (position.isAfter(durablePosition)) {
                 checkUsable();
-                force();
+                writeAndForce();
             }
-            return durable;
+            return durablePosition;
         } finally {
             syncLock.unlock();
         }
     }
 
-    private void force() throws IOException {
+    /** Writes and fsyncs all appended entries. The caller must hold {@link #syncLock}. */
+    private void writeAndForce() throws IOException {
         try {
             writeAndPreallocate();
         } catch (NoSpaceLeftException full) {
-            forceWritten(); // The entries before the one that does not fit may have been acknowledged.
+            // Fsync the entries that were written before the disk filled up, because they may have been acknowledged.
+            forceWritten();
             throw full;
         }
         forceWritten();
@@ -201,7 +211,7 @@ public final class CommitLog implements Closeable {
         writeLock.lock();
         try {
             writeAll();
-            preallocate();
+            maybePreallocate();
         } finally {
             writeLock.unlock();
         }
@@ -221,38 +231,49 @@ public final class CommitLog implements Closeable {
         }
     }
 
-    /** Fsyncs the entries that have been written. The caller must hold {@link #syncLock}. */
+    /**
+     * Fsyncs the entries that have been written, and then frees the segments that are no longer needed. The caller must
+     * hold {@link #syncLock}. This method does not take {@link #writeLock} for the fsync itself, so that other threads can
+     * write in the meantime.
+     */
     private void forceWritten() throws IOException {
         CommitLogPosition upTo;
-        List<Segment> forced;
+        List<Segment> segmentsToSync;
         writeLock.lock();
         try {
-            upTo = written;
-            forced = unsynced.take();
+            upTo = writtenPosition;
+            segmentsToSync = unsynced.take();
         } finally {
             writeLock.unlock();
         }
+        forceOrFailLog(segmentsToSync, upTo);
+        durablePosition = upTo;
+        observer().onSynced(upTo);
+
+        writeLock.lock();
         try {
-            for (var segment : forced) {
+            segments.closeAndFreeSynced(segmentsToSync, unsynced);
+        } finally {
+            writeLock.unlock();
+        }
+    }
+
+    /** Fsyncs the segments. After a failure, the log rejects all writes. */
+    private void forceOrFailLog(List<Segment> segmentsToSync, CommitLogPosition upTo) throws IOException {
+        try {
+            for (var segment : segmentsToSync) {
                 segment.force();
             }
-            if (!Assertion.FSYNC_COVERS_EARLIER_WRITES.check(segments.isSynced(durable, upTo), "missed %s", upTo)) {
+            if (!Assertion.FSYNC_COVERS_EARLIER_WRITES.check(
+                    segments.isSynced(durablePosition, upTo), "missed %s", upTo)) {
                 throw new IOException("internal error: the fsync did not cover position " + upTo);
             }
-        } catch (IOException failed) {
+        } catch (IOException cause) {
             failure = new IOException(
                     "the commit log rejects writes because an fsync failed; check the disk and restart: "
-                            + failed.getMessage(),
-                    failed);
-            throw failed;
-        }
-        durable = upTo;
-        observer().synced(upTo);
-        writeLock.lock();
-        try {
-            segments.forced(forced, unsynced);
-        } finally {
-            writeLock.unlock();
+                            + cause.getMessage(),
+                    cause);
+            throw cause;
         }
     }
 
@@ -260,25 +281,28 @@ public final class CommitLog implements Closeable {
      * Preallocates the segment file if a small write has just extended it, so that later fsyncs need not update the
      * file size.
      */
-    private void preallocate() throws IOException {
+    private void maybePreallocate() throws IOException {
         var segment = current.segment();
-        int smallWrite = settings.growAhead() / 4;
-        if (segment.isPresent()
-                && written.segment() == durable.segment()
-                && written.offset() - durable.offset() < smallWrite
-                && segment.get().length() == written.offset()) {
-            segment.get().grow(Math.min((long) written.offset() + settings.growAhead(), settings.segmentSize()));
+        boolean isSmallWrite = writtenPosition.segment() == durablePosition.segment()
+                && writtenPosition.offset() - durablePosition.offset() < settings.growAhead() / 4;
+        boolean hasExtendedFile = segment.isPresent() && segment.get().length() == writtenPosition.offset();
+        if (isSmallWrite && hasExtendedFile) {
+            segment.get()
+                    .grow(Math.min((long) writtenPosition.offset() + settings.growAhead(), settings.segmentSize()));
         }
     }
 
     /** Replaces the observer of this log. */
-    public void observe(CommitLogObserver other) {
-        segments.observe(other);
+    public void observe(CommitLogObserver newObserver) {
+        segments.observe(newObserver);
     }
 
-    /** Sets the test whether a memtable has a write from a segment, which is asserted before the segment is freed. */
-    public void protect(LongPredicate isNeeded) {
-        segments.protect(isNeeded);
+    /**
+     * Sets the predicate that tells, for a segment number, whether a memtable still holds a write from that segment. The
+     * log asserts that the predicate is false before it frees a segment.
+     */
+    public void setSegmentInUseCheck(LongPredicate isNeeded) {
+        segments.setSegmentInUseCheck(isNeeded);
     }
 
     /** Returns the inventory in which this log lists its segments. */
@@ -291,18 +315,18 @@ public final class CommitLog implements Closeable {
     }
 
     /** Returns the position after the last appended entry. */
-    public CommitLogPosition appended() {
+    public CommitLogPosition appendedPosition() {
         return current.endPosition();
     }
 
     /** Returns the position up to which the log has been written to the operating system. */
-    public CommitLogPosition written() {
-        return written;
+    public CommitLogPosition writtenPosition() {
+        return writtenPosition;
     }
 
     /** Returns the position up to which the log has been fsynced. */
-    public CommitLogPosition durable() {
-        return durable;
+    public CommitLogPosition durablePosition() {
+        return durablePosition;
     }
 
     /**
@@ -314,7 +338,7 @@ public final class CommitLog implements Closeable {
         writeLock.lock();
         try {
             segments.markClean(table, after, upTo);
-            observer().markedClean(table, after, upTo);
+            observer().onMarkedClean(table, after, upTo);
             segments.freeClean(unsynced);
         } finally {
             writeLock.unlock();
@@ -349,8 +373,9 @@ public final class CommitLog implements Closeable {
         try {
             checkUsable();
             segments.deleteSpares();
-            if (current.end() > 0
-                    && current.segment().orElseThrow().dirtyTables().isEmpty()) {
+            boolean isUsedAndClean = current.end() > 0
+                    && current.segment().orElseThrow().dirtyTables().isEmpty();
+            if (isUsedAndClean) {
                 replaceCurrent(Sections.NEW_SEGMENT);
             }
         } finally {
@@ -403,7 +428,7 @@ public final class CommitLog implements Closeable {
         try {
             if (failure == null) {
                 sync();
-                complete(current);
+                writeEndMarker(current);
                 failure = new IOException("the commit log is closed");
             }
             segments.close();
@@ -413,11 +438,11 @@ public final class CommitLog implements Closeable {
         }
     }
 
-    private void complete(Section last) throws IOException {
+    private void writeEndMarker(Section last) throws IOException {
         last.seal();
         last.awaitWriters();
-        last.closesSegment();
-        last.write(generation, durable);
+        last.markClosing();
+        last.write(generation, durablePosition);
         if (last.segment().isPresent()) {
             last.segment().get().force();
         }
@@ -425,54 +450,58 @@ public final class CommitLog implements Closeable {
 
     /** Writes all appended entries to the file. The caller must hold {@link #writeLock}. */
     private void writeAll() throws IOException {
-        writePending();
+        writeUnwrittenSection();
         var end = current.endPosition();
         if (current.beginsAt(end)) {
-            written = end;
+            writtenPosition = end;
         } else {
-            replaceCurrent(0);
+            replaceCurrent(/* entrySize= */ 0);
         }
     }
 
     /**
-     * Swaps in an empty section with room for {@code entry} bytes, and writes the old section. The caller must hold
-     * {@link #writeLock}.
+     * Swaps in an empty section, and writes the old section. The caller must hold {@link #writeLock}.
+     *
+     * <p>The old section is sealed first, because its end is the start of its successor. It is written only after the
+     * appends that have reserved space in it have finished.
+     *
+     * @param entrySize the room that the new section must have, as {@link Sections#createSuccessor} defines it
      */
-    private void replaceCurrent(int entry) throws IOException {
-        writePending();
+    private void replaceCurrent(int entrySize) throws IOException {
+        writeUnwrittenSection();
         var full = current;
         full.seal();
         try {
-            current = sections.after(full, entry);
-        } catch (IOException refused) {
+            current = sections.createSuccessor(full, entrySize);
+        } catch (IOException cause) {
             full.unseal();
-            throw refused;
+            throw cause;
         }
         full.awaitWriters();
-        pending = full;
-        writePending();
+        unwrittenSection = full;
+        writeUnwrittenSection();
     }
 
     /** Writes the swapped-out section, if it is not written yet. The caller must hold {@link #writeLock}. */
-    private void writePending() throws IOException {
-        var section = pending;
+    private void writeUnwrittenSection() throws IOException {
+        var section = unwrittenSection;
         if (section == null) {
             return;
         }
-        section.write(generation, durable);
-        pending = null;
-        written = section.endPosition();
+        section.write(generation, durablePosition);
+        unwrittenSection = null;
+        writtenPosition = section.endPosition();
         if (section.length() > 0) {
-            observer().written(written);
+            observer().onWritten(writtenPosition);
         }
         sections.recycle(section);
         unsynced.add(section);
     }
 
     private void checkUsable() throws IOException {
-        var failed = failure;
-        if (failed != null) {
-            throw new IOException(failed.getMessage(), failed);
+        var cause = failure;
+        if (cause != null) {
+            throw new IOException(cause.getMessage(), cause);
         }
     }
 }

@@ -12,29 +12,29 @@ public interface CommitLogObserver {
     CommitLogObserver NONE = new CommitLogObserver() {};
 
     /** Called when a segment has been created, as a new file or from the file of a discarded segment. */
-    default void segmentCreated(long segment, String file, boolean isRecycled) {}
+    default void onSegmentCreated(long segment, String file, boolean isRecycled) {}
 
     /** Called when a writer has reserved {@code size} bytes at an offset of a segment, before it fills them. */
-    default void allocated(long segment, int offset, int size) {}
+    default void onAllocated(long segment, int offset, int size) {}
 
     /** Called when a mutation of {@code size} bytes and its checksum fill their reserved space, which ends at {@code end}. */
-    default void serialized(Mutation mutation, int size, int checksum, CommitLogPosition end) {}
+    default void onSerialized(Mutation mutation, int size, int checksum, CommitLogPosition end) {}
 
     /** Called when the entries up to the position have been written to the operating system. */
-    default void written(CommitLogPosition upTo) {}
+    default void onWritten(CommitLogPosition upTo) {}
 
     /** Called when the sync mode, such as {@code batch}, starts an fsync, for which {@code waiting} writes wait. */
-    default void syncStarted(String mode, int waiting) {}
+    default void onSyncStarted(String mode, int waiting) {}
 
     /** Called after each fsync, with the position up to which the log is durable. */
-    default void synced(CommitLogPosition durable) {}
+    default void onSynced(CommitLogPosition durable) {}
 
     /** Called before the writes that have waited for one fsync are acknowledged. */
-    default void released(int writes) {}
+    default void onReleased(int writes) {}
 
     /** Called when a table's entries in ({@code after}, {@code upTo}] are no longer needed. */
-    default void markedClean(TableId table, CommitLogPosition after, CommitLogPosition upTo) {}
+    default void onMarkedClean(TableId table, CommitLogPosition after, CommitLogPosition upTo) {}
 
     /** Called when a segment has been discarded. Its file is deleted, or is kept for a later segment. */
-    default void segmentDiscarded(long segment, String file, boolean isKept) {}
+    default void onSegmentDiscarded(long segment, String file, boolean isKept) {}
 }

@@ -22,7 +22,7 @@ public record FlushedPositions(List<Interval> intervals) {
     }
 
     /** Returns the union of these positions and the interval ({@code after}, {@code upTo}]. */
-    public FlushedPositions and(CommitLogPosition after, CommitLogPosition upTo) {
+    public FlushedPositions union(CommitLogPosition after, CommitLogPosition upTo) {
         if (!upTo.isAfter(after)) {
             return this;
         }
@@ -41,10 +41,10 @@ public record FlushedPositions(List<Interval> intervals) {
         return new FlushedPositions(merged);
     }
 
-    public FlushedPositions and(FlushedPositions others) {
+    public FlushedPositions union(FlushedPositions others) {
         var union = this;
         for (var interval : others.intervals) {
-            union = union.and(interval.after(), interval.upTo());
+            union = union.union(interval.after(), interval.upTo());
         }
         return union;
     }
@@ -56,12 +56,11 @@ public record FlushedPositions(List<Interval> intervals) {
     /** Returns true if this set contains all positions from {@code first} to {@code last}, both inclusive. */
     boolean covers(CommitLogPosition first, CommitLogPosition last) {
         for (var interval : intervals) {
-            if (first.isAfter(interval.after())) {
-                if (!last.isAfter(interval.upTo())) {
-                    return true;
-                }
-            } else {
+            if (!first.isAfter(interval.after())) {
                 return false;
+            }
+            if (!last.isAfter(interval.upTo())) {
+                return true;
             }
         }
         return false;

@@ -23,21 +23,21 @@ public final class LogReplay {
             + " ringsim.host.commitlog-damage = skip, which skips unreadable entries; then repair this node";
 
     /** The resume offset that means that the segment has no more entries. */
-    private static final int END = Integer.MAX_VALUE;
+    private static final int END_OF_SEGMENT = Integer.MAX_VALUE;
 
     private final Disk disk;
     private final String directory;
     private final ReplayPolicy policy;
-    private final ReplayedWrites writes;
+    private final ReplayedWrites replayedWrites;
     private final List<ReplayReport.SkippedRegion> torn = new ArrayList<>();
     private final List<ReplayReport.SkippedRegion> corrupt = new ArrayList<>();
-    private final List<Long> numbers = new ArrayList<>();
+    private final List<Long> segmentNumbers = new ArrayList<>();
 
-    private LogReplay(Disk disk, String directory, ReplayPolicy policy, ReplayedWrites writes) {
+    private LogReplay(Disk disk, String directory, ReplayPolicy policy, ReplayedWrites replayedWrites) {
         this.disk = disk;
         this.directory = directory;
         this.policy = policy;
-        this.writes = writes;
+        this.replayedWrites = replayedWrites;
     }
 
     /**
@@ -46,7 +46,7 @@ public final class LogReplay {
      * @throws CorruptFileException if fsynced data is unreadable and the policy is {@code STOP}, or if a segment has an
      *     unsupported format version
      */
-    public static ReplayReport of(
+    public static ReplayReport replay(
             Disk disk,
             String directory,
             CommitLogSettings settings,
@@ -60,37 +60,43 @@ public final class LogReplay {
 
     private ReplayReport run() throws IOException {
         for (var name : disk.list(directory)) {
-            SegmentFormat.segment(name).ifPresent(numbers::add);
+            SegmentFormat.parseSegmentNumber(name).ifPresent(segmentNumbers::add);
         }
-        numbers.sort(null);
-        for (long number : numbers) {
-            read(SegmentBytes.load(disk, directory, number));
+        segmentNumbers.sort(null);
+        for (long number : segmentNumbers) {
+            replaySegment(SegmentBytes.load(disk, directory, number));
         }
-        return writes.report(numbers.size(), torn, corrupt);
+        return replayedWrites.report(segmentNumbers.size(), torn, corrupt);
     }
 
-    private void read(SegmentBytes segment) throws IOException {
-        int at = begin(segment);
-        while (at < segment.length()) {
-            var marker = segment.marker(at);
+    private void replaySegment(SegmentBytes segment) throws IOException {
+        int offset = readHeader(segment);
+        while (offset < segment.length()) {
+            var marker = segment.marker(offset);
             if (marker.isEmpty()) {
-                at = segment.isZeroFrom(at) && !wasSynced(segment, at)
-                        ? END
-                        : unreadable(segment, at, segment.nextMarker(at + 1), "invalid section marker");
-            } else if (marker.get().next() == at) {
-                return;
+                boolean isUnusedTail = segment.isZeroFrom(offset) && !wasSynced(segment, offset);
+                offset = isUnusedTail
+                        ? END_OF_SEGMENT
+                        : skipUnreadable(segment, offset, segment.nextMarker(offset + 1), "invalid section marker");
+            } else if (marker.get().next() == offset) {
+                return; // the end marker
             } else {
-                at = readSection(
-                        segment, at + SegmentFormat.MARKER, marker.get().next());
+                offset = replaySection(
+                        segment,
+                        offset + SegmentFormat.MARKER_BYTES,
+                        marker.get().next());
             }
         }
-        if (at == segment.length() && wasSynced(segment, at)) {
-            corrupt(segment, at, at, "the file is truncated, although later data had been fsynced");
+        if (offset == segment.length() && wasSynced(segment, offset)) {
+            skipCorrupt(segment, offset, offset, "the file is truncated, although later data had been fsynced");
         }
     }
 
-    /** Validates the segment header, and returns the offset of the first section. */
-    private int begin(SegmentBytes segment) throws IOException {
+    /**
+     * Validates the segment header, and returns the offset of the first section to replay. Returns
+     * {@link #END_OF_SEGMENT} if the file was never used, or is torn at its header.
+     */
+    private int readHeader(SegmentBytes segment) throws IOException {
         var header = segment.header();
         if (header.isPresent() && header.get().version() != SegmentFormat.VERSION) {
             throw new CorruptFileException(
@@ -101,84 +107,90 @@ public final class LogReplay {
                     "replay the segment with the release that wrote it");
         }
         if (header.isPresent() && header.get().segment() == segment.number()) {
-            return SegmentFormat.HEADER;
+            return SegmentFormat.HEADER_BYTES;
         }
         if (segment.length() == 0) {
             return 0;
         }
-        boolean unused = header.isPresent() || segment.isZeroFrom(0);
-        return unused && !wasSynced(segment, 0)
-                ? END
-                : unreadable(segment, 0, segment.nextMarker(SegmentFormat.HEADER), "invalid segment header");
+        // A valid header with another number is left over in a recycled file.
+        boolean isUnused = header.isPresent() || segment.isZeroFrom(0);
+        return isUnused && !wasSynced(segment, 0)
+                ? END_OF_SEGMENT
+                : skipUnreadable(segment, 0, segment.nextMarker(SegmentFormat.HEADER_BYTES), "invalid segment header");
     }
 
     /** Replays the entries of a section, and returns the offset at which to continue. */
-    private int readSection(SegmentBytes segment, int from, int end) throws IOException {
-        int readable = Math.min(end, segment.length());
-        int at = from;
-        while (at < readable) {
-            int size = segment.entrySize(at, readable);
-            if (size == 0) {
-                return unreadable(segment, at, end, "invalid entry size");
+    private int replaySection(SegmentBytes segment, int from, int end) throws IOException {
+        int readableEnd = Math.min(end, segment.length());
+        int offset = from;
+        while (offset < readableEnd) {
+            int size = segment.entrySize(offset, readableEnd);
+            if (size == SegmentBytes.INVALID_SIZE) {
+                return skipUnreadable(segment, offset, end, "invalid entry size");
             }
-            int next = at + SegmentFormat.ENTRY_OVERHEAD + Math.abs(size);
-            if (size > 0) {
-                int resume = readEntry(segment, at, size, next);
-                if (resume == END) {
-                    return END;
-                }
+            int next = offset + SegmentFormat.ENTRY_OVERHEAD + Math.abs(size);
+            boolean isAbandoned = size < 0;
+            if (!isAbandoned && replayEntry(segment, offset, size, next) == END_OF_SEGMENT) {
+                return END_OF_SEGMENT;
             }
-            at = next;
+            offset = next;
         }
-        return end > segment.length()
-                ? unreadable(
-                        segment,
-                        segment.length(),
-                        END,
-                        "the file is truncated inside a section that ends at offset " + end)
-                : at;
+        if (end > segment.length()) {
+            return skipUnreadable(
+                    segment,
+                    segment.length(),
+                    END_OF_SEGMENT,
+                    "the file is truncated inside a section that ends at offset " + end);
+        }
+        return offset;
     }
 
-    private int readEntry(SegmentBytes segment, int at, int size, int next) throws IOException {
-        var entry = segment.entry(at, size);
+    /** Replays one entry, and returns the offset at which to continue. */
+    private int replayEntry(SegmentBytes segment, int offset, int size, int next) throws IOException {
+        var entry = segment.entry(offset, size);
         if (entry.isEmpty()) {
-            return unreadable(segment, at, next, "checksum mismatch in an entry of " + size + " bytes");
+            return skipUnreadable(segment, offset, next, "checksum mismatch in an entry of " + size + " bytes");
         }
         try {
-            writes.accept(entry.get(), new CommitLogPosition(segment.number(), next));
+            replayedWrites.accept(entry.get(), new CommitLogPosition(segment.number(), next));
             return next;
         } catch (MalformedException malformed) {
-            return corrupt(segment, at, next, "an entry of " + size + " bytes is malformed: " + malformed.getMessage());
+            return skipCorrupt(
+                    segment, offset, next, "an entry of " + size + " bytes is malformed: " + malformed.getMessage());
         }
     }
 
     /** Classifies unreadable data as corruption or as a torn write, and returns the offset at which to continue. */
-    private int unreadable(SegmentBytes segment, int at, int resume, String reason) throws IOException {
-        if (wasSynced(segment, at)) {
-            return corrupt(segment, at, resume, reason + ", in data that had been fsynced");
+    private int skipUnreadable(SegmentBytes segment, int offset, int resumeOffset, String reason) throws IOException {
+        if (wasSynced(segment, offset)) {
+            return skipCorrupt(segment, offset, resumeOffset, reason + ", in data that had been fsynced");
         }
         Probe.LOG_TAIL_TORN.reach();
         torn.add(new ReplayReport.SkippedRegion(
-                segment.path(), at, segment.length() - at, reason + ", in data that was never fsynced"));
-        return END;
+                segment.path(), offset, segment.length() - offset, reason + ", in data that was never fsynced"));
+        return END_OF_SEGMENT;
     }
 
-    private int corrupt(SegmentBytes segment, int at, int resume, String reason) throws IOException {
+    /** Records a corrupt region and returns the offset at which to continue, or throws if the policy is {@code STOP}. */
+    private int skipCorrupt(SegmentBytes segment, int offset, int resumeOffset, String reason) throws IOException {
         if (policy == ReplayPolicy.STOP) {
-            throw new CorruptFileException(segment.path(), at, reason, REMEDY);
+            throw new CorruptFileException(segment.path(), offset, reason, REMEDY);
         }
-        corrupt.add(
-                new ReplayReport.SkippedRegion(segment.path(), at, Math.min(resume, segment.length()) - at, reason));
-        return resume < segment.length() ? resume : END;
+        corrupt.add(new ReplayReport.SkippedRegion(
+                segment.path(), offset, Math.min(resumeOffset, segment.length()) - offset, reason));
+        return resumeOffset < segment.length() ? resumeOffset : END_OF_SEGMENT;
     }
 
-    /** Returns true if a marker records that the log was fsynced beyond this offset of the segment. */
-    private boolean wasSynced(SegmentBytes segment, int at) throws IOException {
-        var position = new CommitLogPosition(segment.number(), at);
-        if (segment.recordsSyncAfter(position, at)) {
+    /**
+     * Returns true if a marker records that the log was fsynced beyond this offset of the segment. Searches the rest of
+     * this segment, and then loads and searches the later segments of the same generation.
+     */
+    private boolean wasSynced(SegmentBytes segment, int offset) throws IOException {
+        var position = new CommitLogPosition(segment.number(), offset);
+        if (segment.recordsSyncAfter(position, offset)) {
             return true;
         }
-        for (long number : numbers) {
+        for (long number : segmentNumbers) {
             if (number > segment.number()) {
                 var later = SegmentBytes.load(disk, directory, number);
                 // After a power loss, a recycled file can have new sections behind the header of its former segment.
@@ -186,9 +198,10 @@ public final class LogReplay {
                         .filter(header -> header.segment() == number)
                         .map(SegmentFormat.Header::generation);
                 if (generation.isPresent() && generation.get() > segment.number()) {
+                    // The log was reopened after this segment, so the remaining markers belong to later generations.
                     return false;
                 }
-                if (generation.isPresent() && later.recordsSyncAfter(position, SegmentFormat.HEADER)) {
+                if (generation.isPresent() && later.recordsSyncAfter(position, SegmentFormat.HEADER_BYTES)) {
                     return true;
                 }
             }

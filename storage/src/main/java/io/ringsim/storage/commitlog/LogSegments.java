@@ -16,28 +16,31 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.LongPredicate;
 import java.util.stream.LongStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The segment files of a commit log: live segments, segments of earlier runs that are not discarded yet, and spare
  * files for reuse. Not thread-safe; callers hold the log's lock.
  */
 final class LogSegments {
-    private record File(String name, long length) {}
+    private record LogFile(String name, long length) {}
 
     private final Disk disk;
     private final String directory;
     private final CommitLogSettings settings;
     private final Inventory inventory;
-    private final List<File> replayed = new ArrayList<>();
-    private final Deque<File> spares = new ArrayDeque<>();
-    private final List<Segment> live = new ArrayList<>();
-    private long next = 1;
+    /** The segment files of earlier runs, which remain until {@link #discardReplayed}. */
+    private final List<LogFile> replayedFiles = new ArrayList<>();
 
-    /** The path of the segment that was created last. */
-    private String current = "";
+    private final Deque<LogFile> spares = new ArrayDeque<>();
+    private final List<Segment> liveSegments = new ArrayList<>();
+    private long nextNumber = 1;
+
+    /** The path of the segment that was created last, or null before the first one is created. */
+    private @Nullable String currentPath;
 
     private volatile CommitLogObserver observer = CommitLogObserver.NONE;
-    private volatile LongPredicate isNeeded = segment -> false;
+    private volatile LongPredicate isSegmentInUse = segment -> false;
 
     private LogSegments(Disk disk, String directory, CommitLogSettings settings) throws IOException {
         this.disk = disk;
@@ -53,27 +56,30 @@ final class LogSegments {
     static LogSegments open(Disk disk, String directory, CommitLogSettings settings) throws IOException {
         var segments = new LogSegments(disk, directory, settings);
         for (var name : disk.list(directory)) {
-            var number = SegmentFormat.segment(name);
-            var spare = SegmentFormat.spare(name);
+            var number = SegmentFormat.parseSegmentNumber(name);
+            var spare = SegmentFormat.parseSpareNumber(name);
             if (number.isEmpty() && spare.isEmpty()) {
                 continue;
             }
-            segments.next = Math.max(segments.next, number.or(() -> spare).orElseThrow() + 1);
+            segments.nextNumber =
+                    Math.max(segments.nextNumber, number.or(() -> spare).orElseThrow() + 1);
             try (var file = disk.open(path(directory, name))) {
                 if (number.isPresent()) {
-                    file.force(false);
+                    file.force(/* metadata= */ false);
+                    segments.replayedFiles.add(new LogFile(name, file.size()));
+                } else {
+                    segments.spares.add(new LogFile(name, file.size()));
                 }
-                (number.isPresent() ? segments.replayed : segments.spares).add(new File(name, file.size()));
             }
         }
-        if (!segments.replayed.isEmpty()) {
+        if (!segments.replayedFiles.isEmpty()) {
             disk.syncDirectory(directory);
         }
         return segments;
     }
 
-    void observe(CommitLogObserver other) {
-        observer = other;
+    void observe(CommitLogObserver newObserver) {
+        observer = newObserver;
     }
 
     /** Returns the observer of the log. Needs no lock. */
@@ -81,37 +87,40 @@ final class LogSegments {
         return observer;
     }
 
-    void protect(LongPredicate needed) {
-        isNeeded = needed;
+    void setSegmentInUseCheck(LongPredicate isSegmentInUse) {
+        this.isSegmentInUse = isSegmentInUse;
     }
 
     /** Returns false if the disk knows that a write between the positions is not durable. Needs no lock. */
     boolean isSynced(CommitLogPosition from, CommitLogPosition upTo) {
         return LongStream.rangeClosed(from.segment(), upTo.segment())
                 .noneMatch(number -> disk.isUnsynced(
-                        path(directory, SegmentFormat.name(number)),
+                        path(directory, SegmentFormat.fileName(number)),
                         number == upTo.segment() ? upTo.offset() : Long.MAX_VALUE));
     }
 
-    long next() {
-        return next;
+    long nextNumber() {
+        return nextNumber;
     }
 
     /** Ensures that all new segments get numbers greater than {@code number}. */
-    void skip(long number) {
-        next = Math.max(next, number + 1);
+    void skipNumbersUpTo(long number) {
+        nextNumber = Math.max(nextNumber, number + 1);
     }
 
     /**
-     * Creates a segment, from a spare file if possible, and fsyncs the directory so that the file survives a crash. Fails
-     * if the current segment has vanished, because the directory is then not the one that a restart replays.
+     * Creates a segment, from a spare file if possible. Fsyncs the directory so that the file survives a crash, and then
+     * lists the segment in the {@link Inventory}.
+     *
+     * @throws IOException if the file of the current segment has vanished, because a restart would then replay another
+     *     directory than the one that this log has been writing to
      */
     Segment create() throws IOException {
-        if (!current.isEmpty() && !disk.exists(current)) {
-            throw new IOException(current + ": the current segment is missing; put it back, or restart the host");
+        if (currentPath != null && !disk.exists(currentPath)) {
+            throw new IOException(currentPath + ": the current segment is missing; put it back, or restart the host");
         }
-        long number = next++;
-        var path = path(directory, SegmentFormat.name(number));
+        long number = nextNumber++;
+        var path = path(directory, SegmentFormat.fileName(number));
         var spare = Optional.ofNullable(spares.poll());
         if (spare.isPresent()) {
             disk.rename(path(directory, spare.get().name()), path);
@@ -119,22 +128,22 @@ final class LogSegments {
         var file = spare.isPresent() ? disk.open(path) : disk.create(path);
         try {
             disk.syncDirectory(directory);
-            var needed = needed();
-            needed.put(path, number);
-            inventory.replace(directory, needed);
-        } catch (IOException failed) {
+            var neededSegments = neededSegments();
+            neededSegments.put(path, number);
+            inventory.replace(directory, neededSegments);
+        } catch (IOException failure) {
             file.close();
-            throw failed;
+            throw failure;
         }
-        var segment = new Segment(number, file, spare.map(File::length).orElse(0L));
-        live.add(segment);
-        current = path;
-        observer.segmentCreated(number, SegmentFormat.name(number), spare.isPresent());
+        var segment = new Segment(number, file, spare.map(LogFile::length).orElse(0L));
+        liveSegments.add(segment);
+        currentPath = path;
+        observer.onSegmentCreated(number, SegmentFormat.fileName(number), spare.isPresent());
         return segment;
     }
 
     void markClean(TableId table, CommitLogPosition after, CommitLogPosition upTo) {
-        live.forEach(segment -> segment.markClean(table, after, upTo));
+        liveSegments.forEach(segment -> segment.markClean(table, after, upTo));
     }
 
     /**
@@ -144,35 +153,35 @@ final class LogSegments {
      *     which would contradict the durable position in later markers
      */
     void freeClean(UnsyncedSegments unsynced) throws IOException {
-        for (var segment : List.copyOf(live)) {
+        for (var segment : List.copyOf(liveSegments)) {
             if (segment.isClean() && !unsynced.contains(segment)) {
                 segment.close();
-                free(new File(SegmentFormat.name(segment.number()), segment.length()), segment.number());
+                free(new LogFile(SegmentFormat.fileName(segment.number()), segment.length()), segment.number());
                 Probe.SEGMENT_DISCARDED.reach();
-                live.remove(segment);
+                liveSegments.remove(segment);
             }
         }
     }
 
     /** Closes the fsynced segments that are complete, and frees the clean segments. */
-    void forced(List<Segment> forced, UnsyncedSegments unsynced) throws IOException {
-        boolean completed = false;
+    void closeAndFreeSynced(List<Segment> forced, UnsyncedSegments unsynced) throws IOException {
+        boolean hasClosedSegment = false;
         for (var segment : forced) {
             if (segment.isComplete() && !unsynced.contains(segment)) {
                 segment.close();
-                completed = true;
+                hasClosedSegment = true;
             }
         }
-        if (completed) {
+        if (hasClosedSegment) {
             freeClean(unsynced);
         }
     }
 
     void discardReplayed() throws IOException {
-        while (!replayed.isEmpty()) {
-            var file = replayed.get(0);
-            free(file, SegmentFormat.segment(file.name()).orElseThrow());
-            replayed.remove(0);
+        while (!replayedFiles.isEmpty()) {
+            var file = replayedFiles.get(0);
+            free(file, SegmentFormat.parseSegmentNumber(file.name()).orElseThrow());
+            replayedFiles.remove(0);
         }
     }
 
@@ -184,37 +193,46 @@ final class LogSegments {
     }
 
     /**
-     * Renames the file to a spare, which replay ignores, or deletes it. The directory is not fsynced: if a crash undoes
-     * the change, replay merely reads the segment again.
+     * Removes a segment from the {@link Inventory}, and then deletes its file or renames it to a spare, which replay
+     * ignores. The directory is not fsynced: if a crash undoes the change, replay merely reads the segment again.
      */
-    private void free(File file, long number) throws IOException {
-        if (!Assertion.NEEDED_SEGMENTS_ARE_KEPT.check(!isNeeded.test(number), "segment %s is not flushed", number)) {
+    private void free(LogFile file, long number) throws IOException {
+        if (!Assertion.NEEDED_SEGMENTS_ARE_KEPT.check(
+                !isSegmentInUse.test(number), "segment %s is not flushed", number)) {
             return; // The file stays, so that the next start replays it.
         }
-        var needed = needed();
-        needed.remove(path(directory, file.name()));
-        inventory.replace(directory, needed);
-        if (spares.size() < settings.spareSegments()
-                && bytesOnDisk() <= settings.totalSpace()
-                && file.length() > settings.segmentSize() / 2
-                && file.length() <= settings.segmentSize()) {
-            var spare = new File(SegmentFormat.spareName(number), file.length());
+        var neededSegments = neededSegments();
+        neededSegments.remove(path(directory, file.name()));
+        inventory.replace(directory, neededSegments);
+        if (shouldKeepAsSpare(file)) {
+            var spare = new LogFile(SegmentFormat.spareName(number), file.length());
             disk.rename(path(directory, file.name()), path(directory, spare.name()));
             spares.add(spare);
-            observer.segmentDiscarded(number, file.name(), true);
+            observer.onSegmentDiscarded(number, file.name(), /* isKept= */ true);
         } else {
             disk.delete(path(directory, file.name()));
-            observer.segmentDiscarded(number, file.name(), false);
+            observer.onSegmentDiscarded(number, file.name(), /* isKept= */ false);
         }
     }
 
+    private boolean shouldKeepAsSpare(LogFile file) {
+        boolean hasRoom = spares.size() < settings.spareSegments() && bytesOnDisk() <= settings.totalSpace();
+        boolean hasUsefulSize = file.length() > settings.segmentSize() / 2 && file.length() <= settings.segmentSize();
+        return hasRoom && hasUsefulSize;
+    }
+
     /** Returns the numbers of the segments that a restart must find, by path. */
-    private SortedMap<String, Long> needed() {
-        var needed = new TreeMap<String, Long>();
-        replayed.forEach(file -> needed.put(
-                path(directory, file.name()), SegmentFormat.segment(file.name()).orElseThrow()));
-        live.forEach(segment -> needed.put(path(directory, SegmentFormat.name(segment.number())), segment.number()));
-        return needed;
+    private SortedMap<String, Long> neededSegments() {
+        var neededSegments = new TreeMap<String, Long>();
+        for (var file : replayedFiles) {
+            neededSegments.put(
+                    path(directory, file.name()),
+                    SegmentFormat.parseSegmentNumber(file.name()).orElseThrow());
+        }
+        for (var segment : liveSegments) {
+            neededSegments.put(path(directory, SegmentFormat.fileName(segment.number())), segment.number());
+        }
+        return neededSegments;
     }
 
     Inventory inventory() {
@@ -222,26 +240,26 @@ final class LogSegments {
     }
 
     LogUsage usage() {
-        return new LogUsage(bytesOnDisk(), live.size() + replayed.size());
+        return new LogUsage(bytesOnDisk(), liveSegments.size() + replayedFiles.size());
     }
 
     private long bytesOnDisk() {
-        return bytesInUse() + spares.stream().mapToLong(File::length).sum();
+        return bytesInUse() + spares.stream().mapToLong(LogFile::length).sum();
     }
 
     private long bytesInUse() {
-        return live.stream().mapToLong(Segment::length).sum()
-                + replayed.stream().mapToLong(File::length).sum();
+        return liveSegments.stream().mapToLong(Segment::length).sum()
+                + replayedFiles.stream().mapToLong(LogFile::length).sum();
     }
 
     /**
-     * Returns the end of the oldest segments that must be freed to meet the total space limit, or empty if none must
-     * be.
+     * Returns the position up to which the oldest segments must be freed to meet the total space limit. Returns empty if
+     * the log is within the limit, or has no complete segment to free.
      */
     Optional<CommitLogPosition> overflow() {
         long excess = bytesInUse() - settings.totalSpace();
         Optional<CommitLogPosition> end = Optional.empty();
-        for (var segment : live) {
+        for (var segment : liveSegments) {
             if (excess <= 0 || !segment.isComplete()) {
                 break;
             }
@@ -253,7 +271,7 @@ final class LogSegments {
 
     List<TableId> dirtyTables(CommitLogPosition upTo) {
         var tables = new TreeSet<TableId>();
-        for (var segment : live) {
+        for (var segment : liveSegments) {
             if (segment.number() <= upTo.segment()) {
                 tables.addAll(segment.dirtyTables());
             }
@@ -262,7 +280,7 @@ final class LogSegments {
     }
 
     void close() throws IOException {
-        for (var segment : live) {
+        for (var segment : liveSegments) {
             segment.close();
         }
     }

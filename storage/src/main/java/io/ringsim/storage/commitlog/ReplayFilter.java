@@ -10,5 +10,5 @@ public interface ReplayFilter {
     /**
      * Returns the log positions that the table has already flushed, or empty if the table is unknown or was dropped.
      */
-    Optional<FlushedPositions> flushed(TableId table);
+    Optional<FlushedPositions> flushedPositions(TableId table);
 }

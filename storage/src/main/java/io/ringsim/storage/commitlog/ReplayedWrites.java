@@ -31,21 +31,21 @@ final class ReplayedWrites {
         if (entry.hasRemaining()) {
             throw new MalformedException("the mutation is followed by " + entry.remaining() + " unexpected bytes");
         }
-        var wanted = new ArrayList<Mutation.Update>(mutation.updates().size());
+        var unflushed = new ArrayList<Mutation.Update>(mutation.updates().size());
         for (var update : mutation.updates()) {
-            var flushed = filter.flushed(update.table());
+            var flushed = filter.flushedPositions(update.table());
             if (flushed.isEmpty()) {
                 unknownTableUpdates++;
             } else if (flushed.get().contains(position)) {
                 alreadyFlushed++;
             } else {
-                wanted.add(update);
+                unflushed.add(update);
             }
         }
-        if (!wanted.isEmpty()) {
+        if (!unflushed.isEmpty()) {
             replayed++;
             handler.replay(
-                    wanted.size() == mutation.updates().size() ? mutation : new Mutation(mutation.key(), wanted),
+                    unflushed.size() == mutation.updates().size() ? mutation : new Mutation(mutation.key(), unflushed),
                     position);
         }
     }

@@ -10,14 +10,14 @@ final class Sections {
     /** The buffer size from which a direct buffer is worth its allocation cost. */
     private static final int DIRECT_BUFFER_THRESHOLD = 1 << 20;
 
-    private static final int MAX_POOLED = 2;
+    private static final int MAX_POOLED_BUFFERS = 2;
 
-    /** The size of an entry that fits in no used segment, and needs no room in a new one. */
+    /** Passed to {@link #createSuccessor} in place of an entry size, to start a new segment unconditionally. */
     static final int NEW_SEGMENT = -1;
 
     private final CommitLogSettings settings;
     private final LogSegments segments;
-    private final List<ByteBuffer> idle = new ArrayList<>();
+    private final List<ByteBuffer> pooledBuffers = new ArrayList<>();
 
     Sections(CommitLogSettings settings, LogSegments segments) {
         this.settings = settings;
@@ -26,52 +26,62 @@ final class Sections {
 
     /**
      * Returns the empty section that follows a sealed section: in the same segment, or in a new segment if the entry
-     * does not fit.
+     * does not fit. In the second case, the sealed section is marked as the last one of its segment.
      *
-     * @param entry the size of the entry that must fit, in bytes; 0 for no requirement
+     * @param entrySize the size of the entry that must fit, in bytes; 0 if no entry is waiting, or {@link #NEW_SEGMENT}
      */
-    Section after(Section full, int entry) throws IOException {
-        int base = full.end();
-        if (full.segment().isPresent()
-                && entry != NEW_SEGMENT
-                && (entry == 0 || Section.overhead(base) + entry <= room(base))) {
-            return section(full.segment().get(), base, entry);
+    Section createSuccessor(Section full, int entrySize) throws IOException {
+        int segmentOffset = full.end();
+        if (full.segment().isPresent() && fitsInSegment(segmentOffset, entrySize)) {
+            return createSection(full.segment().get(), segmentOffset, entrySize);
         }
-        var next = section(segments.create(), 0, Math.max(0, entry));
-        full.closesSegment();
+        var next = createSection(segments.create(), /* segmentOffset= */ 0, Math.max(0, entrySize));
+        full.markClosing();
         return next;
     }
 
-    private int room(int base) {
-        return settings.segmentSize() - SegmentFormat.MARKER - base;
-    }
-
-    private Section section(Segment segment, int base, int entry) {
-        var buffer = buffer(Section.overhead(base) + entry);
-        return Section.in(segment, base, buffer, Math.min(buffer.capacity() - SegmentFormat.MARKER, room(base)));
-    }
-
-    /** Returns a buffer with room for at least {@code needed} bytes plus one marker. */
-    private ByteBuffer buffer(int needed) {
-        if (needed > settings.bufferSize()) {
-            return ByteBuffer.allocate(needed + SegmentFormat.MARKER);
+    private boolean fitsInSegment(int segmentOffset, int entrySize) {
+        if (entrySize == NEW_SEGMENT) {
+            return false;
         }
-        if (!idle.isEmpty()) {
-            return idle.remove(0);
+        return entrySize == 0 || Section.overhead(segmentOffset) + entrySize <= remainingBytes(segmentOffset);
+    }
+
+    /** Returns the bytes of a segment from the offset on, without the space of its end marker. */
+    private int remainingBytes(int segmentOffset) {
+        return settings.segmentSize() - SegmentFormat.MARKER_BYTES - segmentOffset;
+    }
+
+    private Section createSection(Segment segment, int segmentOffset, int entrySize) {
+        var buffer = acquireBuffer(Section.overhead(segmentOffset) + entrySize);
+        return Section.create(
+                segment,
+                segmentOffset,
+                buffer,
+                Math.min(buffer.capacity() - SegmentFormat.MARKER_BYTES, remainingBytes(segmentOffset)));
+    }
+
+    /** Returns a buffer with room for at least {@code neededBytes} bytes plus one marker. */
+    private ByteBuffer acquireBuffer(int neededBytes) {
+        if (neededBytes > settings.bufferSize()) {
+            return ByteBuffer.allocate(neededBytes + SegmentFormat.MARKER_BYTES);
+        }
+        if (!pooledBuffers.isEmpty()) {
+            return pooledBuffers.remove(0);
         }
         return settings.bufferSize() >= DIRECT_BUFFER_THRESHOLD
-                ? ByteBuffer.allocateDirect(usualSize())
-                : ByteBuffer.allocate(usualSize());
+                ? ByteBuffer.allocateDirect(pooledBufferSize())
+                : ByteBuffer.allocate(pooledBufferSize());
     }
 
-    private int usualSize() {
-        return settings.bufferSize() + SegmentFormat.MARKER;
+    private int pooledBufferSize() {
+        return settings.bufferSize() + SegmentFormat.MARKER_BYTES;
     }
 
     /** Returns the buffer of a written section to the pool. */
     void recycle(Section written) {
-        if (written.buffer().capacity() == usualSize() && idle.size() < MAX_POOLED) {
-            idle.add(written.buffer());
+        if (written.buffer().capacity() == pooledBufferSize() && pooledBuffers.size() < MAX_POOLED_BUFFERS) {
+            pooledBuffers.add(written.buffer());
         }
     }
 }

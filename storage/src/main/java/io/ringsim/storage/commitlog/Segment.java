@@ -15,14 +15,14 @@ final class Segment {
     private static final ByteBuffer ZEROS = ByteBuffer.allocateDirect(1 << 16).asReadOnlyBuffer();
 
     /** For each table, the end offsets of its first entry (high 32 bits) and its last entry (low 32 bits). */
-    private final ConcurrentMap<TableId, AtomicLong> dirty = new ConcurrentHashMap<>();
+    private final ConcurrentMap<TableId, AtomicLong> dirtyIntervals = new ConcurrentHashMap<>();
 
-    private final ConcurrentMap<TableId, FlushedPositions> clean = new ConcurrentHashMap<>();
+    private final ConcurrentMap<TableId, FlushedPositions> flushedPositions = new ConcurrentHashMap<>();
     private final long number;
     private final int salt;
     private final DiskFile file;
     private long length;
-    private boolean complete;
+    private boolean isComplete;
 
     /** Creates a segment in a file whose current size is {@code length} bytes. */
     Segment(long number, DiskFile file, long length) {
@@ -62,63 +62,72 @@ final class Segment {
     }
 
     void force() throws IOException {
-        file.force(false);
+        file.force(/* metadata= */ false);
     }
 
     /** Marks the segment as complete: no more sections will be written to it. */
-    void complete() {
-        complete = true;
+    void markComplete() {
+        isComplete = true;
     }
 
     boolean isComplete() {
-        return complete;
+        return isComplete;
     }
 
     void close() throws IOException {
         file.close();
     }
 
+    /** Records that the table has an entry that ends at the offset. Thread-safe. */
     void markDirty(TableId table, int end) {
-        var interval = dirty.get(table);
+        var interval = dirtyIntervals.get(table);
         if (interval == null) {
-            interval = dirty.computeIfAbsent(table, first -> new AtomicLong((long) end << Integer.SIZE | end));
+            interval = dirtyIntervals.computeIfAbsent(table, any -> new AtomicLong(packInterval(end, end)));
         }
         while (true) {
-            long seen = interval.get();
-            long wider = (long) Math.min(first(seen), end) << Integer.SIZE | Math.max(last(seen), end);
-            if (wider == seen || interval.compareAndSet(seen, wider)) {
+            long current = interval.get();
+            long wider = packInterval(Math.min(firstEnd(current), end), Math.max(lastEnd(current), end));
+            if (wider == current || interval.compareAndSet(current, wider)) {
                 return;
             }
         }
     }
 
+    /** Records that the table's mutations in the interval ({@code after}, {@code upTo}] have been flushed. */
     void markClean(TableId table, CommitLogPosition after, CommitLogPosition upTo) {
-        if (dirty.containsKey(table)) {
-            clean.merge(table, FlushedPositions.NOTHING.and(after, upTo), FlushedPositions::and);
+        if (dirtyIntervals.containsKey(table)) {
+            flushedPositions.merge(table, FlushedPositions.NOTHING.union(after, upTo), FlushedPositions::union);
         }
     }
 
     /** Returns true if the segment is complete and all its mutations have been flushed. */
     boolean isClean() {
-        return complete && dirty.keySet().stream().noneMatch(this::isDirty);
+        return isComplete && dirtyIntervals.keySet().stream().noneMatch(this::isDirty);
     }
 
     /** Returns the tables with unflushed mutations in this segment, sorted. */
     List<TableId> dirtyTables() {
-        return dirty.keySet().stream().filter(this::isDirty).sorted().toList();
+        return dirtyIntervals.keySet().stream().filter(this::isDirty).sorted().toList();
     }
 
     private boolean isDirty(TableId table) {
-        long interval = dirty.getOrDefault(table, new AtomicLong()).get();
-        return !clean.getOrDefault(table, FlushedPositions.NOTHING)
-                .covers(new CommitLogPosition(number, first(interval)), new CommitLogPosition(number, last(interval)));
+        long interval = dirtyIntervals.getOrDefault(table, new AtomicLong()).get();
+        return !flushedPositions
+                .getOrDefault(table, FlushedPositions.NOTHING)
+                .covers(
+                        new CommitLogPosition(number, firstEnd(interval)),
+                        new CommitLogPosition(number, lastEnd(interval)));
     }
 
-    private static int first(long interval) {
+    private static long packInterval(int firstEnd, int lastEnd) {
+        return (long) firstEnd << Integer.SIZE | lastEnd;
+    }
+
+    private static int firstEnd(long interval) {
         return (int) (interval >>> Integer.SIZE);
     }
 
-    private static int last(long interval) {
+    private static int lastEnd(long interval) {
         return (int) interval;
     }
 }

@@ -26,16 +26,21 @@ import java.util.zip.CRC32C;
  */
 final class SegmentFormat {
     static final int VERSION = 1;
-    static final int HEADER = 28;
-    static final int MARKER = 20;
+    static final int HEADER_BYTES = 28;
+    static final int MARKER_BYTES = 20;
     static final int ENTRY_OVERHEAD = 12;
 
     /** The size of a segment with a single entry, excluding the mutation. */
-    static final int SEGMENT_OVERHEAD = HEADER + MARKER + ENTRY_OVERHEAD + MARKER;
+    static final int SEGMENT_OVERHEAD = HEADER_BYTES + MARKER_BYTES + ENTRY_OVERHEAD + MARKER_BYTES;
 
     private static final int MAGIC = 0x5253_434C;
-    private static final int MARKER_CRC_OFFSET = MARKER - Integer.BYTES;
-    private static final int HEADER_CRC_OFFSET = HEADER - Integer.BYTES;
+    private static final int MARKER_SEGMENT_OFFSET = 4;
+    private static final int MARKER_POSITION_OFFSET = 12;
+    private static final int MARKER_CRC_OFFSET = MARKER_BYTES - Integer.BYTES;
+    private static final int HEADER_VERSION_OFFSET = 4;
+    private static final int HEADER_SEGMENT_OFFSET = 8;
+    private static final int HEADER_GENERATION_OFFSET = 16;
+    private static final int HEADER_CRC_OFFSET = HEADER_BYTES - Integer.BYTES;
     private static final Pattern NAME = Pattern.compile("(CommitLog|Spare)-(\\d{1,18})\\.log");
 
     /** A section marker whose checksum has been verified. */
@@ -46,7 +51,7 @@ final class SegmentFormat {
 
     private SegmentFormat() {}
 
-    static String name(long segment) {
+    static String fileName(long segment) {
         var digits = Long.toString(segment);
         return "CommitLog-" + "0".repeat(Math.max(0, 16 - digits.length())) + digits + ".log";
     }
@@ -57,15 +62,15 @@ final class SegmentFormat {
     }
 
     /** Parses the segment number from a file name. Returns empty for spares and other files. */
-    static Optional<Long> segment(String name) {
-        return number(name, "CommitLog");
+    static Optional<Long> parseSegmentNumber(String name) {
+        return parseNumber(name, "CommitLog");
     }
 
-    static Optional<Long> spare(String name) {
-        return number(name, "Spare");
+    static Optional<Long> parseSpareNumber(String name) {
+        return parseNumber(name, "Spare");
     }
 
-    private static Optional<Long> number(String name, String kind) {
+    private static Optional<Long> parseNumber(String name, String kind) {
         var matcher = NAME.matcher(name);
         return matcher.matches() && matcher.group(1).equals(kind)
                 ? Optional.of(Long.parseLong(matcher.group(2)))
@@ -80,43 +85,54 @@ final class SegmentFormat {
     }
 
     static void putHeader(ByteBuffer to, long segment, long generation) {
-        to.putInt(0, MAGIC).putInt(4, VERSION).putLong(8, segment).putLong(16, generation);
+        to.putInt(0, MAGIC);
+        to.putInt(HEADER_VERSION_OFFSET, VERSION);
+        to.putLong(HEADER_SEGMENT_OFFSET, segment);
+        to.putLong(HEADER_GENERATION_OFFSET, generation);
         to.putInt(HEADER_CRC_OFFSET, crc(to, 0, HEADER_CRC_OFFSET) ^ salt(segment));
     }
 
     /** Returns the header at the start of the buffer, or empty if it is invalid. */
-    static Optional<Header> header(ByteBuffer from) {
-        if (from.limit() < HEADER || from.getInt(0) != MAGIC) {
+    static Optional<Header> readHeader(ByteBuffer from) {
+        if (from.limit() < HEADER_BYTES || from.getInt(0) != MAGIC) {
             return Optional.empty();
         }
-        long segment = from.getLong(8);
-        if (from.getInt(4) != VERSION) {
-            return Optional.of(new Header(from.getInt(4), 0, 0));
+        int version = from.getInt(HEADER_VERSION_OFFSET);
+        if (version != VERSION) {
+            return Optional.of(new Header(version, /* segment= */ 0, /* generation= */ 0));
         }
-        return from.getInt(HEADER_CRC_OFFSET) == (crc(from, 0, HEADER_CRC_OFFSET) ^ salt(segment))
-                ? Optional.of(new Header(VERSION, segment, from.getLong(16)))
+        long segment = from.getLong(HEADER_SEGMENT_OFFSET);
+        boolean isIntact = from.getInt(HEADER_CRC_OFFSET) == (crc(from, 0, HEADER_CRC_OFFSET) ^ salt(segment));
+        return isIntact
+                ? Optional.of(new Header(VERSION, segment, from.getLong(HEADER_GENERATION_OFFSET)))
                 : Optional.empty();
     }
 
     /** Writes a marker at {@code index} in the buffer; {@code offset} is the marker's offset in the segment. */
     static void putMarker(ByteBuffer to, int index, int offset, Marker marker, int salt) {
         to.putInt(index, marker.next());
-        to.putLong(index + 4, marker.durable().segment());
-        to.putInt(index + 12, marker.durable().offset());
+        to.putLong(index + MARKER_SEGMENT_OFFSET, marker.durable().segment());
+        to.putInt(index + MARKER_POSITION_OFFSET, marker.durable().offset());
         to.putInt(index + MARKER_CRC_OFFSET, markerCrc(to, index, offset) ^ salt);
     }
 
-    /** Returns the marker at the offset, or empty if it is invalid or its section ends after {@code max}. */
-    static Optional<Marker> marker(ByteBuffer from, int offset, int max, int salt) {
-        if (offset > from.limit() - MARKER) {
+    /** Returns the marker at the offset, or empty if it is invalid or its section ends after {@code maxSectionEnd}. */
+    static Optional<Marker> readMarker(ByteBuffer from, int offset, int maxSectionEnd, int salt) {
+        if (offset > from.limit() - MARKER_BYTES) {
             return Optional.empty();
         }
         int next = from.getInt(offset);
-        boolean plausible = next == offset || (next >= offset + MARKER && next <= max);
-        return plausible && from.getInt(offset + MARKER_CRC_OFFSET) == (markerCrc(from, offset, offset) ^ salt)
-                ? Optional.of(
-                        new Marker(next, new CommitLogPosition(from.getLong(offset + 4), from.getInt(offset + 12))))
-                : Optional.empty();
+        boolean isEndMarker = next == offset;
+        boolean isNextInBounds = next >= offset + MARKER_BYTES && next <= maxSectionEnd;
+        if (!isEndMarker && !isNextInBounds) {
+            return Optional.empty();
+        }
+        if (from.getInt(offset + MARKER_CRC_OFFSET) != (markerCrc(from, offset, offset) ^ salt)) {
+            return Optional.empty();
+        }
+        var durable = new CommitLogPosition(
+                from.getLong(offset + MARKER_SEGMENT_OFFSET), from.getInt(offset + MARKER_POSITION_OFFSET));
+        return Optional.of(new Marker(next, durable));
     }
 
     private static int markerCrc(ByteBuffer buffer, int index, int offset) {

@@ -18,8 +18,8 @@ final class SpinThenParkLock extends ReentrantLock {
      * has done the work.
      */
     boolean lockUnless(BooleanSupplier isDone) {
-        for (int tried = 0; !isDone.getAsBoolean(); tried++) {
-            if (tried == MAX_SPINS) {
+        for (int spins = 0; !isDone.getAsBoolean(); spins++) {
+            if (spins == MAX_SPINS) {
                 lock();
             } else if (!tryLock()) {
                 Thread.onSpinWait();

@@ -8,33 +8,34 @@ import java.util.concurrent.atomic.AtomicBoolean;
 /** The segments with writes that have not been fsynced. Not thread-safe, except for {@link #pollSyncDue}. */
 final class UnsyncedSegments {
     private final Set<Segment> segments = new LinkedHashSet<>();
-    private final long threshold;
+    private final long thresholdBytes;
     private final AtomicBoolean syncDue = new AtomicBoolean();
     private long bytes;
 
     /**
      * Creates an empty set.
      *
-     * @param threshold the number of unsynced bytes that triggers a background fsync, which keeps a later sync short
+     * @param thresholdBytes the number of unsynced bytes that triggers a background fsync, which keeps a later sync short
      */
-    UnsyncedSegments(long threshold) {
-        this.threshold = threshold;
+    UnsyncedSegments(long thresholdBytes) {
+        this.thresholdBytes = thresholdBytes;
     }
 
-    /** Records a section that has just been written. */
-    void add(Section written) {
-        if (written.segment().isEmpty()) {
+    /** Records a section that has just been written. If it is the last of its segment, marks the segment as complete. */
+    void add(Section section) {
+        if (section.segment().isEmpty()) {
             return;
         }
-        var segment = written.segment().get();
+        var segment = section.segment().get();
         segments.add(segment);
-        if (written.isClosing()) {
-            segment.complete();
+        if (section.isClosing()) {
+            segment.markComplete();
         }
-        if (bytes < threshold && bytes + written.length() >= threshold) {
+        boolean crossesThreshold = bytes < thresholdBytes && bytes + section.length() >= thresholdBytes;
+        if (crossesThreshold) {
             syncDue.set(true);
         }
-        bytes += written.length();
+        bytes += section.length();
     }
 
     /**
@@ -46,11 +47,11 @@ final class UnsyncedSegments {
 
     /** Removes and returns all segments, which the caller then fsyncs. */
     List<Segment> take() {
-        var taken = List.copyOf(segments);
+        var unsynced = List.copyOf(segments);
         segments.clear();
         bytes = 0;
         syncDue.set(false);
-        return taken;
+        return unsynced;
     }
 
     boolean contains(Segment segment) {

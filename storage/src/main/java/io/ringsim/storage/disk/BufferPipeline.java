@@ -5,6 +5,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,7 +17,7 @@ public final class BufferPipeline {
     /** The consumer of filled buffers. */
     @FunctionalInterface
     public interface BufferConsumer {
-        void consume(ByteBuffer full) throws IOException;
+        void consume(ByteBuffer buffer) throws IOException;
     }
 
     /** The number of buffers that may be queued; enough to absorb a short delay on either side. */
@@ -28,10 +29,10 @@ public final class BufferPipeline {
 
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition consumed = lock.newCondition();
-    private final ArrayDeque<ByteBuffer> waiting = new ArrayDeque<>();
-    private final ArrayDeque<ByteBuffer> empty = new ArrayDeque<>();
-    private boolean taskScheduled;
-    private boolean busy;
+    private final ArrayDeque<ByteBuffer> queued = new ArrayDeque<>();
+    private final ArrayDeque<ByteBuffer> recycledBuffers = new ArrayDeque<>();
+    private boolean isTaskScheduled;
+    private boolean isConsuming;
     private @Nullable IOException failure;
 
     public BufferPipeline(WriteBehind background, BufferConsumer consumer) {
@@ -45,30 +46,31 @@ public final class BufferPipeline {
      *
      * @throws IOException if the consumer failed on this buffer or an earlier one
      */
-    public void submit(ByteBuffer full) throws IOException {
-        if (enqueueAndCheckSchedule(full)) {
+    public void submit(ByteBuffer buffer) throws IOException {
+        if (enqueue(buffer)) {
             background.submit(this::drainInBackground);
         }
-        awaitConsumed(maxQueued, false);
+        consumeWhile(() -> queued.size() > maxQueued);
     }
 
-    private boolean enqueueAndCheckSchedule(ByteBuffer full) {
+    /** Queues a buffer. Returns true if the caller must submit a background task to consume it. */
+    private boolean enqueue(ByteBuffer buffer) {
         lock.lock();
         try {
-            waiting.add(full);
-            boolean due = maxQueued > 0 && !taskScheduled;
-            taskScheduled |= due;
-            return due;
+            queued.add(buffer);
+            boolean needsTask = maxQueued > 0 && !isTaskScheduled;
+            isTaskScheduled |= needsTask;
+            return needsTask;
         } finally {
             lock.unlock();
         }
     }
 
     /** Returns an empty buffer of at least the given size, reusing a consumed buffer if possible. */
-    public ByteBuffer empty(int size) {
+    public ByteBuffer acquireBuffer(int size) {
         lock.lock();
         try {
-            var recycled = empty.poll();
+            var recycled = recycledBuffers.poll();
             return recycled != null && recycled.capacity() >= size ? recycled.clear() : ByteBuffer.allocate(size);
         } finally {
             lock.unlock();
@@ -77,7 +79,7 @@ public final class BufferPipeline {
 
     /** Blocks until all queued buffers have been consumed. */
     public void finish() throws IOException {
-        awaitConsumed(0, true);
+        consumeWhile(() -> !queued.isEmpty() || isConsuming);
     }
 
     /** Discards the queued buffers, and waits for the consumer to finish its current buffer. */
@@ -85,7 +87,7 @@ public final class BufferPipeline {
         lock.lock();
         try {
             fail(new IOException("the writer was closed"));
-            while (busy) {
+            while (isConsuming) {
                 consumed.awaitUninterruptibly();
             }
         } finally {
@@ -93,11 +95,12 @@ public final class BufferPipeline {
         }
     }
 
-    private void awaitConsumed(int mayWait, boolean idle) throws IOException {
+    /** Consumes buffers, or waits for the thread that does, while the condition holds. The condition runs under the lock. */
+    private void consumeWhile(BooleanSupplier condition) throws IOException {
         lock.lock();
         try {
-            while (waiting.size() > mayWait || (idle && busy)) {
-                if (busy) {
+            while (condition.getAsBoolean()) {
+                if (isConsuming) {
                     consumed.awaitUninterruptibly();
                 } else {
                     consumeOne();
@@ -114,8 +117,8 @@ public final class BufferPipeline {
     private void drainInBackground() {
         lock.lock();
         try {
-            taskScheduled = false;
-            while (!busy && !waiting.isEmpty()) {
+            isTaskScheduled = false;
+            while (!isConsuming && !queued.isEmpty()) {
                 consumeOne();
             }
         } finally {
@@ -125,33 +128,33 @@ public final class BufferPipeline {
 
     /** Consumes the oldest queued buffer. The caller holds the lock, which is released while the consumer runs. */
     private void consumeOne() {
-        var full = waiting.remove();
-        busy = true;
-        boolean done = false;
-        IOException refused = null;
+        var buffer = queued.remove();
+        isConsuming = true;
+        boolean isConsumed = false;
+        IOException consumerFailure = null;
         lock.unlock();
         try {
-            consumer.consume(full);
-            done = true;
-        } catch (IOException failed) {
-            refused = failed;
+            consumer.consume(buffer);
+            isConsumed = true;
+        } catch (IOException cause) {
+            consumerFailure = cause;
         } finally {
             lock.lock();
-            busy = false;
-            empty.add(full);
-            if (!done) {
-                fail(
-                        refused == null
-                                ? new IOException(
-                                        "internal error: a buffer was not written because of an unexpected exception")
-                                : refused);
+            isConsuming = false;
+            recycledBuffers.add(buffer);
+            if (consumerFailure != null) {
+                fail(consumerFailure);
+            } else if (!isConsumed) {
+                fail(new IOException("internal error: a buffer was not written because of an unexpected exception"));
             }
             consumed.signalAll();
         }
     }
 
     private void fail(IOException cause) {
-        failure = failure == null ? cause : failure;
-        waiting.clear();
+        if (failure == null) {
+            failure = cause;
+        }
+        queued.clear();
     }
 }

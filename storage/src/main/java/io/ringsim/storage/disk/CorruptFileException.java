@@ -4,7 +4,10 @@ import java.io.IOException;
 
 /** Thrown when a file is corrupt. The message gives the path, the offset, the problem and the remedy. */
 public final class CorruptFileException extends IOException {
-    /** The remedy for any corrupt file of a table. The table's directory cannot be restored from a snapshot, which has no manifest. */
+    /**
+     * The remedy for any corrupt file of a table. Copying the table's directory back from a snapshot does not work, because
+     * a snapshot does not contain the table's manifest.
+     */
     public static final String REBUILD_TABLE =
             "move the table's directory out of each data directory of the stopped node, start the node, and run ringsim admin repair or load-snapshot";
 

@@ -26,14 +26,14 @@ public interface DiskFile extends Closeable {
 
     /** Reads until the buffer is full, and throws {@link EOFException} if the file ends first. */
     default void readFully(ByteBuffer into, long position) throws IOException {
-        long at = position;
+        long offset = position;
         while (into.hasRemaining()) {
-            int read = read(into, at);
+            int read = read(into, offset);
             if (read < 0) {
                 throw new EOFException(path() + " ends at offset " + size() + ", but the read extends to offset "
-                        + (at + into.remaining()));
+                        + (offset + into.remaining()));
             }
-            at += read;
+            offset += read;
         }
     }
 

@@ -1,5 +1,6 @@
 package io.ringsim.storage.disk;
 
+import io.ringsim.runtime.disk.DiskPath;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.SortedMap;
@@ -11,21 +12,24 @@ import org.jspecify.annotations.Nullable;
  * The file that lists where a node keeps acknowledged data: its commit log segments, and the directories of its tables. A
  * deleted segment or directory leaves no other trace, so a host compares the disk with this list before it starts the node.
  *
- * <p>A path is listed only after it is durable, and is deleted only after it is no longer listed, so no crash causes a
- * difference. A host {@linkplain #create creates} the file; without it, a store keeps no list. Thread-safe.
+ * <p>A path is added to the list only after it is durable, and is deleted from the disk only after it has been removed
+ * from the list. A crash therefore never makes a listed path appear missing. A host {@linkplain #create creates} the file.
+ * If the file does not exist when a store opens, the store keeps no list. Thread-safe.
  */
 public final class Inventory {
     /** The name of the file in the node's directory. Each line has a version, which never decreases, and a path. */
     public static final String NAME = "inventory";
 
-    /** The inventory of a store that keeps none. */
-    private static final Inventory NONE = new Inventory(null, new TreeMap<>());
+    /** The instance for a disk without an inventory file. It ignores all changes. */
+    private static final Inventory NONE = new Inventory(/* disk= */ null, new TreeMap<>());
 
     private static final Pattern LINE = Pattern.compile("(\\d{1,18}) (.+)");
     private static final int MAX_BYTES = 16 << 20;
 
     private final @Nullable Disk disk;
+    /** The version of each path: the number of a segment, or the version of a table's manifest. */
     private SortedMap<String, Long> versions;
+    /** Whether the file has the {@link #versions}. False after a write that failed or did not fit on the disk. */
     private boolean isWritten = true;
 
     private Inventory(@Nullable Disk disk, SortedMap<String, Long> versions) {
@@ -43,7 +47,7 @@ public final class Inventory {
     /** Deletes the list, before the data is deleted on purpose or after its loss was accepted. */
     public static void delete(Disk disk) throws IOException {
         disk.delete(NAME);
-        disk.syncDirectory("");
+        disk.syncDirectory(DiskPath.ROOT);
     }
 
     /** Opens the list for the store that has locked the disk. */
@@ -55,8 +59,12 @@ public final class Inventory {
     public static SortedMap<String, Long> read(Disk disk) throws IOException {
         var versions = new TreeMap<String, Long>();
         if (disk.exists(NAME)) {
-            var text = new String(WholeFiles.read(disk, NAME, 0, MAX_BYTES, "delete it"), StandardCharsets.UTF_8);
-            LINE.matcher(text).results().forEach(line -> versions.put(line.group(2), Long.parseLong(line.group(1))));
+            var text = new String(
+                    WholeFiles.read(disk, NAME, /* minBytes= */ 0, MAX_BYTES, "delete it"), StandardCharsets.UTF_8);
+            var line = LINE.matcher(text);
+            while (line.find()) {
+                versions.put(line.group(2), Long.parseLong(line.group(1)));
+            }
         }
         return versions;
     }
@@ -66,17 +74,20 @@ public final class Inventory {
         if (disk == null) {
             return;
         }
-        var next = new TreeMap<>(versions);
-        next.keySet().removeIf(path -> path.startsWith(directory + "/"));
-        next.putAll(entries);
-        if (!isWritten || !next.equals(versions)) {
-            isWritten = false;
-            isWritten = write(disk, next);
-            versions = next;
+        var newVersions = new TreeMap<>(versions);
+        newVersions.keySet().removeIf(path -> path.startsWith(directory + "/"));
+        newVersions.putAll(entries);
+        if (!isWritten || !newVersions.equals(versions)) {
+            isWritten = false; // in case the write throws
+            isWritten = write(disk, newVersions);
+            versions = newVersions;
         }
     }
 
-    /** Returns false if the disk is full. The list is then deleted, because freeing a segment must need no space. */
+    /**
+     * Replaces the file and returns true. If the disk is full, deletes the file instead and returns false, because the
+     * commit log must be able to free a segment on a full disk.
+     */
     private static boolean write(Disk disk, SortedMap<String, Long> versions) throws IOException {
         var text = new StringBuilder();
         versions.forEach(

@@ -33,39 +33,39 @@ public final class MemoryDisk implements Disk {
         }
     }
 
-    private interface Work<T> {
+    private interface DiskOperation<T> {
         T run() throws IOException;
     }
 
-    private <T> T locked(Work<T> work) throws IOException {
+    private <T> T callLocked(DiskOperation<T> operation) throws IOException {
         synchronized (disk) {
-            return work.run();
+            return operation.run();
         }
     }
 
     @Override
     public DiskFile create(String path) throws IOException {
-        return locked(() -> new SynchronizedFile(disk.create(path)));
+        return callLocked(() -> new SynchronizedFile(disk.create(path)));
     }
 
     @Override
     public DiskFile open(String path) throws IOException {
-        return locked(() -> new SynchronizedFile(disk.open(path)));
+        return callLocked(() -> new SynchronizedFile(disk.open(path)));
     }
 
     @Override
     public DiskFile openRead(String path) throws IOException {
-        return locked(() -> new SynchronizedFile(disk.openRead(path)));
+        return callLocked(() -> new SynchronizedFile(disk.openRead(path)));
     }
 
     @Override
     public boolean exists(String path) throws IOException {
-        return locked(() -> disk.exists(path));
+        return callLocked(() -> disk.exists(path));
     }
 
     @Override
     public List<String> list(String directory) throws IOException {
-        return locked(() -> disk.list(directory));
+        return callLocked(() -> disk.list(directory));
     }
 
     @Override
@@ -98,12 +98,12 @@ public final class MemoryDisk implements Disk {
 
     @Override
     public long freeBytes() throws IOException {
-        return locked(disk::freeBytes);
+        return callLocked(disk::freeBytes);
     }
 
     @Override
     public Closeable lock() throws IOException {
-        var lock = locked(disk::lock);
+        var lock = callLocked(disk::lock);
         return () -> {
             synchronized (disk) {
                 lock.close();
@@ -126,17 +126,17 @@ public final class MemoryDisk implements Disk {
 
         @Override
         public long size() throws IOException {
-            return locked(file::size);
+            return callLocked(file::size);
         }
 
         @Override
         public int read(ByteBuffer into, long position) throws IOException {
-            return locked(() -> file.read(into, position));
+            return callLocked(() -> file.read(into, position));
         }
 
         @Override
         public ByteBuffer view(long position, int length) throws IOException {
-            return locked(() -> file.view(position, length));
+            return callLocked(() -> file.view(position, length));
         }
 
         @Override

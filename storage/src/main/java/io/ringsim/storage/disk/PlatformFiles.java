@@ -43,10 +43,13 @@ public final class PlatformFiles {
         Files.move(from, to, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
     }
 
-    /** Fsyncs a directory. Only checks that it exists on Windows, and on custom file systems that cannot open a directory. */
+    /**
+     * Fsyncs a directory. Windows and some custom file systems cannot open a directory. On those, this method only checks
+     * that the directory exists.
+     */
     public static void syncDirectory(Path directory) throws IOException {
         try (var channel = FileChannel.open(directory, StandardOpenOption.READ)) {
-            channel.force(true);
+            channel.force(/* metaData= */ true);
         } catch (FileSystemException cannotOpen) {
             boolean isSupported = directory.getFileSystem().equals(FileSystems.getDefault()) && !isWindows(directory);
             if (isSupported || !Files.isDirectory(directory)) {

@@ -49,19 +49,22 @@ public final class RealDisk implements Disk {
     public static final String LOCK = "lock";
 
     private static final int PID_BYTES = 20;
-    private static final String LOCKED_HERE =
+    private static final String LOCKED_BY_THIS_PROCESS =
             ": the data directory is already locked by this process; give each node its own directory";
     private static final Set<PosixFilePermission> PRIVATE_FILE = PosixFilePermissions.fromString("rw-------");
     private static final Set<PosixFilePermission> PRIVATE_DIRECTORY = PosixFilePermissions.fromString("rwx------");
 
-    /** The directories that this process has locked. On POSIX, closing a second channel of a file would release its lock. */
-    private static final Set<Path> LOCKED = ConcurrentHashMap.newKeySet();
+    /**
+     * The directories that this process has locked. A second attempt must fail without opening the lock file, because on
+     * POSIX, closing any channel of a file releases the lock that the process holds on it.
+     */
+    private static final Set<Path> LOCKED_DIRECTORIES = ConcurrentHashMap.newKeySet();
 
     private final Path root;
     private final SchemaNames schemaNames;
 
-    /** The {@link #fileKey} of the root while this instance holds its lock. */
-    private volatile Optional<String> lockedRoot = Optional.empty();
+    /** The device and inode of the root while this instance holds the lock, and empty at other times. */
+    private volatile Optional<String> lockedRootKey = Optional.empty();
 
     private RealDisk(Path root) {
         this.root = root;
@@ -73,8 +76,8 @@ public final class RealDisk implements Disk {
         var disk = of(root);
         try {
             makeDirectory(disk.root);
-        } catch (IOException failed) {
-            throw failure(root.toString(), failed);
+        } catch (IOException cause) {
+            throw translateFailure(root.toString(), cause);
         }
         return disk;
     }
@@ -88,11 +91,12 @@ public final class RealDisk implements Disk {
     public DiskFile create(String path) throws IOException {
         try {
             if (SchemaNames.isBelowData(path)) {
-                makeDirectory(resolve(SchemaNames.DATA)); // resolve() probes this directory
+                // SchemaNames needs the data directory to find out whether the file system ignores case.
+                makeDirectory(resolve(SchemaNames.DATA));
             }
-            return file(path, createChannel(resolve(path)));
-        } catch (IOException failed) {
-            throw failure(path, failed);
+            return wrap(path, createChannel(resolve(path)));
+        } catch (IOException cause) {
+            throw translateFailure(path, cause);
         }
     }
 
@@ -101,15 +105,11 @@ public final class RealDisk implements Disk {
      */
     private static FileChannel createChannel(Path file) throws IOException {
         try {
-            return newChannel(file);
+            return openPrivate(file, StandardOpenOption.CREATE_NEW);
         } catch (NoSuchFileException noDirectory) {
             makeDirectory(parent(file));
-            return newChannel(file);
+            return openPrivate(file, StandardOpenOption.CREATE_NEW);
         }
-    }
-
-    private static FileChannel newChannel(Path file) throws IOException {
-        return openPrivate(file, StandardOpenOption.CREATE_NEW);
     }
 
     private static FileChannel openPrivate(Path file, StandardOpenOption creation) throws IOException {
@@ -132,7 +132,9 @@ public final class RealDisk implements Disk {
     public void makePrivate() throws IOException {
         if (PlatformFiles.isPosix(root)) {
             var permissions = Files.getPosixFilePermissions(root);
-            if (!permissions.contains(PosixFilePermission.OTHERS_WRITE) && permissions.retainAll(PRIVATE_DIRECTORY)) {
+            boolean isShared = permissions.contains(PosixFilePermission.OTHERS_WRITE);
+            if (!isShared && !PRIVATE_DIRECTORY.containsAll(permissions)) {
+                permissions.retainAll(PRIVATE_DIRECTORY);
                 Files.setPosixFilePermissions(root, permissions);
             }
         }
@@ -154,14 +156,14 @@ public final class RealDisk implements Disk {
             if (Files.isDirectory(file)) {
                 throw new FileSystemException(path, null, "is a directory");
             }
-            return file(path, FileChannel.open(file, options));
-        } catch (IOException failed) {
-            throw failure(path, failed);
+            return wrap(path, FileChannel.open(file, options));
+        } catch (IOException cause) {
+            throw translateFailure(path, cause);
         }
     }
 
     /** Disables memory mapping on Windows, which cannot delete a mapped file until the map is garbage collected. */
-    private RealFile file(String path, FileChannel channel) {
+    private RealFile wrap(String path, FileChannel channel) {
         return new RealFile(path, channel, !PlatformFiles.isWindows(root));
     }
 
@@ -175,12 +177,12 @@ public final class RealDisk implements Disk {
         var names = new ArrayList<String>();
         try (var entries = Files.newDirectoryStream(resolve(directory))) {
             for (var entry : entries) {
-                names.add(schemaNames.listed(directory, fileName(entry)) + (Files.isDirectory(entry) ? "/" : ""));
+                names.add(schemaNames.listedName(directory, fileName(entry)) + (Files.isDirectory(entry) ? "/" : ""));
             }
-        } catch (NoSuchFileException none) {
+        } catch (NoSuchFileException missing) {
             return List.of();
-        } catch (IOException failed) {
-            throw failure(directory, failed);
+        } catch (IOException cause) {
+            throw translateFailure(directory, cause);
         }
         if (directory.equals(DiskPath.ROOT)) {
             names.remove(LOCK);
@@ -193,8 +195,8 @@ public final class RealDisk implements Disk {
     public void rename(String from, String to) throws IOException {
         try {
             PlatformFiles.replace(resolve(from), resolve(to));
-        } catch (IOException failed) {
-            throw failure(from, failed);
+        } catch (IOException cause) {
+            throw translateFailure(from, cause);
         }
     }
 
@@ -205,8 +207,8 @@ public final class RealDisk implements Disk {
             Files.createLink(resolve(link), resolve(existing));
         } catch (UnsupportedOperationException unsupported) {
             throw new IOException(link + ": the file system has no hard links", unsupported);
-        } catch (IOException failed) {
-            throw failure(link, failed);
+        } catch (IOException cause) {
+            throw translateFailure(link, cause);
         }
     }
 
@@ -214,8 +216,8 @@ public final class RealDisk implements Disk {
     public void delete(String path) throws IOException {
         try {
             Files.deleteIfExists(resolve(path));
-        } catch (IOException failed) {
-            throw failure(path, failed);
+        } catch (IOException cause) {
+            throw translateFailure(path, cause);
         }
     }
 
@@ -223,69 +225,71 @@ public final class RealDisk implements Disk {
     public void syncDirectory(String directory) throws IOException {
         try {
             PlatformFiles.syncDirectory(resolve(directory));
-        } catch (IOException failed) {
-            throw failure(directory, failed);
+        } catch (IOException cause) {
+            throw translateFailure(directory, cause);
         }
     }
 
+    /** {@inheritDoc} May request a garbage collection, to free the space that memory maps of closed files still hold. */
     @Override
     public long freeBytes() throws IOException {
         try {
             long free = Files.getFileStore(root).getUsableSpace();
             RealFile.unmapClosedFilesAbove(free);
             return free;
-        } catch (IOException failed) {
-            throw failure(root.toString(), failed);
+        } catch (IOException cause) {
+            throw translateFailure(root.toString(), cause);
         }
     }
 
     @Override
     public Closeable lock() throws IOException {
-        var directory = at(root).root.toRealPath();
-        if (!LOCKED.add(directory)) {
-            throw new IOException(root.resolve(LOCK) + LOCKED_HERE);
+        var directory = at(root).root.toRealPath(); // at() creates the directory if it is missing.
+        if (!LOCKED_DIRECTORIES.add(directory)) {
+            throw new IOException(root.resolve(LOCK) + LOCKED_BY_THIS_PROCESS);
         }
         try {
             schemaNames.check();
-            var channel = lockFile();
-            lockedRoot = fileKey();
+            var channel = acquireLockFile();
+            lockedRootKey = readRootKey();
             return () -> {
                 if (channel.isOpen()) {
-                    lockedRoot = Optional.empty();
+                    lockedRootKey = Optional.empty();
                     channel.close();
-                    LOCKED.remove(directory);
+                    LOCKED_DIRECTORIES.remove(directory);
                 }
             };
-        } catch (IOException failed) {
-            LOCKED.remove(directory);
-            throw failed;
+        } catch (IOException cause) {
+            LOCKED_DIRECTORIES.remove(directory);
+            throw cause;
         }
     }
 
-    private FileChannel lockFile() throws IOException {
+    /** Locks the lock file and writes the id of this process into it. Closing the returned channel releases the lock. */
+    private FileChannel acquireLockFile() throws IOException {
         var file = root.resolve(LOCK);
         FileChannel channel;
         try {
             channel = openPrivate(file, StandardOpenOption.CREATE);
-        } catch (IOException failed) {
-            throw failure(file.toString(), failed);
+        } catch (IOException cause) {
+            throw translateFailure(file.toString(), cause);
         }
         try {
             // The lock starts after the process id, because Windows forbids reading a locked region.
-            boolean taken = channel.tryLock(PID_BYTES, 1, false) == null;
-            if (!taken) {
+            boolean isAcquired = channel.tryLock(PID_BYTES, /* size= */ 1, /* shared= */ false) != null;
+            if (isAcquired) {
                 writeOwner(channel);
                 return channel;
             }
-        } catch (OverlappingFileLockException held) {
+        } catch (OverlappingFileLockException overlapping) {
             channel.close();
-            throw new IOException(file + LOCKED_HERE, held);
-        } catch (IOException failed) {
+            throw new IOException(file + LOCKED_BY_THIS_PROCESS, overlapping);
+        } catch (IOException cause) {
             channel.close();
-            throw failure(file.toString(), failed);
+            throw translateFailure(file.toString(), cause);
         }
         try (channel) {
-            throw new IOException(file + ": process " + owner(channel)
+            throw new IOException(file + ": process " + readOwner(channel)
                     + " has locked the data directory; stop that process, or use another directory");
         }
     }
@@ -294,30 +298,31 @@ public final class RealDisk implements Disk {
         try {
             channel.truncate(channel.write(StandardCharsets.US_ASCII.encode(
                     Long.toString(ProcessHandle.current().pid()))));
-        } catch (IOException failed) {
+        } catch (IOException cause) {
             // The id only improves an error message, and a host must start on a full disk.
-            if (!(failure(LOCK, failed) instanceof NoSpaceLeftException)) {
-                throw failed;
+            if (!(translateFailure(LOCK, cause) instanceof NoSpaceLeftException)) {
+                throw cause;
             }
         }
     }
 
-    private static String owner(FileChannel channel) throws IOException {
+    private static String readOwner(FileChannel channel) throws IOException {
         var pid = ByteBuffer.allocate(PID_BYTES);
         channel.read(pid, 0);
         return StandardCharsets.US_ASCII.decode(pid.flip()).toString();
     }
 
+    /** Returns the file that a path refers to. Throws if the root has been replaced since this instance locked it. */
     private Path resolve(String path) throws IOException {
-        var locked = lockedRoot;
-        if (locked.isPresent() && !locked.equals(fileKey())) {
+        var lockedKey = lockedRootKey;
+        if (lockedKey.isPresent() && !lockedKey.equals(readRootKey())) {
             throw new IOException(root + " was unmounted, moved or replaced while it was in use; put it back");
         }
-        return schemaNames.resolve(DiskPath.checked(path));
+        return schemaNames.resolve(DiskPath.requireValid(path));
     }
 
     /** Returns the device and inode of the root, or empty if it is missing. On Windows, all directories have one key. */
-    private Optional<String> fileKey() throws IOException {
+    private Optional<String> readRootKey() throws IOException {
         try {
             return Optional.of(String.valueOf(
                     Files.readAttributes(root, BasicFileAttributes.class).fileKey()));
@@ -330,8 +335,8 @@ public final class RealDisk implements Disk {
         if (Files.isDirectory(directory)) {
             return;
         }
-        var above = parent(directory);
-        makeDirectory(above);
+        var parentDirectory = parent(directory);
+        makeDirectory(parentDirectory);
         try {
             Files.createDirectory(directory, attributes(directory, PRIVATE_DIRECTORY));
         } catch (FileAlreadyExistsException exists) {
@@ -340,7 +345,7 @@ public final class RealDisk implements Disk {
                 throw exists;
             }
         }
-        PlatformFiles.syncDirectory(above);
+        PlatformFiles.syncDirectory(parentDirectory);
     }
 
     private static Path parent(Path file) throws IOException {
@@ -360,30 +365,31 @@ public final class RealDisk implements Disk {
      * Translates an I/O error into an exception that names the path. A full or read-only disk gets a specific exception
      * type.
      */
-    static IOException failure(String path, IOException cause) {
+    static IOException translateFailure(String path, IOException cause) {
         var message = String.valueOf(cause.getMessage()).toLowerCase(Locale.ROOT);
-        if (message.contains("no space left")
+        boolean isDiskFull = message.contains("no space left")
                 || message.contains("quota exceeded")
-                || message.contains("not enough space on the disk")) {
-            return caused(new NoSpaceLeftException(path), cause);
+                || message.contains("not enough space on the disk");
+        if (isDiskFull) {
+            return withCause(new NoSpaceLeftException(path), cause);
         }
         if (message.contains("read-only file system") || message.contains("write protected")) {
-            return caused(new ReadOnlyDiskException(path), cause);
+            return withCause(new ReadOnlyDiskException(path), cause);
         }
         if (cause instanceof NoSuchFileException) {
-            return caused(new NoSuchFileException(path, null, "no such file"), cause);
+            return withCause(new NoSuchFileException(path, null, "no such file"), cause);
         }
         if (cause instanceof FileAlreadyExistsException) {
-            return caused(new FileAlreadyExistsException(path, null, "file already exists"), cause);
+            return withCause(new FileAlreadyExistsException(path, null, "file already exists"), cause);
         }
         if (cause instanceof NotDirectoryException) {
-            return caused(
+            return withCause(
                     new FileSystemException(
                             cause.getMessage(), null, "this path, or one above it, is a file instead of a directory"),
                     cause);
         }
         if (cause instanceof DirectoryNotEmptyException) {
-            return caused(new FileSystemException(path, null, "the directory is not empty"), cause);
+            return withCause(new FileSystemException(path, null, "the directory is not empty"), cause);
         }
         if (cause instanceof ClosedByInterruptException) {
             return new IOException(
@@ -396,7 +402,7 @@ public final class RealDisk implements Disk {
         return cause.getMessage() == null ? cause.getClass().getSimpleName() : cause.getMessage();
     }
 
-    private static IOException caused(IOException failure, IOException cause) {
+    private static IOException withCause(IOException failure, IOException cause) {
         failure.initCause(cause);
         return failure;
     }

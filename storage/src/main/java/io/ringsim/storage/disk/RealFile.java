@@ -16,13 +16,16 @@ import java.util.concurrent.atomic.AtomicLong;
  * error in a mapped region surfaces as an {@link InternalError}. Without memory mapping, views are copies.
  */
 final class RealFile implements DiskFile {
-    private static final int WINDOW = 1 << 30;
+    private static final int WINDOW_BYTES = 1 << 30;
 
-    /** The JDK copies a write from the heap into a direct buffer of its size, which the thread then keeps. */
-    private static final int MAX_WRITE = 1 << 20;
+    /**
+     * The limit for one write call. The JDK copies a heap buffer into a direct buffer of the same size, and caches that
+     * direct buffer for the thread.
+     */
+    private static final int MAX_WRITE_BYTES = 1 << 20;
 
     /** The mapped bytes of the files that this process has closed since it last requested a garbage collection. */
-    private static final AtomicLong CLOSED_BYTES = new AtomicLong();
+    private static final AtomicLong CLOSED_MAPPED_BYTES = new AtomicLong();
 
     private final String path;
     private final FileChannel channel;
@@ -44,8 +47,8 @@ final class RealFile implements DiskFile {
     public long size() throws IOException {
         try {
             return channel.size();
-        } catch (IOException failed) {
-            throw RealDisk.failure(path, failed);
+        } catch (IOException cause) {
+            throw RealDisk.translateFailure(path, cause);
         }
     }
 
@@ -53,31 +56,36 @@ final class RealFile implements DiskFile {
     public int read(ByteBuffer into, long position) throws IOException {
         try {
             return channel.read(into, position);
-        } catch (IOException failed) {
-            throw RealDisk.failure(path, failed);
+        } catch (IOException cause) {
+            throw RealDisk.translateFailure(path, cause);
         }
     }
 
     @Override
     public ByteBuffer view(long position, int length) throws IOException {
-        int index = (int) (position / WINDOW);
-        int within = (int) (position % WINDOW);
-        if (!mayMap || within + (long) length > WINDOW) {
+        int index = (int) (position / WINDOW_BYTES);
+        int offsetInWindow = (int) (position % WINDOW_BYTES);
+        boolean spansTwoWindows = offsetInWindow + (long) length > WINDOW_BYTES;
+        if (!mayMap || spansTwoWindows) {
             return copy(position, length);
         }
         var mapped = windows;
-        if (index >= mapped.size() || within + length > mapped.get(index).capacity()) {
+        if (!isMappedUpTo(mapped, index, offsetInWindow + length)) {
             try {
-                mapped = map();
+                mapped = mapWholeFile();
             } catch (UnsupportedOperationException cannotMap) {
                 return copy(position, length);
             }
         }
-        if (index >= mapped.size() || within + length > mapped.get(index).capacity()) {
+        if (!isMappedUpTo(mapped, index, offsetInWindow + length)) {
             throw new EOFException(
                     path + " ends at offset " + size() + ", but the read extends to offset " + (position + length));
         }
-        return mapped.get(index).slice(within, length);
+        return mapped.get(index).slice(offsetInWindow, length);
+    }
+
+    private static boolean isMappedUpTo(List<MappedByteBuffer> windows, int index, int endInWindow) {
+        return index < windows.size() && endInWindow <= windows.get(index).capacity();
     }
 
     private ByteBuffer copy(long position, int length) throws IOException {
@@ -86,18 +94,18 @@ final class RealFile implements DiskFile {
         return copy.flip().asReadOnlyBuffer();
     }
 
-    private synchronized List<MappedByteBuffer> map() throws IOException {
+    private synchronized List<MappedByteBuffer> mapWholeFile() throws IOException {
         var mapped = new ArrayList<MappedByteBuffer>();
         try {
             long size = channel.size();
-            for (long from = 0; from < size; from += WINDOW) {
+            for (long from = 0; from < size; from += WINDOW_BYTES) {
                 int index = mapped.size();
-                int length = (int) Math.min(WINDOW, size - from);
+                int length = (int) Math.min(WINDOW_BYTES, size - from);
                 boolean isMapped = index < windows.size() && windows.get(index).capacity() == length;
                 mapped.add(isMapped ? windows.get(index) : channel.map(FileChannel.MapMode.READ_ONLY, from, length));
             }
-        } catch (IOException failed) {
-            throw RealDisk.failure(path, failed);
+        } catch (IOException cause) {
+            throw RealDisk.translateFailure(path, cause);
         }
         windows = List.copyOf(mapped);
         return windows;
@@ -112,14 +120,15 @@ final class RealFile implements DiskFile {
     @Override
     public void write(ByteBuffer from, long position) throws IOException {
         try {
-            long at = position;
+            long offset = position;
             while (from.hasRemaining()) {
-                int written = channel.write(from.slice(from.position(), Math.min(from.remaining(), MAX_WRITE)), at);
+                int written =
+                        channel.write(from.slice(from.position(), Math.min(from.remaining(), MAX_WRITE_BYTES)), offset);
                 from.position(from.position() + written);
-                at += written;
+                offset += written;
             }
-        } catch (IOException failed) {
-            throw RealDisk.failure(path, failed);
+        } catch (IOException cause) {
+            throw RealDisk.translateFailure(path, cause);
         }
     }
 
@@ -127,19 +136,19 @@ final class RealFile implements DiskFile {
     public void force(boolean metadata) throws IOException {
         try {
             channel.force(metadata);
-        } catch (IOException failed) {
-            throw RealDisk.failure(path, failed);
+        } catch (IOException cause) {
+            throw RealDisk.translateFailure(path, cause);
         }
     }
 
     @Override
     public void close() throws IOException {
-        windows.forEach(window -> CLOSED_BYTES.addAndGet(window.capacity()));
+        windows.forEach(window -> CLOSED_MAPPED_BYTES.addAndGet(window.capacity()));
         windows = List.of();
         try {
             channel.close();
-        } catch (IOException failed) {
-            throw RealDisk.failure(path, failed);
+        } catch (IOException cause) {
+            throw RealDisk.translateFailure(path, cause);
         }
     }
 
@@ -148,7 +157,7 @@ final class RealFile implements DiskFile {
      * file safely. Cassandra 0.6 does the same in {@code Table.getDataFileLocation}.
      */
     static void unmapClosedFilesAbove(long freeBytes) {
-        if (CLOSED_BYTES.getAndUpdate(bytes -> bytes > freeBytes ? 0 : bytes) > freeBytes) {
+        if (CLOSED_MAPPED_BYTES.getAndUpdate(bytes -> bytes > freeBytes ? 0 : bytes) > freeBytes) {
             System.gc();
         }
     }

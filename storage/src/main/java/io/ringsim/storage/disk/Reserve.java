@@ -5,26 +5,30 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 
 /**
- * Disk space that a node sets aside for its record and its manifests, so that a full disk does not prevent the schema
- * changes that would free it. The space is held by the files in {@value #DIRECTORY}, which protects it from other programs
- * too. They are deleted one at a time, because another writer may take the rest of a file's space at once.
+ * Disk space that a node sets aside for writing its node record and its table manifests. Without it, a full disk would
+ * prevent the schema changes, such as a drop, that free space.
  *
- * <p>The state is on the disk only. Thread-safe.
+ * <p>Filler files in {@value #DIRECTORY} occupy the space, so other programs cannot take it either. When a write needs
+ * space, the files are deleted one at a time, because another writer may immediately take whatever the write leaves over.
+ * This class has no state besides these files. Thread-safe.
  *
- * <p>With less than {@link #FREE_MIN} bytes free, a store with a reserve rejects writes before they reach the commit
- * log. It deletes spare segments, closes a clean segment, and flushes its smallest memtable if that fits, with up to
- * half of the reserve. Such a store also opens if it cannot flush what it has replayed, and keeps the old segments
- * until a flush succeeds.
+ * <p>A store whose disk has a reserve also behaves differently when fewer than {@link #FREE_MIN} bytes are free. It
+ * rejects writes before they reach the commit log. To regain space, it deletes spare segments, closes a clean segment,
+ * and flushes its smallest memtable, for which it may use half of the reserve. The store opens even if it cannot flush
+ * the mutations that it has replayed, and then keeps the old segments until a flush succeeds.
  */
 public final class Reserve {
-    /** The free space, in bytes, below which a store with a reserve rejects writes. It exceeds a write of the commit log. */
+    /**
+     * The free space, in bytes, below which a store with a reserve rejects writes. This leaves room for one more write of
+     * the commit log.
+     */
     public static final long FREE_MIN = 4L << 20;
 
     /** The directory of the reserve, relative to the root of the disk. */
     public static final String DIRECTORY = "reserve";
 
     private static final String TEMPORARY = DIRECTORY + "/new";
-    private static final int FILES = 32;
+    private static final int FILE_COUNT = 32;
 
     /** A write that can be repeated after it has failed. */
     public interface Write {
@@ -33,20 +37,23 @@ public final class Reserve {
 
     private Reserve() {}
 
-    /** Creates the missing files of a reserve of the given size, while the disk has room for them. One thread at a time. */
+    /**
+     * Creates the missing files of a reserve of the given total size, as far as the disk has room for them. Must not be
+     * called concurrently for the same disk.
+     */
     public static void fill(Disk disk, int bytes) throws IOException {
-        var present = disk.list(DIRECTORY);
-        int size = bytes / FILES;
-        for (int i = 0; i < FILES && size > 0; i++) {
-            if (!present.contains(Integer.toString(i)) && disk.freeBytes() >= FREE_MIN + size) {
-                WholeFiles.write(disk, TEMPORARY, incompressible(size, i));
+        var existingFiles = disk.list(DIRECTORY);
+        int size = bytes / FILE_COUNT;
+        for (int i = 0; i < FILE_COUNT && size > 0; i++) {
+            if (!existingFiles.contains(Integer.toString(i)) && disk.freeBytes() >= FREE_MIN + size) {
+                WholeFiles.write(disk, TEMPORARY, incompressibleBytes(size, i));
                 disk.rename(TEMPORARY, DIRECTORY + "/" + i);
                 disk.syncDirectory(DIRECTORY);
             }
         }
     }
 
-    private static byte[] incompressible(int size, long seed) {
+    private static byte[] incompressibleBytes(int size, long seed) {
         var random = Randomness.of(seed);
         var bytes = ByteBuffer.allocate(size);
         while (bytes.remaining() >= Long.BYTES) {
@@ -66,12 +73,12 @@ public final class Reserve {
      * @throws NoSpaceLeftException if the reserve is used up
      */
     public static void use(Disk disk, Write write) throws IOException {
-        use(disk, write, 0);
+        use(disk, write, /* filesKept= */ 0);
     }
 
-    /** Runs a write as {@link #use} does, but leaves half of the reserve to the metadata. */
+    /** Runs a write as {@link #use} does, but keeps half of the reserve for the node record and the manifests. */
     public static void useHalf(Disk disk, Write write) throws IOException {
-        use(disk, write, FILES / 2);
+        use(disk, write, FILE_COUNT / 2);
     }
 
     private static void use(Disk disk, Write write, int filesKept) throws IOException {

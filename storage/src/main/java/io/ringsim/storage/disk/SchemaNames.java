@@ -30,12 +30,12 @@ public record SchemaNames(Path root) {
         }
         var parent = DiskPath.parent(path);
         var name = DiskPath.name(path);
-        return resolve(parent).resolve(hasSchemaNames(parent) ? stored(name) : name);
+        return resolve(parent).resolve(hasSchemaNames(parent) ? storedName(name) : name);
     }
 
     /** Returns the name under which a {@link Disk} lists an entry of a directory. */
-    String listed(String directory, String name) {
-        return hasSchemaNames(directory) && ignoresCase() ? unescaped(name) : name;
+    String listedName(String directory, String name) {
+        return hasSchemaNames(directory) && ignoresCase() ? unescape(name) : name;
     }
 
     /** Rejects directories that were copied from the other kind of file system, because their tables would appear empty. */
@@ -45,13 +45,13 @@ public record SchemaNames(Path root) {
 
     private void check(String directory) throws IOException {
         var path = resolve(directory);
-        if (!hasSchemaNames(directory) || !Files.isReadable(path) || !Files.isDirectory(path)) {
+        if (!hasSchemaNames(directory) || !isReadableDirectory(path)) {
             return;
         }
         try (var entries = Files.newDirectoryStream(path, Files::isDirectory)) {
             for (var entry : entries) {
                 var name = String.valueOf(entry.getFileName());
-                var expected = stored(unescaped(name));
+                var expected = storedName(unescape(name));
                 if (!name.equals(expected)) {
                     throw new IOException(entry
                             + " comes from a file system with different case sensitivity; rename it to " + expected);
@@ -61,11 +61,17 @@ public record SchemaNames(Path root) {
         }
     }
 
+    private static boolean isReadableDirectory(Path path) {
+        return Files.isReadable(path) && Files.isDirectory(path);
+    }
+
+    /** Returns whether the entries of a directory are named after keyspaces or tables. */
     private static boolean hasSchemaNames(String directory) {
         return directory.equals(DATA) || DiskPath.parent(directory).equals(DATA);
     }
 
-    private String stored(String name) {
+    /** Returns the name of the directory that stores a keyspace or table on this file system. */
+    private String storedName(String name) {
         if (!NAME.matcher(name).matches()) {
             return name;
         }
@@ -74,14 +80,17 @@ public record SchemaNames(Path root) {
         return escaped.equals(name) || !ignoresCase() ? name : escaped;
     }
 
-    /** Returns the name that a directory stands for. */
-    public static String unescaped(String name) {
+    /** Returns the keyspace or table name that the name of a directory encodes. */
+    public static String unescape(String name) {
         return NAME.matcher(name).matches()
                 ? ESCAPE.matcher(name).replaceAll(match -> match.group(1).toUpperCase(Locale.ROOT))
                 : name;
     }
 
-    /** Probes the file system. Returns false until the directory {@link #DATA} exists. */
+    /**
+     * Returns whether the file system ignores case, by looking up the directory {@link #DATA} under another spelling.
+     * Returns false as long as that directory does not exist.
+     */
     private boolean ignoresCase() {
         return Files.exists(root.resolve("dAtA"));
     }

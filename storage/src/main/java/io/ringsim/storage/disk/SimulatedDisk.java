@@ -23,22 +23,36 @@ import java.util.function.Supplier;
  * fsync.
  */
 public final class SimulatedDisk implements Disk {
-    private static final double SECOND = 1e9;
+    private static final double NANOS_PER_SECOND = 1e9;
 
     private final SimulatedDiskSettings settings;
     private final SimulatedFaults faults;
     private final FileNames names;
-    /** While the disk hangs, the state that a crash will leave. */
-    private Optional<FileNames> hung = Optional.empty();
+    /**
+     * The files that a crash will leave, frozen at the moment when the disk began to hang. Present exactly if the disk
+     * hangs. Later operations still change {@link #names}, but never reach this state.
+     */
+    private Optional<FileNames> namesAtHang = Optional.empty();
 
-    private boolean down;
-    private boolean locked;
+    /** Whether this instance has lost power, or has been replaced by {@link #crash} or {@link #restart}. */
+    private boolean isDown;
+
+    private boolean isLocked;
     private long operations;
-    private long cost;
-    private long forceCost;
+    /** The simulated nanoseconds since the last {@link #takeCost}. */
+    private long costNanos;
+
+    /** The part of {@link #costNanos} that was spent in fsyncs. */
+    private long forceCostNanos;
+
+    /** The number of reads and writes since the last {@link #takeTransferCost}. */
     private long transfers;
-    private LongSupplier occupied = () -> 0;
-    private boolean isInspected;
+
+    /** Returns the part of the capacity that other data occupies; see {@link #shareWith}. */
+    private LongSupplier foreignBytes = () -> 0;
+
+    /** Whether a call of {@link #inspect} is running. */
+    private boolean isInspecting;
 
     private SimulatedDisk(SimulatedDiskSettings settings, SimulatedFaults faults, FileNames names) {
         this.settings = settings;
@@ -48,7 +62,7 @@ public final class SimulatedDisk implements Disk {
 
     /** Returns an empty disk without faults. */
     public static SimulatedDisk empty(SimulatedDiskSettings settings) {
-        return new SimulatedDisk(settings, new SimulatedFaults(), new FileNames(false));
+        return new SimulatedDisk(settings, new SimulatedFaults(), new FileNames(/* losesAllUnsynced= */ false));
     }
 
     /** Returns an empty disk without faults, with the default settings. */
@@ -58,7 +72,8 @@ public final class SimulatedDisk implements Disk {
 
     /** Returns an empty, healthy disk that loses every unsynced change in a crash, whatever the seed is. */
     static SimulatedDisk losingAllUnsynced() {
-        return new SimulatedDisk(SimulatedDiskSettings.defaults(), new SimulatedFaults(), new FileNames(true));
+        return new SimulatedDisk(
+                SimulatedDiskSettings.defaults(), new SimulatedFaults(), new FileNames(/* losesAllUnsynced= */ true));
     }
 
     /** Returns the injected faults, which are shared with the disks that {@link #crash} and {@link #restart} return. */
@@ -68,11 +83,11 @@ public final class SimulatedDisk implements Disk {
 
     /** Runs reads from outside the simulation. They are not counted, cost no time and trigger no fault. */
     public <T> T inspect(Supplier<T> reads) {
-        isInspected = true;
+        isInspecting = true;
         try {
             return reads.get();
         } finally {
-            isInspected = false;
+            isInspecting = false;
         }
     }
 
@@ -86,42 +101,45 @@ public final class SimulatedDisk implements Disk {
      * {@link Long#MAX_VALUE} if the disk hangs.
      */
     public long takeCost() {
-        long taken = hung.isPresent() ? Long.MAX_VALUE : cost;
-        cost = 0;
-        forceCost = 0;
-        return taken;
+        long nanos = namesAtHang.isPresent() ? Long.MAX_VALUE : costNanos;
+        costNanos = 0;
+        forceCostNanos = 0;
+        return nanos;
     }
 
     /** Returns the cost of the operations since the last {@link #takeCost}, without removing it. */
     long pendingCost() {
-        return cost;
+        return costNanos;
     }
 
-    /** Returns and removes the part of {@link #takeCost} that is not spent in an fsync. Returns 0 if the cost has overflowed. */
+    /**
+     * Returns and removes the part of the accumulated cost that was not spent in fsyncs, and resets the count of
+     * {@link #transfers()}. Returns 0 if the cost has overflowed.
+     */
     long takeTransferCost() {
-        long taken = cost == Long.MAX_VALUE ? 0 : cost - forceCost;
-        cost -= taken;
+        long nanos = costNanos == Long.MAX_VALUE ? 0 : costNanos - forceCostNanos;
+        costNanos -= nanos;
         transfers = 0;
-        return taken;
+        return nanos;
     }
 
     /** Runs operations that cost no time. Unlike those of {@link #inspect}, they are counted and subject to faults. */
-    public <T> T untimed(Supplier<T> action) {
-        long before = cost;
-        long forceBefore = forceCost;
+    public <T> T runUntimed(Supplier<T> action) {
+        long costBefore = costNanos;
+        long forceCostBefore = forceCostNanos;
         long transfersBefore = transfers;
         try {
             return action.get();
         } finally {
-            cost = before;
-            forceCost = forceBefore;
+            costNanos = costBefore;
+            forceCostNanos = forceCostBefore;
             transfers = transfersBefore;
         }
     }
 
     /** Shares the capacity of this instance with other data, whose size in bytes the supplier returns. */
-    public void shareWith(LongSupplier other) {
-        occupied = other;
+    public void shareWith(LongSupplier otherBytes) {
+        foreignBytes = otherBytes;
     }
 
     /** Returns the bytes that the files occupy. */
@@ -135,14 +153,15 @@ public final class SimulatedDisk implements Disk {
      * cancelled, and other faults remain.
      */
     public SimulatedDisk crash(Randomness random) {
-        down = true;
+        isDown = true;
         faults.cancelPowerLoss();
-        return new SimulatedDisk(settings, faults, hung.orElseGet(() -> names.afterCrash(random)));
+        return new SimulatedDisk(settings, faults, namesAtHang.orElseGet(() -> names.afterCrash(random)));
     }
 
     /** Returns the data that has reached the disk, for reading only: this disk, or its state at the start of a hang. */
-    public SimulatedDisk reached() {
-        return hung.map(left -> new SimulatedDisk(settings, new SimulatedFaults(), left))
+    public SimulatedDisk persistedView() {
+        return namesAtHang
+                .map(frozenNames -> new SimulatedDisk(settings, new SimulatedFaults(), frozenNames))
                 .orElse(this);
     }
 
@@ -154,7 +173,7 @@ public final class SimulatedDisk implements Disk {
     /** Returns an independent disk without faults, with all data that has reached this disk, fsynced or not. */
     public SimulatedDisk snapshot() {
         return new SimulatedDisk(
-                settings, new SimulatedFaults(), hung.orElse(names).snapshot());
+                settings, new SimulatedFaults(), namesAtHang.orElse(names).snapshot());
     }
 
     /**
@@ -162,7 +181,7 @@ public final class SimulatedDisk implements Disk {
      * operations on this instance fail.
      */
     public SimulatedDisk restart() {
-        down = true;
+        isDown = true;
         faults.cancelPowerLoss();
         return new SimulatedDisk(settings, faults, names);
     }
@@ -174,31 +193,32 @@ public final class SimulatedDisk implements Disk {
      */
     public void flip(String path, long offset, int bit) throws IOException {
         var file = find(path);
-        names.modify(file, () -> file.flip(offset, bit));
+        names.modify(file, () -> file.flipBit(offset, bit));
     }
 
     @Override
     public DiskFile create(String path) throws IOException {
-        return new SimulatedFile(path, this, add(path, Optional.empty()), true);
+        return new SimulatedFile(path, this, createName(path, Optional.empty()), /* writable= */ true);
     }
 
     /** {@inheritDoc} The link shares the memory of its file, but counts as a copy towards the capacity. */
     @Override
     public void link(String existing, String link) throws IOException {
-        add(link, Optional.of(find(DiskPath.checked(existing))));
+        createName(link, Optional.of(find(DiskPath.requireValid(existing))));
     }
 
-    private FileContents add(String path, Optional<FileContents> content) throws IOException {
-        beginChange(DiskPath.checked(path));
+    /** Creates a directory entry: a hard link to the given content, or a new empty file if there is none. */
+    private FileContents createName(String path, Optional<FileContents> content) throws IOException {
+        beginChange(DiskPath.requireValid(path));
         if (names.find(path).isPresent() || names.isDirectory(path)) {
             throw new FileAlreadyExistsException(path, null, "file already exists");
         }
-        if (free() < FileContents.PAGE) {
+        if (availableBytes() < FileContents.PAGE) {
             throw new NoSpaceLeftException(path);
         }
         var file = names.create(path, content);
-        faults.namesChanged();
-        end(path);
+        faults.countNameChange();
+        endOperation(path);
         return file;
     }
 
@@ -207,17 +227,17 @@ public final class SimulatedDisk implements Disk {
         if (faults.isReadOnly()) {
             throw new ReadOnlyDiskException(path);
         }
-        return open(path, true);
+        return open(path, /* writable= */ true);
     }
 
     @Override
     public DiskFile openRead(String path) throws IOException {
-        return open(path, false);
+        return open(path, /* writable= */ false);
     }
 
     private DiskFile open(String path, boolean writable) throws IOException {
-        begin(DiskPath.checked(path));
-        end(path);
+        beginOperation(DiskPath.requireValid(path));
+        endOperation(path);
         return new SimulatedFile(path, this, find(path), writable);
     }
 
@@ -230,35 +250,35 @@ public final class SimulatedDisk implements Disk {
 
     @Override
     public boolean exists(String path) throws IOException {
-        begin(DiskPath.checked(path));
-        end(path);
+        beginOperation(DiskPath.requireValid(path));
+        endOperation(path);
         return names.isDirectory(path) || names.find(path).isPresent();
     }
 
     @Override
     public List<String> list(String directory) throws IOException {
-        begin(DiskPath.checked(directory));
-        end(directory);
+        beginOperation(DiskPath.requireValid(directory));
+        endOperation(directory);
         return names.list(directory);
     }
 
     @Override
     public void rename(String from, String to) throws IOException {
-        beginChange(DiskPath.checked(from));
+        beginChange(DiskPath.requireValid(from));
         var file = find(from);
-        DiskPath.checked(to);
+        DiskPath.requireValid(to);
         if (!names.isDirectory(DiskPath.parent(to)) || names.isDirectory(to)) {
             throw new NoSuchFileException(
                     from, to, "the target's parent directory does not exist, or the target is a directory");
         }
         names.rename(from, to, file);
-        faults.namesChanged();
-        end(from);
+        faults.countNameChange();
+        endOperation(from);
     }
 
     @Override
     public void delete(String path) throws IOException {
-        beginChange(DiskPath.checked(path));
+        beginChange(DiskPath.requireValid(path));
         if (names.isDirectory(path)) {
             if (!names.isEmpty(path)) {
                 throw new FileSystemException(path, null, "the directory is not empty");
@@ -266,19 +286,19 @@ public final class SimulatedDisk implements Disk {
             names.deleteDirectory(path);
         }
         names.find(path).ifPresent(file -> names.delete(path, file));
-        faults.namesChanged();
-        end(path);
+        faults.countNameChange();
+        endOperation(path);
     }
 
     @Override
     public void syncDirectory(String directory) throws IOException {
-        begin(DiskPath.checked(directory));
+        beginOperation(DiskPath.requireValid(directory));
         if (!names.isDirectory(directory)) {
             throw new NoSuchFileException(directory, null, "no such directory");
         }
         beginForce(directory);
         names.sync(directory);
-        faults.namesChanged();
+        faults.countNameChange();
     }
 
     @Override
@@ -289,63 +309,70 @@ public final class SimulatedDisk implements Disk {
     @Override
     public long freeBytes() throws IOException {
         checkPowered(DiskPath.ROOT);
-        return free();
+        return availableBytes();
     }
 
     @Override
     public Closeable lock() throws IOException {
-        begin("lock");
-        end("lock");
-        if (locked) {
+        beginOperation("lock");
+        endOperation("lock");
+        if (isLocked) {
             throw new IOException(
                     "lock: the data directory is already locked by this process; give each node its own directory");
         }
-        locked = true;
-        return () -> locked = false;
+        isLocked = true;
+        return () -> isLocked = false;
     }
 
-    /** Starts an operation: counts it and charges its base cost. */
-    void begin(String path) throws IOException {
+    /**
+     * Starts an operation: counts it, lets the disk hang if a scheduled hang is due, and charges the base cost. The caller
+     * then applies its change, if any, and calls {@link #endOperation}. A scheduled power loss occurs only there, so the
+     * operation that it interrupts may have taken effect.
+     */
+    void beginOperation(String path) throws IOException {
         checkPowered(path);
-        if (isInspected) {
+        if (isInspecting) {
             return;
         }
         operations++;
-        if (hung.isEmpty()) {
-            hung = faults.takeHang().map(names::afterCrash);
+        if (namesAtHang.isEmpty()) {
+            namesAtHang = faults.takeHang().map(names::afterCrash);
         }
         charge((double) settings.nanosPerOperation());
     }
 
     void checkPowered(String path) throws PowerLostException {
-        if (down) {
+        if (isDown) {
             throw new PowerLostException(path);
         }
     }
 
     /** Starts a modifying operation, which fails if the disk is read-only. */
     void beginChange(String path) throws IOException {
-        begin(path);
+        beginOperation(path);
         if (faults.isReadOnly()) {
             throw new ReadOnlyDiskException(path);
         }
     }
 
-    /** Charges the cost of an fsync and applies the fsync faults. */
+    /**
+     * Charges the cost of an fsync, ends the operation, and throws if fsyncs fail. The caller must have begun the
+     * operation, and makes the data durable only after this method has returned.
+     */
     void beginForce(String path) throws IOException {
-        long before = cost;
+        long costBefore = costNanos;
         charge((double) settings.nanosPerForce());
-        forceCost += cost - before;
-        end(path);
+        forceCostNanos += costNanos - costBefore;
+        endOperation(path);
         if (faults.forcesFail()) {
             throw new IOException(path + ": fsync failed: the device could not write the buffered data");
         }
     }
 
     /** Ends an operation, and throws if a power loss is scheduled for it. */
-    void end(String path) throws PowerLostException {
+    void endOperation(String path) throws PowerLostException {
         if (faults.isDownAt(operations)) {
-            down = true;
+            isDown = true;
             throw new PowerLostException(path);
         }
     }
@@ -360,26 +387,29 @@ public final class SimulatedDisk implements Disk {
     }
 
     private void chargeTransfer(long bytes, long bytesPerSecond) {
-        transfers += isInspected ? 0 : 1;
-        charge((double) bytes * SECOND / bytesPerSecond);
+        if (!isInspecting) {
+            transfers++;
+        }
+        charge((double) bytes * NANOS_PER_SECOND / bytesPerSecond);
     }
 
-    /** Returns the number of reads and writes in the cost that has not been taken yet. */
+    /** Returns the number of reads and writes since the last {@link #takeTransferCost}. */
     long transfers() {
         return transfers;
     }
 
+    /** Adds a duration, scaled by the injected slowdown, to the cost. The sum saturates at {@link Long#MAX_VALUE}. */
     private void charge(double nanos) {
-        long added = isInspected ? 0 : faults.cost(nanos);
-        cost = cost > Long.MAX_VALUE - added ? Long.MAX_VALUE : cost + added;
+        long added = isInspecting ? 0 : faults.cost(nanos);
+        costNanos = costNanos > Long.MAX_VALUE - added ? Long.MAX_VALUE : costNanos + added;
     }
 
-    /** Returns the free space in bytes that the disk-full faults leave. */
-    long free() {
-        return faults.isFullAt(operations)
-                ? 0
-                : Math.max(
-                        Math.min(settings.capacity() - occupied.getAsLong(), faults.usedBytesMax()) - names.allocated(),
-                        0);
+    /** Returns the free space in bytes, which the capacity, other data and the disk-full faults all limit. */
+    long availableBytes() {
+        if (faults.isFullAt(operations)) {
+            return 0;
+        }
+        long usableBytes = Math.min(settings.capacity() - foreignBytes.getAsLong(), faults.usedBytesMax());
+        return Math.max(usableBytes - names.allocated(), 0);
     }
 }

@@ -12,11 +12,9 @@ package io.ringsim.storage.disk;
 public record SimulatedDiskSettings(
         long capacity, long readBytesPerSecond, long writeBytesPerSecond, long nanosPerOperation, long nanosPerForce) {
     public SimulatedDiskSettings {
-        if (capacity < 0
-                || readBytesPerSecond <= 0
-                || writeBytesPerSecond <= 0
-                || nanosPerOperation < 0
-                || nanosPerForce < 0) {
+        boolean hasThroughput = readBytesPerSecond > 0 && writeBytesPerSecond > 0;
+        boolean hasNegativeLatency = nanosPerOperation < 0 || nanosPerForce < 0;
+        if (capacity < 0 || !hasThroughput || hasNegativeLatency) {
             throw new IllegalArgumentException(
                     "disk capacity and latencies must not be negative, and throughput must be positive");
         }

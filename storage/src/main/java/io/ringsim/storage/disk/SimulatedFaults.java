@@ -10,19 +10,23 @@ import java.util.Optional;
 public final class SimulatedFaults {
     private static final long NEVER = Long.MAX_VALUE;
 
-    private Optional<Randomness> shortReads = Optional.empty();
-    private Optional<Randomness> hang = Optional.empty();
-    private int changesLeft;
+    /** Chooses the lengths of short reads. Present while that fault is injected. */
+    private Optional<Randomness> shortReadRandom = Optional.empty();
+
+    /** Chooses the changes that survive a hang. Present while a hang is scheduled. */
+    private Optional<Randomness> hangRandom = Optional.empty();
+
+    private int changesUntilHang;
     private long powerLossAt = NEVER;
     private long noSpaceFrom = NEVER;
     private long usedBytesMax = Long.MAX_VALUE;
-    private boolean failingForces;
-    private boolean readOnly;
+    private boolean forcesFail;
+    private boolean isReadOnly;
     private double slowdown = 1;
 
     /** Makes every read that is allowed to be short return a random number of bytes. */
-    public void shortReads(Randomness random) {
-        shortReads = Optional.of(random);
+    public void injectShortReads(Randomness random) {
+        shortReadRandom = Optional.of(random);
     }
 
     /** Schedules a power loss at the given operation, which may be partly applied. See {@link SimulatedDisk#crash}. */
@@ -39,9 +43,9 @@ public final class SimulatedFaults {
      * @return an action that cancels the fault, unless the disk already hangs
      */
     public Runnable hangAfter(int changes, Randomness random) {
-        hang = Optional.of(random);
-        changesLeft = changes;
-        return () -> hang = Optional.empty();
+        hangRandom = Optional.of(random);
+        changesUntilHang = changes;
+        return () -> hangRandom = Optional.empty();
     }
 
     /** Makes the disk full from the given operation on. */
@@ -65,13 +69,13 @@ public final class SimulatedFaults {
     }
 
     /** Sets whether fsyncs fail, as when a device loses data that the operating system had buffered. */
-    public void failingForces(boolean fail) {
-        failingForces = fail;
+    public void setFailingForces(boolean areFailing) {
+        forcesFail = areFailing;
     }
 
     /** Sets whether all modifications fail, as on a file system that was remounted read-only. */
-    public void readOnly(boolean broken) {
-        readOnly = broken;
+    public void setReadOnly(boolean isReadOnly) {
+        this.isReadOnly = isReadOnly;
     }
 
     /** Makes every operation take {@code factor} times as long. A factor of 1 clears the fault. */
@@ -86,18 +90,19 @@ public final class SimulatedFaults {
         return operation >= powerLossAt;
     }
 
-    void namesChanged() {
-        changesLeft = Math.max(0, changesLeft - 1);
+    /** Counts a creation, rename, deletion or directory fsync towards the hang that {@link #hangAfter} schedules. */
+    void countNameChange() {
+        changesUntilHang = Math.max(0, changesUntilHang - 1);
     }
 
     /** Returns the random source of a scheduled hang if the hang is due, and clears the schedule. */
     Optional<Randomness> takeHang() {
-        if (changesLeft > 0) {
+        if (changesUntilHang > 0) {
             return Optional.empty();
         }
-        var due = hang;
-        hang = Optional.empty();
-        return due;
+        var random = hangRandom;
+        hangRandom = Optional.empty();
+        return random;
     }
 
     boolean isFullAt(long operation) {
@@ -105,16 +110,16 @@ public final class SimulatedFaults {
     }
 
     boolean forcesFail() {
-        return failingForces;
+        return forcesFail;
     }
 
     public boolean isReadOnly() {
-        return readOnly;
+        return isReadOnly;
     }
 
     /** Returns the number of bytes that a read of {@code length} bytes actually reads. */
-    int readable(int length) {
-        return shortReads.isPresent() && length > 1 ? shortReads.get().nextInt(1, length + 1) : length;
+    int chooseReadLength(int length) {
+        return shortReadRandom.isPresent() && length > 1 ? shortReadRandom.get().nextInt(1, length + 1) : length;
     }
 
     /** Returns the duration, in nanoseconds, of an operation that takes {@code nanos} without faults. */

@@ -12,7 +12,7 @@ final class SimulatedFile implements DiskFile {
     private final SimulatedDisk disk;
     private final FileContents contents;
     private final boolean writable;
-    private boolean closed;
+    private boolean isClosed;
 
     SimulatedFile(String path, SimulatedDisk disk, FileContents contents, boolean writable) {
         this.path = path;
@@ -36,13 +36,13 @@ final class SimulatedFile implements DiskFile {
     @Override
     public int read(ByteBuffer into, long position) throws IOException {
         checkOpen();
-        disk.begin(path);
-        disk.end(path);
-        long left = contents.size() - position;
-        if (left <= 0) {
+        disk.beginOperation(path);
+        disk.endOperation(path);
+        long remaining = contents.size() - position;
+        if (remaining <= 0) {
             return -1;
         }
-        int length = disk.faults().readable((int) Math.min(left, into.remaining()));
+        int length = disk.faults().chooseReadLength((int) Math.min(remaining, into.remaining()));
         disk.chargeRead(length);
         contents.read(position, length, into);
         return length;
@@ -51,8 +51,8 @@ final class SimulatedFile implements DiskFile {
     @Override
     public ByteBuffer view(long position, int length) throws IOException {
         checkOpen();
-        disk.begin(path);
-        disk.end(path);
+        disk.beginOperation(path);
+        disk.endOperation(path);
         if (position + length > contents.size()) {
             throw new EOFException(path + " ends at offset " + contents.size() + ", but the read extends to offset "
                     + (position + length));
@@ -67,24 +67,24 @@ final class SimulatedFile implements DiskFile {
     public void write(ByteBuffer from, long position) throws IOException {
         beginChange();
         int length = from.remaining();
-        int fitting = fitting(position, length);
-        if (fitting > 0) {
-            var bytes = new byte[fitting];
+        int fittingBytes = fittingBytes(position, length);
+        if (fittingBytes > 0) {
+            var bytes = new byte[fittingBytes];
             from.get(bytes);
             disk.write(contents, position, bytes);
         }
-        disk.end(path);
-        if (fitting < length) {
+        disk.endOperation(path);
+        if (fittingBytes < length) {
             throw new NoSpaceLeftException(path);
         }
     }
 
     /** Returns the number of bytes of a write that fit in the free space. */
-    private int fitting(long position, int length) {
+    private int fittingBytes(long position, int length) {
         if (contents.growth(position, length) == 0) {
             return length;
         }
-        long free = disk.free();
+        long free = disk.availableBytes();
         long end = position;
         while (end < position + length) {
             long next = Math.min((end / FileContents.PAGE + 1) * FileContents.PAGE, position + length);
@@ -100,14 +100,14 @@ final class SimulatedFile implements DiskFile {
     @Override
     public void force(boolean metadata) throws IOException {
         checkOpen();
-        disk.begin(path);
+        disk.beginOperation(path);
         disk.beginForce(path);
         contents.force();
     }
 
     @Override
     public void close() {
-        closed = true;
+        isClosed = true;
     }
 
     private void beginChange() throws IOException {
@@ -119,7 +119,7 @@ final class SimulatedFile implements DiskFile {
     }
 
     private void checkOpen() throws IOException {
-        if (closed) {
+        if (isClosed) {
             throw new IOException(path + ": the file is closed");
         }
     }

@@ -21,7 +21,7 @@ public final class TrickleFsyncFile implements Closeable {
     private final WriteBehind writeBehind;
     private final Object syncLock = new Object();
     private long unsyncedBytes;
-    private boolean finished;
+    private boolean isFinished;
     private @Nullable IOException syncFailure;
 
     /**
@@ -56,13 +56,13 @@ public final class TrickleFsyncFile implements Closeable {
 
     private void syncInBackground() {
         synchronized (syncLock) {
-            if (finished || syncFailure != null) {
+            if (isFinished || syncFailure != null) {
                 return;
             }
             try {
-                file.force(false);
-            } catch (IOException e) {
-                syncFailure = e;
+                file.force(/* metadata= */ false);
+            } catch (IOException failure) {
+                syncFailure = failure;
             }
         }
     }
@@ -70,18 +70,18 @@ public final class TrickleFsyncFile implements Closeable {
     /** Waits for a running background fsync, then fsyncs the whole file. Throws if a background fsync has failed. */
     public void force() throws IOException {
         synchronized (syncLock) {
-            finished = true;
+            isFinished = true;
             if (syncFailure != null) {
                 throw syncFailure;
             }
-            file.force(true);
+            file.force(/* metadata= */ true);
         }
     }
 
     /** Prevents any further background fsync. */
     void stop() {
         synchronized (syncLock) {
-            finished = true;
+            isFinished = true;
         }
     }
 

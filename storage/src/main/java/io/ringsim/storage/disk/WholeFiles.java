@@ -32,7 +32,7 @@ public final class WholeFiles {
         disk.delete(path);
         try (var file = disk.create(path)) {
             file.write(ByteBuffer.wrap(content), 0);
-            file.force(true);
+            file.force(/* metadata= */ true);
         }
     }
 

@@ -8,7 +8,10 @@ import io.ringsim.data.TableMetadata;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/** The types of a table without CQL columns: clusterings by comparator, and all else as hex. */
+/**
+ * The types for dumping a table whose CQL columns are unknown. Clusterings are printed by the table's comparator. Keys,
+ * paths and values are printed as hexadecimal digits.
+ */
 record ComparatorTypes(TableMetadata table) implements DumpTypes {
 
     @Override
@@ -39,7 +42,7 @@ record ComparatorTypes(TableMetadata table) implements DumpTypes {
 
     @Override
     public String column(Cell cell, boolean isStatic) {
-        return ReadableText.bytes(cell.column());
+        return ReadableText.formatBytes(cell.column());
     }
 
     @Override

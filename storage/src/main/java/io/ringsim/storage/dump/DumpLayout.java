@@ -24,7 +24,6 @@ final class DumpLayout extends DefaultPrettyPrinter {
     private int flatLevel = NOT_FLAT;
 
     DumpLayout() {
-
         var indenter = new DefaultIndenter("  ", "\n") {
             @Override
             public void writeIndentation(JsonGenerator json, int level) throws IOException {
@@ -56,7 +55,7 @@ final class DumpLayout extends DefaultPrettyPrinter {
     @Override
     public void writeEndObject(JsonGenerator json, int entries) throws IOException {
         super.writeEndObject(json, entries);
-        ended();
+        endFlatValueIfClosed();
     }
 
     /** Writes no space into an empty array. */
@@ -68,10 +67,10 @@ final class DumpLayout extends DefaultPrettyPrinter {
             _nesting--;
             json.writeRaw(']');
         }
-        ended();
+        endFlatValueIfClosed();
     }
 
-    private void ended() {
+    private void endFlatValueIfClosed() {
         if (_nesting < flatLevel) {
             flatLevel = NOT_FLAT;
         }

@@ -19,7 +19,7 @@ public interface DumpTypes {
      */
     record Printed(String text, boolean isJson) {
         public static Printed string(String text) {
-            return new Printed(text, false);
+            return new Printed(text, /* isJson= */ false);
         }
 
         /** Returns {@code 0x} followed by hexadecimal digits. */
@@ -59,7 +59,7 @@ public interface DumpTypes {
     Printed value(Cell cell);
 
     /** Joins the components of a key with colons, as {@code sstabledump -k} takes them. Escapes colons and backslashes. */
-    static String joined(List<String> key) {
+    static String joinKey(List<String> key) {
         return key.size() == 1
                 ? key.get(0)
                 : key.stream()

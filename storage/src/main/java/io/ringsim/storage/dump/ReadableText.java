@@ -6,11 +6,11 @@ import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.time.DateTimeException;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 
 /** Formats bytes and timestamps for human-readable output. */
 final class ReadableText {
-    private static final String HEX = "0x";
-    private static final long MICROS = 1_000_000;
+    private static final String HEX_PREFIX = "0x";
 
     private ReadableText() {}
 
@@ -18,51 +18,46 @@ final class ReadableText {
      * Formats bytes as text if they are printable UTF-8 that does not start with {@code 0x}, and otherwise as
      * {@code 0x} followed by hexadecimal digits.
      */
-    static String bytes(Bytes bytes) {
+    static String formatBytes(Bytes bytes) {
         try {
             var text = StandardCharsets.UTF_8
                     .newDecoder()
                     .decode(ByteBuffer.wrap(bytes.toArray()))
                     .toString();
-            boolean printable = text.codePoints().allMatch(c -> !Character.isISOControl(c) && Character.isDefined(c));
-            return printable && !text.startsWith(HEX) ? text : HEX + bytes.toHex();
+            boolean isPrintable = text.codePoints().allMatch(c -> !Character.isISOControl(c) && Character.isDefined(c));
+            return isPrintable && !text.startsWith(HEX_PREFIX) ? text : HEX_PREFIX + bytes.toHex();
         } catch (CharacterCodingException binary) {
-            return HEX + bytes.toHex();
+            return HEX_PREFIX + bytes.toHex();
         }
     }
 
     /**
-     * Parses the output of {@link #bytes}.
+     * Parses the output of {@link #formatBytes}.
      *
      * @throws IllegalArgumentException if the text starts with {@code 0x} and the rest is not hexadecimal
      */
     static Bytes parse(String text) {
-        return text.startsWith(HEX) ? Bytes.hex(text.substring(HEX.length())) : Bytes.utf8(text);
+        return text.startsWith(HEX_PREFIX) ? Bytes.hex(text.substring(HEX_PREFIX.length())) : Bytes.utf8(text);
     }
 
     /**
-     * Formats a microsecond timestamp as ISO 8601, or as a number if {@code raw} is true or the value is out of range.
+     * Formats a microsecond timestamp as ISO 8601, or as a number if {@code raw} is true.
      */
-    static String micros(long timestamp, boolean raw) {
-        if (!raw) {
-            try {
-                return Instant.ofEpochSecond(Math.floorDiv(timestamp, MICROS), Math.floorMod(timestamp, MICROS) * 1000)
-                        .toString();
-            } catch (DateTimeException outOfRange) {
-                return Long.toString(timestamp);
-            }
-        }
-        return Long.toString(timestamp);
+    static String formatMicros(long timestamp, boolean raw) {
+        return raw
+                ? Long.toString(timestamp)
+                : Instant.EPOCH.plus(timestamp, ChronoUnit.MICROS).toString();
     }
 
-    static String seconds(long time, boolean raw) {
-        if (!raw) {
-            try {
-                return Instant.ofEpochSecond(time).toString();
-            } catch (DateTimeException outOfRange) {
-                return Long.toString(time);
-            }
+    /** Formats seconds since the epoch as ISO 8601, or as a number if {@code raw} is true or the value is out of range. */
+    static String formatSeconds(long time, boolean raw) {
+        if (raw) {
+            return Long.toString(time);
         }
-        return Long.toString(time);
+        try {
+            return Instant.ofEpochSecond(time).toString();
+        } catch (DateTimeException outOfRange) {
+            return Long.toString(time);
+        }
     }
 }

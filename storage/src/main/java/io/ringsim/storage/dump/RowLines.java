@@ -28,19 +28,19 @@ final class RowLines {
     }
 
     void print(UnfilteredRows partition, long position) throws IOException {
-        var start = "[" + DumpTypes.joined(types.key(partition.key().bytes())) + "]@" + position + " ";
+        var prefix = "[" + DumpTypes.joinKey(types.key(partition.key().bytes())) + "]@" + position + " ";
         if (!partition.deletion().isLive()) {
-            println(start + deletion(partition.deletion()));
+            println(prefix + formatDeletion(partition.deletion()));
         }
         if (!partition.staticRow().isEmpty()) {
-            println(start + row("STATIC", partition.staticRow(), true));
+            println(prefix + formatRow("STATIC", partition.staticRow(), /* isStatic= */ true));
         }
         while (partition.hasNext()) {
             var item = partition.next();
             if (item instanceof Row row) {
-                println(start + row(name(row.clustering()), row, false));
+                println(prefix + formatRow(formatClustering(row.clustering()), row, /* isStatic= */ false));
             } else if (item instanceof RangeTombstoneMarker marker) {
-                println(start + marker(marker));
+                println(prefix + formatMarker(marker));
             }
         }
     }
@@ -63,64 +63,66 @@ final class RowLines {
     }
 
     /** Doubles the backslashes of plain text, so that they differ from the escapes of {@link #println}. */
-    private static String text(Printed value) {
+    private static String formatValue(Printed value) {
         return value.isJson() ? value.text() : value.text().replace("\\", "\\\\");
     }
 
-    private String name(Bytes clustering) {
-        return types.clustering(clustering).stream().map(RowLines::text).collect(Collectors.joining(", "));
+    private String formatClustering(Bytes clustering) {
+        return types.clustering(clustering).stream().map(RowLines::formatValue).collect(Collectors.joining(", "));
     }
 
-    private String row(String name, Row row, boolean isStatic) {
+    private String formatRow(String name, Row row, boolean isStatic) {
         var text = new StringBuilder("Row[info=[ts=");
-        text.append(row.liveness().isEmpty() ? "-" : micros(row.liveness().timestamp()));
+        text.append(row.liveness().isEmpty() ? "-" : formatMicros(row.liveness().timestamp()));
         if (row.liveness().isExpiring()) {
             text.append(" ttl=").append(row.liveness().ttl());
-            text.append(", let=").append(seconds(row.liveness().localExpirationTime()));
+            text.append(", let=").append(formatSeconds(row.liveness().localExpirationTime()));
         }
         text.append(']');
         if (!row.deletion().isLive()) {
-            text.append(" del=").append(deletion(row.deletion()));
+            text.append(" del=").append(formatDeletion(row.deletion()));
         }
         text.append(" ]: ").append(name).append(" |");
         for (int i = 0; i < row.size(); i++) {
-            text.append(i == 0 ? " " : ", ").append(cell(row.cell(i), isStatic));
+            text.append(i == 0 ? " " : ", ").append(formatCell(row.cell(i), isStatic));
         }
         return text.toString();
     }
 
-    private String cell(Cell cell, boolean isStatic) {
+    private String formatCell(Cell cell, boolean isStatic) {
         var name = types.column(cell, isStatic);
-        name += cell.isElement() ? "[" + text(Printed.string(types.path(cell))) + "]" : "";
-        var value = cell.isTombstone() ? "<tombstone>" : text(types.value(cell));
-        var text = "[" + name + "=" + value + " ts=" + micros(cell.timestamp());
+        name += cell.isElement() ? "[" + formatValue(Printed.string(types.path(cell))) + "]" : "";
+        var value = cell.isTombstone() ? "<tombstone>" : formatValue(types.value(cell));
+        var text = "[" + name + "=" + value + " ts=" + formatMicros(cell.timestamp());
         if (cell.isExpiring()) {
             text += " ttl=" + cell.ttl();
         }
         return text
-                + (cell.localDeletionTime() == Cell.NEVER ? "]" : " ldt=" + seconds(cell.localDeletionTime()) + "]");
+                + (cell.localDeletionTime() == Cell.NEVER
+                        ? "]"
+                        : " ldt=" + formatSeconds(cell.localDeletionTime()) + "]");
     }
 
-    private String marker(RangeTombstoneMarker marker) {
-        var at = marker.position().isEdge()
+    private String formatMarker(RangeTombstoneMarker marker) {
+        var bound = marker.position().isEdge()
                 ? "everything"
-                : name(marker.position().clustering());
-        var before = marker.position().side() < 0;
-        var text = "Marker " + (before ? "before " : "after ") + at;
-        text += marker.closes() ? " closes " + deletion(marker.before()) : "";
-        return text + (marker.opens() ? " opens " + deletion(marker.after()) : "");
+                : formatClustering(marker.position().clustering());
+        var isBefore = marker.position().side() < 0;
+        var text = "Marker " + (isBefore ? "before " : "after ") + bound;
+        text += marker.closes() ? " closes " + formatDeletion(marker.before()) : "";
+        return text + (marker.opens() ? " opens " + formatDeletion(marker.after()) : "");
     }
 
-    private String deletion(Deletion deletion) {
-        return "deletedAt=" + micros(deletion.markedForDeleteAt()) + ", localDeletion="
-                + seconds(deletion.localDeletionTime());
+    private String formatDeletion(Deletion deletion) {
+        return "deletedAt=" + formatMicros(deletion.markedForDeleteAt()) + ", localDeletion="
+                + formatSeconds(deletion.localDeletionTime());
     }
 
-    private String micros(long timestamp) {
-        return ReadableText.micros(timestamp, rawTimes);
+    private String formatMicros(long timestamp) {
+        return ReadableText.formatMicros(timestamp, rawTimes);
     }
 
-    private String seconds(long time) {
-        return ReadableText.seconds(time, rawTimes);
+    private String formatSeconds(long time) {
+        return ReadableText.formatSeconds(time, rawTimes);
     }
 }

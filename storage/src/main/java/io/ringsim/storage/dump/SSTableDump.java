@@ -18,11 +18,12 @@ import io.ringsim.storage.sstable.SSTableReader;
 import java.io.IOException;
 import java.io.Writer;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 
 /**
  * Prints SSTables as JSON in the format of Cassandra's {@code sstabledump}. {@link DumpTypes} formats the keys,
- * names and values.
+ * names and values. An instance prints one SSTable, and all instances of a dump write to the same JSON generator.
  */
 public final class SSTableDump {
     /** The output formats of a dump. */
@@ -58,28 +59,37 @@ public final class SSTableDump {
          *
          * @throws IllegalArgumentException if the text is not a key for the table and the SSTable's partitioner
          */
-        public Key key(String text) {
+        public Key parseKey(String text) {
             return Key.of(sstable.partitioner(), types.parseKey(text));
         }
     }
 
     private final Options options;
     private final Writer out;
-    private final boolean named;
-    private final DumpLayout jsonLayout = new DumpLayout();
+    private final boolean printsSSTableNames;
+    private final DumpLayout jsonLayout;
     private final JsonGenerator json;
-    private SSTableReader source;
-    private DumpTypes types;
-    /** The offset, in the uncompressed data, of the next item to print. */
+    private final Source source;
+    private final SSTableReader sstable;
+    private final DumpTypes types;
+    /** The offset, in the uncompressed data, of the next item to print. It advances as the items are printed. */
     private long position;
 
-    private SSTableDump(Source first, boolean named, Options options, Writer out) throws IOException {
-        this.source = first.sstable();
-        this.types = first.types();
-        this.named = named;
+    private SSTableDump(
+            Source source,
+            boolean printsSSTableNames,
+            Options options,
+            Writer out,
+            DumpLayout jsonLayout,
+            JsonGenerator json) {
+        this.source = source;
+        this.sstable = source.sstable();
+        this.types = source.types();
+        this.printsSSTableNames = printsSSTableNames;
         this.options = options;
         this.out = out;
-        this.json = jsonLayout.generator(out);
+        this.jsonLayout = jsonLayout;
+        this.json = json;
     }
 
     /**
@@ -89,70 +99,73 @@ public final class SSTableDump {
      * @throws IllegalArgumentException if a key in the options is not valid for the table's partitioner
      */
     public static void print(List<Source> sources, Options options, Writer out) throws IOException {
-        var dump = new SSTableDump(sources.get(0), sources.size() > 1, options, out);
+        Objects.checkIndex(0, sources.size()); // Fails before any output if there is no source.
+        boolean printsSSTableNames = sources.size() > 1;
+        var jsonLayout = new DumpLayout();
+        var json = jsonLayout.generator(out);
         boolean isArray = options.layout() == Layout.ARRAY || options.layout() == Layout.KEYS;
         try {
             if (isArray) {
-                dump.json.writeStartArray();
+                json.writeStartArray();
             }
             for (var source : sources) {
-                dump.printSource(source);
+                new SSTableDump(source, printsSSTableNames, options, out, jsonLayout, json).printPartitions();
             }
             if (isArray) {
-                dump.json.writeEndArray();
-                dump.json.writeRaw('\n');
+                json.writeEndArray();
+                json.writeRaw('\n');
             }
         } finally {
-            // Also prints what precedes a corrupt chunk.
-            dump.json.flush();
+            // Flush after a failure too, so that the output includes the data that precedes a corrupt chunk.
+            json.flush();
         }
     }
 
-    private void printSource(Source next) throws IOException {
-        source = next.sstable();
-        types = next.types();
+    /** Prints the partitions whose keys the options list, or all partitions if they list none. */
+    private void printPartitions() throws IOException {
         if (options.keys().isEmpty()) {
-            var scanner = source.scan(List.of());
+            var scanner = sstable.scan(List.of());
             while (scanner.hasNext()) {
-                position = scanner.position();
-                print(scanner.next());
+                printPartition(scanner.position(), scanner.next());
             }
         } else {
             for (var key : options.keys()) {
-                print(next.key(key));
+                printPartitionIfPresent(source.parseKey(key));
             }
         }
     }
 
-    private void print(Key key) throws IOException {
-        var entry = source.mayContain(key) ? source.locate(key) : Optional.<IndexEntry>empty();
+    private void printPartitionIfPresent(Key key) throws IOException {
+        var entry = sstable.mayContain(key) ? sstable.locate(key) : Optional.<IndexEntry>empty();
         if (entry.isPresent()) {
-            position = entry.get().position();
-            print(source.read(entry.get(), key, List.of(Slice.ALL), false));
+            var partition = sstable.read(entry.get(), key, List.of(Slice.ALL), /* reversed= */ false);
+            printPartition(entry.get().position(), partition);
         }
     }
 
-    private void print(UnfilteredRows partition) throws IOException {
+    private void printPartition(long startPosition, UnfilteredRows partition) throws IOException {
+        position = startPosition;
         switch (options.layout()) {
-            case ARRAY -> json(partition);
+            case ARRAY -> writePartition(partition);
             case LINES -> {
-                json(partition);
+                writePartition(partition);
                 json.writeRaw('\n');
             }
-            case KEYS -> key(partition.key());
+            case KEYS -> writeKey(partition.key());
             case ROWS -> new RowLines(types, options.rawTimes(), out).print(partition, position);
         }
     }
 
-    private void key(Key key) throws IOException {
-        flatArray(types.key(key.bytes()).stream().map(DumpTypes.Printed::string).toList());
+    private void writeKey(Key key) throws IOException {
+        writeFlatArray(
+                types.key(key.bytes()).stream().map(DumpTypes.Printed::string).toList());
     }
 
-    private void flatArray(List<DumpTypes.Printed> values) throws IOException {
+    private void writeFlatArray(List<DumpTypes.Printed> values) throws IOException {
         json.writeStartArray();
         jsonLayout.flatten();
         for (var value : values) {
-            value(value);
+            writeValue(value);
         }
         json.writeEndArray();
     }
@@ -162,7 +175,7 @@ public final class SSTableDump {
         jsonLayout.flatten();
     }
 
-    private void value(DumpTypes.Printed value) throws IOException {
+    private void writeValue(DumpTypes.Printed value) throws IOException {
         if (value.isJson()) {
             json.writeRawValue(value.text());
         } else {
@@ -170,155 +183,158 @@ public final class SSTableDump {
         }
     }
 
-    private void json(UnfilteredRows partition) throws IOException {
+    private void writePartition(UnfilteredRows partition) throws IOException {
         json.writeStartObject();
         if (options.layout() == Layout.LINES) {
             jsonLayout.flatten();
         }
         json.writeStringField("table kind", "REGULAR");
-        if (named) {
-            json.writeStringField("sstable", source.id().fileName(Component.DATA));
+        if (printsSSTableNames) {
+            json.writeStringField("sstable", sstable.id().fileName(Component.DATA));
         }
         json.writeObjectFieldStart("partition");
         json.writeFieldName("key");
-        key(partition.key());
+        writeKey(partition.key());
         json.writeNumberField("position", position);
         if (!partition.deletion().isLive()) {
-            deletion(partition.deletion());
+            writeDeletion(partition.deletion());
         }
         json.writeEndObject();
         json.writeArrayFieldStart("rows");
         position += PartitionHeader.lengthBeforeStatic(partition.key().bytes(), partition.deletion());
         if (!partition.staticRow().isEmpty()) {
-            row(partition.staticRow(), true);
+            writeRow(partition.staticRow(), /* isStatic= */ true);
         }
         while (partition.hasNext()) {
-            item(partition.next());
+            writeItem(partition.next());
         }
         json.writeEndArray();
         json.writeEndObject();
     }
 
-    private void item(Unfiltered item) throws IOException {
+    private void writeItem(Unfiltered item) throws IOException {
         if (item instanceof Row row) {
-            row(row, false);
+            writeRow(row, /* isStatic= */ false);
         } else if (item instanceof RangeTombstoneMarker marker) {
-            marker(marker);
+            writeMarker(marker);
         }
     }
 
-    private void row(Row row, boolean isStatic) throws IOException {
+    private void writeRow(Row row, boolean isStatic) throws IOException {
         json.writeStartObject();
         json.writeStringField("type", isStatic ? "static_block" : "row");
         json.writeNumberField("position", position);
         position += PartitionHeader.itemLength(row);
         if (!isStatic) {
-            clustering(row.clustering());
+            writeClustering(row.clustering());
         }
         var liveness = row.liveness();
         if (!liveness.isEmpty()) {
             startFlatObject("liveness_info");
-            json.writeStringField("tstamp", micros(liveness.timestamp()));
+            json.writeStringField("tstamp", formatMicros(liveness.timestamp()));
             if (liveness.isExpiring()) {
-                expiry(liveness.ttl(), liveness.localExpirationTime());
+                writeExpiry(liveness.ttl(), liveness.localExpirationTime());
             }
             json.writeEndObject();
         }
         if (!row.deletion().isLive()) {
-            deletion(row.deletion());
+            writeDeletion(row.deletion());
         }
         json.writeArrayFieldStart("cells");
         for (var cell : row.cells()) {
-            cell(cell, isStatic, row);
+            writeCell(cell, isStatic, row);
         }
         json.writeEndArray();
         json.writeEndObject();
     }
 
-    private void clustering(Bytes clustering) throws IOException {
+    private void writeClustering(Bytes clustering) throws IOException {
         var values = types.clustering(clustering);
         if (!values.isEmpty()) {
             json.writeFieldName("clustering");
-            flatArray(values);
+            writeFlatArray(values);
         }
     }
 
-    private void cell(Cell cell, boolean isStatic, Row row) throws IOException {
+    private void writeCell(Cell cell, boolean isStatic, Row row) throws IOException {
         json.writeStartObject();
         jsonLayout.flatten();
         json.writeStringField("name", types.column(cell, isStatic));
         if (types.isComplexDeletion(cell)) {
-            deletion(new Deletion(cell.timestamp(), cell.localDeletionTime()));
+            writeDeletion(new Deletion(cell.timestamp(), cell.localDeletionTime()));
             json.writeEndObject();
             return;
         }
         if (cell.isElement()) {
             json.writeFieldName("path");
-            flatArray(List.of(DumpTypes.Printed.string(types.path(cell))));
+            writeFlatArray(List.of(DumpTypes.Printed.string(types.path(cell))));
         }
         if (cell.isTombstone()) {
             startFlatObject("deletion_info");
-            json.writeStringField("local_delete_time", seconds(cell.localDeletionTime()));
+            json.writeStringField("local_delete_time", formatSeconds(cell.localDeletionTime()));
             json.writeEndObject();
         } else {
             json.writeFieldName("value");
-            value(types.value(cell));
+            writeValue(types.value(cell));
         }
-        if (row.liveness().isEmpty() || cell.timestamp() != row.liveness().timestamp()) {
-            json.writeStringField("tstamp", micros(cell.timestamp()));
+        boolean hasRowTimestamp =
+                !row.liveness().isEmpty() && cell.timestamp() == row.liveness().timestamp();
+        if (!hasRowTimestamp) {
+            json.writeStringField("tstamp", formatMicros(cell.timestamp()));
         }
-        if (cell.isExpiring()
-                && (cell.ttl() != row.liveness().ttl()
-                        || cell.localDeletionTime() != row.liveness().localExpirationTime())) {
-            expiry(cell.ttl(), cell.localDeletionTime());
+        boolean expiresWithRow = cell.ttl() == row.liveness().ttl()
+                && cell.localDeletionTime() == row.liveness().localExpirationTime();
+        if (cell.isExpiring() && !expiresWithRow) {
+            writeExpiry(cell.ttl(), cell.localDeletionTime());
         }
         json.writeEndObject();
     }
 
-    private void expiry(int ttl, long at) throws IOException {
+    private void writeExpiry(int ttl, long expiresAt) throws IOException {
         json.writeNumberField("ttl", ttl);
-        json.writeStringField("expires_at", seconds(at));
-        json.writeBooleanField("expired", at <= options.nowSeconds());
+        json.writeStringField("expires_at", formatSeconds(expiresAt));
+        json.writeBooleanField("expired", expiresAt <= options.nowSeconds());
     }
 
-    private void marker(RangeTombstoneMarker marker) throws IOException {
+    private void writeMarker(RangeTombstoneMarker marker) throws IOException {
         position += PartitionHeader.itemLength(marker);
         boolean isBoundary = marker.opens() && marker.closes();
         json.writeStartObject();
         json.writeStringField("type", isBoundary ? "range_tombstone_boundary" : "range_tombstone_bound");
-        if (isBoundary) {
-            end("start", marker.position(), marker.after(), marker.position().side() < 0);
-            end("end", marker.position(), marker.before(), marker.position().side() > 0);
-        } else if (marker.opens()) {
-            end("start", marker.position(), marker.after(), marker.position().side() < 0);
-        } else {
-            end("end", marker.position(), marker.before(), marker.position().side() > 0);
+        // A bound includes its clustering if it starts before the clustering, or ends after it.
+        if (marker.opens()) {
+            boolean isInclusive = marker.position().side() < 0;
+            writeBound("start", marker.position(), marker.after(), isInclusive);
+        }
+        if (isBoundary || !marker.opens()) {
+            boolean isInclusive = marker.position().side() > 0;
+            writeBound("end", marker.position(), marker.before(), isInclusive);
         }
         json.writeEndObject();
     }
 
-    private void end(String name, Position position, Deletion deletion, boolean inclusive) throws IOException {
+    private void writeBound(String name, Position bound, Deletion deletion, boolean inclusive) throws IOException {
         json.writeObjectFieldStart(name);
         json.writeStringField("type", inclusive ? "inclusive" : "exclusive");
-        if (!position.isEdge()) {
-            clustering(position.clustering());
+        if (!bound.isEdge()) {
+            writeClustering(bound.clustering());
         }
-        deletion(deletion);
+        writeDeletion(deletion);
         json.writeEndObject();
     }
 
-    private void deletion(Deletion deletion) throws IOException {
+    private void writeDeletion(Deletion deletion) throws IOException {
         startFlatObject("deletion_info");
-        json.writeStringField("marked_deleted", micros(deletion.markedForDeleteAt()));
-        json.writeStringField("local_delete_time", seconds(deletion.localDeletionTime()));
+        json.writeStringField("marked_deleted", formatMicros(deletion.markedForDeleteAt()));
+        json.writeStringField("local_delete_time", formatSeconds(deletion.localDeletionTime()));
         json.writeEndObject();
     }
 
-    private String micros(long timestamp) {
-        return ReadableText.micros(timestamp, options.rawTimes());
+    private String formatMicros(long timestamp) {
+        return ReadableText.formatMicros(timestamp, options.rawTimes());
     }
 
-    private String seconds(long time) {
-        return ReadableText.seconds(time, options.rawTimes());
+    private String formatSeconds(long time) {
+        return ReadableText.formatSeconds(time, options.rawTimes());
     }
 }

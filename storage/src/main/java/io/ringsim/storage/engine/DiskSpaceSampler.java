@@ -30,19 +30,25 @@ final class DiskSpaceSampler {
         measure();
     }
 
+    /**
+     * Takes a new sample. Clears the recorded disk failure if a full disk has regained free space. Blocks on the disk.
+     */
     void measure() {
         try {
             long free = disk.freeBytes();
             if (space.isFull() && free >= Reserve.FREE_MIN) {
-                work.recovered();
+                work.clearFailure();
             }
             space = new Space(free, log.usage(), free < Reserve.FREE_MIN && Reserve.exists(disk));
-        } catch (IOException failed) {
-            work.failed(failed);
+        } catch (IOException failure) {
+            work.recordFailure(failure);
         }
     }
 
-    /** Returns whether writes must leave the free space to the {@link Reserve}. Blocks on the disk only if it was full. */
+    /**
+     * Returns whether the disk is so full that writes must be rejected, to keep the remaining space for the {@link
+     * Reserve}. If the latest sample found the disk full, takes a new sample first, which blocks on the disk.
+     */
     boolean isFull() {
         if (space.isFull()) {
             measure();
@@ -50,25 +56,26 @@ final class DiskSpaceSampler {
         return space.isFull();
     }
 
-    StoreMetrics metrics(Tables tables, MemtablePool memory, ReplayReport replayed) {
+    /** Combines the latest sample with the current sizes of the tables and memtables. */
+    StoreMetrics metrics(Tables tables, MemtablePool memory, ReplayReport replayReport) {
         var quarantined = new TreeMap<TableId, String>();
         long bytes = 0;
         int sstables = 0;
         for (var table : tables.all()) {
             bytes += table.diskBytes();
             sstables += table.liveSSTables().size();
-            table.quarantined()
+            table.quarantineCause()
                     .ifPresent(corrupt -> quarantined.put(table.table().id(), String.valueOf(corrupt.getMessage())));
         }
-        var measured = space;
+        var sample = space;
         return new StoreMetrics(
-                measured.freeBytes(),
-                measured.log(),
+                sample.freeBytes(),
+                sample.log(),
                 bytes,
                 sstables,
-                memory.used(),
+                memory.usedBytes(),
                 work.totals(),
                 quarantined,
-                replayed.corrupt());
+                replayReport.corrupt());
     }
 }

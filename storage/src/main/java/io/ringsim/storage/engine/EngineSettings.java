@@ -60,7 +60,8 @@ public record EngineSettings(
      * @throws IllegalArgumentException if {@code memory} is not positive, or {@code cleanupThreshold} is not in (0, 1]
      */
     public EngineSettings {
-        if (memory < 1 || !(cleanupThreshold > 0 && cleanupThreshold <= 1)) {
+        boolean isThresholdValid = cleanupThreshold > 0 && cleanupThreshold <= 1;
+        if (memory < 1 || !isThresholdValid) {
             throw new IllegalArgumentException(
                     "memtable memory must be positive and the cleanup threshold must be in (0, 1], but they are "
                             + memory + " bytes and " + cleanupThreshold);
@@ -72,19 +73,7 @@ public record EngineSettings(
      * MiB, the cleanup threshold is 1/3, and entire SSTables are streamed.
      */
     public static EngineSettings defaults() {
-        return new EngineSettings(
-                SyncMode.periodic(),
-                CommitLogSettings.defaults(),
-                MemtableLimits.defaults(),
-                512L << 20,
-                1.0 / 3,
-                CompactionSettings.defaults(),
-                true,
-                true,
-                true,
-                true,
-                AutoSnapshot.DEFAULT,
-                ResourceLimits.defaults());
+        return defaultsWith(CommitLogSettings.defaults(), 512L << 20);
     }
 
     /**
@@ -92,17 +81,21 @@ public record EngineSettings(
      * {@link #defaults} in 16 MiB of memtable memory and in {@link CommitLogSettings#simulated}.
      */
     public static EngineSettings simulated() {
+        return defaultsWith(CommitLogSettings.simulated(), 16L << 20);
+    }
+
+    private static EngineSettings defaultsWith(CommitLogSettings commitLog, long memory) {
         return new EngineSettings(
                 SyncMode.periodic(),
-                CommitLogSettings.simulated(),
+                commitLog,
                 MemtableLimits.defaults(),
-                16L << 20,
-                1.0 / 3,
+                memory,
+                /* cleanupThreshold= */ 1.0 / 3,
                 CompactionSettings.defaults(),
-                true,
-                true,
-                true,
-                true,
+                /* streamEntireSSTables= */ true,
+                /* streamsSurviveSchemaChanges= */ true,
+                /* protectsPaxosState= */ true,
+                /* keepsTombstonesForStreams= */ true,
                 AutoSnapshot.DEFAULT,
                 ResourceLimits.defaults());
     }

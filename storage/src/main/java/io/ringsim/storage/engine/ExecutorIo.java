@@ -23,7 +23,7 @@ public final class ExecutorIo implements Io {
     /** A scheduler that runs a task after a delay. */
     @FunctionalInterface
     public interface Timer {
-        void after(Duration delay, Runnable task);
+        void schedule(Duration delay, Runnable task);
     }
 
     private final Executor executor;
@@ -38,7 +38,7 @@ public final class ExecutorIo implements Io {
     /** The number of tasks currently running. */
     private int running;
 
-    private boolean ended;
+    private boolean isShutDown;
 
     /**
      * Creates an instance that runs tasks on the executor.
@@ -57,14 +57,14 @@ public final class ExecutorIo implements Io {
         if (delay.isZero()) {
             run(queue, task, then);
         } else {
-            timer.after(delay, () -> run(queue, task, then));
+            timer.schedule(delay, () -> run(queue, task, then));
         }
     }
 
     /** Waits for the barrier without blocking a thread, so that virtual time can pass. */
     @Override
     public <T> void runAfter(OpOrder.Barrier barrier, Task<? extends T> task, Outcome<? super T> then) {
-        Runnable work = () -> perform(task, then, flush::next);
+        Runnable work = () -> perform(task, then, flush::startNext);
         flush.add(() -> {
             if (barrier.isPassed()) {
                 work.run();
@@ -92,29 +92,29 @@ public final class ExecutorIo implements Io {
     /** A queue whose tasks run one at a time, in submission order. */
     private final class SerialQueue {
         private final Queue<Runnable> queue = new ArrayDeque<>();
-        private boolean active;
+        private boolean isActive;
 
         private <T> void run(Task<? extends T> task, Outcome<? super T> then) {
-            add(() -> perform(task, then, this::next));
+            add(() -> perform(task, then, this::startNext));
         }
 
-        /** Queues work, which must call {@link #next} when it has finished. */
+        /** Queues work, which must call {@link #startNext} when it has finished. */
         private void add(Runnable work) {
             synchronized (this) {
                 queue.add(work);
-                if (active) {
+                if (isActive) {
                     return;
                 }
-                active = true;
+                isActive = true;
             }
-            next();
+            startNext();
         }
 
-        private void next() {
+        private void startNext() {
             Runnable work;
             synchronized (this) {
                 work = queue.poll();
-                active = work != null;
+                isActive = work != null;
             }
             if (work != null) {
                 executor.execute(work);
@@ -129,7 +129,7 @@ public final class ExecutorIo implements Io {
     public void shutdown() {
         lock.lock();
         try {
-            ended = true;
+            isShutDown = true;
             while (running > 0) {
                 idle.awaitUninterruptibly();
             }
@@ -138,33 +138,36 @@ public final class ExecutorIo implements Io {
         }
     }
 
-    private <T> void perform(Task<? extends T> task, Outcome<? super T> then, Runnable after) {
-        if (begin()) {
+    private <T> void perform(Task<? extends T> task, Outcome<? super T> then, Runnable releaseQueue) {
+        if (tryStartTask()) {
             Runnable outcome;
             try {
-                outcome = result(task, then);
+                outcome = runCapturingOutcome(task, then);
             } catch (RuntimeException bug) {
                 // Fail the callback and release the queue before rethrowing.
-                completeAfterDiskTime(() -> then.failed(new IOException("internal error: " + bug, bug)), after);
+                completeAfterDiskTime(() -> then.failed(new IOException("internal error: " + bug, bug)), releaseQueue);
                 throw bug;
             } finally {
-                taskFinished();
+                finishTask();
             }
-            completeAfterDiskTime(outcome, after);
+            completeAfterDiskTime(outcome, releaseQueue);
         }
     }
 
-    private boolean begin() {
+    private boolean tryStartTask() {
         lock.lock();
         try {
-            running += ended ? 0 : 1;
-            return !ended;
+            if (isShutDown) {
+                return false;
+            }
+            running++;
+            return true;
         } finally {
             lock.unlock();
         }
     }
 
-    private void taskFinished() {
+    private void finishTask() {
         lock.lock();
         try {
             running--;
@@ -175,32 +178,33 @@ public final class ExecutorIo implements Io {
     }
 
     /** Runs the task, and returns an action that passes its result or failure to the callback. */
-    private static <T> Runnable result(Task<? extends T> task, Outcome<? super T> then) {
+    private static <T> Runnable runCapturingOutcome(Task<? extends T> task, Outcome<? super T> then) {
         try {
             T result = task.run();
             return () -> then.succeeded(result);
-        } catch (IOException failed) {
-            return () -> then.failed(failed);
+        } catch (IOException failure) {
+            return () -> then.failed(failure);
         } catch (UncheckedIOException wrapped) {
-            var failed = requireNonNull(wrapped.getCause());
-            return () -> then.failed(failed);
+            var failure = requireNonNull(wrapped.getCause());
+            return () -> then.failed(failure);
         }
     }
 
-    private void completeAfterDiskTime(Runnable outcome, Runnable after) {
-        long extra = extraNanos.getAsLong();
-        if (extra == 0) {
-            finish(outcome, after);
-        } else if (extra != Long.MAX_VALUE) {
-            timer.after(Duration.ofNanos(extra), () -> finish(outcome, after));
+    private void completeAfterDiskTime(Runnable outcome, Runnable releaseQueue) {
+        // Long.MAX_VALUE means that the simulated disk hangs: the callback never runs, and the queue stays blocked.
+        long diskNanos = extraNanos.getAsLong();
+        if (diskNanos == 0) {
+            finish(outcome, releaseQueue);
+        } else if (diskNanos != Long.MAX_VALUE) {
+            timer.schedule(Duration.ofNanos(diskNanos), () -> finish(outcome, releaseQueue));
         }
     }
 
-    private static void finish(Runnable outcome, Runnable after) {
+    private static void finish(Runnable outcome, Runnable releaseQueue) {
         try {
             outcome.run();
         } finally {
-            after.run();
+            releaseQueue.run();
         }
     }
 }

@@ -24,10 +24,10 @@ record FlushTriggers(EngineSettings settings, MemtablePool memory, Tables tables
     void afterWrite(Mutation mutation) {
         for (var update : mutation.updates()) {
             var table = tables.find(update.table());
-            if (table.filter(store -> store.isDue(settings.memtables())).isPresent()) {
+            if (table.isPresent() && table.get().isFlushDue(settings.memtables())) {
                 table.get().flush(FlushReason.MEMTABLE_LIMIT, Io.Outcome.IGNORED);
             } else if (isCleanupDue()) {
-                largest().ifPresent(store -> store.flush(FlushReason.MEMTABLE_LIMIT, Io.Outcome.IGNORED));
+                largestTable().ifPresent(store -> store.flush(FlushReason.MEMTABLE_LIMIT, Io.Outcome.IGNORED));
             }
         }
     }
@@ -38,18 +38,18 @@ record FlushTriggers(EngineSettings settings, MemtablePool memory, Tables tables
      */
     private boolean isCleanupDue() {
         double share = memory.limit() * settings.cleanupThreshold();
-        return memory.used() >= share
+        return memory.usedBytes() >= share
                 && tables.all().stream().mapToLong(TableStore::unflushedBytes).sum() >= share;
     }
 
-    private Optional<TableStore> largest() {
+    private Optional<TableStore> largestTable() {
         return tables.all().stream().max(Comparator.comparingLong(TableStore::unflushedBytes));
     }
 
     /** Flushes the memtables that exceed a limit, such as their age, and retries failed flushes. */
     void flushExpired() {
         for (var table : tables.all()) {
-            if (table.isDue(settings.memtables())) {
+            if (table.isFlushDue(settings.memtables())) {
                 table.flush(FlushReason.MEMTABLE_PERIOD_EXPIRED, Io.Outcome.IGNORED);
             } else if (table.needsFlushRetry()) {
                 table.flush(FlushReason.MEMTABLE_LIMIT, Io.Outcome.IGNORED);
@@ -58,25 +58,30 @@ record FlushTriggers(EngineSettings settings, MemtablePool memory, Tables tables
     }
 
     /**
-     * Flushes the smallest memtable of a full disk if it fits, because a small table can keep many commit log segments dirty.
+     * Flushes the smallest memtable, if its SSTable fits in the free space. Called when the disk is full, because even
+     * a small memtable can keep many commit log segments from being freed.
      *
-     * @throws NoSpaceLeftException if it does not fit, and the log is larger than the memtables, as it is after a table was dropped
+     * @throws NoSpaceLeftException if the SSTable does not fit, and the commit log is larger than all memtables
+     *     together, which is the case after a table was dropped
      */
     void flushSmallest(long freeBytes, long logBytes) throws NoSpaceLeftException {
         var smallest = tables.all().stream()
                 .filter(table -> table.memtableBytes() > 0)
                 .min(Comparator.comparingLong(TableStore::memtableBytes));
-        if (smallest.filter(table -> table.memtableBytes() + SSTABLE_BYTES_MIN < freeBytes)
-                .isPresent()) {
+        if (smallest.isEmpty()) {
+            return;
+        }
+        boolean fitsOnDisk = smallest.get().memtableBytes() + SSTABLE_BYTES_MIN < freeBytes;
+        if (fitsOnDisk) {
             smallest.get().flush(FlushReason.COMMITLOG_DIRTY, Io.Outcome.IGNORED);
-        } else if (smallest.isPresent() && logBytes > memory.used()) {
+        } else if (logBytes > memory.usedBytes()) {
             throw new NoSpaceLeftException(StorageEngine.LOG_DIRECTORY);
         }
     }
 
     /** Flushes the tables whose unflushed mutations prevent commit log segments from being freed. */
-    void dirty(Collection<TableId> dirty) {
-        for (var id : dirty) {
+    void flushDirty(Collection<TableId> dirtyTables) {
+        for (var id : dirtyTables) {
             tables.find(id).ifPresent(table -> table.flush(FlushReason.COMMITLOG_DIRTY, Io.Outcome.IGNORED));
         }
     }

@@ -22,7 +22,7 @@ import java.util.function.Consumer;
  * runs at a time; writes that arrive during an fsync share the next one.
  */
 final class LogSync {
-    private record Waiting(CommitLogPosition position, PendingWrite outcome) {}
+    private record WaitingWrite(CommitLogPosition position, PendingWrite outcome) {}
 
     private final CommitLog log;
     private final Io io;
@@ -30,10 +30,10 @@ final class LogSync {
     private final SyncMode mode;
     private final DiskWorkMetrics work;
 
-    /** See {@link StorageEngine#schedulePeriodic}. */
+    /** Runs an action now, or later if a simulation considers the store idle. See {@link StorageEngine#setIdleGate}. */
     private final Consumer<Runnable> idleGate;
 
-    private final Queue<Waiting> waiting = new ArrayDeque<>();
+    private final Queue<WaitingWrite> waiting = new ArrayDeque<>();
 
     /**
      * For each partition, the log position of the latest write that may be in a memtable and is not fsynced yet. Always
@@ -41,14 +41,15 @@ final class LogSync {
      */
     private final ConcurrentSkipListMap<Key, CommitLogPosition> unsynced = new ConcurrentSkipListMap<>();
 
-    private boolean syncing;
-    private long lastSyncBegan;
-    private volatile boolean closed;
+    private boolean isSyncScheduled;
+    private long lastSyncStartNanos;
+    private volatile boolean isClosed;
 
-    /** Whether the next periodic fsync waits at the {@link #idleGate}, and the clock time at which it was due. */
+    /** Whether the next periodic fsync waits at the {@link #idleGate}. */
     private volatile boolean isPostponed;
 
-    private long dueAt;
+    /** The clock time, in nanoseconds, at which the postponed fsync is due. */
+    private long postponedDueNanos;
 
     LogSync(CommitLog log, Io io, Clock clock, SyncMode mode, DiskWorkMetrics work, Consumer<Runnable> idleGate) {
         this.log = log;
@@ -57,16 +58,19 @@ final class LogSync {
         this.mode = mode;
         this.work = work;
         this.idleGate = idleGate;
-        this.lastSyncBegan = clock.nanos();
+        this.lastSyncStartNanos = clock.nanos();
         if (mode instanceof SyncMode.Periodic periodic) {
             schedulePeriodic(periodic.period());
         }
     }
 
-    /** Records a logged write. Must be called before the write becomes visible to reads. */
-    void logged(Key key, CommitLogPosition position) {
+    /**
+     * Records a logged write for {@link #syncWritesTo}, and must therefore be called before the write becomes visible
+     * to reads. In periodic mode, only resumes the fsyncs if they were postponed.
+     */
+    void recordWrite(Key key, CommitLogPosition position) {
         if (!(mode instanceof SyncMode.Periodic periodic)) {
-            unsynced.merge(key, position, (one, other) -> one.isAfter(other) ? one : other);
+            unsynced.merge(key, position, (first, second) -> first.isAfter(second) ? first : second);
         } else if (isPostponed) {
             resume(periodic.period());
         }
@@ -86,25 +90,24 @@ final class LogSync {
 
     /** Acknowledges the write at the position, either immediately or after the fsync that covers it. */
     void acknowledge(CommitLogPosition position, PendingWrite outcome) {
-        if (mode instanceof SyncMode.Periodic periodic && !isLate(periodic)) {
+        if (mode instanceof SyncMode.Periodic periodic && !isSyncOverdue(periodic)) {
             try {
                 log.writeThrough(position);
-            } catch (IOException failed) {
-                work.failed(failed);
-                outcome.refused(failed);
+            } catch (IOException failure) {
+                reject(outcome, failure);
                 return;
             }
-            confirm(position, log.written(), outcome);
+            confirm(position, log.writtenPosition(), outcome);
             return;
         }
         synchronized (this) {
-            waiting.add(new Waiting(position, outcome));
-            if (syncing || mode instanceof SyncMode.Periodic) {
+            waiting.add(new WaitingWrite(position, outcome));
+            if (isSyncScheduled || mode instanceof SyncMode.Periodic) {
                 return;
             }
-            syncing = true;
+            isSyncScheduled = true;
         }
-        start(mode instanceof SyncMode.Group group ? group.window() : Duration.ZERO);
+        scheduleSync(mode instanceof SyncMode.Group group ? group.window() : Duration.ZERO);
     }
 
     /** Acknowledges the write after an fsync in every mode. The writes that arrive during an fsync share the next one. */
@@ -113,21 +116,29 @@ final class LogSync {
             acknowledge(position, outcome);
             return;
         }
-        Consumer<IOException> refuse = failed -> {
-            work.failed(failed);
-            outcome.refused(failed);
-        };
-        Consumer<CommitLogPosition> confirm = durable -> confirm(position, log.durable(), outcome);
-        io.run(Io.TaskQueue.LOG, () -> log.sync(position), Io.Outcome.of(confirm, refuse));
+        Io.Outcome<CommitLogPosition> onSync = Io.Outcome.of(
+                durable -> confirm(position, log.durablePosition(), outcome), failure -> reject(outcome, failure));
+        io.run(Io.TaskQueue.LOG, () -> log.sync(position), onSync);
     }
 
-    /** Acknowledges a write, after asserting that the log has come far enough. */
+    private void reject(PendingWrite outcome, IOException failure) {
+        work.recordFailure(failure);
+        outcome.onRefused(failure);
+    }
+
+    /**
+     * Acknowledges a write, after asserting that the commit log covers the write's position.
+     *
+     * @param reached the log position that must cover the write in periodic mode. The other modes always require the
+     *     fsynced position.
+     */
     private void confirm(CommitLogPosition position, CommitLogPosition reached, PendingWrite outcome) {
-        var safe = mode instanceof SyncMode.Periodic ? reached : log.durable();
-        if (Assertion.ACKNOWLEDGEMENT_AWAITS_LOG.check(!position.isAfter(safe), "%s is after %s", position, safe)) {
-            outcome.acknowledged();
+        var requiredPosition = mode instanceof SyncMode.Periodic ? reached : log.durablePosition();
+        if (Assertion.ACKNOWLEDGEMENT_AWAITS_LOG.check(
+                !position.isAfter(requiredPosition), "%s is after %s", position, requiredPosition)) {
+            outcome.onAcknowledged();
         } else {
-            outcome.refused(new IOException("internal error: the commit log has not reached the write"));
+            outcome.onRefused(new IOException("internal error: the commit log has not reached the write"));
         }
     }
 
@@ -135,51 +146,55 @@ final class LogSync {
      * Returns true if the last fsync started more than 1.5 periods ago. Writes then wait, to bound the data that a
      * power loss can lose.
      */
-    private synchronized boolean isLate(SyncMode.Periodic periodic) {
-        return clock.nanos() - lastSyncBegan > periodic.period().toNanos() * 3 / 2;
+    private synchronized boolean isSyncOverdue(SyncMode.Periodic periodic) {
+        return clock.nanos() - lastSyncStartNanos > periodic.period().toNanos() * 3 / 2;
     }
 
     private void schedulePeriodic(Duration period) {
         synchronized (this) {
-            syncing = true;
+            isSyncScheduled = true;
         }
-        start(period);
+        scheduleSync(period);
     }
 
-    private void start(Duration delay) {
+    private void scheduleSync(Duration delay) {
         io.runAfter(delay, Io.TaskQueue.LOG, this::sync, Io.Outcome.of(this::onSynced, this::onSyncFailed));
     }
 
     private void onSynced(CommitLogPosition durable) {
-        work.syncEnded();
+        work.recordSyncEnd();
         unsynced.values().removeIf(position -> !position.isAfter(durable));
-        var released = release(durable);
+        var released = removeWritesUpTo(durable);
         if (!released.isEmpty()) {
-            log.observer().released(released.size());
+            log.observer().onReleased(released.size());
         }
-        released.forEach(write -> confirm(write.position(), log.durable(), write.outcome()));
+        released.forEach(write -> confirm(write.position(), log.durablePosition(), write.outcome()));
         scheduleNext();
     }
 
     private void onSyncFailed(IOException reason) {
         Probe.LOG_SYNC_FAILED.reach();
-        work.syncEnded();
-        work.failed(reason);
-        releaseAll().forEach(write -> write.outcome().refused(reason));
+        work.recordSyncEnd();
+        work.recordFailure(reason);
+        removeAllWrites().forEach(write -> write.outcome().onRefused(reason));
         scheduleNext();
     }
 
     private CommitLogPosition sync() throws IOException {
-        work.syncBegins();
+        work.recordSyncStart();
         int writes;
         synchronized (this) {
-            lastSyncBegan = clock.nanos();
+            lastSyncStartNanos = clock.nanos();
             writes = waiting.size();
         }
-        if (log.appended().isAfter(log.durable())) {
-            log.observer().syncStarted(modeName(), writes);
+        if (hasUnsyncedEntries()) {
+            log.observer().onSyncStarted(modeName(), writes);
         }
         return log.sync();
+    }
+
+    private boolean hasUnsyncedEntries() {
+        return log.appendedPosition().isAfter(log.durablePosition());
     }
 
     private String modeName() {
@@ -189,20 +204,23 @@ final class LogSync {
         return mode instanceof SyncMode.Group ? "group" : "batch";
     }
 
-    private synchronized List<Waiting> release(CommitLogPosition durable) {
-        var released = new ArrayList<Waiting>();
-        var others = new ArrayList<Waiting>();
-        for (var write :
-                waiting) { // The queue is only roughly ordered by position, because writers append to the log before
-            // they enqueue.
-            (write.position().compareTo(durable) <= 0 ? released : others).add(write);
+    private synchronized List<WaitingWrite> removeWritesUpTo(CommitLogPosition durable) {
+        var released = new ArrayList<WaitingWrite>();
+        var stillWaiting = new ArrayList<WaitingWrite>();
+        // The queue is only roughly ordered by position, because writers append to the log before they enqueue.
+        for (var write : waiting) {
+            if (write.position().isAfter(durable)) {
+                stillWaiting.add(write);
+            } else {
+                released.add(write);
+            }
         }
         waiting.clear();
-        waiting.addAll(others);
+        waiting.addAll(stillWaiting);
         return released;
     }
 
-    private synchronized List<Waiting> releaseAll() {
+    private synchronized List<WaitingWrite> removeAllWrites() {
         var released = List.copyOf(waiting);
         waiting.clear();
         return released;
@@ -210,19 +228,20 @@ final class LogSync {
 
     /** Stops scheduling fsyncs. Waiting writes are rejected when the already scheduled fsync fails. */
     void close() {
-        closed = true;
+        isClosed = true;
     }
 
     private void scheduleNext() {
-        if (closed) {
+        if (isClosed) {
             var reason = new IOException("the store is closed; the write may be lost");
-            releaseAll().forEach(write -> write.outcome().refused(reason));
+            removeAllWrites().forEach(write -> write.outcome().onRefused(reason));
             return;
         }
         if (mode instanceof SyncMode.Periodic periodic) {
-            var delay = untilNext(periodic.period());
-            if (log.appended().isAfter(log.durable()) || !delay.equals(periodic.period())) {
-                start(delay);
+            var delay = delayUntilNextSync(periodic.period());
+            boolean wasLastSyncSlow = !delay.equals(periodic.period());
+            if (hasUnsyncedEntries() || wasLastSyncSlow) {
+                scheduleSync(delay);
             } else {
                 postpone(periodic.period());
             }
@@ -230,22 +249,29 @@ final class LogSync {
         }
         synchronized (this) {
             if (waiting.isEmpty()) {
-                syncing = false;
+                isSyncScheduled = false;
                 return;
             }
         }
-        start(mode instanceof SyncMode.Group group ? group.window() : Duration.ZERO);
+        scheduleSync(mode instanceof SyncMode.Group group ? group.window() : Duration.ZERO);
     }
 
+    /**
+     * Suspends the periodic fsyncs while the log has nothing to sync. They resume at the next write, or when the {@link
+     * #idleGate} runs the action, whichever comes first.
+     */
     private void postpone(Duration period) {
         synchronized (this) {
-            dueAt = clock.nanos() + period.toNanos();
+            postponedDueNanos = clock.nanos() + period.toNanos();
             isPostponed = true;
         }
         idleGate.accept(() -> resume(period));
     }
 
-    /** Schedules the next fsync as if the skipped ones had run. They had nothing to write. */
+    /**
+     * Resumes postponed fsyncs on their original schedule. The skipped fsyncs count as done, because the log had
+     * nothing to sync.
+     */
     private void resume(Duration period) {
         long delay;
         synchronized (this) {
@@ -254,21 +280,23 @@ final class LogSync {
             }
             isPostponed = false;
             long now = clock.nanos();
-            while (dueAt < now) {
-                lastSyncBegan = dueAt;
-                dueAt += period.toNanos();
+            while (postponedDueNanos < now) {
+                lastSyncStartNanos = postponedDueNanos;
+                postponedDueNanos += period.toNanos();
             }
-            delay = dueAt - now;
+            delay = postponedDueNanos - now;
         }
-        start(Duration.ofNanos(delay));
+        scheduleSync(Duration.ofNanos(delay));
     }
 
     /**
-     * Returns the delay before the next periodic fsync. After a slow fsync, a whole period would make writes wait for an idle
-     * disk, so the period then counts from its start, as in Cassandra's {@code AbstractCommitLogService}.
+     * Returns the delay before the next periodic fsync, which is normally one period. If the last fsync took half a
+     * period or more, the period counts from the start of that fsync, as in Cassandra's {@code
+     * AbstractCommitLogService}. Otherwise the next fsync would be overdue, and writes would wait although the disk is
+     * idle.
      */
-    private synchronized Duration untilNext(Duration period) {
-        long elapsed = clock.nanos() - lastSyncBegan;
+    private synchronized Duration delayUntilNextSync(Duration period) {
+        long elapsed = clock.nanos() - lastSyncStartNanos;
         return elapsed < period.toNanos() / 2 ? period : Duration.ofNanos(Math.max(0, period.toNanos() - elapsed));
     }
 }

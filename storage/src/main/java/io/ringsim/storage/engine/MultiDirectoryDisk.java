@@ -20,7 +20,10 @@ import java.util.TreeSet;
  * directory. Existing files are found in any directory, so directories can be added to a node that has data.
  */
 public final class MultiDirectoryDisk implements Disk {
-    /** Directories with at least this fraction of the most free space take turns, as those of one file system should. */
+    /**
+     * New SSTables go round-robin to the directories that have at least this fraction of the largest free space. This
+     * spreads the SSTables over directories that share a file system, whose free space is nearly equal.
+     */
     private static final double NEARLY_EQUAL = 0.99;
 
     private final List<Disk> data;
@@ -50,12 +53,16 @@ public final class MultiDirectoryDisk implements Disk {
         int slash = path.lastIndexOf('/');
         var sstable = SSTableId.ofAnyFile(path.substring(slash + 1));
         if (sstable.isPresent()) {
-            return placeOf(path.substring(0, Math.max(0, slash)), sstable.get()).create(path);
+            return diskForSSTable(path.substring(0, Math.max(0, slash)), sstable.get())
+                    .create(path);
         }
-        return (path.startsWith(StorageEngine.LOG_DIRECTORY + "/") ? commitLog : data.get(0)).create(path);
+        boolean isLogFile = path.startsWith(StorageEngine.LOG_DIRECTORY + "/");
+        Disk disk = isLogFile ? commitLog : data.get(0);
+        return disk.create(path);
     }
 
-    private Disk placeOf(String directory, SSTableId sstable) throws IOException {
+    /** Returns the disk that has another component of the SSTable, or chooses a disk for its first component. */
+    private Disk diskForSSTable(String directory, SSTableId sstable) throws IOException {
         for (var disk : data) {
             for (var name : disk.list(directory)) {
                 if (SSTableId.ofAnyFile(name).filter(sstable::equals).isPresent()) {
@@ -63,24 +70,24 @@ public final class MultiDirectoryDisk implements Disk {
                 }
             }
         }
-        return withMostFreeSpace();
+        return chooseEmptiestDisk();
     }
 
-    private synchronized Disk withMostFreeSpace() throws IOException {
+    private synchronized Disk chooseEmptiestDisk() throws IOException {
         var free = new long[data.size()];
-        long most = 0;
+        long mostFreeBytes = 0;
         for (int i = 0; i < free.length; i++) {
             free[i] = data.get(i).freeBytes();
-            most = Math.max(most, free[i]);
+            mostFreeBytes = Math.max(mostFreeBytes, free[i]);
         }
         do {
             lastChosen = (lastChosen + 1) % free.length;
-        } while (free[lastChosen] < NEARLY_EQUAL * most);
+        } while (free[lastChosen] < NEARLY_EQUAL * mostFreeBytes);
         return data.get(lastChosen);
     }
 
     /** Returns the disk that has the path. If none has it, returns the first, whose operations then fail as usual. */
-    private Disk holding(String path) throws IOException {
+    private Disk diskContaining(String path) throws IOException {
         for (var disk : allDisks) {
             if (disk.exists(path)) {
                 return disk;
@@ -91,17 +98,17 @@ public final class MultiDirectoryDisk implements Disk {
 
     @Override
     public DiskFile open(String path) throws IOException {
-        return holding(path).open(path);
+        return diskContaining(path).open(path);
     }
 
     @Override
     public DiskFile openRead(String path) throws IOException {
-        return holding(path).openRead(path);
+        return diskContaining(path).openRead(path);
     }
 
     @Override
     public boolean exists(String path) throws IOException {
-        return holding(path).exists(path);
+        return diskContaining(path).exists(path);
     }
 
     @Override
@@ -116,12 +123,12 @@ public final class MultiDirectoryDisk implements Disk {
     /** Renames a file within the directory that has it. */
     @Override
     public void rename(String from, String to) throws IOException {
-        holding(from).rename(from, to);
+        diskContaining(from).rename(from, to);
     }
 
     @Override
     public void link(String existing, String link) throws IOException {
-        holding(existing).link(existing, link);
+        diskContaining(existing).link(existing, link);
     }
 
     @Override
@@ -151,11 +158,11 @@ public final class MultiDirectoryDisk implements Disk {
 
     @Override
     public long freeBytesForSSTable() throws IOException {
-        long most = 0;
+        long mostFreeBytes = 0;
         for (var disk : data) {
-            most = Math.max(most, disk.freeBytes());
+            mostFreeBytes = Math.max(mostFreeBytes, disk.freeBytes());
         }
-        return most;
+        return mostFreeBytes;
     }
 
     @Override
@@ -170,9 +177,9 @@ public final class MultiDirectoryDisk implements Disk {
             for (var disk : allDisks) {
                 locks.add(disk.lock());
             }
-        } catch (IOException taken) {
+        } catch (IOException failure) {
             release.close();
-            throw taken;
+            throw failure;
         }
         return release;
     }

@@ -13,12 +13,12 @@ public interface PendingWrite {
     default void check(Mutation mutation) throws IOException {}
 
     /** Called when the write is applied and is as durable as the {@link SyncMode} guarantees. */
-    void acknowledged();
+    void onAcknowledged();
 
     /**
      * Called when the write was rejected, or its durability is unknown. The write may still be present after a restart.
      */
-    void refused(IOException reason);
+    void onRefused(IOException reason);
 
     /** Returns the trace that records the steps of this write. */
     default Tracing tracing() {

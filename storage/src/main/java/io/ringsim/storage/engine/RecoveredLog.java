@@ -26,7 +26,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class RecoveredLog implements CommitLogAccess {
     private volatile @Nullable CommitLog log;
-    private CommitLogPosition replayed = CommitLogPosition.NONE;
+    /** The position of the last replayed mutation, which stands for the end of the log until the log is open. */
+    private CommitLogPosition lastReplayed = CommitLogPosition.NONE;
 
     /** Whether the disk has been too full for a step of the recovery. */
     private boolean isFull;
@@ -34,7 +35,10 @@ final class RecoveredLog implements CommitLogAccess {
     /** Whether the old segments wait for the flush of their mutations. */
     private boolean isDiscardPending;
 
-    /** Replays the log and opens it for writes. The old segments are kept if any table is quarantined. On a full disk, they are kept until {@link #discardIfFlushed} succeeds. */
+    /**
+     * Replays the log and opens it for writes. The old segments are kept if any table is quarantined. On a full disk, they are
+     * kept until {@link #discardIfFlushed} succeeds.
+     */
     ReplayReport recover(
             Disk disk,
             String directory,
@@ -43,35 +47,39 @@ final class RecoveredLog implements CommitLogAccess {
             EngineSettings settings,
             WriteBehind writeBehind)
             throws IOException {
-        var report = LogReplay.of(
+        var report = LogReplay.replay(
                 disk,
                 directory,
                 settings.commitLog(),
                 partitioner,
-                table -> tables.find(table).flatMap(RecoveredLog::flushed),
+                table -> tables.find(table).flatMap(RecoveredLog::flushedPositions),
                 (mutation, position) -> apply(mutation, position, disk, tables, settings));
-        var opened = CommitLog.open(disk, directory, settings.commitLog(), known(tables), writeBehind);
-        opened.protect(segment -> tables.all().stream().anyMatch(store -> store.needsSegment(segment)));
-        log = opened;
+        var openLog = CommitLog.open(disk, directory, settings.commitLog(), highestKnownPosition(tables), writeBehind);
+        openLog.setSegmentInUseCheck(segment -> tables.all().stream().anyMatch(store -> store.needsSegment(segment)));
+        log = openLog;
         if (report.segments() == 0) {
             // Creates the first segment. An open store always has one, so a host can detect that segments were deleted.
-            Reserve.use(disk, opened::discardReplayed);
+            Reserve.use(disk, openLog::discardReplayed);
         }
+        // The mutations of a quarantined table were not replayed, so the old segments may go only if all tables flush.
         isDiscardPending = flushAll(disk, tables);
-        unlessFull(disk, () -> discardIfFlushed(disk, tables));
+        runToleratingFullDisk(disk, () -> discardIfFlushed(disk, tables));
         return report;
     }
 
-    /** Frees the replayed segments, unless a table has yet to flush their mutations. */
+    /** Frees the replayed segments if they still exist and all tables have flushed the replayed mutations. */
     void discardIfFlushed(Disk disk, Tables tables) throws IOException {
-        if (isDiscardPending && tables.all().stream().noneMatch(TableStore::hasSealed)) {
+        if (isDiscardPending && tables.all().stream().noneMatch(TableStore::hasSealedMemtable)) {
             Reserve.useHalf(disk, log()::discardReplayed);
             isDiscardPending = false;
         }
     }
 
-    /** A store opens on a full disk only if it has a reserve, because its node must be able to save its record. */
-    private void unlessFull(Disk disk, Reserve.Write step) throws IOException {
+    /**
+     * Runs a step of the recovery, and continues the recovery if the disk is too full for the step. Rethrows the
+     * failure if the disk has no {@link Reserve}, because the node could then not even save its node record.
+     */
+    private void runToleratingFullDisk(Disk disk, Reserve.Write step) throws IOException {
         try {
             step.run();
         } catch (NoSpaceLeftException full) {
@@ -82,33 +90,35 @@ final class RecoveredLog implements CommitLogAccess {
         }
     }
 
-    private static Optional<FlushedPositions> flushed(TableStore store) {
-        return store.quarantined().isPresent()
+    /** Returns the log positions whose mutations the table has in SSTables, or empty if the table is quarantined. */
+    private static Optional<FlushedPositions> flushedPositions(TableStore store) {
+        return store.quarantineCause().isPresent()
                 ? Optional.empty()
-                : Optional.of(FlushedPositions.NOTHING.and(CommitLogPosition.NONE, store.flushed()));
+                : Optional.of(FlushedPositions.NOTHING.union(CommitLogPosition.NONE, store.flushedPosition()));
     }
 
     private void apply(Mutation mutation, CommitLogPosition position, Disk disk, Tables tables, EngineSettings settings)
             throws IOException {
-        replayed = position;
+        lastReplayed = position;
         for (var update : mutation.updates()) {
-            var store = tables.find(update.table())
-                    .filter(table -> table.quarantined().isEmpty());
-            if (store.isPresent()) {
-                store.get().apply(update.partition(), position);
-                if (!isFull
-                        && store.get().memtableBytes() >= settings.memtables().bytes()) {
-                    unlessFull(disk, store.get()::flushNow);
-                }
+            var store = tables.find(update.table()).orElse(null);
+            if (store == null || store.quarantineCause().isPresent()) {
+                continue;
+            }
+            store.apply(update.partition(), position);
+            if (!isFull && store.memtableBytes() >= settings.memtables().bytes()) {
+                runToleratingFullDisk(disk, store::flushNow);
             }
         }
     }
 
     /** Returns the highest log position that an earlier run may have assigned. */
-    private CommitLogPosition known(Tables tables) {
-        var highest = replayed;
+    private CommitLogPosition highestKnownPosition(Tables tables) {
+        var highest = lastReplayed;
         for (var store : tables.all()) {
-            highest = store.flushed().compareTo(highest) > 0 ? store.flushed() : highest;
+            if (store.flushedPosition().isAfter(highest)) {
+                highest = store.flushedPosition();
+            }
         }
         return highest;
     }
@@ -117,10 +127,10 @@ final class RecoveredLog implements CommitLogAccess {
     private boolean flushAll(Disk disk, Tables tables) throws IOException {
         boolean isComplete = true;
         for (var store : tables.all()) {
-            if (store.quarantined().isPresent()) {
+            if (store.quarantineCause().isPresent()) {
                 isComplete = false;
             } else if (store.memtableBytes() > 0) {
-                unlessFull(disk, store::flushNow);
+                runToleratingFullDisk(disk, store::flushNow);
             }
         }
         return isComplete;
@@ -131,24 +141,24 @@ final class RecoveredLog implements CommitLogAccess {
     }
 
     @Override
-    public CommitLogPosition appended() {
-        var opened = log;
-        return opened == null ? replayed : opened.appended();
+    public CommitLogPosition appendedPosition() {
+        var openLog = log;
+        return openLog == null ? lastReplayed : openLog.appendedPosition();
     }
 
     @Override
     public void sync(CommitLogPosition upTo) throws IOException {
-        var opened = log;
-        if (opened != null) {
-            opened.sync(upTo);
+        var openLog = log;
+        if (openLog != null) {
+            openLog.sync(upTo);
         }
     }
 
     @Override
     public void markClean(TableId table, CommitLogPosition from, CommitLogPosition upTo) throws IOException {
-        var opened = log;
-        if (opened != null) {
-            opened.markClean(table, from, upTo);
+        var openLog = log;
+        if (openLog != null) {
+            openLog.markClean(table, from, upTo);
         }
     }
 }

@@ -8,24 +8,29 @@ import java.util.List;
 final class SequentialTableRunner {
     /** An asynchronous operation on one table, whose result is a number of bytes. */
     interface TableOperation {
-        void on(TableStore table, Io.Outcome<Long> next);
+        void start(TableStore table, Io.Outcome<Long> then);
     }
 
     private SequentialTableRunner() {}
 
     /** Runs the operation on each table, and completes with the sum of the results or with the first failure. */
     static void run(List<TableStore> tables, TableOperation operation, Io.Outcome<? super Long> then) {
-        run(tables, 0, 0, operation, then);
+        run(tables, /* index= */ 0, /* totalBytes= */ 0, operation, then);
     }
 
     private static void run(
-            List<TableStore> tables, int next, long bytes, TableOperation operation, Io.Outcome<? super Long> then) {
-        if (next == tables.size()) {
-            then.succeeded(bytes);
+            List<TableStore> tables,
+            int index,
+            long totalBytes,
+            TableOperation operation,
+            Io.Outcome<? super Long> then) {
+        if (index == tables.size()) {
+            then.succeeded(totalBytes);
             return;
         }
-        operation.on(
-                tables.get(next),
-                Io.Outcome.of(tableBytes -> run(tables, next + 1, bytes + tableBytes, operation, then), then::failed));
+        operation.start(
+                tables.get(index),
+                Io.Outcome.of(
+                        tableBytes -> run(tables, index + 1, totalBytes + tableBytes, operation, then), then::failed));
     }
 }

@@ -22,7 +22,7 @@ public sealed interface SyncMode {
          * @throws IllegalArgumentException if the period is zero or negative
          */
         public Periodic {
-            positive(period);
+            requirePositive(period);
         }
     }
 
@@ -44,7 +44,7 @@ public sealed interface SyncMode {
          * @throws IllegalArgumentException if the window is zero or negative
          */
         public Group {
-            positive(window);
+            requirePositive(window);
         }
     }
 
@@ -58,7 +58,7 @@ public sealed interface SyncMode {
         return new Batch();
     }
 
-    private static void positive(Duration duration) {
+    private static void requirePositive(Duration duration) {
         if (duration.isNegative() || duration.isZero()) {
             throw new IllegalArgumentException(
                     "the commit log sync period or window must be positive, but is " + Amounts.duration(duration));

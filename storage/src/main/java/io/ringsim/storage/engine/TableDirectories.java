@@ -22,12 +22,13 @@ public final class TableDirectories {
     /** The directory of the live tables, relative to the root of the disk. */
     public static final String ROOT = "data";
 
+    /** Matches {@link TableId#uniqueName}: {@code TABLE@CREATED.TRUNCATIONS}, optionally with {@code -TAG} in hexadecimal. */
     private static final Pattern UNIQUE_NAME =
             Pattern.compile("(\\S+)@([0-9]{1,9})\\.([0-9]{1,9})(?:-([0-7]?[0-9a-f]{1,7}))?");
 
     private TableDirectories() {}
 
-    static String of(TableId table) {
+    static String pathOf(TableId table) {
         return ROOT + "/" + table.keyspace() + "/" + table.uniqueName();
     }
 
@@ -44,8 +45,8 @@ public final class TableDirectories {
                     }
                 }
             }
-        } catch (IOException refused) {
-            LOG.warn("could not delete the files of a dropped table until the next startup: {}", refused.getMessage());
+        } catch (IOException failure) {
+            LOG.warn("could not delete the files of a dropped table until the next startup: {}", failure.getMessage());
         }
     }
 
@@ -71,20 +72,22 @@ public final class TableDirectories {
     /** Deletes the directory of a dropped table, unless readers or streams still use it. Returns true if it is gone. */
     static boolean deleteIfUnused(Disk disk, TableId table) {
         try {
-            boolean isUnused = hasOnlyManifests(disk, of(table));
+            boolean isUnused = hasOnlyManifests(disk, pathOf(table));
             if (isUnused) {
-                delete(disk, of(table));
+                delete(disk, pathOf(table));
             }
             return isUnused;
-        } catch (IOException refused) {
-            LOG.warn("could not delete the directory {}, will retry later: {}", of(table), refused.getMessage());
+        } catch (IOException failure) {
+            LOG.warn("could not delete the directory {}, will retry later: {}", pathOf(table), failure.getMessage());
             return false;
         }
     }
 
     private static boolean hasOnlyManifests(Disk disk, String directory) throws IOException {
         for (var name : disk.list(directory)) {
-            if (name.endsWith("/") ? !hasOnlyManifests(disk, child(directory, name)) : !name.equals("manifest")) {
+            boolean isDirectory = name.endsWith("/");
+            boolean hasNoData = isDirectory ? hasOnlyManifests(disk, child(directory, name)) : name.equals("manifest");
+            if (!hasNoData) {
                 return false;
             }
         }
@@ -106,8 +109,8 @@ public final class TableDirectories {
         disk.delete(directory);
     }
 
-    private static String child(String directory, String listed) {
-        return directory + "/" + listed.substring(0, listed.length() - 1);
+    private static String child(String directory, String listedName) {
+        return directory + "/" + listedName.substring(0, listedName.length() - 1);
     }
 
     /** Returns the sorted names of the directories in a directory. */

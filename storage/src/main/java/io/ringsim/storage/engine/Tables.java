@@ -28,9 +28,13 @@ import java.util.function.Function;
 /**
  * The table stores of one node. Tables are created and dropped as the schema changes. Operations on several tables
  * process one table at a time.
+ *
+ * <p>Creating or truncating a table starts a new <i>incarnation</i> of the table, which has its own {@link TableId},
+ * store and directory. An <i>old copy</i> is data that was {@linkplain #setAside set aside}: it stays on disk, but is
+ * not served.
  */
 public final class Tables {
-    private static final TableId.Incarnation LAST =
+    private static final TableId.Incarnation MAX_INCARNATION =
             new TableId.Incarnation(Integer.MAX_VALUE, Integer.MAX_VALUE, Integer.MAX_VALUE);
 
     private final TableContext context;
@@ -56,7 +60,7 @@ public final class Tables {
 
     /** Returns the directory of a table, relative to the root of the disk. */
     public static String directoryOf(TableId table) {
-        return TableDirectories.of(table);
+        return TableDirectories.pathOf(table);
     }
 
     /** Returns an unmodifiable view of all tables, sorted by keyspace and name. */
@@ -76,8 +80,8 @@ public final class Tables {
 
     /** Returns the store of the latest incarnation that has the name of the given table. */
     public Optional<TableStore> latest(TableId id) {
-        return Optional.ofNullable(stores.floorEntry(id.with(LAST)))
-                .filter(entry -> entry.getKey().named().equals(id.named()))
+        return Optional.ofNullable(stores.floorEntry(id.withIncarnation(MAX_INCARNATION)))
+                .filter(entry -> entry.getKey().withoutIncarnation().equals(id.withoutIncarnation()))
                 .map(Map.Entry::getValue);
     }
 
@@ -95,7 +99,7 @@ public final class Tables {
      * Returns the store of a table that a request names. Throws a checked exception, because a request can race with a
      * schema change.
      */
-    TableStore known(TableId id) throws IOException {
+    TableStore getForRequest(TableId id) throws IOException {
         var store = stores.get(id);
         if (store == null) {
             boolean isReplaced = latest(id)
@@ -107,20 +111,23 @@ public final class Tables {
     }
 
     /** Returns the tables of a keyspace, excluding dropped tables. */
-    public List<TableStore> of(String keyspace) {
-        return of(List.of(keyspace)).stream()
+    public List<TableStore> inKeyspace(String keyspace) {
+        return inKeyspaces(List.of(keyspace)).stream()
                 .filter(table -> !table.availability().isDropped())
                 .toList();
     }
 
-    private List<TableStore> of(Collection<String> keyspaces) {
+    private List<TableStore> inKeyspaces(Collection<String> keyspaces) {
         return stores.values().stream()
                 .filter(table -> keyspaces.contains(table.table().id().keyspace()))
                 .toList();
     }
 
-    /** Lists the directories that have SSTables. A quarantined table is left out, because its remedy is to move the directory aside. */
-    void listIn(Inventory inventory) throws IOException {
+    /**
+     * Records in the inventory which table directories have SSTables. A quarantined table is not recorded, because the
+     * operator repairs such a table by moving its directory away.
+     */
+    void updateInventory(Inventory inventory) throws IOException {
         var versions = new TreeMap<String, Long>();
         stores.forEach((id, store) -> store.version().ifPresent(version -> versions.put(directoryOf(id), version)));
         inventory.replace(TableDirectories.ROOT, versions);
@@ -153,48 +160,56 @@ public final class Tables {
      * @param precondition runs first on the flush queue; if it fails, nothing is changed
      */
     public void define(
-            Io.Task<?> precondition, List<TableId> dropped, List<TableMetadata> wanted, Io.Outcome<? super Long> then) {
+            Io.Task<?> precondition,
+            List<TableId> dropped,
+            List<TableMetadata> definitions,
+            Io.Outcome<? super Long> then) {
         Io.Task<List<TableStore>> create = () -> {
             precondition.run();
-            create(wanted);
+            create(definitions);
             return dropped.stream().flatMap(id -> find(id).stream()).toList();
         };
         context.io().run(Io.TaskQueue.FLUSH, create, Io.Outcome.of(removed -> remove(removed, then), then::failed));
     }
 
+    /** Makes all the tables reject requests, drops them one at a time, and then unregisters them. */
     private void remove(List<TableStore> removed, Io.Outcome<? super Long> then) {
         if (removed.isEmpty()) {
             then.succeeded(0L);
             return;
         }
         for (var store : removed) {
-            var id = store.table().id();
-            if (latest(id)
-                    .map(later -> later.table().id())
-                    .filter(later -> later.isSameTable(id) && !later.equals(id))
-                    .isPresent()) {
+            if (isReplacedByTruncation(store.table().id())) {
                 store.availability().markTruncated();
             }
             store.beginDropping();
         }
-        Consumer<Long> forget = bytes -> context.io().run(Io.TaskQueue.FLUSH, () -> forget(removed, bytes), then);
+        Consumer<Long> unregister =
+                bytes -> context.io().run(Io.TaskQueue.FLUSH, () -> unregister(removed, bytes), then);
         SequentialTableRunner.run(
-                removed, (table, next) -> drop(table.table().id(), next), Io.Outcome.of(forget, then::failed));
+                removed, (table, next) -> drop(table.table().id(), next), Io.Outcome.of(unregister, then::failed));
     }
 
-    private long forget(List<TableStore> dropped, long freedBytes) {
+    private boolean isReplacedByTruncation(TableId id) {
+        TableId latestId = latest(id).map(store -> store.table().id()).orElse(id);
+        return latestId.isSameTable(id) && !latestId.equals(id);
+    }
+
+    /** Closes and unregisters dropped tables, and deletes the directories that are no longer in use. */
+    private long unregister(List<TableStore> dropped, long freedBytes) {
         for (var store : dropped) {
             stores.remove(store.table().id());
             store.close();
             undeleted.add(store.table().id());
         }
+        // A table that was created again has taken over its directory.
         undeleted.removeIf(id -> stores.containsKey(id) || TableDirectories.deleteIfUnused(context.disk(), id));
         return freedBytes;
     }
 
     /** Creates the missing tables, and updates the options and indexes of the others. Blocks on the disk. */
-    public synchronized void create(List<TableMetadata> wanted) throws IOException {
-        for (var table : wanted) {
+    public synchronized void create(List<TableMetadata> definitions) throws IOException {
+        for (var table : definitions) {
             var existing = stores.get(table.id());
             if (existing != null) {
                 existing.alter(table.options());
@@ -213,10 +228,11 @@ public final class Tables {
     }
 
     /**
-     * Removes the partitions outside the owned ranges from the given keyspaces, and completes with the number of bytes
-     * freed.
+     * Removes the partitions outside the owned ranges, and completes with the number of bytes freed.
      *
-     * @param unfilled returns the ranges of a keyspace whose old copies are kept
+     * @param owned the ranges to keep, by keyspace. Other keyspaces are unaffected.
+     * @param unfilled returns the ranges of a keyspace whose old copies must be kept
+     * @param isStopped returns whether the cleanup has been cancelled
      */
     public void cleanup(
             SortedMap<String, List<TokenRange>> owned,
@@ -224,7 +240,7 @@ public final class Tables {
             BooleanSupplier isStopped,
             Io.Outcome<? super Long> then) {
         SequentialTableRunner.run(
-                of(owned.keySet()),
+                inKeyspaces(owned.keySet()),
                 (table, next) -> {
                     var keyspace = table.table().id().keyspace();
                     table.cleanup(owned.getOrDefault(keyspace, List.of()), unfilled.apply(keyspace), isStopped, next);
@@ -251,7 +267,7 @@ public final class Tables {
     }
 
     private List<TableStore> tablesIn(List<KeyspaceRanges> ranges) {
-        return of(ranges.stream().map(KeyspaceRanges::keyspace).toList());
+        return inKeyspaces(ranges.stream().map(KeyspaceRanges::keyspace).toList());
     }
 
     private static List<TokenRange> rangesOf(TableStore table, List<KeyspaceRanges> ranges) {
@@ -271,7 +287,7 @@ public final class Tables {
 
     /** Flushes all tables of the given keyspaces. */
     public void flush(List<String> keyspaces, FlushReason reason, Io.Outcome<? super Long> then) {
-        SequentialTableRunner.run(of(keyspaces), (table, next) -> table.flush(reason, next), then);
+        SequentialTableRunner.run(inKeyspaces(keyspaces), (table, next) -> table.flush(reason, next), then);
     }
 
     /** Flushes the listed tables that exist. A table that is dropped meanwhile does not fail the flush. */

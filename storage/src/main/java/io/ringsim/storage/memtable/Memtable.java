@@ -3,6 +3,7 @@ package io.ringsim.storage.memtable;
 import io.ringsim.data.Bytes;
 import io.ringsim.data.Key;
 import io.ringsim.data.Partition;
+import io.ringsim.data.Row;
 import io.ringsim.data.TableMetadata;
 import io.ringsim.probe.Assertion;
 import io.ringsim.ring.TokenRange;
@@ -32,7 +33,10 @@ public final class Memtable {
     private static final long INDEX_ENTRY_OVERHEAD = 64;
     private static final long CELL_OVERHEAD = 128;
 
-    /** The number of plain cells in a row that count only with their data. */
+    /**
+     * The number of leading cells in a row for which no {@link #CELL_OVERHEAD} is counted, unless they are collection
+     * elements.
+     */
     private static final int FREE_CELLS = 4;
 
     private final TableMetadata table;
@@ -42,9 +46,11 @@ public final class Memtable {
     private final AtomicLong bytes = new AtomicLong();
     private final AtomicLong operations = new AtomicLong();
     private final AtomicLong minTimestamp = new AtomicLong(Long.MAX_VALUE);
-    private final ConcurrentSkipListSet<IndexedKey> indexed = new ConcurrentSkipListSet<>(IndexedKey.ORDER);
+    private final ConcurrentSkipListSet<IndexedKey> indexedKeys = new ConcurrentSkipListSet<>(IndexedKey.ORDER);
+    /** The commit log segments that have a write of this memtable. */
     private final Set<Long> segments = new ConcurrentSkipListSet<>();
-    private volatile @Nullable CommitLogPosition sealed;
+
+    private volatile @Nullable CommitLogPosition sealedAt;
 
     /** An entry of a secondary index. */
     private record IndexedKey(long term, Key key) {
@@ -67,17 +73,17 @@ public final class Memtable {
 
     /** Stops accepting writes that are after the given commit log position. */
     public void seal(CommitLogPosition position) {
-        sealed = position;
+        sealedAt = position;
     }
 
     /** Returns true if a write at the commit log position belongs in this memtable rather than in a later one. */
     public boolean accepts(CommitLogPosition position) {
-        var end = sealed;
+        var end = sealedAt;
         return end == null || position.compareTo(end) <= 0;
     }
 
     /** Records the commit log position of a write that this memtable is about to take. */
-    public void logged(CommitLogPosition position) {
+    public void recordLogPosition(CommitLogPosition position) {
         Assertion.MEMTABLE_TAKES_LATER_WRITES.require(
                 position.isAfter(from), "a memtable of %s starts at %s, and got %s", table.id(), from, position);
         segments.add(position.segment());
@@ -94,27 +100,27 @@ public final class Memtable {
 
     /** Merges an update like {@link #put(Partition)}, and reports the merge to an observer. */
     public long put(Partition update, MergeObserver observer) {
-        long grown = partitions.put(update, observer) + cellOverhead(update);
-        long timestamp = oldest(update);
+        long addedBytes = partitions.put(update, observer) + cellOverhead(update);
+        long timestamp = minTimestampOf(update);
         if (timestamp < minTimestamp.get()) {
             minTimestamp.accumulateAndGet(timestamp, Math::min);
         }
         operations.incrementAndGet();
-        bytes.addAndGet(grown);
-        return grown;
+        bytes.addAndGet(addedBytes);
+        return addedBytes;
     }
 
     /** Adds an entry of a secondary index, and returns the change in size, in bytes. */
     public long index(long term, Key key) {
-        long grown = indexed.add(new IndexedKey(term, key)) ? INDEX_ENTRY_OVERHEAD : 0;
-        bytes.addAndGet(grown);
-        return grown;
+        long addedBytes = indexedKeys.add(new IndexedKey(term, key)) ? INDEX_ENTRY_OVERHEAD : 0;
+        bytes.addAndGet(addedBytes);
+        return addedBytes;
     }
 
     /** Returns up to {@code limit} keys that were indexed under the term, in token order, starting at a key or after it. */
-    public List<Key> indexed(long term, Key from, boolean inclusive, int limit) {
+    public List<Key> indexedKeys(long term, Key from, boolean inclusive, int limit) {
         var keys = new ArrayList<Key>();
-        for (var entry : indexed.tailSet(new IndexedKey(term, from), inclusive)) {
+        for (var entry : indexedKeys.tailSet(new IndexedKey(term, from), inclusive)) {
             if (entry.term() != term || keys.size() == limit) {
                 break;
             }
@@ -123,21 +129,26 @@ public final class Memtable {
         return keys;
     }
 
-    private static long oldest(Partition update) {
+    private static long minTimestampOf(Partition update) {
         long oldest =
                 update.deletion().isLive() ? Long.MAX_VALUE : update.deletion().markedForDeleteAt();
-        for (int i = -1; i < update.rowCount(); i++) {
-            var row = i < 0 ? update.staticRow() : update.row(i);
-            oldest = Math.min(
-                    oldest, row.liveness().isEmpty() ? oldest : row.liveness().timestamp());
-            oldest = Math.min(
-                    oldest, row.deletion().isLive() ? oldest : row.deletion().markedForDeleteAt());
-            for (int j = 0; j < row.size(); j++) {
-                oldest = Math.min(oldest, row.cell(j).timestamp());
-            }
+        oldest = Math.min(oldest, minTimestampOf(update.staticRow()));
+        for (int i = 0; i < update.rowCount(); i++) {
+            oldest = Math.min(oldest, minTimestampOf(update.row(i)));
         }
         for (var range : update.rangeTombstones()) {
             oldest = Math.min(oldest, range.deletion().markedForDeleteAt());
+        }
+        return oldest;
+    }
+
+    private static long minTimestampOf(Row row) {
+        long oldest = row.liveness().isEmpty() ? Long.MAX_VALUE : row.liveness().timestamp();
+        if (!row.deletion().isLive()) {
+            oldest = Math.min(oldest, row.deletion().markedForDeleteAt());
+        }
+        for (int i = 0; i < row.size(); i++) {
+            oldest = Math.min(oldest, row.cell(i).timestamp());
         }
         return oldest;
     }
@@ -152,14 +163,15 @@ public final class Memtable {
     }
 
     /** Returns the partitions in token order, starting at the key, or after it if {@code inclusive} is false. */
-    public Iterator<Partition> from(Key key, boolean inclusive) {
-        return partitions.from(key, inclusive);
+    public Iterator<Partition> iteratorFrom(Key key, boolean inclusive) {
+        return partitions.iteratorFrom(key, inclusive);
     }
 
     /** Returns whether a partition lies in a non-wrapping range. */
     public boolean hasKeyIn(TokenRange range) {
-        for (var rest = from(new Key(range.left(), Bytes.EMPTY), true); rest.hasNext(); ) {
-            var token = rest.next().key().token();
+        Iterator<Partition> candidates = iteratorFrom(new Key(range.left(), Bytes.EMPTY), /* inclusive= */ true);
+        while (candidates.hasNext()) {
+            var token = candidates.next().key().token();
             if (!token.equals(range.left())) {
                 return range.contains(token);
             }
@@ -174,7 +186,7 @@ public final class Memtable {
 
     /** Returns the commit log position at which this memtable was sealed. Throws if it is not sealed. */
     public CommitLogPosition upTo() {
-        var end = sealed;
+        var end = sealedAt;
         if (end == null) {
             throw new IllegalStateException("the memtable of " + table.id() + " is not sealed yet");
         }
@@ -215,8 +227,9 @@ public final class Memtable {
     }
 
     /**
-     * Returns the heap, in bytes, of an update's collection elements, range tombstones and cells of wide rows, which can
-     * be many times their data size. A memtable counts it until the flush, even if the cells are overwritten.
+     * Returns the heap overhead, in bytes, of an update's collection elements, range tombstones and cells of wide rows.
+     * This overhead can be many times their data size. A memtable counts the overhead until the flush, even if the
+     * cells are overwritten.
      */
     public static long cellOverhead(Partition update) {
         long bytes = 0;
@@ -225,10 +238,18 @@ public final class Memtable {
                     + range.slice().from().clustering().size()
                     + range.slice().to().clustering().size();
         }
-        for (int i = -1; i < update.rowCount(); i++) {
-            var row = i < 0 ? update.staticRow() : update.row(i);
-            for (int cell = 0; cell < row.size(); cell++) {
-                bytes += cell >= FREE_CELLS || row.cell(cell).isElement() ? CELL_OVERHEAD : 0;
+        bytes += cellOverhead(update.staticRow());
+        for (int i = 0; i < update.rowCount(); i++) {
+            bytes += cellOverhead(update.row(i));
+        }
+        return bytes;
+    }
+
+    private static long cellOverhead(Row row) {
+        long bytes = 0;
+        for (int i = 0; i < row.size(); i++) {
+            if (i >= FREE_CELLS || row.cell(i).isElement()) {
+                bytes += CELL_OVERHEAD;
             }
         }
         return bytes;

@@ -8,12 +8,12 @@ public interface MergeObserver {
     MergeObserver NONE = new MergeObserver() {};
 
     /** Called when an update has become a new partition of the memtable. */
-    default void inserted(Partition update) {}
+    default void onInserted(Partition update) {}
 
     /**
      * Called when the merge of a partition and an update has replaced the partition.
      *
      * @param attempts the number of compare-and-set operations; more than 1 if another writer changed the partition first
      */
-    default void merged(Partition before, Partition update, Partition after, int attempts) {}
+    default void onMerged(Partition before, Partition update, Partition after, int attempts) {}
 }

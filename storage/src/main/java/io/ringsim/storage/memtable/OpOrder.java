@@ -33,10 +33,10 @@ public final class OpOrder {
      */
     public Barrier issue() {
         synchronized (this) {
-            var closed = current;
-            current = new Group(closed);
-            closed.expire();
-            return new Barrier(closed);
+            var expired = current;
+            current = new Group(expired);
+            expired.expire();
+            return new Barrier(expired);
         }
     }
 
@@ -47,12 +47,12 @@ public final class OpOrder {
         /** The number of running operations. The sign bit is set once the group has expired. */
         private final AtomicInteger running = new AtomicInteger();
 
-        private final Queue<Runnable> waiting = new ConcurrentLinkedQueue<>();
+        private final Queue<Runnable> idleActions = new ConcurrentLinkedQueue<>();
         private final Queue<Runnable> suspended = new ConcurrentLinkedQueue<>();
-        private volatile @Nullable Group before;
+        private volatile @Nullable Group previous;
 
-        private Group(@Nullable Group before) {
-            this.before = before;
+        private Group(@Nullable Group previous) {
+            this.previous = previous;
         }
 
         private boolean enter() {
@@ -80,13 +80,13 @@ public final class OpOrder {
          * Suspends an operation that no thread is executing, and returns the action that resumes it. A thread that would
          * block in {@link Barrier#await} resumes the operation early, because a simulation has no other thread.
          *
-         * @param rest finishes the operation and closes this group; runs at most once
+         * @param continuation finishes the operation and closes this group; runs at most once
          */
-        public Runnable suspend(Runnable rest) {
-            suspended.add(rest);
+        public Runnable suspend(Runnable continuation) {
+            suspended.add(continuation);
             return () -> {
-                if (suspended.remove(rest)) {
-                    rest.run();
+                if (suspended.remove(continuation)) {
+                    continuation.run();
                 }
             };
         }
@@ -94,21 +94,21 @@ public final class OpOrder {
         @Override
         public void close() {
             if (running.decrementAndGet() == EXPIRED) {
-                runAll(waiting);
+                runAll(idleActions);
             }
         }
 
         private boolean isDone() {
-            var earlier = before;
+            var earlier = previous;
             if (earlier != null && !earlier.isDone()) {
                 return false;
             }
-            before = null; // Unlink the finished groups, so that they can be garbage collected.
+            previous = null; // Unlink the finished groups, so that they can be garbage collected.
             return running.get() == EXPIRED;
         }
 
         private void whenDone(Runnable action) {
-            var earlier = before;
+            var earlier = previous;
             if (earlier == null) {
                 whenIdle(action);
             } else {
@@ -117,9 +117,9 @@ public final class OpOrder {
         }
 
         private void whenIdle(Runnable action) {
-            waiting.add(action);
+            idleActions.add(action);
             if (running.get() == EXPIRED) {
-                runAll(waiting);
+                runAll(idleActions);
             }
         }
 
@@ -142,9 +142,9 @@ public final class OpOrder {
         }
 
         /** Returns the number of operations that started before the barrier and are still running. */
-        public int running() {
+        public int runningOperations() {
             int count = 0;
-            for (var group = last; group != null; group = group.before) {
+            for (var group = last; group != null; group = group.previous) {
                 count += group.running.get() & ~Group.EXPIRED;
             }
             return count;
@@ -165,7 +165,7 @@ public final class OpOrder {
 
         /** Blocks until all operations before the barrier have finished. */
         public void await() {
-            for (var group = last; group != null; group = group.before) {
+            for (var group = last; group != null; group = group.previous) {
                 Group.runAll(group.suspended);
             }
             var passed = new CompletableFuture<Boolean>();

@@ -33,15 +33,15 @@ final class Partitions {
         long prefix = TokenPrefix.of(update.key().token());
         var entry = shards.get(shardOf(prefix)).putIfAbsent(prefix, update);
         if (entry == null) {
-            observer.inserted(update);
+            observer.onInserted(update);
             return Memtable.footprint(update);
         }
         for (int attempts = 1; ; attempts++) {
-            var seen = entry.partition();
-            var merged = seen.merge(update, table);
-            if (entry.replace(seen, merged)) {
-                observer.merged(seen, update, merged, attempts);
-                return Memtable.footprint(merged) - Memtable.footprint(seen);
+            var current = entry.partition();
+            var merged = current.merge(update, table);
+            if (entry.replace(current, merged)) {
+                observer.onMerged(current, update, merged, attempts);
+                return Memtable.footprint(merged) - Memtable.footprint(current);
             }
         }
     }
@@ -58,14 +58,14 @@ final class Partitions {
 
     /** Returns a weakly consistent iterator over all partitions in token order. It may reflect concurrent writes. */
     Iterator<Partition> iterator() {
-        return new ShardIterator(0, shards.get(0).first());
+        return new ShardIterator(0, shards.get(0).firstEntries());
     }
 
     /** Returns a weakly consistent iterator that starts at the key, or after it if {@code inclusive} is false. */
-    Iterator<Partition> from(Key key, boolean inclusive) {
+    Iterator<Partition> iteratorFrom(Key key, boolean inclusive) {
         long prefix = TokenPrefix.of(key.token());
         int shard = shardOf(prefix);
-        return new ShardIterator(shard, shards.get(shard).after(prefix, key, inclusive));
+        return new ShardIterator(shard, shards.get(shard).entriesAfter(prefix, key, inclusive));
     }
 
     private final class ShardIterator implements Iterator<Partition> {
@@ -83,9 +83,10 @@ final class Partitions {
             while (next == batch.length) {
                 if (batch.length > 0) {
                     var last = batch[batch.length - 1].key();
-                    batch = shards.get(shard).after(TokenPrefix.of(last.token()), last, false);
+                    batch = shards.get(shard).entriesAfter(TokenPrefix.of(last.token()), last, /* inclusive= */ false);
                 } else if (shard + 1 < shards.size()) {
-                    batch = shards.get(++shard).first();
+                    shard++;
+                    batch = shards.get(shard).firstEntries();
                 } else {
                     return false;
                 }

@@ -29,6 +29,7 @@ public enum Compaction {
     /** The windows of a TWCS table. Cassandra's documentation of the strategy recommends 20 to 30. */
     public static final int WINDOWS = 30;
 
+    // The defaults of UCS: target_sstable_size, base_shard_count and sstable_growth.
     private static final long UNIFIED_BYTES = 1L << 30;
     private static final int BASE_SHARDS = 4;
     private static final double SSTABLE_GROWTH = 0.333;
@@ -46,7 +47,7 @@ public enum Compaction {
      *
      * @param name a simple class name, or an abbreviation such as {@code LCS}
      */
-    public static Optional<Compaction> named(String name) {
+    public static Optional<Compaction> fromName(String name) {
         return Arrays.stream(values())
                 .filter(compaction ->
                         compaction.abbreviation.equalsIgnoreCase(name) || compaction.className.equalsIgnoreCase(name))
@@ -59,20 +60,21 @@ public enum Compaction {
     }
 
     /**
-     * Returns the size of an SSTable of LCS or UCS. The formula for UCS is that of {@code Controller#getNumShards}.
+     * Returns the size in bytes of the SSTables that LCS or UCS writes. The formula for UCS comes from Cassandra's
+     * {@code Controller#getNumShards}.
      *
-     * @param configuredBytes the size that the table states, or 0
+     * @param configuredBytes the SSTable size in the table's options, or 0 for the default of the strategy
      */
     long shardBytes(long tableBytes, long configuredBytes) {
         double doublings =
                 StrictMath.log(Math.max(1, (double) tableBytes / (UNIFIED_BYTES * BASE_SHARDS))) / StrictMath.log(2);
         long shards = (long) BASE_SHARDS << Math.round(doublings * (1 - SSTABLE_GROWTH));
-        long usual = this == LEVELED ? LEVELED_BYTES : tableBytes / shards + 1;
-        return Math.max(configuredBytes > 0 ? configuredBytes : usual, tableBytes / SHARDS_MAX);
+        long defaultBytes = this == LEVELED ? LEVELED_BYTES : tableBytes / shards + 1;
+        return Math.max(configuredBytes > 0 ? configuredBytes : defaultBytes, tableBytes / SHARDS_MAX);
     }
 
     /** {@return a phrase for the way in which the strategy divides a table} */
-    public String layout() {
+    public String layoutDescription() {
         return switch (this) {
             case SIZE_TIERED -> "size tiers";
             case TIME_WINDOW -> "equal time windows";

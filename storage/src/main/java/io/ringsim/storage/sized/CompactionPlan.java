@@ -9,7 +9,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,12 +17,15 @@ import org.jspecify.annotations.Nullable;
  * <ul>
  *   <li>STCS merges buckets of similar size ({@code SizeTieredCompactionStrategy#getBuckets}).
  *   <li>TWCS merges each window that has a new SSTable.
- *   <li>LCS rewrites up to 32 new SSTables together with level 1, and UCS four new SSTables. Their later compactions need
- *       less space, and are left out, so this one already drops the data that older SSTables have.
+ *   <li>LCS rewrites up to 32 new SSTables together with level 1, and UCS four new SSTables. The compactions into
+ *       higher levels need less space and are not modelled. This first compaction therefore also drops the data that
+ *       older SSTables already have.
  * </ul>
  */
 final class CompactionPlan {
-    /** The default of {@code tombstone_threshold}: the expired share from which LCS and UCS rewrite an SSTable. */
+    /**
+     * LCS and UCS rewrite an SSTable once more than this fraction has expired: the default {@code tombstone_threshold}.
+     */
     private static final double EXPIRED_MAX = 0.2;
 
     private final SizedTable table;
@@ -33,14 +35,16 @@ final class CompactionPlan {
     private final RunningRewrites rewrites;
     private final WriteTimes unexpired;
 
-    /** The SSTables that are not being compacted, in groups of which each needs a compaction. */
+    /** The groups of SSTables that wait for a compaction. Each compaction takes its inputs from one group. */
     private final List<List<SizedSSTable>> buckets = new ArrayList<>();
 
+    /** The SSTables that are being compacted. */
     private final List<SizedSSTable> running = new ArrayList<>();
 
     /** The SSTables of LCS and UCS that need no compaction. */
     private final List<SizedSSTable> settled = new ArrayList<>();
 
+    /** The cached result of {@link #backlog()}. */
     private SizedDisk.@Nullable Backlog backlog;
 
     CompactionPlan(SizedTable table, TableLayout layout, RunningRewrites rewrites, WriteTimes unexpired) {
@@ -50,11 +54,17 @@ final class CompactionPlan {
         this.strategy = layout.shape().compaction();
         this.tiers = layout.shape().tiers();
         this.unexpired = unexpired;
-        var busy = rewrites.files(table.id());
+
+        var busyNames = rewrites.inputNames(table.id());
         var idle = new ArrayList<SizedSSTable>();
         for (var sstable : table.sstables()) {
-            if (sstable.origin() != Origin.GROWING) {
-                (busy.contains(sstable.name()) ? running : idle).add(sstable);
+            if (sstable.origin() == Origin.GROWING) {
+                continue;
+            }
+            if (busyNames.contains(sstable.name())) {
+                running.add(sstable);
+            } else {
+                idle.add(sstable);
             }
         }
         switch (strategy) {
@@ -65,60 +75,76 @@ final class CompactionPlan {
         dropSmallBuckets();
     }
 
+    /** Adds a bucket for each time window that has a new SSTable and no running compaction, newest window first. */
     private void addWindows(List<SizedSSTable> idle) {
         var windows = new TreeMap<Long, List<SizedSSTable>>(Comparator.reverseOrder());
         idle.sort(Comparator.comparingLong(SizedSSTable::bytes));
-        idle.forEach(sstable -> windows.computeIfAbsent(layout.windowOf(sstable.data()), any -> new ArrayList<>())
-                .add(sstable));
-        running.forEach(sstable -> windows.remove(layout.windowOf(sstable.data())));
+        for (var sstable : idle) {
+            windows.computeIfAbsent(layout.windowOf(sstable.data()), any -> new ArrayList<>())
+                    .add(sstable);
+        }
+        for (var sstable : running) {
+            windows.remove(layout.windowOf(sstable.data()));
+        }
+
         for (var window : windows.values()) {
-            if (window.size() >= filesMin(window) && window.stream().anyMatch(CompactionPlan::isNew)) {
+            if (window.size() >= minInputs(window) && window.stream().anyMatch(CompactionPlan::isNew)) {
                 buckets.add(window);
             }
         }
     }
 
+    /** Puts the new and the partly expired SSTables into a single bucket, and all others into {@link #settled}. */
     private void addShards(List<SizedSSTable> idle) {
-        var due = new ArrayList<SizedSSTable>();
+        var candidates = new ArrayList<SizedSSTable>();
         for (var sstable : idle) {
             boolean hasExpired = !layout.shape().ttl().isZero()
                     && sstable.data().during(unexpired).bytes() < (1 - EXPIRED_MAX) * sstable.bytes();
-            (isNew(sstable) || hasExpired ? due : settled).add(sstable);
+            if (isNew(sstable) || hasExpired) {
+                candidates.add(sstable);
+            } else {
+                settled.add(sstable);
+            }
         }
-        buckets.add(due);
+        buckets.add(candidates);
     }
 
     private static boolean isNew(SizedSSTable sstable) {
         return sstable.origin() != Origin.COMPACTED;
     }
 
-    /** The aggregate of a window's flushes stands for several SSTables. */
-    private int filesMin(List<SizedSSTable> bucket) {
+    /**
+     * Returns the minimum number of SSTables for a compaction of the bucket. Under TWCS, one flushed SSTable is enough,
+     * because it models all the flushes of its time window.
+     */
+    private int minInputs(List<SizedSSTable> bucket) {
         boolean isFlushedWindow =
                 strategy == Compaction.TIME_WINDOW && bucket.get(0).origin() == Origin.FLUSHED;
         return strategy.isSharded() || isFlushedWindow ? 1 : 2;
     }
 
     private void dropSmallBuckets() {
-        buckets.removeIf(bucket -> bucket.size() < (strategy == Compaction.SIZE_TIERED ? tiers.minThreshold() : 1));
+        int minSize = strategy == Compaction.SIZE_TIERED ? tiers.minThreshold() : 1;
+        buckets.removeIf(bucket -> bucket.size() < minSize);
     }
 
     /**
-     * Returns the next compaction, if any, and counts it as running. It leaves out the largest SSTables of its bucket
-     * until the copy fits ({@code CompactionTask#buildCompactionCandidatesForAvailableDiskSpace}).
+     * Chooses the next compaction, if any, and marks its inputs as being compacted. The largest SSTables of the bucket
+     * are left out until the output fits on the disk ({@code
+     * CompactionTask#buildCompactionCandidatesForAvailableDiskSpace}).
      *
-     * @param space the bytes that the copy may take
+     * @param space the disk space, in bytes, that the output may use
      */
     Optional<Rewrite> start(long space) {
         boolean isLevelOneBusy = strategy == Compaction.LEVELED && !running.isEmpty();
         if (isLevelOneBusy) {
             return Optional.empty();
         }
+        int maxInputs = strategy == Compaction.UNIFIED ? tiers.minThreshold() : tiers.maxThreshold();
         for (var bucket : buckets) {
-            var inputs = fitting(
-                    bucket, strategy == Compaction.UNIFIED ? tiers.minThreshold() : tiers.maxThreshold(), space);
-            if (inputs.size() >= filesMin(bucket)) {
-                var rewrite = rewrite(inputs, space);
+            var inputs = selectFitting(bucket, maxInputs, space);
+            if (inputs.size() >= minInputs(bucket)) {
+                var rewrite = newRewrite(inputs, space);
                 running.addAll(rewrite.inputs());
                 backlog = null;
                 bucket.subList(0, inputs.size()).clear();
@@ -129,12 +155,13 @@ final class CompactionPlan {
         return Optional.empty();
     }
 
-    private static List<SizedSSTable> fitting(List<SizedSSTable> candidates, int filesMax, long space) {
+    /** Returns the longest prefix of the candidates that exceeds neither the number of files nor the space. */
+    private static List<SizedSSTable> selectFitting(List<SizedSSTable> candidates, int maxInputs, long space) {
         var fitting = new ArrayList<SizedSSTable>();
         long bytes = 0;
         for (var sstable : candidates) {
             bytes += sstable.bytes();
-            if (bytes > space || fitting.size() == filesMax) {
+            if (bytes > space || fitting.size() == maxInputs) {
                 break;
             }
             fitting.add(sstable);
@@ -142,16 +169,23 @@ final class CompactionPlan {
         return fitting;
     }
 
-    private Rewrite rewrite(List<SizedSSTable> selected, long space) {
+    /**
+     * Returns the rewrite that merges the selected SSTables and drops their expired data. Under LCS and UCS, the
+     * rewrite also drops the data that other SSTables already have. Under LCS, it also copies the SSTables of level 1
+     * that fit in the space.
+     */
+    private Rewrite newRewrite(List<SizedSSTable> selected, long space) {
         var data = SizedData.union(selected.stream().map(SizedSSTable::data).toList())
                 .during(unexpired);
         if (strategy.isSharded()) {
-            for (var other : Stream.concat(
-                            settled.stream().map(SizedSSTable::data), rewrites.outputs(table.id()).stream())
-                    .toList()) {
-                data = data.minus(other);
+            for (var sstable : settled) {
+                data = data.minus(sstable.data());
+            }
+            for (var output : rewrites.outputs(table.id())) {
+                data = data.minus(output);
             }
         }
+
         var inputs = new ArrayList<>(selected);
         var outputs = new ArrayList<>(layout.shards(data, table.bytes()));
         if (strategy == Compaction.LEVELED) {
@@ -161,7 +195,7 @@ final class CompactionPlan {
                     .filter(sstable -> sstable.bytes() <= bytesMax)
                     .limit(Compaction.LEVEL_FAN_OUT)
                     .toList();
-            for (var sstable : fitting(levelOne, levelOne.size(), space - data.bytes())) {
+            for (var sstable : selectFitting(levelOne, levelOne.size(), space - data.bytes())) {
                 inputs.add(sstable);
                 outputs.add(sstable.data());
             }
@@ -169,7 +203,10 @@ final class CompactionPlan {
         return new Rewrite(inputs, outputs, Origin.COMPACTED);
     }
 
-    /** Returns the SSTables that are being compacted or wait for it. A flush that is compacted at once slows no read. */
+    /**
+     * Returns the size and the overlap of the SSTables that are being compacted or wait for a compaction. A flushed
+     * SSTable whose compaction is already running adds no overlap, because it is too short-lived to slow down reads.
+     */
     SizedDisk.Backlog backlog() {
         if (backlog == null) {
             backlog = measureBacklog();
@@ -182,15 +219,17 @@ final class CompactionPlan {
         double width = 0;
         for (var sstable : running) {
             bytes += sstable.bytes();
-            width += sstable.origin() == Origin.STREAMED
-                    ? sstable.data().coverage().width().doubleValue()
-                    : 0;
+            width += sstable.origin() == Origin.STREAMED ? tokenWidth(sstable) : 0;
         }
         for (var sstable : buckets.stream().flatMap(List::stream).toList()) {
             bytes += sstable.bytes();
-            width += isNew(sstable) ? sstable.data().coverage().width().doubleValue() : 0;
+            width += isNew(sstable) ? tokenWidth(sstable) : 0;
         }
-        return new SizedDisk.Backlog(
-                bytes, width == 0 ? 0 : width / table.coverage().width().doubleValue());
+        double overlap = width == 0 ? 0 : width / table.coverage().width().doubleValue();
+        return new SizedDisk.Backlog(bytes, overlap);
+    }
+
+    private static double tokenWidth(SizedSSTable sstable) {
+        return sstable.data().coverage().width().doubleValue();
     }
 }

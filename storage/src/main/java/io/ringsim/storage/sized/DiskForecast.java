@@ -10,7 +10,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The peak disk use of a ring under all variants of its SSTable layouts. Reading it does not change the simulation. Not
+ * A forecast of the peak disk use in a ring. The peak depends on the sizes of the initial SSTables, which are often
+ * unknown. The forecast therefore replays each disk's {@link DiskJournal} under every variant of the {@link
+ * TableLayout}, and reports the range of the peaks. Reading the forecast does not change the simulation. Not
  * thread-safe.
  */
 public final class DiskForecast {
@@ -18,15 +20,21 @@ public final class DiskForecast {
     private static final int DISKS_MAX = 16;
 
     /**
-     * The use of a disk at a time of the simulation's clock. It exceeds the capacity if an operation would fail.
+     * The usage of one disk at one time. The usage exceeds the capacity if an operation would run out of space.
      *
-     * @param capacity {@link Long#MAX_VALUE} if unknown
+     * @param capacity the size of the disk in bytes, or {@link Long#MAX_VALUE} if unknown
+     * @param nanos the time on the simulation's clock
      */
     public record Level(NodeId node, long capacity, long nanos, DiskUsage usage) {
         public double bytes() {
             return (double) usage.bytes();
         }
 
+        public boolean hasKnownCapacity() {
+            return capacity != Long.MAX_VALUE;
+        }
+
+        /** Returns the used fraction of the capacity. */
         public double share() {
             return bytes() / capacity;
         }
@@ -39,12 +47,17 @@ public final class DiskForecast {
     /**
      * The peaks of the variants.
      *
+     * @param low the lowest peak of any variant
+     * @param high the highest peak of any variant
      * @param required the highest required space of any variant
-     * @param judged the median or, if that is higher, the required space
+     * @param expected the level that is compared with limits: the median peak or, if that is higher, the required space
      */
-    public record Range(Level low, Level high, Level required, Level judged) {}
+    public record Range(Level low, Level high, Level required, Level expected) {}
 
-    /** An interval of the simulation's clock, with both ends. The future has the compactions that are left. */
+    /**
+     * A closed interval of the simulation's clock, in nanoseconds. An interval that extends into the future includes
+     * the projected usage of the compactions that have yet to finish.
+     */
     public record Interval(long from, long until) {
         public boolean contains(long nanos) {
             return from <= nanos && nanos <= until;
@@ -59,8 +72,11 @@ public final class DiskForecast {
 
     private record Query(List<Interval> intervals, Measure measure, Optional<NodeId> node) {}
 
-    /** The answers since the last change of a journal. Each window of a metric asks for the whole run too. */
-    private final Map<Query, Optional<Range>> answers = new HashMap<>();
+    /**
+     * The results of the queries since a journal last changed. They are cached because each window of a metric repeats
+     * the query that covers the whole run.
+     */
+    private final Map<Query, Optional<Range>> cachedRanges = new HashMap<>();
 
     private final List<DiskJournal> journals = new ArrayList<>();
 
@@ -71,7 +87,7 @@ public final class DiskForecast {
     }
 
     void onJournalChanged() {
-        answers.clear();
+        cachedRanges.clear();
     }
 
     /** Returns the range of the peak, or empty if no table with an uncertain layout has changed. */
@@ -79,14 +95,29 @@ public final class DiskForecast {
         return range(intervals, measure, Optional.empty());
     }
 
-    /** Returns the range of the peak for one node, or else for all. */
+    /** Returns the range of the peak on the given node, or on any node if {@code node} is empty. */
     public Optional<Range> range(List<Interval> intervals, Measure measure, Optional<NodeId> node) {
-        Comparator<Level> order = Comparator.comparingDouble(measure == Measure.SHARE ? Level::share : Level::bytes);
-        return answers.computeIfAbsent(new Query(intervals, measure, node), any -> compute(intervals, order, node));
+        var query = new Query(intervals, measure, node);
+        maybeReplay(query);
+        return cachedRanges.getOrDefault(query, Optional.empty());
     }
 
-    /** Returns the nodes for which some range has needed the variants. */
-    public List<NodeId> replayed() {
+    /** Replays the journals of the disks that are most likely to reach the ring's peak within the intervals. */
+    public void replayFullestDisks(List<Interval> intervals, Measure measure) {
+        maybeReplay(new Query(intervals, measure, Optional.empty()));
+    }
+
+    /** Replays the journals that a query needs and caches the resulting range, unless that range is already cached. */
+    private void maybeReplay(Query query) {
+        if (!cachedRanges.containsKey(query)) {
+            Comparator<Level> order =
+                    Comparator.comparingDouble(query.measure == Measure.SHARE ? Level::share : Level::bytes);
+            cachedRanges.put(query, computeRange(query.intervals, order, query.node));
+        }
+    }
+
+    /** Returns the nodes whose journals have been replayed, by {@link #replayFullestDisks} or to compute a range. */
+    public List<NodeId> replayedNodes() {
         return journals.stream()
                 .filter(DiskJournal::isReplayed)
                 .map(DiskJournal::node)
@@ -94,17 +125,17 @@ public final class DiskForecast {
                 .toList();
     }
 
-    /** Returns the use of a disk in time order, under a variant that has the given level of a range. */
+    /** Returns the use of a disk in time order, under the first variant that reaches a peak; empty if none does. */
     public List<Level> historyWith(Level peak) {
         for (var journal : journals) {
-            for (int variant = 0;
-                    journal.node().equals(peak.node) && journal.isReplayed() && variant < TableLayout.VARIANTS;
-                    variant++) {
-                if (journal.levels(variant).stream()
-                        .anyMatch(
-                                level -> level.equals(peak) || level.required().equals(peak))) {
-                    return journal.levels(variant).stream()
-                            .filter(level -> journal.mattersAt(level.nanos))
+            if (!journal.node().equals(peak.node) || !journal.isReplayed()) {
+                continue;
+            }
+            for (int variant = 0; variant < TableLayout.VARIANTS; variant++) {
+                var levels = journal.levels(variant);
+                if (containsPeak(levels, peak)) {
+                    return levels.stream()
+                            .filter(level -> journal.isRelevantAt(level.nanos))
                             .toList();
                 }
             }
@@ -112,20 +143,30 @@ public final class DiskForecast {
         return List.of();
     }
 
-    private Optional<Range> compute(List<Interval> intervals, Comparator<Level> order, Optional<NodeId> node) {
-        var candidates = journals.stream()
+    private static boolean containsPeak(List<Level> levels, Level peak) {
+        return levels.stream()
+                .anyMatch(level -> level.equals(peak) || level.required().equals(peak));
+    }
+
+    /** Returns the journals of the disks with the highest estimated peaks. */
+    private List<DiskJournal> selectJournals(List<Interval> intervals, Comparator<Level> order, Optional<NodeId> node) {
+        return journals.stream()
                 .filter(journal -> node.isEmpty() || node.get().equals(journal.node()))
-                .filter(journal -> intervals.stream().anyMatch(interval -> journal.mattersAt(interval.from)))
+                .filter(journal -> intervals.stream().anyMatch(interval -> journal.isRelevantAt(interval.from)))
                 .sorted(Comparator.comparing(DiskJournal::estimate, order.reversed()))
                 .limit(DISKS_MAX)
                 .toList();
+    }
+
+    private Optional<Range> computeRange(List<Interval> intervals, Comparator<Level> order, Optional<NodeId> node) {
+        var candidates = selectJournals(intervals, order, node);
         var peaks = new ArrayList<Level>();
         var required = new ArrayList<Level>();
         for (int variant = 0; variant < TableLayout.VARIANTS; variant++) {
             var levels = new ArrayList<Level>();
             for (var journal : candidates) {
                 for (var interval : intervals) {
-                    levels.addAll(during(interval, journal.levels(variant)));
+                    levels.addAll(levelsDuring(interval, journal.levels(variant)));
                 }
             }
             if (levels.isEmpty()) {
@@ -135,17 +176,19 @@ public final class DiskForecast {
             levels.replaceAll(Level::required);
             required.add(Collections.max(levels, order));
         }
+
         peaks.sort(order);
         var highestRequired = Collections.max(required, order);
-        var judged = Collections.max(List.of(peaks.get(peaks.size() / 2), highestRequired), order);
-        return Optional.of(new Range(peaks.get(0), peaks.get(peaks.size() - 1), highestRequired, judged));
+        var expected = Collections.max(List.of(peaks.get(peaks.size() / 2), highestRequired), order);
+        return Optional.of(new Range(peaks.get(0), peaks.get(peaks.size() - 1), highestRequired, expected));
     }
 
-    /** Returns the levels in an interval, and the one with which it starts. */
-    private static List<Level> during(Interval interval, List<Level> levels) {
+    /** Returns the levels within the interval, preceded by the level that is in effect at the start of the interval. */
+    private static List<Level> levelsDuring(Interval interval, List<Level> levels) {
         return levels.subList(Math.max(0, countUntil(interval.from, levels) - 1), countUntil(interval.until, levels));
     }
 
+    /** Returns the number of levels at or before a time, by binary search. */
     private static int countUntil(long nanos, List<Level> levels) {
         int low = 0;
         int high = levels.size();

@@ -14,10 +14,16 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * The changes of one disk's tables with an uncertain layout, and the use of the disk that they would have caused under
- * each variant of that layout. The variants are computed only when they are read. Not thread-safe.
+ * The history of the changes to one disk's tables whose {@link TableLayout} is uncertain. The journal replays this
+ * history under each variant of the layout, to find the disk usage that the variant would have caused. Replays run only
+ * when {@link #levels} is called. Not thread-safe.
  */
 final class DiskJournal {
+    private static final int MEBIBYTE = 1 << 20;
+
+    /** A time after the end of all compactions, small enough to calculate with. */
+    private static final long FAR_FUTURE_NANOS = Long.MAX_VALUE / 2;
+
     /** A change of the files under one variant. */
     interface Change {
         Change NONE = replay -> {};
@@ -56,53 +62,60 @@ final class DiskJournal {
             latest = entry;
             entry.writes.forEach(files::write);
             entry.change.apply(this);
-            note();
+            recordLevel();
         }
 
+        /** Runs the due compactions until the given time in nanoseconds. Does nothing while a cleanup is running. */
         private void compactUntil(long end) {
             if (files.isCleaning()) {
                 return;
             }
             long space = capacity - latest.others.bytes();
-            files.startRewrites(space - files.used());
+            files.startRewrites(space - files.usedBytes());
             while (files.isRewriting() && nanos < end) {
-                long bytes = files.rewrites().untilNextEnd();
-                long needed = 1 + nanosFor(bytes);
-                long spent = Math.min(needed, end - nanos);
-                nanos += spent;
-                files.step(spent == needed ? bytes : (long) ((double) bytes * spent / needed), space, this::note);
-                note();
+                long bytes = files.rewrites().bytesUntilNextCompletion();
+                long neededNanos = 1 + nanosFor(bytes);
+                long spentNanos = Math.min(neededNanos, end - nanos);
+                nanos += spentNanos;
+                long copiedBytes =
+                        spentNanos == neededNanos ? bytes : (long) ((double) bytes * spentNanos / neededNanos);
+                files.step(copiedBytes, space, this::recordLevel);
+                recordLevel();
             }
         }
 
+        /** Returns the time to rewrite some bytes, which the slowest of the CPU, the throttle and the disk determines. */
         private long nanosFor(long bytes) {
-            double cpu = files.rewriteCost() * TableShape.USUAL_REWRITE.toNanos() * bytes / (1 << 20);
-            long throttle = DiskQueue.nanosFor(bytes, latest.settings.cleanupBytesPerSecond());
-            return Math.max(Math.max(throttle, latest.settings.copyNanos(bytes)), (long)
-                    (cpu / files.rewrites().threads()));
+            double cpuNanos = files.rewriteCost() * TableShape.USUAL_REWRITE.toNanos() * bytes / MEBIBYTE;
+            long cpuNanosPerThread = (long) (cpuNanos / files.rewrites().threads());
+            long throttleNanos = DiskQueue.nanosFor(bytes, latest.settings.cleanupBytesPerSecond());
+            long diskNanos = latest.settings.copyNanos(bytes);
+            return Math.max(Math.max(throttleNanos, diskNanos), cpuNanosPerThread);
         }
 
         /**
-         * Runs the whole cleanup at its end, when the other data is largest.
+         * Runs a whole cleanup in zero time. Called when the simulated cleanup ends, because the other data on the disk
+         * is largest then.
          *
-         * @param isCompleted false if only the space that the cleanup would need counts
+         * @param isCompleted false if the simulated cleanup filled the disk. The replay then records the space that the
+         *     cleanup would have needed, but keeps its files unchanged.
          */
         void finishCleanup(boolean isCompleted) {
             var replay = isCompleted ? this : new Replay(variant, new SizedFiles(files), levels, latest);
-            replay.files.finishRewrites(capacity, replay::note);
+            replay.files.finishRewrites(capacity, replay::recordLevel);
             files.abandonRewrites();
         }
 
-        /** A compaction gives way to data that has grown beside it. */
-        private void note() {
+        /** Records the current use. The copies of compactions count only as far as they fit beside the other data. */
+        private void recordLevel() {
             var usage = files.usage(table -> true).plus(latest.others);
-            levels.add(new Level(node, capacity, nanos, usage.within(capacity)));
+            levels.add(new Level(node, capacity, nanos, usage.limitCompactionTo(capacity)));
         }
 
         /** Returns the levels so far, followed by those of the remaining compactions. */
-        private List<Level> projection() {
+        private List<Level> projectLevels() {
             var future = new Replay(variant, new SizedFiles(files), new ArrayList<>(levels), latest);
-            future.compactUntil(Long.MAX_VALUE / 2);
+            future.compactUntil(FAR_FUTURE_NANOS);
             return future.levels;
         }
     }
@@ -111,12 +124,25 @@ final class DiskJournal {
     private final NodeId node;
     private final SizedStore initial;
     private final long capacity;
+
+    /** The entries that have not been replayed yet. */
     private final List<Entry> entries = new ArrayList<>();
+
+    /** One replay for each variant, or none before the first read. */
     private final List<Replay> replays = new ArrayList<>();
+
+    /** The background writes since the last entry. */
     private SortedMap<TableId, SizedData> writes = new TreeMap<>();
+
+    /** The result of {@link #levels} for each variant. */
     private List<List<Level>> projections = List.of();
+
+    /** The total size of the data that was written, streamed or cleaned up. While it is 0, no rewrite can have run. */
     private long changedBytes;
-    private long highestData;
+
+    private long highestDataBytes;
+
+    /** The time at which the disk was retired. */
     private long endNanos = Long.MAX_VALUE;
 
     DiskJournal(SizedRing ring, NodeId node, SizedStore initial, long capacity) {
@@ -126,7 +152,7 @@ final class DiskJournal {
         this.capacity = capacity;
     }
 
-    /** Notes background writes, which become part of the next entry. */
+    /** Records background writes, which become part of the next entry. */
     void write(TableId table, SizedData data) {
         writes.merge(table, data, SizedData::plus);
         addChanged(data.bytes());
@@ -138,11 +164,11 @@ final class DiskJournal {
         ring.forecast().onJournalChanged();
     }
 
-    void add(long nanos, Change change, DiskUsage others, long data, StorageSettings settings) {
+    void add(long nanos, Change change, DiskUsage others, long dataBytes, StorageSettings settings) {
         entries.add(new Entry(nanos, writes, change, others, settings));
         ring.forecast().onJournalChanged();
         writes = new TreeMap<>();
-        highestData = Math.max(highestData, data);
+        highestDataBytes = Math.max(highestDataBytes, dataBytes);
     }
 
     NodeId node() {
@@ -153,57 +179,66 @@ final class DiskJournal {
         return !replays.isEmpty();
     }
 
-    void end(long nanos) {
+    void retire(long nanos) {
         endNanos = Math.min(endNanos, nanos);
     }
 
     /** Returns whether the variants can differ, and the disk is still in use at a time. */
-    boolean mattersAt(long nanos) {
+    boolean isRelevantAt(long nanos) {
         return changedBytes > 0 && nanos <= endNanos;
     }
 
-    /** Returns a rough estimate of the peak, to choose the disks that are worth a replay. New data can complete a tier. */
+    /**
+     * Returns a rough estimate of the peak, which is used to choose the disks to replay. The estimate assumes that the
+     * changed data completes a size tier, so that a compaction copies several times as many bytes.
+     */
     Level estimate() {
-        long copies = Math.min(highestData, SizeTiered.defaults().minThreshold() * changedBytes);
-        return new Level(node, capacity, 0, new DiskUsage(highestData, 0, copies));
+        long compactionBytes = Math.min(highestDataBytes, SizeTiered.defaults().minThreshold() * changedBytes);
+        return new Level(
+                node, capacity, /* nanos= */ 0, new DiskUsage(highestDataBytes, /* cleanup= */ 0, compactionBytes));
     }
 
     /** Returns the use of the disk under a variant, in time order, until no compaction is left. */
     List<Level> levels(int variant) {
         if (!entries.isEmpty()) {
-            while (replays.size() < TableLayout.VARIANTS) {
-                replays.add(
-                        new Replay(replays.size(), initialFiles(replays.size()), new ArrayList<>(), entries.get(0)));
+            for (int next = replays.size(); next < TableLayout.VARIANTS; next++) {
+                replays.add(new Replay(next, initialFiles(next), new ArrayList<>(), entries.get(0)));
             }
-            replays.forEach(replay -> entries.forEach(replay::apply));
+            for (var replay : replays) {
+                entries.forEach(replay::apply);
+            }
             entries.clear();
-            projections = replays.stream().map(Replay::projection).toList();
+            projections = replays.stream().map(Replay::projectLevels).toList();
         }
         return projections.get(variant);
     }
 
     private SizedFiles initialFiles(int variant) {
         var tables = new TreeMap<TableId, SizedTable>();
-        initial.tables().forEach((id, table) -> {
+        for (var table : initial.tables().values()) {
+            TableId id = table.id();
             if (ring.isUncertain(id)) {
-                tables.put(
-                        id,
-                        SizedTable.of(id, ring.layout(id).divide(table.dataDuring(WriteTimes.PAST), node, variant)));
+                List<SizedData> contents = ring.layout(id).divide(table.dataDuring(WriteTimes.PAST), node, variant);
+                tables.put(id, SizedTable.of(id, contents));
             }
-        });
+        }
         return new SizedFiles(ring, node, new SizedStore(tables));
     }
 
-    /** Returns the arrival of streamed SSTables, in which the initial data is divided as the sender's variant has it. */
-    Change arrival(TableId table, NodeId sender, List<SizedData> sstables) {
-        var past = SizedData.union(
+    /**
+     * Counts streamed SSTables as changed bytes, and returns the change that adds them to a replay. The change splits
+     * the data that predates the simulation into the SSTables that the sender would have had under the replay's
+     * variant.
+     */
+    Change recordArrival(TableId table, NodeId sender, List<SizedData> sstables) {
+        var initialData = SizedData.union(
                 sstables.stream().map(data -> data.during(WriteTimes.PAST)).toList());
-        var newer =
+        var laterWrites =
                 sstables.stream().map(data -> data.during(WriteTimes.since(0))).toList();
         sstables.forEach(data -> addChanged(data.bytes()));
         return replay -> {
-            var contents = new ArrayList<>(ring.layout(table).divide(past, sender, replay.variant));
-            contents.addAll(newer);
+            var contents = new ArrayList<>(ring.layout(table).divide(initialData, sender, replay.variant));
+            contents.addAll(laterWrites);
             replay.files.add(table, contents, SizedSSTable.Origin.STREAMED);
         };
     }

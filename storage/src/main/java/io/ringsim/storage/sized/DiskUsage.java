@@ -6,7 +6,9 @@ package io.ringsim.storage.sized;
  * @param data live SSTables, incoming files, hints and snapshots
  * @param cleanup the copies of a cleanup
  * @param compaction the copies of compactions. This space is optional: without it, a compaction takes fewer files, or waits.
- * @param incoming the part of the data that is incoming files; likewise {@code hints} and {@code snapshots}
+ * @param incoming the part of the data that is incoming files
+ * @param hints the part of the data that is hints
+ * @param snapshots the part of the data that only snapshots keep on the disk
  */
 public record DiskUsage(long data, long cleanup, long compaction, long incoming, long hints, long snapshots) {
     public static final DiskUsage NONE = new DiskUsage(0, 0, 0);
@@ -16,8 +18,8 @@ public record DiskUsage(long data, long cleanup, long compaction, long incoming,
         this(data, cleanup, compaction, 0, 0, 0);
     }
 
-    /** Returns this usage with as much of the compactions' copies as fits into a number of bytes. */
-    public DiskUsage within(long space) {
+    /** Returns a copy whose compaction space is reduced, down to 0, until the total is at most {@code space} bytes. */
+    public DiskUsage limitCompactionTo(long space) {
         return new DiskUsage(
                 data, cleanup, Math.min(compaction, Math.max(0, space - data - cleanup)), incoming, hints, snapshots);
     }
@@ -26,9 +28,9 @@ public record DiskUsage(long data, long cleanup, long compaction, long incoming,
         return data + cleanup + compaction;
     }
 
-    /** Returns the part without which an operation fails. */
+    /** Returns this usage without the optional space for compactions. */
     public DiskUsage required() {
-        return within(0);
+        return limitCompactionTo(0);
     }
 
     public DiskUsage plus(DiskUsage other) {

@@ -50,20 +50,19 @@ public final class MixedStorage extends BehaviorInterceptor<Command, Command> {
 
     @Override
     public Behavior<Command> aroundReceive(
-            TypedActorContext<Command> same, Command command, ReceiveTarget<Command> rows) {
+            TypedActorContext<Command> sameContext, Command command, ReceiveTarget<Command> rows) {
         var table = streamedTable(command);
         boolean isSnapshotWithoutRows = command instanceof Snapshots.Take take
                 && take.spec().schema().tables().isEmpty();
-        if (command instanceof SizedStorage.Signal
-                || isSnapshotWithoutRows
-                || (table != null && !hasRows.test(table))) {
-            toSized(command);
+        boolean isForSizedTable = table != null && !hasRows.test(table);
+        if (command instanceof SizedStorage.Signal || isSnapshotWithoutRows || isForSizedTable) {
+            sendToSized(command);
             return Behaviors.same();
         }
-        return rows.apply(context, share(command));
+        return rows.apply(context, splitBetweenStores(command));
     }
 
-    private void toSized(Command command) {
+    private void sendToSized(Command command) {
         Behavior.interpretMessage(sized, context, command);
     }
 
@@ -77,94 +76,125 @@ public final class MixedStorage extends BehaviorInterceptor<Command, Command> {
         return command instanceof StreamStore.Release release ? release.table() : null;
     }
 
-    /** Gives the size-only store its part of a command, and returns the part for the store with rows. */
-    private Command share(Command command) {
+    /** Sends the size-only store its part of a command, and returns the part for the store with rows. */
+    private Command splitBetweenStores(Command command) {
         if (command instanceof StreamStore.Select select && select.snapshot().isEmpty()) {
             return askBoth(
                     StreamStore.Selected.class,
                     select.replyTo(),
-                    to -> new StreamStore.Select(
-                            select.selection(), select.requests(), Optional.empty(), select.repairPeer(), to),
-                    (one, other) -> new StreamStore.Selected(Stream.concat(one.files().stream(), other.files().stream())
-                            .toList()));
+                    replyTo -> new StreamStore.Select(
+                            select.selection(), select.requests(), Optional.empty(), select.repairPeer(), replyTo),
+                    MixedStorage::mergeSelections);
         } else if (command instanceof LocalStore.GetLoad get) {
-            return askBoth(
-                    LocalStore.Load.class,
-                    get.replyTo(),
-                    LocalStore.GetLoad::new,
-                    (one, other) -> new LocalStore.Load(one.bytes() + other.bytes()));
+            return askBoth(LocalStore.Load.class, get.replyTo(), LocalStore.GetLoad::new, MixedStorage::addLoads);
         } else if (command instanceof Maintenance.Cleanup cleanup) {
             return askBoth(
                     Maintenance.Done.class,
                     cleanup.replyTo(),
-                    to -> new Maintenance.Cleanup(cleanup.owned(), to),
-                    (one, other) -> new Maintenance.Done(one.bytes() + other.bytes()));
+                    replyTo -> new Maintenance.Cleanup(cleanup.owned(), replyTo),
+                    MixedStorage::addBytes);
         } else if (command instanceof Maintenance.SetAside setAside) {
             return askBoth(
                     Maintenance.Done.class,
                     setAside.replyTo(),
-                    to -> new Maintenance.SetAside(setAside.ranges(), to),
-                    (one, other) -> new Maintenance.Done(one.bytes() + other.bytes()));
-        } else if (command instanceof Maintenance.RestoreOldCopies restore) {
-            toSized(new Maintenance.RestoreOldCopies(
-                    restore.ranges(), context.getSystem().ignoreRef()));
+                    replyTo -> new Maintenance.SetAside(setAside.ranges(), replyTo),
+                    MixedStorage::addBytes);
         } else if (command instanceof Maintenance.Validate validate) {
             return askBoth(
                     Maintenance.Validated.class,
                     validate.replyTo(),
-                    to -> new Maintenance.Validate(validate.ranges(), to),
-                    (one, other) -> {
-                        var trees = new TreeMap<>(one.trees());
-                        trees.putAll(other.trees());
-                        return new Maintenance.Validated(trees);
-                    });
+                    replyTo -> new Maintenance.Validate(validate.ranges(), replyTo),
+                    MixedStorage::mergeTrees);
         } else if (command instanceof Maintenance.GetOpenResources get) {
             return askBoth(
                     Maintenance.OpenResources.class,
                     get.replyTo(),
                     Maintenance.GetOpenResources::new,
-                    (one, other) -> new Maintenance.OpenResources(
-                            one.references() + other.references(), one.temporaries() + other.temporaries()));
+                    MixedStorage::addResources);
+        }
+        return splitWithoutMerging(command);
+    }
+
+    /** Like {@link #splitBetweenStores}, for a command to which at most one of the stores replies. */
+    private Command splitWithoutMerging(Command command) {
+        var system = context.getSystem();
+        if (command instanceof Maintenance.RestoreOldCopies restore) {
+            sendToSized(new Maintenance.RestoreOldCopies(restore.ranges(), system.ignoreRef()));
         } else if (command instanceof Snapshots.Take take) {
-            toSized(new Snapshots.Take(
-                    take.spec(),
-                    take.isSelected(),
-                    take.ttl(),
-                    context.getSystem().ignoreRef()));
+            sendToSized(new Snapshots.Take(take.spec(), take.isSelected(), take.ttl(), system.ignoreRef()));
         } else if (command instanceof Snapshots.Clear clear && disk.snapshots().contains(clear.name())) {
-            toSized(clear);
-            return new Snapshots.Clear(clear.name(), context.getSystem().ignoreRef());
+            sendToSized(clear);
+            return new Snapshots.Clear(clear.name(), system.ignoreRef());
         } else if (command instanceof Maintenance.SaveRecordAndReply save) {
-            toSized(new LocalStore.SaveRecord(save.record()));
-        } else if (command instanceof LocalStore.SaveRecord
+            sendToSized(new LocalStore.SaveRecord(save.record()));
+        } else if (isOneWayForBothStores(command)) {
+            sendToSized(command);
+        }
+        return command;
+    }
+
+    private static boolean isOneWayForBothStores(Command command) {
+        return command instanceof LocalStore.SaveRecord
                 || command instanceof Maintenance.StopCleanup
                 || command instanceof Maintenance.CompactOldCopies
                 || command instanceof Maintenance.ResumeRanges
                 || command instanceof Maintenance.SetCompactionThroughput
                 || command instanceof StreamStore.ReleaseAll
-                || command instanceof StreamStore.Abort) {
-            toSized(command);
-        }
-        return command;
+                || command instanceof StreamStore.Abort;
     }
 
-    /** Replies with the merged successes of both stores, or with the first failure. */
+    private static StreamStore.Selected mergeSelections(StreamStore.Selected first, StreamStore.Selected second) {
+        return new StreamStore.Selected(
+                Stream.concat(first.files().stream(), second.files().stream()).toList());
+    }
+
+    private static LocalStore.Load addLoads(LocalStore.Load first, LocalStore.Load second) {
+        return new LocalStore.Load(first.bytes() + second.bytes());
+    }
+
+    private static Maintenance.Done addBytes(Maintenance.Done first, Maintenance.Done second) {
+        return new Maintenance.Done(first.bytes() + second.bytes());
+    }
+
+    private static Maintenance.Validated mergeTrees(Maintenance.Validated first, Maintenance.Validated second) {
+        var trees = new TreeMap<>(first.trees());
+        trees.putAll(second.trees());
+        return new Maintenance.Validated(trees);
+    }
+
+    private static Maintenance.OpenResources addResources(
+            Maintenance.OpenResources first, Maintenance.OpenResources second) {
+        return new Maintenance.OpenResources(
+                first.references() + second.references(), first.temporaries() + second.temporaries());
+    }
+
+    /**
+     * Sends a request to the size-only store, and returns it for the store with rows. The requester receives the merged
+     * successes of both stores, or the first failure.
+     */
     private <T> Command askBoth(
             Class<T> success,
             ActorRef<? super T> replyTo,
             Function<ActorRef<Object>, Command> request,
             BinaryOperator<T> merge) {
         ActorRef<Object> requester = replyTo.unsafeUpcast();
-        var command = request.apply(context.spawnAnonymous(Behaviors.receiveMessage(first ->
-                Behaviors.receiveMessage(second -> {
-                    if (success.isInstance(first) && success.isInstance(second)) {
-                        requester.tell(merge.apply(success.cast(first), success.cast(second)));
-                    } else {
-                        requester.tell(success.isInstance(first) ? second : first);
-                    }
-                    return Behaviors.stopped();
-                }))));
-        toSized(command);
+        var command = request.apply(context.spawnAnonymous(awaitingReplies(success, requester, merge)));
+        sendToSized(command);
         return command;
+    }
+
+    private static <T> Behavior<Object> awaitingReplies(
+            Class<T> success, ActorRef<Object> requester, BinaryOperator<T> merge) {
+        return Behaviors.receiveMessage(first -> Behaviors.receiveMessage(second -> {
+            requester.tell(mergeReplies(success, merge, first, second));
+            return Behaviors.stopped();
+        }));
+    }
+
+    private static <T> Object mergeReplies(Class<T> success, BinaryOperator<T> merge, Object first, Object second) {
+        if (!success.isInstance(first)) {
+            return first;
+        }
+        return success.isInstance(second) ? merge.apply(success.cast(first), success.cast(second)) : second;
     }
 }

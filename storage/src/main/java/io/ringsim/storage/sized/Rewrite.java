@@ -30,11 +30,12 @@ record Rewrite(List<SizedSSTable> inputs, List<SizedData> outputs, SizedSSTable.
     static List<Rewrite> ofCleanup(SizedTable table, Coverage owned) {
         var rewrites = new ArrayList<Rewrite>();
         for (var sstable : table.sstables()) {
-            var kept = sstable.data().within(owned);
-            if (!kept.equals(sstable.data())) {
-                rewrites.add(new Rewrite(List.of(sstable), List.of(kept), sstable.origin()));
+            var ownedData = sstable.data().within(owned);
+            if (!ownedData.equals(sstable.data())) {
+                rewrites.add(new Rewrite(List.of(sstable), List.of(ownedData), sstable.origin()));
             }
         }
+        // An SSTable without owned data comes first, because it is only deleted.
         rewrites.sort(Comparator.comparingLong(
                 rewrite -> rewrite.bytes == 0 ? 0 : rewrite.inputs.get(0).bytes()));
         return rewrites;

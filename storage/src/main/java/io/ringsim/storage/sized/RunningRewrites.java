@@ -14,6 +14,7 @@ final class RunningRewrites {
     /** The default of {@code concurrent_compactors} with one data directory, and of {@code nodetool cleanup --jobs}. */
     private static final int THREADS = 2;
 
+    /** A rewrite, and the bytes that its thread has copied. */
     private record Running(Rewrite rewrite, long copied) {
         long remaining() {
             return rewrite.bytes() - copied;
@@ -22,7 +23,7 @@ final class RunningRewrites {
 
     private final List<Running> running = new ArrayList<>();
 
-    /** The sum over all rewrites, which each write of a stream needs. */
+    /** The bytes that all rewrites have copied. The sum is cached because each write of a stream reads it. */
     private long copied;
 
     int threads() {
@@ -44,12 +45,12 @@ final class RunningRewrites {
     }
 
     /** Returns the disk space of the unfinished copies. */
-    long copied() {
+    long copiedBytes() {
         return copied;
     }
 
     /** Returns the disk space of the unfinished copies of some tables. */
-    long copied(Predicate<TableId> tables) {
+    long copiedBytes(Predicate<TableId> tables) {
         long bytes = 0;
         for (var thread : running) {
             bytes += tables.test(thread.rewrite().table()) ? thread.copied() : 0;
@@ -67,21 +68,21 @@ final class RunningRewrites {
     }
 
     /** Returns the bytes that the copies still need. */
-    long remaining() {
+    long remainingBytes() {
         return running.stream().mapToLong(Running::remaining).sum();
     }
 
     /** Returns the bytes that all threads copy until the first of them is done. */
-    long untilNextEnd() {
+    long bytesUntilNextCompletion() {
         return running.stream().mapToLong(Running::remaining).min().orElse(0) * running.size();
     }
 
     /** Returns the names of a table's files that are being rewritten. */
-    Set<String> files(TableId table) {
+    Set<String> inputNames(TableId table) {
         var names = new TreeSet<String>();
-        for (var task : running) {
-            if (task.rewrite().table().equals(table)) {
-                task.rewrite().inputs().forEach(input -> names.add(input.name()));
+        for (var thread : running) {
+            if (thread.rewrite().table().equals(table)) {
+                thread.rewrite().inputs().forEach(input -> names.add(input.name()));
             }
         }
         return names;
@@ -96,21 +97,21 @@ final class RunningRewrites {
                 .toList();
     }
 
-    /** Divides at most {@link #untilNextEnd} bytes among the threads. */
+    /** Divides at most {@link #bytesUntilNextCompletion} bytes among the threads. */
     void advance(long bytes) {
         long share = bytes / running.size();
-        running.replaceAll(task -> new Running(task.rewrite(), task.copied() + share));
+        running.replaceAll(thread -> new Running(thread.rewrite(), thread.copied() + share));
         copied += share * running.size();
     }
 
     /** Removes and returns the rewrites whose copies are complete. */
     List<Rewrite> takeComplete() {
         var complete = running.stream()
-                .filter(task -> task.remaining() == 0)
+                .filter(thread -> thread.remaining() == 0)
                 .map(Running::rewrite)
                 .toList();
-        running.removeIf(task -> task.remaining() == 0);
-        complete.forEach(rewrite -> copied -= rewrite.bytes());
+        running.removeIf(thread -> thread.remaining() == 0);
+        copied -= complete.stream().mapToLong(Rewrite::bytes).sum();
         return complete;
     }
 

@@ -36,7 +36,7 @@ public record SizeModel(int dataPerMille, int chunkBytes, boolean entireSSTables
 
     /** {@return the default model: 98.1 % data, 16 KiB chunks, 7 components, and no streaming of entire SSTables} */
     public static SizeModel defaults() {
-        return new SizeModel(981, 16 * 1024, false, 7);
+        return new SizeModel(981, 16 * 1024, /* entireSSTables= */ false, 7);
     }
 
     /** {@return a copy with streaming of entire SSTables enabled or disabled} */

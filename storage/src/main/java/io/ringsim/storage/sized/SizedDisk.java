@@ -22,7 +22,6 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -36,18 +35,43 @@ import java.util.function.UnaryOperator;
 /**
  * The persistent state of a size-only store, which outlives the node's process. A restarted node finds its SSTables and
  * its node record here. Partly received files are deleted at startup. Not thread-safe.
+ *
+ * <p>This class coordinates the parts that share the disk's space: the SSTables ({@link SizedFiles}), the incoming
+ * streams ({@link SizedIncomingFiles}) and the {@link SetAsideData}. A change is recorded according to its kind:
+ *
+ * <ul>
+ *   <li>Before a change frees space, {@link #recordPeak} adds the usage to the {@link DiskPeaks}.
+ *   <li>A discrete change of the live tables, such as a committed stream, ends with {@link #publishChange}. If the
+ *       {@link TableLayout} of a table is uncertain, the {@link DiskJournal} replays the change under all variants of
+ *       the layout. {@link #applyChange} does both steps for a change that is the same in every replay.
+ *   <li>A gradual change, such as a received chunk, is too frequent for a journal entry each time, and ends with {@link
+ *       #maybeJournalGradualChange}.
+ * </ul>
+ *
+ * <p>A <i>rewrite</i> is a compaction or a cleanup, and a <i>copy</i> is the unfinished output of a rewrite.
  */
 public final class SizedDisk {
     /**
      * The SSTables of a table that wait for compaction, or are being compacted.
      *
-     * @param overlap the mean number of them that cover a token, and have never been compacted
+     * @param bytes the total size of these SSTables
+     * @param overlap the mean number of these SSTables that cover a token, counting only those that were never
+     *     compacted
      */
     public record Backlog(long bytes, double overlap) {
         static final Backlog NONE = new Backlog(0, 0);
     }
 
-    /** The gradual change of the used space after which the journal gets an entry. */
+    /** Is notified when data arrives in the live tables by streaming, or is removed from them. */
+    public interface Observer {
+        /** Called after the files of a stream have become live. */
+        default void onStreamCommitted(ReceiveId id) {}
+
+        /** Called after a cleanup has removed data, or data has been set aside. */
+        default void onDataRemoved() {}
+    }
+
+    /** The fraction by which the used space must change before a gradual change gets a journal entry. */
     private static final double JOURNAL_RESOLUTION = 0.01;
 
     private final DiskFaults faults = new DiskFaults();
@@ -57,29 +81,28 @@ public final class SizedDisk {
     private final DiskJournal journal;
     private final DiskQueue queue;
     private final Map<TableId, Backlog> backlogs = new HashMap<>();
-
-    /** The peaks that no later one has reached, by their time in nanoseconds. */
-    private final NavigableMap<Long, DiskUsage> peaks = new TreeMap<>();
-
-    /** The parts of SSTables that are set aside. */
-    private final SortedMap<TableId, List<SizedData>> oldCopies = new TreeMap<>();
+    private final DiskPeaks peaks = new DiskPeaks();
+    private final SetAsideData setAsideData = new SetAsideData();
 
     /** The times in nanoseconds at which snapshots expire. */
     private final SortedMap<String, Long> snapshotExpiries = new TreeMap<>();
 
     private StorageSettings settings;
+
+    /** The simulation's clock, from the first process that mounts the disk. Earlier events are dated to the start. */
     private LongSupplier clock = () -> 0;
-    private LongSupplier occupied = () -> 0;
+
+    private LongSupplier otherDataBytes = () -> 0;
     private NodeRecord record = NodeRecord.NEW;
-    private long oldCopyBytes;
     private long hintBytes;
+
+    /** The value of {@link #usedWithoutUncertainCopies} at the last journal entry. */
     private long journaledBytes;
-    private DiskUsage peak = DiskUsage.NONE;
-    private long requiredPeak;
+
     private boolean hasRunOutOfSpace;
     private RewritePacer pacer = RewritePacer.NONE;
-    private Consumer<Optional<ReceiveId>> observer = received -> {};
-    private Runnable onNextChange = () -> {};
+    private Observer observer = new Observer() {};
+    private Runnable nextChangeTask = () -> {};
     private Runnable onCompactionDue = () -> {};
 
     SizedDisk(SizedRing ring, SizedFiles files, DiskJournal journal, DiskQueue queue, StorageSettings settings) {
@@ -98,16 +121,16 @@ public final class SizedDisk {
      */
     void mount(LongSupplier nanos, Predicate<SizedSSTable.Id> isStreamed, Runnable checkCompactions) {
         clock = nanos;
-        onNextChange = () -> {};
+        nextChangeTask = () -> {};
         onCompactionDue = checkCompactions;
-        notePeak();
+        recordPeak();
         incoming.clear();
         files.setStreamed(isStreamed);
-        change(SizedFiles::abandonRewrites);
+        applyChange(SizedFiles::abandonRewrites);
     }
 
-    void configure(StorageSettings other) {
-        settings = other;
+    void configure(StorageSettings settings) {
+        this.settings = settings;
     }
 
     SizedRing ring() {
@@ -119,35 +142,35 @@ public final class SizedDisk {
         return files.store();
     }
 
-    /** Replaces the observer that is called after each change: with the received files, or with empty after a cleanup. */
-    public void observe(Consumer<Optional<ReceiveId>> other) {
-        observer = other;
+    public void setObserver(Observer observer) {
+        this.observer = observer;
     }
 
     /** Runs a task once, after the next change of the live tables. Replaces a task that has not run yet. */
-    void onNextChange(Runnable task) {
-        onNextChange = task;
+    void setNextChangeTask(Runnable task) {
+        nextChangeTask = task;
     }
 
-    private void notifyOfChange() {
-        onNextChange.run();
-        onNextChange = () -> {};
+    private void runNextChangeTask() {
+        nextChangeTask.run();
+        nextChangeTask = () -> {};
     }
 
     public NodeRecord record() {
         return record;
     }
 
-    public void remember(NodeRecord next) {
-        record = next;
-        if (next.stage() == NodeRecord.Stage.DECOMMISSIONED) {
+    /** Stores the node record. The disk of a decommissioned node is left out of later forecasts. */
+    public void saveRecord(NodeRecord record) {
+        this.record = record;
+        if (record.stage() == NodeRecord.Stage.DECOMMISSIONED) {
             retire();
         }
     }
 
     /** Leaves the disk out of the forecasts for later times. */
     void retire() {
-        journal.end(clock.getAsLong());
+        journal.retire(clock.getAsLong());
     }
 
     public DiskFaults faults() {
@@ -159,8 +182,8 @@ public final class SizedDisk {
     }
 
     /** Replaces the pacer of this disk's cleanups and compactions. */
-    public void setPacer(RewritePacer other) {
-        pacer = other;
+    public void setPacer(RewritePacer pacer) {
+        this.pacer = pacer;
     }
 
     RewritePacer pacer() {
@@ -168,23 +191,23 @@ public final class SizedDisk {
     }
 
     /** Shares the capacity with other data, whose size in bytes the supplier returns. */
-    public void shareWith(LongSupplier other) {
-        occupied = other;
+    public void shareWith(LongSupplier otherDataBytes) {
+        this.otherDataBytes = otherDataBytes;
     }
 
     /** Returns the free space in bytes. */
-    public long free() {
-        return faults.isFull() ? 0 : Math.max(0, settings.capacity() - used() - occupied.getAsLong());
+    public long freeBytes() {
+        return faults.isFull() ? 0 : Math.max(0, settings.capacity() - usedBytes() - otherDataBytes.getAsLong());
     }
 
     /** Returns the bytes of all files of the size-only tables, and of their hints. */
-    public long used() {
-        return files.used() + incoming.bytes() + oldCopyBytes + hintBytes;
+    public long usedBytes() {
+        return files.usedBytes() + incoming.bytes() + setAsideData.bytes() + hintBytes;
     }
 
     /**
      * Returns the space that these tables and the {@linkplain #shareWith other data} use. It leaves out the compactions of
-     * tables with an uncertain layout, which are a matter of the seed; {@link DiskForecast} has those.
+     * tables with an uncertain layout, which depend on the seed; {@link DiskForecast} covers them.
      */
     public DiskUsage usage() {
         return usageWith(files);
@@ -194,31 +217,38 @@ public final class SizedDisk {
         return certainUsageWith(sstables).plus(sstables.usage(ring::isUncertain).required());
     }
 
+    /** Returns the part of the usage that is the same under all variants of the layouts. */
     private DiskUsage certainUsageWith(SizedFiles sstables) {
         return sstables.usage(table -> !ring.isUncertain(table))
-                .plus(new DiskUsage(besidesSSTables(), 0, 0, incoming.bytes(), hintBytes, 0));
+                .plus(new DiskUsage(
+                        bytesBesidesSSTables(),
+                        /* cleanup= */ 0,
+                        /* compaction= */ 0,
+                        incoming.bytes(),
+                        hintBytes,
+                        /* snapshots= */ 0));
     }
 
-    private long besidesSSTables() {
-        return used() - files.used() + occupied.getAsLong();
+    private long bytesBesidesSSTables() {
+        return usedBytes() - files.usedBytes() + otherDataBytes.getAsLong();
     }
 
-    /** Returns the highest {@link #usage} since the previous call, as far as these tables have caused it. */
+    /**
+     * Returns the highest {@link #usage} since the previous call, and resets that peak. The usage is sampled only when
+     * the size-only tables change, so a peak of the {@linkplain #shareWith other data} may be missed.
+     */
     public DiskUsage takePeak() {
-        var highest = usage().max(peak);
-        peak = DiskUsage.NONE;
-        return highest;
+        return peaks.takeRecent(usage());
     }
 
     /** Returns the highest {@link #usage} at or after a time of the simulation's clock, in nanoseconds. */
     public DiskUsage peakSince(long nanos) {
-        var earlier = peaks.ceilingEntry(nanos);
-        return earlier == null ? usage() : usage().max(earlier.getValue());
+        return peaks.highestSince(nanos, usage());
     }
 
     /** Returns the highest required space so far, in bytes. */
     public long requiredPeak() {
-        return Math.max(requiredPeak, usage().required().bytes());
+        return peaks.highestRequiredBytes(usage());
     }
 
     /** Returns whether a cleanup has failed because it filled the disk. */
@@ -226,43 +256,50 @@ public final class SizedDisk {
         return hasRunOutOfSpace;
     }
 
-    /** Called before any space is freed. */
-    private void notePeak() {
-        long parts = files.usage(table -> true).bytes() + incoming.sumOfFiles() + oldCopyBytes + hintBytes;
+    /** Updates the peaks with the current usage. Must be called before any space is freed. */
+    private void recordPeak() {
+        long parts = files.usage(table -> true).bytes() + incoming.sumOfFiles() + setAsideData.bytes() + hintBytes;
         Assertion.DISK_USE_IS_SUM_OF_PARTS.check(
-                used() == parts, "%s bytes are in use, but the files have %s", used(), parts);
-        var usage = usage();
-        peak = peak.max(usage);
-        requiredPeak = Math.max(requiredPeak, usage.required().bytes());
-        while (!peaks.isEmpty() && peaks.lastEntry().getValue().bytes() <= usage.bytes()) {
-            peaks.pollLastEntry();
-        }
-        peaks.putIfAbsent(clock.getAsLong(), usage);
+                usedBytes() == parts, "%s bytes are in use, but the files have %s", usedBytes(), parts);
+
+        peaks.record(clock.getAsLong(), usage());
     }
 
-    /** Applies a change to the files, and to those of all variants. */
-    private void change(Consumer<SizedFiles> change) {
-        notePeak();
+    /** Applies a change to the files, and adds it to the journal so that each replay applies the same change. */
+    private void applyChange(Consumer<SizedFiles> change) {
+        recordPeak();
         change.accept(files);
-        addToJournal(replay -> change.accept(replay.files));
-        notifyOfChange();
+        publishChange(replay -> change.accept(replay.files));
     }
 
+    /** Journals a discrete change that has been made to the live tables, and runs the task that waits for a change. */
+    private void publishChange(Change change) {
+        addToJournal(change);
+        runNextChangeTask();
+    }
+
+    /** Adds an entry that repeats the change in each replay. Without an uncertain layout, nothing is replayed. */
     private void addToJournal(Change change) {
         if (ring.hasUncertainTable()) {
-            journaledBytes = used() - rewrites().copied(ring::isUncertain);
+            journaledBytes = usedWithoutUncertainCopies();
             journal.add(clock.getAsLong(), change, certainUsageWith(files), usage().data(), settings);
         }
     }
 
-    private void noteGradualChange() {
-        if (Math.abs(used() - rewrites().copied(ring::isUncertain) - journaledBytes)
-                > JOURNAL_RESOLUTION * journaledBytes) {
+    private long usedWithoutUncertainCopies() {
+        return usedBytes() - rewrites().copiedBytes(ring::isUncertain);
+    }
+
+    /**
+     * Adds a journal entry if the used space has changed by more than {@link #JOURNAL_RESOLUTION} since the last entry.
+     */
+    private void maybeJournalGradualChange() {
+        if (Math.abs(usedWithoutUncertainCopies() - journaledBytes) > JOURNAL_RESOLUTION * journaledBytes) {
             addToJournal(Change.NONE);
         }
     }
 
-    /** Stores background writes, which must fit. */
+    /** Stores data of the background write load. The caller must have checked that the data fits on the disk. */
     public void write(TableId table, SizedData data) {
         if (data.bytes() == 0) {
             return;
@@ -270,20 +307,21 @@ public final class SizedDisk {
         if (ring.isUncertain(table)) {
             journal.write(table, data);
         }
-        if (files.write(table, data)) {
+        boolean hasNewSSTable = files.write(table, data);
+        if (hasNewSSTable) {
             onCompactionDue.run();
         }
-        noteGradualChange();
-        notifyOfChange();
+        maybeJournalGradualChange();
+        runNextChangeTask();
     }
 
     /** Sets the size of the hints of background writes that this node stores. */
     public void setHintBytes(long bytes) {
         if (bytes < hintBytes) {
-            notePeak();
+            recordPeak();
         }
         hintBytes = bytes;
-        noteGradualChange();
+        maybeJournalGradualChange();
     }
 
     public long hintBytes() {
@@ -292,37 +330,40 @@ public final class SizedDisk {
 
     /** Expires the writes to a table before a write time. */
     void expire(TableId table, long time) {
-        change(sstables -> sstables.expire(table, time));
+        applyChange(sstables -> sstables.expire(table, time));
         onCompactionDue.run();
     }
 
-    public WriteTimes unexpired(TableId table) {
-        return files.unexpired(table);
+    public WriteTimes unexpiredTimes(TableId table) {
+        return files.unexpiredTimes(table);
     }
 
     /** Returns the unexpired data of a table, without duplicates. */
     public SizedData data(TableId table) {
-        return store().table(table).dataDuring(unexpired(table));
+        return store().table(table).dataDuring(unexpiredTimes(table));
     }
 
     /** Flushes the tables, and returns the files that a selection streams: grouped by table, oldest first. */
     List<StreamableFile> select(StreamStore.Select select) {
         if (!select.requests().isEmpty()) {
             ring.flush();
-            change(SizedFiles::closeAggregates);
+            applyChange(SizedFiles::closeAggregates);
         }
         var selected = new ArrayList<StreamableFile>();
         for (var request : select.requests()) {
             var ranges = Coverage.of(request.ranges());
             for (var table : store().tablesOf(request.keyspace())) {
-                var fileOf = selector(table.id(), ranges, select.repairPeer());
-                table.sstables().forEach(sstable -> fileOf.apply(sstable).ifPresent(selected::add));
+                var fileSelector = newFileSelector(table.id(), ranges, select.repairPeer());
+                for (var sstable : table.sstables()) {
+                    fileSelector.apply(sstable).ifPresent(selected::add);
+                }
             }
         }
         return selected;
     }
 
-    private Function<SizedSSTable, Optional<StreamableFile>> selector(
+    /** Returns the function that finds an SSTable's part in the ranges or, in a repair, the part that differs. */
+    private Function<SizedSSTable, Optional<StreamableFile>> newFileSelector(
             TableId table, Coverage ranges, Optional<NodeId> repairPeer) {
         var layout = ring.layout(table);
         if (repairPeer.isEmpty()) {
@@ -331,13 +372,15 @@ public final class SizedDisk {
         var peer = ring.disk(repairPeer.get());
         var difference =
                 new TableDifference(data(table).within(ranges), peer.data(table).within(ranges), layout);
-        return sstable -> difference.fileOf(sstable, unexpired(table), settings.model());
+        return sstable -> difference.fileOf(sstable, unexpiredTimes(table), settings.model());
     }
 
-    /** Deletes an SSTable to which no stream refers any more, if it has been replaced. */
+    /** Deletes an SSTable that a rewrite has replaced, once the last stream has released it. Keeps a live SSTable. */
     void release(SizedSSTable.Id sstable) {
-        if (files.used() > store().bytes() + rewrites().copied()) {
-            notePeak();
+        boolean hasObsoleteFiles =
+                files.usedBytes() > store().bytes() + rewrites().copiedBytes();
+        if (hasObsoleteFiles) {
+            recordPeak();
             files.deleteIfUnused(sstable);
         }
     }
@@ -347,42 +390,48 @@ public final class SizedDisk {
     }
 
     /** Returns the number of incoming files that are not committed yet. */
-    public int temporaries() {
+    public int incomingFileCount() {
         return incoming.count();
     }
 
     /** Opens an incoming stream. If its bytes fail the disk space check, its first write fails. */
-    void begin(ReceiveId id, long bytes) {
+    void beginStream(ReceiveId id, long bytes) {
         incoming.begin(id, bytes);
-        long compactions = rewrites().remaining();
-        if (settings.refusesStream(incoming.outstanding() + compactions, free())) {
+        long compactionBytes = rewrites().remainingBytes();
+        if (settings.refusesStream(incoming.outstandingBytes() + compactionBytes, freeBytes())) {
             incoming.reject(
                     id,
-                    "Not enough disk space for stream: " + Amounts.bytes(incoming.outstanding()) + " are incoming, "
-                            + (compactions > 0 ? "compactions will write " + Amounts.bytes(compactions) + ", " : "")
-                            + "and only 95 % of the free " + Amounts.bytes(free()) + " may be used");
+                    "Not enough disk space for stream: " + Amounts.bytes(incoming.outstandingBytes())
+                            + " are incoming, "
+                            + (compactionBytes > 0
+                                    ? "compactions will write " + Amounts.bytes(compactionBytes) + ", "
+                                    : "")
+                            + "and only " + StorageSettings.USABLE_PERCENT + " % of the free "
+                            + Amounts.bytes(freeBytes()) + " may be used");
         }
     }
 
-    void append(ReceiveId id, int sequence, long length) {
+    /** Adds received bytes to a file of an incoming stream. */
+    void appendToStream(ReceiveId id, int sequence, long length) {
         incoming.append(id, sequence, length);
-        noteGradualChange();
+        maybeJournalGradualChange();
     }
 
     /** Makes all sealed files live and deletes the unsealed ones. Returns the number of new SSTables. */
-    int commit(ReceiveId id) {
+    int commitStream(ReceiveId id) {
         var contents = incoming.remove(id);
         files.add(id.table(), contents, Origin.STREAMED);
-        addToJournal(ring.isUncertain(id.table()) ? journal.arrival(id.table(), id.peer(), contents) : Change.NONE);
-        notifyOfChange();
-        observer.accept(Optional.of(id));
+        publishChange(
+                ring.isUncertain(id.table()) ? journal.recordArrival(id.table(), id.peer(), contents) : Change.NONE);
+        observer.onStreamCommitted(id);
         return contents.size();
     }
 
-    void abort(String plan, NodeId peer, int session) {
-        notePeak();
+    /** Deletes the files of all streams of a session that are not committed. */
+    void abortStreamSession(String plan, NodeId peer, int session) {
+        recordPeak();
         incoming.abort(plan, peer, session);
-        noteGradualChange();
+        maybeJournalGradualChange();
     }
 
     Set<String> snapshots() {
@@ -392,7 +441,7 @@ public final class SizedDisk {
     /** Flushes the tables and links their SSTables. A zero time to live means no expiry. */
     void takeSnapshot(String name, List<TableId> tables, Duration ttl) {
         ring.flush();
-        change(sstables -> sstables.takeSnapshot(name, tables));
+        applyChange(sstables -> sstables.takeSnapshot(name, tables));
         if (!ttl.isZero()) {
             snapshotExpiries.put(name, clock.getAsLong() + ttl.toNanos());
         }
@@ -400,17 +449,17 @@ public final class SizedDisk {
 
     void clearSnapshot(String name) {
         snapshotExpiries.remove(name);
-        change(sstables -> sstables.clearSnapshot(name));
+        applyChange(sstables -> sstables.clearSnapshot(name));
     }
 
     /** Clears the expired snapshots, and returns the time until the next one expires. */
     Optional<Duration> expireSnapshots() {
         long now = clock.getAsLong();
-        new TreeMap<>(snapshotExpiries).forEach((name, expiry) -> {
-            if (expiry <= now) {
-                clearSnapshot(name);
+        for (var expiry : new TreeMap<>(snapshotExpiries).entrySet()) {
+            if (expiry.getValue() <= now) {
+                clearSnapshot(expiry.getKey());
             }
-        });
+        }
         return snapshotExpiries.values().stream().min(Long::compare).map(expiry -> Duration.ofNanos(expiry - now));
     }
 
@@ -436,15 +485,16 @@ public final class SizedDisk {
         var ranges = new LinkedHashMap<String, Coverage>();
         owned.forEach(keyspace -> ranges.put(keyspace.keyspace(), Coverage.of(keyspace.ranges())));
         ring.flush();
-        change(sstables -> sstables.beginCleanup(ranges));
+        applyChange(sstables -> sstables.beginCleanup(ranges));
         journal.addChanged(files.bytesToClean(ring::isUncertain));
     }
 
     /** Ends a cleanup that has completed, has been stopped, or has filled the disk. */
     void endCleanup() {
         boolean isCompleted = !isRewriting();
+        // With less than one free byte for each thread, the copies cannot advance.
         boolean hasFilledDisk =
-                !isCompleted && !faults.isFull() && free() < rewrites().threads();
+                !isCompleted && !faults.isFull() && freeBytes() < rewrites().threads();
         hasRunOutOfSpace |= hasFilledDisk;
         abandonRewrites();
         addToJournal(
@@ -455,14 +505,14 @@ public final class SizedDisk {
 
     /** Stops all rewrites, and deletes their copies. */
     void abandonRewrites() {
-        notePeak();
+        recordPeak();
         files.abandonRewrites();
     }
 
-    /** Adds bytes to the running copies. */
-    void copy(long bytes) {
+    /** Advances the running rewrites by a total number of bytes. */
+    void advanceRewrites(long bytes) {
         files.copy(bytes);
-        noteGradualChange();
+        maybeJournalGradualChange();
     }
 
     /**
@@ -472,14 +522,14 @@ public final class SizedDisk {
      */
     long continueRewrites() {
         var before = store();
-        notePeak();
+        recordPeak();
         files.completeRewrites();
-        files.startRewrites(faults.isReadOnly() ? 0 : free());
+        files.startRewrites(faults.isReadOnly() ? 0 : freeBytes());
         if (!store().equals(before)) {
-            noteGradualChange();
-            notifyOfChange();
+            maybeJournalGradualChange();
+            runNextChangeTask();
             if (isCleaning()) {
-                observer.accept(Optional.empty());
+                observer.onDataRemoved();
             }
         }
         return before.bytes() - store().bytes();
@@ -490,7 +540,7 @@ public final class SizedDisk {
         return backlogs.getOrDefault(table, Backlog.NONE);
     }
 
-    /** Returns the bytes of background writes that compactions have copied so far. */
+    /** Returns how many bytes of the table's background writes compactions have copied so far. */
     public long compactedWrites(TableId table) {
         return files.compactedWrites(table);
     }
@@ -508,55 +558,44 @@ public final class SizedDisk {
     public void finishCompactions() {
         addToJournal(Change.NONE);
         if (!isCleaning() && !faults.isReadOnly()) {
-            files.finishRewrites(files.used() + free(), this::notePeak);
+            files.finishRewrites(files.usedBytes() + freeBytes(), this::recordPeak);
         }
-        notePeak();
+        recordPeak();
     }
 
     /** Returns the highest {@link #usage} from now until the compactions have ended, if nothing else happens. Changes nothing. */
-    public DiskUsage comingPeak() {
+    public DiskUsage projectedPeak() {
         var levels = new ArrayList<>(List.of(usage()));
         if (isRewriting() && !isCleaning()) {
             var future = new SizedFiles(files);
-            future.finishRewrites(files.used() + free(), () -> levels.add(usageWith(future)));
+            future.finishRewrites(files.usedBytes() + freeBytes(), () -> levels.add(usageWith(future)));
         }
         return levels.stream().reduce(DiskUsage.NONE, DiskUsage::max);
     }
 
-    /** Turns a table's data in the ranges into an old copy, and stops the rewrites. */
+    /** Moves a table's data in the ranges from the live table to the {@link SetAsideData}, and stops the rewrites. */
     void setAside(TableId table, Coverage ranges) {
-        notePeak();
-        for (var part : files.take(table, ranges)) {
-            oldCopies.computeIfAbsent(table, any -> new ArrayList<>()).add(part);
-            oldCopyBytes += part.bytes();
-        }
-        addToJournal(replay -> replay.files.take(table, ranges));
-        notifyOfChange();
-        observer.accept(Optional.empty());
+        recordPeak();
+        files.removeRanges(table, ranges).forEach(part -> setAsideData.add(table, part));
+        publishChange(replay -> replay.files.removeRanges(table, ranges));
+        observer.onDataRemoved();
     }
 
-    /** Makes a table's old copy of the ranges live again. */
+    /** Makes the data that was set aside for the ranges of a table live again. */
     void restore(TableId table, Coverage ranges) {
-        var parts = oldCopies.getOrDefault(table, List.of()).stream()
-                .map(copy -> copy.within(ranges))
-                .toList();
-        reduceOldCopies(table, copy -> copy.outside(ranges));
+        var parts = setAsideData.within(table, ranges);
+        reduceSetAsideData(table, part -> part.outside(ranges));
         files.add(table, parts, Origin.COMPACTED);
-        addToJournal(
+        publishChange(
                 ring.isUncertain(table) ? replay -> replay.files.add(table, parts, Origin.COMPACTED) : Change.NONE);
-        notifyOfChange();
     }
 
-    /** Keeps a part of each of a table's old copies. */
-    void reduceOldCopies(TableId table, UnaryOperator<SizedData> kept) {
-        if (oldCopies.containsKey(table)) {
-            notePeak();
-            oldCopies.get(table).replaceAll(kept);
-            oldCopyBytes = oldCopies.values().stream()
-                    .flatMap(List::stream)
-                    .mapToLong(SizedData::bytes)
-                    .sum();
-            noteGradualChange();
+    /** Replaces each set-aside part of a table with the part that the function returns, and frees the rest. */
+    void reduceSetAsideData(TableId table, UnaryOperator<SizedData> partToKeep) {
+        if (setAsideData.hasTable(table)) {
+            recordPeak();
+            setAsideData.reduce(table, partToKeep);
+            maybeJournalGradualChange();
         }
     }
 }

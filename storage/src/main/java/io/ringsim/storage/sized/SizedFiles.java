@@ -25,24 +25,28 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 
 /**
- * The SSTables on a size-only disk, with their snapshots, cleanups and compactions. It knows neither time nor actors, so
- * that a {@link DiskJournal} can repeat a node's history with other SSTables. Not thread-safe.
+ * The SSTables on a size-only disk, with their snapshots, cleanups and compactions. This class uses no clock and no
+ * actors, so that a {@link DiskJournal} can replay a node's history with different initial SSTables. Not thread-safe.
+ *
+ * <p>Individual flushes are not modelled. Instead, new writes accumulate in one growing SSTable per table, the
+ * <i>aggregate</i>, which stands for the recent flushes and their small compactions. A <i>copy</i> is the unfinished
+ * output of a {@link Rewrite}.
  */
 final class SizedFiles {
     private final SizedRing ring;
     private final RunningRewrites rewrites = new RunningRewrites();
     private final Map<TableId, Integer> generations = new HashMap<>();
     private final Map<TableId, Long> compactedWrites = new HashMap<>();
-    private final Map<TableId, WriteTimes> unexpired = new HashMap<>();
+    private final Map<TableId, WriteTimes> unexpiredTimes = new HashMap<>();
 
     /** The tables that have changed. As in Cassandra, a change triggers the search for compactions. */
-    private final SortedSet<TableId> changed = new TreeSet<>();
+    private final SortedSet<TableId> changedTables = new TreeSet<>();
 
-    /** The plans of those tables. A plan is removed when it is out of date. */
+    /** The cached compaction plans of the changed tables. A plan is removed when it is out of date. */
     private final Map<TableId, CompactionPlan> plans = new HashMap<>();
 
     /** The rewrites that the running cleanup has not started. */
-    private final Deque<Rewrite> cleanup = new ArrayDeque<>();
+    private final Deque<Rewrite> pendingCleanup = new ArrayDeque<>();
 
     private final SortedMap<String, Set<SizedSSTable.Id>> snapshots = new TreeMap<>();
 
@@ -50,56 +54,61 @@ final class SizedFiles {
     private final Map<SizedSSTable.Id, Long> obsolete = new LinkedHashMap<>();
 
     /**
-     * The replaced SSTables to which a thread of the cleanup still refers, each with the input of that thread. It refers to all
-     * overlapping SSTables until it ends ({@code CompactionController#refreshOverlaps}).
+     * Maps each replaced SSTable that another cleanup thread still references to the SSTable that this thread is
+     * rewriting. In Cassandra, a cleanup thread references all SSTables that overlap its input until the thread
+     * finishes ({@code CompactionController#refreshOverlaps}).
      */
-    private final Map<SizedSSTable.Id, SizedSSTable.Id> overlaps = new LinkedHashMap<>();
+    private final Map<SizedSSTable.Id, SizedSSTable.Id> overlapHolders = new LinkedHashMap<>();
 
     private Predicate<SizedSSTable.Id> isStreamed = sstable -> false;
     private SizedStore store;
     private boolean isCleaning;
 
-    /** The bytes that were written, less those that were deleted. */
-    private long used;
+    /** The total size of the live SSTables, the obsolete SSTables and the unfinished copies. */
+    private long usedBytes;
 
     SizedFiles(SizedRing ring, NodeId node, SizedStore initial) {
         this.ring = ring;
         this.store = initial;
-        this.used = initial.bytes();
+        this.usedBytes = initial.bytes();
         for (var table : initial.tables().values()) {
             generations.put(table.id(), table.sstables().size());
             addInitialSnapshot(table, ring.layout(table.id()).filesOf(node));
         }
     }
 
-    /** Copies the files, to look ahead. */
+    /** Creates a copy on which future rewrites can run without affecting the original. */
     SizedFiles(SizedFiles original) {
         this.ring = original.ring;
         this.store = original.store;
         this.isCleaning = original.isCleaning;
-        this.used = original.used;
+        this.usedBytes = original.usedBytes;
         rewrites.copyFrom(original.rewrites);
         generations.putAll(original.generations);
-        unexpired.putAll(original.unexpired);
-        changed.addAll(original.changed);
-        cleanup.addAll(original.cleanup);
+        unexpiredTimes.putAll(original.unexpiredTimes);
+        changedTables.addAll(original.changedTables);
+        pendingCleanup.addAll(original.pendingCleanup);
         snapshots.putAll(original.snapshots);
         obsolete.putAll(original.obsolete);
     }
 
+    /**
+     * Links the table's oldest SSTables into the initial snapshot. The files that exist only in snapshots are modelled
+     * as one obsolete SSTable of generation 0, which no live SSTable has.
+     */
     private void addInitialSnapshot(SizedTable table, InitialFiles files) {
-        long linked = 0;
+        long linkedBytes = 0;
         for (var sstable : table.sstables()) {
-            if (linked < files.snapshotLinks()) {
-                snapshot(InitialFiles.SNAPSHOT).add(sstable.id());
-                linked += sstable.bytes();
+            if (linkedBytes < files.snapshotLinks()) {
+                getOrCreateSnapshot(InitialFiles.SNAPSHOT).add(sstable.id());
+                linkedBytes += sstable.bytes();
             }
         }
         if (files.snapshotSpace() > 0) {
-            var older = new SizedSSTable.Id(table.id(), SizedTable.nameOf(0));
-            snapshot(InitialFiles.SNAPSHOT).add(older);
-            obsolete.put(older, files.snapshotSpace());
-            used += files.snapshotSpace();
+            var snapshotOnlyFile = new SizedSSTable.Id(table.id(), SizedTable.nameOf(0));
+            getOrCreateSnapshot(InitialFiles.SNAPSHOT).add(snapshotOnlyFile);
+            obsolete.put(snapshotOnlyFile, files.snapshotSpace());
+            usedBytes += files.snapshotSpace();
         }
     }
 
@@ -119,14 +128,14 @@ final class SizedFiles {
         return isCleaning;
     }
 
-    long used() {
-        return used;
+    long usedBytes() {
+        return usedBytes;
     }
 
     /** Returns the space that the files of some tables take. */
     DiskUsage usage(Predicate<TableId> tables) {
-        long copies = rewrites.copied(tables);
-        long inSnapshots = 0;
+        long copyBytes = rewrites.copiedBytes(tables);
+        long snapshotBytes = 0;
         long data = 0;
         for (var table : store.tables().values()) {
             data += tables.test(table.id()) ? table.bytes() : 0;
@@ -134,12 +143,18 @@ final class SizedFiles {
         for (var file : obsolete.entrySet()) {
             long bytes = tables.test(file.getKey().table()) ? file.getValue() : 0;
             if (isInSnapshot(file.getKey())) {
-                inSnapshots += bytes;
+                snapshotBytes += bytes;
             } else {
-                copies += bytes;
+                copyBytes += bytes;
             }
         }
-        return new DiskUsage(data + inSnapshots, isCleaning ? copies : 0, isCleaning ? 0 : copies, 0, 0, inSnapshots);
+        return new DiskUsage(
+                data + snapshotBytes,
+                isCleaning ? copyBytes : 0,
+                isCleaning ? 0 : copyBytes,
+                /* incoming= */ 0,
+                /* hints= */ 0,
+                snapshotBytes);
     }
 
     /** Returns the CPU time of the running rewrites: see {@link TableShape#rewriteCost}. */
@@ -152,13 +167,13 @@ final class SizedFiles {
         var sstables = new ArrayList<>(store.table(table).sstables());
         for (var data : contents) {
             if (data.bytes() > 0) {
-                sstables.add(new SizedSSTable(
-                        table, SizedTable.nameOf(generations.merge(table, 1, Integer::sum)), data, origin));
-                used += data.bytes();
+                int generation = generations.merge(table, 1, Integer::sum);
+                sstables.add(new SizedSSTable(table, SizedTable.nameOf(generation), data, origin));
+                usedBytes += data.bytes();
             }
         }
-        store = store.with(new SizedTable(table, sstables));
-        changed.add(table);
+        store = store.withTable(new SizedTable(table, sstables));
+        changedTables.add(table);
         plans.remove(table);
     }
 
@@ -172,27 +187,33 @@ final class SizedFiles {
         var sstables = new ArrayList<>(store.table(table).sstables());
         sstables.removeIf(sstable -> names.remove(sstable.name()));
         Assertion.SSTABLES_ARE_REWRITTEN_ONCE.check(names.isEmpty(), "%s has lost inputs of a rewrite", table);
-        store = store.with(new SizedTable(table, sstables));
+        store = store.withTable(new SizedTable(table, sstables));
         plans.remove(table);
     }
 
     /** Deletes an SSTable that is not live, unless a snapshot, a stream or a cleanup refers to it. */
     void deleteIfUnused(SizedSSTable.Id sstable) {
-        if (obsolete.containsKey(sstable)
-                && !overlaps.containsKey(sstable)
-                && !isStreamed.test(sstable)
-                && !isInSnapshot(sstable)) {
-            used -= obsolete.remove(sstable);
+        if (obsolete.containsKey(sstable) && !isReferenced(sstable)) {
+            usedBytes -= obsolete.remove(sstable);
         }
     }
 
-    /** Sets the test for the SSTables that streams refer to. */
-    void setStreamed(Predicate<SizedSSTable.Id> test) {
-        isStreamed = test;
+    private boolean isReferenced(SizedSSTable.Id sstable) {
+        return overlapHolders.containsKey(sstable) || isStreamed.test(sstable) || isInSnapshot(sstable);
+    }
+
+    /** Sets the test for the SSTables that streams refer to, and deletes the replaced SSTables that become unused. */
+    void setStreamed(Predicate<SizedSSTable.Id> isStreamed) {
+        this.isStreamed = isStreamed;
         List.copyOf(obsolete.keySet()).forEach(this::deleteIfUnused);
     }
 
-    /** Adds background writes to the aggregate of the newest flushes. Returns whether that has completed an SSTable. */
+    /**
+     * Adds background writes to the table's aggregate. Each time the aggregate is full, it becomes a flushed SSTable
+     * and a new aggregate starts.
+     *
+     * @return whether an aggregate has become a flushed SSTable
+     */
     boolean write(TableId table, SizedData writes) {
         boolean hasNewSSTable = false;
         var aggregate = takeAggregate(table);
@@ -208,20 +229,22 @@ final class SizedFiles {
             aggregate = SizedData.NONE;
             rest = rest.minus(part);
         }
+
         var sstables = new ArrayList<>(store.table(table).sstables());
         sstables.add(new SizedSSTable(table, "flushes", aggregate, Origin.GROWING));
-        store = store.with(new SizedTable(table, sstables));
-        used += aggregate.bytes();
+        store = store.withTable(new SizedTable(table, sstables));
+        usedBytes += aggregate.bytes();
         return hasNewSSTable;
     }
 
+    /** Removes a table's growing SSTable, if any, and returns its data. */
     private SizedData takeAggregate(TableId table) {
         var sstables = new ArrayList<>(store.table(table).sstables());
         for (int i = sstables.size() - 1; i >= 0; i--) {
             if (sstables.get(i).origin() == Origin.GROWING) {
                 var aggregate = sstables.remove(i);
-                store = store.with(new SizedTable(table, sstables));
-                used -= aggregate.bytes();
+                store = store.withTable(new SizedTable(table, sstables));
+                usedBytes -= aggregate.bytes();
                 return aggregate.data();
             }
         }
@@ -239,40 +262,43 @@ final class SizedFiles {
         store.tables().keySet().forEach(table -> addFlushed(table, takeAggregate(table)));
     }
 
-    WriteTimes unexpired(TableId table) {
-        return unexpired.getOrDefault(table, WriteTimes.since(Long.MIN_VALUE));
+    WriteTimes unexpiredTimes(TableId table) {
+        return unexpiredTimes.getOrDefault(table, WriteTimes.since(Long.MIN_VALUE));
     }
 
-    /** Expires the writes before a time, and drops the idle SSTables that have no others. */
+    /**
+     * Expires the writes before a write time, and drops the fully expired SSTables that are not being rewritten. Drops
+     * nothing during a cleanup.
+     */
     void expire(TableId table, long time) {
-        unexpired.put(table, WriteTimes.since(time));
-        var busy = rewrites.files(table);
+        unexpiredTimes.put(table, WriteTimes.since(time));
+        var busyNames = rewrites.inputNames(table);
         if (!isCleaning) {
-            remove(
-                    table,
-                    store.table(table).sstables().stream()
-                            .filter(sstable -> sstable.data().newest() < time && !busy.contains(sstable.name()))
-                            .toList());
+            List<SizedSSTable> expired = store.table(table).sstables().stream()
+                    .filter(sstable -> sstable.data().newest() < time && !busyNames.contains(sstable.name()))
+                    .toList();
+            remove(table, expired);
         }
     }
 
     /** Removes and returns the part of each SSTable in some ranges. Stops the rewrites. */
-    List<SizedData> take(TableId table, Coverage ranges) {
+    List<SizedData> removeRanges(TableId table, Coverage ranges) {
         abandonRewrites();
-        var taken = new ArrayList<SizedData>();
+        var removedParts = new ArrayList<SizedData>();
         var rest = new ArrayList<SizedSSTable>();
         for (var sstable : store.table(table).sstables()) {
-            var kept = sstable.data().outside(ranges);
-            taken.add(sstable.data().within(ranges));
-            rest.add(new SizedSSTable(table, sstable.name(), kept, sstable.origin()));
-            used -= sstable.bytes() - kept.bytes();
+            var remainingData = sstable.data().outside(ranges);
+            removedParts.add(sstable.data().within(ranges));
+            rest.add(new SizedSSTable(table, sstable.name(), remainingData, sstable.origin()));
+            usedBytes -= sstable.bytes() - remainingData.bytes();
         }
         rest.removeIf(sstable -> sstable.bytes() == 0);
-        store = store.with(new SizedTable(table, rest));
-        return taken;
+        store = store.withTable(new SizedTable(table, rest));
+        return removedParts;
     }
 
-    private Set<SizedSSTable.Id> snapshot(String name) {
+    /** Returns the mutable set of a snapshot's SSTables. Creates the snapshot if it does not exist. */
+    private Set<SizedSSTable.Id> getOrCreateSnapshot(String name) {
         return snapshots.computeIfAbsent(name, any -> new LinkedHashSet<>());
     }
 
@@ -291,21 +317,23 @@ final class SizedFiles {
 
     void takeSnapshot(String name, List<TableId> tables) {
         closeAggregates();
-        var links = snapshot(name);
-        tables.forEach(table -> store.table(table).sstables().forEach(sstable -> links.add(sstable.id())));
+        var links = getOrCreateSnapshot(name);
+        for (var table : tables) {
+            store.table(table).sstables().forEach(sstable -> links.add(sstable.id()));
+        }
     }
 
     void clearSnapshot(String name) {
-        var links = snapshot(name);
+        var links = getOrCreateSnapshot(name);
         snapshots.remove(name);
         links.forEach(this::deleteIfUnused);
     }
 
     /** Stops the cleanup or the compactions, and deletes their copies. */
     void abandonRewrites() {
-        used -= rewrites.copied();
+        usedBytes -= rewrites.copiedBytes();
         rewrites.clear();
-        cleanup.clear();
+        pendingCleanup.clear();
         releaseOverlaps(input -> true);
         plans.clear();
         isCleaning = false;
@@ -321,22 +349,28 @@ final class SizedFiles {
         abandonRewrites();
         closeAggregates();
         isCleaning = true;
-        owned.forEach((keyspace, ranges) ->
-                store.tablesOf(keyspace).forEach(table -> cleanup.addAll(Rewrite.ofCleanup(table, ranges))));
+        for (var keyspace : owned.entrySet()) {
+            for (var table : store.tablesOf(keyspace.getKey())) {
+                pendingCleanup.addAll(Rewrite.ofCleanup(table, keyspace.getValue()));
+            }
+        }
     }
 
-    /** Returns the bytes that the cleanup has yet to start on, in some tables. */
+    /** Returns the output size of the cleanup rewrites that have not started yet, for the matching tables. */
     long bytesToClean(Predicate<TableId> tables) {
-        return cleanup.stream()
+        return pendingCleanup.stream()
                 .filter(rewrite -> tables.test(rewrite.table()))
                 .mapToLong(Rewrite::bytes)
                 .sum();
     }
 
-    /** Gives each idle thread an SSTable of the table that is being cleaned up, or else a compaction that fits. */
-    void startRewrites(long free) {
+    /**
+     * Starts a rewrite on each idle thread: the next rewrite of the running cleanup or, if there is no cleanup, a
+     * compaction that fits in the free bytes.
+     */
+    void startRewrites(long freeBytes) {
         while (rewrites.hasIdleThread()) {
-            var next = isCleaning ? nextOfCleanup() : nextCompaction(free);
+            var next = isCleaning ? pollCleanup() : startCompaction(freeBytes);
             if (next.isEmpty()) {
                 return;
             }
@@ -345,18 +379,21 @@ final class SizedFiles {
         }
     }
 
-    private Optional<Rewrite> nextOfCleanup() {
-        boolean mayStart = !cleanup.isEmpty()
-                && (!isRewriting()
-                        || !rewrites.files(cleanup.getFirst().table()).isEmpty());
-        return mayStart ? Optional.of(cleanup.removeFirst()) : Optional.empty();
+    /** Removes and returns the next rewrite of the cleanup, unless a thread still works on the previous table. */
+    private Optional<Rewrite> pollCleanup() {
+        if (pendingCleanup.isEmpty()) {
+            return Optional.empty();
+        }
+        boolean isOtherTableRunning = isRewriting()
+                && rewrites.inputNames(pendingCleanup.getFirst().table()).isEmpty();
+        return isOtherTableRunning ? Optional.empty() : Optional.of(pendingCleanup.removeFirst());
     }
 
-    private Optional<Rewrite> nextCompaction(long free) {
-        for (var table : changed) {
-            long usable =
-                    StorageSettings.spaceForCompactions(free, ring.layout(table).shape());
-            var next = planOf(table).start(usable - rewrites.remaining());
+    private Optional<Rewrite> startCompaction(long freeBytes) {
+        for (var table : changedTables) {
+            long usable = StorageSettings.spaceForCompactions(
+                    freeBytes, ring.layout(table).shape());
+            var next = planOf(table).start(usable - rewrites.remainingBytes());
             if (next.isPresent()) {
                 return next;
             }
@@ -366,7 +403,8 @@ final class SizedFiles {
 
     private CompactionPlan planOf(TableId table) {
         return plans.computeIfAbsent(
-                table, any -> new CompactionPlan(store.table(table), ring.layout(table), rewrites, unexpired(table)));
+                table,
+                any -> new CompactionPlan(store.table(table), ring.layout(table), rewrites, unexpiredTimes(table)));
     }
 
     long compactedWrites(TableId table) {
@@ -374,67 +412,89 @@ final class SizedFiles {
     }
 
     SizedDisk.Backlog backlog(TableId table) {
-        return changed.contains(table) ? planOf(table).backlog() : SizedDisk.Backlog.NONE;
+        return changedTables.contains(table) ? planOf(table).backlog() : SizedDisk.Backlog.NONE;
     }
 
-    /** Adds at most {@link RunningRewrites#untilNextEnd} bytes to the running copies. */
+    /** Adds at most {@link RunningRewrites#bytesUntilNextCompletion} bytes to the running copies. */
     void copy(long bytes) {
-        long before = rewrites.copied();
+        long before = rewrites.copiedBytes();
         rewrites.advance(bytes);
-        used += rewrites.copied() - before;
+        usedBytes += rewrites.copiedBytes() - before;
     }
 
     /** Replaces the SSTables whose copies are complete. */
     void completeRewrites() {
         for (var rewrite : rewrites.takeComplete()) {
-            used -= rewrite.bytes();
+            usedBytes -= rewrite.bytes();
             if (!isCleaning) {
-                rewrite.outputs()
-                        .forEach(data -> compactedWrites.merge(
-                                rewrite.table(),
-                                data.during(WriteTimes.since(0)).bytes(),
-                                Long::sum));
+                countCompactedWrites(rewrite);
             }
             add(rewrite.table(), rewrite.outputs(), rewrite.origin());
+
             var input = rewrite.inputs().get(0).id();
-            if (isCleaning && !ring.layout(input.table()).shape().compaction().isSharded()) {
-                rewrites.files(input.table())
-                        .forEach(name -> overlaps.put(input, new SizedSSTable.Id(input.table(), name)));
+            if (isCleaning) {
+                retainOverlap(input);
             }
             remove(rewrite.table(), rewrite.inputs());
             releaseOverlaps(input::equals);
         }
     }
 
-    private void releaseOverlaps(Predicate<SizedSSTable.Id> hasEnded) {
-        var referenced = List.copyOf(overlaps.keySet());
-        overlaps.values().removeIf(hasEnded);
+    private void countCompactedWrites(Rewrite compaction) {
+        for (var output : compaction.outputs()) {
+            compactedWrites.merge(
+                    compaction.table(), output.during(WriteTimes.since(0)).bytes(), Long::sum);
+        }
+    }
+
+    /**
+     * Keeps a replaced SSTable on the disk while another thread cleans up the same table. Does nothing under LCS and
+     * UCS, whose SSTables do not overlap.
+     */
+    private void retainOverlap(SizedSSTable.Id replaced) {
+        TableId table = replaced.table();
+        if (!ring.layout(table).shape().compaction().isSharded()) {
+            rewrites.inputNames(table).forEach(name -> overlapHolders.put(replaced, new SizedSSTable.Id(table, name)));
+        }
+    }
+
+    /**
+     * Drops the references that finished cleanup threads held, and deletes the SSTables that become unused.
+     *
+     * @param hasRewriteEnded tests whether the rewrite of an input SSTable has ended
+     */
+    private void releaseOverlaps(Predicate<SizedSSTable.Id> hasRewriteEnded) {
+        var referenced = List.copyOf(overlapHolders.keySet());
+        overlapHolders.values().removeIf(hasRewriteEnded);
         referenced.forEach(this::deleteIfUnused);
     }
 
     /**
-     * Runs the rewrites, and those that follow from them, without taking time. A cleanup ignores the space.
+     * Runs the current rewrites, and all rewrites that become due as a result, to completion in zero time.
      *
-     * @param space the bytes that all of these files may take
-     * @param onPeak runs before each deletion
+     * @param space the disk space, in bytes, that all files together may use. A cleanup may exceed this limit.
+     * @param onPeak runs whenever the usage has peaked, just before files are deleted
      */
     void finishRewrites(long space, Runnable onPeak) {
-        startRewrites(space - used);
+        startRewrites(space - usedBytes);
         while (isRewriting()) {
-            step(rewrites.untilNextEnd(), space, onPeak);
+            step(rewrites.bytesUntilNextCompletion(), space, onPeak);
         }
     }
 
-    /** Copies some bytes, and starts the rewrites that are then due. Compactions that fill the disk are abandoned. */
+    /**
+     * Advances the running rewrites by some bytes, and starts the rewrites that are then due. Compactions that run out
+     * of space are abandoned. The other parameters are those of {@link #finishRewrites}.
+     */
     void step(long bytes, long space, Runnable onPeak) {
-        boolean fits = isCleaning || bytes <= space - used;
-        copy(fits ? bytes : Math.max(0, space - used));
+        boolean fits = isCleaning || bytes <= space - usedBytes;
+        copy(fits ? bytes : Math.max(0, space - usedBytes));
         onPeak.run();
         if (fits) {
             completeRewrites();
         } else {
             abandonRewrites();
         }
-        startRewrites(space - used);
+        startRewrites(space - usedBytes);
     }
 }

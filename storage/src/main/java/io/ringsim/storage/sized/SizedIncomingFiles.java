@@ -15,15 +15,17 @@ import java.util.TreeMap;
 final class SizedIncomingFiles {
     /** An incoming file and its size so far. A sealed file is complete and fsynced. */
     record Temporary(long bytes, boolean sealed, SizedData data) {
-        Temporary more(long length) {
-            return new Temporary(bytes + length, false, data);
+        Temporary plus(long length) {
+            return new Temporary(bytes + length, /* sealed= */ false, data);
         }
     }
 
-    private static final Temporary EMPTY = new Temporary(0, false, SizedData.NONE);
+    private static final Temporary EMPTY = new Temporary(/* bytes= */ 0, /* sealed= */ false, SizedData.NONE);
 
+    /** The files of each open stream, by their sequence numbers. */
     private final Map<ReceiveId, SortedMap<Integer, Temporary>> files = new LinkedHashMap<>();
-    private final Map<ReceiveId, Long> announced = new LinkedHashMap<>();
+
+    private final Map<ReceiveId, Long> announcedBytes = new LinkedHashMap<>();
     private final Map<ReceiveId, String> rejections = new LinkedHashMap<>();
     private long bytes;
 
@@ -32,19 +34,17 @@ final class SizedIncomingFiles {
     }
 
     int count() {
-        return files.values().stream()
-                .mapToInt(sessionFiles -> sessionFiles.size())
-                .sum();
+        return files.values().stream().mapToInt(Map::size).sum();
     }
 
     void begin(ReceiveId id, long size) {
         files.putIfAbsent(id, new TreeMap<>());
-        announced.put(id, size);
+        announcedBytes.put(id, size);
     }
 
     /** Rejects an open stream, so that none of its files can be written. */
     void reject(ReceiveId id, String reason) {
-        announced.remove(id);
+        announcedBytes.remove(id);
         rejections.put(id, reason);
     }
 
@@ -53,9 +53,9 @@ final class SizedIncomingFiles {
     }
 
     /** Returns the bytes that the accepted streams have announced but not yet written. */
-    long outstanding() {
+    long outstandingBytes() {
         return Math.max(
-                0, announced.values().stream().mapToLong(Long::longValue).sum() - bytes);
+                0, announcedBytes.values().stream().mapToLong(Long::longValue).sum() - bytes);
     }
 
     /** Returns {@link #bytes}, computed from the files. */
@@ -71,66 +71,64 @@ final class SizedIncomingFiles {
     }
 
     void append(ReceiveId id, int sequence, long length) {
-        of(id).merge(sequence, EMPTY.more(length), (file, added) -> file.more(added.bytes()));
+        filesOf(id).merge(sequence, EMPTY.plus(length), (file, added) -> file.plus(added.bytes()));
         bytes += length;
     }
 
-    long received(ReceiveId id, int sequence) {
-        var file = isReceiving(id) ? of(id).get(sequence) : null;
+    long receivedBytes(ReceiveId id, int sequence) {
+        var file = isReceiving(id) ? filesOf(id).get(sequence) : null;
         return file == null ? 0 : file.bytes();
     }
 
     void discard(ReceiveId id, int sequence) {
         if (isReceiving(id)) {
-            var file = of(id).remove(sequence);
+            var file = filesOf(id).remove(sequence);
             bytes -= file == null ? 0 : file.bytes();
         }
     }
 
     void seal(ReceiveId id, int sequence, SizedData data) {
         discard(id, sequence);
-        of(id).put(sequence, new Temporary(data.bytes(), true, data));
+        filesOf(id).put(sequence, new Temporary(data.bytes(), /* sealed= */ true, data));
         bytes += data.bytes();
     }
 
     /** Removes all incoming files of one table and session, and returns the sealed ones. */
     List<SizedData> remove(ReceiveId id) {
-        var removed = of(id).values();
+        var removed = filesOf(id).values();
         files.remove(id);
-        announced.remove(id);
-        free(removed);
+        announcedBytes.remove(id);
+        releaseSpace(removed);
         return removed.stream().filter(Temporary::sealed).map(Temporary::data).toList();
     }
 
     void abort(String plan, NodeId peer, int session) {
-        files.entrySet().removeIf(entry -> {
-            var id = entry.getKey();
-            boolean aborted = id.isOf(plan, peer, session);
-            if (aborted) {
-                announced.remove(id);
+        for (var id : List.copyOf(files.keySet())) {
+            if (id.belongsTo(plan, peer, session)) {
+                announcedBytes.remove(id);
                 rejections.remove(id);
-                free(entry.getValue().values());
+                releaseSpace(filesOf(id).values());
+                files.remove(id);
             }
-            return aborted;
-        });
+        }
     }
 
     void clear() {
         files.clear();
-        announced.clear();
+        announcedBytes.clear();
         rejections.clear();
         bytes = 0;
     }
 
-    private void free(Collection<Temporary> freed) {
+    private void releaseSpace(Collection<Temporary> freed) {
         bytes -= freed.stream().mapToLong(Temporary::bytes).sum();
     }
 
-    private SortedMap<Integer, Temporary> of(ReceiveId id) {
-        var receiving = files.get(id);
-        if (receiving == null) {
+    private SortedMap<Integer, Temporary> filesOf(ReceiveId id) {
+        var streamFiles = files.get(id);
+        if (streamFiles == null) {
             throw new IllegalStateException("no incoming stream is open for " + id);
         }
-        return receiving;
+        return streamFiles;
     }
 }

@@ -8,7 +8,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -16,9 +15,12 @@ import java.util.TreeMap;
 /** The size-only tables of a ring, and the disks of its nodes. Not thread-safe. */
 public final class SizedRing {
     private final SortedMap<TableId, TableLayout> layouts = new TreeMap<>();
-    private final Set<TableId> uncertain = new HashSet<>();
+    private final Set<TableId> uncertainTables = new HashSet<>();
     private final Map<NodeId, SizedDisk> disks = new TreeMap<>();
+
+    /** For each table, the write time before which its data has expired. New disks start with these. */
     private final SortedMap<TableId, Long> expiries = new TreeMap<>();
+
     private final DiskForecast forecast = new DiskForecast();
     private Runnable flush = () -> {};
 
@@ -26,7 +28,7 @@ public final class SizedRing {
         for (var layout : tables) {
             layouts.put(layout.id(), layout);
             if (layout.isUncertain()) {
-                uncertain.add(layout.id());
+                uncertainTables.add(layout.id());
             }
         }
     }
@@ -39,7 +41,10 @@ public final class SizedRing {
     public SizedDisk newDisk(NodeId node, SizedStore initial, DiskQueue queue, StorageSettings settings) {
         var journal = new DiskJournal(this, node, initial, settings.capacity());
         var disk = new SizedDisk(this, new SizedFiles(this, node, initial), journal, queue, settings);
-        Optional.ofNullable(disks.put(node, disk)).ifPresent(SizedDisk::retire);
+        SizedDisk replaced = disks.put(node, disk);
+        if (replaced != null) {
+            replaced.retire();
+        }
         expiries.forEach(disk::expire);
         forecast.add(journal);
         return disk;
@@ -56,23 +61,29 @@ public final class SizedRing {
     }
 
     boolean isUncertain(TableId table) {
-        return uncertain.contains(table);
+        return uncertainTables.contains(table);
     }
 
     boolean hasUncertainTable() {
-        return !uncertain.isEmpty();
+        return !uncertainTables.isEmpty();
     }
 
     public DiskForecast forecast() {
         return forecast;
     }
 
-    /** Returns the disk of a peer. A repair compares with it, because a real Merkle tree would need the partitions. */
+    /**
+     * Returns the disk of a node. A repair reads its peer's disk directly to find the differing data, because size-only
+     * tables have no partitions from which to build detailed Merkle trees.
+     */
     SizedDisk disk(NodeId node) {
         return Objects.requireNonNull(disks.get(node));
     }
 
-    /** Sets the task that puts all background writes so far on the disks. It runs where Cassandra flushes. */
+    /**
+     * Sets the task that stores all pending background writes on the disks. The task runs wherever Cassandra would
+     * flush memtables, such as before streaming, a snapshot or a cleanup.
+     */
     public void setFlush(Runnable task) {
         flush = task;
     }

@@ -15,10 +15,11 @@ import java.util.Optional;
 public record SizedSSTable(TableId table, String name, SizedData data, Origin origin) {
     /** The writer of an SSTable. A cleanup keeps the origin. */
     public enum Origin {
-        /** The aggregate of the newest flushes and their small tiers, which still grows. */
+        /** The aggregate: one growing SSTable that stands for the newest flushes and their small compactions. */
         GROWING,
-        /** Such an aggregate that no longer grows. */
+        /** An aggregate that has stopped growing, and can be compacted and streamed. */
         FLUSHED,
+        /** A file that was received from another node. */
         STREAMED,
         /** The output of a compaction, or initial data. */
         COMPACTED
@@ -38,11 +39,8 @@ public record SizedSSTable(TableId table, String name, SizedData data, Origin or
     /** Returns the file that streams the requested ranges, or empty if the SSTable has no bytes in them. */
     Optional<StreamableFile> fileFor(Coverage requested, TableShape shape, SizeModel model) {
         var part = data.within(requested);
-        return fileOf(
-                part,
-                surplusOfChunks(part.coverage(), shape.compressed(model.chunkBytes()) / shape.dataShare(model)),
-                shape,
-                model);
+        double chunkBytes = shape.compressedBytes(model.chunkBytes()) / shape.dataShare(model);
+        return fileOf(part, surplusOfChunks(part.coverage(), chunkBytes), shape, model);
     }
 
     /**
@@ -55,31 +53,36 @@ public record SizedSSTable(TableId table, String name, SizedData data, Origin or
             return Optional.empty();
         }
         boolean isEntire = model.entireSSTables() && part.equals(data);
-        long sections =
+        long sectionBytes =
                 Math.max(1, Math.round(Math.min((double) bytes(), part.bytes() + surplus) * shape.dataShare(model)));
         return Optional.of(new StreamableFile(
                 table,
                 name,
                 part.coverage(),
-                isEntire ? bytes() : sections,
+                isEntire ? bytes() : sectionBytes,
                 part.bytes(),
                 isEntire ? model.components() : 1,
                 part));
     }
 
-    /** Each boundary of a section adds half a chunk, as far as the gap beside it has that many bytes. */
+    /**
+     * Returns the extra bytes that are sent because chunks are sent whole. Each boundary of a section adds half a chunk, as
+     * far as the gap beside it has that many bytes.
+     */
     private double surplusOfChunks(Coverage sections, double chunkBytes) {
         var coverage = data.coverage();
         double width = coverage.width().doubleValue();
         double bytesPerToken = bytes() / Math.max(1, width);
         double surplus = 0;
-        double end = 0;
+        double previousEnd = 0;
         for (var section : sections.ranges()) {
             double start = coverage.widthBefore(section).doubleValue();
-            surplus += Math.min(Math.max(0, start - end) * bytesPerToken, end == 0 ? chunkBytes / 2 : chunkBytes);
-            end = start + TokenPosition.width(section).doubleValue();
+            double gapBytes = Math.max(0, start - previousEnd) * bytesPerToken;
+            // The gap before the first section has one boundary, and a gap between sections has two.
+            surplus += Math.min(gapBytes, previousEnd == 0 ? chunkBytes / 2 : chunkBytes);
+            previousEnd = start + TokenPosition.width(section).doubleValue();
         }
-        return surplus + Math.min(Math.max(0, width - end) * bytesPerToken, chunkBytes / 2);
+        return surplus + Math.min(Math.max(0, width - previousEnd) * bytesPerToken, chunkBytes / 2);
     }
 
     @Override

@@ -6,6 +6,7 @@ import akka.actor.typed.javadsl.AbstractBehavior;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.Receive;
+import akka.actor.typed.javadsl.ReceiveBuilder;
 import io.ringsim.data.Amounts;
 import io.ringsim.data.Bytes;
 import io.ringsim.data.MerkleTree;
@@ -36,6 +37,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>All state that survives a crash is in the {@link SizedDisk}. The references to SSTables that are being streamed
  * and the disk queue are lost with the process.
+ *
+ * <p>The actor also drives the disk's rewrites, which are either one cleanup or compactions. They advance one
+ * <i>slice</i> of bytes at a time: {@link #startCopy} starts a slice, and {@link SliceCopied} reports its end.
  */
 public final class SizedStorage extends AbstractBehavior<LocalStore.Command> {
 
@@ -45,6 +49,7 @@ public final class SizedStorage extends AbstractBehavior<LocalStore.Command> {
     /** Signals that the disk has copied the slice with this number. */
     private record SliceCopied(long slice, long bytes) implements Signal {}
 
+    /** Signals that a compaction may be due, or that a snapshot may have expired. */
     private enum Check implements Signal {
         COMPACTIONS,
         SNAPSHOTS
@@ -54,7 +59,7 @@ public final class SizedStorage extends AbstractBehavior<LocalStore.Command> {
     private static final long SLICE_BYTES = 16 << 20;
 
     /** The interval of Cassandra's background compaction task ({@code CassandraDaemon#setup}). */
-    private static final Duration COMPACTION_CHECK = Duration.ofMinutes(1);
+    private static final Duration COMPACTION_CHECK_INTERVAL = Duration.ofMinutes(1);
 
     private static final StreamStore.IoFailed NO_SPACE =
             new StreamStore.IoFailed(FailureCause.NO_SPACE, "No space left on device");
@@ -62,18 +67,26 @@ public final class SizedStorage extends AbstractBehavior<LocalStore.Command> {
     private final SizedDisk disk;
     private StorageSettings settings;
     private final Clock clock;
+
+    /** For each selection ID, the SSTables that were selected for streaming and are not released yet. */
     private final SortedMap<String, List<SizedSSTable.Id>> selections = new TreeMap<>();
+
+    /** The reference count of each SSTable that is selected for streaming. */
     private final Map<SizedSSTable.Id, Integer> references = new LinkedHashMap<>();
+
     private final SuspendedRanges suspended;
 
-    private Maintenance.@Nullable Cleanup cleaning;
+    private Maintenance.@Nullable Cleanup runningCleanup;
 
     /** The bytes that the running cleanup has freed. */
-    private long freed;
+    private long freedBytes;
 
-    /** The number of the last slice that was started or abandoned. */
-    private long slices;
+    /**
+     * The number of the current slice. Incrementing it abandons that slice, whose {@link SliceCopied} is then ignored.
+     */
+    private long lastSlice;
 
+    /** The time of the scheduled check for compactions, which runs only while a fault keeps the disk full. */
     private long nextCheckNanos;
 
     private SizedStorage(ActorContext<LocalStore.Command> context, SizedDisk disk, StorageSettings settings) {
@@ -96,12 +109,18 @@ public final class SizedStorage extends AbstractBehavior<LocalStore.Command> {
 
     @Override
     public Receive<LocalStore.Command> createReceive() {
-        return newReceiveBuilder()
-                .onMessage(LocalStore.Command.class, suspended::intercept, handled -> this)
-                .onMessage(StreamStore.Read.class, this::onRead)
+        var builder = newReceiveBuilder().onMessage(LocalStore.Command.class, suspended::intercept, handled -> this);
+        addStreamingHandlers(builder);
+        addMaintenanceHandlers(builder);
+        addLocalStoreHandlers(builder);
+        return builder.build();
+    }
+
+    private void addStreamingHandlers(ReceiveBuilder<LocalStore.Command> builder) {
+        builder.onMessage(StreamStore.Read.class, this::onRead)
                 .onMessage(StreamStore.Write.class, this::onWrite)
-                .onMessage(StreamStore.Open.class, open -> noContent(open.replyTo()))
-                .onMessage(StreamStore.Receive.class, receive -> noContent(receive.replyTo()))
+                .onMessage(StreamStore.Open.class, open -> refuseContent(open.replyTo()))
+                .onMessage(StreamStore.Receive.class, receive -> refuseContent(receive.replyTo()))
                 .onMessage(StreamStore.Rewind.class, this::onRewind)
                 .onMessage(StreamStore.Select.class, this::onSelect)
                 .onMessage(StreamStore.Release.class, this::onRelease)
@@ -111,46 +130,42 @@ public final class SizedStorage extends AbstractBehavior<LocalStore.Command> {
                 .onMessage(StreamStore.Discard.class, this::onDiscard)
                 .onMessage(StreamStore.Seal.class, this::onSeal)
                 .onMessage(StreamStore.Commit.class, this::onCommit)
-                .onMessage(StreamStore.Abort.class, this::onAbort)
-                .onMessage(LocalStore.GetLoad.class, this::onGetLoad)
-                .onMessage(LocalStore.LoadRecord.class, this::onRecall)
-                .onMessage(LocalStore.SaveRecord.class, this::onRemember)
-                .onMessage(Maintenance.Cleanup.class, this::onCleanup)
+                .onMessage(StreamStore.Abort.class, this::onAbort);
+    }
+
+    private void addMaintenanceHandlers(ReceiveBuilder<LocalStore.Command> builder) {
+        // A flush and a major compaction have no effect on a size-only store, so they succeed immediately.
+        builder.onMessage(Maintenance.Cleanup.class, this::onCleanup)
                 .onMessage(Maintenance.SetAside.class, this::onSetAside)
                 .onMessage(Maintenance.RestoreOldCopies.class, this::onRestore)
                 .onMessage(Maintenance.CompactOldCopies.class, this::onCompactOldCopies)
                 .onMessageEquals(Maintenance.StopCleanup.INSTANCE, this::onStopCleanup)
-                .onMessage(Maintenance.SetCompactionThroughput.class, throttle -> {
-                    settings = settings.withCleanupBytesPerSecond(throttle.bytesPerSecond());
-                    disk.configure(settings);
-                    return this;
-                })
+                .onMessage(Maintenance.SetCompactionThroughput.class, this::onSetCompactionThroughput)
                 .onMessageEquals(Check.COMPACTIONS, this::checkCompactions)
                 .onMessageEquals(Check.SNAPSHOTS, this::expireSnapshots)
                 .onMessage(SliceCopied.class, this::onSliceCopied)
                 .onMessage(Maintenance.Validate.class, this::onValidate)
-                .onMessage(Maintenance.GetSplitToken.class, this::onHalve)
-                .onMessage(Maintenance.GetOpenResources.class, this::onGetOpen)
+                .onMessage(Maintenance.GetSplitToken.class, this::onGetSplitToken)
+                .onMessage(Maintenance.GetOpenResources.class, this::onGetOpenResources)
                 .onMessage(Maintenance.Flush.class, flush -> replyDone(flush.replyTo()))
-                .onMessage(Maintenance.SaveRecordAndReply.class, note -> {
-                    disk.remember(note.record());
-                    return replyDone(note.replyTo());
-                })
+                .onMessage(Maintenance.SaveRecordAndReply.class, this::onSaveRecordAndReply)
                 .onMessage(Maintenance.Compact.class, compact -> replyDone(compact.replyTo()))
                 .onMessage(Snapshots.Take.class, this::onTakeSnapshot)
                 .onMessage(Snapshots.Clear.class, this::onClearSnapshot)
                 .onMessage(Snapshots.Find.class, this::refuseToLoad)
                 .onMessage(Snapshots.Verify.class, this::refuseToLoad)
                 .onMessage(Snapshots.Import.class, this::refuseToLoad)
-                .onMessage(Maintenance.Reclaim.class, noRows -> this)
-                .onMessage(LocalStore.Apply.class, apply -> refuse(apply.replyTo()))
-                .onMessage(LocalStore.Read.class, read -> refuse(read.replyTo()))
+                .onMessage(Maintenance.Reclaim.class, noRows -> this);
+    }
+
+    private void addLocalStoreHandlers(ReceiveBuilder<LocalStore.Command> builder) {
+        builder.onMessage(LocalStore.GetLoad.class, this::onGetLoad)
+                .onMessage(LocalStore.LoadRecord.class, this::onLoadRecord)
+                .onMessage(LocalStore.SaveRecord.class, this::onSaveRecord)
+                .onMessage(LocalStore.Apply.class, apply -> refuseRows(apply.replyTo()))
+                .onMessage(LocalStore.Read.class, read -> refuseRows(read.replyTo()))
                 .onMessage(LocalStore.ReadRange.class, this::onReadRange)
-                .onMessage(LocalStore.DefineTables.class, define -> {
-                    define.replyTo().tell(new LocalStore.Applied());
-                    return this;
-                })
-                .build();
+                .onMessage(LocalStore.DefineTables.class, this::onDefineTables);
     }
 
     private Behavior<LocalStore.Command> onRead(StreamStore.Read read) {
@@ -160,34 +175,34 @@ public final class SizedStorage extends AbstractBehavior<LocalStore.Command> {
                             read.sstable() + " of " + read.table() + " is no longer selected for streaming"));
             return this;
         }
-        boolean corrupt = disk.faults().corruptsRead(read.table(), read.sstable(), read.offset());
+        boolean isCorrupt = disk.faults().takeReadCorruption(read.table(), read.sstable(), read.offset());
         replyAfterChunk(
                 read.isPaced(),
                 DiskQueue.nanosFor(read.length(), settings.readBytesPerSecond()),
                 read.replyTo(),
-                new StreamStore.ChunkRead(corrupt, Bytes.EMPTY));
+                new StreamStore.ChunkRead(isCorrupt, Bytes.EMPTY));
         return this;
     }
 
     private Behavior<LocalStore.Command> onWrite(StreamStore.Write write) {
-        var refusal = rejection(write);
+        var refusal = checkWrite(write);
         if (refusal.isPresent()) {
             write.replyTo().tell(refusal.get());
             return this;
         }
-        boolean corrupt = disk.faults().corruptsWrite(write.offset());
-        disk.append(write.id(), write.sequence(), corrupt ? 0 : write.length());
+        boolean isCorrupt = disk.faults().takeWriteCorruption(write.offset());
+        disk.appendToStream(write.id(), write.sequence(), isCorrupt ? 0 : write.length());
         replyAfterChunk(
                 write.isPaced(),
                 DiskQueue.nanosFor(write.length(), settings.writeBytesPerSecond()),
                 write.replyTo(),
-                corrupt
+                isCorrupt
                         ? new StreamStore.Corrupt(write.sequence(), "the data was corrupted while being written")
                         : new StreamStore.ChunkWritten());
         return this;
     }
 
-    private Behavior<LocalStore.Command> noContent(ActorRef<? super StreamStore.IoFailed> requester) {
+    private Behavior<LocalStore.Command> refuseContent(ActorRef<? super StreamStore.IoFailed> requester) {
         requester.tell(new StreamStore.IoFailed("this store models only sizes and has no file content"));
         return this;
     }
@@ -195,11 +210,12 @@ public final class SizedStorage extends AbstractBehavior<LocalStore.Command> {
     private Behavior<LocalStore.Command> onRewind(StreamStore.Rewind rewind) {
         rewind.replyTo()
                 .tell(new StreamStore.Rewound(
-                        rewind.sequence(), disk.incoming().received(rewind.id(), rewind.sequence())));
+                        rewind.sequence(), disk.incoming().receivedBytes(rewind.id(), rewind.sequence())));
         return this;
     }
 
-    private Optional<StreamStore.IoFailed> rejection(StreamStore.Write write) {
+    /** Returns the failure with which a write is refused, or empty if it can proceed. */
+    private Optional<StreamStore.IoFailed> checkWrite(StreamStore.Write write) {
         var id = write.id();
         if (!disk.incoming().isReceiving(id)) {
             return Optional.of(
@@ -208,14 +224,15 @@ public final class SizedStorage extends AbstractBehavior<LocalStore.Command> {
         if (disk.faults().isReadOnly()) {
             return Optional.of(new StreamStore.IoFailed("Read-only file system"));
         }
-        return disk.incoming()
-                .rejection(id)
-                .map(reason -> new StreamStore.IoFailed(FailureCause.NO_SPACE, reason))
-                .or(() -> hasRoomFor(write.length()) ? Optional.empty() : Optional.of(NO_SPACE));
+        Optional<String> rejection = disk.incoming().rejection(id);
+        if (rejection.isPresent()) {
+            return Optional.of(new StreamStore.IoFailed(FailureCause.NO_SPACE, rejection.get()));
+        }
+        return hasRoomFor(write.length()) ? Optional.empty() : Optional.of(NO_SPACE);
     }
 
     private boolean hasRoomFor(long bytes) {
-        return bytes <= disk.free();
+        return bytes <= disk.freeBytes();
     }
 
     private Behavior<LocalStore.Command> onSelect(StreamStore.Select select) {
@@ -225,22 +242,22 @@ public final class SizedStorage extends AbstractBehavior<LocalStore.Command> {
             return this;
         }
         var files = disk.select(select);
-        var referred = files.stream()
+        var selectedIds = files.stream()
                 .map(file -> new SizedSSTable.Id(file.table(), file.sstable()))
                 .toList();
-        setReferences(select.selection(), referred);
-        referred.forEach(reference -> references.merge(reference, 1, Integer::sum));
+        setSelectedSSTables(select.selection(), selectedIds);
+        selectedIds.forEach(reference -> references.merge(reference, 1, Integer::sum));
         select.replyTo().tell(new StreamStore.Selected(files));
         return this;
     }
 
     private Behavior<LocalStore.Command> onRelease(StreamStore.Release release) {
         var reference = new SizedSSTable.Id(release.table(), release.sstable());
-        var held = selections.getOrDefault(release.selection(), List.of());
-        if (held.contains(reference)) {
-            var rest = new ArrayList<>(held);
+        var sstables = selections.getOrDefault(release.selection(), List.of());
+        if (sstables.contains(reference)) {
+            var rest = new ArrayList<>(sstables);
             rest.remove(reference);
-            setReferences(release.selection(), rest);
+            setSelectedSSTables(release.selection(), rest);
             release(reference);
         }
         return this;
@@ -248,26 +265,27 @@ public final class SizedStorage extends AbstractBehavior<LocalStore.Command> {
 
     private Behavior<LocalStore.Command> onReleaseAll(StreamStore.ReleaseAll release) {
         selections.getOrDefault(release.selection(), List.of()).forEach(this::release);
-        setReferences(release.selection(), List.of());
+        setSelectedSSTables(release.selection(), List.of());
         return this;
     }
 
-    private void setReferences(String selection, List<SizedSSTable.Id> held) {
-        if (held.isEmpty()) {
+    private void setSelectedSSTables(String selection, List<SizedSSTable.Id> sstables) {
+        if (sstables.isEmpty()) {
             selections.remove(selection);
         } else {
-            selections.put(selection, held);
+            selections.put(selection, sstables);
         }
     }
 
     private void release(SizedSSTable.Id reference) {
-        if (references.merge(reference, -1, (held, less) -> held + less == 0 ? null : held + less) == null) {
+        if (references.merge(reference, -1, Integer::sum) == 0) {
+            references.remove(reference);
             disk.release(reference);
         }
     }
 
     private Behavior<LocalStore.Command> onBegin(StreamStore.Begin begin) {
-        disk.begin(begin.id(), begin.bytes());
+        disk.beginStream(begin.id(), begin.bytes());
         return this;
     }
 
@@ -280,20 +298,21 @@ public final class SizedStorage extends AbstractBehavior<LocalStore.Command> {
         if (!disk.incoming().isReceiving(seal.id())) {
             return this;
         }
-        // the receiver builds the components that were not sent
-        if (!hasRoomFor(seal.data().bytes() - disk.incoming().received(seal.id(), seal.sequence()))) {
+        // The receiver builds the components that were not sent.
+        long missingBytes = seal.data().bytes() - disk.incoming().receivedBytes(seal.id(), seal.sequence());
+        if (!hasRoomFor(missingBytes)) {
             seal.replyTo().tell(NO_SPACE);
         } else {
             disk.incoming().seal(seal.id(), seal.sequence(), seal.data());
-            replyAfter(sync(), seal.replyTo(), new StreamStore.Sealed(seal.sequence()));
+            replyAfter(syncNanos(), seal.replyTo(), new StreamStore.Sealed(seal.sequence()));
         }
         return this;
     }
 
     private Behavior<LocalStore.Command> onCommit(StreamStore.Commit commit) {
         if (disk.incoming().isReceiving(commit.id())) {
-            int sstables = disk.commit(commit.id());
-            replyAfter(sync(), commit.replyTo(), new StreamStore.Committed(commit.id(), sstables));
+            int sstables = disk.commitStream(commit.id());
+            replyAfter(syncNanos(), commit.replyTo(), new StreamStore.Committed(commit.id(), sstables));
             if (disk.rewrites().hasIdleThread()) {
                 disk.pacer().end(); // the compaction of the new SSTables must not wait for a large step
             }
@@ -303,28 +322,48 @@ public final class SizedStorage extends AbstractBehavior<LocalStore.Command> {
     }
 
     private Behavior<LocalStore.Command> onAbort(StreamStore.Abort abort) {
-        disk.abort(abort.plan(), abort.peer(), abort.session());
-        // A compaction may have waited for the space of the aborted files. A disk that is full by a fault has none.
-        return disk.isRewriting() || disk.faults().isFull() ? this : rewrite();
+        disk.abortStreamSession(abort.plan(), abort.peer(), abort.session());
+        // The aborted files have freed space for waiting compactions, unless an injected fault keeps the disk full.
+        return disk.isRewriting() || disk.faults().isFull() ? this : continueRewrites();
     }
 
+    /**
+     * Replies with the load. If the requester already knows that load, the reply waits for the next change, as in a
+     * long poll.
+     */
     private Behavior<LocalStore.Command> onGetLoad(LocalStore.GetLoad get) {
         var load = new LocalStore.Load(disk.store().bytes());
         if (load.bytes() == get.known()) {
-            disk.onNextChange(() -> get.replyTo().tell(load));
+            disk.setNextChangeTask(() -> get.replyTo().tell(load));
         } else {
             get.replyTo().tell(load);
         }
         return this;
     }
 
-    private Behavior<LocalStore.Command> onRecall(LocalStore.LoadRecord recall) {
-        recall.replyTo().tell(disk.record());
+    private Behavior<LocalStore.Command> onLoadRecord(LocalStore.LoadRecord load) {
+        load.replyTo().tell(disk.record());
         return this;
     }
 
-    private Behavior<LocalStore.Command> onRemember(LocalStore.SaveRecord remember) {
-        disk.remember(remember.record());
+    private Behavior<LocalStore.Command> onSaveRecord(LocalStore.SaveRecord save) {
+        disk.saveRecord(save.record());
+        return this;
+    }
+
+    private Behavior<LocalStore.Command> onSaveRecordAndReply(Maintenance.SaveRecordAndReply save) {
+        disk.saveRecord(save.record());
+        return replyDone(save.replyTo());
+    }
+
+    private Behavior<LocalStore.Command> onDefineTables(LocalStore.DefineTables define) {
+        define.replyTo().tell(new LocalStore.Applied());
+        return this;
+    }
+
+    private Behavior<LocalStore.Command> onSetCompactionThroughput(Maintenance.SetCompactionThroughput throughput) {
+        settings = settings.withCleanupBytesPerSecond(throughput.bytesPerSecond());
+        disk.configure(settings);
         return this;
     }
 
@@ -332,12 +371,12 @@ public final class SizedStorage extends AbstractBehavior<LocalStore.Command> {
         onStopCleanup();
         for (var owned : cleanup.owned()) {
             var unfilled = Coverage.of(disk.record().metadata().unfilledRanges(owned.keyspace()));
-            disk.store()
-                    .tablesOf(owned.keyspace())
-                    .forEach(table -> disk.reduceOldCopies(table.id(), copy -> copy.within(unfilled)));
+            for (var table : disk.store().tablesOf(owned.keyspace())) {
+                disk.reduceSetAsideData(table.id(), copy -> copy.within(unfilled));
+            }
         }
-        cleaning = cleanup;
-        freed = 0;
+        runningCleanup = cleanup;
+        freedBytes = 0;
         return restartRewrites();
     }
 
@@ -351,25 +390,26 @@ public final class SizedStorage extends AbstractBehavior<LocalStore.Command> {
                 hasChanged = true;
             }
         }
-        suspended.end(command, new Maintenance.Done(0));
+        suspended.completeSetAside(command, new Maintenance.Done(0));
         return hasChanged ? restartRewrites() : this;
     }
 
     private Behavior<LocalStore.Command> onRestore(Maintenance.RestoreOldCopies command) {
         for (var ranges : command.ranges()) {
-            disk.store()
-                    .tablesOf(ranges.keyspace())
-                    .forEach(table -> disk.restore(table.id(), Coverage.of(ranges.ranges())));
+            for (var table : disk.store().tablesOf(ranges.keyspace())) {
+                disk.restore(table.id(), Coverage.of(ranges.ranges()));
+            }
         }
         return replyDone(command.replyTo());
     }
 
-    /** Deletes the old copies as far as live SSTables have the same writes. */
+    /** Deletes from the old copies all data that has expired, or that live SSTables also have. */
     private Behavior<LocalStore.Command> onCompactOldCopies(Maintenance.CompactOldCopies command) {
         for (var table : disk.store().tablesOf(command.keyspace())) {
             var live = disk.data(table.id());
-            disk.reduceOldCopies(
-                    table.id(), copy -> copy.during(disk.unexpired(table.id())).minus(live));
+            disk.reduceSetAsideData(
+                    table.id(),
+                    copy -> copy.during(disk.unexpiredTimes(table.id())).minus(live));
         }
         return this;
     }
@@ -377,12 +417,12 @@ public final class SizedStorage extends AbstractBehavior<LocalStore.Command> {
     private Behavior<LocalStore.Command> onTakeSnapshot(Snapshots.Take take) {
         var name = take.spec().name();
         var tables = disk.ring().tables().stream().filter(take.isSelected()).toList();
-        if (tables.isEmpty() || disk.snapshots().contains(name)) {
-            take.replyTo()
-                    .tell(
-                            tables.isEmpty()
-                                    ? Snapshots.NO_TABLE
-                                    : new Maintenance.Failed("snapshot " + name + " already exists"));
+        if (tables.isEmpty()) {
+            take.replyTo().tell(Snapshots.NO_TABLE);
+            return this;
+        }
+        if (disk.snapshots().contains(name)) {
+            take.replyTo().tell(new Maintenance.Failed("snapshot " + name + " already exists"));
             return this;
         }
         disk.takeSnapshot(name, tables, take.ttl());
@@ -405,6 +445,7 @@ public final class SizedStorage extends AbstractBehavior<LocalStore.Command> {
         return this;
     }
 
+    /** Clears the expired snapshots, schedules the next expiry, and starts the compactions that are due. */
     private Behavior<LocalStore.Command> expireSnapshots() {
         disk.expireSnapshots()
                 .ifPresent(
@@ -412,10 +453,10 @@ public final class SizedStorage extends AbstractBehavior<LocalStore.Command> {
         return checkCompactions();
     }
 
-    /** A running slice starts the compactions that are due when it ends. */
+    /** Starts the compactions that are due. If a slice is running, they start when it ends. */
     private Behavior<LocalStore.Command> checkCompactions() {
         if (!disk.isRewriting()) {
-            return rewrite();
+            return continueRewrites();
         }
         disk.updateBacklogs();
         return this;
@@ -423,47 +464,58 @@ public final class SizedStorage extends AbstractBehavior<LocalStore.Command> {
 
     /** Abandons the running copies, and begins the cleanup or the compactions again. */
     private Behavior<LocalStore.Command> restartRewrites() {
-        slices++;
+        lastSlice++;
         disk.abandonRewrites();
-        if (cleaning != null) {
-            disk.beginCleanup(cleaning.owned());
+        if (runningCleanup != null) {
+            disk.beginCleanup(runningCleanup.owned());
         }
-        return rewrite();
+        return continueRewrites();
     }
 
+    /**
+     * Applies a finished slice. If the disk has run out of space, a cleanup fails, and compactions are planned again.
+     */
     private Behavior<LocalStore.Command> onSliceCopied(SliceCopied slice) {
-        if (slice.slice() != slices || !disk.isRewriting()) {
+        if (slice.slice() != lastSlice || !disk.isRewriting()) {
             return this;
         }
         boolean fits = hasRoomFor(slice.bytes());
-        disk.copy(fits ? slice.bytes() : disk.free());
+        disk.advanceRewrites(fits ? slice.bytes() : disk.freeBytes());
         if (fits) {
-            return rewrite();
+            return continueRewrites();
         }
-        if (cleaning == null) {
+        if (runningCleanup == null) {
             return restartRewrites();
         }
-        long copied = disk.rewrites().copied();
-        return endCleanup(new Maintenance.Failed(NO_SPACE.reason() + ": cleanup needs "
-                + Amounts.bytes(copied + disk.rewrites().remaining()) + " to rewrite up to two SSTables at a time, but "
-                + Amounts.bytes(copied) + " are free"
-                + (disk.snapshots().isEmpty()
-                        ? ""
-                        : "; snapshots keep the replaced SSTables, so run nodetool clearsnapshot first")));
+        return endCleanup(new Maintenance.Failed(describeCleanupShortage()));
     }
 
-    /** Continues the cleanup or the compactions. No slice may be running. */
-    private Behavior<LocalStore.Command> rewrite() {
-        freed += disk.continueRewrites();
-        if (cleaning != null) {
-            return disk.isRewriting() ? copy() : endCleanup(new Maintenance.Done(freed));
+    private String describeCleanupShortage() {
+        long copied = disk.rewrites().copiedBytes();
+        String advice = disk.snapshots().isEmpty()
+                ? ""
+                : "; snapshots keep the replaced SSTables, so run nodetool clearsnapshot first";
+        return NO_SPACE.reason() + ": cleanup needs "
+                + Amounts.bytes(copied + disk.rewrites().remainingBytes())
+                + " to rewrite up to two SSTables at a time, but "
+                + Amounts.bytes(copied) + " are free" + advice;
+    }
+
+    /**
+     * Completes the finished rewrites, starts new ones, and starts the next slice. Ends the cleanup if it has no work
+     * left. Must not be called while a slice is running.
+     */
+    private Behavior<LocalStore.Command> continueRewrites() {
+        freedBytes += disk.continueRewrites();
+        if (runningCleanup != null) {
+            return disk.isRewriting() ? startCopy() : endCleanup(new Maintenance.Done(freedBytes));
         }
         disk.updateBacklogs();
         if (disk.faults().isFull() && clock.nanos() >= nextCheckNanos) {
-            nextCheckNanos = clock.nanos() + COMPACTION_CHECK.toNanos();
-            getContext().scheduleOnce(COMPACTION_CHECK, getContext().getSelf(), Check.COMPACTIONS);
+            nextCheckNanos = clock.nanos() + COMPACTION_CHECK_INTERVAL.toNanos();
+            getContext().scheduleOnce(COMPACTION_CHECK_INTERVAL, getContext().getSelf(), Check.COMPACTIONS);
         }
-        return disk.isRewriting() ? copy() : this;
+        return disk.isRewriting() ? startCopy() : this;
     }
 
     private Behavior<LocalStore.Command> onStopCleanup() {
@@ -471,27 +523,31 @@ public final class SizedStorage extends AbstractBehavior<LocalStore.Command> {
     }
 
     /** Starts to copy a slice or a large step of the running rewrites. */
-    private Behavior<LocalStore.Command> copy() {
+    private Behavior<LocalStore.Command> startCopy() {
         var self = getContext().getSelf();
-        long number = ++slices;
-        long bytes = Math.min(disk.rewrites().untilNextEnd(), Math.max(SLICE_BYTES, disk.free() / 2));
+        lastSlice++;
+        long number = lastSlice;
+        long bytes = Math.min(disk.rewrites().bytesUntilNextCompletion(), Math.max(SLICE_BYTES, disk.freeBytes() / 2));
         int threads = disk.rewrites().threads();
-        if (!disk.pacer().pace(bytes, threads, settings, length -> self.tell(new SliceCopied(number, length)))) {
-            long slice = Math.min(SLICE_BYTES, bytes);
+        boolean isLargeStep =
+                disk.pacer().pace(bytes, threads, settings, length -> self.tell(new SliceCopied(number, length)));
+        if (!isLargeStep) {
+            long sliceBytes = Math.min(SLICE_BYTES, bytes);
             long nanos = Math.max(
-                    disk.pacer().startSlice(slice, threads, settings),
-                    disk.queue().transfer(clock.nanos(), settings.copyNanos(slice)));
-            getContext().scheduleOnce(Duration.ofNanos(nanos), self, new SliceCopied(number, slice));
+                    disk.pacer().startSlice(sliceBytes, threads, settings),
+                    disk.queue().transfer(clock.nanos(), settings.copyNanos(sliceBytes)));
+            getContext().scheduleOnce(Duration.ofNanos(nanos), self, new SliceCopied(number, sliceBytes));
         }
         return this;
     }
 
+    /** Ends the running cleanup, if any: replies to its requester with the result, and restarts the compactions. */
     private Behavior<LocalStore.Command> endCleanup(Maintenance.Result result) {
-        if (cleaning == null) {
+        if (runningCleanup == null) {
             return this;
         }
-        cleaning.replyTo().tell(result);
-        cleaning = null;
+        runningCleanup.replyTo().tell(result);
+        runningCleanup = null;
         disk.endCleanup();
         return restartRewrites();
     }
@@ -514,7 +570,7 @@ public final class SizedStorage extends AbstractBehavior<LocalStore.Command> {
                 trees.put(
                         table,
                         validate.ranges().ranges().stream()
-                                .map(range -> TableDifference.tree(data, range))
+                                .map(range -> TableDifference.buildTree(data, range))
                                 .toList());
             }
         }
@@ -526,20 +582,20 @@ public final class SizedStorage extends AbstractBehavior<LocalStore.Command> {
     }
 
     /** Splits a range at its midpoint, because the modelled data is spread evenly. */
-    private Behavior<LocalStore.Command> onHalve(Maintenance.GetSplitToken halve) {
-        var range = halve.range();
+    private Behavior<LocalStore.Command> onGetSplitToken(Maintenance.GetSplitToken request) {
+        var range = request.range();
         var middle = Partitioner.of(range.right()).midpoint(range.left(), range.right());
-        halve.replyTo().tell(new Maintenance.SplitToken(middle));
+        request.replyTo().tell(new Maintenance.SplitToken(middle));
         return this;
     }
 
-    private Behavior<LocalStore.Command> onGetOpen(Maintenance.GetOpenResources get) {
+    private Behavior<LocalStore.Command> onGetOpenResources(Maintenance.GetOpenResources get) {
         int open = references.values().stream().mapToInt(Integer::intValue).sum();
-        get.replyTo().tell(new Maintenance.OpenResources(open, disk.temporaries()));
+        get.replyTo().tell(new Maintenance.OpenResources(open, disk.incomingFileCount()));
         return this;
     }
 
-    /** Replies with success at once: a flush and a major compaction have no effect on a size-only store. */
+    /** Replies immediately that the command has succeeded. */
     private Behavior<LocalStore.Command> replyDone(ActorRef<? super Maintenance.Result> replyTo) {
         replyTo.tell(new Maintenance.Done(0));
         return this;
@@ -547,36 +603,40 @@ public final class SizedStorage extends AbstractBehavior<LocalStore.Command> {
 
     private Behavior<LocalStore.Command> onReadRange(LocalStore.ReadRange read) {
         if (!LocalStore.isSystemTable(read.query().table())) {
-            return refuse(read.replyTo());
+            return refuseRows(read.replyTo());
         }
         read.replyTo().tell(LocalStore.Page.EMPTY);
         return this;
     }
 
-    private Behavior<LocalStore.Command> refuse(ActorRef<? super LocalStore.Refused> replyTo) {
+    private Behavior<LocalStore.Command> refuseRows(ActorRef<? super LocalStore.Refused> replyTo) {
         replyTo.tell(new LocalStore.Refused("this node models only data sizes and stores no rows"));
         return this;
     }
 
-    private long sync() {
+    private long syncNanos() {
         return settings.syncTime().toNanos();
     }
 
-    private <T> void replyAfterChunk(boolean isPaced, long nanos, ActorRef<? super T> replyTo, T answer) {
+    /**
+     * Replies after the disk time of a streamed chunk. If the chunk is paced, the stream has already waited for the
+     * disk time, so the reply is immediate.
+     */
+    private <T> void replyAfterChunk(boolean isPaced, long nanos, ActorRef<? super T> replyTo, T reply) {
         if (isPaced) {
-            replyTo.tell(answer);
+            replyTo.tell(reply);
         } else {
-            replyAfter(nanos, replyTo, answer);
+            replyAfter(nanos, replyTo, reply);
         }
     }
 
     /** Queues {@code nanos} of disk work, and sends the reply when that work completes. */
-    private <T> void replyAfter(long nanos, ActorRef<? super T> replyTo, T answer) {
+    private <T> void replyAfter(long nanos, ActorRef<? super T> replyTo, T reply) {
         long delay = disk.queue().transfer(clock.nanos(), nanos);
         if (delay == 0) {
-            replyTo.tell(answer);
+            replyTo.tell(reply);
         } else {
-            getContext().scheduleOnce(Duration.ofNanos(delay), replyTo, answer);
+            getContext().scheduleOnce(Duration.ofNanos(delay), replyTo, reply);
         }
     }
 }

@@ -15,7 +15,7 @@ public record SizedStore(SortedMap<TableId, SizedTable> tables) {
     }
 
     /** Returns a copy in which the table is added, or replaces the table with the same ID. */
-    public SizedStore with(SizedTable table) {
+    public SizedStore withTable(SizedTable table) {
         var changed = new TreeMap<>(tables);
         changed.put(table.id(), table);
         return new SizedStore(changed);

@@ -79,7 +79,9 @@ public final class SizedTable {
     /** Returns the ranges that any SSTable covers. */
     public Coverage coverage() {
         var distinct = new LinkedHashSet<Coverage>();
-        sstables.forEach(sstable -> sstable.data().pieces().forEach(piece -> distinct.add(piece.ranges())));
+        for (var sstable : sstables) {
+            sstable.data().pieces().forEach(piece -> distinct.add(piece.ranges()));
+        }
         return Coverage.of(distinct.stream()
                 .flatMap(coverage -> coverage.ranges().stream())
                 .toList());

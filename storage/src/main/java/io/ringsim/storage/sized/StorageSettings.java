@@ -34,7 +34,9 @@ public record StorageSettings(
         boolean checksStreamSpace)
         implements WithStorageSettings {
     /** The default of {@code max_space_usable_for_compactions_in_percentage}. */
-    private static final double USABLE_SPACE = 0.95;
+    static final int USABLE_PERCENT = 95;
+
+    private static final double USABLE_SPACE = USABLE_PERCENT / 100.0;
 
     /**
      * Validates the settings.
@@ -42,12 +44,10 @@ public record StorageSettings(
      * @throws IllegalArgumentException if a throughput, the sync time or the capacity is negative
      */
     public StorageSettings {
-        if (readBytesPerSecond < 0
-                || writeBytesPerSecond < 0
-                || syncTime.isNegative()
-                || capacity < 0
-                || cleanupBytesPerSecond < 0
-                || capacities.values().stream().anyMatch(bytes -> bytes < 0)) {
+        boolean hasNegativeThroughput = readBytesPerSecond < 0 || writeBytesPerSecond < 0 || cleanupBytesPerSecond < 0;
+        boolean hasNegativeCapacity =
+                capacity < 0 || capacities.values().stream().anyMatch(bytes -> bytes < 0);
+        if (hasNegativeThroughput || syncTime.isNegative() || hasNegativeCapacity) {
             throw new IllegalArgumentException("disk throughput, sync time and capacity must not be negative");
         }
         capacities = Collections.unmodifiableSortedMap(new TreeMap<>(capacities));
@@ -59,13 +59,13 @@ public record StorageSettings(
     public static StorageSettings defaults() {
         return new StorageSettings(
                 SizeModel.defaults(),
-                400L << 20,
-                300L << 20,
-                Duration.ofMillis(2),
-                2L << 40,
-                new TreeMap<>(),
-                64L << 20,
-                false);
+                /* readBytesPerSecond= */ 400L << 20,
+                /* writeBytesPerSecond= */ 300L << 20,
+                /* syncTime= */ Duration.ofMillis(2),
+                /* capacity= */ 2L << 40,
+                /* capacities= */ new TreeMap<>(),
+                /* cleanupBytesPerSecond= */ 64L << 20,
+                /* checksStreamSpace= */ false);
     }
 
     /**

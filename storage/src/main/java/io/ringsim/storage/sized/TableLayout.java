@@ -18,22 +18,32 @@ import java.util.stream.Stream;
 /**
  * The SSTables into which a compaction strategy divides a size-only table. Immutable.
  *
- * <p>The size tiers of STCS are a flush times the powers of four. They are the same on all nodes, which differ in how
- * far their loads fill the tiers. The size of a flush is unknown, so there are {@link #VARIANTS} layouts, whose flushes
- * are spread evenly over one factor of four.
+ * <p>Under STCS, the SSTables of each tier have the size of a flush times a power of four. The tier sizes are the same
+ * on all nodes, and a node's load determines how many SSTables it has in each tier. The size of a flush is unknown, so
+ * the layout has {@link #VARIANTS} <i>variants</i>, whose flush sizes are spread geometrically between the smallest
+ * flush and four times that size. A layout is <i>uncertain</i> if its variants have different SSTables.
  */
 public final class TableLayout {
     public static final int VARIANTS = 32;
 
-    private static final int TIER = SizeTiered.defaults().minThreshold();
+    private static final int TIER_FACTOR = SizeTiered.defaults().minThreshold();
 
     /** The smallest flush as a share of {@code min_sstable_size}. That is 32 MiB by default. */
-    private static final double FLUSH_MIN = 0.64;
+    private static final double MIN_FLUSH_SHARE = 0.64;
 
-    /** The tiers below this share of a table are one SSTable, so that the cost does not grow with the flushes. */
-    private static final double SMALL_TIERS = 1.0 / 128;
+    /**
+     * The tiers whose SSTables are smaller than this fraction of the table are modelled as one SSTable, so that the
+     * cost of the simulation does not grow with the number of flushes.
+     */
+    private static final double SMALL_TIERS_SHARE = 1.0 / 128;
 
     private static final Duration WINDOW_MIN = Duration.ofMinutes(10);
+
+    /**
+     * The fraction of a window by which a write time may exceed the end of an initial TWCS window and still belong to
+     * that window. This compensates for the rounding of the window bounds.
+     */
+    private static final double WINDOW_TOLERANCE = 1e-6;
 
     /**
      * The writes to a table.
@@ -49,8 +59,11 @@ public final class TableLayout {
     private final Writes writes;
     private final Map<NodeId, Long> loads;
     private final Function<NodeId, InitialFiles> files;
-    private final LongSummaryStatistics statistics;
-    private final List<Double> flushes = new ArrayList<>();
+    private final LongSummaryStatistics loadStatistics;
+
+    /** The size of a flush in bytes under each variant. */
+    private final List<Double> flushSizes = new ArrayList<>();
+
     private final boolean isUncertain;
 
     /**
@@ -69,22 +82,27 @@ public final class TableLayout {
         this.writes = writes;
         this.loads = loads;
         this.files = files;
-        this.statistics = loads.values().stream().mapToLong(Long::longValue).summaryStatistics();
+        this.loadStatistics = loads.values().stream().mapToLong(Long::longValue).summaryStatistics();
+
         for (int i = 0; i < VARIANTS; i++) {
-            flushes.add(flushMin() * StrictMath.pow(TIER, (i + 0.5) / VARIANTS));
+            flushSizes.add(minFlushBytes() * StrictMath.pow(TIER_FACTOR, (i + 0.5) / VARIANTS));
         }
-        Randomness.of(0).fork(id.toString()).shuffle(flushes);
-        long largestUnlisted = loads.keySet().stream()
-                .filter(node -> !isListed(node))
+        Randomness.of(0).fork(id.toString()).shuffle(flushSizes);
+        this.isUncertain = shape.compaction() == Compaction.SIZE_TIERED && tiersDependOnFlushSize();
+    }
+
+    /** Returns whether the variants give different tiers to the fullest node whose SSTables are not listed. */
+    private boolean tiersDependOnFlushSize() {
+        long largestLoad = loads.keySet().stream()
+                .filter(node -> !hasListedSSTables(node))
                 .mapToLong(this::loadOf)
                 .max()
                 .orElse(0);
-        this.isUncertain = shape.compaction() == Compaction.SIZE_TIERED
-                && flushes.stream()
-                                .map(flush -> tiers(largestUnlisted, flush))
-                                .distinct()
-                                .count()
-                        > 1;
+        long distinctLayouts = flushSizes.stream()
+                .map(flushBytes -> fillTiers(largestLoad, flushBytes))
+                .distinct()
+                .count();
+        return distinctLayouts > 1;
     }
 
     /** Returns the variant that a run with this seed simulates. */
@@ -113,7 +131,7 @@ public final class TableLayout {
         return loads.containsKey(node) ? files.apply(node) : InitialFiles.UNKNOWN;
     }
 
-    private boolean isListed(NodeId node) {
+    private boolean hasListedSSTables(NodeId node) {
         return !filesOf(node).sstables().isEmpty();
     }
 
@@ -121,8 +139,8 @@ public final class TableLayout {
         return loads.getOrDefault(node, 0L);
     }
 
-    private double flushMin() {
-        return FLUSH_MIN * shape.minSSTableBytes();
+    private double minFlushBytes() {
+        return MIN_FLUSH_SHARE * shape.minSSTableBytes();
     }
 
     /** Returns the SSTables into which a node would have divided some initial data, oldest first. */
@@ -130,74 +148,114 @@ public final class TableLayout {
         var sizes = sizesOf(node, variant);
         double total = sizes.stream().mapToDouble(Long::doubleValue).sum();
         var sstables = new ArrayList<SizedData>();
-        long older = 0;
+        long olderBytes = 0;
         for (long size : sizes) {
-            var times = WriteTimes.PAST.first((older + size) / total).minus(WriteTimes.PAST.first(older / total));
-            boolean isOversized = older == 0 && oversizedBytes(initial.bytes()) > 0;
+            var times =
+                    WriteTimes.PAST.first((olderBytes + size) / total).minus(WriteTimes.PAST.first(olderBytes / total));
+            boolean isOversized = olderBytes == 0 && oversizedBytes(initial.bytes()) > 0;
             sstables.addAll(
                     isOversized ? List.of(initial.during(times)) : shards(initial.during(times), initial.bytes()));
-            older += size;
+            olderBytes += size;
         }
         return sstables;
     }
 
-    /** Returns the sizes of the tiers, windows or levels. A node that has started empty is laid out like the fullest. */
+    /**
+     * Returns the relative sizes of a node's tiers, windows or levels, oldest first. A node that started without data
+     * gets the sizes for the highest initial load.
+     */
     private List<Long> sizesOf(NodeId node, int variant) {
-        if (isListed(node)) {
+        if (hasListedSSTables(node)) {
             return filesOf(node).sstables();
         }
-        long load = loadOf(node) > 0 ? loadOf(node) : statistics.getMax();
+        long load = loadOf(node) > 0 ? loadOf(node) : loadStatistics.getMax();
         long oversized = oversizedBytes(load);
         var sizes = new ArrayList<>(oversized > 0 ? List.of(oversized) : List.<Long>of());
         sizes.addAll(
                 switch (shape.compaction()) {
-                    case SIZE_TIERED -> tiers(load, flushes.get(variant));
-                    case TIME_WINDOW -> Collections.nCopies(windows(), 1L);
-                    case LEVELED -> levels(load - oversized);
+                    case SIZE_TIERED -> fillTiers(load, flushSizes.get(variant));
+                    case TIME_WINDOW -> Collections.nCopies(windowCount(), 1L);
+                    case LEVELED -> fillLevels(load - oversized);
                     // The space that UCS needs depends on its shards, and hardly on its tiers.
-                    case UNIFIED -> tiers(load - oversized, 2 * flushMin());
+                    case UNIFIED -> fillTiers(load - oversized, 2 * minFlushBytes());
                 });
         return sizes;
     }
 
-    /** Returns the size of an SSTable that LCS or UCS would not have written, as after a switch from STCS; or 0. */
+    /**
+     * Returns the configured size of the largest SSTable if it is much larger than LCS or UCS would write, as after a
+     * switch from STCS. Otherwise returns 0.
+     */
     private long oversizedBytes(long load) {
         boolean isOversized = shape.compaction().isSharded() && shape.maxSSTableBytes() > 2 * shardBytes(load);
         return isOversized ? Math.min(load, shape.maxSSTableBytes()) : 0;
     }
 
-    /** Fills the tiers from the top. The SSTables that a given count still requires share the rest equally. */
-    private List<Long> tiers(long load, double flush) {
-        int count = shape.sstables();
+    /**
+     * Splits a load into SSTable sizes, largest first, by taking as many SSTables from each tier as fit. The remaining
+     * bytes are split equally among the last SSTables, whose number {@link #countRemainderSSTables} determines.
+     */
+    private List<Long> fillTiers(long load, double flushBytes) {
         var sizes = new ArrayList<Long>();
-        long rest = load;
-        for (long tier : tierSizes(load, flush)) {
-            while (tier <= rest && sizes.size() != count - 1) {
-                boolean isGivenLargest = sizes.isEmpty() && tier == givenLargest();
-                boolean leavesEnoughFlushes = rest - tier >= (count - sizes.size() - 1) * flushMin();
-                if (!isGivenLargest && !leavesEnoughFlushes) {
-                    break;
-                }
-                sizes.add(tier);
-                rest -= tier;
+        long remainingBytes = load;
+        for (long tierBytes : tierSizes(load, flushBytes)) {
+            while (canTakeFromTier(tierBytes, remainingBytes, sizes.size())) {
+                sizes.add(tierBytes);
+                remainingBytes -= tierBytes;
             }
         }
-        // As one SSTable, the small tiers must not be taken for a member of the tier above them.
-        boolean looksLikeTier =
-                count == 0 && !sizes.isEmpty() && rest > 2 * flushMin() && 2 * rest > sizes.get(sizes.size() - 1);
-        for (int missing = Math.max(looksLikeTier ? 2 : 1, count - sizes.size()); missing > 0; missing--) {
-            sizes.add(rest / missing);
-            rest -= rest / missing;
+        for (int missingCount = countRemainderSSTables(remainingBytes, sizes); missingCount > 0; missingCount--) {
+            long size = remainingBytes / missingCount;
+            sizes.add(size);
+            remainingBytes -= size;
         }
         return sizes;
     }
 
+    /**
+     * Returns whether another SSTable of a tier fits into the remaining bytes. If the number of SSTables is configured,
+     * the last SSTable is reserved for the remainder, and every later SSTable must be left the size of a flush. Only the
+     * configured largest SSTable may leave less.
+     *
+     * @param takenCount the number of SSTables that have already been taken from the tiers
+     */
+    private boolean canTakeFromTier(long tierBytes, long remainingBytes, int takenCount) {
+        if (tierBytes > remainingBytes) {
+            return false;
+        }
+        if (!hasConfiguredCount()) {
+            return true;
+        }
+        int laterCount = shape.sstables() - takenCount - 1;
+        boolean isConfiguredLargest = takenCount == 0 && tierBytes == configuredLargestBytes();
+        boolean leavesEnoughBytes = remainingBytes - tierBytes >= laterCount * minFlushBytes();
+        return laterCount > 0 && (isConfiguredLargest || leavesEnoughBytes);
+    }
+
+    /**
+     * Returns the number of SSTables for the bytes that remain after the tiers are filled. That is as many as are missing
+     * from the configured number. Without a configured number it is one, or two if a single SSTable would be so large that
+     * STCS would put it into the bucket of the lowest tier.
+     */
+    private int countRemainderSSTables(long remainingBytes, List<Long> takenSizes) {
+        if (hasConfiguredCount()) {
+            return shape.sstables() - takenSizes.size();
+        }
+        boolean isNearLowestTier = !takenSizes.isEmpty() && 2 * remainingBytes > takenSizes.get(takenSizes.size() - 1);
+        return isNearLowestTier && remainingBytes > 2 * minFlushBytes() ? 2 : 1;
+    }
+
+    /** Returns whether the number of SSTables per node is configured. */
+    private boolean hasConfiguredCount() {
+        return shape.sstables() > 0;
+    }
+
     /** Returns the size of an SSTable in each tier, largest first. */
-    private List<Long> tierSizes(long load, double flush) {
-        long largest = shape.compaction().isSharded() ? 0 : Math.min(load, givenLargest());
+    private List<Long> tierSizes(long load, double flushBytes) {
+        long largest = shape.compaction().isSharded() ? 0 : Math.min(load, configuredLargestBytes());
         var sizes = new ArrayList<Long>();
-        for (double size = flush; size <= (largest > 0 ? largest : load); size *= TIER) {
-            if (size >= SMALL_TIERS * load) {
+        for (double size = flushBytes; size <= (largest > 0 ? largest : load); size *= TIER_FACTOR) {
+            if (size >= SMALL_TIERS_SHARE * load) {
                 sizes.add(0, (long) Math.ceil(size));
             }
         }
@@ -207,13 +265,18 @@ public final class TableLayout {
         return sizes;
     }
 
-    private long givenLargest() {
+    /**
+     * Returns the configured size of the largest SSTable, or 0 if none is configured. The size is raised if a node
+     * would otherwise have more than {@link Compaction#SHARDS_MAX} SSTables.
+     */
+    private long configuredLargestBytes() {
         return shape.maxSSTableBytes() == 0
                 ? 0
-                : Math.max(shape.maxSSTableBytes(), statistics.getMax() / Compaction.SHARDS_MAX);
+                : Math.max(shape.maxSSTableBytes(), loadStatistics.getMax() / Compaction.SHARDS_MAX);
     }
 
-    private List<Long> levels(long load) {
+    /** Returns the bytes in each level of LCS, highest level first. */
+    private List<Long> fillLevels(long load) {
         var sizes = new ArrayList<Long>();
         long level = shardBytes(load);
         for (long rest = load; rest > 0; rest -= level) {
@@ -235,48 +298,54 @@ public final class TableLayout {
     }
 
     /** Returns the number of initial windows of TWCS. */
-    private int windows() {
+    private int windowCount() {
         if (shape.maxSSTableBytes() > 0) {
-            return (int) Math.max(1, statistics.getMax() / givenLargest());
+            return (int) Math.max(1, loadStatistics.getMax() / configuredLargestBytes());
         }
-        return shape.sstables() > 0 ? shape.sstables() : Compaction.WINDOWS;
+        return hasConfiguredCount() ? shape.sstables() : Compaction.WINDOWS;
     }
 
-    /** Returns the length in write times of a new window. It has the size of an initial one, or its share of the TTL. */
+    /**
+     * Returns the length of a new TWCS window, in the unit of {@link WriteTimes}. With a TTL, the windows together span
+     * the TTL. Without one, a new window holds as much data as an initial window, but spans at least {@link
+     * #WINDOW_MIN}.
+     */
     private long windowLength() {
-        double bytesPerSecond = shape.compressed(writes.rowBytes * writes.perSecond);
+        double bytesPerSecond = shape.compressedBytes(writes.rowBytes * writes.perSecond);
         if (!shape.ttl().isZero()) {
-            return 1 + (long) (bytesPerSecond * shape.ttl().toSeconds() / windows());
+            return 1 + (long) (bytesPerSecond * shape.ttl().toSeconds() / windowCount());
         }
-        return 1
-                + Math.max(statistics.getSum() / writes.replicas / windows(), (long)
-                        (bytesPerSecond * WINDOW_MIN.toSeconds()));
+        long initialLength = loadStatistics.getSum() / writes.replicas / windowCount();
+        long minLength = (long) (bytesPerSecond * WINDOW_MIN.toSeconds());
+        return 1 + Math.max(initialLength, minLength);
     }
 
     /** Returns the window of TWCS to which an SSTable belongs ({@code TimeWindowCompactionStrategy#getBuckets}). */
     long windowOf(SizedData sstable) {
         long newest = sstable.newest();
-        // The bounds of the initial windows are rounded, so a time just behind one still counts as before it.
         return newest >= 0
                 ? newest / windowLength()
-                : (long) Math.floor((double) newest / WriteTimes.PAST.length() * windows() - 1e-6);
+                : (long) Math.floor((double) newest / WriteTimes.PAST.length() * windowCount() - WINDOW_TOLERANCE);
     }
 
-    /** Returns the size up to which the newest flushes of a table count as one SSTable: that of the lowest modelled tier. */
+    /**
+     * Returns the size at which the aggregate, the one SSTable that stands for a table's newest flushes, is full. This
+     * is the size of an SSTable in the lowest tier that is modelled.
+     */
     private long aggregateBytes(SizedTable table) {
         long largest = table.largestBytes();
-        double floor = Math.max(flushMin(), SMALL_TIERS * table.bytes());
+        double floor = Math.max(minFlushBytes(), SMALL_TIERS_SHARE * table.bytes());
         if (shape.compaction().isSharded() || largest < floor) {
             return (long) Math.ceil(2 * floor);
         }
         long tier = largest;
-        while (tier >= TIER * floor) {
-            tier /= TIER;
+        while (tier >= TIER_FACTOR * floor) {
+            tier /= TIER_FACTOR;
         }
         return tier;
     }
 
-    /** Returns the part of some new writes that still belongs to a table's aggregate of the newest flushes. */
+    /** Returns the part of the new writes that fits in the aggregate, which under TWCS ends with its time window. */
     SizedData partOfAggregate(SizedData writes, SizedData aggregate, SizedTable table) {
         if (shape.compaction() != Compaction.TIME_WINDOW) {
             return writes.first((double) (aggregateBytes(table) - aggregate.bytes()) / writes.bytes());

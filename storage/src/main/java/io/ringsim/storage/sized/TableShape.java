@@ -34,24 +34,30 @@ public record TableShape(
         long repairSessionBytes)
         implements WithTableShape {
 
-    /** STCS. The repair session space is that of the recordings; a larger heap streams less in a repair. */
+    /**
+     * The shape of an STCS table about which nothing else is known. The repair session space is that of the recorded
+     * Cassandra runs. A node with a larger heap builds finer Merkle trees, and so streams less in a repair.
+     */
     public static final TableShape DEFAULTS = new TableShape(
             Compaction.SIZE_TIERED,
-            0,
-            0,
-            0,
+            /* sstables= */ 0,
+            /* maxSSTableBytes= */ 0,
+            /* shardBytes= */ 0,
             SizeTiered.defaults().minSSTableSize(),
-            0,
-            0,
-            0,
-            Duration.ZERO,
-            Duration.ZERO,
-            48 << 20);
+            /* compressionRatio= */ 0,
+            /* partitionBytes= */ 0,
+            /* rowsPerPartition= */ 0,
+            /* ttl= */ Duration.ZERO,
+            /* perRewrittenMebibyte= */ Duration.ZERO,
+            /* repairSessionBytes= */ 48 << 20);
 
     /** The time that a default CPU takes to rewrite one MiB of unknown rows. */
     public static final Duration USUAL_REWRITE = Duration.ofMillis(25);
 
-    /** These two fit the 102, 27 and 8 MiB per CPU-second that Cassandra 5.0.5 took for blobs, JSON and time series. */
+    /**
+     * The CPU time to rewrite a byte. This value and {@link #NANOS_PER_ROW} are fitted to measurements of Cassandra
+     * 5.0.5, which rewrote 102, 27 and 8 MiB per CPU-second of blobs, JSON and time series respectively.
+     */
     private static final double NANOS_PER_UNCOMPRESSED_BYTE = 8.5;
 
     private static final double NANOS_PER_ROW = 1550;
@@ -61,25 +67,25 @@ public record TableShape(
     private static final double INDEX_BYTES = 20;
 
     /** Returns the size on disk of some uncompressed bytes. */
-    public double compressed(double bytes) {
+    public double compressedBytes(double bytes) {
         return compressionRatio == 0 ? bytes : bytes * compressionRatio;
     }
 
-    /** Returns the CPU time to rewrite a byte of this table, as a multiple of that of unknown rows. */
+    /** Returns the CPU time to rewrite one MiB of this table, as a multiple of {@link #USUAL_REWRITE}. */
     public double rewriteCost() {
         if (!perRewrittenMebibyte.isZero()) {
             return (double) perRewrittenMebibyte.toNanos() / USUAL_REWRITE.toNanos();
         }
-        if (!knowsRewriteCost()) {
+        if (!isRewriteCostKnown()) {
             return 1;
         }
         double rowBytes =
                 partitionBytes == 0 ? USUAL_ROW_BYTES : (double) partitionBytes / Math.max(1, rowsPerPartition);
-        double nanosPerByte = (NANOS_PER_UNCOMPRESSED_BYTE + NANOS_PER_ROW / rowBytes) / compressed(1);
+        double nanosPerByte = (NANOS_PER_UNCOMPRESSED_BYTE + NANOS_PER_ROW / rowBytes) / compressedBytes(1);
         return nanosPerByte * (1 << 20) / USUAL_REWRITE.toNanos();
     }
 
-    public boolean knowsRewriteCost() {
+    public boolean isRewriteCostKnown() {
         return !perRewrittenMebibyte.isZero() || compressionRatio > 0 || partitionBytes > 0;
     }
 
@@ -89,14 +95,18 @@ public record TableShape(
     }
 
     /** Returns the share of an SSTable that is in its Data component. Sections carry no other component. */
-    double dataShare(SizeModel usual) {
-        double partition = compressed((double) partitionBytes);
-        return partitionBytes == 0 ? usual.dataPerMille() / 1000.0 : partition / (partition + INDEX_BYTES);
+    double dataShare(SizeModel model) {
+        double partition = compressedBytes((double) partitionBytes);
+        return partitionBytes == 0 ? model.dataPerMille() / 1000.0 : partition / (partition + INDEX_BYTES);
     }
 
     SizeTiered tiers() {
-        var usual = SizeTiered.defaults();
+        var defaults = SizeTiered.defaults();
         return new SizeTiered(
-                usual.minThreshold(), usual.maxThreshold(), usual.bucketLow(), usual.bucketHigh(), minSSTableBytes);
+                defaults.minThreshold(),
+                defaults.maxThreshold(),
+                defaults.bucketLow(),
+                defaults.bucketHigh(),
+                minSSTableBytes);
     }
 }

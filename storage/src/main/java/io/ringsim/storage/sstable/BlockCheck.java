@@ -4,6 +4,7 @@ import io.ringsim.data.Bytes;
 import io.ringsim.data.Position;
 import io.ringsim.data.Unfiltered;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -15,7 +16,7 @@ final class BlockCheck {
     private final Optional<ColumnIndex> columns;
     private Position last = Position.BOTTOM;
     private boolean hasItems;
-    private int block;
+    private int blockIndex;
     private Optional<String> problem = Optional.empty();
 
     BlockCheck(Comparator<Bytes> order, Optional<ColumnIndex> columns) {
@@ -29,31 +30,34 @@ final class BlockCheck {
             problem = Optional.of(position + " is out of order after " + last);
         }
         if (columns.isPresent()) {
-            var blocks = columns.get().blocks();
-            if (hasItems && last.equals(blocks.get(block).last())) {
-                block++;
-                if (block == blocks.size() || !blocks.get(block).first().equals(position)) {
-                    problem = Optional.of("no column index block starts at " + position);
-                    block = Math.min(block, blocks.size() - 1);
-                }
-            } else if (!hasItems && !blocks.get(0).first().equals(position)) {
-                problem = Optional.of("the first column index block does not start at " + position);
-            }
+            checkBlockStart(columns.get().blocks(), position);
         }
         hasItems = true;
         last = position;
     }
 
-    Optional<String> finish() {
-        if (problem.isEmpty()
-                && columns.isPresent()
-                && !columns.get()
-                        .blocks()
-                        .get(columns.get().blocks().size() - 1)
-                        .last()
-                        .equals(last)) {
-            return Optional.of("the last column index block does not end at " + last);
+    /** Checks that the first item, and each item that follows the end of a block, starts a block. */
+    private void checkBlockStart(List<ColumnIndex.Block> blocks, Position position) {
+        if (hasItems && last.equals(blocks.get(blockIndex).last())) {
+            blockIndex++;
+            if (blockIndex == blocks.size() || !blocks.get(blockIndex).first().equals(position)) {
+                problem = Optional.of("no column index block starts at " + position);
+                blockIndex = Math.min(blockIndex, blocks.size() - 1);
+            }
+        } else if (!hasItems && !blocks.get(0).first().equals(position)) {
+            problem = Optional.of("the first column index block does not start at " + position);
         }
-        return problem;
+    }
+
+    /** Ends the partition, and returns the last problem found, or empty if there was none. */
+    Optional<String> finish() {
+        if (problem.isPresent() || columns.isEmpty()) {
+            return problem;
+        }
+        var blocks = columns.get().blocks();
+        var lastBlock = blocks.get(blocks.size() - 1);
+        return lastBlock.last().equals(last)
+                ? Optional.empty()
+                : Optional.of("the last column index block does not end at " + last);
     }
 }

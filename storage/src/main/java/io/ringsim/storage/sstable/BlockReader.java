@@ -2,6 +2,7 @@ package io.ringsim.storage.sstable;
 
 import io.ringsim.data.Bytes;
 import io.ringsim.data.Deletion;
+import io.ringsim.data.Position;
 import io.ringsim.data.RangeTombstoneMarker;
 import io.ringsim.data.Slice;
 import io.ringsim.data.Unfiltered;
@@ -14,8 +15,11 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * Incrementally reads the rows and markers of one partition block that fall within the given slices. Rows before a
- * slice are skipped after decoding only their clustering.
+ * Incrementally reads the items (rows and range tombstone markers) of one partition block that fall within the given
+ * slices. Rows before a slice are skipped after decoding only their clustering.
+ *
+ * <p>A range tombstone that crosses a bound of a slice is cut at that bound: the reader adds a marker there, so that
+ * each slice opens and closes its own tombstones.
  */
 final class BlockReader {
     /**
@@ -29,10 +33,13 @@ final class BlockReader {
     record Part(Slice slice, boolean begins, boolean ends) {}
 
     /** Selects all of a partition that consists of a single block. */
-    static final List<Part> WHOLE = List.of(new Part(Slice.ALL, true, true));
+    static final List<Part> WHOLE = List.of(new Part(Slice.ALL, /* begins= */ true, /* ends= */ true));
 
     /** The end offset of a block whose length is unknown, and which extends to the end-of-partition byte. */
     static final long TO_END_MARK = Long.MAX_VALUE;
+
+    /** The byte that ends a partition, where the length of another item would be. */
+    private static final int END_OF_PARTITION = 0;
 
     private final Comparator<Bytes> order;
     private final List<Part> parts;
@@ -40,18 +47,22 @@ final class BlockReader {
     private final long end;
 
     private long position;
-    private Deletion open;
-    private int current;
-    private boolean inside;
+    /** The range tombstone that is open at the position, or {@code LIVE}. */
+    private Deletion openDeletion;
+
+    private int partIndex;
+    /** Whether the position is past the start of the current part's slice. */
+    private boolean isInsideSlice;
+
     private boolean finished;
 
-    BlockReader(Comparator<Bytes> order, List<Part> parts, long position, long end, Deletion open) {
+    BlockReader(Comparator<Bytes> order, List<Part> parts, long position, long end, Deletion openDeletion) {
         this.order = order;
         this.parts = parts;
         this.position = position;
         this.end = end;
-        this.open = open;
-        this.inside = !parts.get(0).begins();
+        this.openDeletion = openDeletion;
+        this.isInsideSlice = !parts.get(0).begins();
     }
 
     boolean isFinished() {
@@ -65,11 +76,16 @@ final class BlockReader {
 
     /** Reads about {@code budget} more bytes, or up to the end of the slices or of the block. */
     void read(DataCursor cursor, long budget, Collection<Unfiltered> into) throws IOException {
-        long stop = budget > Long.MAX_VALUE - position ? Long.MAX_VALUE : position + budget;
+        boolean isBudgetUnlimited = budget > Long.MAX_VALUE - position;
+        long stop = isBudgetUnlimited ? Long.MAX_VALUE : position + budget;
         cursor.seek(position);
         while (!finished && position < stop) {
-            long length = position < end ? cursor.readVarint() : 0;
-            if (length == 0) {
+            if (position >= end) {
+                endBlock(into);
+                return;
+            }
+            long length = cursor.readVarint();
+            if (length == END_OF_PARTITION) {
                 endBlock(into);
                 return;
             }
@@ -86,17 +102,19 @@ final class BlockReader {
 
     private void readLargeRow(DataCursor cursor, long length, Collection<Unfiltered> into) throws IOException {
         var row = LargeRowReader.read(cursor, length);
-        if (inside || row.position().compareTo(parts.get(current).slice().from(), order) > 0) {
-            offer(row, true, into);
+        if (isInsideSlice || isAfterSliceStart(row.position())) {
+            offer(row, /* isRow= */ true, into);
         }
     }
 
     private void readItem(DataCursor cursor, long length, Collection<Unfiltered> into) throws IOException {
-        var item = cursor.take(length);
+        var item = cursor.readBytes(length);
         try {
             boolean isRow = RowCodec.isRow(item);
-            if (inside || reaches(item, isRow)) {
+            if (isInsideSlice || isAfterSliceStart(item, isRow)) {
                 offer(RowCodec.read(item), isRow, into);
+            } else {
+                skip(item, isRow);
             }
             if (item.hasRemaining()) {
                 throw new MalformedException("a row or marker has " + item.remaining() + " unexpected trailing bytes");
@@ -106,72 +124,86 @@ final class BlockReader {
         }
     }
 
+    /**
+     * Processes an item that lies after the start of the current slice. Leaves each slice that ends before the item,
+     * and adds the item to the output unless it lies in a gap between slices or after the last slice.
+     */
     private void offer(Unfiltered unfiltered, boolean isRow, Collection<Unfiltered> into) {
-        if (!inside) {
-            enter(into);
+        if (!isInsideSlice) {
+            enterSlice(into);
         }
-        var edge = parts.get(current).slice().to();
-        while (!(isRow && edge.isEdge()) && unfiltered.position().compareTo(edge, order) >= 0) {
-            leave(into);
+        while (isPastSlice(unfiltered, isRow)) {
+            leaveSlice(into);
             if (finished) {
                 return;
             }
-            var from = parts.get(current).slice().from();
-            if (unfiltered.position().compareTo(from, order) <= 0) {
-                pass(unfiltered);
+            if (!isAfterSliceStart(unfiltered.position())) {
+                trackDeletion(unfiltered);
                 return;
             }
-            enter(into);
-            edge = parts.get(current).slice().to();
+            enterSlice(into);
         }
-        if (unfiltered instanceof RangeTombstoneMarker marker) {
-            open = marker.after();
-        }
+        trackDeletion(unfiltered);
         into.add(unfiltered);
     }
 
-    /**
-     * Returns true if the item is after the start of the current slice. Otherwise skips the item, tracking any range
-     * tombstone that it opens or closes.
-     */
-    private boolean reaches(ByteBuffer item, boolean isRow) throws MalformedException {
-        var from = parts.get(current).slice().from();
-        if (isRow && from.isEdge()) {
-            return from.side() < 0;
+    private boolean isPastSlice(Unfiltered unfiltered, boolean isRow) {
+        var sliceEnd = currentSlice().to();
+        if (isRow && sliceEnd.isEdge()) {
+            return false; // No row lies past the end of the partition, so the comparison is not needed.
+        }
+        return unfiltered.position().compareTo(sliceEnd, order) >= 0;
+    }
+
+    private boolean isAfterSliceStart(Position itemPosition) {
+        return itemPosition.compareTo(currentSlice().from(), order) > 0;
+    }
+
+    /** Returns whether a serialized item lies after the start of the current slice. Does not consume the buffer. */
+    private boolean isAfterSliceStart(ByteBuffer item, boolean isRow) throws MalformedException {
+        var sliceStart = currentSlice().from();
+        if (isRow && sliceStart.isEdge()) {
+            // The slice starts before or after all rows, so the row's clustering need not be decoded.
+            return sliceStart.side() == Position.BOTTOM.side();
         }
         int start = item.position();
-        if (RowCodec.readPosition(item).compareTo(from, order) > 0) {
-            item.position(start);
-            return true;
-        }
+        var itemPosition = RowCodec.readPosition(item);
         item.position(start);
+        return isAfterSliceStart(itemPosition);
+    }
+
+    /** Consumes an item that lies before the current slice, and tracks the range tombstone that it opens or closes. */
+    private void skip(ByteBuffer item, boolean isRow) throws MalformedException {
         if (!isRow) {
-            pass(RowCodec.read(item));
+            trackDeletion(RowCodec.read(item));
         }
         item.position(item.limit());
-        return false;
     }
 
-    private void pass(Unfiltered unfiltered) {
+    private Slice currentSlice() {
+        return parts.get(partIndex).slice();
+    }
+
+    private void trackDeletion(Unfiltered unfiltered) {
         if (unfiltered instanceof RangeTombstoneMarker marker) {
-            open = marker.after();
+            openDeletion = marker.after();
         }
     }
 
-    private void enter(Collection<Unfiltered> into) {
-        inside = true;
-        if (!open.isLive()) {
-            into.add(new RangeTombstoneMarker(parts.get(current).slice().from(), Deletion.LIVE, open));
+    private void enterSlice(Collection<Unfiltered> into) {
+        isInsideSlice = true;
+        if (!openDeletion.isLive()) {
+            into.add(new RangeTombstoneMarker(currentSlice().from(), Deletion.LIVE, openDeletion));
         }
     }
 
-    private void leave(Collection<Unfiltered> into) {
-        if (!open.isLive() && parts.get(current).ends()) {
-            into.add(new RangeTombstoneMarker(parts.get(current).slice().to(), open, Deletion.LIVE));
+    private void leaveSlice(Collection<Unfiltered> into) {
+        if (!openDeletion.isLive() && parts.get(partIndex).ends()) {
+            into.add(new RangeTombstoneMarker(currentSlice().to(), openDeletion, Deletion.LIVE));
         }
-        inside = false;
-        current++;
-        finished = current == parts.size();
+        isInsideSlice = false;
+        partIndex++;
+        finished = partIndex == parts.size();
     }
 
     /**
@@ -180,14 +212,14 @@ final class BlockReader {
      */
     private void endBlock(Collection<Unfiltered> into) {
         while (!finished) {
-            if (!inside) {
-                enter(into);
+            if (!isInsideSlice) {
+                enterSlice(into);
             }
-            if (!parts.get(current).ends()) {
+            if (!parts.get(partIndex).ends()) {
                 finished = true;
                 return;
             }
-            leave(into);
+            leaveSlice(into);
         }
     }
 }

@@ -33,10 +33,12 @@ final class BloomFilter {
     private static final VarHandle LONGS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
     private static final int BLOCK_BYTES = 64;
     private static final int BLOCK_BITS = 8 * BLOCK_BYTES;
-    private static final int BIT_INDEX = 9;
-    private static final int PROBES_PER_MIX = Long.SIZE / BIT_INDEX;
-    private static final int MAX_BLOCKS = (SmallFile.LIMIT - 64) / BLOCK_BYTES;
-    private static final long GOLDEN = 0x9E3779B97F4A7C15L;
+    private static final int BITS_PER_PROBE = 9;
+    private static final int PROBES_PER_MIX = Long.SIZE / BITS_PER_PROBE;
+    /** The blocks that fit in the file, leaving the size of one block for its header and checksum. */
+    private static final int MAX_BLOCKS = (SmallFile.LIMIT - BLOCK_BYTES) / BLOCK_BYTES;
+
+    private static final long GOLDEN_RATIO = 0x9E3779B97F4A7C15L;
 
     private final int probes;
     private final int blocks;
@@ -54,41 +56,48 @@ final class BloomFilter {
      * @param keys the expected number of keys; more keys raise the false-positive rate
      * @param falsePositiveTarget the target false-positive probability, strictly between 0 and 1
      */
-    static BloomFilter sized(long keys, double falsePositiveTarget) {
+    static BloomFilter withCapacity(long keys, double falsePositiveTarget) {
         var sizing = BloomSizing.of(falsePositiveTarget);
-        long wanted = (long) Math.ceil(Math.max(1, keys) * sizing.bitsPerKey() / BLOCK_BITS);
-        int blocks = (int) Math.min(MAX_BLOCKS, Math.max(1, wanted));
+        long neededBlocks = (long) Math.ceil(Math.max(1, keys) * sizing.bitsPerKey() / BLOCK_BITS);
+        int blocks = (int) Math.min(MAX_BLOCKS, Math.max(1, neededBlocks));
         return new BloomFilter(sizing.probes(), new byte[blocks * BLOCK_BYTES]);
     }
 
     void add(Key key) {
         long hash = hash(key);
-        int block = block(hash);
+        int blockStart = blockOffset(hash);
         long probeBits = hash;
         for (int i = 0; i < probes; i++) {
-            probeBits = i % PROBES_PER_MIX == 0 ? mix(probeBits + GOLDEN) : probeBits >>> BIT_INDEX;
+            probeBits = i % PROBES_PER_MIX == 0 ? mix(probeBits + GOLDEN_RATIO) : probeBits >>> BITS_PER_PROBE;
             int bit = (int) probeBits & (BLOCK_BITS - 1);
-            int at = block + (bit >>> 6) * Long.BYTES;
-            LONGS.set(bits, at, (long) LONGS.get(bits, at) | 1L << bit);
+            int offset = wordOffset(blockStart, bit);
+            LONGS.set(bits, offset, (long) LONGS.get(bits, offset) | 1L << bit);
         }
     }
 
     /** Returns false only if the key was never added. */
     boolean mayContain(Key key) {
         long hash = hash(key);
-        int block = block(hash);
+        int blockStart = blockOffset(hash);
         long probeBits = hash;
         for (int i = 0; i < probes; i++) {
-            probeBits = i % PROBES_PER_MIX == 0 ? mix(probeBits + GOLDEN) : probeBits >>> BIT_INDEX;
+            probeBits = i % PROBES_PER_MIX == 0 ? mix(probeBits + GOLDEN_RATIO) : probeBits >>> BITS_PER_PROBE;
             int bit = (int) probeBits & (BLOCK_BITS - 1);
-            if (((long) LONGS.get(bits, block + (bit >>> 6) * Long.BYTES) & 1L << bit) == 0) {
+            long word = (long) LONGS.get(bits, wordOffset(blockStart, bit));
+            if ((word & (1L << bit)) == 0) {
                 return false;
             }
         }
         return true;
     }
 
-    private int block(long hash) {
+    /** Returns the byte offset of the 64-bit word that holds a bit of a block. */
+    private static int wordOffset(int blockStart, int bit) {
+        return blockStart + bit / Long.SIZE * Long.BYTES;
+    }
+
+    /** Returns the byte offset of the block that the hash selects. */
+    private int blockOffset(long hash) {
         return (int) (((hash >>> 32) * blocks) >>> 32) * BLOCK_BYTES;
     }
 
@@ -97,14 +106,14 @@ final class BloomFilter {
     }
 
     private static long hash(Bytes key) {
-        long hash = key.size() * GOLDEN;
-        int at = 0;
-        for (; at + Long.BYTES <= key.size(); at += Long.BYTES) {
-            hash = mix(hash ^ key.longAt(at));
+        long hash = key.size() * GOLDEN_RATIO;
+        int offset = 0;
+        for (; offset + Long.BYTES <= key.size(); offset += Long.BYTES) {
+            hash = mix(hash ^ key.longAt(offset));
         }
         long rest = 0;
-        for (; at < key.size(); at++) {
-            rest = rest << Byte.SIZE | (key.at(at) & 0xFF);
+        for (; offset < key.size(); offset++) {
+            rest = rest << Byte.SIZE | (key.at(offset) & 0xFF);
         }
         return mix(hash ^ rest);
     }
@@ -131,10 +140,9 @@ final class BloomFilter {
         }
         int probes = body.getInt();
         int blocks = body.getInt();
-        if (probes < 1
-                || probes > BloomSizing.MAX_PROBES
-                || blocks < 1
-                || (long) blocks * BLOCK_BYTES != body.remaining()) {
+        boolean hasValidProbes = probes >= 1 && probes <= BloomSizing.MAX_PROBES;
+        boolean hasValidBlocks = blocks >= 1 && (long) blocks * BLOCK_BYTES == body.remaining();
+        if (!hasValidProbes || !hasValidBlocks) {
             throw Header.corrupt(
                     path,
                     Header.BYTES,

@@ -9,9 +9,9 @@ import java.nio.ByteBuffer;
  * in order.
  */
 final class ByteRangeFilter {
-    private final ContentSink to;
-    private long before;
-    private long left;
+    private final ContentSink sink;
+    private long bytesToSkip;
+    private long bytesToForward;
 
     /**
      * Creates a filter for {@code count} bytes.
@@ -19,52 +19,52 @@ final class ByteRangeFilter {
      * @param offset the start of the range, relative to the first piece offered
      * @param length the total length of all pieces
      */
-    ByteRangeFilter(long offset, long count, long length, ContentSink to) {
+    ByteRangeFilter(long offset, long count, long length, ContentSink sink) {
         if (offset < 0 || count < 0 || offset > length - count) {
             throw new IndexOutOfBoundsException(offset + "+" + count + " is not within " + length + " bytes");
         }
-        this.before = offset;
-        this.left = count;
-        this.to = to;
+        this.bytesToSkip = offset;
+        this.bytesToForward = count;
+        this.sink = sink;
     }
 
     /** Returns true if the whole range has been forwarded. */
     boolean isComplete() {
-        return left == 0;
+        return bytesToForward == 0;
     }
 
     /** Skips a piece that lies outside the range and returns true. Returns false if the piece overlaps the range. */
-    boolean skip(long length) {
-        if (!isComplete() && before < length) {
+    boolean trySkip(long length) {
+        if (!isComplete() && bytesToSkip < length) {
             return false;
         }
-        before -= Math.min(before, length);
+        bytesToSkip -= Math.min(bytesToSkip, length);
         return true;
     }
 
-    void pass(ByteBuffer piece) throws IOException {
-        if (!skip(piece.remaining())) {
-            int partLength = (int) Math.min(piece.remaining() - before, left);
-            var part = piece.slice(piece.position() + (int) before, partLength);
+    void forward(ByteBuffer piece) throws IOException {
+        if (!trySkip(piece.remaining())) {
+            int partLength = (int) Math.min(piece.remaining() - bytesToSkip, bytesToForward);
+            var part = piece.slice(piece.position() + (int) bytesToSkip, partLength);
             advance(partLength);
-            to.write(part);
+            sink.write(part);
         }
     }
 
-    void pass(DiskFile file, long position, long length) throws IOException {
-        if (!skip(length)) {
-            long from = position + before;
-            long partLength = Math.min(length - before, left);
+    void forward(DiskFile file, long position, long length) throws IOException {
+        if (!trySkip(length)) {
+            long from = position + bytesToSkip;
+            long partLength = Math.min(length - bytesToSkip, bytesToForward);
             advance(partLength);
             if (file.size() < from + partLength) {
                 throw Header.corrupt(file.path(), file.size(), "the file ends before offset " + (from + partLength));
             }
-            to.write(file, from, partLength);
+            sink.write(file, from, partLength);
         }
     }
 
-    private void advance(long passed) {
-        before = 0;
-        left -= passed;
+    private void advance(long forwardedBytes) {
+        bytesToSkip = 0;
+        bytesToForward -= forwardedBytes;
     }
 }

@@ -14,18 +14,18 @@ final class ChunkFile {
     private final int chunkLength;
     private final int bufferSize;
     private final Compressor compressor;
-    private final CRC32C chunkCheck = new CRC32C();
+    private final CRC32C chunkChecksum = new CRC32C();
     private final CRC32 digest = new CRC32();
 
     private ByteBuffer output;
 
     /** The number of bytes written from {@code output} to the file so far. */
-    private long written;
+    private long writtenBytes;
 
     private int writes;
 
-    private int[] lengths = new int[16];
-    private int chunks;
+    private int[] storedLengths = new int[16];
+    private int chunkCount;
 
     ChunkFile(TrickleFsyncFile file, DataHeader header, boolean portable, int bufferSize) throws IOException {
         this.bufferSize = bufferSize;
@@ -42,26 +42,26 @@ final class ChunkFile {
      */
     void write(ByteBuffer plain) throws IOException {
         int end = plain.limit();
-        for (int at = 0; at < end; at += chunkLength) {
-            writeChunk(plain.array(), plain.arrayOffset() + at, Math.min(chunkLength, end - at));
+        for (int offset = 0; offset < end; offset += chunkLength) {
+            writeChunk(plain.array(), plain.arrayOffset() + offset, Math.min(chunkLength, end - offset));
         }
     }
 
-    private void writeChunk(byte[] plain, int at, int length) throws IOException {
+    private void writeChunk(byte[] plain, int offset, int length) throws IOException {
         makeRoom(compressor.maxCompressedLength(length) + ChunkTable.CHECK_BYTES);
         int start = output.position();
-        int stored = compressor.compress(plain, at, length, output.array(), start);
-        if (stored >= length) {
-            System.arraycopy(plain, at, output.array(), start, length);
-            stored = length;
+        int storedLength = compressor.compress(plain, offset, length, output.array(), start);
+        if (storedLength >= length) {
+            System.arraycopy(plain, offset, output.array(), start, length);
+            storedLength = length;
         }
-        chunkCheck.reset();
-        chunkCheck.update(output.array(), start, stored);
-        output.position(start + stored).putInt((int) chunkCheck.getValue());
-        if (chunks == lengths.length) {
-            lengths = Arrays.copyOf(lengths, 2 * chunks);
+        chunkChecksum.reset();
+        chunkChecksum.update(output.array(), start, storedLength);
+        output.position(start + storedLength).putInt((int) chunkChecksum.getValue());
+        if (chunkCount == storedLengths.length) {
+            storedLengths = Arrays.copyOf(storedLengths, 2 * chunkCount);
         }
-        lengths[chunks++] = stored;
+        storedLengths[chunkCount++] = storedLength;
     }
 
     private void makeRoom(int bytes) throws IOException {
@@ -69,28 +69,28 @@ final class ChunkFile {
             return;
         }
         if (output.position() + bytes > bufferSize) {
-            write();
+            flush();
         }
         if (output.remaining() < bytes) {
-            int larger = Math.max((int) Math.min(bufferSize, 4L * output.capacity()), output.position() + bytes);
-            output = ByteBuffer.allocate(larger).put(output.flip());
+            int capacity = Math.max((int) Math.min(bufferSize, 4L * output.capacity()), output.position() + bytes);
+            output = ByteBuffer.allocate(capacity).put(output.flip());
         }
     }
 
-    private void write() throws IOException {
+    private void flush() throws IOException {
         digest.update(output.array(), 0, output.position());
         output.flip();
         int length = output.remaining();
-        file.write(output, written);
-        written += length;
+        file.write(output, writtenBytes);
+        writtenBytes += length;
         writes++;
         output.clear();
     }
 
     /** Writes the buffered output, and returns the length of the file. */
     long finish() throws IOException {
-        write();
-        return written;
+        flush();
+        return writtenBytes;
     }
 
     /** Returns the number of writes to the file so far, which depends on the buffer size. */
@@ -104,7 +104,7 @@ final class ChunkFile {
     }
 
     /** Returns the body of the compression info component, for an uncompressed data length of {@code length} bytes. */
-    ByteBuffer table(long length) {
-        return ChunkTable.write(length, lengths, chunks);
+    ByteBuffer serializeChunkTable(long length) {
+        return ChunkTable.write(length, storedLengths, chunkCount);
     }
 }

@@ -17,10 +17,10 @@ final class ChunkReceiver {
         /**
          * Returns the stored length of the next chunk, excluding its checksum, or 0 if no chunk is expected at present.
          */
-        int next();
+        int nextStoredLength();
 
         /** Advances past the next chunk, which has been received and verified. */
-        void arrived();
+        void advance();
     }
 
     /** The preferred write alignment. Aligned writes let the page cache use large pages, which is cheaper. */
@@ -29,9 +29,9 @@ final class ChunkReceiver {
     private final TrickleFsyncFile data;
     private final Expected expected;
     private final CRC32 digest = new CRC32();
-    private final CRC32C check = new CRC32C();
-    private long written;
-    private long chunks;
+    private final CRC32C checksum = new CRC32C();
+    private long verifiedBytes;
+    private long verifiedChunkCount;
 
     /** The received prefix of an incomplete chunk. */
     private ByteBuffer partial = ByteBuffer.allocate(1 << 10);
@@ -42,7 +42,7 @@ final class ChunkReceiver {
     }
 
     /** Returns the number of bytes received of the incomplete chunk. */
-    int pending() {
+    int pendingBytes() {
         return partial.position();
     }
 
@@ -52,8 +52,8 @@ final class ChunkReceiver {
     }
 
     /** Returns the number of verified bytes. */
-    long written() {
-        return written;
+    long verifiedBytes() {
+        return verifiedBytes;
     }
 
     /** Returns the CRC-32 of the verified bytes. */
@@ -63,12 +63,12 @@ final class ChunkReceiver {
 
     /** Writes bytes that have already been verified. */
     void write(ByteBuffer bytes) throws IOException {
-        data.write(bytes.duplicate(), written);
-        count(bytes);
+        data.write(bytes.duplicate(), verifiedBytes);
+        recordVerified(bytes);
     }
 
-    private void count(ByteBuffer verified) {
-        written += verified.remaining();
+    private void recordVerified(ByteBuffer verified) {
+        verifiedBytes += verified.remaining();
         digest.update(verified);
     }
 
@@ -78,48 +78,85 @@ final class ChunkReceiver {
      *
      * @throws CorruptFileException if a checksum does not match; the earlier chunks remain valid
      */
-    void take(ByteBuffer content) throws IOException {
-        var taken = content.duplicate();
-        long at = position();
-        boolean valid = check(content);
-        data.write(taken.limit(content.position()), at);
+    void consume(ByteBuffer content) throws IOException {
+        var consumed = content.duplicate();
+        long fileOffset = position();
+        boolean valid = verifyChunks(content);
+        data.write(consumed.limit(content.position()), fileOffset);
         if (!valid) {
             throw corrupt();
         }
     }
 
-    /** Verifies chunks until the expected chunks or the buffer end. Returns false at the first corrupt chunk. */
-    private boolean check(ByteBuffer content) {
-        int from = content.position();
-        for (int next = expected.next(); next > 0 && content.hasRemaining(); next = expected.next()) {
-            int length = next + ChunkTable.CHECK_BYTES;
-            if (partial.position() > 0 || content.remaining() < length) {
-                count(content.slice(from, content.position() - from));
-                join(content, length);
-                from = content.position();
-                if (partial.position() < length) {
-                    return true;
-                }
-                if (!checksumMatches(partial.slice(0, length), next)) {
-                    return false;
-                }
-                count(partial.flip());
-                partial.clear();
-            } else if (checksumMatches(content.slice(content.position(), length), next)) {
-                content.position(content.position() + length);
-            } else {
-                count(content.slice(from, content.position() - from));
+    /**
+     * Consumes and verifies chunks until no more are expected or the buffer is exhausted. Returns false at the first
+     * corrupt chunk.
+     */
+    private boolean verifyChunks(ByteBuffer content) {
+        while (expected.nextStoredLength() > 0 && content.hasRemaining()) {
+            boolean valid = startsWithWholeChunk(content) ? verifyWholeChunks(content) : collectSplitChunk(content);
+            if (!valid) {
                 return false;
             }
-            expected.arrived();
-            chunks++;
         }
-        count(content.slice(from, content.position() - from));
         return true;
     }
 
-    /** Appends bytes to the incomplete chunk. */
-    private void join(ByteBuffer content, int length) {
+    /** Returns whether a chunk is expected, and the buffer contains that chunk from its first byte to its checksum. */
+    private boolean startsWithWholeChunk(ByteBuffer content) {
+        int storedLength = expected.nextStoredLength();
+        return storedLength > 0
+                && partial.position() == 0
+                && content.remaining() >= storedLength + ChunkTable.CHECK_BYTES;
+    }
+
+    /**
+     * Consumes the whole chunks at the start of the buffer, verifies them in place, and adds the valid ones to the digest
+     * in one call. Returns false at the first corrupt chunk, which is not consumed.
+     */
+    private boolean verifyWholeChunks(ByteBuffer content) {
+        int start = content.position();
+        boolean valid = true;
+        while (valid && startsWithWholeChunk(content)) {
+            int storedLength = expected.nextStoredLength();
+            int length = storedLength + ChunkTable.CHECK_BYTES;
+            valid = checksumMatches(content.slice(content.position(), length), storedLength);
+            if (valid) {
+                content.position(content.position() + length);
+                advanceToNextChunk();
+            }
+        }
+        recordVerified(content.slice(start, content.position() - start));
+        return valid;
+    }
+
+    /**
+     * Collects the next part of a chunk that spans several buffers in {@link #partial}, and verifies the chunk once it is
+     * complete. Returns false if the chunk is complete and corrupt.
+     */
+    private boolean collectSplitChunk(ByteBuffer content) {
+        int storedLength = expected.nextStoredLength();
+        int length = storedLength + ChunkTable.CHECK_BYTES;
+        appendToPartial(content, length);
+        if (partial.position() < length) {
+            return true;
+        }
+        if (!checksumMatches(partial.slice(0, length), storedLength)) {
+            return false;
+        }
+        recordVerified(partial.flip());
+        partial.clear();
+        advanceToNextChunk();
+        return true;
+    }
+
+    private void advanceToNextChunk() {
+        expected.advance();
+        verifiedChunkCount++;
+    }
+
+    /** Moves bytes from the buffer to the incomplete chunk, until that chunk has the given length with its checksum. */
+    private void appendToPartial(ByteBuffer content, int length) {
         int partLength = Math.min(length - partial.position(), content.remaining());
         if (partial.remaining() < partLength) {
             int capacity = Math.min(length, Math.max(partial.position() + partLength, 2 * partial.capacity()));
@@ -131,7 +168,7 @@ final class ChunkReceiver {
 
     /** Returns the file offset of the next byte. */
     private long position() {
-        return written + partial.position();
+        return verifiedBytes + partial.position();
     }
 
     /**
@@ -142,16 +179,16 @@ final class ChunkReceiver {
     }
 
     private boolean checksumMatches(ByteBuffer chunk, int length) {
-        check.reset();
-        check.update(chunk.slice(0, length));
-        return (int) check.getValue() == chunk.getInt(length);
+        checksum.reset();
+        checksum.update(chunk.slice(0, length));
+        return (int) checksum.getValue() == chunk.getInt(length);
     }
 
     private CorruptFileException corrupt() {
         return new CorruptFileException(
                 data.path(),
-                written,
-                "received corrupt data: the checksum of chunk " + chunks + " does not match",
+                verifiedBytes,
+                "received corrupt data: the checksum of chunk " + verifiedChunkCount + " does not match",
                 ContentReceiver.REMEDY);
     }
 }

@@ -44,32 +44,33 @@ final class ChunkTable {
             throw Header.corrupt(
                     path, Header.BYTES, "too many chunks: " + dataLength + " bytes in chunks of " + chunkLength);
         }
-        return new ChunkTable(dataLength, chunkLength, count(dataLength, chunkLength), new long[0], new long[0]);
+        return new ChunkTable(dataLength, chunkLength, chunkCount(dataLength, chunkLength), new long[0], new long[0]);
     }
 
-    private static int count(long dataLength, int chunkLength) {
+    private static int chunkCount(long dataLength, int chunkLength) {
         return Math.toIntExact((dataLength + chunkLength - 1) / chunkLength);
     }
 
-    static ByteBuffer write(long dataLength, int[] lengths, int chunks) {
+    /** Serializes a table in which all chunks but the last have the same uncompressed length. */
+    static ByteBuffer write(long dataLength, int[] storedLengths, int chunks) {
         int size = Varint.size(dataLength) + Varint.size(chunks);
         for (int i = 0; i < chunks; i++) {
-            size += Varint.size(lengths[i]);
+            size += Varint.size(storedLengths[i]);
         }
         var body = ByteBuffer.allocate(size);
         Varint.put(body, dataLength);
         Varint.put(body, chunks);
         for (int i = 0; i < chunks; i++) {
-            Varint.put(body, lengths[i]);
+            Varint.put(body, storedLengths[i]);
         }
         return body.flip();
     }
 
     /** Serializes a table of variable-length chunks. */
-    static ByteBuffer write(long dataLength, int[] plainLengths, int[] lengths, int chunks) {
+    static ByteBuffer write(long dataLength, int[] plainLengths, int[] storedLengths, int chunks) {
         int size = 1 + Varint.size(dataLength) + Varint.size(chunks);
         for (int i = 0; i < chunks; i++) {
-            size += Varint.size(plainLengths[i]) + Varint.size(lengths[i]);
+            size += Varint.size(plainLengths[i]) + Varint.size(storedLengths[i]);
         }
         var body = ByteBuffer.allocate(size);
         Varint.put(body, 0);
@@ -77,7 +78,7 @@ final class ChunkTable {
         Varint.put(body, chunks);
         for (int i = 0; i < chunks; i++) {
             Varint.put(body, plainLengths[i]);
-            Varint.put(body, lengths[i]);
+            Varint.put(body, storedLengths[i]);
         }
         return body.flip();
     }
@@ -97,7 +98,8 @@ final class ChunkTable {
             starts[i + 1] = starts[i] + plain;
             offsets[i + 1] = offsets[i] + stored + CHECK_BYTES;
         }
-        if (chunks == 0 || starts[chunks] != dataLength || body.hasRemaining()) {
+        boolean coversData = chunks > 0 && starts[chunks] == dataLength;
+        if (!coversData || body.hasRemaining()) {
             throw new MalformedException("the chunk lengths do not match the data length of " + dataLength + " bytes");
         }
         return new ChunkTable(dataLength, chunkLength, chunks, offsets, starts);
@@ -110,15 +112,17 @@ final class ChunkTable {
                 return readIrregular(body, chunkLength);
             }
             int chunks = Varint.getInt(body, body.remaining());
-            if (dataLength < 1 || dataLength / chunkLength > chunks || count(dataLength, chunkLength) != chunks) {
+            // The first test keeps a corrupt length from overflowing the chunk count.
+            boolean isLengthPlausible = dataLength >= 1 && dataLength / chunkLength <= chunks;
+            if (!isLengthPlausible || chunkCount(dataLength, chunkLength) != chunks) {
                 throw new MalformedException(
                         dataLength + " bytes of data do not match " + chunks + " chunks of " + chunkLength);
             }
             var offsets = new long[chunks + 1];
             offsets[0] = DataHeader.BYTES;
             for (int i = 0; i < chunks; i++) {
-                offsets[i + 1] =
-                        offsets[i] + Varint.getInt(body, plainLength(i, chunks, dataLength, chunkLength)) + CHECK_BYTES;
+                int storedLength = Varint.getInt(body, plainLength(i, chunks, dataLength, chunkLength));
+                offsets[i + 1] = offsets[i] + storedLength + CHECK_BYTES;
             }
             if (body.hasRemaining()) {
                 throw new MalformedException("found " + body.remaining() + " unexpected bytes after the last chunk");
@@ -158,8 +162,8 @@ final class ChunkTable {
         if (offsets.length > 0) {
             return offsets[chunk];
         }
-        long before = Math.min(dataLength, (long) chunk * chunkLength);
-        return DataHeader.BYTES + before + (long) chunk * CHECK_BYTES;
+        long dataBefore = Math.min(dataLength, (long) chunk * chunkLength);
+        return DataHeader.BYTES + dataBefore + (long) chunk * CHECK_BYTES;
     }
 
     /**

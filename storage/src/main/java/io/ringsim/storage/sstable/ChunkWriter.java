@@ -12,12 +12,12 @@ import java.nio.ByteBuffer;
  * which compresses them in the background.
  */
 final class ChunkWriter implements RowCodec.Output {
-    private static final int PLAIN_BYTES = 128 << 10;
-    private static final int FIRST_BYTES = 2 << 10;
+    private static final int FULL_BUFFER_BYTES = 128 << 10;
+    private static final int INITIAL_BUFFER_BYTES = 2 << 10;
 
     private final DataHeader header;
     private final ChunkFile file;
-    private final BufferPipeline chunks;
+    private final BufferPipeline pipeline;
 
     /** The size to which the buffer grows before it is submitted. It starts small, because many SSTables are small. */
     private final int fullSize;
@@ -31,9 +31,9 @@ final class ChunkWriter implements RowCodec.Output {
     ChunkWriter(TrickleFsyncFile file, DataHeader header, SSTableWriter.Options options) throws IOException {
         this.header = header;
         this.file = new ChunkFile(file, header, options.portable(), options.dataBuffer());
-        this.chunks = new BufferPipeline(options.writeBehind(), this.file::write);
-        this.fullSize = Math.max(PLAIN_BYTES, 2 * header.chunkLength());
-        this.plain = ByteBuffer.allocate(FIRST_BYTES);
+        this.pipeline = new BufferPipeline(options.writeBehind(), this.file::write);
+        this.fullSize = Math.max(FULL_BUFFER_BYTES, 2 * header.chunkLength());
+        this.plain = ByteBuffer.allocate(INITIAL_BUFFER_BYTES);
     }
 
     /** Returns the number of uncompressed bytes written so far. */
@@ -59,28 +59,28 @@ final class ChunkWriter implements RowCodec.Output {
 
     /** Submits all whole chunks, and moves the remaining bytes to the start of a new buffer. */
     private void submitWholeChunks() throws IOException {
-        int whole = plain.position() / header.chunkLength() * header.chunkLength();
-        if (whole == 0) {
+        int wholeChunkBytes = plain.position() / header.chunkLength() * header.chunkLength();
+        if (wholeChunkBytes == 0) {
             return;
         }
-        var rest = plain.duplicate().flip().position(whole);
-        submitted += whole;
-        chunks.submit(plain.flip().limit(whole));
-        plain = chunks.empty(Math.max(fullSize, rest.capacity())).put(rest);
+        var rest = plain.duplicate().flip().position(wholeChunkBytes);
+        submitted += wholeChunkBytes;
+        pipeline.submit(plain.flip().limit(wholeChunkBytes));
+        plain = pipeline.acquireBuffer(Math.max(fullSize, rest.capacity())).put(rest);
     }
 
     /** Compresses and writes the remaining bytes, and returns the length of the file. */
     long finish() throws IOException {
         submitted += plain.position();
-        chunks.submit(plain.flip());
-        chunks.finish();
+        pipeline.submit(plain.flip());
+        pipeline.finish();
         plain = ByteBuffer.allocate(0);
         return file.finish();
     }
 
     /** Stops all background writes to the file. */
     void abandon() {
-        chunks.abandon();
+        pipeline.abandon();
     }
 
     boolean isCompressed() {
@@ -98,7 +98,7 @@ final class ChunkWriter implements RowCodec.Output {
     }
 
     /** Returns the body of the compression info component. */
-    ByteBuffer table() {
-        return file.table(submitted);
+    ByteBuffer serializeChunkTable() {
+        return file.serializeChunkTable(submitted);
     }
 }

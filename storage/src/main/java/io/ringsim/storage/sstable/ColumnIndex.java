@@ -34,6 +34,9 @@ record ColumnIndex(int headerLength, Deletion deletion, boolean hasStatic, List<
     private static final int DELETED = 1;
     private static final int STATIC = 2;
 
+    /** An upper bound on the serialized size of the index header, and of a block without its clusterings. */
+    private static final int MAX_FIXED_BYTES = 64;
+
     /**
      * A run of consecutive rows and markers.
      *
@@ -55,7 +58,7 @@ record ColumnIndex(int headerLength, Deletion deletion, boolean hasStatic, List<
      * Returns the index of the first block that may contain items at or after the start of the slice, or the number of
      * blocks if there is none.
      */
-    int firstOf(Slice slice, Comparator<Bytes> order) {
+    int firstBlockOf(Slice slice, Comparator<Bytes> order) {
         int low = 0;
         int high = blocks.size();
         while (low < high) {
@@ -72,7 +75,7 @@ record ColumnIndex(int headerLength, Deletion deletion, boolean hasStatic, List<
     /**
      * Returns the index of the last block that starts at or before the end of the slice, but at least {@code first}.
      */
-    int lastOf(Slice slice, int first, Comparator<Bytes> order) {
+    int lastBlockOf(Slice slice, int first, Comparator<Bytes> order) {
         int low = first;
         int high = blocks.size() - 1;
         while (low < high) {
@@ -87,9 +90,9 @@ record ColumnIndex(int headerLength, Deletion deletion, boolean hasStatic, List<
     }
 
     ByteBuffer write() {
-        int size = 64;
+        int size = MAX_FIXED_BYTES;
         for (var block : blocks) {
-            size += 64
+            size += MAX_FIXED_BYTES
                     + block.first().clustering().size()
                     + block.last().clustering().size();
         }
@@ -125,8 +128,8 @@ record ColumnIndex(int headerLength, Deletion deletion, boolean hasStatic, List<
         var blocks = new ArrayList<Block>(count);
         long offset = headerLength;
         for (int i = 0; i < count; i++) {
-            var first = RowCodec.readEnd(from);
-            var last = RowCodec.readEnd(from);
+            var first = RowCodec.readSliceBound(from);
+            var last = RowCodec.readSliceBound(from);
             long width = Varint.get(from);
             var open = Varint.getInt(from, 1) == 0 ? Deletion.LIVE : RowCodec.readDeletion(from);
             if (width <= 0 || width > partitionSize - offset) {
@@ -136,7 +139,8 @@ record ColumnIndex(int headerLength, Deletion deletion, boolean hasStatic, List<
             blocks.add(new Block(first, last, offset, width, open));
             offset += width;
         }
-        if (count == 0 || offset != partitionSize - 1 || from.hasRemaining()) {
+        boolean coversPartition = count > 0 && offset == partitionSize - 1;
+        if (!coversPartition || from.hasRemaining()) {
             throw new MalformedException(
                     "the blocks of a partition of " + partitionSize + " bytes end at offset " + offset);
         }

@@ -42,13 +42,13 @@ public enum Component {
         return (byte) letter;
     }
 
-    static Optional<Component> named(String suffix) {
+    static Optional<Component> fromSuffix(String suffix) {
         return Arrays.stream(values())
                 .filter(component -> component.suffix.equals(suffix))
                 .findFirst();
     }
 
-    static Optional<Component> lettered(int letter) {
+    static Optional<Component> fromLetter(int letter) {
         return Arrays.stream(values())
                 .filter(component -> component.letter == letter)
                 .findFirst();

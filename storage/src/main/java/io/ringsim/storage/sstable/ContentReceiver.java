@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Builds an SSTable from the byte stream of a {@link ContentSource}, and verifies the bytes as they arrive. After
- * corruption or a lost connection, the transfer can resume at the {@link #verified} offset. For use by one thread at a
+ * corruption or a lost connection, the transfer can resume at the {@link #verifiedBytes} offset. For use by one thread at a
  * time.
  */
 public final class ContentReceiver implements Closeable {
@@ -22,13 +22,15 @@ public final class ContentReceiver implements Closeable {
     /** The output files, table and partitioner of the SSTable being received. */
     record ReceiveContext(NewComponents components, TableMetadata table, Partitioner partitioner) {}
 
-    /** Null if the bytes are discarded. */
+    /** The destination of the SSTable, or null if this receiver is {@linkplain #discarding discarding} the bytes. */
     private final @Nullable ReceiveContext context;
 
     private final String name;
     private final FrameReader frame = new FrameReader();
-    private Optional<SSTableStreamDecoder> content = Optional.empty();
-    private long received;
+    /** Empty until the first frame, which determines the format, has arrived. */
+    private Optional<SSTableStreamDecoder> decoder = Optional.empty();
+
+    private long receivedBytes;
     private boolean closed;
 
     private ContentReceiver(@Nullable ReceiveContext context, String name) {
@@ -55,13 +57,13 @@ public final class ContentReceiver implements Closeable {
     }
 
     /** Returns the number of bytes received. */
-    public synchronized long received() {
-        return received;
+    public synchronized long receivedBytes() {
+        return receivedBytes;
     }
 
     /** Returns the number of bytes received and verified. A transfer can resume at this offset. */
-    public synchronized long verified() {
-        return received - (content.isPresent() ? content.get().unverifiedBytes() : frame.pending());
+    public synchronized long verifiedBytes() {
+        return receivedBytes - (decoder.isPresent() ? decoder.get().unverifiedBytes() : frame.pendingBytes());
     }
 
     /**
@@ -69,15 +71,15 @@ public final class ContentReceiver implements Closeable {
      * accepted.
      */
     public synchronized int preferredReadSize() {
-        return content.isPresent() ? content.get().preferredReadSize() : Integer.MAX_VALUE;
+        return decoder.isPresent() ? decoder.get().preferredReadSize() : Integer.MAX_VALUE;
     }
 
     /** Discards the unverified bytes, and returns the offset at which the transfer must resume. */
     public synchronized long rewind() {
-        received = verified();
+        receivedBytes = verifiedBytes();
         frame.discardPartial();
-        content.ifPresent(SSTableStreamDecoder::discardUnverified);
-        return received;
+        decoder.ifPresent(SSTableStreamDecoder::discardUnverified);
+        return receivedBytes;
     }
 
     /**
@@ -87,26 +89,27 @@ public final class ContentReceiver implements Closeable {
      */
     public synchronized void append(ByteBuffer bytes) throws IOException {
         checkOpen();
-        int before = bytes.remaining();
+        int offeredBytes = bytes.remaining();
         try {
             if (context == null) {
                 bytes.position(bytes.limit());
-            } else if (content.isEmpty() && frame.take(bytes)) {
-                content = Optional.of(begin(context, frame.body()));
+            } else if (decoder.isEmpty() && frame.consume(bytes)) {
+                decoder = Optional.of(createDecoder(context, frame.takeBody()));
             }
-            if (content.isPresent()) {
-                content.get().take(bytes);
+            if (decoder.isPresent()) {
+                decoder.get().consume(bytes);
             }
         } catch (MalformedException | IllegalArgumentException cause) {
             throw corrupt(String.valueOf(cause.getMessage()), cause);
         } finally {
-            received += before - bytes.remaining();
+            receivedBytes += offeredBytes - bytes.remaining();
         }
     }
 
-    private SSTableStreamDecoder begin(ReceiveContext context, ByteBuffer body) throws IOException, MalformedException {
-        boolean entire = body.remaining() >= Integer.BYTES && body.getInt(0) == EntireFormat.MAGIC;
-        if (entire) {
+    private SSTableStreamDecoder createDecoder(ReceiveContext context, ByteBuffer body)
+            throws IOException, MalformedException {
+        boolean isEntireSSTable = body.remaining() >= Integer.BYTES && body.getInt(0) == EntireFormat.MAGIC;
+        if (isEntireSSTable) {
             var statistics = EntireFormat.read(body);
             statistics.check(context.table(), context.partitioner(), name);
             return new EntireSSTableReceiver(context, statistics);
@@ -123,7 +126,7 @@ public final class ContentReceiver implements Closeable {
     }
 
     private CorruptFileException corrupt(String problem) {
-        return new CorruptFileException(name, received, "received corrupt data: " + problem, REMEDY);
+        return new CorruptFileException(name, receivedBytes, "received corrupt data: " + problem, REMEDY);
     }
 
     private CorruptFileException corrupt(String problem, Throwable cause) {
@@ -139,12 +142,12 @@ public final class ContentReceiver implements Closeable {
      */
     public synchronized SSTableReader finish() throws IOException {
         checkOpen();
-        if (content.isEmpty() || !content.get().isComplete()) {
+        if (decoder.isEmpty() || !decoder.get().isComplete()) {
             throw corrupt("the stream ended early");
         }
-        var finished = content.get().finish();
+        var sstable = decoder.get().finish();
         closed = true;
-        return finished;
+        return sstable;
     }
 
     /** Aborts the transfer and deletes its files. Does nothing after a successful {@link #finish}. */
@@ -154,7 +157,7 @@ public final class ContentReceiver implements Closeable {
             return;
         }
         closed = true;
-        content.ifPresent(SSTableStreamDecoder::abandon);
+        decoder.ifPresent(SSTableStreamDecoder::abandon);
         if (context != null) {
             context.components().delete();
         }

@@ -9,7 +9,10 @@ import java.nio.ByteBuffer;
  * buffers.
  */
 final class DataCursor {
-    private static final ByteBuffer NOTHING = ByteBuffer.allocate(0);
+    private static final ByteBuffer EMPTY = ByteBuffer.allocate(0);
+
+    /** The largest array that every JVM can allocate. */
+    private static final int MAX_ARRAY_LENGTH = Integer.MAX_VALUE - 8;
 
     private final DataFile file;
     private final ReadBuffers buffers;
@@ -18,7 +21,7 @@ final class DataCursor {
     private long position;
 
     /** The most recently read chunk, which may no longer contain the position. */
-    private ByteBuffer chunk = NOTHING;
+    private ByteBuffer chunk = EMPTY;
 
     private long chunkStart;
 
@@ -30,10 +33,10 @@ final class DataCursor {
     }
 
     /** Returns a cursor at the given position that has its own buffers. */
-    DataCursor fork(long at) {
-        var other = new DataCursor(file, new ReadBuffers());
-        other.seek(at);
-        return other;
+    DataCursor fork(long offset) {
+        var fork = new DataCursor(file, new ReadBuffers());
+        fork.seek(offset);
+        return fork;
     }
 
     long position() {
@@ -45,25 +48,25 @@ final class DataCursor {
     }
 
     /** Loads the chunk that contains the position, and returns the offset within that chunk. */
-    private int enter() throws IOException {
-        long within = position - chunkStart;
-        if (within >= 0 && within < chunk.capacity()) {
-            return (int) within;
+    private int loadChunk() throws IOException {
+        long offsetInChunk = position - chunkStart;
+        if (offsetInChunk >= 0 && offsetInChunk < chunk.capacity()) {
+            return (int) offsetInChunk;
         }
         if (position < 0 || position >= end) {
             throw corrupt("read beyond the end of the data (" + end + " bytes)");
         }
         int index = table.chunkAt(position);
-        chunk = NOTHING;
-        chunk = file.chunk(index, buffers);
+        chunk = EMPTY; // A failed read may have overwritten the buffer of the previous chunk.
+        chunk = file.readChunk(index, buffers);
         chunkStart = table.start(index);
         return (int) (position - chunkStart);
     }
 
     int readByte() throws IOException {
-        int at = enter();
+        int offset = loadChunk();
         position++;
-        return chunk.clear().get(at) & 0xFF;
+        return chunk.clear().get(offset) & 0xFF;
     }
 
     /** Reads a non-negative number in the encoding of {@link io.ringsim.network.wire.Varint}. */
@@ -85,40 +88,44 @@ final class DataCursor {
     }
 
     /** Returns the next {@code length} bytes. The buffer is valid only until the next read. */
-    ByteBuffer take(long length) throws IOException {
-        if (length < 0 || length > end - position || length > Integer.MAX_VALUE - 8) {
+    ByteBuffer readBytes(long length) throws IOException {
+        if (!hasRemaining(length) || length > MAX_ARRAY_LENGTH) {
             throw corrupt("the data ends at " + end + ", inside a read of " + length + " bytes");
         }
         if (length == 0) {
-            return NOTHING;
+            return EMPTY;
         }
-        int at = enter();
-        if (length <= chunk.capacity() - at) {
+        int offset = loadChunk();
+        if (length <= chunk.capacity() - offset) {
             position += length;
-            return chunk.clear().position(at).limit(at + (int) length);
+            return chunk.clear().position(offset).limit(offset + (int) length);
         }
-        return join((int) length);
+        return readAcrossChunks((int) length);
     }
 
-    private ByteBuffer join(int length) throws IOException {
-        var joined = buffers.joined(length);
+    private ByteBuffer readAcrossChunks(int length) throws IOException {
+        var joined = buffers.joinBuffer(length);
         while (joined.hasRemaining()) {
-            int at = enter();
-            int partLength = Math.min(joined.remaining(), chunk.capacity() - at);
-            joined.put(chunk.clear().position(at).limit(at + partLength));
+            int offset = loadChunk();
+            int partLength = Math.min(joined.remaining(), chunk.capacity() - offset);
+            joined.put(chunk.clear().position(offset).limit(offset + partLength));
             position += partLength;
         }
         return joined.flip();
     }
 
     /** Returns the number of bytes up to the end of the current chunk, but at most {@code count}. */
-    int upToChunkEnd(long count) throws IOException {
-        int at = enter();
-        return (int) Math.min(count, chunk.capacity() - at);
+    int limitToChunkEnd(long count) throws IOException {
+        int offset = loadChunk();
+        return (int) Math.min(count, chunk.capacity() - offset);
+    }
+
+    private boolean hasRemaining(long length) {
+        return length >= 0 && length <= end - position;
     }
 
     void skip(long length) throws IOException {
-        if (length < 0 || length > end - position) {
+        if (!hasRemaining(length)) {
             throw corrupt("the data ends at " + end + ", inside a skip of " + length + " bytes");
         }
         position += length;

@@ -50,7 +50,7 @@ final class DataFile implements Closeable {
         this.table = table;
     }
 
-    static DataHeader header(Disk disk, String path) throws IOException {
+    static DataHeader readHeader(Disk disk, String path) throws IOException {
         try (var file = disk.openRead(path)) {
             if (file.size() < DataHeader.BYTES) {
                 throw Header.corrupt(path, file.size(), "truncated header");
@@ -90,8 +90,8 @@ final class DataFile implements Closeable {
      * Returns the verified, uncompressed content of a chunk. The buffer's position is unspecified, and it is valid
      * until the next read with the same buffers.
      */
-    ByteBuffer chunk(int index, ReadBuffers buffers) throws IOException {
-        var cached = buffers.cached(number, index);
+    ByteBuffer readChunk(int index, ReadBuffers buffers) throws IOException {
+        var cached = buffers.getCached(number, index);
         return cached != null ? cached : buffers.cache(number, index, read(index, buffers));
     }
 
@@ -100,7 +100,7 @@ final class DataFile implements Closeable {
         int storedLength = table.storedLength(index);
         int plainLength = table.plainLength(index);
         try {
-            var stored = file.part(offset, storedLength + ChunkTable.CHECK_BYTES, buffers);
+            var stored = file.readRegion(offset, storedLength + ChunkTable.CHECK_BYTES, buffers);
             int expected = stored.getInt(stored.position() + storedLength);
             stored.limit(stored.position() + storedLength);
             if (buffers.crc(stored.duplicate()) != expected) {
@@ -109,7 +109,7 @@ final class DataFile implements Closeable {
             if (storedLength == plainLength) {
                 return stored.slice();
             }
-            var plain = buffers.plain(plainLength);
+            var plain = buffers.plainArray(plainLength);
             buffers.compressor(compression).decompress(stored, plain, plainLength);
             return ByteBuffer.wrap(plain, 0, plainLength).slice();
         } catch (MalformedException cause) {

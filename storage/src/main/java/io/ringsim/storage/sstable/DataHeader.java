@@ -15,27 +15,48 @@ import java.util.zip.CRC32C;
 record DataHeader(Compression compression, int chunkLength) {
     static final int BYTES = Header.BYTES + 8;
 
+    private static final int MIN_POWER = 10;
+    private static final int MAX_POWER = 26;
+
     /** The maximum chunk length. Every read decompresses a whole chunk, so larger chunks cost more than they save. */
-    static final int MAX_CHUNK = 64 << 20;
+    static final int MAX_CHUNK = 1 << MAX_POWER;
 
     /** The algorithms, indexed by their code in the header. */
-    private static final List<Compression> KINDS = List.of(Compression.NONE, Compression.LZ4, Compression.ZSTD);
+    private static final List<Compression> ALGORITHMS = List.of(Compression.NONE, Compression.LZ4, Compression.ZSTD);
 
-    private static final int MIN_CHUNK = 1 << 10;
+    private static final int MIN_CHUNK = 1 << MIN_POWER;
 
     DataHeader {
-        if (Integer.bitCount(chunkLength) != 1 || chunkLength < MIN_CHUNK || chunkLength > MAX_CHUNK) {
+        boolean isInRange = chunkLength >= MIN_CHUNK && chunkLength <= MAX_CHUNK;
+        if (Integer.bitCount(chunkLength) != 1 || !isInRange) {
             throw new IllegalArgumentException(
                     "the chunk length must be a power of two from 1 KiB to 64 MiB, but is " + chunkLength + " bytes");
         }
     }
 
+    /** Returns the header for a serialized algorithm and chunk length, which must be {@link #isSupported supported}. */
+    static DataHeader decode(int compressionCode, int chunkPower) {
+        return new DataHeader(ALGORITHMS.get(compressionCode), 1 << chunkPower);
+    }
+
+    static boolean isSupported(int compressionCode, int chunkPower) {
+        boolean isKnownAlgorithm = compressionCode >= 0 && compressionCode < ALGORITHMS.size();
+        return isKnownAlgorithm && chunkPower >= MIN_POWER && chunkPower <= MAX_POWER;
+    }
+
+    byte compressionCode() {
+        return (byte) ALGORITHMS.indexOf(compression);
+    }
+
+    /** Returns the base-2 logarithm of the chunk length. */
+    byte chunkPower() {
+        return (byte) Integer.numberOfTrailingZeros(chunkLength);
+    }
+
     void write(ByteBuffer to) {
         int start = to.position();
         Header.write(Component.DATA, to);
-        to.put((byte) KINDS.indexOf(compression))
-                .put((byte) Integer.numberOfTrailingZeros(chunkLength))
-                .putShort((short) 0);
+        to.put(compressionCode()).put(chunkPower()).putShort((short) 0);
         to.putInt(crc(to, start));
     }
 
@@ -47,18 +68,18 @@ record DataHeader(Compression compression, int chunkLength) {
         }
         int compression = from.get();
         int power = from.get();
-        int zero = from.getShort();
+        int reserved = from.getShort();
         int expected = crc(from, start);
         if (from.getInt() != expected) {
             throw Header.corrupt(path, Header.BYTES, "the header checksum does not match");
         }
-        if (compression < 0 || compression >= KINDS.size() || power < 10 || power > 26 || zero != 0) {
+        if (!isSupported(compression, power) || reserved != 0) {
             throw Header.corrupt(
                     path,
                     Header.BYTES,
                     "unsupported compression " + compression + " with chunks of 2^" + power + " bytes");
         }
-        return new DataHeader(KINDS.get(compression), 1 << power);
+        return decode(compression, power);
     }
 
     private static int crc(ByteBuffer buffer, int start) {

@@ -11,41 +11,45 @@ import java.util.Arrays;
  */
 public final class DeletionTimes {
     private static final int MAX_BUCKETS = 100;
-    private static final long ROUNDING = 60;
+    private static final long ROUNDING_SECONDS = 60;
 
-    private long[] times = new long[MAX_BUCKETS + 1];
-    private long[] counts = new long[MAX_BUCKETS + 1];
+    private static final int MAX_VARINT_BYTES = 10;
+
+    private final long[] times = new long[MAX_BUCKETS + 1];
+    private final long[] counts = new long[MAX_BUCKETS + 1];
     private int size;
-    private int last;
+    /** The bucket of the previous entry. It is tried first, because consecutive entries often have similar times. */
+    private int lastBucket;
 
     DeletionTimes() {}
 
+    /** Counts a local deletion time, in seconds since the epoch. */
     void add(long localDeletionTime) {
-        long time = localDeletionTime > Long.MAX_VALUE - ROUNDING
+        long time = localDeletionTime > Long.MAX_VALUE - ROUNDING_SECONDS
                 ? localDeletionTime
-                : Math.floorDiv(localDeletionTime + ROUNDING - 1, ROUNDING) * ROUNDING;
-        if (last < size && times[last] == time) {
-            counts[last]++;
+                : Math.floorDiv(localDeletionTime + ROUNDING_SECONDS - 1, ROUNDING_SECONDS) * ROUNDING_SECONDS;
+        if (lastBucket < size && times[lastBucket] == time) {
+            counts[lastBucket]++;
             return;
         }
-        int at = Arrays.binarySearch(times, 0, size, time);
-        if (at >= 0) {
-            counts[at]++;
-            last = at;
+        int bucket = Arrays.binarySearch(times, 0, size, time);
+        if (bucket >= 0) {
+            counts[bucket]++;
+            lastBucket = bucket;
             return;
         }
-        insert(-at - 1, time);
+        insert(-bucket - 1, time);
         if (size > MAX_BUCKETS) {
             mergeNearest();
         }
     }
 
-    private void insert(int at, long time) {
-        System.arraycopy(times, at, times, at + 1, size - at);
-        System.arraycopy(counts, at, counts, at + 1, size - at);
-        times[at] = time;
-        counts[at] = 1;
-        last = at;
+    private void insert(int bucket, long time) {
+        System.arraycopy(times, bucket, times, bucket + 1, size - bucket);
+        System.arraycopy(counts, bucket, counts, bucket + 1, size - bucket);
+        times[bucket] = time;
+        counts[bucket] = 1;
+        lastBucket = bucket;
         size++;
     }
 
@@ -61,14 +65,14 @@ public final class DeletionTimes {
         System.arraycopy(times, nearest + 1, times, nearest, size - nearest - 1);
         System.arraycopy(counts, nearest + 1, counts, nearest, size - nearest - 1);
         size--;
-        last = 0;
+        lastBucket = 0;
     }
 
     /**
      * Returns a lower bound on the number of entries with a local deletion time before the given time, in seconds since
      * the epoch.
      */
-    public long before(long localDeletionTime) {
+    public long countBefore(long localDeletionTime) {
         long sum = 0;
         for (int i = 0; i < size && times[i] < localDeletionTime; i++) {
             sum += counts[i];
@@ -78,7 +82,7 @@ public final class DeletionTimes {
 
     /** Returns the maximum number of bytes that {@link #write} produces. */
     int maxSize() {
-        return 10 + size * (Long.BYTES + 10);
+        return MAX_VARINT_BYTES + size * (Long.BYTES + MAX_VARINT_BYTES);
     }
 
     /** Serializes the histogram as {@code varint entries}, then {@code long time, varint count} for each entry. */
@@ -91,15 +95,15 @@ public final class DeletionTimes {
     }
 
     static DeletionTimes read(ByteBuffer from) throws MalformedException {
-        var read = new DeletionTimes();
-        read.size = Varint.getInt(from, MAX_BUCKETS);
-        for (int i = 0; i < read.size; i++) {
-            read.times[i] = Varint.getLong(from);
-            read.counts[i] = Varint.get(from);
-            if (i > 0 && read.times[i] <= read.times[i - 1]) {
+        var histogram = new DeletionTimes();
+        histogram.size = Varint.getInt(from, MAX_BUCKETS);
+        for (int i = 0; i < histogram.size; i++) {
+            histogram.times[i] = Varint.getLong(from);
+            histogram.counts[i] = Varint.get(from);
+            if (i > 0 && histogram.times[i] <= histogram.times[i - 1]) {
                 throw new MalformedException("deletion times are not in order");
             }
         }
-        return read;
+        return histogram;
     }
 }

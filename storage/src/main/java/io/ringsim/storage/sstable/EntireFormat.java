@@ -53,7 +53,7 @@ final class EntireFormat {
     }
 
     /** Returns the statistics to store on the receiver: those of the sender, without its {@link SSTableOrigin}. */
-    static Statistics received(Statistics sent) {
+    static Statistics withoutOrigin(Statistics sent) {
         return new Statistics(
                 sent.partitioner(),
                 sent.table(),

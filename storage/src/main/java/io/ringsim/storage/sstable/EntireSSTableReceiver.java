@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 final class EntireSSTableReceiver implements SSTableStreamDecoder {
     private final ContentReceiver.ReceiveContext context;
     private final Statistics statistics;
-    private final Queue<Component> waiting = new ArrayDeque<>();
+    private final Queue<Component> pendingComponents = new ArrayDeque<>();
     private @Nullable IncomingComponent current;
 
     EntireSSTableReceiver(ContentReceiver.ReceiveContext context, Statistics statistics)
@@ -25,10 +25,10 @@ final class EntireSSTableReceiver implements SSTableStreamDecoder {
         this.statistics = statistics;
         for (var component : EntireFormat.ORDER) {
             if (statistics.part(component).isPresent()) {
-                waiting.add(component);
+                pendingComponents.add(component);
             }
         }
-        next();
+        startNextComponent();
     }
 
     /** The component that is being received. */
@@ -54,19 +54,21 @@ final class EntireSSTableReceiver implements SSTableStreamDecoder {
         abstract void discardUnverified();
     }
 
-    private void next() throws IOException, MalformedException {
-        var component = waiting.poll();
+    private void startNextComponent() throws IOException, MalformedException {
+        var component = pendingComponents.poll();
         if (component == null) {
             current = null;
             return;
         }
         var part = statistics.part(component).orElseThrow();
         var file = context.components().create(component);
-        current = component == Component.DATA ? new Data(file, part) : new Other(component, file, part);
+        current = component == Component.DATA
+                ? new IncomingData(file, part)
+                : new IncomingMetadata(component, file, part);
     }
 
     @Override
-    public void take(ByteBuffer content) throws IOException, MalformedException {
+    public void consume(ByteBuffer content) throws IOException, MalformedException {
         while (content.hasRemaining()) {
             var component = current;
             if (component == null) {
@@ -75,7 +77,7 @@ final class EntireSSTableReceiver implements SSTableStreamDecoder {
             }
             component.take(content);
             if (component.isFullyReceived()) {
-                next();
+                startNextComponent();
             }
         }
     }
@@ -104,7 +106,7 @@ final class EntireSSTableReceiver implements SSTableStreamDecoder {
 
     @Override
     public SSTableReader finish() throws IOException {
-        return context.components().complete(EntireFormat.received(statistics));
+        return context.components().complete(EntireFormat.withoutOrigin(statistics));
     }
 
     @Override
@@ -113,14 +115,14 @@ final class EntireSSTableReceiver implements SSTableStreamDecoder {
     }
 
     /** A component other than the data file. Its checksum can be verified only when it is complete. */
-    private static final class Other extends IncomingComponent {
-        private final CRC32C check = new CRC32C();
-        private final ByteBuffer tail = ByteBuffer.allocate(Integer.BYTES);
+    private static final class IncomingMetadata extends IncomingComponent {
+        private final CRC32C checksum = new CRC32C();
+        private final ByteBuffer trailingChecksum = ByteBuffer.allocate(Integer.BYTES);
         private final Component component;
         private final long checkedBytes;
         private long written;
 
-        Other(Component component, TrickleFsyncFile file, Statistics.Part part) throws MalformedException {
+        IncomingMetadata(Component component, TrickleFsyncFile file, Statistics.Part part) throws MalformedException {
             super(file, part);
             this.component = component;
             // Every component except the index ends with a checksum of the preceding bytes.
@@ -134,9 +136,9 @@ final class EntireSSTableReceiver implements SSTableStreamDecoder {
         void take(ByteBuffer content) throws IOException, MalformedException {
             int partLength = (int) Math.min(part.size() - written, content.remaining());
             var piece = content.slice(content.position(), partLength);
-            int checked = (int) Math.max(0, Math.min(checkedBytes - written, partLength));
-            check.update(piece.slice(0, checked));
-            tail.put(piece.slice(checked, partLength - checked));
+            int checksummedLength = (int) Math.max(0, Math.min(checkedBytes - written, partLength));
+            checksum.update(piece.slice(0, checksummedLength));
+            trailingChecksum.put(piece.slice(checksummedLength, partLength - checksummedLength));
             file.write(piece, written);
             content.position(content.position() + partLength);
             written += partLength;
@@ -146,8 +148,8 @@ final class EntireSSTableReceiver implements SSTableStreamDecoder {
         }
 
         private boolean checksumMatches() {
-            return (int) check.getValue() == part.check()
-                    && (component == Component.INDEX || tail.getInt(0) == part.check());
+            return (int) checksum.getValue() == part.check()
+                    && (component == Component.INDEX || trailingChecksum.getInt(0) == part.check());
         }
 
         @Override
@@ -163,19 +165,19 @@ final class EntireSSTableReceiver implements SSTableStreamDecoder {
         @Override
         void discardUnverified() {
             written = 0;
-            check.reset();
-            tail.clear();
+            checksum.reset();
+            trailingChecksum.clear();
         }
     }
 
     /** The data file, which is verified chunk by chunk. Its header and the compression info give the chunk lengths. */
-    private final class Data extends IncomingComponent implements ChunkReceiver.Expected {
+    private final class IncomingData extends IncomingComponent implements ChunkReceiver.Expected {
         private final ByteBuffer header = ByteBuffer.allocate(DataHeader.BYTES);
         private final ChunkReceiver chunks;
         private @Nullable ChunkTable table;
-        private int index;
+        private int chunkIndex;
 
-        Data(TrickleFsyncFile file, Statistics.Part part) {
+        IncomingData(TrickleFsyncFile file, Statistics.Part part) {
             super(file, part);
             this.chunks = new ChunkReceiver(file, this);
         }
@@ -186,7 +188,7 @@ final class EntireSSTableReceiver implements SSTableStreamDecoder {
                 takeHeader(content);
             }
             if (table != null) {
-                chunks.take(content);
+                chunks.consume(content);
             }
             if (isFullyReceived() && (int) chunks.digest() != part.check()) {
                 throw new IOException(
@@ -201,7 +203,7 @@ final class EntireSSTableReceiver implements SSTableStreamDecoder {
             content.position(content.position() + partLength);
             if (!header.hasRemaining()) {
                 var dataHeader = DataHeader.read(header.flip(), file.path());
-                table = context.components().chunks(dataHeader, statistics);
+                table = context.components().readChunkTable(dataHeader, statistics);
                 if (table.fileSize() != part.size()
                         || table.dataLength() != statistics.content().dataLength()) {
                     throw new MalformedException("the chunk lengths do not match the data size in the statistics");
@@ -211,13 +213,13 @@ final class EntireSSTableReceiver implements SSTableStreamDecoder {
         }
 
         @Override
-        public int next() {
-            return table == null || index == table.chunks() ? 0 : table.storedLength(index);
+        public int nextStoredLength() {
+            return table == null || chunkIndex == table.chunks() ? 0 : table.storedLength(chunkIndex);
         }
 
         @Override
-        public void arrived() {
-            index++;
+        public void advance() {
+            chunkIndex++;
         }
 
         @Override
@@ -227,12 +229,12 @@ final class EntireSSTableReceiver implements SSTableStreamDecoder {
 
         @Override
         boolean isFullyReceived() {
-            return table != null && index == table.chunks();
+            return table != null && chunkIndex == table.chunks();
         }
 
         @Override
         long unverifiedBytes() {
-            return table == null ? header.position() : chunks.pending();
+            return table == null ? header.position() : chunks.pendingBytes();
         }
 
         @Override

@@ -39,17 +39,17 @@ final class EntireSource implements ContentSource {
 
     @Override
     public void transfer(long offset, long count, ContentSink to) throws IOException {
-        var stretch = new ByteRangeFilter(offset, count, length, to);
-        stretch.pass(manifest);
+        var filter = new ByteRangeFilter(offset, count, length, to);
+        filter.forward(manifest);
         for (var component : EntireFormat.ORDER) {
             var part = statistics.part(component);
-            if (part.isPresent() && !stretch.skip(part.get().size())) {
-                pass(component, part.get().size(), stretch);
+            if (part.isPresent() && !filter.trySkip(part.get().size())) {
+                forwardComponent(component, part.get().size(), filter);
             }
         }
     }
 
-    private void pass(Component component, long size, ByteRangeFilter stretch) throws IOException {
+    private void forwardComponent(Component component, long size, ByteRangeFilter filter) throws IOException {
         var path = SSTableFiles.path(directory, id, component);
         if (!disk.exists(path)) {
             throw Header.corrupt(path, 0, "the file is missing");
@@ -59,7 +59,7 @@ final class EntireSource implements ContentSource {
                 throw Header.corrupt(
                         path, Math.min(file.size(), size), "the file has " + file.size() + " bytes, expected " + size);
             }
-            stretch.pass(file, 0, size);
+            filter.forward(file, 0, size);
         }
     }
 }

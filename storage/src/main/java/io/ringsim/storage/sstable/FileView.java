@@ -11,7 +11,7 @@ import java.nio.ByteBuffer;
  */
 final class FileView implements Closeable {
     private static final int SEGMENT_POWER = 30;
-    private static final long SEGMENT = 1L << SEGMENT_POWER;
+    private static final long SEGMENT_BYTES = 1L << SEGMENT_POWER;
 
     private final DiskFile file;
     private final long size;
@@ -30,9 +30,9 @@ final class FileView implements Closeable {
         if (size == 0 || !file.view(0, 1).isDirect()) {
             return new FileView(file, size, new ByteBuffer[0]);
         }
-        var segments = new ByteBuffer[(int) ((size + SEGMENT - 1) >>> SEGMENT_POWER)];
+        var segments = new ByteBuffer[(int) ((size + SEGMENT_BYTES - 1) >>> SEGMENT_POWER)];
         for (int i = 0; i < segments.length; i++) {
-            segments[i] = file.view(i * SEGMENT, (int) Math.min(size - i * SEGMENT, SEGMENT));
+            segments[i] = file.view(i * SEGMENT_BYTES, (int) Math.min(size - i * SEGMENT_BYTES, SEGMENT_BYTES));
         }
         return new FileView(file, size, segments);
     }
@@ -50,15 +50,16 @@ final class FileView implements Closeable {
     }
 
     /** Returns a region of the file. The buffer is valid until the next read with the same buffers. */
-    ByteBuffer part(long offset, int length, ReadBuffers buffers) throws IOException {
-        if (offset < 0 || length < 0 || offset > size - length) {
+    ByteBuffer readRegion(long offset, int length, ReadBuffers buffers) throws IOException {
+        boolean isInFile = offset >= 0 && length >= 0 && offset <= size - length;
+        if (!isInFile) {
             throw Header.corrupt(path(), size, "the file ends before offset " + (offset + length));
         }
-        int within = (int) (offset & (SEGMENT - 1));
-        if (segments.length > 0 && within <= SEGMENT - length) {
-            return segments[(int) (offset >>> SEGMENT_POWER)].slice(within, length);
+        int offsetInSegment = (int) (offset & (SEGMENT_BYTES - 1));
+        if (segments.length > 0 && offsetInSegment <= SEGMENT_BYTES - length) {
+            return segments[(int) (offset >>> SEGMENT_POWER)].slice(offsetInSegment, length);
         }
-        var copy = buffers.stored(length);
+        var copy = buffers.storedBuffer(length);
         file.readFully(copy, offset);
         return copy.flip();
     }

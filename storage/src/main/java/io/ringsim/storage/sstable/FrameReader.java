@@ -15,7 +15,7 @@ final class FrameReader {
     private int count;
 
     /** Returns the number of bytes of the frame received so far. */
-    int pending() {
+    int pendingBytes() {
         return count;
     }
 
@@ -24,7 +24,7 @@ final class FrameReader {
      *
      * @throws MalformedException if the frame has an invalid length or checksum
      */
-    boolean take(ByteBuffer content) throws MalformedException {
+    boolean consume(ByteBuffer content) throws MalformedException {
         fill(content, Integer.BYTES);
         if (count < Integer.BYTES) {
             return false;
@@ -61,9 +61,9 @@ final class FrameReader {
 
     /**
      * Returns the body of the completed frame, and resets the reader. The buffer is valid until the next call of
-     * {@link #take}.
+     * {@link #consume}.
      */
-    ByteBuffer body() {
+    ByteBuffer takeBody() {
         var body = ByteBuffer.wrap(bytes, Integer.BYTES, length()).slice();
         count = 0;
         return body;

@@ -16,6 +16,10 @@ final class Header {
 
     static final int BYTES = 8;
 
+    private static final int LETTER_OFFSET = 4;
+    private static final int VERSION_OFFSET = 5;
+    private static final int RESERVED_OFFSET = 7;
+
     private static final int MAGIC = 0x52535354;
     private static final String REMEDY = "restore this file from a snapshot, or " + CorruptFileException.REBUILD_TABLE;
 
@@ -38,19 +42,21 @@ final class Header {
         }
         byte letter = from.get();
         if (letter != component.letter()) {
-            var other = Component.lettered(letter).map(Component::suffix).orElse("unknown component");
-            throw corrupt(path, 4, "the header identifies " + other + ", expected " + component.suffix());
+            var foundSuffix =
+                    Component.fromLetter(letter).map(Component::suffix).orElse("unknown component");
+            throw corrupt(
+                    path, LETTER_OFFSET, "the header identifies " + foundSuffix + ", expected " + component.suffix());
         }
         var version = new String(new byte[] {from.get(), from.get()}, StandardCharsets.ISO_8859_1);
         if (!version.equals(VERSION)) {
             throw new CorruptFileException(
                     path,
-                    5,
+                    VERSION_OFFSET,
                     "unsupported format version '" + version + "', expected '" + VERSION + "'",
                     "read the file with the release that wrote it");
         }
         if (from.get() != 0) {
-            throw corrupt(path, 7, "the reserved byte at the end of the file header is not 0");
+            throw corrupt(path, RESERVED_OFFSET, "the reserved byte at the end of the file header is not 0");
         }
     }
 

@@ -18,20 +18,20 @@ final class IndexEntryCursor {
          *
          * @param columns the serialized column index, or an empty buffer if there is none; valid only during the call
          */
-        void entry(Bytes key, long size, ByteBuffer columns) throws IOException;
+        void visitEntry(Bytes key, long size, ByteBuffer columns) throws IOException;
 
         /** Visits a whole index block, whose entries are already in the wire format. */
-        void block(int block, int entries, int bytes) throws IOException;
+        void visitBlock(int block, int entries, int bytes) throws IOException;
     }
 
-    private static final ByteBuffer NONE = ByteBuffer.allocate(0);
+    private static final ByteBuffer EMPTY = ByteBuffer.allocate(0);
 
     private final IndexFile index;
     private final Summary summary;
     private final ReadBuffers buffers = new ReadBuffers();
     private int block;
     /** The unread part of the current block; empty between blocks. */
-    private ByteBuffer body = NONE;
+    private ByteBuffer body = EMPTY;
     /** The data position of the next entry's partition. */
     private long position;
 
@@ -44,28 +44,29 @@ final class IndexEntryCursor {
 
     /** Returns a cursor at the first entry whose partition starts at or after the data position. */
     static IndexEntryCursor from(IndexFile index, long position) throws IOException {
-        var walk = new IndexEntryCursor(index, index.summary().blockAt(position));
-        walk.advanceTo(position, new EntryVisitor() {
+        var cursor = new IndexEntryCursor(index, index.summary().blockAt(position));
+        cursor.advanceTo(position, new EntryVisitor() {
             @Override
-            public void entry(Bytes key, long size, ByteBuffer columns) {
+            public void visitEntry(Bytes key, long size, ByteBuffer columns) {
                 // Skip entries before the start position.
             }
 
             @Override
-            public void block(int passed, int entries, int bytes) {
+            public void visitBlock(int blockIndex, int entries, int bytes) {
                 // Skip blocks before the start position.
             }
         });
-        return walk;
+        return cursor;
     }
 
     /** Visits all remaining entries whose partitions start before the data position {@code end}. */
     void advanceTo(long end, EntryVisitor visitor) throws IOException {
         while (position < end && block < summary.size()) {
-            boolean begun = body.hasRemaining();
-            if (!begun && endOf(block) <= end && isInWireFormat(block)) {
-                visitor.block(block, index.entriesIn(block), entryBytes(block));
-                position = endOf(block++);
+            boolean needsWholeBlock = !body.hasRemaining() && endOf(block) <= end;
+            if (needsWholeBlock && isInWireFormat(block)) {
+                visitor.visitBlock(block, index.entriesIn(block), entryBytes(block));
+                position = endOf(block);
+                block++;
             } else {
                 visitNextEntry(visitor);
             }
@@ -74,14 +75,14 @@ final class IndexEntryCursor {
 
     private void visitNextEntry(EntryVisitor visitor) throws IOException {
         if (!body.hasRemaining()) {
-            var entries = entries(block);
+            var entries = readEntries(block);
             body = ByteBuffer.allocate(entries.remaining()).put(entries).flip();
         }
         try {
             var key = Varint.getBytes(body);
-            long size = index.size(body, position);
-            var columns = index.columnsBody(Varint.get(body), buffers);
-            visitor.entry(key, size, columns);
+            long size = index.readPartitionSize(body, position);
+            var columns = index.readColumnIndexBody(Varint.get(body), buffers);
+            visitor.visitEntry(key, size, columns);
             position += size;
         } catch (MalformedException cause) {
             throw index.corrupt(block, cause);
@@ -92,22 +93,23 @@ final class IndexEntryCursor {
     }
 
     /** Returns the serialized entries of a block. The buffer is valid until the next read. */
-    ByteBuffer entries(int of) throws IOException {
-        var whole = index.block(of, buffers);
-        return whole.position(whole.position() + Long.BYTES);
+    ByteBuffer readEntries(int blockIndex) throws IOException {
+        var blockBody = index.readBlock(blockIndex, buffers);
+        return blockBody.position(blockBody.position() + Long.BYTES);
     }
 
-    private int entryBytes(int of) {
-        return summary.length(of) - IndexFile.MIN_PIECE - Long.BYTES;
+    private int entryBytes(int blockIndex) {
+        return summary.length(blockIndex) - IndexFile.MIN_PIECE - Long.BYTES;
     }
 
-    private long endOf(int of) {
-        return of + 1 < summary.size() ? summary.position(of + 1) : index.dataLength();
+    private long endOf(int blockIndex) {
+        return blockIndex + 1 < summary.size() ? summary.position(blockIndex + 1) : index.dataLength();
     }
 
     /** Returns true if the block has no column indexes, which would be stored immediately before it. */
-    private boolean isInWireFormat(int of) {
-        long begin = of == 0 ? Header.BYTES : summary.offset(of - 1) + summary.length(of - 1);
-        return summary.offset(of) == begin;
+    private boolean isInWireFormat(int blockIndex) {
+        long previousEnd =
+                blockIndex == 0 ? Header.BYTES : summary.offset(blockIndex - 1) + summary.length(blockIndex - 1);
+        return summary.offset(blockIndex) == previousEnd;
     }
 }

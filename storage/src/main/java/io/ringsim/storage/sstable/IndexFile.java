@@ -65,15 +65,15 @@ final class IndexFile implements Closeable {
         if (block < 0) {
             return Optional.empty();
         }
-        var body = block(block, buffers);
+        var body = readBlock(block, buffers);
         try {
             long position = body.getLong();
             while (body.hasRemaining()) {
                 boolean isMatch = skipKey(body, key.bytes());
-                long size = size(body, position);
-                long columns = Varint.get(body);
+                long size = readPartitionSize(body, position);
+                long columnsOffset = Varint.get(body);
                 if (isMatch) {
-                    return Optional.of(new IndexEntry(position, size, columns(columns, size, buffers)));
+                    return Optional.of(new IndexEntry(position, size, readColumnIndex(columnsOffset, size, buffers)));
                 }
                 position += size;
             }
@@ -101,48 +101,51 @@ final class IndexFile implements Closeable {
     }
 
     /** Reads and validates the size of the partition that starts at the position. */
-    long size(ByteBuffer body, long position) throws MalformedException {
+    long readPartitionSize(ByteBuffer body, long position) throws MalformedException {
         long size = Varint.get(body);
-        if (size <= 0 || position < 0 || size > dataLength - position) {
+        boolean fitsData = size > 0 && position >= 0 && size <= dataLength - position;
+        if (!fitsData) {
             throw new MalformedException("a partition of " + size + " bytes at position " + position
                     + " does not fit data of length " + dataLength);
         }
         return size;
     }
 
-    private Optional<ColumnIndex> columns(long offset, long partitionSize, ReadBuffers buffers) throws IOException {
+    private Optional<ColumnIndex> readColumnIndex(long offset, long partitionSize, ReadBuffers buffers)
+            throws IOException {
         if (offset == 0) {
             return Optional.empty();
         }
         try {
-            return Optional.of(ColumnIndex.read(columnsBody(offset, buffers), partitionSize));
+            return Optional.of(ColumnIndex.read(readColumnIndexBody(offset, buffers), partitionSize));
         } catch (MalformedException cause) {
             throw Header.corrupt(file.path(), offset, "column index: " + cause.getMessage(), cause);
         }
     }
 
     /** Returns the verified body of an index block. */
-    ByteBuffer block(int block, ReadBuffers buffers) throws IOException {
-        var piece = piece(KEYS, summary.offset(block), summary.length(block), buffers);
-        if (piece.remaining() <= Long.BYTES) {
+    ByteBuffer readBlock(int block, ReadBuffers buffers) throws IOException {
+        var body = readPiece(KEYS, summary.offset(block), summary.length(block), buffers);
+        if (body.remaining() <= Long.BYTES) {
             throw Header.corrupt(file.path(), summary.offset(block), "an index block is empty");
         }
-        int end = piece.limit();
-        if (piece.duplicate().limit(end + Integer.BYTES).getInt(end) != summary.check(block)) {
+        int end = body.limit();
+        int checksum = body.duplicate().limit(end + Integer.BYTES).getInt(end);
+        if (checksum != summary.checksum(block)) {
             throw Header.corrupt(
                     file.path(), summary.offset(block), "an index block does not match its checksum in the summary");
         }
-        return piece;
+        return body;
     }
 
     /** Returns the verified body of an index piece. The checksum follows the buffer's limit. */
-    private ByteBuffer piece(byte kind, long offset, int length, ReadBuffers buffers) throws IOException {
+    private ByteBuffer readPiece(byte kind, long offset, int length, ReadBuffers buffers) throws IOException {
         try {
-            var part = file.part(offset, length, buffers);
+            var part = file.readRegion(offset, length, buffers);
             int start = part.position();
             int end = part.limit() - Integer.BYTES;
-            int check = buffers.crc(part.duplicate().limit(end));
-            if (part.getInt(end) != check) {
+            int checksum = buffers.crc(part.duplicate().limit(end));
+            if (part.getInt(end) != checksum) {
                 throw Header.corrupt(file.path(), offset, "the checksum of an index piece does not match");
             }
             if (part.get(start) != kind || part.getInt(start + 1) != length - MIN_PIECE) {
@@ -175,12 +178,12 @@ final class IndexFile implements Closeable {
     }
 
     /** Returns the boundary after all keys whose token is at most the given token. */
-    Boundary after(Token token, ReadBuffers buffers) throws IOException {
+    Boundary boundaryAfter(Token token, ReadBuffers buffers) throws IOException {
         int block = summary.blockOf(token);
         if (block < 0) {
             return start();
         }
-        var body = block(block, buffers);
+        var body = readBlock(block, buffers);
         try {
             long position = body.getLong();
             long ordinal = (long) block * Summary.INTERVAL;
@@ -189,8 +192,8 @@ final class IndexFile implements Closeable {
                 if (partitioner.token(key.toArray()).compareTo(token) > 0) {
                     break;
                 }
-                position += size(body, position);
-                Varint.get(body);
+                position += readPartitionSize(body, position);
+                Varint.get(body); // Skip the offset of the column index.
                 ordinal++;
             }
             return new Boundary(ordinal, position);
@@ -213,37 +216,38 @@ final class IndexFile implements Closeable {
     }
 
     /** Returns the serialized column index at the offset, or an empty buffer if the offset is 0. */
-    ByteBuffer columnsBody(long offset, ReadBuffers buffers) throws IOException {
+    ByteBuffer readColumnIndexBody(long offset, ReadBuffers buffers) throws IOException {
         if (offset == 0) {
             return ByteBuffer.allocate(0);
         }
-        var start = file.part(offset, 1 + Integer.BYTES, buffers);
+        var start = file.readRegion(offset, 1 + Integer.BYTES, buffers);
         int length = start.getInt(start.position() + 1);
         if (length < 0 || length > Integer.MAX_VALUE - MIN_PIECE) {
             throw Header.corrupt(file.path(), offset, "an index piece has an invalid length of " + length + " bytes");
         }
-        return piece(COLUMNS, offset, length + MIN_PIECE, buffers);
+        return readPiece(COLUMNS, offset, length + MIN_PIECE, buffers);
     }
 
     /** The visitor of the entries of an index. */
     @FunctionalInterface
     interface Visitor {
-        void entry(Key key, IndexEntry entry) throws IOException;
+        void visit(Key key, IndexEntry entry) throws IOException;
     }
 
     /** Visits all entries in key order, and returns the file offset at which the last block ends. */
     long forEach(ReadBuffers buffers, Visitor visitor) throws IOException {
         long end = Header.BYTES;
         for (int block = 0; block < summary.size(); block++) {
-            var shared = block(block, buffers);
+            // Copy the block, because reading a column index reuses the buffers.
+            var shared = readBlock(block, buffers);
             var body = ByteBuffer.allocate(shared.remaining()).put(shared).flip();
             try {
                 long position = body.getLong();
                 while (body.hasRemaining()) {
                     var key = Key.of(partitioner, Varint.getBytes(body));
-                    long size = size(body, position);
-                    long columns = Varint.get(body);
-                    visitor.entry(key, new IndexEntry(position, size, columns(columns, size, buffers)));
+                    long size = readPartitionSize(body, position);
+                    long columnsOffset = Varint.get(body);
+                    visitor.visit(key, new IndexEntry(position, size, readColumnIndex(columnsOffset, size, buffers)));
                     position += size;
                 }
             } catch (MalformedException cause) {

@@ -13,26 +13,28 @@ import java.util.zip.CRC32C;
 final class IndexWriter {
     static final int DEFAULT_BUFFER = 512 << 10;
 
-    private static final int FIRST_BYTES = 256;
-    private static final ByteBuffer NONE = ByteBuffer.allocate(0);
+    private static final int INITIAL_BUFFER_BYTES = 256;
+    private static final ByteBuffer NO_COLUMN_INDEX = ByteBuffer.allocate(0);
+
+    private static final int INITIAL_SUMMARY_BLOCKS = 16;
 
     private final TrickleFsyncFile file;
-    private final CRC32C pieceCheck = new CRC32C();
-    private final CRC32C check = new CRC32C();
+    private final CRC32C pieceChecksum = new CRC32C();
+    private final CRC32C fileChecksum = new CRC32C();
     private final Summary summary;
     private final int bufferSize;
 
     /** The completed pieces that are not yet written to the file. */
-    private ByteBuffer output = ByteBuffer.allocate(FIRST_BYTES);
+    private ByteBuffer output = ByteBuffer.allocate(INITIAL_BUFFER_BYTES);
 
     private long written;
 
     /** The body of the index block being built. */
-    private ByteBuffer block = ByteBuffer.allocate(FIRST_BYTES);
+    private ByteBuffer block = ByteBuffer.allocate(INITIAL_BUFFER_BYTES);
 
     private Optional<Key> firstOfBlock = Optional.empty();
     private long firstPosition;
-    private int keys;
+    private int keysInBlock;
 
     IndexWriter(TrickleFsyncFile file, Partitioner partitioner) {
         this(file, partitioner, DEFAULT_BUFFER);
@@ -41,31 +43,32 @@ final class IndexWriter {
     IndexWriter(TrickleFsyncFile file, Partitioner partitioner, int bufferSize) {
         this.bufferSize = bufferSize;
         this.file = file;
-        this.summary = new Summary(partitioner, 16);
+        this.summary = new Summary(partitioner, INITIAL_SUMMARY_BLOCKS);
         Header.write(Component.INDEX, output);
     }
 
     void add(Key key, long position, long size, Optional<ColumnIndex> columns) throws IOException {
-        add(key, position, size, columns.map(ColumnIndex::write).orElse(NONE));
+        add(key, position, size, columns.map(ColumnIndex::write).orElse(NO_COLUMN_INDEX));
     }
 
     /** Adds an entry with an already serialized column index, which is empty if the partition has none. */
     void add(Key key, long position, long size, ByteBuffer columns) throws IOException {
-        long columnsAt = columns.hasRemaining() ? writePiece(IndexFile.COLUMNS, columns) : 0;
+        long columnsOffset = columns.hasRemaining() ? writePiece(IndexFile.COLUMNS, columns) : 0;
         if (firstOfBlock.isEmpty()) {
             firstOfBlock = Optional.of(key);
             firstPosition = position;
             block.putLong(position);
         }
-        int needed = Varint.size(key.bytes()) + Varint.size(size) + Varint.size(columnsAt);
+        int needed = Varint.size(key.bytes()) + Varint.size(size) + Varint.size(columnsOffset);
         if (block.remaining() < needed) {
             block = ByteBuffer.allocate(Math.max(2 * block.capacity(), block.position() + needed))
                     .put(block.flip());
         }
         Varint.put(block, key.bytes());
         Varint.put(block, size);
-        Varint.put(block, columnsAt);
-        if (++keys == Summary.INTERVAL) {
+        Varint.put(block, columnsOffset);
+        keysInBlock++;
+        if (keysInBlock == Summary.INTERVAL) {
             finishBlock();
         }
     }
@@ -77,35 +80,39 @@ final class IndexWriter {
         var first = firstOfBlock.get();
         int length = block.position() + IndexFile.MIN_PIECE;
         long offset = writePiece(IndexFile.KEYS, block.flip());
-        summary.add(first.bytes(), first.token(), offset, length, (int) pieceCheck.getValue(), firstPosition);
+        summary.add(first.bytes(), first.token(), offset, length, (int) pieceChecksum.getValue(), firstPosition);
         block.clear();
         firstOfBlock = Optional.empty();
-        keys = 0;
+        keysInBlock = 0;
     }
 
     /** Appends a piece, and returns its file offset. */
     private long writePiece(byte kind, ByteBuffer body) throws IOException {
-        int length = Math.addExact(body.remaining(), IndexFile.MIN_PIECE);
-        if (output.remaining() < length) {
-            if ((long) output.position() + length > bufferSize) {
-                write();
-            }
-            if (output.remaining() < length) {
-                int larger = Math.max(
-                        (int) Math.min(bufferSize, 2L * output.capacity()), Math.addExact(output.position(), length));
-                output = ByteBuffer.allocate(larger).put(output.flip());
-            }
-        }
+        makeRoom(Math.addExact(body.remaining(), IndexFile.MIN_PIECE));
         int start = output.position();
         output.put(kind).putInt(body.remaining()).put(body);
-        pieceCheck.reset();
-        pieceCheck.update(output.array(), start, output.position() - start);
-        output.putInt((int) pieceCheck.getValue());
+        pieceChecksum.reset();
+        pieceChecksum.update(output.array(), start, output.position() - start);
+        output.putInt((int) pieceChecksum.getValue());
         return written + start;
     }
 
-    private void write() throws IOException {
-        check.update(output.array(), 0, output.position());
+    private void makeRoom(int bytes) throws IOException {
+        if (output.remaining() >= bytes) {
+            return;
+        }
+        if ((long) output.position() + bytes > bufferSize) {
+            flush();
+        }
+        if (output.remaining() < bytes) {
+            int doubled = (int) Math.min(bufferSize, 2L * output.capacity());
+            int capacity = Math.max(doubled, Math.addExact(output.position(), bytes));
+            output = ByteBuffer.allocate(capacity).put(output.flip());
+        }
+    }
+
+    private void flush() throws IOException {
+        fileChecksum.update(output.array(), 0, output.position());
         output.flip();
         int length = output.remaining();
         file.write(output, written);
@@ -116,7 +123,7 @@ final class IndexWriter {
     /** Writes the last block and all buffered output. */
     void finish() throws IOException {
         finishBlock();
-        write();
+        flush();
     }
 
     Summary summary() {
@@ -124,6 +131,6 @@ final class IndexWriter {
     }
 
     Statistics.Part part() {
-        return new Statistics.Part(written, (int) check.getValue());
+        return new Statistics.Part(written, (int) fileChecksum.getValue());
     }
 }

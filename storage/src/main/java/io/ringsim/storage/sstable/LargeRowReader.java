@@ -48,9 +48,12 @@ final class LargeRowReader implements Iterator<Cell> {
         long end = cursor.position();
         var reader = new LargeRowReader(cursor.fork(start), end);
         var head = reader.decode(RowCodec::readHead);
-        long first = reader.cursor.position() - reader.window.remaining();
+        long firstCellPosition = reader.cursor.position() - reader.window.remaining();
         return LazyRow.of(
-                head.with(List.of()), () -> new LargeRowReader(cursor.fork(first), end), head.cells(), length);
+                head.toRow(List.of()),
+                () -> new LargeRowReader(cursor.fork(firstCellPosition), end),
+                head.cells(),
+                length);
     }
 
     @Override
@@ -65,12 +68,15 @@ final class LargeRowReader implements Iterator<Cell> {
         }
         try {
             return decode(RowCodec::readCell);
-        } catch (IOException failed) {
-            throw new UncheckedIOException(failed);
+        } catch (IOException failure) {
+            throw new UncheckedIOException(failure);
         }
     }
 
-    /** A cell has no length prefix, so only its decoder can tell that the window ends too early. */
+    /**
+     * Decodes the next value, extending the window until the value fits. A cell has no length prefix, so a decoding
+     * failure is the only sign that the window is too short. The failure means corruption only at the end of the row.
+     */
     private <T> T decode(Decoder<T> decoder) throws IOException {
         while (true) {
             int start = window.position();
@@ -89,7 +95,7 @@ final class LargeRowReader implements Iterator<Cell> {
         int addedBytes = (int) Math.min(Math.max(WINDOW_BYTES, undecoded.remaining()), end - cursor.position());
         window = ByteBuffer.allocate(undecoded.remaining() + addedBytes).put(undecoded);
         while (window.hasRemaining()) {
-            window.put(cursor.take(cursor.upToChunkEnd(window.remaining())));
+            window.put(cursor.readBytes(cursor.limitToChunkEnd(window.remaining())));
         }
         window.flip();
     }

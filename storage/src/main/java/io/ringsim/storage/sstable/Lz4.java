@@ -36,13 +36,14 @@ final class Lz4 implements Compressor {
     @Override
     public void decompress(ByteBuffer from, byte[] to, int length) throws MalformedException {
         try {
-            int filled = decompressor.decompress(
+            int decompressedLength = decompressor.decompress(
                     from, from.position(), from.remaining(), ByteBuffer.wrap(to, 0, length), 0, length);
-            if (filled != length) {
-                throw new MalformedException("a chunk decompresses to " + filled + " bytes instead of " + length);
+            if (decompressedLength != length) {
+                throw new MalformedException(
+                        "a chunk decompresses to " + decompressedLength + " bytes instead of " + length);
             }
-        } catch (LZ4Exception refused) {
-            throw new MalformedException("invalid LZ4 chunk: " + refused.getMessage(), refused);
+        } catch (LZ4Exception cause) {
+            throw new MalformedException("invalid LZ4 chunk: " + cause.getMessage(), cause);
         }
     }
 }

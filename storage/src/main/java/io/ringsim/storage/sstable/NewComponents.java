@@ -25,7 +25,7 @@ final class NewComponents {
     private final SSTableId id;
     private final TableMetadata table;
     private final WriteBehind writeBehind;
-    private final List<Component> temporary = new ArrayList<>();
+    private final List<Component> createdComponents = new ArrayList<>();
     private final List<TrickleFsyncFile> files = new ArrayList<>();
 
     NewComponents(Disk disk, String directory, SSTableId id, TableMetadata table, WriteBehind writeBehind) {
@@ -53,7 +53,7 @@ final class NewComponents {
 
     /** Creates the temporary file of a component. The file is fsynced and closed when the SSTable is completed. */
     TrickleFsyncFile create(Component component) throws IOException {
-        temporary.add(component);
+        createdComponents.add(component);
         var file = new TrickleFsyncFile(disk.create(temporaryPath(component)), writeBehind);
         files.add(file);
         return file;
@@ -94,16 +94,17 @@ final class NewComponents {
      */
     SSTableReader complete(Statistics statistics) throws IOException {
         write(Component.STATISTICS, statistics.write(), new EnumMap<>(Component.class));
-        long digest = statistics.part(Component.DATA).orElseThrow().check() & 0xFFFF_FFFFL;
+        long digest = Integer.toUnsignedLong(
+                statistics.part(Component.DATA).orElseThrow().check());
         create(Component.DIGEST).write(ByteBuffer.wrap(Long.toString(digest).getBytes(StandardCharsets.US_ASCII)), 0);
-        create(Component.TOC).write(SSTableFiles.contents(statistics.allComponents()), 0);
-        ParallelFsync.of(files, writeBehind);
+        create(Component.TOC).write(SSTableFiles.formatToc(statistics.allComponents()), 0);
+        ParallelFsync.syncAll(files, writeBehind);
         closeFiles();
         return publish(statistics.partitioner());
     }
 
     /** Builds the chunk table from the statistics and the compression info, which must be complete. */
-    ChunkTable chunks(DataHeader header, Statistics statistics) throws IOException {
+    ChunkTable readChunkTable(DataHeader header, Statistics statistics) throws IOException {
         var part = statistics.part(Component.COMPRESSION_INFO);
         if (part.isEmpty()) {
             if (header.compression() != Compression.NONE) {
@@ -120,8 +121,9 @@ final class NewComponents {
                 SmallFile.read(disk, path, Component.COMPRESSION_INFO).body(), header.chunkLength(), path);
     }
 
+    /** Renames the files. The TOC comes last, after a directory fsync, because it marks the SSTable as complete. */
     private SSTableReader publish(Partitioner partitioner) throws IOException {
-        for (var component : temporary) {
+        for (var component : createdComponents) {
             if (component != Component.TOC) {
                 disk.rename(temporaryPath(component), SSTableFiles.path(directory, id, component));
             }
@@ -151,9 +153,9 @@ final class NewComponents {
     void delete() throws IOException {
         closeFiles();
         // Delete in reverse order, so that the TOC is deleted first.
-        for (int i = temporary.size() - 1; i >= 0; i--) {
-            disk.delete(SSTableFiles.path(directory, id, temporary.get(i)));
-            disk.delete(temporaryPath(temporary.get(i)));
+        for (int i = createdComponents.size() - 1; i >= 0; i--) {
+            disk.delete(SSTableFiles.path(directory, id, createdComponents.get(i)));
+            disk.delete(temporaryPath(createdComponents.get(i)));
         }
     }
 }

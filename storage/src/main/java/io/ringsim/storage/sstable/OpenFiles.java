@@ -18,17 +18,14 @@ record OpenFiles(Statistics statistics, Optional<BloomFilter> filter, DataFile d
         implements Closeable {
 
     static OpenFiles open(Disk disk, String directory, SSTableId id, Statistics statistics) throws IOException {
-        return new Opening(disk, directory, id, statistics).open();
+        return new Opener(disk, directory, id, statistics).open();
     }
 
     /** Opens the components in turn, and checks each against its size and checksum in the statistics. */
-    private record Opening(Disk disk, String directory, SSTableId id, Statistics statistics) {
+    private record Opener(Disk disk, String directory, SSTableId id, Statistics statistics) {
         OpenFiles open() throws IOException {
-            long textAndStatistics = 0;
-            for (var component : statistics.allComponents()) {
-                textAndStatistics += statistics.part(component).isPresent() ? 0 : size(component);
-            }
-            SSTableFiles.checkContents(disk, path(Component.TOC), statistics.allComponents());
+            long onDiskBytes = totalSize();
+            SSTableFiles.checkToc(disk, path(Component.TOC), statistics.allComponents());
             var partitioner = statistics.partitioner();
             var content = statistics.content();
             var index = part(Component.INDEX);
@@ -37,35 +34,42 @@ record OpenFiles(Statistics statistics, Optional<BloomFilter> filter, DataFile d
             Optional<BloomFilter> filter = statistics.part(Component.FILTER).isPresent()
                     ? Optional.of(BloomFilter.read(read(Component.FILTER), path(Component.FILTER)))
                     : Optional.empty();
-            var chunks = chunks();
+            var chunks = readChunks();
             var data = DataFile.open(disk, path(Component.DATA), chunks.compression, chunks.table);
             try {
                 var indexFile = FileView.of(disk.openRead(path(Component.INDEX)));
                 checkIndex(indexFile, index);
-                long onDisk = textAndStatistics;
-                for (var part : statistics.components().values()) {
-                    onDisk += part.size();
-                }
                 return new OpenFiles(
                         statistics,
                         filter,
                         data,
                         new IndexFile(indexFile, summary, partitioner, content.partitions(), content.dataLength()),
-                        onDisk);
-            } catch (IOException failed) {
+                        onDiskBytes);
+            } catch (IOException failure) {
                 data.close();
-                throw failed;
+                throw failure;
             }
+        }
+
+        /** Returns the size of all components. Only those that the statistics do not list are measured on disk. */
+        private long totalSize() throws IOException {
+            long bytes = 0;
+            for (var component : statistics.allComponents()) {
+                var part = statistics.part(component);
+                bytes += part.isPresent() ? part.get().size() : size(component);
+            }
+            return bytes;
         }
 
         private record Chunks(Compression compression, ChunkTable table) {}
 
-        private Chunks chunks() throws IOException {
+        private Chunks readChunks() throws IOException {
             var path = path(Component.DATA);
-            var header = DataFile.header(disk, path);
+            var header = DataFile.readHeader(disk, path);
             var content = statistics.content();
-            var table = header.compression() == Compression.NONE
-                            && statistics.part(Component.COMPRESSION_INFO).isEmpty()
+            boolean hasComputedOffsets = header.compression() == Compression.NONE
+                    && statistics.part(Component.COMPRESSION_INFO).isEmpty();
+            var table = hasComputedOffsets
                     ? ChunkTable.uncompressed(content.dataLength(), header.chunkLength(), path)
                     : ChunkTable.read(
                             read(Component.COMPRESSION_INFO), header.chunkLength(), path(Component.COMPRESSION_INFO));
@@ -90,9 +94,10 @@ record OpenFiles(Statistics statistics, Optional<BloomFilter> filter, DataFile d
                         Math.min(file.size(), part.size()),
                         "the file has " + file.size() + " bytes, but the statistics record " + part.size());
             }
-            Header.check(Component.INDEX, file.part(0, Header.BYTES, ReadBuffers.ofThread()), file.path());
+            Header.check(Component.INDEX, file.readRegion(0, Header.BYTES, ReadBuffers.ofThread()), file.path());
         }
 
+        /** Returns the body of a {@link SmallFile} component, after checking it against the statistics. */
         private ByteBuffer read(Component component) throws IOException {
             var file = SmallFile.read(disk, path(component), component);
             var part = part(component);
@@ -126,7 +131,7 @@ record OpenFiles(Statistics statistics, Optional<BloomFilter> filter, DataFile d
         return new SSTableSection(range, from.position(), to.position(), to.ordinal() - from.ordinal());
     }
 
-    SSTableSection whole(Partitioner partitioner) {
+    SSTableSection wholeSection(Partitioner partitioner) {
         var everything = new TokenRange(partitioner.minimum(), partitioner.minimum());
         return section(everything, index.start(), index.end());
     }

@@ -16,68 +16,71 @@ import org.jspecify.annotations.Nullable;
  */
 final class ParallelFsync {
     private final ReentrantLock lock = new ReentrantLock();
-    private final Condition done = lock.newCondition();
-    private final Queue<TrickleFsyncFile> left;
+    private final Condition fsyncEnded = lock.newCondition();
+    private final Queue<TrickleFsyncFile> pendingFiles;
     private int running;
     private @Nullable IOException failure;
 
     private ParallelFsync(Collection<TrickleFsyncFile> files) {
-        this.left = new ArrayDeque<>(files);
+        this.pendingFiles = new ArrayDeque<>(files);
     }
 
     /** Blocks until all files are fsynced. After a failure, waits for the running fsyncs and then throws. */
-    static void of(Collection<TrickleFsyncFile> files, WriteBehind background) throws IOException {
+    static void syncAll(Collection<TrickleFsyncFile> files, WriteBehind background) throws IOException {
         var fsync = new ParallelFsync(files);
         for (int i = 1; i < files.size(); i++) {
-            background.submit(fsync::forceOne);
+            background.submit(fsync::syncNext);
         }
-        while (fsync.forceOne()) {}
+        while (fsync.syncNext()) {
+            // Continue until every file has been claimed by this thread or a background task.
+        }
         fsync.await();
     }
 
     /** Fsyncs the next file. Returns false if no file is left. */
-    private boolean forceOne() {
-        var file = next();
+    private boolean syncNext() {
+        var file = claimNext();
         if (file == null) {
             return false;
         }
-        IOException outcome = null;
+        IOException error = null;
         boolean synced = false;
         try {
             file.force();
             synced = true;
-        } catch (IOException failed) {
-            outcome = failed;
+        } catch (IOException cause) {
+            error = cause;
         } finally {
-            ended(
-                    synced || outcome != null
-                            ? outcome
-                            : new IOException(
-                                    "internal error: a file was not fsynced because of an unexpected exception"));
+            if (!synced && error == null) {
+                error = new IOException("internal error: a file was not fsynced because of an unexpected exception");
+            }
+            recordEnd(error);
         }
         return true;
     }
 
-    private @Nullable TrickleFsyncFile next() {
+    private @Nullable TrickleFsyncFile claimNext() {
         lock.lock();
         try {
-            var next = left.poll();
-            running += next == null ? 0 : 1;
-            return next;
+            var file = pendingFiles.poll();
+            if (file != null) {
+                running++;
+            }
+            return file;
         } finally {
             lock.unlock();
         }
     }
 
-    private void ended(@Nullable IOException failed) {
+    private void recordEnd(@Nullable IOException error) {
         lock.lock();
         try {
             running--;
-            if (failed != null) {
-                failure = failed;
-                left.clear();
+            if (error != null) {
+                failure = error;
+                pendingFiles.clear();
             }
-            done.signalAll();
+            fsyncEnded.signalAll();
         } finally {
             lock.unlock();
         }
@@ -87,7 +90,7 @@ final class ParallelFsync {
         lock.lock();
         try {
             while (running > 0) {
-                done.awaitUninterruptibly();
+                fsyncEnded.awaitUninterruptibly();
             }
             if (failure != null) {
                 throw failure;

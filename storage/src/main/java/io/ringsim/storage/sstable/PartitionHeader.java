@@ -51,7 +51,7 @@ public record PartitionHeader(Bytes key, Deletion deletion, RowData staticRow) {
 
     static PartitionHeader read(DataCursor from) throws IOException {
         long start = from.position();
-        var key = bytes(from.take(from.readVarint()));
+        var key = copyRemaining(from.readBytes(from.readVarint()));
         int flags = from.readByte();
         if ((flags & ~(DELETED | STATIC)) != 0) {
             throw from.corrupt("a partition has unknown flags " + flags);
@@ -65,7 +65,7 @@ public record PartitionHeader(Bytes key, Deletion deletion, RowData staticRow) {
             if (LargeRowReader.isLargeRow(from, length)) {
                 return new PartitionHeader(key, deletion, LargeRowReader.read(from, length));
             }
-            if (RowCodec.read(from.take(length)) instanceof Row row) {
+            if (RowCodec.read(from.readBytes(length)) instanceof Row row) {
                 return new PartitionHeader(key, deletion, row);
             }
             throw new MalformedException("expected a static row, but found a range tombstone marker");
@@ -74,12 +74,12 @@ public record PartitionHeader(Bytes key, Deletion deletion, RowData staticRow) {
         }
     }
 
-    private static Bytes bytes(ByteBuffer from) {
+    private static Bytes copyRemaining(ByteBuffer from) {
         return Bytes.read(from, from.remaining());
     }
 
     private static Deletion readDeletion(DataCursor from) throws IOException, MalformedException {
-        long markedForDeleteAt = from.take(Long.BYTES).getLong();
+        long markedForDeleteAt = from.readBytes(Long.BYTES).getLong();
         return new Deletion(markedForDeleteAt, from.readVarint());
     }
 }

@@ -25,10 +25,14 @@ public final class PartitionScanner implements Iterator<UnfilteredRows> {
     private final Partitioner partitioner;
     private final Iterator<SSTableSection> sections;
     private final DataCursor cursor;
-    private long next;
+    /** The position of the current partition while it is being read, and otherwise that of the next partition. */
+    private long partitionStart;
+
     private long sectionEnd;
-    private @Nullable Content unfinished;
-    private @Nullable Key last;
+    /** The items of the partition returned last; null once the scanner has moved past that partition. */
+    private @Nullable ItemIterator currentItems;
+
+    private @Nullable Key lastKey;
 
     PartitionScanner(DataFile file, TableMetadata table, Partitioner partitioner, List<SSTableSection> sections) {
         this.file = file;
@@ -41,12 +45,12 @@ public final class PartitionScanner implements Iterator<UnfilteredRows> {
     @Override
     public boolean hasNext() {
         finishPartition();
-        while (next >= sectionEnd) {
+        while (partitionStart >= sectionEnd) {
             if (!sections.hasNext()) {
                 return false;
             }
             var section = sections.next();
-            next = section.from();
+            partitionStart = section.from();
             sectionEnd = section.to();
         }
         return true;
@@ -58,20 +62,20 @@ public final class PartitionScanner implements Iterator<UnfilteredRows> {
             throw new NoSuchElementException();
         }
         try {
-            cursor.seek(next);
+            cursor.seek(partitionStart);
             var header = PartitionHeader.read(cursor);
-            var key = checked(header.key());
-            var content = new Content(cursor.position());
-            unfinished = content;
-            return new UnfilteredRows(key, header.deletion(), header.staticRow(), false, content);
-        } catch (IOException failed) {
-            throw new UncheckedIOException(failed);
+            var key = parseKey(header.key());
+            var items = new ItemIterator(cursor.position());
+            currentItems = items;
+            return new UnfilteredRows(key, header.deletion(), header.staticRow(), /* reversed= */ false, items);
+        } catch (IOException failure) {
+            throw new UncheckedIOException(failure);
         }
     }
 
     /** Returns the current offset in the uncompressed data, in bytes. */
     public long position() {
-        return unfinished == null ? next : unfinished.reader.position();
+        return currentItems == null ? partitionStart : currentItems.reader.position();
     }
 
     /**
@@ -81,79 +85,84 @@ public final class PartitionScanner implements Iterator<UnfilteredRows> {
      *     or more
      */
     int copy(ChunkWriter to, long sizeLimit) throws IOException {
-        long content = cursor.position();
+        long itemsStart = cursor.position();
+        int items = skipItems();
+        long end = cursor.position();
+        if (end - partitionStart >= sizeLimit) {
+            cursor.seek(itemsStart);
+            return -1;
+        }
+        cursor.seek(partitionStart);
+        while (cursor.position() < end) {
+            int partLength = cursor.limitToChunkEnd(end - cursor.position());
+            to.ensureRemaining(partLength).put(cursor.readBytes(partLength));
+        }
+        partitionStart = end;
+        currentItems = null;
+        return items;
+    }
+
+    private Key parseKey(Bytes bytes) throws IOException {
+        Key key;
+        try {
+            key = Key.of(partitioner, bytes);
+        } catch (IllegalArgumentException cause) {
+            throw file.corrupt(partitionStart, "invalid partition key: " + cause.getMessage(), cause);
+        }
+        if (lastKey != null && lastKey.compareTo(key) >= 0) {
+            throw file.corrupt(partitionStart, "key " + key + " is out of order after " + lastKey);
+        }
+        lastKey = key;
+        return key;
+    }
+
+    private void finishPartition() {
+        if (currentItems == null) {
+            return;
+        }
+        try {
+            cursor.seek(currentItems.reader.position());
+            skipItems();
+            partitionStart = cursor.position();
+            currentItems = null;
+        } catch (IOException failure) {
+            throw new UncheckedIOException(failure);
+        }
+    }
+
+    /** Moves the cursor past the end of the partition, and returns the number of rows and markers skipped. */
+    private int skipItems() throws IOException {
         int items = 0;
         for (long length = cursor.readVarint(); length > 0; length = cursor.readVarint()) {
             cursor.skip(length);
             items++;
         }
-        long end = cursor.position();
-        if (end - next >= sizeLimit) {
-            cursor.seek(content);
-            return -1;
-        }
-        cursor.seek(next);
-        while (cursor.position() < end) {
-            int partLength = cursor.upToChunkEnd(end - cursor.position());
-            to.ensureRemaining(partLength).put(cursor.take(partLength));
-        }
-        next = end;
-        unfinished = null;
         return items;
     }
 
-    private Key checked(Bytes bytes) throws IOException {
-        Key key;
-        try {
-            key = Key.of(partitioner, bytes);
-        } catch (IllegalArgumentException cause) {
-            throw file.corrupt(next, "invalid partition key: " + cause.getMessage(), cause);
-        }
-        if (last != null && last.compareTo(key) >= 0) {
-            throw file.corrupt(next, "key " + key + " is out of order after " + last);
-        }
-        last = key;
-        return key;
-    }
-
-    private void finishPartition() {
-        if (unfinished == null) {
-            return;
-        }
-        try {
-            cursor.seek(unfinished.reader.position());
-            for (long length = cursor.readVarint(); length > 0; length = cursor.readVarint()) {
-                cursor.skip(length);
-            }
-            next = cursor.position();
-            unfinished = null;
-        } catch (IOException failed) {
-            throw new UncheckedIOException(failed);
-        }
-    }
-
-    private final class Content implements Iterator<Unfiltered> {
+    /** The rows and markers of one partition. Reads no more once the scanner has moved on. */
+    private final class ItemIterator implements Iterator<Unfiltered> {
         private final BlockReader reader;
-        private final ArrayDeque<Unfiltered> ready = new ArrayDeque<>();
+        private final ArrayDeque<Unfiltered> buffered = new ArrayDeque<>();
 
-        private Content(long position) {
+        private ItemIterator(long position) {
             this.reader = new BlockReader(
                     table.comparator(), BlockReader.WHOLE, position, BlockReader.TO_END_MARK, Deletion.LIVE);
         }
 
         @Override
         public boolean hasNext() {
-            if (unfinished != this) {
-                return !ready.isEmpty();
+            if (currentItems != this) {
+                return !buffered.isEmpty();
             }
-            while (ready.isEmpty() && !reader.isFinished()) {
+            while (buffered.isEmpty() && !reader.isFinished()) {
                 try {
-                    reader.read(cursor, file.table().chunkLength(), ready);
-                } catch (IOException failed) {
-                    throw new UncheckedIOException(failed);
+                    reader.read(cursor, file.table().chunkLength(), buffered);
+                } catch (IOException failure) {
+                    throw new UncheckedIOException(failure);
                 }
             }
-            return !ready.isEmpty();
+            return !buffered.isEmpty();
         }
 
         @Override
@@ -161,7 +170,7 @@ public final class PartitionScanner implements Iterator<UnfilteredRows> {
             if (!hasNext()) {
                 throw new NoSuchElementException();
             }
-            return ready.remove();
+            return buffered.remove();
         }
     }
 }

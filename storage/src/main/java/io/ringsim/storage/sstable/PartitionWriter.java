@@ -22,17 +22,23 @@ final class PartitionWriter {
     private final ContentStatistics statistics;
     private final UnfilteredRows partition;
     private final long start;
-    private boolean begun;
+    /** Whether the header is written. It is deferred until the partition is known not to be empty. */
+    private boolean isHeaderWritten;
+
     private int headerLength;
 
     private final List<ColumnIndex.Block> blocks = new ArrayList<>(0);
     private long blockStart;
+    /** The first position in the current block; null between blocks. */
     private @Nullable Position blockFirst;
-    private Deletion blockOpen = Deletion.LIVE;
 
+    private Deletion deletionAtBlockStart = Deletion.LIVE;
+
+    /** The position of the partition's first row or marker; null until one is added. */
     private @Nullable Position first;
+
     private @Nullable Position last;
-    private Deletion open = Deletion.LIVE;
+    private Deletion openDeletion = Deletion.LIVE;
 
     PartitionWriter(ChunkWriter data, TableMetadata table, ContentStatistics statistics, UnfilteredRows partition)
             throws IOException {
@@ -42,12 +48,12 @@ final class PartitionWriter {
         this.partition = partition;
         this.start = data.position();
         if (!partition.deletion().isLive() || !partition.staticRowData().isEmpty()) {
-            begin();
+            writeHeader();
         }
     }
 
-    private void begin() throws IOException {
-        begun = true;
+    private void writeHeader() throws IOException {
+        isHeaderWritten = true;
         PartitionHeader.write(partition.key().bytes(), partition.deletion(), partition.staticRowData(), data);
         headerLength = (int) (data.position() - start);
         blockStart = data.position();
@@ -64,12 +70,12 @@ final class PartitionWriter {
             throw new IllegalStateException(
                     "in partition " + partition.key() + ", " + position + " is out of order after " + last);
         }
-        if (!begun) {
-            begin();
+        if (!isHeaderWritten) {
+            writeHeader();
         }
         if (blockFirst == null) {
             blockFirst = position;
-            blockOpen = open;
+            deletionAtBlockStart = openDeletion;
             blockStart = data.position();
         }
         if (first == null) {
@@ -79,7 +85,7 @@ final class PartitionWriter {
         RowCodec.writeItem(item, data);
         statistics.add(item);
         if (item instanceof RangeTombstoneMarker marker) {
-            open = marker.after();
+            openDeletion = marker.after();
         }
         if (data.position() - blockStart >= table.options().columnIndexSize()) {
             endBlock(blockFirst, position);
@@ -87,16 +93,17 @@ final class PartitionWriter {
     }
 
     private void endBlock(Position from, Position to) {
-        blocks.add(new ColumnIndex.Block(from, to, blockStart - start, data.position() - blockStart, blockOpen));
+        blocks.add(new ColumnIndex.Block(
+                from, to, blockStart - start, data.position() - blockStart, deletionAtBlockStart));
         blockFirst = null;
     }
 
     /** Ends the partition. Returns false if the partition was empty and nothing was written. */
     boolean finish() throws IOException {
-        if (!begun) {
+        if (!isHeaderWritten) {
             return false;
         }
-        if (!open.isLive()) {
+        if (!openDeletion.isLive()) {
             throw new IllegalStateException("partition " + partition.key() + " ends in an open range tombstone");
         }
         if (first != null && last != null) {
@@ -111,12 +118,10 @@ final class PartitionWriter {
 
     /** Returns the column index, or empty if the partition fits in one block. */
     Optional<ColumnIndex> columns() {
-        return blocks.size() > 1
-                ? Optional.of(new ColumnIndex(
-                        headerLength,
-                        partition.deletion(),
-                        !partition.staticRowData().isEmpty(),
-                        blocks))
-                : Optional.empty();
+        if (blocks.size() <= 1) {
+            return Optional.empty();
+        }
+        boolean hasStatic = !partition.staticRowData().isEmpty();
+        return Optional.of(new ColumnIndex(headerLength, partition.deletion(), hasStatic, blocks));
     }
 }

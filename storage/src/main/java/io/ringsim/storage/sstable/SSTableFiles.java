@@ -13,7 +13,7 @@ import java.util.List;
  * into place last, and deleted first.
  */
 public final class SSTableFiles {
-    private static final int MAX_CONTENTS = 1024;
+    private static final int MAX_TEXT_BYTES = 1024;
 
     private SSTableFiles() {}
 
@@ -27,17 +27,17 @@ public final class SSTableFiles {
 
     /** Returns the IDs of the complete SSTables in a directory, sorted. */
     public static List<SSTableId> list(Disk disk, String directory) throws IOException {
-        return complete(disk.list(directory));
+        return completeIds(disk.list(directory));
     }
 
     /** Returns the IDs of the complete SSTables in a directory listing, sorted. */
-    public static List<SSTableId> complete(List<String> names) {
+    public static List<SSTableId> completeIds(List<String> names) {
         var complete = new ArrayList<SSTableId>();
         for (var name : names) {
-            SSTableId.parse(name)
-                    .filter(file ->
-                            file.component() == Component.TOC && file.version().equals(Header.VERSION))
-                    .ifPresent(file -> complete.add(file.id()));
+            var file = SSTableId.parse(name);
+            if (file.isPresent() && file.get().isCurrent(Component.TOC)) {
+                complete.add(file.get().id());
+            }
         }
         complete.sort(null);
         return complete;
@@ -53,10 +53,10 @@ public final class SSTableFiles {
         var complete = list(disk, directory);
         var deleted = new ArrayList<String>();
         for (var name : disk.list(directory)) {
-            boolean isLeft = SSTableId.parse(name)
+            boolean isIncomplete = SSTableId.parse(name)
                     .filter(file -> file.version().equals(Header.VERSION) && !complete.contains(file.id()))
                     .isPresent();
-            if (isLeft || SSTableId.isTemporary(name)) {
+            if (isIncomplete || SSTableId.isTemporary(name)) {
                 disk.delete(join(directory, name));
                 deleted.add(name);
             }
@@ -80,24 +80,24 @@ public final class SSTableFiles {
     }
 
     /** Returns the content of a TOC file: one component name per line. */
-    static ByteBuffer contents(Collection<Component> components) {
+    static ByteBuffer formatToc(Collection<Component> components) {
         var text = new StringBuilder();
         components.forEach(component -> text.append(component.suffix()).append('\n'));
         return ByteBuffer.wrap(text.toString().getBytes(StandardCharsets.US_ASCII));
     }
 
     /** Checks that the TOC file lists exactly the expected components. */
-    static void checkContents(Disk disk, String path, Collection<Component> expected) throws IOException {
-        if (!readText(disk, path)
-                .equals(StandardCharsets.US_ASCII.decode(contents(expected)).toString())) {
+    static void checkToc(Disk disk, String path, Collection<Component> expected) throws IOException {
+        var expectedText = StandardCharsets.US_ASCII.decode(formatToc(expected)).toString();
+        if (!readText(disk, path).equals(expectedText)) {
             throw Header.corrupt(path, 0, "the TOC does not match the components listed in the statistics");
         }
     }
 
     static String readText(Disk disk, String path) throws IOException {
         try (var file = disk.openRead(path)) {
-            if (file.size() > MAX_CONTENTS) {
-                throw Header.corrupt(path, MAX_CONTENTS, "the file is too large: " + file.size() + " bytes");
+            if (file.size() > MAX_TEXT_BYTES) {
+                throw Header.corrupt(path, MAX_TEXT_BYTES, "the file is too large: " + file.size() + " bytes");
             }
             var text = ByteBuffer.allocate((int) file.size());
             file.readFully(text, 0);

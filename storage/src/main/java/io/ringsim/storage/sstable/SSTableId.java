@@ -30,16 +30,22 @@ public record SSTableId(long generation) implements Comparable<SSTableId> {
     }
 
     /** The parts of an SSTable file name. */
-    record FileName(String version, SSTableId id, Component component) {}
+    record FileName(String version, SSTableId id, Component component) {
+        /** Returns whether this names the given component in the current format version. */
+        boolean isCurrent(Component expected) {
+            return component == expected && version.equals(Header.VERSION);
+        }
+    }
 
     /** Parses a file name. Returns empty unless it is the final name of a component. */
     static Optional<FileName> parse(String name) {
         var matcher = NAME.matcher(name);
-        return matcher.matches()
-                ? Component.named(matcher.group(3))
-                        .map(component -> new FileName(
-                                matcher.group(1), new SSTableId(Long.parseLong(matcher.group(2))), component))
-                : Optional.empty();
+        if (!matcher.matches()) {
+            return Optional.empty();
+        }
+        var version = matcher.group(1);
+        var id = new SSTableId(Long.parseLong(matcher.group(2)));
+        return Component.fromSuffix(matcher.group(3)).map(component -> new FileName(version, id, component));
     }
 
     /** Returns the ID of the SSTable that the named file belongs to, or empty if the file is not a component. */
@@ -52,10 +58,7 @@ public record SSTableId(long generation) implements Comparable<SSTableId> {
      * format version.
      */
     public static Optional<SSTableId> ofData(String name) {
-        return parse(name)
-                .filter(parts ->
-                        parts.component() == Component.DATA && parts.version().equals(Header.VERSION))
-                .map(FileName::id);
+        return parse(name).filter(file -> file.isCurrent(Component.DATA)).map(FileName::id);
     }
 
     /** Like {@link #ofFile}, but also accepts the temporary name of a component. */

@@ -6,6 +6,7 @@ import io.ringsim.data.Row;
 import io.ringsim.data.RowData;
 import io.ringsim.data.Slice;
 import io.ringsim.data.TableMetadata;
+import io.ringsim.data.Unfiltered;
 import io.ringsim.data.UnfilteredRows;
 import io.ringsim.probe.Assertion;
 import io.ringsim.ring.Partitioner;
@@ -15,6 +16,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -70,7 +72,7 @@ public final class SSTableReader {
     }
 
     /** Opens an SSTable without a schema. The table metadata and the partitioner come from the SSTable's statistics. */
-    public static SSTableReader openUnknown(Disk disk, String directory, SSTableId id) throws IOException {
+    public static SSTableReader openWithoutSchema(Disk disk, String directory, SSTableId id) throws IOException {
         var statistics = Statistics.read(disk, SSTableFiles.path(directory, id, Component.STATISTICS));
         return new SSTableReader(
                 disk,
@@ -106,8 +108,8 @@ public final class SSTableReader {
     }
 
     /**
-     * Returns the normalised ranges in which the SSTable is an old copy. The methods that read do not skip them, so a
-     * caller that serves data must.
+     * Returns the normalised ranges in which the SSTable is an old copy: data that is kept on disk, but set aside and
+     * not served. The read methods do not skip these ranges, so a caller that serves data must.
      */
     public List<TokenRange> oldCopy() {
         return oldCopy;
@@ -127,6 +129,11 @@ public final class SSTableReader {
         return oldCopy.isEmpty() || oldCopy.stream().noneMatch(range -> range.contains(key.token()));
     }
 
+    /** Returns whether the key lies between the {@link #first} and the {@link #last} key, inclusive. */
+    public boolean spans(Key key) {
+        return key.compareTo(first()) >= 0 && key.compareTo(last()) <= 0;
+    }
+
     /** Checks the Bloom filter, without disk access. Returns false only if the SSTable does not contain the key. */
     public boolean mayContain(Key key) {
         return files.filter().isEmpty() || files.filter().get().mayContain(key);
@@ -144,46 +151,42 @@ public final class SSTableReader {
      * @param slices non-overlapping slices in ascending order, even if {@code reversed} is true
      */
     public UnfilteredRows read(IndexEntry entry, Key key, List<Slice> slices, boolean reversed) throws IOException {
-        return read(entry, key, slices, reversed, 0);
+        return read(entry, key, slices, reversed, /* bufferSize= */ 0);
     }
 
     /** Reads slices of a partition, {@code bufferSize} bytes at a time, or chunk by chunk if that is 0. */
     public UnfilteredRows read(IndexEntry entry, Key key, List<Slice> slices, boolean reversed, int bufferSize)
             throws IOException {
         var order = table.comparator();
-        var wanted = new ArrayList<Slice>(slices.size());
+        var nonEmptySlices = new ArrayList<Slice>(slices.size());
         for (var slice : slices) {
             if (slice.from().compareTo(slice.to(), order) < 0) {
-                wanted.add(slice);
+                nonEmptySlices.add(slice);
             }
         }
         if (entry.columns().isPresent()) {
-            return readWide(entry, entry.columns().get(), key, wanted, reversed, bufferSize);
+            return readWide(entry, entry.columns().get(), key, nonEmptySlices, reversed, bufferSize);
         }
         var cursor = new DataCursor(files.data(), ReadBuffers.ofThread());
-        var header = header(cursor, entry, key);
-        return new UnfilteredRows(
-                key,
-                header.deletion(),
-                header.staticRow(),
-                reversed,
-                wanted.isEmpty()
-                        ? Collections.emptyIterator()
-                        : SliceReader.narrow(
-                                files.data(),
-                                order,
-                                cursor.position(),
-                                entry.position() + entry.size(),
-                                wanted,
-                                reversed,
-                                bufferSize));
+        var header = readHeader(cursor, entry, key);
+        long end = entry.position() + entry.size();
+        Iterator<Unfiltered> items = nonEmptySlices.isEmpty()
+                ? Collections.emptyIterator()
+                : SliceReader.forNarrowPartition(
+                        files.data(), order, cursor.position(), end, nonEmptySlices, reversed, bufferSize);
+        return new UnfilteredRows(key, header.deletion(), header.staticRow(), reversed, items);
     }
 
     private UnfilteredRows readWide(
-            IndexEntry entry, ColumnIndex columns, Key key, List<Slice> wanted, boolean reversed, int bufferSize)
+            IndexEntry entry,
+            ColumnIndex columns,
+            Key key,
+            List<Slice> nonEmptySlices,
+            boolean reversed,
+            int bufferSize)
             throws IOException {
         RowData staticRow = columns.hasStatic()
-                ? header(new DataCursor(files.data(), ReadBuffers.ofThread()), entry, key)
+                ? readHeader(new DataCursor(files.data(), ReadBuffers.ofThread()), entry, key)
                         .staticRow()
                 : Row.empty(Bytes.EMPTY);
         return new UnfilteredRows(
@@ -191,11 +194,17 @@ public final class SSTableReader {
                 columns.deletion(),
                 staticRow,
                 reversed,
-                SliceReader.wide(
-                        files.data(), table.comparator(), entry.position(), columns, wanted, reversed, bufferSize));
+                SliceReader.forWidePartition(
+                        files.data(),
+                        table.comparator(),
+                        entry.position(),
+                        columns,
+                        nonEmptySlices,
+                        reversed,
+                        bufferSize));
     }
 
-    private PartitionHeader header(DataCursor cursor, IndexEntry entry, Key key) throws IOException {
+    private PartitionHeader readHeader(DataCursor cursor, IndexEntry entry, Key key) throws IOException {
         cursor.seek(entry.position());
         var header = PartitionHeader.read(cursor);
         if (!header.key().equals(key.bytes())) {
@@ -211,7 +220,7 @@ public final class SSTableReader {
      * @param ranges normalised ranges, or an empty list for all partitions
      */
     public PartitionScanner scan(List<TokenRange> ranges) throws IOException {
-        var sections = ranges.isEmpty() ? List.of(files.whole(partitioner)) : sections(ranges);
+        var sections = ranges.isEmpty() ? List.of(files.wholeSection(partitioner)) : sections(ranges);
         return new PartitionScanner(files.data(), table, partitioner, sections);
     }
 
@@ -220,10 +229,10 @@ public final class SSTableReader {
         var sections = new ArrayList<SSTableSection>();
         for (var range : normalised) {
             var buffers = ReadBuffers.ofThread();
-            var from = files.index().after(range.left(), buffers);
+            var from = files.index().boundaryAfter(range.left(), buffers);
             var to = range.right().isMinimum()
                     ? files.index().end()
-                    : files.index().after(range.right(), buffers);
+                    : files.index().boundaryAfter(range.right(), buffers);
             if (from.ordinal() < to.ordinal()) {
                 sections.add(files.section(range, from, to));
             }
@@ -279,9 +288,10 @@ public final class SSTableReader {
      * @throws IllegalStateException if all references have already been released
      */
     public void release() {
-        int left = references.decrementAndGet();
-        Assertion.REFERENCES_ARE_RELEASED_ONCE.require(left >= 0, "%s was released more often than acquired", this);
-        if (left > 0) {
+        int remaining = references.decrementAndGet();
+        Assertion.REFERENCES_ARE_RELEASED_ONCE.require(
+                remaining >= 0, "%s was released more often than acquired", this);
+        if (remaining > 0) {
             return;
         }
         try {
@@ -289,12 +299,12 @@ public final class SSTableReader {
             if (obsolete) {
                 SSTableFiles.delete(disk, directory, id, components());
             }
-        } catch (IOException refused) {
+        } catch (IOException failure) {
             LOG.warn(
                     "could not close or delete SSTable {} in {}; its files remain until the next startup: {}",
                     id,
                     directory,
-                    refused.getMessage());
+                    failure.getMessage());
         }
     }
 

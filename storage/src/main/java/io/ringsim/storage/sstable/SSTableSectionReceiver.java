@@ -14,25 +14,25 @@ import java.util.Queue;
 final class SSTableSectionReceiver implements SSTableStreamDecoder {
     private final ContentReceiver.ReceiveContext context;
     private final Preamble preamble;
-    private final StreamedIndexBuilder keys;
-    private final FrameReader head = new FrameReader();
+    private final StreamedIndexBuilder indexBuilder;
+    private final FrameReader runHeader = new FrameReader();
 
     /** The chunks of the current run that have not been received yet. */
-    private final Queue<Chunk> run = new ArrayDeque<>();
+    private final Queue<Chunk> pendingChunks = new ArrayDeque<>();
 
     private final ChunkReceiver chunks;
 
     private long plainLength;
     private int[] plainLengths = new int[64];
     private int[] storedLengths = new int[64];
-    private int count;
+    private int chunkCount;
 
     SSTableSectionReceiver(ContentReceiver.ReceiveContext context, Preamble preamble) throws IOException {
         this.context = context;
         this.preamble = preamble;
         var components = context.components();
         this.chunks = new ChunkReceiver(components.create(Component.DATA), new RunChunks());
-        this.keys = new StreamedIndexBuilder(context, preamble.partitions());
+        this.indexBuilder = new StreamedIndexBuilder(context, preamble.partitions());
         var header = ByteBuffer.allocate(DataHeader.BYTES);
         preamble.header().write(header);
         chunks.write(header.flip());
@@ -40,33 +40,35 @@ final class SSTableSectionReceiver implements SSTableStreamDecoder {
 
     private final class RunChunks implements ChunkReceiver.Expected {
         @Override
-        public int next() {
-            var chunk = run.peek();
+        public int nextStoredLength() {
+            var chunk = pendingChunks.peek();
             return chunk == null ? 0 : chunk.stored();
         }
 
         @Override
-        public void arrived() {
-            var chunk = run.remove();
-            if (count == plainLengths.length) {
-                plainLengths = Arrays.copyOf(plainLengths, 2 * count);
-                storedLengths = Arrays.copyOf(storedLengths, 2 * count);
+        public void advance() {
+            var chunk = pendingChunks.remove();
+            if (chunkCount == plainLengths.length) {
+                plainLengths = Arrays.copyOf(plainLengths, 2 * chunkCount);
+                storedLengths = Arrays.copyOf(storedLengths, 2 * chunkCount);
             }
-            plainLengths[count] = chunk.plain();
-            storedLengths[count++] = chunk.stored();
+            plainLengths[chunkCount] = chunk.plain();
+            storedLengths[chunkCount] = chunk.stored();
+            chunkCount++;
             plainLength += chunk.plain();
         }
     }
 
     @Override
-    public void take(ByteBuffer content) throws IOException, MalformedException {
+    public void consume(ByteBuffer content) throws IOException, MalformedException {
         while (content.hasRemaining()) {
-            if (!run.isEmpty()) {
-                chunks.take(content);
-            } else if (head.take(content)) {
-                var body = head.body();
-                run.addAll(SectionFormat.readChunks(body, preamble.header().chunkLength()));
-                keys.take(body);
+            if (!pendingChunks.isEmpty()) {
+                chunks.consume(content);
+            } else if (runHeader.consume(content)) {
+                var body = runHeader.takeBody();
+                pendingChunks.addAll(
+                        SectionFormat.readChunks(body, preamble.header().chunkLength()));
+                indexBuilder.submitEntries(body);
             }
         }
     }
@@ -78,37 +80,37 @@ final class SSTableSectionReceiver implements SSTableStreamDecoder {
 
     @Override
     public long unverifiedBytes() {
-        return (long) head.pending() + chunks.pending();
+        return (long) runHeader.pendingBytes() + chunks.pendingBytes();
     }
 
     @Override
     public void discardUnverified() {
-        head.discardPartial();
+        runHeader.discardPartial();
         chunks.discardPartial();
     }
 
     @Override
     public boolean isComplete() {
-        return run.isEmpty() && unverifiedBytes() == 0 && plainLength == preamble.dataLength();
+        return pendingChunks.isEmpty() && unverifiedBytes() == 0 && plainLength == preamble.dataLength();
     }
 
     @Override
     public SSTableReader finish() throws IOException {
-        keys.finish(plainLength);
+        indexBuilder.finish(plainLength);
         return context.components()
                 .complete(new NewComponents.Content(
-                        keys.first(),
-                        keys.last(),
+                        indexBuilder.first(),
+                        indexBuilder.last(),
                         statistics(),
                         chunks.digest(),
-                        keys.index(),
-                        keys.filter(),
-                        Optional.of(ChunkTable.write(plainLength, plainLengths, storedLengths, count))));
+                        indexBuilder.index(),
+                        indexBuilder.filter(),
+                        Optional.of(ChunkTable.write(plainLength, plainLengths, storedLengths, chunkCount))));
     }
 
     @Override
     public void abandon() {
-        keys.abandon();
+        indexBuilder.abandon();
     }
 
     /**
@@ -118,17 +120,17 @@ final class SSTableSectionReceiver implements SSTableStreamDecoder {
     private SSTableStats statistics() {
         var source = preamble.source().content();
         long partitions = preamble.partitions();
-        boolean whole = partitions == source.partitions() && plainLength == source.dataLength();
+        boolean isWholeSSTable = partitions == source.partitions() && plainLength == source.dataLength();
         double share = (double) plainLength / source.dataLength();
         return new SSTableStatsBuilder()
                 .from(source)
                 .partitions(partitions)
-                .rows(whole ? source.rows() : Math.round(source.rows() * share))
-                .cells(whole ? source.cells() : Math.round(source.cells() * share))
-                .tombstones(whole ? source.tombstones() : Math.round(source.tombstones() * share))
-                .estimated(!whole || source.estimated())
+                .rows(isWholeSSTable ? source.rows() : Math.round(source.rows() * share))
+                .cells(isWholeSSTable ? source.cells() : Math.round(source.cells() * share))
+                .tombstones(isWholeSSTable ? source.tombstones() : Math.round(source.tombstones() * share))
+                .estimated(!isWholeSSTable || source.estimated())
                 .dataLength(plainLength)
-                .dataFileSize(chunks.written())
+                .dataFileSize(chunks.verifiedBytes())
                 .origin(SSTableOrigin.NONE)
                 .build();
     }

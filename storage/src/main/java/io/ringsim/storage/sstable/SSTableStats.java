@@ -45,14 +45,19 @@ public record SSTableStats(
         SSTableOrigin origin)
         implements WithSSTableStats {
     public SSTableStats {
-        if (partitions < 1 || rows < 0 || cells < 0 || tombstones < 0 || dataLength < 1 || dataFileSize < 1) {
+        boolean isEmpty = partitions < 1 || dataLength < 1 || dataFileSize < 1;
+        boolean hasNegativeCount = rows < 0 || cells < 0 || tombstones < 0;
+        if (isEmpty || hasNegativeCount) {
             throw new IllegalArgumentException("invalid SSTable statistics: " + partitions + " partitions, " + rows
                     + " rows, " + cells + " cells, " + tombstones + " tombstones in " + dataLength + " bytes");
         }
     }
 
-    /** Returns whether an SSTable without permanent data is known to have data with a TTL, and not only deletions. */
+    /**
+     * Returns whether the SSTable is known to contain data with a TTL, rather than only tombstones. The result is
+     * meaningful only for an SSTable in which all data expires or is deleted.
+     */
     public boolean hasExpiringData() {
-        return cells > tombstones || (!estimated && deletionTimes.before(Long.MAX_VALUE) > tombstones);
+        return cells > tombstones || (!estimated && deletionTimes.countBefore(Long.MAX_VALUE) > tombstones);
     }
 }

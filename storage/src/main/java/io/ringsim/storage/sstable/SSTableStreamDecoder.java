@@ -7,7 +7,7 @@ import java.nio.ByteBuffer;
 /** Builds an SSTable from the streamed bytes that follow the first frame. */
 interface SSTableStreamDecoder {
     /** Consumes all remaining bytes of the buffer. */
-    void take(ByteBuffer content) throws IOException, MalformedException;
+    void consume(ByteBuffer content) throws IOException, MalformedException;
 
     /** Returns the preferred number of bytes for the next call. Any number is accepted. */
     int preferredReadSize();

@@ -1,6 +1,7 @@
 package io.ringsim.storage.sstable;
 
 import io.ringsim.data.Key;
+import io.ringsim.data.UnfilteredRows;
 import io.ringsim.storage.disk.CorruptFileException;
 import io.ringsim.storage.disk.Disk;
 import java.io.IOException;
@@ -45,7 +46,7 @@ public final class SSTableVerifier {
      */
     public static List<Problem> verify(Disk disk, String directory, SSTableId id) throws IOException {
         var verifier = new SSTableVerifier(disk, directory, id);
-        verifier.verify();
+        verifier.runCheck(verifier::verifyAll);
         return List.copyOf(verifier.problems);
     }
 
@@ -54,37 +55,31 @@ public final class SSTableVerifier {
         void run() throws IOException;
     }
 
+    /** Runs a check, and records the corruption that it finds. */
     @SuppressWarnings("PMD.PreserveStackTrace") // rethrows the unwrapped IOException
-    private boolean check(Check check) throws IOException {
+    private void runCheck(Check check) throws IOException {
         try {
             check.run();
-            return true;
         } catch (CorruptFileException corrupt) {
             problems.add(new Problem(corrupt));
-        } catch (UncheckedIOException failed) {
-            if (!(failed.getCause() instanceof CorruptFileException corrupt)) {
-                throw failed.getCause();
+        } catch (UncheckedIOException wrapped) {
+            if (!(wrapped.getCause() instanceof CorruptFileException corrupt)) {
+                throw wrapped.getCause();
             }
             problems.add(new Problem(corrupt));
         }
-        return false;
     }
 
-    private void verify() throws IOException {
-        var statistics = new ArrayList<Statistics>(1);
-        if (!check(() -> statistics.add(readStatistics()))) {
-            return;
-        }
-        var stored = statistics.get(0);
+    /** Verifies each file by itself and, if all are intact, their content. Corrupt statistics end the verification. */
+    private void verifyAll() throws IOException {
+        var stored = readStatistics();
         for (var component : stored.allComponents()) {
-            check(() -> verify(component, stored));
+            runCheck(() -> verifyComponent(component, stored));
         }
         if (problems.isEmpty()) {
-            check(() -> {
-                try (var files = OpenFiles.open(disk, directory, id, stored)) {
-                    verify(files);
-                }
-            });
+            try (var files = OpenFiles.open(disk, directory, id, stored)) {
+                verifyContent(files);
+            }
         }
     }
 
@@ -97,14 +92,16 @@ public final class SSTableVerifier {
         }
     }
 
-    private void verify(Component component, Statistics stored) throws IOException {
+    private void verifyComponent(Component component, Statistics stored) throws IOException {
         var path = path(component);
         if (!disk.exists(path)) {
             throw Header.corrupt(path, 0, "the file is missing");
         }
         switch (component) {
-            case DATA -> verifyWhole(path, new CRC32(), stored.part(component).orElseThrow());
-            case INDEX -> verifyWhole(path, new CRC32C(), stored.part(component).orElseThrow());
+            case DATA ->
+                verifyChecksum(path, new CRC32(), stored.part(component).orElseThrow());
+            case INDEX ->
+                verifyChecksum(path, new CRC32C(), stored.part(component).orElseThrow());
             case SUMMARY, FILTER, COMPRESSION_INFO -> {
                 var part = stored.part(component).orElseThrow();
                 var file = SmallFile.read(disk, path, component);
@@ -113,17 +110,18 @@ public final class SSTableVerifier {
                 }
             }
             case DIGEST -> {
-                long digest = stored.part(Component.DATA).orElseThrow().check() & 0xFFFF_FFFFL;
+                long digest = Integer.toUnsignedLong(
+                        stored.part(Component.DATA).orElseThrow().check());
                 if (!SSTableFiles.readText(disk, path).equals(Long.toString(digest))) {
                     throw Header.corrupt(path, 0, "the digest does not match that of the data, " + digest);
                 }
             }
-            case TOC -> SSTableFiles.checkContents(disk, path, stored.allComponents());
+            case TOC -> SSTableFiles.checkToc(disk, path, stored.allComponents());
             case STATISTICS -> {}
         }
     }
 
-    private void verifyWhole(String path, Checksum check, Statistics.Part expected) throws IOException {
+    private void verifyChecksum(String path, Checksum checksum, Statistics.Part expected) throws IOException {
         try (var file = disk.openRead(path)) {
             long size = file.size();
             if (size != expected.size()) {
@@ -133,87 +131,99 @@ public final class SSTableVerifier {
                         "the file has " + size + " bytes, but the statistics record " + expected.size());
             }
             var buffer = ByteBuffer.allocate((int) Math.min(READ_BYTES, size));
-            for (long at = 0; at < size; ) {
-                buffer.clear().limit((int) Math.min(buffer.capacity(), size - at));
-                file.readFully(buffer, at);
-                at += buffer.position();
-                check.update(buffer.flip());
+            for (long offset = 0; offset < size; ) {
+                buffer.clear().limit((int) Math.min(buffer.capacity(), size - offset));
+                file.readFully(buffer, offset);
+                offset += buffer.position();
+                checksum.update(buffer.flip());
             }
-            if ((int) check.getValue() != expected.check()) {
+            if ((int) checksum.getValue() != expected.check()) {
                 throw Header.corrupt(path, 0, "the checksum of the whole file does not match");
             }
         }
     }
 
-    private void verify(OpenFiles files) throws IOException {
+    /** Reads the index and the data side by side, and recomputes the statistics. */
+    private void verifyContent(OpenFiles files) throws IOException {
         var stored = files.statistics();
         var table = stored.table();
-        var data = files.data();
-        var scanner =
-                new PartitionScanner(data, table, stored.partitioner(), List.of(files.whole(stored.partitioner())));
+        var scanner = new PartitionScanner(
+                files.data(), table, stored.partitioner(), List.of(files.wholeSection(stored.partitioner())));
         var content = new ContentStatistics(table.comparator());
         var lastKey = new ArrayList<Key>(1);
         long end = files.index().forEach(new ReadBuffers(), (key, entry) -> {
-            if (!scanner.hasNext() || scanner.position() != entry.position()) {
-                throw indexCorrupt(
-                        files,
-                        "key " + key + " is at position " + entry.position() + " in the index, but at "
-                                + scanner.position() + " in the data");
-            }
-            var partition = scanner.next();
-            if (!partition.key().equals(key)) {
-                throw indexCorrupt(files, "the index has key " + key + " where the data has " + partition.key());
-            }
-            if (files.filter().isPresent() && !files.filter().get().mayContain(key)) {
-                throw Header.corrupt(
-                        path(Component.FILTER), Header.BYTES, "the Bloom filter does not contain key " + key);
-            }
-            content.addPartition(partition.deletion());
-            content.addStatic(partition.staticRowData());
-            var blocks = new BlockCheck(table.comparator(), entry.columns());
-            while (partition.hasNext()) {
-                var item = partition.nextData();
-                content.add(item);
-                blocks.add(item);
-            }
-            blocks.finish().ifPresent(problem -> {
-                throw new UncheckedIOException(indexCorrupt(files, "the column index of key " + key + ": " + problem));
-            });
-            if (lastKey.isEmpty()) {
-                lastKey.add(key);
-            } else {
-                lastKey.set(0, key);
-            }
+            verifyRows(files, readIndexedPartition(files, scanner, key, entry), entry, content);
+            lastKey.clear();
+            lastKey.add(key);
         });
+
         if (scanner.hasNext()) {
             throw indexCorrupt(files, "the index has fewer partitions than the data");
         }
         if (end != files.index().size()) {
             throw Header.corrupt(path(Component.INDEX), end, "unexpected bytes after the last index block");
         }
-        verify(stored, content, lastKey.get(0));
+        verifyStatistics(stored, content, lastKey.get(0));
+    }
+
+    /** Returns the scanner's next partition, after checking that the index entry and the Bloom filter agree with it. */
+    private UnfilteredRows readIndexedPartition(OpenFiles files, PartitionScanner scanner, Key key, IndexEntry entry)
+            throws CorruptFileException {
+        if (!scanner.hasNext() || scanner.position() != entry.position()) {
+            throw indexCorrupt(
+                    files,
+                    "key " + key + " is at position " + entry.position() + " in the index, but at " + scanner.position()
+                            + " in the data");
+        }
+        var partition = scanner.next();
+        if (!partition.key().equals(key)) {
+            throw indexCorrupt(files, "the index has key " + key + " where the data has " + partition.key());
+        }
+        if (files.filter().isPresent() && !files.filter().get().mayContain(key)) {
+            throw Header.corrupt(path(Component.FILTER), Header.BYTES, "the Bloom filter does not contain key " + key);
+        }
+        return partition;
+    }
+
+    /** Checks the rows of a partition against its column index, and adds them to the statistics. */
+    private void verifyRows(OpenFiles files, UnfilteredRows partition, IndexEntry entry, ContentStatistics content)
+            throws CorruptFileException {
+        content.addPartition(partition.deletion());
+        content.addStatic(partition.staticRowData());
+        var blocks = new BlockCheck(files.statistics().table().comparator(), entry.columns());
+        while (partition.hasNext()) {
+            var item = partition.nextData();
+            content.add(item);
+            blocks.add(item);
+        }
+        var problem = blocks.finish();
+        if (problem.isPresent()) {
+            throw indexCorrupt(files, "the column index of key " + partition.key() + ": " + problem.get());
+        }
     }
 
     private CorruptFileException indexCorrupt(OpenFiles files, String problem) {
         return Header.corrupt(files.index().path(), Header.BYTES, problem);
     }
 
-    private void verify(Statistics stored, ContentStatistics counted, Key last) throws CorruptFileException {
+    private void verifyStatistics(Statistics stored, ContentStatistics counted, Key last) throws CorruptFileException {
         var recorded = stored.content();
         var actual = counted.finish(recorded.dataLength(), recorded.dataFileSize(), recorded.origin());
-        boolean same = actual.rows() == recorded.rows()
+        boolean isExact = actual.rows() == recorded.rows()
                 && actual.cells() == recorded.cells()
                 && actual.tombstones() == recorded.tombstones()
                 && actual.minTimestamp() == recorded.minTimestamp()
                 && actual.maxTimestamp() == recorded.maxTimestamp()
                 && actual.minLocalDeletionTime() == recorded.minLocalDeletionTime()
                 && actual.maxLocalDeletionTime() == recorded.maxLocalDeletionTime();
-        boolean within = recorded.estimated()
+        boolean isWithinBounds = recorded.estimated()
                 && actual.minTimestamp() >= recorded.minTimestamp()
                 && actual.maxTimestamp() <= recorded.maxTimestamp()
                 && actual.minLocalDeletionTime() >= recorded.minLocalDeletionTime()
                 && actual.maxLocalDeletionTime() <= recorded.maxLocalDeletionTime();
-        if (!last.equals(stored.last()) || actual.partitions() != recorded.partitions() || !(same || within)) {
+        boolean keysMatch = last.equals(stored.last()) && actual.partitions() == recorded.partitions();
+        boolean contentMatches = isExact || isWithinBounds;
+        if (!keysMatch || !contentMatches) {
             throw Header.corrupt(
                     path(Component.STATISTICS),
                     Header.BYTES,

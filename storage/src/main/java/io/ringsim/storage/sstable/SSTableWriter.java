@@ -32,11 +32,13 @@ public final class SSTableWriter implements Closeable {
      * @param indexBuffer the bytes that are buffered before a write to the index file
      */
     public record Options(WriteBehind writeBehind, boolean portable, int dataBuffer, int indexBuffer) {
-        public static final Options DEFAULT = new Options(WriteBehind.NONE, true);
+        private static final int DEFAULT_DATA_BUFFER = 1 << 20;
+
+        public static final Options DEFAULT = new Options(WriteBehind.NONE, /* portable= */ true);
 
         /** Creates options with the default buffer sizes. */
         public Options(WriteBehind writeBehind, boolean portable) {
-            this(writeBehind, portable, 1 << 20, IndexWriter.DEFAULT_BUFFER);
+            this(writeBehind, portable, DEFAULT_DATA_BUFFER, IndexWriter.DEFAULT_BUFFER);
         }
 
         public Options withBuffers(int data, int index) {
@@ -56,7 +58,9 @@ public final class SSTableWriter implements Closeable {
     private @Nullable IndexWriter index;
     private @Nullable Key first;
     private @Nullable Key last;
+    /** Set during each write, so that it stays set if the write throws and leaves a partial partition. */
     private boolean broken;
+
     private boolean closed;
 
     private SSTableWriter(
@@ -70,7 +74,7 @@ public final class SSTableWriter implements Closeable {
                 loadableCompression(table, options), table.options().chunkLength());
         double falsePositiveTarget = table.options().bloomFilterChance();
         this.filter = falsePositiveTarget < 1
-                ? Optional.of(BloomFilter.sized(expectedPartitions, falsePositiveTarget))
+                ? Optional.of(BloomFilter.withCapacity(expectedPartitions, falsePositiveTarget))
                 : Optional.empty();
         this.data = new ChunkWriter(components.create(Component.DATA), header, options);
         this.indexBuffer = options.indexBuffer();
@@ -117,7 +121,7 @@ public final class SSTableWriter implements Closeable {
             return false;
         }
         statistics.addVerbatim(rows, source);
-        indexed(key, start, Optional.empty());
+        addToIndex(key, start, Optional.empty());
         return true;
     }
 
@@ -133,19 +137,19 @@ public final class SSTableWriter implements Closeable {
 
     private boolean write(Key key, UnfilteredRows partition) throws IOException {
         long start = data.position();
-        var content = new PartitionWriter(data, table, statistics, partition);
+        var partitionWriter = new PartitionWriter(data, table, statistics, partition);
         while (partition.hasNext()) {
-            content.add(partition.nextData());
+            partitionWriter.add(partition.nextData());
         }
-        if (!content.finish()) {
+        if (!partitionWriter.finish()) {
             return false;
         }
-        indexed(key, start, content.columns());
+        addToIndex(key, start, partitionWriter.columns());
         return true;
     }
 
-    private void indexed(Key key, long start, Optional<ColumnIndex> columns) throws IOException {
-        indexFor(key).add(key, start, data.position() - start, columns);
+    private void addToIndex(Key key, long start, Optional<ColumnIndex> columns) throws IOException {
+        getOrCreateIndex(key).add(key, start, data.position() - start, columns);
         filter.ifPresent(bits -> bits.add(key));
         if (first == null) {
             first = key;
@@ -153,7 +157,7 @@ public final class SSTableWriter implements Closeable {
         last = key;
     }
 
-    private IndexWriter indexFor(Key key) throws IOException {
+    private IndexWriter getOrCreateIndex(Key key) throws IOException {
         if (index == null) {
             index = new IndexWriter(components.create(Component.INDEX), partitionerOf(key), indexBuffer);
         }
@@ -187,7 +191,8 @@ public final class SSTableWriter implements Closeable {
      * @throws IllegalStateException if no partition was written
      */
     public SSTableReader finish(SSTableOrigin origin) throws IOException {
-        if (broken || closed || first == null || last == null || index == null) {
+        boolean isUnusable = broken || closed;
+        if (isUnusable || first == null || last == null || index == null) {
             throw new IllegalStateException("SSTable " + id
                     + " cannot be finished: the writer is empty, closed or has failed; close it instead");
         }
@@ -201,7 +206,7 @@ public final class SSTableWriter implements Closeable {
                 data.digest(),
                 index,
                 filter,
-                data.isCompressed() ? Optional.of(data.table()) : Optional.empty()));
+                data.isCompressed() ? Optional.of(data.serializeChunkTable()) : Optional.empty()));
         closed = true;
         LOG.debug("wrote SSTable {} of {}: {} bytes, write calls: {}", id, table.id(), dataSize, data.writes());
         return reader;
@@ -218,14 +223,16 @@ public final class SSTableWriter implements Closeable {
         components.delete();
     }
 
-    /** Another node may have accepted a compressor that cannot load here. Flushes and the commit log replay must still succeed. */
+    /**
+     * Returns the table's compression, or none if its library cannot be loaded. Another node may have accepted such a
+     * schema, and flushes and the commit log replay must still succeed here.
+     */
     private static Compression loadableCompression(TableMetadata table, Options options) {
         try {
             Compressor.of(table.options().compression(), options.portable());
             return table.options().compression();
         } catch (IOException failure) {
-            LoggerFactory.getLogger(SSTableWriter.class)
-                    .warn("writing an uncompressed SSTable of {}: {}", table.id(), failure.getMessage());
+            LOG.warn("writing an uncompressed SSTable of {}: {}", table.id(), failure.getMessage());
             return Compression.NONE;
         }
     }

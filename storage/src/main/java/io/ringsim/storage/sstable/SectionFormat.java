@@ -1,7 +1,6 @@
 package io.ringsim.storage.sstable;
 
 import io.ringsim.data.Bytes;
-import io.ringsim.data.TableOptions.Compression;
 import io.ringsim.network.wire.MalformedException;
 import io.ringsim.network.wire.Varint;
 import java.io.IOException;
@@ -27,6 +26,7 @@ import java.util.List;
  * and recompressed. A run carries the index entries of the partitions that start in it.
  */
 final class SectionFormat {
+    /** The bytes that a frame adds to its body: the length and the checksum. */
     static final int FRAME = 2 * Integer.BYTES;
 
     /**
@@ -39,7 +39,11 @@ final class SectionFormat {
 
     private static final int MAGIC = 0x52535343;
     private static final byte VERSION = 1;
-    private static final List<Compression> KINDS = List.of(Compression.NONE, Compression.LZ4, Compression.ZSTD);
+    /** The size of a preamble up to its first varint. */
+    private static final int PREAMBLE_FIXED_BYTES = 8;
+
+    /** An upper bound on the size of a preamble without its statistics. */
+    private static final int MAX_PREAMBLE_PREFIX_BYTES = 32;
 
     private SectionFormat() {}
 
@@ -68,7 +72,7 @@ final class SectionFormat {
 
     /** The consumer of the index entries of a run header. */
     interface EntryConsumer {
-        void take(Bytes key, long size, ByteBuffer columns) throws IOException, MalformedException;
+        void accept(Bytes key, long size, ByteBuffer columns) throws IOException, MalformedException;
     }
 
     static ByteBuffer frame(ByteBuffer body) {
@@ -88,18 +92,18 @@ final class SectionFormat {
                         source.content(),
                         new EnumMap<>(Component.class))
                 .write();
-        var body = ByteBuffer.allocate(32 + statistics.remaining());
+        var body = ByteBuffer.allocate(MAX_PREAMBLE_PREFIX_BYTES + statistics.remaining());
         body.putInt(MAGIC).put(VERSION);
-        body.put((byte) KINDS.indexOf(preamble.header().compression()));
-        body.put((byte) Integer.numberOfTrailingZeros(preamble.header().chunkLength()))
-                .put((byte) 0);
+        body.put(preamble.header().compressionCode());
+        body.put(preamble.header().chunkPower());
+        body.put((byte) 0);
         Varint.put(body, preamble.partitions());
         Varint.put(body, preamble.dataLength());
         return frame(body.put(statistics).flip());
     }
 
     static Preamble readPreamble(ByteBuffer body) throws MalformedException {
-        if (body.remaining() < 8 || body.getInt() != MAGIC) {
+        if (body.remaining() < PREAMBLE_FIXED_BYTES || body.getInt() != MAGIC) {
             throw new MalformedException("not an SSTable stream");
         }
         int version = body.get();
@@ -108,7 +112,7 @@ final class SectionFormat {
         if (version != VERSION || body.get() != 0) {
             throw new MalformedException("unsupported stream format version " + version + ", expected " + VERSION);
         }
-        if (compression < 0 || compression >= KINDS.size() || power < 10 || power > 26) {
+        if (!DataHeader.isSupported(compression, power)) {
             throw new MalformedException(
                     "unsupported compression " + compression + " with chunks of 2^" + power + " bytes");
         }
@@ -118,14 +122,11 @@ final class SectionFormat {
             throw new MalformedException("the stream declares no partitions");
         }
         return new Preamble(
-                new DataHeader(KINDS.get(compression), 1 << power),
-                partitions,
-                dataLength,
-                Statistics.read(body.slice()));
+                DataHeader.decode(compression, power), partitions, dataLength, Statistics.read(body.slice()));
     }
 
     /** Returns the size of the frame of a run header, in bytes. */
-    static int size(List<Chunk> chunks, Entries entries) {
+    static int runHeaderSize(List<Chunk> chunks, Entries entries) {
         long size = FRAME + Varint.size(chunks.size()) + Varint.size(entries.count()) + entries.bytes();
         for (var chunk : chunks) {
             size += Varint.size(chunk.plain()) + Varint.size(chunk.stored());
@@ -138,8 +139,8 @@ final class SectionFormat {
      *
      * @param writer writes exactly the entries that {@code entries} describes
      */
-    static ByteBuffer writeHead(List<Chunk> chunks, Entries entries, EntryWriter writer) throws IOException {
-        var frame = ByteBuffer.allocate(size(chunks, entries));
+    static ByteBuffer writeRunHeader(List<Chunk> chunks, Entries entries, EntryWriter writer) throws IOException {
+        var frame = ByteBuffer.allocate(runHeaderSize(chunks, entries));
         frame.putInt(frame.capacity() - FRAME);
         Varint.put(frame, chunks.size());
         for (var chunk : chunks) {
@@ -156,7 +157,8 @@ final class SectionFormat {
         return frame.flip();
     }
 
-    static long size(Bytes key, long size, ByteBuffer columns) {
+    /** Returns the serialized size of an index entry, in bytes. */
+    static long entrySize(Bytes key, long size, ByteBuffer columns) {
         int length = columns.remaining();
         return Varint.size(key) + Varint.size(size) + Varint.size(length) + (long) length;
     }
@@ -195,7 +197,7 @@ final class SectionFormat {
             int length = Varint.getLength(entries);
             var columns = entries.slice(entries.position(), length);
             entries.position(entries.position() + length);
-            consumer.take(key, size, columns);
+            consumer.accept(key, size, columns);
         }
         if (entries.hasRemaining()) {
             throw new MalformedException("unexpected bytes at the end of a run header");

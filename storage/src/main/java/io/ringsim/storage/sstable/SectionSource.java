@@ -7,7 +7,6 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /** The byte stream of sections of an SSTable, in {@link SectionFormat}. */
@@ -16,8 +15,10 @@ final class SectionSource implements ContentSource {
     private final ByteBuffer preamble;
     private final List<Run> runs;
     private final long length;
-    private long headOf = -1;
-    private ByteBuffer head = ByteBuffer.allocate(0);
+    /** The stream offset of the run whose header was serialized last, or -1. Consecutive transfers often share it. */
+    private long cachedHeaderOffset = -1;
+
+    private ByteBuffer cachedHeader = ByteBuffer.allocate(0);
 
     /** A boundary chunk that was trimmed to its section and recompressed. */
     private record TrimmedChunk(Chunk chunk, ByteBuffer stored) {}
@@ -30,10 +31,10 @@ final class SectionSource implements ContentSource {
      * @param to the end of the run in the uncompressed data
      * @param firstChunk the index of the first chunk in the data file
      * @param chunks the lengths of all chunks as they are sent
-     * @param cuts for each chunk, its trimmed form, or null if it is sent as stored; only the first and the last chunk
-     *     can be trimmed
+     * @param trimmedChunks for each chunk, its trimmed form, or null if it is sent as stored; only the first and
+     *     the last chunk can be trimmed
      * @param entries the index entries of the partitions that start in this run
-     * @param headLength the size of the run header's frame, in bytes
+     * @param headerLength the size of the run header's frame, in bytes
      */
     private record Run(
             long offset,
@@ -41,11 +42,11 @@ final class SectionSource implements ContentSource {
             long to,
             int firstChunk,
             List<Chunk> chunks,
-            List<@Nullable TrimmedChunk> cuts,
+            List<@Nullable TrimmedChunk> trimmedChunks,
             Entries entries,
-            int headLength) {
+            int headerLength) {
         long length() {
-            long bytes = headLength;
+            long bytes = headerLength;
             for (var chunk : chunks) {
                 bytes += chunk.stored() + (long) ChunkTable.CHECK_BYTES;
             }
@@ -68,11 +69,11 @@ final class SectionSource implements ContentSource {
         var header = new DataHeader(data.compression(), data.table().chunkLength());
         var preamble =
                 SectionFormat.write(new SectionFormat.Preamble(header, partitions, dataLength, files.statistics()));
-        var planning = new RunPlanner(files, header, preamble.remaining());
+        var planner = new RunPlanner(files, header, preamble.remaining());
         for (var section : sections) {
-            planning.add(section);
+            planner.add(section);
         }
-        return new SectionSource(files, preamble, planning.runs, planning.end);
+        return new SectionSource(files, preamble, planner.runs, planner.end);
     }
 
     /** Splits sections into runs, and computes their offsets in the stream. */
@@ -87,56 +88,65 @@ final class SectionSource implements ContentSource {
         private RunPlanner(OpenFiles files, DataHeader header, long end) throws IOException {
             this.files = files;
             this.table = files.data().table();
-            this.compressor = Compressor.of(header.compression(), true);
+            this.compressor = Compressor.of(header.compression(), /* portable= */ true);
             this.end = end;
         }
 
         private void add(SSTableSection section) throws IOException {
-            var walk = IndexEntryCursor.from(files.index(), section.from());
+            var cursor = IndexEntryCursor.from(files.index(), section.from());
             int last = table.chunkAt(section.to() - 1);
             for (int first = table.chunkAt(section.from()); first <= last; first += SectionFormat.RUN_CHUNKS) {
                 int lastOfRun = Math.min(last, first + SectionFormat.RUN_CHUNKS - 1);
                 long from = Math.max(section.from(), table.start(first));
                 long to = Math.min(section.to(), table.start(lastOfRun) + table.plainLength(lastOfRun));
                 var chunks = new ArrayList<Chunk>();
-                var cuts = new ArrayList<@Nullable TrimmedChunk>();
+                var trimmedChunks = new ArrayList<@Nullable TrimmedChunk>();
                 for (int chunk = first; chunk <= lastOfRun; chunk++) {
-                    var cut = cut(chunk, from, to);
+                    var trimmed = trim(chunk, from, to);
                     chunks.add(
-                            cut == null ? new Chunk(table.plainLength(chunk), table.storedLength(chunk)) : cut.chunk());
-                    cuts.add(cut);
+                            trimmed == null
+                                    ? new Chunk(table.plainLength(chunk), table.storedLength(chunk))
+                                    : trimmed.chunk());
+                    trimmedChunks.add(trimmed);
                 }
-                var tally = new EntryCounter();
-                walk.advanceTo(to, tally);
-                var entries = tally.entries();
-                var run = new Run(end, from, to, first, chunks, cuts, entries, SectionFormat.size(chunks, entries));
+                var counter = new EntryCounter();
+                cursor.advanceTo(to, counter);
+                var entries = counter.entries();
+                var run = new Run(
+                        end,
+                        from,
+                        to,
+                        first,
+                        chunks,
+                        trimmedChunks,
+                        entries,
+                        SectionFormat.runHeaderSize(chunks, entries));
                 runs.add(run);
                 end += run.length();
             }
         }
 
         /** Returns the chunk trimmed to the section, or null if the whole chunk lies in the section. */
-        private @Nullable TrimmedChunk cut(int chunk, long from, long to) throws IOException {
+        private @Nullable TrimmedChunk trim(int chunk, long from, long to) throws IOException {
             long start = table.start(chunk);
-            int left = (int) Math.max(0, from - start);
-            int right = (int) Math.min(table.plainLength(chunk), to - start);
-            int plain = right - left;
+            int keptFrom = (int) Math.max(0, from - start);
+            int keptTo = (int) Math.min(table.plainLength(chunk), to - start);
+            int plain = keptTo - keptFrom;
             if (plain == table.plainLength(chunk)) {
                 return null;
             }
             var content = new byte[plain];
-            files.data().chunk(chunk, buffers).clear().position(left).get(content);
+            files.data().readChunk(chunk, buffers).clear().position(keptFrom).get(content);
             var stored = new byte[Math.max(plain, compressor.maxCompressedLength(plain)) + ChunkTable.CHECK_BYTES];
             int storedLength = compressor.compress(content, 0, plain, stored, 0);
             if (storedLength >= plain) {
                 System.arraycopy(content, 0, stored, 0, plain);
                 storedLength = plain;
             }
-            var crc = new CRC32C();
-            crc.update(stored, 0, storedLength);
+
             var bytes = ByteBuffer.allocate(storedLength + ChunkTable.CHECK_BYTES)
                     .put(stored, 0, storedLength)
-                    .putInt((int) crc.getValue());
+                    .putInt(SmallFile.crc(stored, storedLength));
             return new TrimmedChunk(new Chunk(plain, storedLength), bytes.flip());
         }
     }
@@ -149,17 +159,18 @@ final class SectionSource implements ContentSource {
     @Override
     public void transfer(long offset, long count, ContentSink to) throws IOException {
         int first = runAt(offset);
-        boolean fromBegin = first == 0;
-        long begin = fromBegin ? 0 : runs.get(first).offset();
-        var stretch = new ByteRangeFilter(offset - begin, count, length - begin, to);
-        if (fromBegin) {
-            stretch.pass(preamble);
+        boolean includesPreamble = first == 0;
+        long startOffset = includesPreamble ? 0 : runs.get(first).offset();
+        var filter = new ByteRangeFilter(offset - startOffset, count, length - startOffset, to);
+        if (includesPreamble) {
+            filter.forward(preamble);
         }
-        for (int i = first; i < runs.size() && !stretch.isComplete(); i++) {
-            pass(runs.get(i), stretch);
+        for (int i = first; i < runs.size() && !filter.isComplete(); i++) {
+            forwardRun(runs.get(i), filter);
         }
     }
 
+    /** Returns the index of the run that contains the stream offset, or 0 for an offset in the preamble. */
     private int runAt(long offset) {
         int low = 0;
         int high = runs.size() - 1;
@@ -174,37 +185,38 @@ final class SectionSource implements ContentSource {
         return low;
     }
 
-    private void pass(Run run, ByteRangeFilter stretch) throws IOException {
-        if (!stretch.skip(run.headLength())) {
-            stretch.pass(head(run));
+    private void forwardRun(Run run, ByteRangeFilter filter) throws IOException {
+        if (!filter.trySkip(run.headerLength())) {
+            filter.forward(runHeader(run));
         }
         var table = files.data().table();
         int chunks = run.chunks().size();
         for (int i = 0; i < chunks; ) {
-            var cut = run.cuts().get(i);
+            var trimmed = run.trimmedChunks().get(i);
             int next = i + 1;
-            if (cut != null) {
-                stretch.pass(cut.stored());
+            if (trimmed != null) {
+                filter.forward(trimmed.stored());
             } else {
-                while (next < chunks && run.cuts().get(next) == null) {
+                // Consecutive untrimmed chunks are one region of the file.
+                while (next < chunks && run.trimmedChunks().get(next) == null) {
                     next++;
                 }
                 long from = table.offset(run.firstChunk() + i);
                 long to = table.offset(run.firstChunk() + next);
-                stretch.pass(files.data().file(), from, to - from);
+                filter.forward(files.data().file(), from, to - from);
             }
             i = next;
         }
     }
 
-    private synchronized ByteBuffer head(Run run) throws IOException {
-        if (headOf != run.offset()) {
-            var walk = IndexEntryCursor.from(files.index(), run.from());
-            head = SectionFormat.writeHead(
-                    run.chunks(), run.entries(), to -> walk.advanceTo(run.to(), new EntrySerializer(to, walk)));
-            headOf = run.offset();
+    private synchronized ByteBuffer runHeader(Run run) throws IOException {
+        if (cachedHeaderOffset != run.offset()) {
+            var cursor = IndexEntryCursor.from(files.index(), run.from());
+            cachedHeader = SectionFormat.writeRunHeader(
+                    run.chunks(), run.entries(), to -> cursor.advanceTo(run.to(), new EntrySerializer(to, cursor)));
+            cachedHeaderOffset = run.offset();
         }
-        return head;
+        return cachedHeader;
     }
 
     /** Counts index entries and their serialized size. */
@@ -213,13 +225,13 @@ final class SectionSource implements ContentSource {
         private long bytes;
 
         @Override
-        public void entry(Bytes key, long size, ByteBuffer columns) {
+        public void visitEntry(Bytes key, long size, ByteBuffer columns) {
             count++;
-            bytes += SectionFormat.size(key, size, columns);
+            bytes += SectionFormat.entrySize(key, size, columns);
         }
 
         @Override
-        public void block(int block, int entries, int blockBytes) {
+        public void visitBlock(int block, int entries, int blockBytes) {
             count += entries;
             bytes += blockBytes;
         }
@@ -230,15 +242,15 @@ final class SectionSource implements ContentSource {
     }
 
     /** Writes index entries into a run header. */
-    private record EntrySerializer(ByteBuffer to, IndexEntryCursor walk) implements IndexEntryCursor.EntryVisitor {
+    private record EntrySerializer(ByteBuffer to, IndexEntryCursor cursor) implements IndexEntryCursor.EntryVisitor {
         @Override
-        public void entry(Bytes key, long size, ByteBuffer columns) {
+        public void visitEntry(Bytes key, long size, ByteBuffer columns) {
             SectionFormat.putEntry(to, key, size, columns);
         }
 
         @Override
-        public void block(int block, int entries, int bytes) throws IOException {
-            to.put(walk.entries(block));
+        public void visitBlock(int block, int entries, int bytes) throws IOException {
+            to.put(cursor.readEntries(block));
         }
     }
 }

@@ -20,7 +20,7 @@ import java.util.NoSuchElementException;
  */
 final class SliceReader implements Iterator<Unfiltered> {
     /** A block to read, with the range tombstone that is open at its start and the slice parts that it contains. */
-    private record Visit(long begin, long end, Deletion open, List<BlockReader.Part> parts) {}
+    private record BlockToRead(long begin, long end, Deletion open, List<BlockReader.Part> parts) {}
 
     private final DataFile file;
     private final Comparator<Bytes> order;
@@ -29,27 +29,28 @@ final class SliceReader implements Iterator<Unfiltered> {
     /** The bytes to read at a time, or 0 for one chunk of a forward read and one block of a reversed read. */
     private final int bufferSize;
 
-    private final Iterator<Visit> visits;
-    private final ArrayDeque<Unfiltered> ready = new ArrayDeque<>();
+    private final Iterator<BlockToRead> blocksToRead;
+    private final ArrayDeque<Unfiltered> buffered = new ArrayDeque<>();
     private BlockReader reader;
 
-    private SliceReader(DataFile file, Comparator<Bytes> order, boolean reversed, int bufferSize, List<Visit> visits) {
+    private SliceReader(
+            DataFile file, Comparator<Bytes> order, boolean reversed, int bufferSize, List<BlockToRead> blocksToRead) {
         this.bufferSize = bufferSize;
         this.file = file;
         this.order = order;
         this.reversed = reversed;
         if (reversed) {
-            Collections.reverse(visits);
+            Collections.reverse(blocksToRead);
         }
-        this.visits = visits.iterator();
-        this.reader = reader(this.visits.next());
+        this.blocksToRead = blocksToRead.iterator();
+        this.reader = newReader(this.blocksToRead.next());
     }
 
     /**
      * Returns an iterator over a partition without a column index. {@code begin} is the position after the partition
      * header.
      */
-    static Iterator<Unfiltered> narrow(
+    static Iterator<Unfiltered> forNarrowPartition(
             DataFile file,
             Comparator<Bytes> order,
             long begin,
@@ -59,80 +60,90 @@ final class SliceReader implements Iterator<Unfiltered> {
             int bufferSize) {
         var parts = new ArrayList<BlockReader.Part>(slices.size());
         for (var slice : slices) {
-            parts.add(new BlockReader.Part(slice, true, true));
+            parts.add(new BlockReader.Part(slice, /* begins= */ true, /* ends= */ true));
         }
-        var visits = new ArrayList<Visit>(1);
-        visits.add(new Visit(begin, end, Deletion.LIVE, parts));
-        return new SliceReader(file, order, reversed, bufferSize, visits);
+        var blocksToRead = new ArrayList<BlockToRead>(1);
+        blocksToRead.add(new BlockToRead(begin, end, Deletion.LIVE, parts));
+        return new SliceReader(file, order, reversed, bufferSize, blocksToRead);
     }
 
     /** Returns an iterator over a wide partition, which uses the column index to skip blocks. */
-    static Iterator<Unfiltered> wide(
+    static Iterator<Unfiltered> forWidePartition(
             DataFile file,
             Comparator<Bytes> order,
-            long partition,
+            long partitionStart,
             ColumnIndex columns,
             List<Slice> slices,
             boolean reversed,
             int bufferSize) {
-        var visits = new ArrayList<Visit>();
-        int reached = -1;
+        var blocksToRead = new ArrayList<BlockToRead>();
+        int lastAddedBlock = -1;
         for (var slice : slices) {
-            int first = columns.firstOf(slice, order);
+            int first = columns.firstBlockOf(slice, order);
             if (first == columns.blocks().size()) {
                 break;
             }
-            int last = columns.lastOf(slice, first, order);
+            int last = columns.lastBlockOf(slice, first, order);
             for (int i = first; i <= last; i++) {
                 var block = columns.blocks().get(i);
-                if (i > reached) {
-                    visits.add(new Visit(
-                            partition + block.offset(), partition + block.end(), block.open(), new ArrayList<>(1)));
-                    reached = i;
+                if (i > lastAddedBlock) {
+                    blocksToRead.add(new BlockToRead(
+                            partitionStart + block.offset(),
+                            partitionStart + block.end(),
+                            block.open(),
+                            new ArrayList<>(1)));
+                    lastAddedBlock = i;
                 }
-                visits.get(visits.size() - 1).parts().add(new BlockReader.Part(slice, i == first, i == last));
+                blocksToRead
+                        .get(blocksToRead.size() - 1)
+                        .parts()
+                        .add(new BlockReader.Part(slice, /* begins= */ i == first, /* ends= */ i == last));
             }
         }
-        return visits.isEmpty()
+        return blocksToRead.isEmpty()
                 ? Collections.emptyIterator()
-                : new SliceReader(file, order, reversed, bufferSize, visits);
+                : new SliceReader(file, order, reversed, bufferSize, blocksToRead);
     }
 
-    private BlockReader reader(Visit visit) {
-        return new BlockReader(order, visit.parts(), visit.begin(), visit.end(), visit.open());
+    private BlockReader newReader(BlockToRead block) {
+        return new BlockReader(order, block.parts(), block.begin(), block.end(), block.open());
     }
 
     @Override
     public boolean hasNext() {
-        long wanted = ready.isEmpty() ? bufferSize : 0;
-        while (ready.isEmpty() || wanted > 0) {
+        long bytesToRead = buffered.isEmpty() ? bufferSize : 0;
+        while (buffered.isEmpty() || bytesToRead > 0) {
             if (reader.isFinished()) {
-                if (!visits.hasNext()) {
-                    return !ready.isEmpty();
+                if (!blocksToRead.hasNext()) {
+                    return !buffered.isEmpty();
                 }
-                reader = reader(visits.next());
+                reader = newReader(blocksToRead.next());
             }
             try {
                 long start = reader.position();
-                fill(wanted > 0 ? wanted : file.table().chunkLength());
-                wanted -= reader.position() - start;
-            } catch (IOException failed) {
-                throw new UncheckedIOException(failed);
+                fill(bytesToRead > 0 ? bytesToRead : file.table().chunkLength());
+                bytesToRead -= reader.position() - start;
+            } catch (IOException failure) {
+                throw new UncheckedIOException(failure);
             }
         }
         return true;
     }
 
+    /**
+     * Buffers the items in about {@code bytes} more bytes of the current block. A reversed read buffers the whole
+     * block.
+     */
     private void fill(long bytes) throws IOException {
         var cursor = new DataCursor(file, ReadBuffers.ofThread());
         if (!reversed) {
-            reader.read(cursor, bytes, ready);
+            reader.read(cursor, bytes, buffered);
             return;
         }
         var block = new ArrayList<Unfiltered>();
         reader.read(cursor, Long.MAX_VALUE, block);
         for (int i = block.size() - 1; i >= 0; i--) {
-            ready.add(block.get(i));
+            buffered.add(block.get(i));
         }
     }
 
@@ -141,6 +152,6 @@ final class SliceReader implements Iterator<Unfiltered> {
         if (!hasNext()) {
             throw new NoSuchElementException();
         }
-        return ready.remove();
+        return buffered.remove();
     }
 }

@@ -58,6 +58,14 @@ record Statistics(
     private static final int DELETIONS = 1;
     private static final int ESTIMATED = 2;
 
+    /** An upper bound on the serialized size of all fields that {@link #maxSize} does not measure. */
+    private static final int MAX_FIXED_BYTES = 1024;
+
+    private static final int MAX_UTF8_BYTES_PER_CHAR = 4;
+
+    /** The components that every SSTable has, and whose size and checksum the statistics do not record. */
+    private static final List<Component> UNLISTED = List.of(Component.STATISTICS, Component.DIGEST, Component.TOC);
+
     /**
      * The expected size and checksum of a component.
      *
@@ -77,29 +85,38 @@ record Statistics(
 
     static Statistics read(ByteBuffer body) throws MalformedException {
         try {
-            var read = parse(body);
+            var statistics = parse(body);
             if (body.hasRemaining()) {
                 throw new MalformedException("found " + body.remaining() + " unexpected trailing bytes");
             }
-            return read;
+            return statistics;
         } catch (IllegalArgumentException cause) {
             throw new MalformedException(String.valueOf(cause.getMessage()), cause);
         }
     }
 
     private static Statistics parse(ByteBuffer from) throws MalformedException {
-        var partitioner = Partitioner.named(text(from));
-        var id = new TableId(text(from), text(from));
-        var comparator = ComparatorType.named(text(from));
-        var subcomparator = text(from);
-        var table = new TableMetadata(
-                id,
-                comparator,
-                Optional.of(subcomparator).filter(name -> !name.isEmpty()).map(ComparatorType::named),
-                List.of(),
-                TableOptions.defaults());
+        var partitioner = Partitioner.forName(readText(from));
+        var table = readTable(from);
         var first = Key.of(partitioner, Varint.getBytes(from));
         var last = Key.of(partitioner, Varint.getBytes(from));
+        var content = readContent(from);
+        return new Statistics(partitioner, table, first, last, content, readParts(from));
+    }
+
+    private static TableMetadata readTable(ByteBuffer from) throws MalformedException {
+        var id = new TableId(readText(from), readText(from));
+        var comparator = ComparatorType.forClassName(readText(from));
+        var subcomparator = readText(from);
+        return new TableMetadata(
+                id,
+                comparator,
+                Optional.of(subcomparator).filter(name -> !name.isEmpty()).map(ComparatorType::forClassName),
+                List.of(),
+                TableOptions.defaults());
+    }
+
+    private static SSTableStats readContent(ByteBuffer from) throws MalformedException {
         long partitions = Varint.get(from);
         long rows = Varint.get(from);
         long cells = Varint.get(from);
@@ -108,18 +125,14 @@ record Statistics(
         long maxTimestamp = Varint.getLong(from);
         long minDeletionTime = Varint.getLong(from);
         long maxDeletionTime = Varint.getLong(from);
-        var lowest = RowCodec.readEnd(from);
-        var highest = RowCodec.readEnd(from);
+        var lowest = RowCodec.readSliceBound(from);
+        var highest = RowCodec.readSliceBound(from);
         int flags = Varint.getInt(from, DELETIONS | ESTIMATED);
         long dataLength = Varint.get(from);
         long dataFileSize = Varint.get(from);
-        var origin = new SSTableOrigin(
-                new SSTableOrigin.LogBound(Varint.get(from), Varint.get(from)),
-                new SSTableOrigin.LogBound(Varint.get(from), Varint.get(from)),
-                Varint.getInt(from, Integer.MAX_VALUE),
-                Varint.get(from));
+        var origin = readOrigin(from);
         var deletionTimes = DeletionTimes.read(from);
-        var content = new SSTableStats(
+        return new SSTableStats(
                 partitions,
                 rows,
                 cells,
@@ -136,27 +149,33 @@ record Statistics(
                 dataFileSize,
                 deletionTimes,
                 origin);
-        return new Statistics(partitioner, table, first, last, content, parts(from));
     }
 
-    private static EnumMap<Component, Part> parts(ByteBuffer from) throws MalformedException {
+    private static SSTableOrigin readOrigin(ByteBuffer from) throws MalformedException {
+        var logStart = new SSTableOrigin.LogBound(Varint.get(from), Varint.get(from));
+        var logEnd = new SSTableOrigin.LogBound(Varint.get(from), Varint.get(from));
+        int level = Varint.getInt(from, Integer.MAX_VALUE);
+        long repairedAt = Varint.get(from);
+        return new SSTableOrigin(logStart, logEnd, level, repairedAt);
+    }
+
+    private static EnumMap<Component, Part> readParts(ByteBuffer from) throws MalformedException {
         var parts = new EnumMap<Component, Part>(Component.class);
         int count = Varint.getInt(from, Component.values().length);
         for (int i = 0; i < count; i++) {
             int letter = Varint.getByte(from);
-            var component = Component.lettered(letter)
+            var component = Component.fromLetter(letter)
                     .orElseThrow(() -> new MalformedException("unknown component '" + (char) letter + "'"));
             parts.put(component, new Part(Varint.get(from), (int) Varint.get(from)));
         }
         return parts;
     }
 
-    private static String text(ByteBuffer from) throws MalformedException {
+    private static String readText(ByteBuffer from) throws MalformedException {
         return Varint.getBytes(from).toUtf8();
     }
 
     ByteBuffer write() {
-        var origin = content.origin();
         var to = ByteBuffer.allocate(maxSize());
         putText(partitioner.name(), to);
         putText(table.id().keyspace(), to);
@@ -165,6 +184,18 @@ record Statistics(
         putText(table.subcomparator().map(ComparatorType::className).orElse(""), to);
         Varint.put(to, first.bytes());
         Varint.put(to, last.bytes());
+        putContent(to);
+
+        Varint.put(to, components.size());
+        for (var entry : components.entrySet()) {
+            to.put(entry.getKey().letter());
+            Varint.put(to, entry.getValue().size());
+            Varint.put(to, Integer.toUnsignedLong(entry.getValue().check()));
+        }
+        return to.flip();
+    }
+
+    private void putContent(ByteBuffer to) {
         Varint.put(to, content.partitions());
         Varint.put(to, content.rows());
         Varint.put(to, content.cells());
@@ -178,6 +209,7 @@ record Statistics(
         Varint.put(to, (content.hasPartitionDeletions() ? DELETIONS : 0) | (content.estimated() ? ESTIMATED : 0));
         Varint.put(to, content.dataLength());
         Varint.put(to, content.dataFileSize());
+        var origin = content.origin();
         Varint.put(to, origin.from().segment());
         Varint.put(to, origin.from().offset());
         Varint.put(to, origin.to().segment());
@@ -185,24 +217,17 @@ record Statistics(
         Varint.put(to, origin.level());
         Varint.put(to, origin.repairedAt());
         content.deletionTimes().write(to);
-        Varint.put(to, components.size());
-        components.forEach((component, part) -> {
-            to.put(component.letter());
-            Varint.put(to, part.size());
-            Varint.put(to, part.check() & 0xFFFF_FFFFL);
-        });
-        return to.flip();
     }
 
     private int maxSize() {
-        int fixed = 1024;
-        int names = 4 * (table.id().keyspace().length() + table.id().table().length())
+        int nameBytes = MAX_UTF8_BYTES_PER_CHAR
+                        * (table.id().keyspace().length() + table.id().table().length())
                 + table.comparator().className().length();
-        int bytes = first.bytes().size()
+        int keyBytes = first.bytes().size()
                 + last.bytes().size()
                 + content.lowest().clustering().size()
                 + content.highest().clustering().size();
-        return fixed + names + bytes + content.deletionTimes().maxSize();
+        return MAX_FIXED_BYTES + nameBytes + keyBytes + content.deletionTimes().maxSize();
     }
 
     private static void putText(String text, ByteBuffer to) {
@@ -210,22 +235,23 @@ record Statistics(
     }
 
     /** Throws if the SSTable was written for another table, comparator or partitioner. */
-    void check(TableMetadata expected, Partitioner by, String path) throws CorruptFileException {
-        if (!by.name().equals(partitioner.name())) {
-            throw foreign(path, "the SSTable uses partitioner " + partitioner.name() + ", not " + by.name());
+    void check(TableMetadata expected, Partitioner expectedPartitioner, String path) throws CorruptFileException {
+        if (!expectedPartitioner.name().equals(partitioner.name())) {
+            throw mismatch(
+                    path, "the SSTable uses partitioner " + partitioner.name() + ", not " + expectedPartitioner.name());
         }
-        if (!table.id().named().equals(expected.id().named())) {
-            throw foreign(path, "the SSTable belongs to table " + table.id() + ", not " + expected.id());
+        if (!table.id().withoutIncarnation().equals(expected.id().withoutIncarnation())) {
+            throw mismatch(path, "the SSTable belongs to table " + table.id() + ", not " + expected.id());
         }
         if (!table.comparator().equals(expected.comparator())) {
-            throw foreign(
+            throw mismatch(
                     path,
                     "the SSTable uses comparator " + table.comparator().className() + ", not "
                             + expected.comparator().className());
         }
     }
 
-    private static CorruptFileException foreign(String path, String problem) {
+    private static CorruptFileException mismatch(String path, String problem) {
         return new CorruptFileException(
                 path, Header.BYTES, problem, "move the SSTable's files to the directory of their own table");
     }
@@ -233,10 +259,7 @@ record Statistics(
     /** Returns all components of the SSTable, in TOC order. */
     List<Component> allComponents() {
         return Arrays.stream(Component.values())
-                .filter(component -> components.containsKey(component)
-                        || component == Component.STATISTICS
-                        || component == Component.DIGEST
-                        || component == Component.TOC)
+                .filter(component -> components.containsKey(component) || UNLISTED.contains(component))
                 .toList();
     }
 

@@ -24,34 +24,34 @@ final class StreamedIndexBuilder {
     private final Partitioner partitioner;
     private final IndexWriter index;
     private final Optional<BloomFilter> filter;
-    private final long expected;
-    private final String name;
-    private final BufferPipeline entries;
+    private final long expectedPartitions;
+    private final String path;
+    private final BufferPipeline pipeline;
 
     private long partitions;
     private long position;
     private @Nullable Key first;
     private @Nullable Key last;
 
-    StreamedIndexBuilder(ContentReceiver.ReceiveContext context, long expected) throws IOException {
+    StreamedIndexBuilder(ContentReceiver.ReceiveContext context, long expectedPartitions) throws IOException {
         this.partitioner = context.partitioner();
-        this.expected = expected;
+        this.expectedPartitions = expectedPartitions;
         var file = context.components().create(Component.INDEX);
-        this.name = file.path();
+        this.path = file.path();
         this.index = new IndexWriter(file, partitioner);
         double falsePositiveTarget = context.table().options().bloomFilterChance();
         this.filter = falsePositiveTarget < 1
-                ? Optional.of(BloomFilter.sized(expected, falsePositiveTarget))
+                ? Optional.of(BloomFilter.withCapacity(expectedPartitions, falsePositiveTarget))
                 : Optional.empty();
-        this.entries = new BufferPipeline(context.components().writeBehind(), this::processEntries);
+        this.pipeline = new BufferPipeline(context.components().writeBehind(), this::processEntries);
     }
 
     /** Queues the key entries of one run. */
-    void take(ByteBuffer batch) throws IOException {
+    void submitEntries(ByteBuffer batch) throws IOException {
         int length = batch.remaining();
-        entries.submit(entries.empty(length).put(batch).flip());
+        pipeline.submit(pipeline.acquireBuffer(length).put(batch).flip());
         if (length >= LARGE_BATCH_BYTES) {
-            entries.finish();
+            pipeline.finish();
         }
     }
 
@@ -68,8 +68,8 @@ final class StreamedIndexBuilder {
         if (last != null && last.compareTo(key) >= 0) {
             throw new MalformedException("key " + key + " is out of order after " + last);
         }
-        if (size < 1 || partitions == expected) {
-            throw new MalformedException("unexpected partition " + partitions + " (" + expected
+        if (size < 1 || partitions == expectedPartitions) {
+            throw new MalformedException("unexpected partition " + partitions + " (" + expectedPartitions
                     + " declared) with a size of " + size + " bytes");
         }
         index.add(key, position, size, columns);
@@ -86,21 +86,21 @@ final class StreamedIndexBuilder {
      * @param dataLength the uncompressed size of all partitions, in bytes
      */
     void finish(long dataLength) throws IOException {
-        entries.finish();
-        if (partitions != expected || position != dataLength) {
-            throw corrupt("found " + partitions + " partitions in " + position + " bytes, but expected " + expected
-                    + " in " + dataLength);
+        pipeline.finish();
+        if (partitions != expectedPartitions || position != dataLength) {
+            throw corrupt("found " + partitions + " partitions in " + position + " bytes, but expected "
+                    + expectedPartitions + " in " + dataLength);
         }
         index.finish();
     }
 
     /** Stops all background writes to the index. */
     void abandon() {
-        entries.abandon();
+        pipeline.abandon();
     }
 
     private CorruptFileException corrupt(String problem) {
-        return new CorruptFileException(name, position, "received corrupt data: " + problem, ContentReceiver.REMEDY);
+        return new CorruptFileException(path, position, "received corrupt data: " + problem, ContentReceiver.REMEDY);
     }
 
     private CorruptFileException corrupt(String problem, Throwable cause) {

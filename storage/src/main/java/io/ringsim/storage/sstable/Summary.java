@@ -24,6 +24,14 @@ final class Summary {
     /** The number of keys per index block. The last block may have fewer. */
     static final int INTERVAL = 128;
 
+    private static final int MIN_CAPACITY = 16;
+    private static final int ESTIMATED_KEY_BYTES = 16;
+
+    /** Upper bounds on the serialized size of the header, and of a block's entry without its key. */
+    private static final int MAX_HEADER_BYTES = 32;
+
+    private static final int MAX_ENTRY_BYTES = 44;
+
     private final Partitioner partitioner;
     private int size;
     /**
@@ -33,9 +41,11 @@ final class Summary {
 
     private long[] offsets;
     private int[] lengths;
-    private int[] checks;
+    private int[] checksums;
     private long[] positions;
+    /** The end offset of each block's first key in {@link #keys}, which holds all these keys back to back. */
     private int[] keyEnds;
+
     private byte[] keys;
 
     Summary(Partitioner partitioner, int capacity) {
@@ -43,21 +53,21 @@ final class Summary {
         prefixes = new long[capacity];
         offsets = new long[capacity];
         lengths = new int[capacity];
-        checks = new int[capacity];
+        checksums = new int[capacity];
         positions = new long[capacity];
         keyEnds = new int[capacity];
-        keys = new byte[capacity * 16];
+        keys = new byte[capacity * ESTIMATED_KEY_BYTES];
     }
 
     void add(Bytes key, Token token, long offset, int length, int check, long position) {
         if (size == prefixes.length) {
-            int larger = Math.max(16, 2 * size);
-            prefixes = Arrays.copyOf(prefixes, larger);
-            offsets = Arrays.copyOf(offsets, larger);
-            lengths = Arrays.copyOf(lengths, larger);
-            checks = Arrays.copyOf(checks, larger);
-            positions = Arrays.copyOf(positions, larger);
-            keyEnds = Arrays.copyOf(keyEnds, larger);
+            int capacity = Math.max(MIN_CAPACITY, 2 * size);
+            prefixes = Arrays.copyOf(prefixes, capacity);
+            offsets = Arrays.copyOf(offsets, capacity);
+            lengths = Arrays.copyOf(lengths, capacity);
+            checksums = Arrays.copyOf(checksums, capacity);
+            positions = Arrays.copyOf(positions, capacity);
+            keyEnds = Arrays.copyOf(keyEnds, capacity);
         }
         int start = keyStart(size);
         int end = Math.addExact(start, key.size());
@@ -68,7 +78,7 @@ final class Summary {
         prefixes[size] = TokenPrefix.of(token);
         offsets[size] = offset;
         lengths[size] = length;
-        checks[size] = check;
+        checksums[size] = check;
         positions[size] = position;
         keyEnds[size] = end;
         size++;
@@ -95,8 +105,8 @@ final class Summary {
         return lengths[block];
     }
 
-    int check(int block) {
-        return checks[block];
+    int checksum(int block) {
+        return checksums[block];
     }
 
     /** Returns the data position of the block's first partition. */
@@ -111,12 +121,12 @@ final class Summary {
 
     /** Returns the only block that can contain the key, or -1 if the key sorts before all blocks. */
     int blockOf(Key key) {
-        return last(TokenPrefix.of(key.token()), block -> key(block).compareTo(key) <= 0);
+        return findLastBlock(TokenPrefix.of(key.token()), block -> key(block).compareTo(key) <= 0);
     }
 
     /** Returns the last block whose first token is at most the given token, or -1 if there is none. */
     int blockOf(Token token) {
-        return last(TokenPrefix.of(token), block -> key(block).token().compareTo(token) <= 0);
+        return findLastBlock(TokenPrefix.of(token), block -> key(block).token().compareTo(token) <= 0);
     }
 
     /** Returns the block of the partition that starts at the data position. */
@@ -125,13 +135,13 @@ final class Summary {
         return index >= 0 ? index : Math.max(0, -index - 2);
     }
 
-    /** Returns the last block that has a smaller prefix, or has an equal prefix and satisfies {@code included}. */
-    private int last(long prefix, IntPredicate included) {
+    /** Returns the last block that has a smaller prefix, or has an equal prefix and satisfies {@code isIncluded}. */
+    private int findLastBlock(long prefix, IntPredicate isIncluded) {
         int low = 0;
         int high = size;
         while (low < high) {
             int middle = (low + high) >>> 1;
-            if (prefixes[middle] < prefix || (prefixes[middle] == prefix && included.test(middle))) {
+            if (prefixes[middle] < prefix || (prefixes[middle] == prefix && isIncluded.test(middle))) {
                 low = middle + 1;
             } else {
                 high = middle;
@@ -141,7 +151,8 @@ final class Summary {
     }
 
     ByteBuffer write() {
-        var to = ByteBuffer.allocate(Math.addExact(32, Math.addExact(Math.multiplyExact(size, 44), keyStart(size))));
+        int entryBytes = Math.addExact(Math.multiplyExact(size, MAX_ENTRY_BYTES), keyStart(size));
+        var to = ByteBuffer.allocate(Math.addExact(MAX_HEADER_BYTES, entryBytes));
         Varint.put(to, INTERVAL);
         Varint.put(to, size);
         for (int i = 0; i < size; i++) {
@@ -150,7 +161,7 @@ final class Summary {
             to.put(keys, start, keyEnds[i] - start);
             Varint.put(to, offsets[i] - (i == 0 ? 0 : offsets[i - 1]));
             Varint.put(to, lengths[i]);
-            to.putInt(checks[i]);
+            to.putInt(checksums[i]);
             Varint.put(to, positions[i] - (i == 0 ? 0 : positions[i - 1]));
         }
         return to.flip();
@@ -171,33 +182,38 @@ final class Summary {
                 throw new MalformedException(
                         blocks + " blocks of " + interval + " keys do not match " + partitions + " partitions");
             }
-            var read = new Summary(partitioner, blocks);
+            var summary = new Summary(partitioner, blocks);
             long offset = 0;
             long position = 0;
             for (int i = 0; i < blocks; i++) {
                 var key = Varint.getBytes(from);
                 offset += Varint.get(from);
                 int length = Varint.getInt(from, Integer.MAX_VALUE);
-                int check = (int) ((long) Varint.getByte(from) << 24
-                        | Varint.getByte(from) << 16
-                        | Varint.getByte(from) << 8
-                        | Varint.getByte(from));
+                int check = readChecksum(from);
                 position += Varint.get(from);
-                if (offset < Header.BYTES
-                        || length < IndexFile.MIN_PIECE
-                        || offset > indexSize - length
-                        || position < 0) {
+                boolean fitsIndex =
+                        offset >= Header.BYTES && length >= IndexFile.MIN_PIECE && offset <= indexSize - length;
+                if (!fitsIndex || position < 0) {
                     throw new MalformedException("a block of " + length + " bytes at offset " + offset
                             + " does not fit an index of size " + indexSize);
                 }
-                read.add(key, Key.of(partitioner, key).token(), offset, length, check, position);
+                summary.add(key, Key.of(partitioner, key).token(), offset, length, check, position);
             }
             if (from.hasRemaining()) {
                 throw new MalformedException("found " + from.remaining() + " unexpected bytes after the last block");
             }
-            return read;
+            return summary;
         } catch (MalformedException | IllegalArgumentException cause) {
             throw SmallFile.malformed(path, from, cause);
         }
+    }
+
+    /** Reads a big-endian int byte by byte, so that a truncated file is reported as malformed. */
+    private static int readChecksum(ByteBuffer from) throws MalformedException {
+        int checksum = 0;
+        for (int i = 0; i < Integer.BYTES; i++) {
+            checksum = checksum << Byte.SIZE | Varint.getByte(from);
+        }
+        return checksum;
     }
 }

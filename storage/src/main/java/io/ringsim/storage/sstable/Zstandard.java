@@ -9,7 +9,7 @@ import java.nio.ByteBuffer;
 final class Zstandard implements Compressor {
     private static final int LEVEL = 1;
 
-    private byte[] stored = {};
+    private byte[] inputCopy = {};
 
     Zstandard() {
         // Load the library now, so that a missing dependency is reported here rather than at the first chunk.
@@ -33,21 +33,22 @@ final class Zstandard implements Compressor {
     @Override
     public void decompress(ByteBuffer from, byte[] to, int length) throws MalformedException {
         int size = from.remaining();
-        if (stored.length < size) {
-            stored = new byte[size];
+        if (inputCopy.length < size) {
+            inputCopy = new byte[size];
         }
-        from.duplicate().get(stored, 0, size);
-        long filled;
+        from.duplicate().get(inputCopy, 0, size);
+        long decompressedLength;
         try {
-            filled = Zstd.decompressByteArray(to, 0, length, stored, 0, size);
-        } catch (ZstdException refused) {
-            throw new MalformedException("invalid Zstandard chunk: " + refused.getMessage(), refused);
+            decompressedLength = Zstd.decompressByteArray(to, 0, length, inputCopy, 0, size);
+        } catch (ZstdException cause) {
+            throw new MalformedException("invalid Zstandard chunk: " + cause.getMessage(), cause);
         }
-        if (Zstd.isError(filled)) {
-            throw new MalformedException("invalid Zstandard chunk: " + Zstd.getErrorName(filled));
+        if (Zstd.isError(decompressedLength)) {
+            throw new MalformedException("invalid Zstandard chunk: " + Zstd.getErrorName(decompressedLength));
         }
-        if (filled != length) {
-            throw new MalformedException("a chunk decompresses to " + filled + " bytes instead of " + length);
+        if (decompressedLength != length) {
+            throw new MalformedException(
+                    "a chunk decompresses to " + decompressedLength + " bytes instead of " + length);
         }
     }
 }

@@ -8,7 +8,7 @@ import java.io.IOException;
 public interface CommitLogAccess {
 
     /** Returns the position after the last appended entry. */
-    CommitLogPosition appended();
+    CommitLogPosition appendedPosition();
 
     /**
      * Fsyncs the log up to the position. A flush calls this so that a power loss cannot leave a multi-table mutation in

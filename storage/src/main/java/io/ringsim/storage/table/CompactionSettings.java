@@ -22,6 +22,6 @@ public record CompactionSettings(SizeTiered strategy, boolean automatic, long th
 
     /** {@return the default settings: automatic size-tiered compaction, limited to 64 MiB/s} */
     public static CompactionSettings defaults() {
-        return new CompactionSettings(SizeTiered.defaults(), true, 64L << 20);
+        return new CompactionSettings(SizeTiered.defaults(), /* automatic= */ true, /* throughput= */ 64L << 20);
     }
 }

@@ -24,6 +24,9 @@ import org.slf4j.LoggerFactory;
  * A task that merges several SSTables into one. It keeps the newest version of each cell, and purges tombstones that
  * are older than {@code gc_grace_seconds} and cannot shadow data elsewhere. A cleanup also drops the partitions that
  * the node does not own. The task runs in steps, so that other work can use the disk in between.
+ *
+ * <p>The task first merges the live data of its inputs. An {@link OldCopyCompaction} then merges their old copies,
+ * which are the data in token ranges that have been set aside, into a second SSTable.
  */
 final class CompactionTask implements Closeable {
     private static final Logger LOG = LoggerFactory.getLogger(CompactionTask.class);
@@ -37,24 +40,29 @@ final class CompactionTask implements Closeable {
      */
     record Scope(Optional<List<TokenRange>> owned, List<TokenRange> oldCopies, Predicate<SSTableReader> isAffected) {}
 
-    /** Signals that ranges of the inputs were set aside or restored meanwhile, so that the compaction must start again. */
+    /**
+     * Thrown if token ranges of an input were set aside or restored while the compaction ran. The output then separates
+     * live data from old copies wrongly, so the compaction must start again.
+     */
     static final class Outdated extends IOException {
         private static final long serialVersionUID = 1;
     }
 
     private final TableStore store;
     private final List<SSTableReader> inputs;
+    /** The scanners of the live data, in the order of {@link #scannedInputs}, followed by those of the old copies. */
     private final List<PartitionScanner> scanners = new ArrayList<>();
-    private final List<SSTableReader> scanned = new ArrayList<>();
+
+    private final List<SSTableReader> scannedInputs = new ArrayList<>();
     private final MergedPartitions partitions;
     private final SSTableWriter writer;
-    private final boolean mayPurge;
+    private final boolean hasPurgeableInput;
     private final Scope scope;
     private final List<List<TokenRange>> oldCopiesAtStart;
-    private final OldCopyCompaction oldCopies;
-    private boolean wroteSomething;
-    private long read;
-    private long excess;
+    private final OldCopyCompaction oldCopyCompaction;
+    private boolean hasOutput;
+    private long bytesRead;
+    private long excessBytes;
 
     /**
      * Starts a compaction.
@@ -67,32 +75,36 @@ final class CompactionTask implements Closeable {
         this.scope = scope;
         this.oldCopiesAtStart = inputs.stream().map(SSTableReader::oldCopy).toList();
         var oldScanners = new ArrayList<PartitionScanner>();
-        long expected = 0;
+        long expectedPartitions = 0;
         for (var input : inputs) {
-            var live = input.liveParts(scope.owned().orElse(store.wholeRing()));
-            if (!live.isEmpty()) {
-                scanners.add(input.scan(live.equals(store.wholeRing()) ? List.of() : live));
-                scanned.add(input);
+            var liveRanges = input.liveParts(scope.owned().orElse(store.wholeRing()));
+            if (!liveRanges.isEmpty()) {
+                scanners.add(input.scan(liveRanges.equals(store.wholeRing()) ? List.of() : liveRanges));
+                scannedInputs.add(input);
             }
-            var old = TokenRange.difference(scope.oldCopies(), input.liveParts(store.wholeRing()));
-            if (!old.isEmpty()) {
-                oldScanners.add(input.scan(old));
+            var oldRanges = TokenRange.difference(scope.oldCopies(), input.liveParts(store.wholeRing()));
+            if (!oldRanges.isEmpty()) {
+                oldScanners.add(input.scan(oldRanges));
             }
-            expected += input.stats().partitions();
+            expectedPartitions += input.stats().partitions();
         }
-        this.mayPurge = inputs.stream()
-                .anyMatch(input -> input.stats().minLocalDeletionTime() != Long.MAX_VALUE
-                        || input.stats().hasPartitionDeletions());
+        this.hasPurgeableInput = inputs.stream().anyMatch(CompactionTask::hasPurgeableData);
         this.partitions = new MergedPartitions(store.table(), scanners);
-        this.oldCopies = new OldCopyCompaction(store, inputs, oldScanners);
+        this.oldCopyCompaction = new OldCopyCompaction(store, inputs, oldScanners);
         scanners.addAll(oldScanners);
-        this.writer = store.newSSTable(expected);
+        this.writer = store.newSSTable(expectedPartitions);
+    }
+
+    private static boolean hasPurgeableData(SSTableReader sstable) {
+        return sstable.stats().minLocalDeletionTime() != Long.MAX_VALUE
+                || sstable.stats().hasPartitionDeletions();
     }
 
     Scope scope() {
         return scope;
     }
 
+    /** Throws if the old copy of an input has changed since the start. Returns true, to serve as an {@link Io.Task}. */
     boolean requireCurrent() throws Outdated {
         if (!oldCopiesAtStart.equals(inputs.stream().map(SSTableReader::oldCopy).toList())) {
             throw new Outdated();
@@ -101,30 +113,37 @@ final class CompactionTask implements Closeable {
     }
 
     /** Returns the bytes that the last step read beyond its limit, to finish a partition. */
-    long excess() {
-        return excess;
+    long excessBytes() {
+        return excessBytes;
     }
 
     List<SSTableReader> inputs() {
         return inputs;
     }
 
-    /** Compacts about {@code bytes} more bytes of input. Returns false when the input is exhausted. */
-    boolean step(long bytes) throws IOException {
-        long until = read + bytes;
-        while (read < until) {
+    /** Compacts whole partitions until {@code stepBytes} have been read. Returns false when the input is exhausted. */
+    boolean step(long stepBytes) throws IOException {
+        long limit = bytesRead + stepBytes;
+        while (bytesRead < limit) {
             if (partitions.hasNext()) {
-                var merged = partitions.next();
-                long start = writer.position();
-                wroteSomething |= tryCopyVerbatim(merged.key()) || writer.append(mayPurge ? purged(merged) : merged);
-                warnIfLarge(merged.key(), writer.position() - start);
-            } else if (!oldCopies.advance()) {
+                writePartition(partitions.next());
+            } else if (!oldCopyCompaction.advance()) {
                 return false;
             }
-            read = position();
+            bytesRead = scannedBytes();
         }
-        excess = read - until;
+        excessBytes = bytesRead - limit;
         return true;
+    }
+
+    private void writePartition(UnfilteredRows merged) throws IOException {
+        long start = writer.position();
+        if (tryCopyVerbatim(merged.key())) {
+            hasOutput = true;
+        } else {
+            hasOutput |= writer.append(hasPurgeableInput ? applyPurge(merged) : merged);
+        }
+        warnIfLarge(merged.key(), writer.position() - start);
     }
 
     /** Follows {@code CompactionManager.doCompaction} of Cassandra 0.6, which calls a partition a row. */
@@ -143,14 +162,15 @@ final class CompactionTask implements Closeable {
      * cells. Returns true if the partition was copied.
      */
     private boolean tryCopyVerbatim(Key key) throws IOException {
-        int sole = partitions.soleSource();
-        return !mayPurge
-                && sole >= 0
-                && writer.appendVerbatim(
-                        key, scanners.get(sole), scanned.get(sole).stats());
+        int soleSource = partitions.soleSource();
+        if (hasPurgeableInput || soleSource < 0) {
+            return false;
+        }
+        return writer.appendVerbatim(
+                key, scanners.get(soleSource), scannedInputs.get(soleSource).stats());
     }
 
-    private long position() {
+    private long scannedBytes() {
         long sum = 0;
         for (var scanner : scanners) { // A plain loop, because this runs for every partition.
             sum += scanner.position();
@@ -162,45 +182,49 @@ final class CompactionTask implements Closeable {
      * Returns the purge rule for a key. A tombstone can be purged only if no memtable or SSTable outside this
      * compaction may hold older data for the key, and no stream may still bring any.
      */
-    private Purge purge(Key key) {
-        // Asks before it reads the view, so that it cannot miss files that become live in between.
-        long oldest = store.awaitsStreams() ? Long.MIN_VALUE : Long.MAX_VALUE;
+    private Purge purgeRule(Key key) {
+        // Check for streams before reading the view, so that no SSTable can become live unnoticed in between.
+        long oldestTimestamp = store.awaitsStreams() ? Long.MIN_VALUE : Long.MAX_VALUE;
         for (var other : store.view().sstables()) {
-            if (!inputs.contains(other)
-                    && other.stats().minTimestamp() < oldest
-                    && key.compareTo(other.first()) >= 0
-                    && key.compareTo(other.last()) <= 0
-                    && other.mayContain(key)) {
-                oldest = other.stats().minTimestamp();
+            boolean isOlderOutsideInputs =
+                    !inputs.contains(other) && other.stats().minTimestamp() < oldestTimestamp;
+            if (isOlderOutsideInputs && other.spans(key) && other.mayContain(key)) {
+                oldestTimestamp = other.stats().minTimestamp();
             }
         }
         for (Memtable memtable : store.view().memtables()) {
-            if (memtable.minTimestamp() < oldest && memtable.get(key).isPresent()) {
-                oldest = memtable.minTimestamp();
+            if (memtable.minTimestamp() < oldestTimestamp && memtable.get(key).isPresent()) {
+                oldestTimestamp = memtable.minTimestamp();
             }
         }
-        Probe.PURGE_LIMITED.reachIf(oldest != Long.MAX_VALUE);
+        Probe.PURGE_LIMITED.reachIf(oldestTimestamp != Long.MAX_VALUE);
         long now = store.nowSeconds();
-        return new Purge(now, now - store.table().gcGrace().toSeconds(), oldest);
+        return new Purge(now, now - store.table().gcGrace().toSeconds(), oldestTimestamp);
     }
 
-    /** Purges a partition, and asserts that no tombstone is dropped too early, unless the table changes meanwhile. */
-    private UnfilteredRows purged(UnfilteredRows merged) {
+    /**
+     * Returns the partition without its purgeable tombstones, and updates {@link TableStore#purgeCount}. Also asserts
+     * that the purge rule drops no tombstone too early. Each assertion is waived if the table's metadata or view, on
+     * which it depends, changed while the rule was computed.
+     */
+    private UnfilteredRows applyPurge(UnfilteredRows merged) {
         var key = merged.key();
         var table = store.table();
         var view = store.view();
-        long oldest = view.oldestTimestamp(key, inputs); // Read first, because concurrent writes can only lower it.
-        var purge = purge(key);
+        // Read before the rule is computed. A concurrent write can only lower the rule's timestamp, so the rule still
+        // passes the assertion.
+        long oldestTimestamp = view.oldestTimestamp(key, inputs);
+        var purge = purgeRule(key);
         long graceStart = purge.nowSeconds() - table.gcGrace().toSeconds();
-        boolean isDue = purge.gcBefore() <= graceStart || !table.equals(store.table());
-        Assertion.PURGE_AWAITS_GC_GRACE.require(isDue, "%s of %s got %s", key, table.id(), purge);
-        boolean isSafe = purge.maxPurgeableTimestamp() <= oldest || !view.equals(store.view());
-        Assertion.PURGE_UNCOVERS_NOTHING.require(isSafe, "%s of %s has data from %s", key, table.id(), oldest);
-        var kept = merged.purge(purge);
-        if (kept.isEmpty() || purge.shouldPurge(merged.deletion())) {
+        boolean respectsGcGrace = purge.gcBefore() <= graceStart || !table.equals(store.table());
+        Assertion.PURGE_AWAITS_GC_GRACE.require(respectsGcGrace, "%s of %s got %s", key, table.id(), purge);
+        boolean isSafe = purge.maxPurgeableTimestamp() <= oldestTimestamp || !view.equals(store.view());
+        Assertion.PURGE_UNCOVERS_NOTHING.require(isSafe, "%s of %s has data from %s", key, table.id(), oldestTimestamp);
+        var purgedRows = merged.purge(purge);
+        if (purgedRows.isEmpty() || purge.shouldPurge(merged.deletion())) {
             store.purges.incrementAndGet();
         }
-        return kept;
+        return purgedRows;
     }
 
     /** Completes the output SSTables: one if live partitions remain, and one if an old copy does. */
@@ -209,17 +233,18 @@ final class CompactionTask implements Closeable {
                 .mapToInt(input -> input.stats().origin().level())
                 .max()
                 .orElse(0);
-        var origin = new SSTableOrigin(SSTableOrigin.LogBound.NONE, SSTableOrigin.LogBound.NONE, level, 0);
-        var outputs = new ArrayList<>(oldCopies.finish().stream().toList());
+        var origin =
+                new SSTableOrigin(SSTableOrigin.LogBound.NONE, SSTableOrigin.LogBound.NONE, level, /* repairedAt= */ 0);
+        var outputs = new ArrayList<>(oldCopyCompaction.finish().stream().toList());
         try {
-            if (wroteSomething) {
+            if (hasOutput) {
                 outputs.add(writer.finish(origin));
             }
             return outputs;
-        } catch (IOException failed) {
+        } catch (IOException failure) {
             outputs.forEach(SSTableReader::markObsolete);
             outputs.forEach(SSTableReader::release);
-            throw failed;
+            throw failure;
         }
     }
 
@@ -227,7 +252,7 @@ final class CompactionTask implements Closeable {
     @Override
     public void close() throws IOException {
         try (writer) {
-            oldCopies.close();
+            oldCopyCompaction.close();
         }
     }
 }

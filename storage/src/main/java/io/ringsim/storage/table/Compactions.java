@@ -14,22 +14,46 @@ import java.util.TreeSet;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Schedules the compactions of one table, and runs them in steps that are throttled to the compaction throughput. */
+/**
+ * The scheduler of the compactions and cleanups of one table. It runs each {@link CompactionTask} in steps that are
+ * throttled to the compaction throughput, and also deletes fully expired SSTables.
+ *
+ * <p>Each operation first <em>claims</em> its input SSTables, which acquires their references and keeps other
+ * operations from using them. An SSTable that is not claimed is <em>idle</em>.
+ */
 final class Compactions {
     private static final Logger LOG = LoggerFactory.getLogger(Compactions.class);
     private static final long STEP_BYTES_MAX = 1 << 20;
 
-    /** A low throughput makes the steps smaller, because even a tiny SSTable waits for one whole step. */
+    /**
+     * Limits the size of a step at a low throughput. Each step is delayed in proportion to its size before it runs, so
+     * large steps would delay even the compaction of tiny SSTables for a long time.
+     */
     private static final long STEPS_PER_SECOND_MIN = 64;
 
     private static final Duration REWRITE_RETRY_DELAY = Duration.ofMillis(100);
     private static final long NANOS_PER_SECOND = 1_000_000_000;
 
+    /** The state of a compaction after one of its steps. */
+    private enum State {
+        /** Input remains, so the compaction needs another step. */
+        UNFINISHED,
+        /** The compaction must start again. Its inputs remain claimed. */
+        OUTDATED,
+        /** The compaction has completed or failed. */
+        ENDED
+    }
+
+    private record StepResult(State state, long freedBytes) {}
+
     private final TableStore store;
     private final TableContext context;
-    private final TreeSet<Long> compacting = new TreeSet<>();
-    /** The compactions that are between two steps. During a step, only the step may end its compaction. */
-    private final List<CompactionTask> paused = new ArrayList<>();
+    private final TreeSet<Long> compactingGenerations = new TreeSet<>();
+    /**
+     * The compactions that are waiting for their next step, and that {@link #close} may therefore abort. A compaction is
+     * removed from this list while one of its steps runs.
+     */
+    private final List<CompactionTask> pausedTasks = new ArrayList<>();
 
     private volatile boolean closed;
 
@@ -40,206 +64,245 @@ final class Compactions {
 
     /** Starts a compaction if the strategy selects any SSTables. */
     void maybeStart() {
-        if (!context.currentCompaction().automatic() || store.quarantined().isPresent()) {
+        if (!mayCompactAutomatically()) {
             return;
         }
-        List<SSTableReader> chosen;
+        List<SSTableReader> sstables;
         synchronized (this) {
-            // An SSTable that is only an old copy would leave each compaction as it entered, and so start the next.
+            // Exclude SSTables that have no live data. A compaction would write their old copies to a new SSTable of
+            // the same kind, which the strategy could select again, forever.
             var idle = store.view().sstables().stream()
                     .filter(sstable -> isIdle(sstable)
                             && !sstable.liveParts(store.wholeRing()).isEmpty())
                     .toList();
-            chosen = context.currentCompaction().strategy().next(idle, SSTableReader::onDiskBytes);
-            if (chosen.isEmpty() || !claim(chosen)) {
+            sstables = context.currentCompaction().strategy().selectNext(idle, SSTableReader::onDiskBytes);
+            if (sstables.isEmpty() || !tryClaim(sstables)) {
                 return;
             }
         }
-        start(chosen, keepingAll(), Io.Outcome.IGNORED);
+        start(sstables, fullScope(), Io.Outcome.IGNORED);
     }
 
-    /** Deletes fully expired SSTables in the background, without reading them. Deletions alone wait for a compaction. */
+    private boolean mayCompactAutomatically() {
+        return context.currentCompaction().automatic()
+                && store.quarantineCause().isEmpty();
+    }
+
+    /**
+     * Deletes fully expired SSTables in the background, without reading them. If no TTL is involved, SSTables that hold
+     * only tombstones are left to a regular compaction.
+     */
     void dropExpired() {
-        if (closed
-                || !context.currentCompaction().automatic()
-                || store.quarantined().isPresent()) {
+        if (closed || !mayCompactAutomatically()) {
             return;
         }
         var expired = fullyExpired().stream().filter(this::isIdle).toList();
         boolean usesTtl = store.table().options().defaultTtl() > 0
                 || expired.stream().anyMatch(sstable -> sstable.stats().hasExpiringData());
-        if (usesTtl && !expired.isEmpty() && !store.awaitsStreams() && claim(expired)) {
+        boolean shouldDrop = usesTtl && !expired.isEmpty() && !store.awaitsStreams();
+        if (shouldDrop && tryClaim(expired)) {
             context.io()
                     .run(
                             Io.TaskQueue.COMPACTION,
                             () -> drop(expired),
-                            Io.Outcome.of(dropped -> {}, context.work()::failed));
+                            Io.Outcome.of(dropped -> {}, context.work()::recordFailure));
         }
     }
 
     private List<SSTableReader> fullyExpired() {
-        return store.view().fullyExpired(store.readPurge().gcBefore());
+        return store.view().fullyExpiredSSTables(store.readPurge().gcBefore());
     }
 
     private boolean drop(List<SSTableReader> expired) throws IOException {
         try {
-            // Older data may have arrived meanwhile. Streams come first, so that no file becomes live unnoticed.
-            if (closed || store.awaitsStreams() || !fullyExpired().containsAll(expired)) {
+            if (closed || !areStillDroppable(expired)) {
                 return false;
             }
             store.purges.incrementAndGet();
-            store.replace(expired, List.of(), null);
-            store.observer().compacted(false);
+            store.replace(expired, List.of(), /* flushed= */ null);
+            store.observer().onCompacted(/* isCleanup= */ false);
             return true;
         } finally {
             unclaim(expired);
         }
     }
 
-    private Scope keepingAll() {
+    /**
+     * Returns whether the SSTables are still fully expired. Older data that their tombstones shadow may have arrived
+     * since they were claimed. Streams are checked before the view is read, because a stream that ended between the two
+     * checks could otherwise add an SSTable that neither check sees.
+     */
+    private boolean areStillDroppable(List<SSTableReader> expired) {
+        return !store.awaitsStreams() && fullyExpired().containsAll(expired);
+    }
+
+    /** Returns the scope of a compaction that keeps all ranges. */
+    private Scope fullScope() {
         return new Scope(Optional.empty(), store.wholeRing(), any -> true);
     }
 
     private synchronized boolean isIdle(SSTableReader sstable) {
-        return !compacting.contains(sstable.id().generation());
+        return !compactingGenerations.contains(sstable.id().generation());
     }
 
     /**
      * Marks the SSTables as compacting and acquires their references. Returns false, and claims none, if any is already
      * compacting or released.
      */
-    private synchronized boolean claim(List<SSTableReader> chosen) {
-        if (!chosen.stream().allMatch(this::isIdle) || !Snapshot.tryAcquire(chosen)) {
+    private synchronized boolean tryClaim(List<SSTableReader> sstables) {
+        if (!sstables.stream().allMatch(this::isIdle) || !Snapshot.tryAcquire(sstables)) {
             return false;
         }
-        chosen.forEach(sstable -> compacting.add(sstable.id().generation()));
-        context.work().compacting(Flush.bytes(chosen));
+        sstables.forEach(sstable -> compactingGenerations.add(sstable.id().generation()));
+        context.work().addCompactingBytes(Flush.totalBytes(sstables));
         return true;
     }
 
-    private void unclaim(List<SSTableReader> chosen) {
+    private void unclaim(List<SSTableReader> sstables) {
         synchronized (this) {
-            chosen.forEach(sstable -> compacting.remove(sstable.id().generation()));
+            sstables.forEach(
+                    sstable -> compactingGenerations.remove(sstable.id().generation()));
         }
-        context.work().compacting(-Flush.bytes(chosen));
-        chosen.forEach(SSTableReader::release);
+        context.work().addCompactingBytes(-Flush.totalBytes(sstables));
+        sstables.forEach(SSTableReader::release);
     }
 
     /**
      * Runs a major compaction of all SSTables that are not already compacting, and completes with the number of bytes
      * saved.
      */
-    void compactAll(Io.Outcome<? super Long> then) {
+    void compactAll(Io.Outcome<? super Long> outcome) {
         List<SSTableReader> idle;
         synchronized (this) {
             idle = store.view().sstables().stream().filter(this::isIdle).toList();
-            if (idle.isEmpty() || !claim(idle)) {
-                then.succeeded(0L);
+            if (idle.isEmpty() || !tryClaim(idle)) {
+                outcome.succeeded(0L);
                 return;
             }
         }
-        start(idle, keepingAll(), then);
+        start(idle, fullScope(), outcome);
     }
 
     /**
-     * Rewrites each affected SSTable by itself. Waits for running compactions of such
-     * SSTables, because their output may be affected too.
+     * Rewrites each SSTable that the scope affects in a separate compaction, and completes with the number of bytes
+     * freed. If an affected SSTable is already compacting, retries later, because the output of that compaction may need
+     * a rewrite too.
      */
-    void rewrite(Scope scope, Io.Outcome<? super Long> then) {
+    void rewrite(Scope scope, Io.Outcome<? super Long> outcome) {
         List<SSTableReader> affected;
         boolean isClaimed;
         synchronized (this) {
             affected =
                     store.view().sstables().stream().filter(scope.isAffected()).toList();
             if (!affected.stream().allMatch(this::isIdle)) {
-                rewriteLater(scope, then);
+                rewriteLater(scope, outcome);
                 return;
             }
-            isClaimed = claim(affected);
+            isClaimed = tryClaim(affected);
         }
         if (isClaimed) {
             Probe.CLEANUP_STARTED.reachIf(!affected.isEmpty() && scope.owned().isPresent());
-            rewriteOneByOne(affected, 0, scope, 0, then);
+            rewriteOneByOne(affected, /* fromIndex= */ 0, scope, /* freedBytes= */ 0, outcome);
         } else {
-            then.succeeded(0L); // The table was dropped.
+            outcome.succeeded(0L); // The table was dropped.
         }
     }
 
-    private void rewriteLater(Scope scope, Io.Outcome<? super Long> then) {
-        var retry = Io.Outcome.of(waited -> rewrite(scope, then), then::failed);
+    private void rewriteLater(Scope scope, Io.Outcome<? super Long> outcome) {
+        var retry = Io.Outcome.of(waited -> rewrite(scope, outcome), outcome::failed);
         context.io().runAfter(REWRITE_RETRY_DELAY, Io.TaskQueue.COMPACTION, () -> true, retry);
     }
 
     static boolean mayHaveUnownedKeys(SSTableReader sstable, List<TokenRange> owned) {
-        return owned.stream()
-                .noneMatch(range -> range.contains(sstable.first().token())
-                        && range.contains(sstable.last().token())
-                        && (!range.isWrapAround() || range.right().isMinimum() || range.isWholeRing()));
+        return owned.stream().noneMatch(range -> containsAllKeys(range, sstable));
     }
 
-    private void rewriteOneByOne(
-            List<SSTableReader> affected, int from, Scope scope, long freed, Io.Outcome<? super Long> then) {
-        int next = from;
-        while (next < affected.size() && !scope.isAffected().test(affected.get(next))) {
-            next++;
+    private static boolean containsAllKeys(TokenRange range, SSTableReader sstable) {
+        if (!range.contains(sstable.first().token())
+                || !range.contains(sstable.last().token())) {
+            return false;
         }
-        unclaim(affected.subList(from, next));
-        int rest = next + 1;
-        if (next == affected.size()) {
-            then.succeeded(freed);
+        // A wrapping range can contain the first and the last key, but not the keys between them.
+        return !range.isWrapAround() || range.right().isMinimum() || range.isWholeRing();
+    }
+
+    /**
+     * Rewrites the claimed SSTables from an index on, one after another. Unclaims those that are no longer affected.
+     */
+    private void rewriteOneByOne(
+            List<SSTableReader> affected,
+            int fromIndex,
+            Scope scope,
+            long freedBytes,
+            Io.Outcome<? super Long> outcome) {
+        int nextIndex = fromIndex;
+        while (nextIndex < affected.size() && !scope.isAffected().test(affected.get(nextIndex))) {
+            nextIndex++;
+        }
+        unclaim(affected.subList(fromIndex, nextIndex));
+        int restIndex = nextIndex + 1;
+        if (nextIndex == affected.size()) {
+            outcome.succeeded(freedBytes);
             return;
         }
-        Io.Outcome<Long> cleaned =
-                Io.Outcome.of(bytes -> rewriteOneByOne(affected, rest, scope, freed + bytes, then), reason -> {
-                    unclaim(affected.subList(rest, affected.size()));
-                    then.failed(reason);
-                });
-        start(List.of(affected.get(next)), scope, cleaned);
+        Io.Outcome<Long> onRewritten = Io.Outcome.of(
+                bytes -> rewriteOneByOne(affected, restIndex, scope, freedBytes + bytes, outcome),
+                reason -> unclaimAndFail(affected.subList(restIndex, affected.size()), reason, outcome));
+        start(List.of(affected.get(nextIndex)), scope, onRewritten);
     }
 
-    private void start(List<SSTableReader> inputs, Scope scope, Io.Outcome<? super Long> then) {
-        Io.Outcome<CompactionTask> begun = Io.Outcome.of(compaction -> step(compaction, then), reason -> {
-            Probe.COMPACTION_FAILED.reach();
-            unclaim(inputs);
-            then.failed(reason);
-        });
-        context.io()
-                .run(Io.TaskQueue.COMPACTION, () -> store.availability().guarded(() -> begin(inputs, scope)), begun);
+    private void unclaimAndFail(List<SSTableReader> sstables, IOException reason, Io.Outcome<? super Long> outcome) {
+        unclaim(sstables);
+        outcome.failed(reason);
     }
 
-    private CompactionTask begin(List<SSTableReader> inputs, Scope scope) throws IOException {
+    private void start(List<SSTableReader> inputs, Scope scope, Io.Outcome<? super Long> outcome) {
+        Io.Task<CompactionTask> creation = () -> store.availability().runGuarded(() -> createTask(inputs, scope));
+        Io.Outcome<CompactionTask> onCreated = Io.Outcome.of(
+                compaction -> scheduleStep(compaction, outcome), reason -> onStartFailed(inputs, reason, outcome));
+        context.io().run(Io.TaskQueue.COMPACTION, creation, onCreated);
+    }
+
+    private void onStartFailed(List<SSTableReader> inputs, IOException reason, Io.Outcome<? super Long> outcome) {
+        Probe.COMPACTION_FAILED.reach();
+        unclaimAndFail(inputs, reason, outcome);
+    }
+
+    private CompactionTask createTask(List<SSTableReader> inputs, Scope scope) throws IOException {
         var compaction = new CompactionTask(store, inputs, scope);
         synchronized (this) {
-            paused.add(compaction);
+            pausedTasks.add(compaction);
         }
         Probe.COMPACTION_STARTED.reach();
         return compaction;
     }
 
-    private void step(CompactionTask compaction, Io.Outcome<? super Long> then) {
-        Io.Outcome<Long> advanced = Io.Outcome.of(freed -> onAdvanced(compaction, freed, then), then::failed);
-        context.io().runAfter(pause(compaction), Io.TaskQueue.COMPACTION, () -> advance(compaction), advanced);
+    private void scheduleStep(CompactionTask compaction, Io.Outcome<? super Long> outcome) {
+        Io.Outcome<StepResult> stepOutcome =
+                Io.Outcome.of(result -> onStepEnded(compaction, result, outcome), outcome::failed);
+        context.io()
+                .runAfter(throttleDelay(compaction), Io.TaskQueue.COMPACTION, () -> runStep(compaction), stepOutcome);
     }
 
-    private void onAdvanced(CompactionTask compaction, long freed, Io.Outcome<? super Long> then) {
-        if (freed == UNFINISHED) {
-            step(compaction, then);
-        } else if (freed == OUTDATED
-                && compaction.inputs().stream().allMatch(compaction.scope().isAffected())) {
-            start(compaction.inputs(), compaction.scope(), then);
-        } else if (freed == OUTDATED) {
-            unclaim(compaction.inputs());
-            then.succeeded(0L);
+    private void onStepEnded(CompactionTask compaction, StepResult result, Io.Outcome<? super Long> outcome) {
+        if (result.state() == State.UNFINISHED) {
+            scheduleStep(compaction, outcome);
+        } else if (result.state() == State.OUTDATED) {
+            restartIfAffected(compaction, outcome);
         } else {
-            then.succeeded(freed);
+            outcome.succeeded(result.freedBytes());
             maybeStart();
         }
     }
 
-    private static final long UNFINISHED = Long.MIN_VALUE;
-
-    /** The result of a compaction that must start again, and whose inputs are still claimed. */
-    private static final long OUTDATED = UNFINISHED + 1;
+    private void restartIfAffected(CompactionTask compaction, Io.Outcome<? super Long> outcome) {
+        if (compaction.inputs().stream().allMatch(compaction.scope().isAffected())) {
+            start(compaction.inputs(), compaction.scope(), outcome);
+        } else {
+            unclaim(compaction.inputs());
+            outcome.succeeded(0L);
+        }
+    }
 
     private long stepBytes() {
         long throughput = context.currentCompaction().throughput();
@@ -249,94 +312,99 @@ final class Compactions {
     }
 
     /** Returns the delay before each step that limits reads to the compaction throughput. */
-    private Duration pause(CompactionTask compaction) {
+    private Duration throttleDelay(CompactionTask compaction) {
         long throughput = context.currentCompaction().throughput();
-        double bytes = (double) (stepBytes() + compaction.excess());
+        double bytes = (double) (stepBytes() + compaction.excessBytes());
         return throughput == 0 ? Duration.ZERO : Duration.ofNanos((long) (bytes * NANOS_PER_SECOND / throughput));
     }
 
     /**
-     * Runs one step. After the last step, replaces the inputs and returns the number of bytes saved; otherwise returns
-     * {@link #UNFINISHED}.
+     * Runs one step of a compaction. The last step replaces the inputs with the output. The inputs are unclaimed when the
+     * compaction completes or fails.
      */
-    private long advance(CompactionTask compaction) throws IOException {
-        synchronized (this) {
-            if (!paused.remove(compaction)) {
-                throw new IOException(
-                        "a compaction of " + store.table().id() + " was aborted because the table is closed");
-            }
-        }
-        boolean done = false;
-        boolean isOutdated = false;
+    private StepResult runStep(CompactionTask compaction) throws IOException {
+        removeFromPaused(compaction);
+        var state = State.UNFINISHED;
         try {
-            if (store.availability().guarded(() -> compaction.step(stepBytes()))) {
-                return UNFINISHED;
+            boolean hasMoreInput = store.availability().runGuarded(() -> compaction.step(stepBytes()));
+            if (hasMoreInput) {
+                return new StepResult(state, /* freedBytes= */ 0);
             }
-            done = true;
-            return complete(compaction);
+            state = State.ENDED;
+            return new StepResult(state, complete(compaction));
         } catch (CompactionTask.Outdated outdated) {
             compaction.close();
-            isOutdated = true;
-            return OUTDATED;
+            state = State.OUTDATED;
+            return new StepResult(state, /* freedBytes= */ 0);
         } catch (CorruptFileException corrupt) {
-            done = true;
+            state = State.ENDED;
             store.availability().quarantine(corrupt);
             compaction.close();
             throw corrupt;
-        } catch (IOException failed) {
-            done = true;
+        } catch (IOException failure) {
+            state = State.ENDED;
             Probe.COMPACTION_FAILED.reach();
-            context.work().failed(failed);
+            context.work().recordFailure(failure);
             compaction.close();
-            throw failed;
+            throw failure;
         } catch (RuntimeException bug) {
-            done = true;
+            state = State.ENDED;
             compaction.close();
             throw bug;
         } finally {
-            if (!done) {
-                suspend(compaction);
-            } else if (!isOutdated) {
+            if (state == State.UNFINISHED) {
+                pauseOrAbort(compaction);
+            } else if (state == State.ENDED) {
                 unclaim(compaction.inputs());
             }
         }
     }
 
-    private void suspend(CompactionTask compaction) {
+    /** Takes a compaction off the paused list. Throws if {@link #close} has aborted it since its previous step. */
+    private synchronized void removeFromPaused(CompactionTask compaction) throws IOException {
+        if (!pausedTasks.remove(compaction)) {
+            throw new IOException("a compaction of " + store.table().id() + " was aborted because the table is closed");
+        }
+    }
+
+    /** Returns a compaction to the paused list, and aborts it if the table was closed while its step ran. */
+    private void pauseOrAbort(CompactionTask compaction) {
         synchronized (this) {
-            paused.add(compaction);
+            pausedTasks.add(compaction);
         }
         if (closed) {
             close();
         }
     }
 
+    /** Replaces the inputs of a compaction with its output, and returns the number of bytes freed. */
     private long complete(CompactionTask compaction) throws IOException {
         var inputs = compaction.inputs();
         var output = compaction.finish();
-        store.replace(inputs, output, null, compaction::requireCurrent);
-        store.observer().compacted(compaction.scope().owned().isPresent());
+        store.replace(inputs, output, /* flushed= */ null, compaction::requireCurrent);
+        store.observer().onCompacted(compaction.scope().owned().isPresent());
         compaction.close();
-        context.work().compacted(Flush.bytes(inputs));
-        return Math.max(0, Flush.bytes(inputs) - Flush.bytes(output)); // Two outputs can be larger than one input.
+        context.work().recordCompaction(Flush.totalBytes(inputs));
+        // The live output and the old copy together can be larger than the input.
+        return Math.max(0, Flush.totalBytes(inputs) - Flush.totalBytes(output));
     }
 
     /** Aborts all compactions. A compaction that is in the middle of a step ends after that step. */
     void close() {
         closed = true;
-        List<CompactionTask> left;
+        List<CompactionTask> aborted;
         synchronized (this) {
-            left = List.copyOf(paused);
-            paused.clear();
+            aborted = List.copyOf(pausedTasks);
+            pausedTasks.clear();
         }
-        for (var compaction : left) {
+        for (var compaction : aborted) {
             try {
                 compaction.close();
-            } catch (IOException refused) {
+            } catch (IOException failure) {
                 LOG.info(
                         "could not delete the partial compaction output of {}; it remains until the next startup: {}",
                         store.table().id(),
-                        refused.getMessage());
+                        failure.getMessage());
             }
             unclaim(compaction.inputs());
         }

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The flush, compaction, fsync and failure metrics of a store since it was opened. Thread-safe. */
 public final class DiskWorkMetrics {
-    private static final long RECENT = Duration.ofMinutes(1).toNanos();
+    private static final long RECENT_NANOS = Duration.ofMinutes(1).toNanos();
 
     /**
      * A snapshot of the metrics.
@@ -21,7 +21,8 @@ public final class DiskWorkMetrics {
      * @param syncs the number of scheduled commit log fsyncs; {@code syncTime} is their total duration
      * @param slowestSync the longest fsync of the last minute, including a running fsync
      * @param failures the number of failed disk operations
-     * @param refusal the message of the latest failure, if it occurred within the last minute and the disk has not {@linkplain #recovered recovered}
+     * @param refusal the message of the latest failure, if it occurred within the last minute and the disk has not
+     *     {@linkplain #clearFailure recovered}
      */
     public record Totals(
             long flushes,
@@ -35,7 +36,7 @@ public final class DiskWorkMetrics {
             long failures,
             Optional<String> refusal) {}
 
-    private record Timestamped<T>(T what, long at) {}
+    private record Timestamped<T>(T value, long nanos) {}
 
     private final Clock clock;
     private final AtomicLong flushes = new AtomicLong();
@@ -46,69 +47,72 @@ public final class DiskWorkMetrics {
     private final AtomicLong syncs = new AtomicLong();
     private final AtomicLong syncNanos = new AtomicLong();
     private final AtomicLong failures = new AtomicLong();
-    private volatile @Nullable Timestamped<String> refusal;
-    private volatile @Nullable Timestamped<Long> slowest;
-    private volatile @Nullable Long syncBegan;
+    private volatile @Nullable Timestamped<String> latestFailure;
+    private volatile @Nullable Timestamped<Long> slowestSyncNanos;
+    private volatile @Nullable Long syncStartNanos;
 
     public DiskWorkMetrics(Clock clock) {
         this.clock = clock;
     }
 
-    void flushed(long bytes) {
+    void recordFlush(long bytes) {
         flushes.incrementAndGet();
         flushedBytes.addAndGet(bytes);
     }
 
-    void compacted(long bytes) {
+    void recordCompaction(long bytes) {
         compactions.incrementAndGet();
         compactedBytes.addAndGet(bytes);
     }
 
     /** Records that compactions have claimed SSTables of this size, or released them if it is negative. */
-    void compacting(long bytes) {
+    void addCompactingBytes(long bytes) {
         compactingBytes.addAndGet(bytes);
     }
 
     /** Records the start of a commit log fsync. At most one fsync is tracked at a time. */
-    public void syncBegins() {
-        syncBegan = clock.nanos();
+    public void recordSyncStart() {
+        syncStartNanos = clock.nanos();
     }
 
-    public void syncEnded() {
-        var began = syncBegan;
-        if (began == null) {
+    /** Records the end of the commit log fsync that is being tracked, if there is one. */
+    public void recordSyncEnd() {
+        var startNanos = syncStartNanos;
+        if (startNanos == null) {
             return;
         }
-        syncBegan = null;
-        long now = clock.nanos();
+        syncStartNanos = null;
+        long nowNanos = clock.nanos();
         syncs.incrementAndGet();
-        syncNanos.addAndGet(now - began);
-        if (now - began >= recent(slowest, now).orElse(0L)) {
-            slowest = new Timestamped<>(now - began, now);
+        syncNanos.addAndGet(nowNanos - startNanos);
+        if (nowNanos - startNanos >= valueIfRecent(slowestSyncNanos, nowNanos).orElse(0L)) {
+            slowestSyncNanos = new Timestamped<>(nowNanos - startNanos, nowNanos);
         }
     }
 
     /** Counts a failed write or fsync. Errors from corrupt or dropped tables are not disk failures, and are ignored. */
-    public void failed(IOException reason) {
+    public void recordFailure(IOException reason) {
         if (!(reason instanceof CorruptFileException || reason instanceof TableDroppedException)) {
             failures.incrementAndGet();
-            refusal = new Timestamped<>(String.valueOf(reason.getMessage()), clock.nanos());
+            latestFailure = new Timestamped<>(String.valueOf(reason.getMessage()), clock.nanos());
         }
     }
 
-    /** Forgets the latest failure, because a full disk has space again. A disk that still fails reports that anew. */
-    public void recovered() {
-        refusal = null;
+    /** Forgets the latest failure, because a full disk has space again. A further failure is recorded as usual. */
+    public void clearFailure() {
+        latestFailure = null;
     }
 
-    private static <T> Optional<T> recent(@Nullable Timestamped<T> sample, long now) {
-        return sample == null || now - sample.at() > RECENT ? Optional.empty() : Optional.of(sample.what());
+    private static <T> Optional<T> valueIfRecent(@Nullable Timestamped<T> sample, long nowNanos) {
+        return sample == null || nowNanos - sample.nanos() > RECENT_NANOS
+                ? Optional.empty()
+                : Optional.of(sample.value());
     }
 
     public Totals totals() {
-        long now = clock.nanos();
-        var began = syncBegan;
-        long runningNanos = began == null ? 0 : now - began;
+        long nowNanos = clock.nanos();
+        var startNanos = syncStartNanos;
+        long runningNanos = startNanos == null ? 0 : nowNanos - startNanos;
         return new Totals(
                 flushes.get(),
                 flushedBytes.get(),
@@ -117,8 +121,9 @@ public final class DiskWorkMetrics {
                 compactingBytes.get(),
                 syncs.get(),
                 Duration.ofNanos(syncNanos.get()),
-                Duration.ofNanos(Math.max(runningNanos, recent(slowest, now).orElse(0L))),
+                Duration.ofNanos(Math.max(
+                        runningNanos, valueIfRecent(slowestSyncNanos, nowNanos).orElse(0L))),
                 failures.get(),
-                recent(refusal, now));
+                valueIfRecent(latestFailure, nowNanos));
     }
 }

@@ -9,6 +9,7 @@ import io.ringsim.storage.memtable.Memtable;
 import io.ringsim.storage.memtable.OpOrder;
 import io.ringsim.storage.sstable.SSTableOrigin;
 import io.ringsim.storage.sstable.SSTableReader;
+import io.ringsim.storage.sstable.SSTableWriter;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -21,7 +22,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 final class Flush {
     private final TableStore store;
     private final TableContext context;
-    private final AtomicBoolean due = new AtomicBoolean();
+    /** Set while a flush for {@link FlushReason#MEMTABLE_LIMIT} is switching the memtable. */
+    private final AtomicBoolean isLimitFlushStarting = new AtomicBoolean();
 
     /** Whether a flush has failed since the last one started. */
     private volatile boolean hasFailed;
@@ -34,19 +36,19 @@ final class Flush {
     /**
      * Starts a flush. Completes with the number of bytes written, once all earlier writes to the table are in SSTables.
      */
-    void start(FlushReason reason, Io.Outcome<? super Long> then) {
-        if (reason == FlushReason.MEMTABLE_LIMIT && !due.compareAndSet(false, true)) {
-            then.succeeded(0L); // Another thread is already starting a flush for the same reason.
+    void start(FlushReason reason, Io.Outcome<? super Long> outcome) {
+        if (reason == FlushReason.MEMTABLE_LIMIT && !isLimitFlushStarting.compareAndSet(false, true)) {
+            outcome.succeeded(0L); // Another thread is already starting a flush for the same reason.
             return;
         }
         hasFailed = false;
-        store.observer().flushStarted(reason);
+        store.observer().onFlushStarted(reason);
         var sealed = seal();
-        due.set(false);
-        store.observer().barrierIssued(sealed.barrier());
+        isLimitFlushStarting.set(false);
+        store.observer().onBarrierIssued(sealed.barrier());
         Probe.MEMTABLE_SWITCHED.reach();
         startLogSync(sealed);
-        context.io().runAfter(sealed.barrier(), () -> write(sealed), then);
+        context.io().runAfter(sealed.barrier(), () -> write(sealed), outcome);
     }
 
     /**
@@ -57,7 +59,7 @@ final class Flush {
         context.io()
                 .run(
                         Io.TaskQueue.LOG,
-                        () -> syncLog(sealed.logged()),
+                        () -> syncLog(sealed.logPosition()),
                         Io.Outcome.IGNORED); // The flush itself reports a failed fsync.
     }
 
@@ -70,6 +72,7 @@ final class Flush {
         return hasFailed;
     }
 
+    /** Flushes on the calling thread, and blocks until the SSTables are live. */
     void flushNow() throws IOException {
         var sealed = seal();
         sealed.barrier().await();
@@ -80,72 +83,94 @@ final class Flush {
      * The memtables that one flush writes. Memtables that a later flush seals are excluded, because they may still
      * receive writes after this flush's barrier.
      *
-     * @param memtables the sealed memtables of the indexes, followed by those of the base table
-     * @param logged the commit log position after all writes in these memtables
+     * @param memtables the sealed memtables, oldest first
+     * @param logPosition the commit log position after all writes in these memtables
      * @param barrier the barrier that is passed when all writes to these memtables have finished
      */
-    private record Sealed(List<Memtable> memtables, CommitLogPosition logged, OpOrder.Barrier barrier) {}
+    private record Sealed(List<Memtable> memtables, CommitLogPosition logPosition, OpOrder.Barrier barrier) {}
 
+    /**
+     * Switches to a new memtable, and issues the barrier for the writes to the earlier ones. The result includes the
+     * memtables that earlier flushes have sealed but not yet written.
+     */
     private Sealed seal() {
-        store.observer().switched(store.tracker().switchMemtable());
+        var previousMemtable = store.tracker().switchMemtable();
+        store.observer().onMemtableSwitched(previousMemtable);
         var memtables = store.view().memtables();
         var sealed = memtables.subList(0, memtables.size() - 1);
-        var logged = context.log().appended();
-        return new Sealed(sealed, logged, context.writes().issue());
+        var logPosition = context.log().appendedPosition();
+        return new Sealed(sealed, logPosition, context.writes().issue());
     }
 
     private long write(Sealed sealed) throws IOException {
-        store.observer().barrierPassed();
+        store.observer().onBarrierPassed();
         try {
             return writeAll(sealed);
-        } catch (IOException failed) {
+        } catch (IOException failure) {
             Probe.FLUSH_FAILED.reach();
             hasFailed = true;
-            context.work().failed(failed);
-            throw failed;
-        } catch (RuntimeException failed) {
+            context.work().recordFailure(failure);
+            throw failure;
+        } catch (RuntimeException failure) {
             hasFailed = true;
-            throw failed;
+            throw failure;
         }
     }
 
     private long writeAll(Sealed sealed) throws IOException {
-        Assertion.FLUSH_AWAITS_BARRIER.require(sealed.barrier().isPassed(), "writes up to %s run", sealed.logged());
+        Assertion.FLUSH_AWAITS_BARRIER.require(
+                sealed.barrier().isPassed(), "writes up to %s run", sealed.logPosition());
         long bytes = 0;
         for (var memtable : sealed.memtables()) {
             if (store.view().memtables().contains(memtable)) { // Otherwise an earlier flush has written it.
-                bytes += write(memtable, sealed.logged());
+                bytes += write(memtable, sealed.logPosition());
             }
         }
         store.compactions().maybeStart();
         return bytes;
     }
 
-    private long write(Memtable memtable, CommitLogPosition logged) throws IOException {
+    /**
+     * Replaces a memtable with an SSTable, and releases its memory and its commit log entries. Returns the size of the
+     * SSTable in bytes, or 0 if there was nothing to write.
+     */
+    private long write(Memtable memtable, CommitLogPosition logPosition) throws IOException {
         if (memtable.isEmpty()) {
             store.tracker().drop(memtable);
             store.markClean(memtable);
             return 0;
         }
         try (var writer = store.newSSTable(memtable.partitionCount())) {
-            long empty = 0;
-            for (var partitions = memtable.iterator(); partitions.hasNext(); ) {
-                empty += writer.append(withoutShadowedData(partitions.next())) ? 0 : 1;
-            }
-            long missing = memtable.partitionCount() - empty - writer.partitions();
-            Assertion.FLUSH_WRITES_EVERY_PARTITION.require(missing == 0, "%s partitions are missing", missing);
-            context.log().sync(logged);
-            var written = writer.partitions() == 0
-                    ? List.<SSTableReader>of()
-                    : List.of(writer.finish(new SSTableOrigin(bound(memtable.from()), bound(memtable.upTo()), 0, 0)));
+            appendPartitions(memtable, writer);
+            context.log().sync(logPosition);
+            var written =
+                    writer.partitions() == 0 ? List.<SSTableReader>of() : List.of(writer.finish(originOf(memtable)));
+
             store.replace(List.of(), written, memtable);
-            store.observer().flushed(written);
+            store.observer().onFlushed(written);
             Probe.MEMTABLE_FLUSHED.reach();
-            context.memory().released(memtable.bytes());
+            context.memory().release(memtable.bytes());
             store.markClean(memtable);
-            context.work().flushed(bytes(written));
-            return bytes(written);
+            context.work().recordFlush(totalBytes(written));
+            return totalBytes(written);
         }
+    }
+
+    private void appendPartitions(Memtable memtable, SSTableWriter writer) throws IOException {
+        long emptyPartitions = 0;
+        for (var partitions = memtable.iterator(); partitions.hasNext(); ) {
+            boolean isWritten = writer.append(withoutShadowedData(partitions.next()));
+            if (!isWritten) {
+                emptyPartitions++;
+            }
+        }
+        long missing = memtable.partitionCount() - emptyPartitions - writer.partitions();
+        Assertion.FLUSH_WRITES_EVERY_PARTITION.require(missing == 0, "%s partitions are missing", missing);
+    }
+
+    private static SSTableOrigin originOf(Memtable memtable) {
+        return new SSTableOrigin(
+                toLogBound(memtable.from()), toLogBound(memtable.upTo()), /* level= */ 0, /* repairedAt= */ 0);
     }
 
     /** Returns the partition without the data that its own tombstones shadow. */
@@ -154,14 +179,15 @@ final class Flush {
         return partition.deletion().isLive() && partition.rangeTombstones().isEmpty()
                 ? partition.read(table)
                 : UnfilteredRows.merge(
-                        List.of(partition.read(table), UnfilteredRows.empty(partition.key(), false)), table);
+                        List.of(partition.read(table), UnfilteredRows.empty(partition.key(), /* reversed= */ false)),
+                        table);
     }
 
-    private static SSTableOrigin.LogBound bound(CommitLogPosition position) {
+    private static SSTableOrigin.LogBound toLogBound(CommitLogPosition position) {
         return new SSTableOrigin.LogBound(Math.max(0, position.segment()), position.offset());
     }
 
-    static long bytes(List<SSTableReader> sstables) {
+    static long totalBytes(List<SSTableReader> sstables) {
         return sstables.stream().mapToLong(SSTableReader::onDiskBytes).sum();
     }
 }

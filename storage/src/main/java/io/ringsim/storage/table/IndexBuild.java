@@ -22,14 +22,14 @@ import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 
 /**
- * Writes the index SSTable of one base SSTable. Entries are sorted in memory. If there are too many, sorted runs are
+ * The task that writes the index SSTable of one base SSTable. Entries are sorted in memory. If there are too many, sorted runs are
  * written to temporary SSTables and merged.
  */
 final class IndexBuild {
     /** The estimated heap size at which the sorted entries are written to a run. */
     private static final long RUN_BYTES = 16 << 20;
 
-    private static final int ENTRY_OVERHEAD = 250;
+    private static final int ENTRY_OVERHEAD_BYTES = 250;
 
     private final TableContext context;
     private final String directory;
@@ -37,7 +37,7 @@ final class IndexBuild {
     private final Supplier<SSTableId> temporaryIds;
     private final List<SSTableReader> runs = new ArrayList<>();
     private final SortedMap<Key, List<Row>> entries = new TreeMap<>();
-    private long bytes;
+    private long heapBytes;
 
     /** Prepares a build. The temporary ids must differ from the id of every base SSTable. */
     IndexBuild(TableContext context, String directory, TableMetadata table, Supplier<SSTableId> temporaryIds) {
@@ -52,16 +52,16 @@ final class IndexBuild {
     SSTableReader run(TableIndex index, SSTableReader base) throws IOException {
         try {
             for (var partitions = base.scan(List.of()); partitions.hasNext(); ) {
-                add(index, partitions.next());
+                addPartition(index, partitions.next());
             }
             entries.put(IndexFormat.PLACEHOLDER, List.of(IndexFormat.row(IndexFormat.PLACEHOLDER)));
-            var sources = new ArrayList<Iterator<UnfilteredRows>>(List.of(sorted()));
-            long terms = entries.size();
+            var sources = new ArrayList<Iterator<UnfilteredRows>>(List.of(sortedEntries()));
+            long expectedTerms = entries.size();
             for (var run : runs) {
                 sources.add(run.scan(List.of()));
-                terms += run.stats().partitions();
+                expectedTerms += run.stats().partitions();
             }
-            return write(base.id(), terms, new MergedPartitions(table, sources));
+            return write(base.id(), expectedTerms, new MergedPartitions(table, sources));
         } catch (UncheckedIOException wrapped) {
             throw wrapped.getCause();
         } finally {
@@ -69,51 +69,56 @@ final class IndexBuild {
         }
     }
 
-    private void add(TableIndex index, UnfilteredRows partition) throws IOException {
+    private void addPartition(TableIndex index, UnfilteredRows partition) throws IOException {
         var entry = IndexFormat.row(partition.key());
-        LongConsumer add = term -> {
-            var rows = entries.computeIfAbsent(IndexFormat.key(term), any -> new ArrayList<>(1));
-            if (rows.isEmpty() || !rows.get(rows.size() - 1).equals(entry)) {
-                rows.add(entry); // Base partitions arrive in token order, so the rows stay sorted.
-                bytes += ENTRY_OVERHEAD + entry.clustering().size();
-            }
-        };
-        addTerms(index, partition.key(), partition.staticRowData(), add);
+        LongConsumer termConsumer = term -> addEntry(term, entry);
+        addTerms(index, partition.key(), partition.staticRowData(), termConsumer);
         while (partition.hasNext()) {
             if (partition.nextData() instanceof RowData row) {
-                addTerms(index, partition.key(), row, add);
+                addTerms(index, partition.key(), row, termConsumer);
             }
         }
     }
 
-    private void addTerms(TableIndex index, Key key, RowData data, LongConsumer add) throws IOException {
+    private void addEntry(long term, Row entry) {
+        var rows = entries.computeIfAbsent(IndexFormat.key(term), any -> new ArrayList<>(1));
+        if (rows.isEmpty() || !rows.get(rows.size() - 1).equals(entry)) {
+            rows.add(entry); // Base partitions arrive in token order, so the rows stay sorted.
+            heapBytes += ENTRY_OVERHEAD_BYTES + entry.clustering().size();
+        }
+    }
+
+    /** Passes the terms of a row to the consumer. A row that is not loaded whole is indexed cell by cell. */
+    private void addTerms(TableIndex index, Key key, RowData data, LongConsumer termConsumer) throws IOException {
         if (data instanceof Row row) {
-            index.termsOf(key, row, add);
+            index.forEachTerm(key, row, termConsumer);
             spillIfFull();
             return;
         }
-        addTerms(index, key, Row.of(data.clustering(), data.liveness(), data.deletion(), List.of()), add);
+        addTerms(index, key, Row.of(data.clustering(), data.liveness(), data.deletion(), List.of()), termConsumer);
         for (var cell : data.cells()) {
-            addTerms(index, key, Row.of(data.clustering(), cell), add);
+            addTerms(index, key, Row.of(data.clustering(), cell), termConsumer);
         }
     }
 
     private void spillIfFull() throws IOException {
-        if (bytes >= RUN_BYTES) {
-            runs.add(write(temporaryIds.get(), entries.size(), sorted()));
+        if (heapBytes >= RUN_BYTES) {
+            runs.add(write(temporaryIds.get(), entries.size(), sortedEntries()));
             entries.clear();
-            bytes = 0;
+            heapBytes = 0;
         }
     }
 
-    private Iterator<UnfilteredRows> sorted() {
+    private Iterator<UnfilteredRows> sortedEntries() {
         return entries.entrySet().stream()
                 .map(term -> Partition.of(term.getKey(), term.getValue()).read(table))
                 .iterator();
     }
 
-    private SSTableReader write(SSTableId id, long terms, Iterator<UnfilteredRows> partitions) throws IOException {
-        try (var writer = SSTableWriter.create(context.disk(), directory, id, table, terms, context.writing())) {
+    private SSTableReader write(SSTableId id, long expectedTerms, Iterator<UnfilteredRows> partitions)
+            throws IOException {
+        try (var writer =
+                SSTableWriter.create(context.disk(), directory, id, table, expectedTerms, context.writing())) {
             while (partitions.hasNext()) {
                 writer.append(partitions.next());
             }

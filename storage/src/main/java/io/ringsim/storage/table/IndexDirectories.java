@@ -11,8 +11,8 @@ public final class IndexDirectories {
 
     private IndexDirectories() {}
 
-    static String of(String table, String index, long fingerprint) {
-        return table + "/" + index + "-" + Long.toHexString(fingerprint) + SUFFIX;
+    static String of(String tableDirectory, String indexName, long fingerprint) {
+        return tableDirectory + "/" + indexName + "-" + Long.toHexString(fingerprint) + SUFFIX;
     }
 
     /**
@@ -21,7 +21,7 @@ public final class IndexDirectories {
      * @param table the path of the table's directory
      * @param names the listing of that directory
      */
-    public static List<String> in(String table, List<String> names) {
+    public static List<String> findAll(String table, List<String> names) {
         return names.stream()
                 .filter(name -> name.endsWith(SUFFIX + "/"))
                 .map(name -> table + "/" + name.substring(0, name.length() - 1))
@@ -29,8 +29,8 @@ public final class IndexDirectories {
     }
 
     /**
-     * Returns the message for a corrupt SSTable file. An index needs no backup or repair, so its files have another
-     * remedy. That remedy includes a deletion, because a starting node does not read every byte of its indexes.
+     * Returns the message for a corrupt SSTable file. For an index file, the remedy is a rebuild instead of a backup
+     * or repair. The directory must be deleted, because a starting node does not verify every byte of its indexes.
      */
     public static String describe(CorruptFileException corrupt) {
         var file = INDEX_FILE.matcher(corrupt.path());

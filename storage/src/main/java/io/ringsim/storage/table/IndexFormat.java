@@ -12,7 +12,7 @@ import java.nio.ByteBuffer;
 import java.util.List;
 
 /**
- * The rows of an index SSTable. The partition key is a term. Each row has no cells, and its clustering holds a key of
+ * The rows of an index SSTable. The partition key is a term, a 64-bit value by which the index is searched. Each row has no cells, and its clustering holds a key of
  * the base table, encoded so that byte order is token order.
  */
 final class IndexFormat {
@@ -33,10 +33,13 @@ final class IndexFormat {
         return Row.of(clustering(base), Liveness.of(0), Deletion.LIVE, List.of());
     }
 
-    /** Returns the token with each 00 byte written as 00 FF, then 00 00, then the key. */
+    /**
+     * Encodes a key of the base table as a clustering: the token, the separator 00 00, and the bytes of the key. Each 00
+     * byte of the token is escaped as 00 FF, so that the token cannot contain the separator.
+     */
     static Bytes clustering(Key base) {
         var out = new ByteArrayOutputStream();
-        for (byte tokenByte : sortable(base.token())) {
+        for (byte tokenByte : toSortableBytes(base.token())) {
             out.write(tokenByte);
             if (tokenByte == 0) {
                 out.write(ESCAPED_ZERO);
@@ -48,6 +51,7 @@ final class IndexFormat {
         return Bytes.wrap(out.toByteArray());
     }
 
+    /** Decodes a {@link #clustering}: returns the key that follows the first two consecutive zero bytes. */
     static Key baseKey(Bytes clustering, Partitioner partitioner) {
         int start = 2;
         while (clustering.at(start - 2) != 0 || clustering.at(start - 1) != 0) {
@@ -56,7 +60,7 @@ final class IndexFormat {
         return Key.of(partitioner, clustering.slice(start, clustering.size() - start));
     }
 
-    private static byte[] sortable(Token token) {
+    private static byte[] toSortableBytes(Token token) {
         if (token instanceof Token.LongToken hashed) {
             return Bytes.ofLong(hashed.value() ^ Long.MIN_VALUE).toArray();
         } else if (token instanceof Token.BigIntegerToken hashed) {

@@ -20,19 +20,22 @@ import java.util.List;
 import java.util.NoSuchElementException;
 import java.util.Optional;
 
-/** Executes a range read that names its {@link Candidates}, with one single-partition read for each candidate. */
+/**
+ * A range read that visits only the partitions of its {@link Candidates}: the keys that a secondary index returns, or
+ * that the query lists. It fetches the keys in batches, and executes one single-partition read for each key.
+ */
 final class IndexedReads implements Iterator<UnfilteredRows> {
     /** The number of keys that one index lookup returns. */
-    private static final int BATCH = 128;
+    private static final int BATCH_SIZE = 128;
 
     private final TableStore store;
     private final RangeQuery query;
     private final Candidates candidates;
     private final Tracing trace;
-    private final Deque<TokenRange> ranges;
-    private final Deque<Key> keys = new ArrayDeque<>();
-    /** The last key of the previous batch in the first of the ranges. */
-    private Optional<Key> last = Optional.empty();
+    private final Deque<TokenRange> remainingRanges;
+    private final Deque<Key> pendingKeys = new ArrayDeque<>();
+    /** The last key of the previous batch, or empty if no batch of the current range has been fetched yet. */
+    private Optional<Key> previousBatchEnd = Optional.empty();
 
     private boolean isIndexMissing;
 
@@ -41,16 +44,16 @@ final class IndexedReads implements Iterator<UnfilteredRows> {
         this.query = query;
         this.candidates = candidates;
         this.trace = trace;
-        this.ranges = new ArrayDeque<>(query.remainingRanges());
+        this.remainingRanges = new ArrayDeque<>(query.remainingRanges());
     }
 
     /** Reads a page of the candidates. Scans the range instead if this node does not have the complete index. */
     static RangePage read(TableStore store, RangeQuery query, Candidates candidates, Tracing trace) throws IOException {
         if (trace.isEnabled()) {
-            trace.step("Executing read on " + store.table().id()
-                    + (candidates instanceof Candidates.Indexed lookup
-                            ? " using index " + lookup.index().name()
-                            : " for the index matches of all replicas"));
+            var source = candidates instanceof Candidates.Indexed lookup
+                    ? " using index " + lookup.index().name()
+                    : " for the index matches of all replicas";
+            trace.step("Executing read on " + store.table().id() + source);
         }
         var reads = new IndexedReads(store, query, candidates, trace);
         var page = RangePage.of(reads, query, store.table(), query.nowSeconds().orElseGet(store::nowSeconds));
@@ -65,46 +68,65 @@ final class IndexedReads implements Iterator<UnfilteredRows> {
     @Override
     public boolean hasNext() {
         try {
-            while (keys.isEmpty() && !ranges.isEmpty() && !isIndexMissing) {
-                fetch(ranges.element());
+            while (pendingKeys.isEmpty() && canFetch()) {
+                fetchBatch(remainingRanges.element());
             }
-        } catch (IOException failed) {
-            throw new UncheckedIOException(failed);
+        } catch (IOException failure) {
+            throw new UncheckedIOException(failure);
         }
-        return !keys.isEmpty();
+        return !pendingKeys.isEmpty();
     }
 
-    private void fetch(TokenRange range) throws IOException {
-        var from = last.map(Start::after).orElseGet(() -> start(range));
-        var matches = find(from);
+    private boolean canFetch() {
+        return !remainingRanges.isEmpty() && !isIndexMissing;
+    }
+
+    /** Queues the next batch of keys in the range, and removes the range if that batch is its last. */
+    private void fetchBatch(TokenRange range) throws IOException {
+        var from = previousBatchEnd.map(Start::after).orElseGet(() -> startOf(range));
+        var matches = findKeys(from);
         isIndexMissing = matches.isEmpty();
         var batch = matches.orElse(List.of());
-        batch.stream().filter(key -> range.contains(key.token())).forEach(keys::add);
-        if (trace.isEnabled() && candidates instanceof Candidates.Indexed && !isIndexMissing) {
-            trace.step("Index lookup found " + keys.size() + " partitions in " + range);
+        for (var key : batch) {
+            if (range.contains(key.token())) {
+                pendingKeys.add(key);
+            }
         }
-        last = batch.size() < BATCH ? Optional.empty() : Optional.of(batch.get(BATCH - 1));
-        last = last.filter(key -> range.right().isMinimum() || key.token().compareTo(range.right()) <= 0);
-        if (last.isEmpty()) {
-            ranges.remove();
+        boolean usedIndex = candidates instanceof Candidates.Indexed && !isIndexMissing;
+        if (trace.isEnabled() && usedIndex) {
+            trace.step("Index lookup found " + pendingKeys.size() + " partitions in " + range);
+        }
+
+        boolean isLastBatch = batch.size() < BATCH_SIZE || isPastEnd(batch.get(BATCH_SIZE - 1), range);
+        if (isLastBatch) {
+            previousBatchEnd = Optional.empty();
+            remainingRanges.remove();
+        } else {
+            previousBatchEnd = Optional.of(batch.get(BATCH_SIZE - 1));
         }
     }
 
-    private Start start(TokenRange range) {
+    private static boolean isPastEnd(Key key, TokenRange range) {
+        return !range.right().isMinimum() && key.token().compareTo(range.right()) > 0;
+    }
+
+    /** Returns the query's paging position if it lies in the range, and otherwise the start of the range. */
+    private Start startOf(TokenRange range) {
         return query.after()
                 .filter(position -> range.contains(position.key().token()))
                 .map(position -> new Start(position.key(), position.clustering().isPresent()))
                 .orElseGet(() -> Start.after(new Key(range.left(), Bytes.EMPTY)));
     }
 
-    private Optional<List<Key>> find(Start from) throws IOException {
+    /** Returns the next batch of candidate keys, or empty if this node does not have the complete index. */
+    private Optional<List<Key>> findKeys(Start from) throws IOException {
         if (candidates instanceof Candidates.Listed listed) {
             return Optional.of(listed.keys().stream()
                     .filter(from::isReachedBy)
-                    .limit(BATCH)
+                    .limit(BATCH_SIZE)
                     .toList());
         }
-        return store.indexes().find((Candidates.Indexed) candidates, from, BATCH);
+        return store.indexes().find((Candidates.Indexed) candidates, from, BATCH_SIZE);
     }
 
     @Override
@@ -112,17 +134,24 @@ final class IndexedReads implements Iterator<UnfilteredRows> {
         if (!hasNext()) {
             throw new NoSuchElementException();
         }
-        var key = keys.remove();
-        var whole = new PartitionQuery(
-                query.table(), key, query.slices(), query.columns(), false, query.limit(), query.nowSeconds());
-        var rest = query.after()
+        var key = pendingKeys.remove();
+        var wholeQuery = new PartitionQuery(
+                query.table(),
+                key,
+                query.slices(),
+                query.columns(),
+                /* reversed= */ false,
+                query.limit(),
+                query.nowSeconds());
+        // If the previous page ended inside this partition, continue after its last row.
+        var resumedQuery = query.after()
                 .filter(position -> position.key().equals(key))
                 .flatMap(RangeQuery.PagingPosition::clustering)
-                .flatMap(clustering -> whole.after(clustering, store.table()));
+                .flatMap(clustering -> wholeQuery.resumeAfter(clustering, store.table()));
         try {
-            return store.read(rest.orElse(whole), trace).read(store.table());
-        } catch (IOException failed) {
-            throw new UncheckedIOException(failed);
+            return store.read(resumedQuery.orElse(wholeQuery), trace).read(store.table());
+        } catch (IOException failure) {
+            throw new UncheckedIOException(failure);
         }
     }
 }

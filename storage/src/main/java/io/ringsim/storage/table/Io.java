@@ -53,19 +53,20 @@ public interface Io {
         }
     }
 
-    <T> void run(TaskQueue queue, Task<? extends T> task, Outcome<? super T> then);
+    /** Submits a task to a queue, and reports its result or failure to the callback. */
+    <T> void run(TaskQueue queue, Task<? extends T> task, Outcome<? super T> outcome);
 
     /** Runs a task of the flush queue once the barrier is passed. The later tasks of that queue wait too. */
-    default <T> void runAfter(OpOrder.Barrier barrier, Task<? extends T> task, Outcome<? super T> then) {
+    default <T> void runAfter(OpOrder.Barrier barrier, Task<? extends T> task, Outcome<? super T> outcome) {
         this.<T>run(
                 TaskQueue.FLUSH,
                 () -> {
                     barrier.await();
                     return task.run();
                 },
-                then);
+                outcome);
     }
 
     /** Runs a task like {@link #run}, after the delay. */
-    <T> void runAfter(Duration delay, TaskQueue queue, Task<? extends T> task, Outcome<? super T> then);
+    <T> void runAfter(Duration delay, TaskQueue queue, Task<? extends T> task, Outcome<? super T> outcome);
 }

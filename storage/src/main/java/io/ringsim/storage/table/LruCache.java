@@ -6,17 +6,23 @@ import java.util.Optional;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 
-/** A thread-safe map that evicts the least recently used entries when an insertion exceeds its current capacity,
- * or the memory budget that it shares with other caches. */
+/**
+ * A thread-safe map that evicts the least recently used entries when an insertion exceeds its current capacity, or the
+ * memory budget that it shares with other caches.
+ */
 final class LruCache<K, V> {
     private record Entry<V>(V value, long bytes) {}
 
     private final MemoryBudget budget;
     private volatile int capacity;
     private final LongSupplier relativeCapacity;
-    private final LinkedHashMap<K, Entry<V>> entries = new LinkedHashMap<>(16, 0.75f, true);
+    private final LinkedHashMap<K, Entry<V>> entries = new LinkedHashMap<>(16, 0.75f, /* accessOrder= */ true);
 
-    /** Creates a cache in which the larger of a fixed capacity and one that follows the size of the table applies. */
+    /**
+     * Creates a cache whose maximum number of entries is the larger of the two capacities.
+     *
+     * @param relativeCapacity supplies a capacity that follows the size of the table
+     */
     LruCache(int capacity, LongSupplier relativeCapacity, MemoryBudget budget) {
         this.budget = budget;
         this.capacity = capacity;
@@ -24,9 +30,9 @@ final class LruCache<K, V> {
     }
 
     /** Changes the capacity. A change empties the cache. */
-    synchronized void resize(int changed) {
-        if (changed != capacity) {
-            capacity = changed;
+    synchronized void resize(int newCapacity) {
+        if (newCapacity != capacity) {
+            capacity = newCapacity;
             removeIf(any -> true);
         }
     }
@@ -39,7 +45,10 @@ final class LruCache<K, V> {
         return Optional.ofNullable(entries.get(key)).map(Entry::value);
     }
 
-    /** Adds an entry of the given size. While the budget of all caches is full, evicts this cache's entries, the new one last. */
+    /**
+     * Adds an entry of the given size in bytes. Then evicts entries of this cache until it is within its capacity and the
+     * shared budget is no longer full. The new entry is evicted too if evicting all others is not enough.
+     */
     synchronized void put(K key, V value, long bytes) {
         long limit = Math.max(capacity, relativeCapacity.getAsLong());
         remove(key);
@@ -64,7 +73,7 @@ final class LruCache<K, V> {
         }
     }
 
-    synchronized void removeIf(Predicate<K> outdated) {
-        entries.keySet().stream().filter(outdated).toList().forEach(this::remove);
+    synchronized void removeIf(Predicate<K> isOutdated) {
+        entries.keySet().stream().filter(isOutdated).toList().forEach(this::remove);
     }
 }

@@ -36,8 +36,8 @@ import java.util.TreeMap;
  * crc CHECKSUM            the CRC32C of all preceding lines, in hexadecimal
  * </pre>
  *
- * <p>A later release can add fields: a reader skips further words on a line and, after {@code next}, lines that start
- * with a letter. It does not preserve them.
+ * <p>A later release can add fields. The parser ignores extra words at the end of a line, and unknown lines that follow
+ * the {@code next} line and start with a letter. The ignored fields are lost when the manifest is rewritten.
  *
  * @param flushed the commit log position up to which all writes to the table are in these SSTables
  * @param nextGeneration a generation higher than that of every current or former SSTable of the table
@@ -49,11 +49,12 @@ record Manifest(
         long nextGeneration,
         SortedMap<Long, List<TokenRange>> oldCopies) {
 
-    static final Manifest EMPTY = new Manifest(List.of(), CommitLogPosition.NONE, 1, Collections.emptySortedMap());
+    static final Manifest EMPTY =
+            new Manifest(List.of(), CommitLogPosition.NONE, /* nextGeneration= */ 1, Collections.emptySortedMap());
 
     private static final String NAME = "manifest";
     private static final String TEMPORARY = "manifest.tmp";
-    private static final String HEAD = "ringsim-manifest 1";
+    private static final String FIRST_LINE = "ringsim-manifest 1";
     private static final int MAX_BYTES = 16 << 20;
     private static final WireCodec CODEC = new WireCodec(MAX_BYTES);
     private static final String REMEDY = CorruptFileException.REBUILD_TABLE;
@@ -62,16 +63,16 @@ record Manifest(
         sstables = List.copyOf(sstables);
     }
 
-    Manifest replacing(Collection<SSTableId> removed, Collection<SSTableReader> added) {
-        var changed = new ArrayList<>(sstables);
+    Manifest withReplaced(Collection<SSTableId> removed, Collection<SSTableReader> added) {
+        var liveIds = new ArrayList<>(sstables);
         var copies = new TreeMap<>(oldCopies);
-        changed.removeAll(removed);
+        liveIds.removeAll(removed);
         removed.forEach(id -> copies.remove(id.generation()));
         for (var sstable : added) {
-            changed.add(sstable.id());
+            liveIds.add(sstable.id());
             copies.put(sstable.id().generation(), sstable.oldCopy());
         }
-        return new Manifest(changed, flushed, nextGeneration, oldCopies).withOldCopies(copies);
+        return new Manifest(liveIds, flushed, nextGeneration, oldCopies).withOldCopies(copies);
     }
 
     Manifest withOldCopies(SortedMap<Long, List<TokenRange>> byGeneration) {
@@ -84,11 +85,13 @@ record Manifest(
         return oldCopies.getOrDefault(sstable.generation(), List.of());
     }
 
-    Manifest flushedTo(CommitLogPosition position) {
+    /** Returns a copy whose flushed position is the later of the current and the given position. */
+    Manifest withFlushedPosition(CommitLogPosition position) {
         return new Manifest(sstables, position.compareTo(flushed) > 0 ? position : flushed, nextGeneration, oldCopies);
     }
 
-    Manifest reserving(long generation) {
+    /** Returns a copy whose next generation is the higher of the current and the given generation. */
+    Manifest withNextGeneration(long generation) {
         return new Manifest(sstables, flushed, Math.max(nextGeneration, generation), oldCopies);
     }
 
@@ -103,37 +106,39 @@ record Manifest(
     }
 
     private static Manifest parse(String path, String text) throws CorruptFileException {
-        int end = text.lastIndexOf("crc ");
-        if (!text.startsWith(HEAD + "\n") || end < 0) {
+        int crcLineStart = text.lastIndexOf("crc ");
+        if (!text.startsWith(FIRST_LINE + "\n") || crcLineStart < 0) {
             throw corrupt(path, "not a manifest, or an unsupported format version");
         }
-        if (!text.substring(end).equals(crcLine(text.substring(0, end)))) {
+        if (!text.substring(crcLineStart).equals(crcLine(text.substring(0, crcLineStart)))) {
             throw corrupt(path, "checksum mismatch");
         }
         try {
-            var lines = text.substring(0, end).lines().toList();
-            var flushed = lines.get(1).split(" ", -1);
-            var next = lines.get(2).split(" ", -1);
-            var ids = lines.subList(3, lines.size()).stream()
-                    .filter(line -> !Character.isLetter(line.charAt(0))) // a field that a later release has added
-                    .map(line -> new SSTableId(Long.parseLong(line.split(" ", -1)[0])))
-                    .toList();
-            var oldCopies = new TreeMap<Long, List<TokenRange>>();
-            for (var line : lines) {
-                var words = line.split(" ", -1);
-                if (words[0].equals("old")) {
-                    var copy = CODEC.read(OldCopy.class, HexFormat.of().parseHex(words[1]));
-                    oldCopies.put(copy.generation(), copy.ranges());
-                }
-            }
-            return new Manifest(
-                    ids,
-                    new CommitLogPosition(Long.parseLong(flushed[1]), Integer.parseInt(flushed[2])),
-                    Long.parseLong(next[1]),
-                    oldCopies);
+            return parseLines(text.substring(0, crcLineStart).lines().toList());
         } catch (IndexOutOfBoundsException | IllegalArgumentException | UnreadableException malformed) {
             throw new CorruptFileException(path, 0, "malformed content", REMEDY, malformed);
         }
+    }
+
+    private static Manifest parseLines(List<String> lines) throws UnreadableException {
+        var flushedWords = lines.get(1).split(" ", -1);
+        var nextWords = lines.get(2).split(" ", -1);
+        var ids = lines.subList(3, lines.size()).stream()
+                .filter(line -> !Character.isLetter(line.charAt(0))) // an old copy, or a field of a later release
+                .map(line -> new SSTableId(Long.parseLong(line.split(" ", -1)[0])))
+                .toList();
+
+        var oldCopies = new TreeMap<Long, List<TokenRange>>();
+        for (var line : lines) {
+            var words = line.split(" ", -1);
+            if (words[0].equals("old")) {
+                var copy = CODEC.read(OldCopy.class, HexFormat.of().parseHex(words[1]));
+                oldCopies.put(copy.generation(), copy.ranges());
+            }
+        }
+
+        var flushed = new CommitLogPosition(Long.parseLong(flushedWords[1]), Integer.parseInt(flushedWords[2]));
+        return new Manifest(ids, flushed, Long.parseLong(nextWords[1]), oldCopies);
     }
 
     private static CorruptFileException corrupt(String path, String problem) {
@@ -155,7 +160,14 @@ record Manifest(
 
     /** Writes and fsyncs a temporary file for {@link #publish}. A failure leaves the old manifest in place. */
     void prepare(Disk disk, String directory) throws IOException {
-        var body = new StringBuilder(HEAD + "\n");
+        var text = format();
+        Reserve.use(
+                disk,
+                () -> WholeFiles.write(disk, directory + "/" + TEMPORARY, text.getBytes(StandardCharsets.US_ASCII)));
+    }
+
+    private String format() {
+        var body = new StringBuilder(FIRST_LINE + "\n");
         body.append("flushed ")
                 .append(flushed.segment())
                 .append(' ')
@@ -163,14 +175,11 @@ record Manifest(
                 .append('\n');
         body.append("next ").append(nextGeneration).append('\n');
         sstables.forEach(id -> body.append(id.generation()).append('\n'));
-        oldCopies.forEach((generation, ranges) -> {
-            var serialized = HexFormat.of().formatHex(CODEC.write(new OldCopy(generation, ranges)));
+        for (var copy : oldCopies.entrySet()) {
+            var serialized = HexFormat.of().formatHex(CODEC.write(new OldCopy(copy.getKey(), copy.getValue())));
             body.append("old ").append(serialized).append('\n');
-        });
-        var text = body + crcLine(body.toString());
-        Reserve.use(
-                disk,
-                () -> WholeFiles.write(disk, directory + "/" + TEMPORARY, text.getBytes(StandardCharsets.US_ASCII)));
+        }
+        return body + crcLine(body.toString());
     }
 
     /**

@@ -19,7 +19,8 @@ public record MemtableLimits(long bytes, long operations, Duration age) {
      * @throws IllegalArgumentException if a limit is zero or negative
      */
     public MemtableLimits {
-        if (bytes < 1 || operations < 1 || age.isNegative() || age.isZero()) {
+        boolean arePositive = bytes > 0 && operations > 0 && age.compareTo(Duration.ZERO) > 0;
+        if (!arePositive) {
             throw new IllegalArgumentException("memtable limits must be positive: " + bytes + " bytes, " + operations
                     + " operations, " + Amounts.duration(age));
         }

@@ -11,8 +11,8 @@ import java.util.concurrent.atomic.AtomicLong;
  */
 public final class MemtablePool {
     private final long limit;
-    private final AtomicLong used = new AtomicLong();
-    private final Queue<Runnable> waiting = new ArrayDeque<>();
+    private final AtomicLong usedBytes = new AtomicLong();
+    private final Queue<Runnable> waitingWrites = new ArrayDeque<>();
 
     /**
      * Creates a pool.
@@ -31,46 +31,46 @@ public final class MemtablePool {
         return limit;
     }
 
-    public long used() {
-        return used.get();
+    public long usedBytes() {
+        return usedBytes.get();
     }
 
-    public synchronized int waiting() {
-        return waiting.size();
+    public synchronized int waitingWrites() {
+        return waitingWrites.size();
     }
 
     /**
      * Returns true if a write may proceed. Otherwise queues {@code writer}, to be run once when memory is available. An
      * admitted write may exceed the remaining budget, so that no write is too large to be admitted.
      */
-    public boolean admit(Runnable writer) {
-        if (used.get() < limit) {
+    public boolean admitOrQueue(Runnable writer) {
+        if (usedBytes.get() < limit) {
             return true;
         }
         synchronized (this) {
-            if (used.get() < limit) {
+            if (usedBytes.get() < limit) {
                 return true;
             }
-            waiting.add(writer);
+            waitingWrites.add(writer);
             return false;
         }
     }
 
-    void allocated(long bytes) {
-        used.addAndGet(bytes);
+    void allocate(long bytes) {
+        usedBytes.addAndGet(bytes);
     }
 
-    void released(long bytes) {
-        used.addAndGet(-bytes);
+    void release(long bytes) {
+        usedBytes.addAndGet(-bytes);
         resume();
     }
 
     /** Runs queued writes while memory is available. */
     public void resume() {
-        while (used.get() < limit) {
+        while (usedBytes.get() < limit) {
             Runnable next;
             synchronized (this) {
-                next = waiting.poll();
+                next = waitingWrites.poll();
             }
             if (next == null) {
                 return;
@@ -83,8 +83,8 @@ public final class MemtablePool {
     public void resumeAll() {
         List<Runnable> waiters;
         synchronized (this) {
-            waiters = List.copyOf(waiting);
-            waiting.clear();
+            waiters = List.copyOf(waitingWrites);
+            waitingWrites.clear();
         }
         waiters.forEach(Runnable::run);
     }

@@ -23,7 +23,7 @@ final class MergedPartitions implements Iterator<UnfilteredRows> {
     private final PriorityQueue<Head> heads = new PriorityQueue<>(BY_KEY);
 
     /** The sources that contributed to the last partition, and must be advanced before the next. */
-    private final List<Integer> consumed = new ArrayList<>();
+    private final List<Integer> consumedSources = new ArrayList<>();
 
     private record Head(UnfilteredRows rows, int source) {
         Key key() {
@@ -35,18 +35,18 @@ final class MergedPartitions implements Iterator<UnfilteredRows> {
         this.table = table;
         this.sources = List.copyOf(sources);
         for (int i = 0; i < sources.size(); i++) {
-            consumed.add(i);
+            consumedSources.add(i);
         }
     }
 
     private void advance() {
-        for (int source : consumed) {
+        for (int source : consumedSources) {
             var partitions = sources.get(source);
             if (partitions.hasNext()) {
                 heads.add(new Head(partitions.next(), source));
             }
         }
-        consumed.clear();
+        consumedSources.clear();
     }
 
     @Override
@@ -60,18 +60,18 @@ final class MergedPartitions implements Iterator<UnfilteredRows> {
         if (!hasNext()) {
             throw new NoSuchElementException();
         }
-        var same = new ArrayList<UnfilteredRows>(2);
+        var versions = new ArrayList<UnfilteredRows>(2);
         var key = heads.element().key();
         while (!heads.isEmpty() && heads.element().key().equals(key)) {
             var head = heads.remove();
-            same.add(head.rows());
-            consumed.add(head.source());
+            versions.add(head.rows());
+            consumedSources.add(head.source());
         }
-        return UnfilteredRows.merge(same, table);
+        return UnfilteredRows.merge(versions, table);
     }
 
     /** Returns the index of the only source that contributed to the last partition, or -1 if several did. */
     int soleSource() {
-        return consumed.size() == 1 ? consumed.get(0) : -1;
+        return consumedSources.size() == 1 ? consumedSources.get(0) : -1;
     }
 }

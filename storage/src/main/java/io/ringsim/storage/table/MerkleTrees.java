@@ -22,15 +22,15 @@ import net.jpountz.xxhash.XXHashFactory;
  */
 final class MerkleTrees {
     /** The number of bytes hashed per call, unless a single row is larger. */
-    private static final int BLOCK = 8192;
+    private static final int BLOCK_BYTES = 8192;
 
     private static final long HIGH_SEED = 0;
     private static final long LOW_SEED = 0x9E3779B97F4A7C15L;
 
-    private final XXHash64 function = XXHashFactory.fastestInstance().hash64();
-    private ByteBuffer buffer = ByteBuffer.allocate(BLOCK);
-    private long high;
-    private long low;
+    private final XXHash64 hashFunction = XXHashFactory.fastestInstance().hash64();
+    private ByteBuffer buffer = ByteBuffer.allocate(BLOCK_BYTES);
+    private long highHash;
+    private long lowHash;
 
     private MerkleTrees() {}
 
@@ -49,14 +49,14 @@ final class MerkleTrees {
      * @param range a non-wrapping range
      */
     static MerkleTree of(TableStore store, TokenRange range, int depth) throws IOException {
-        var tree = MerkleTree.over(range, store.partitioner(), depth);
-        var hashes = new MerkleTrees();
+        var tree = MerkleTree.create(range, store.partitioner(), depth);
+        var hasher = new MerkleTrees();
         try (var snapshot = Snapshot.of(store)) {
             var partitions = RangeReads.partitions(store, snapshot, List.of(range), Optional.empty());
             while (partitions.hasNext()) {
                 var rows = partitions.next().purge(store.readPurge());
                 if (!rows.isEmpty()) {
-                    tree.add(rows.key().token(), hashes.hash(rows));
+                    tree.add(rows.key().token(), hasher.hash(rows));
                 }
             }
         }
@@ -64,8 +64,8 @@ final class MerkleTrees {
     }
 
     private byte[] hash(UnfilteredRows rows) throws IOException {
-        high = HIGH_SEED;
-        low = LOW_SEED;
+        highHash = HIGH_SEED;
+        lowHash = LOW_SEED;
         rows.key().bytes().writeTo(ensureRemaining(rows.key().bytes().size()));
         if (!rows.deletion().isLive()) {
             RowCodec.write(rows.deletion(), ensureRemaining(RowCodec.size(rows.deletion())));
@@ -77,15 +77,19 @@ final class MerkleTrees {
             RowCodec.writeItem(rows.nextData(), this::ensureRemaining);
         }
         hashBuffer();
-        return ByteBuffer.allocate(2 * Long.BYTES).putLong(high).putLong(low).array();
+        return ByteBuffer.allocate(2 * Long.BYTES)
+                .putLong(highHash)
+                .putLong(lowHash)
+                .array();
     }
 
     /**
-     * Returns the buffer, with at least the given number of bytes remaining. Block boundaries depend only on the
+     * Returns the buffer, with at least the given number of bytes remaining. If the bytes do not fit in the current
+     * block, first hashes and clears the buffer. Block boundaries depend only on the
      * content, so that equal partitions have equal hashes.
      */
     private ByteBuffer ensureRemaining(int bytes) {
-        if (buffer.position() + bytes > BLOCK) {
+        if (buffer.position() + bytes > BLOCK_BYTES) {
             hashBuffer();
         }
         if (buffer.capacity() < bytes) {
@@ -96,8 +100,8 @@ final class MerkleTrees {
 
     /** Hashes the buffer with the current hash as the seed, and clears the buffer. */
     private void hashBuffer() {
-        high = function.hash(buffer.array(), buffer.arrayOffset(), buffer.position(), high);
-        low = function.hash(buffer.array(), buffer.arrayOffset(), buffer.position(), low);
+        highHash = hashFunction.hash(buffer.array(), buffer.arrayOffset(), buffer.position(), highHash);
+        lowHash = hashFunction.hash(buffer.array(), buffer.arrayOffset(), buffer.position(), lowHash);
         buffer.clear();
     }
 }

@@ -18,9 +18,12 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The part of a compaction that handles the old copies of its inputs. It drops each partition that the table's live
- * SSTables supersede. The rest was deleted long ago, or exists nowhere else; the node cannot know which, and keeps it in an
- * SSTable of its own.
+ * The part of a compaction that handles the old copies of its inputs, which are their data in token ranges that have
+ * been set aside.
+ *
+ * <p>A partition of an old copy is dropped if the table's live SSTables supersede it. Any other partition was either
+ * deleted so long ago that its tombstone has been purged, or holds data that exists nowhere else. The node cannot tell
+ * these cases apart, so it keeps such partitions in a separate SSTable, which is again an old copy.
  */
 final class OldCopyCompaction implements Closeable {
 
@@ -35,7 +38,7 @@ final class OldCopyCompaction implements Closeable {
         this.partitions = new MergedPartitions(store.table(), scanners);
     }
 
-    /** Handles the next partition. Returns false if there is none. */
+    /** Writes the next partition to the output, or drops it if it is superseded. Returns false if there is none. */
     boolean advance() throws IOException {
         if (!partitions.hasNext()) {
             return false;
@@ -54,29 +57,40 @@ final class OldCopyCompaction implements Closeable {
         return true;
     }
 
-    /** Returns whether the inputs add nothing to the live data. Memtables do not count, because they may not be durable. */
+    /**
+     * Returns whether the partition is the same in the live SSTables alone as when it is merged with the inputs of the
+     * compaction. Memtables are ignored, because their data may not be durable.
+     */
     private boolean isSuperseded(Key key) throws IOException {
         try (var snapshot = Snapshot.of(store)) {
-            var live = snapshot.sstables().stream()
+            var liveSSTables = snapshot.sstables().stream()
                     .filter(sstable -> sstable.isLive(key))
                     .toList();
-            var without = read(live, key);
-            var with = read(Stream.concat(live.stream(), inputs.stream()).toList(), key);
-            boolean isEqual = with.deletion().equals(without.deletion())
-                    && with.staticRowData().equals(without.staticRowData());
-            while (isEqual && with.hasNext()) {
-                isEqual = without.hasNext() && with.nextData().equals(without.nextData());
-            }
-            return isEqual && !without.hasNext();
+            var liveOnly = read(liveSSTables, key);
+            var withInputs =
+                    read(Stream.concat(liveSSTables.stream(), inputs.stream()).toList(), key);
+            return haveSameContent(withInputs, liveOnly);
         }
     }
 
+    private static boolean haveSameContent(UnfilteredRows left, UnfilteredRows right) {
+        if (!left.deletion().equals(right.deletion()) || !left.staticRowData().equals(right.staticRowData())) {
+            return false;
+        }
+        while (left.hasNext()) {
+            if (!right.hasNext() || !left.nextData().equals(right.nextData())) {
+                return false;
+            }
+        }
+        return !right.hasNext();
+    }
+
     private UnfilteredRows read(List<SSTableReader> sstables, Key key) throws IOException {
-        var versions = new ArrayList<>(List.of(UnfilteredRows.empty(key, false)));
+        var versions = new ArrayList<>(List.of(UnfilteredRows.empty(key, /* reversed= */ false)));
         for (var sstable : sstables) {
             var entry = sstable.mayContain(key) ? sstable.locate(key) : Optional.<IndexEntry>empty();
             if (entry.isPresent()) {
-                versions.add(sstable.read(entry.get(), key, List.of(Slice.ALL), false));
+                versions.add(sstable.read(entry.get(), key, List.of(Slice.ALL), /* reversed= */ false));
             }
         }
         return UnfilteredRows.merge(versions, store.table());

@@ -33,10 +33,13 @@ final class PartitionReads {
     /** The key of the key cache: a partition key in one SSTable. */
     private record KeyCacheKey(SSTableId sstable, Key key) {}
 
-    /** The size after which a read fails if it finds more rows, like Cassandra's {@code local_read_size_fail_threshold}. */
+    /** The result size above which a read fails, like Cassandra's {@code local_read_size_fail_threshold}. */
     private static final long MAX_READ_BYTES = 8 << 20;
 
-    /** The stored size of a partition above which named rows are merged as they are read, instead of being collected. */
+    /**
+     * The most bytes that a partition may have in the SSTables that {@link #readNewestFirst} reads. That method collects
+     * rows in memory, so for a larger partition it falls back to {@link #readAllSources}, which merges rows lazily.
+     */
     private static final long MAX_COLLECTED_BYTES = 1 << 20;
 
     /** The estimated heap of a cache entry, or of a block of its column index, in addition to the key. */
@@ -48,18 +51,24 @@ final class PartitionReads {
     private final RowCache rowCache;
     private final long maxReadBytes;
 
-    PartitionReads(TableStore store, TableMetadata table, MemoryBudget caches) {
+    PartitionReads(TableStore store, TableMetadata table, MemoryBudget cacheBudget) {
         this.store = store;
         this.table = table;
-        // The users of the local system tables keep their partitions small.
+        // Reads of the local system tables have no size limit; the code that writes them keeps their partitions small.
         this.maxReadBytes = LocalStore.SYSTEM_TABLES.contains(table) ? Long.MAX_VALUE : MAX_READ_BYTES;
-        var fractions =
-                store.limits().cacheFractions().getOrDefault(table.id().named(), ResourceLimits.CacheFractions.NONE);
-        this.keyCache = new LruCache<>(table.options().keysCached(), relativeCapacity(store, fractions.keys()), caches);
-        this.rowCache = new RowCache(table.options().rowsCached(), relativeCapacity(store, fractions.rows()), caches);
+        var fractions = store.limits()
+                .cacheFractions()
+                .getOrDefault(table.id().withoutIncarnation(), ResourceLimits.CacheFractions.NONE);
+        this.keyCache =
+                new LruCache<>(table.options().keysCached(), relativeCapacity(store, fractions.keys()), cacheBudget);
+        this.rowCache =
+                new RowCache(table.options().rowsCached(), relativeCapacity(store, fractions.rows()), cacheBudget);
     }
 
-    /** A relative capacity is at least 1, as in {@code FBUtilities.absoluteFromFraction} of Cassandra 0.6. */
+    /**
+     * Returns a supplier of a cache capacity that is a fraction of the partitions in the table's SSTables. Unless the
+     * fraction is 0, the capacity is at least 1, as in {@code FBUtilities.absoluteFromFraction} of Cassandra 0.6.
+     */
     private static LongSupplier relativeCapacity(TableStore store, double fraction) {
         if (fraction == 0) {
             return () -> 0;
@@ -99,22 +108,22 @@ final class PartitionReads {
         if (trace.isEnabled()) {
             trace.step("Executing single-partition query on " + table.id().table());
         }
-        var cached = rowCache.isEnabled() ? cached(query.key(), trace) : Optional.<Partition>empty();
+        var cached = rowCache.isEnabled() ? readThroughRowCache(query.key(), trace) : Optional.<Partition>empty();
         if (cached.isPresent()) {
-            return applyLimits(slices(cached.get(), query.slices(), query.reversed()), query, trace);
+            return applyLimits(readSlices(cached.get(), query.slices(), query.reversed()), query, trace);
         }
         try (var snapshot = Snapshot.of(store)) {
             trace.step("Acquiring sstable references");
             var rows = query.isNamed()
-                    ? newestFirst(snapshot, query, trace)
-                    : all(snapshot, query.key(), query.slices(), query.reversed(), trace);
+                    ? readNewestFirst(snapshot, query, trace)
+                    : readAllSources(snapshot, query.key(), query.slices(), query.reversed(), trace);
             return applyLimits(rows, query, trace);
         }
     }
 
     Partition readUnpurged(Key key) throws IOException {
         try (var snapshot = Snapshot.of(store)) {
-            return Partition.of(all(snapshot, key, List.of(Slice.ALL), false, Tracing.NONE));
+            return Partition.of(readAllSources(snapshot, key, List.of(Slice.ALL), /* reversed= */ false, Tracing.NONE));
         }
     }
 
@@ -132,18 +141,21 @@ final class PartitionReads {
         return limited.partition();
     }
 
-    /** Returns the whole partition, or empty if it is too large for the row cache. */
-    private Optional<Partition> cached(Key key, Tracing trace) throws IOException {
+    /**
+     * Returns the whole partition from the row cache. On a miss, reads the partition and adds it to the cache. Returns
+     * empty if the partition is too large to be cached.
+     */
+    private Optional<Partition> readThroughRowCache(Key key, Tracing trace) throws IOException {
         var hit = rowCache.get(key);
         if (hit.isPresent()) {
             trace.step("Row cache hit");
             return hit;
         }
         trace.step("Row cache miss");
-        var promise = rowCache.promise(key, (long) ENTRY_BYTES + key.bytes().size());
+        var promise = rowCache.putPromise(key, (long) ENTRY_BYTES + key.bytes().size());
         try (var snapshot = Snapshot.of(store)) {
             trace.step("Acquiring sstable references");
-            var rows = all(snapshot, key, List.of(Slice.ALL), false, trace);
+            var rows = readAllSources(snapshot, key, List.of(Slice.ALL), /* reversed= */ false, trace);
             var whole = LimitedPartition.of(rows, List.of(), Integer.MAX_VALUE, MAX_READ_BYTES, store.nowSeconds());
             if (whole.isCut()) {
                 return Optional.empty();
@@ -151,12 +163,14 @@ final class PartitionReads {
             var partition = whole.partition();
             rowCache.complete(promise, partition, partition.dataSize() + ENTRY_BYTES * (1L + partition.rowCount()));
             return Optional.of(partition);
-        } catch (LazyRow.TooLarge large) {
-            return Optional.empty(); // The query may ask for other rows.
+        } catch (LazyRow.TooLarge tooLarge) {
+            // One row is too large to load. The query can still succeed without the cache if it does not select that
+            // row.
+            return Optional.empty();
         }
     }
 
-    private UnfilteredRows slices(Partition partition, List<Slice> slices, boolean reversed) {
+    private UnfilteredRows readSlices(Partition partition, List<Slice> slices, boolean reversed) {
         if (slices.size() == 1) {
             return partition.read(slices.get(0), reversed, table);
         }
@@ -171,8 +185,8 @@ final class PartitionReads {
     }
 
     /** Merges the slices from all memtables and SSTables that may contain the partition. */
-    private UnfilteredRows all(Snapshot snapshot, Key key, List<Slice> slices, boolean reversed, Tracing trace)
-            throws IOException {
+    private UnfilteredRows readAllSources(
+            Snapshot snapshot, Key key, List<Slice> slices, boolean reversed, Tracing trace) throws IOException {
         var sources = new ArrayList<UnfilteredRows>();
         var deletion = Deletion.LIVE;
         trace.step("Merging memtable contents");
@@ -180,10 +194,10 @@ final class PartitionReads {
             var partition = memtable.get(key);
             if (partition.isPresent()) {
                 deletion = deletion.max(partition.get().deletion());
-                sources.add(slices(partition.get(), slices, reversed));
+                sources.add(readSlices(partition.get(), slices, reversed));
             }
         }
-        int read = 0;
+        int sstablesRead = 0;
         for (var sstable : snapshot.sstables()) {
             if (deletion.deletes(sstable.stats().maxTimestamp())) {
                 break; // The partition tombstone shadows this SSTable and all older ones.
@@ -194,11 +208,11 @@ final class PartitionReads {
                         entry.get(), key, slices, reversed, store.limits().sliceBuffer());
                 deletion = deletion.max(rows.deletion());
                 sources.add(rows);
-                read++;
+                sstablesRead++;
             }
         }
         if (trace.isEnabled()) {
-            trace.step("Merged data from memtables and " + read + " sstables");
+            trace.step("Merged data from memtables and " + sstablesRead + " sstables");
         }
         return merge(sources, key, reversed);
     }
@@ -207,40 +221,43 @@ final class PartitionReads {
      * Reads named rows from the newest source to the oldest, and stops when all requested cells are newer than the
      * remaining SSTables.
      */
-    private UnfilteredRows newestFirst(Snapshot snapshot, PartitionQuery query, Tracing trace) throws IOException {
+    private UnfilteredRows readNewestFirst(Snapshot snapshot, PartitionQuery query, Tracing trace) throws IOException {
         var merged = Partition.empty(query.key());
         trace.step("Merging memtable contents");
         for (var memtable : snapshot.memtables()) {
             var partition = memtable.get(query.key());
             if (partition.isPresent()) {
-                merged = merged.merge(Partition.of(slices(partition.get(), query.slices(), false)), table);
+                merged = merged.merge(
+                        Partition.of(readSlices(partition.get(), query.slices(), /* reversed= */ false)), table);
             }
         }
-        int read = 0;
+        int sstablesRead = 0;
         long storedBytes = 0;
         for (var sstable : snapshot.sstables()) {
-            var wanted = undecided(merged, query, sstable.stats().maxTimestamp());
-            if (wanted.isEmpty()) {
+            var undecidedSlices =
+                    findUndecidedSlices(merged, query, sstable.stats().maxTimestamp());
+            if (undecidedSlices.isEmpty()) {
                 break;
             }
             var entry = locate(sstable, query.key(), trace);
             if (entry.isPresent()) {
                 storedBytes += entry.get().size();
                 if (storedBytes > MAX_COLLECTED_BYTES) {
-                    return all(snapshot, query.key(), query.slices(), query.reversed(), trace);
+                    return readAllSources(snapshot, query.key(), query.slices(), query.reversed(), trace);
                 }
-                merged = merged.merge(Partition.of(sstable.read(entry.get(), query.key(), wanted, false)), table);
-                read++;
+                var rows = sstable.read(entry.get(), query.key(), undecidedSlices, /* reversed= */ false);
+                merged = merged.merge(Partition.of(rows), table);
+                sstablesRead++;
             }
         }
         if (trace.isEnabled()) {
-            trace.step("Merged data from memtables and " + read + " sstables");
+            trace.step("Merged data from memtables and " + sstablesRead + " sstables");
         }
-        return merge(List.of(slices(merged, query.slices(), query.reversed())), query.key(), query.reversed());
+        return merge(List.of(readSlices(merged, query.slices(), query.reversed())), query.key(), query.reversed());
     }
 
     /** Returns the requested rows that data with the given timestamp or an older one could still change. */
-    private List<Slice> undecided(Partition merged, PartitionQuery query, long timestamp) {
+    private List<Slice> findUndecidedSlices(Partition merged, PartitionQuery query, long timestamp) {
         if (merged.deletion().deletes(timestamp)) {
             return List.of();
         }
@@ -256,25 +273,32 @@ final class PartitionReads {
         return undecided;
     }
 
+    /**
+     * Returns whether the row that the slice names is final in {@code merged}. A row is final if data written at or
+     * before the timestamp can change neither the existence of the row nor any of its requested cells.
+     */
     private boolean isDecided(Partition merged, Slice slice, PartitionQuery query, long timestamp) {
         var row = merged.row(slice.from().clustering(), table.comparator());
         if (row.isEmpty()) {
             return false;
         }
-        boolean isRowKnown = row.get().liveness().timestamp() > timestamp;
+        boolean isKnownToExist = row.get().liveness().timestamp() > timestamp;
         // An older INSERT keeps a CQL row alive if another replica has deleted the cells
         // (SinglePartitionReadCommand#isRowComplete).
-        if (!isRowKnown && table.comparator() instanceof CompositeType) {
+        if (!isKnownToExist && table.comparator() instanceof CompositeType) {
             return false;
         }
         for (var column : query.columns()) {
             var cell = row.get().cell(column);
-            if (cell.isEmpty() || cell.get().isElement() || cell.get().timestamp() <= timestamp) {
+            // Older SSTables may hold further elements of a collection.
+            boolean isFinal =
+                    cell.isPresent() && !cell.get().isElement() && cell.get().timestamp() > timestamp;
+            if (!isFinal) {
                 return false;
             }
-            isRowKnown |= cell.get().isLive(nowSeconds(query));
+            isKnownToExist |= cell.get().isLive(nowSeconds(query));
         }
-        return isRowKnown;
+        return isKnownToExist;
     }
 
     private long nowSeconds(PartitionQuery query) {
@@ -286,12 +310,16 @@ final class PartitionReads {
         if (sources.size() > 1) {
             return UnfilteredRows.merge(sources, table);
         }
-        var nothing = UnfilteredRows.empty(key, reversed);
-        return sources.isEmpty() ? nothing : UnfilteredRows.merge(List.of(sources.get(0), nothing), table);
+        var emptyRows = UnfilteredRows.empty(key, reversed);
+        return sources.isEmpty() ? emptyRows : UnfilteredRows.merge(List.of(sources.get(0), emptyRows), table);
     }
 
+    /**
+     * Returns the index entry of a key in an SSTable, or empty if the SSTable has no live data for the key. Consults the
+     * bloom filter and the key cache before the partition index, and caches the entry that the index returns.
+     */
     private Optional<IndexEntry> locate(SSTableReader sstable, Key key, Tracing trace) throws IOException {
-        if (key.compareTo(sstable.first()) < 0 || key.compareTo(sstable.last()) > 0 || !sstable.isLive(key)) {
+        if (!sstable.spans(key) || !sstable.isLive(key)) {
             return Optional.empty();
         }
         if (!sstable.mayContain(key)) {
@@ -319,12 +347,10 @@ final class PartitionReads {
 
     private static Optional<IndexEntry> lookUp(SSTableReader sstable, Key key, Tracing trace) throws IOException {
         var indexEntry = sstable.locate(key);
-        if (indexEntry.isEmpty()) {
-            if (trace.isEnabled()) {
+        if (trace.isEnabled()) {
+            if (indexEntry.isEmpty()) {
                 trace.step("Partition index lookup complete (bloom filter false positive) for sstable " + sstable.id());
-            }
-        } else {
-            if (trace.isEnabled()) {
+            } else {
                 trace.step("Partition index with " + indexEntry.get().blocks() + " entries found for sstable "
                         + sstable.id());
             }

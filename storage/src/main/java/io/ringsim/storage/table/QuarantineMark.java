@@ -15,7 +15,8 @@ import java.util.Optional;
 /**
  * The marker file {@value #NAME} in the directory of a quarantined table, which preserves the quarantine across
  * restarts. It names the corrupt file. At startup, that file's SSTable is verified, or all SSTables if the file is not
- * an SSTable component. The quarantine ends if they were restored or removed.
+ * an SSTable component. The quarantine ends if the verification finds no corruption, because the operator has restored
+ * or removed the corrupt files.
  */
 record QuarantineMark(Disk disk, String directory) {
     private static final String NAME = "quarantined";
@@ -43,7 +44,7 @@ record QuarantineMark(Disk disk, String directory) {
     }
 
     /** Verifies the suspect SSTables and returns the first corruption. Removes the marker if there is none. */
-    Optional<CorruptFileException> check() throws IOException {
+    Optional<CorruptFileException> verifyAndRemoveIfRepaired() throws IOException {
         if (!disk.exists(path())) {
             return Optional.empty();
         }
@@ -59,10 +60,12 @@ record QuarantineMark(Disk disk, String directory) {
 
     private List<SSTableId> suspects() throws IOException {
         var sstables = SSTableFiles.list(disk, directory);
-        var named = read().lines().findFirst().map(path -> path.substring(path.lastIndexOf('/') + 1));
-        return named.flatMap(SSTableId::ofFile)
-                .map(id -> sstables.stream().filter(id::equals).toList())
-                .orElse(sstables);
+        var corruptFileName = read().lines().findFirst().map(path -> path.substring(path.lastIndexOf('/') + 1));
+        var corruptId = corruptFileName.flatMap(SSTableId::ofFile);
+        if (corruptId.isEmpty()) {
+            return sstables;
+        }
+        return sstables.stream().filter(corruptId.get()::equals).toList();
     }
 
     private String read() throws IOException {

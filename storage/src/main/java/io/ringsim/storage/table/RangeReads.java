@@ -12,6 +12,7 @@ import io.ringsim.data.UnfilteredRows;
 import io.ringsim.ring.Token;
 import io.ringsim.ring.TokenRange;
 import io.ringsim.storage.memtable.Memtable;
+import io.ringsim.storage.sstable.SSTableReader;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -23,27 +24,32 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** Executes range reads, which merge all memtables and SSTables in token order. */
+/**
+ * The range reads of a table, which merge all memtables and SSTables in token order. In this class, as in {@link
+ * SSTableReader#scan}, an empty list of ranges stands for the whole ring.
+ */
 final class RangeReads {
     private RangeReads() {}
 
+    /** Reads one page that is limited by the number of partitions. Omits empty partitions. */
     static List<Partition> read(TableStore store, RangeScan scan) throws IOException {
         var page = new ArrayList<Partition>();
         try (var snapshot = Snapshot.of(store)) {
-            var left = scan.after()
+            var remainingRanges = scan.after()
                     .map(last -> RangeQuery.remainingRanges(scan.range(), last))
                     .orElse(scan.range().unwrap());
-            for (var range : left) {
+            for (var range : remainingRanges) {
                 var after = scan.after().filter(last -> range.contains(last.token()));
                 var partitions = partitions(store, snapshot, List.of(range), after.map(Start::after));
                 while (page.size() < scan.partitions() && partitions.hasNext()) {
-                    add(store, scan, partitions.next(), page);
+                    addToPage(store, scan, partitions.next(), page);
                 }
             }
         }
         return page;
     }
 
+    /** Reads one page that is limited by the number of rows, and may start inside a partition. */
     static RangePage read(TableStore store, RangeQuery query) throws IOException {
         try (var snapshot = Snapshot.of(store)) {
             var parts = new ArrayList<Iterator<UnfilteredRows>>();
@@ -58,13 +64,13 @@ final class RangeReads {
         }
     }
 
-    private static void add(TableStore store, RangeScan scan, UnfilteredRows rows, List<Partition> page) {
-        var wanted = rows;
+    private static void addToPage(TableStore store, RangeScan scan, UnfilteredRows rows, List<Partition> page) {
+        var slicedRows = rows;
         if (!scan.slice().equals(Slice.ALL)) {
-            wanted = Partition.of(rows).read(scan.slice(), false, store.table());
+            slicedRows = Partition.of(rows).read(scan.slice(), /* reversed= */ false, store.table());
         }
         var partition = LimitedPartition.of(
-                        wanted.purge(store.readPurge()), List.of(), scan.rows(), Long.MAX_VALUE, store.nowSeconds())
+                        slicedRows.purge(store.readPurge()), List.of(), scan.rows(), Long.MAX_VALUE, store.nowSeconds())
                 .partition();
         if (!partition.isEmpty()) {
             page.add(partition);
@@ -74,47 +80,56 @@ final class RangeReads {
     /** The start of a scan: at a key or after it. */
     record Start(Key key, boolean inclusive) {
         static Start after(Key key) {
-            return new Start(key, false);
+            return new Start(key, /* inclusive= */ false);
         }
 
         boolean isReachedBy(Key other) {
-            return other.compareTo(key) >= (inclusive ? 0 : 1);
+            int comparison = other.compareTo(key);
+            return inclusive ? comparison >= 0 : comparison > 0;
         }
     }
 
     /**
      * Returns the merged partitions of the ranges, without data shadowed by tombstones.
      *
-     * @param normalised non-wrapping ranges, or an empty list for all partitions
+     * @param normalisedRanges non-wrapping ranges, or an empty list for all partitions
      * @param from the key at or after which the scan starts
      */
     static Iterator<UnfilteredRows> partitions(
-            TableStore store, Snapshot snapshot, List<TokenRange> normalised, Optional<Start> from) throws IOException {
+            TableStore store, Snapshot snapshot, List<TokenRange> normalisedRanges, Optional<Start> from)
+            throws IOException {
         var sources = new ArrayList<Iterator<UnfilteredRows>>();
         for (var memtable : snapshot.memtables()) {
-            sources.add(scan(store, memtable, normalised, from));
+            sources.add(scanMemtable(store, memtable, normalisedRanges, from));
         }
         for (var sstable : snapshot.sstables()) {
-            var ranges = from.map(start -> startingWith(normalised, start.key().token()))
-                    .orElse(normalised);
-            if (!sstable.oldCopy().isEmpty()) {
-                ranges = sstable.liveParts(ranges.isEmpty() ? store.wholeRing() : ranges);
-                if (ranges.isEmpty()) {
-                    continue;
-                }
-            }
-            var scanner = sstable.scan(ranges);
-            sources.add(
-                    from.isEmpty()
-                            ? scanner
-                            : new Filtered<>(scanner, rows -> from.get().isReachedBy(rows.key()), rows -> rows));
+            scanSSTable(store, sstable, normalisedRanges, from).ifPresent(sources::add);
         }
         sources.add(Collections.emptyIterator());
         return new ShadowedDataFilter(new MergedPartitions(store.table(), sources), store);
     }
 
+    /** Returns the live partitions of an SSTable in the ranges, or empty if the SSTable has set aside all the ranges. */
+    private static Optional<Iterator<UnfilteredRows>> scanSSTable(
+            TableStore store, SSTableReader sstable, List<TokenRange> normalisedRanges, Optional<Start> from)
+            throws IOException {
+        var ranges = from.map(start -> rangesFrom(normalisedRanges, start.key().token()))
+                .orElse(normalisedRanges);
+        if (!sstable.oldCopy().isEmpty()) {
+            ranges = sstable.liveParts(ranges.isEmpty() ? store.wholeRing() : ranges);
+            if (ranges.isEmpty()) {
+                return Optional.empty();
+            }
+        }
+        var scanner = sstable.scan(ranges);
+        if (from.isEmpty()) {
+            return Optional.of(scanner);
+        }
+        return Optional.of(new FilteringIterator<>(scanner, rows -> from.get().isReachedBy(rows.key()), rows -> rows));
+    }
+
     /** Returns the ranges that end at or after the token. The token is included, because other keys may share it. */
-    private static List<TokenRange> startingWith(List<TokenRange> ranges, Token token) {
+    private static List<TokenRange> rangesFrom(List<TokenRange> ranges, Token token) {
         if (ranges.isEmpty()) {
             return ranges;
         }
@@ -124,46 +139,46 @@ final class RangeReads {
     }
 
     /** Returns the partitions of a memtable that lie in the ranges. */
-    private static Iterator<UnfilteredRows> scan(
+    private static Iterator<UnfilteredRows> scanMemtable(
             TableStore store, Memtable memtable, List<TokenRange> ranges, Optional<Start> from) {
         var partitions = from.isPresent()
-                ? memtable.from(from.get().key(), from.get().inclusive())
+                ? memtable.iteratorFrom(from.get().key(), from.get().inclusive())
                 : fromFirstRange(memtable, ranges);
-        return new Filtered<>(
+        return new FilteringIterator<>(
                 partitions,
                 partition ->
-                        ranges.isEmpty() || contains(ranges, partition.key().token()),
+                        ranges.isEmpty() || anyContains(ranges, partition.key().token()),
                 partition -> partition.read(store.table()));
     }
 
     private static Iterator<Partition> fromFirstRange(Memtable memtable, List<TokenRange> ranges) {
         return ranges.isEmpty() || ranges.get(0).left().isMinimum()
                 ? memtable.iterator()
-                : memtable.from(new Key(ranges.get(0).left(), Bytes.EMPTY), true);
+                : memtable.iteratorFrom(new Key(ranges.get(0).left(), Bytes.EMPTY), /* inclusive= */ true);
     }
 
-    private static boolean contains(List<TokenRange> ranges, Token token) {
+    private static boolean anyContains(List<TokenRange> ranges, Token token) {
         return ranges.stream().anyMatch(range -> range.contains(token));
     }
 
     /** An iterator that filters the elements of another iterator and converts them lazily. */
-    private static final class Filtered<T> implements Iterator<UnfilteredRows> {
+    private static final class FilteringIterator<T> implements Iterator<UnfilteredRows> {
         private final Iterator<T> source;
-        private final Predicate<T> test;
-        private final Function<T, UnfilteredRows> convert;
+        private final Predicate<T> filter;
+        private final Function<T, UnfilteredRows> converter;
         private @Nullable T next;
 
-        private Filtered(Iterator<T> source, Predicate<T> test, Function<T, UnfilteredRows> convert) {
+        private FilteringIterator(Iterator<T> source, Predicate<T> filter, Function<T, UnfilteredRows> converter) {
             this.source = source;
-            this.test = test;
-            this.convert = convert;
+            this.filter = filter;
+            this.converter = converter;
         }
 
         @Override
         public boolean hasNext() {
             while (next == null && source.hasNext()) {
                 var candidate = source.next();
-                if (test.test(candidate)) {
+                if (filter.test(candidate)) {
                     next = candidate;
                 }
             }
@@ -177,7 +192,7 @@ final class RangeReads {
             }
             var current = next;
             next = null;
-            return convert.apply(current);
+            return converter.apply(current);
         }
     }
 
@@ -192,7 +207,8 @@ final class RangeReads {
         @Override
         public UnfilteredRows next() {
             var rows = source.next();
-            return UnfilteredRows.merge(List.of(rows, UnfilteredRows.empty(rows.key(), false)), store.table());
+            return UnfilteredRows.merge(
+                    List.of(rows, UnfilteredRows.empty(rows.key(), /* reversed= */ false)), store.table());
         }
     }
 

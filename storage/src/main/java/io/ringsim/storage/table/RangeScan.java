@@ -26,7 +26,7 @@ public record RangeScan(TokenRange range, Optional<Key> after, Slice slice, int 
     }
 
     /** Returns a query for the page that follows the given key. */
-    public RangeScan from(Key last) {
+    public RangeScan nextPageAfter(Key last) {
         return new RangeScan(range, Optional.of(last), slice, partitions, rows);
     }
 }

@@ -17,7 +17,8 @@ import java.util.TreeMap;
  *     ({@code SlicedBufferSizeInKB})
  * @param flushDataBuffer the bytes that are buffered before a write to the data file of a new SSTable; positive
  *     ({@code FlushDataBufferSizeInMB})
- * @param flushIndexBuffer the same for the index file; positive ({@code FlushIndexBufferSizeInMB})
+ * @param flushIndexBuffer the bytes that are buffered before a write to the index file of a new SSTable; positive
+ * ({@code FlushIndexBufferSizeInMB})
  * @param rowWarningThreshold the partition size in bytes above which a compaction logs a warning; positive
  *     ({@code RowWarningThresholdInMB})
  * @param cacheFractions the tables whose cache capacities follow their size
@@ -30,6 +31,9 @@ public record ResourceLimits(
         int flushIndexBuffer,
         long rowWarningThreshold,
         SortedMap<TableId, CacheFractions> cacheFractions) {
+    private static final int UNLIMITED = 0;
+    private static final int ONE_CHUNK = 0;
+
     /**
      * The cache capacities of a table, as fractions of the number of partitions in its SSTables. Where a fraction is 0,
      * the capacity in the table's options applies. Immutable.
@@ -63,6 +67,13 @@ public record ResourceLimits(
      * and 512 KiB, and no partition is large enough for a warning.
      */
     public static ResourceLimits defaults() {
-        return new ResourceLimits(0, 0, 0, 1 << 20, 512 << 10, Long.MAX_VALUE, Collections.emptySortedMap());
+        return new ResourceLimits(
+                /* concurrentReads= */ UNLIMITED,
+                /* concurrentWrites= */ UNLIMITED,
+                /* sliceBuffer= */ ONE_CHUNK,
+                /* flushDataBuffer= */ 1 << 20,
+                /* flushIndexBuffer= */ 512 << 10,
+                /* rowWarningThreshold= */ Long.MAX_VALUE,
+                Collections.emptySortedMap());
     }
 }

@@ -39,16 +39,16 @@ final class RowCache {
      * Inserts a placeholder before the partition is read. A concurrent write removes the placeholder, so that a stale
      * result is never cached.
      */
-    Promise promise(Key key, long bytes) {
+    Promise putPromise(Key key, long bytes) {
         var promise = new Promise();
         cache.put(key, promise, bytes);
         return promise;
     }
 
     /** Fulfills a promise with a partition that takes the given number of bytes. */
-    void complete(Promise promise, Partition read, long bytes) {
-        promise.partition = read;
-        cache.reweigh(read.key(), promise, bytes);
+    void complete(Promise promise, Partition partition, long bytes) {
+        promise.partition = partition;
+        cache.reweigh(partition.key(), promise, bytes);
     }
 
     void invalidate(Key key) {

@@ -22,7 +22,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The SSTables of one table on disk. The {@link Manifest} lists the live SSTables; all other SSTable files are
- * leftovers.
+ * left over from unfinished or replaced SSTables, and are deleted when the table is opened.
  */
 final class SSTables {
     private static final Logger LOG = LoggerFactory.getLogger(SSTables.class);
@@ -31,13 +31,13 @@ final class SSTables {
     private final String directory;
     private final AtomicLong nextGeneration;
     /** The SSTables that are not live, but that the manifest on disk may list because its replacement failed. */
-    private final List<SSTableId> maybeListed = new ArrayList<>();
+    private final List<SSTableId> possiblyListedIds = new ArrayList<>();
 
     private final List<String> indexDirectories;
     private Manifest manifest;
 
-    private SSTables(Disk disk, String directory, Manifest manifest, long nextGeneration, List<String> names) {
-        this.indexDirectories = IndexDirectories.in(directory, names);
+    private SSTables(Disk disk, String directory, Manifest manifest, long nextGeneration, List<String> fileNames) {
+        this.indexDirectories = IndexDirectories.findAll(directory, fileNames);
         this.disk = disk;
         this.directory = directory;
         this.manifest = manifest;
@@ -46,21 +46,21 @@ final class SSTables {
 
     /** Reads the manifest, or creates it in a new directory, and deletes the SSTable files that it does not list. */
     static SSTables open(Disk disk, String directory) throws IOException {
-        var names = disk.list(directory);
-        var complete = SSTableFiles.complete(names);
+        var fileNames = disk.list(directory);
+        var completeIds = SSTableFiles.completeIds(fileNames);
         var storedManifest = Manifest.read(disk, directory);
-        if (storedManifest.isEmpty() && !complete.isEmpty()) {
-            throw missing(directory, "manifest", "although the directory contains SSTables");
+        if (storedManifest.isEmpty() && !completeIds.isEmpty()) {
+            throw missingFile(directory, "manifest", "although the directory contains SSTables");
         }
         var manifest = storedManifest.orElse(Manifest.EMPTY);
         for (var id : manifest.sstables()) {
-            if (!complete.contains(id)) {
-                throw missing(directory, id.fileName(Component.TOC), "although the manifest lists its SSTable");
+            if (!completeIds.contains(id)) {
+                throw missingFile(directory, id.fileName(Component.TOC), "although the manifest lists its SSTable");
             }
         }
         if (storedManifest.isPresent()) {
-            // The previous process may have ended before this fsync, and startup deletes files because of this
-            // manifest.
+            // The previous process may have ended after it renamed the manifest, but before it fsynced the directory.
+            // The manifest must be durable before the files that it does not list are deleted.
             disk.syncDirectory(directory);
         }
         SSTableFiles.cleanTemporary(disk, directory);
@@ -69,47 +69,55 @@ final class SSTables {
             manifest.prepare(disk, directory);
             Manifest.publish(disk, directory);
         }
-        long highest = manifest.nextGeneration();
-        for (var id : complete) {
-            highest = Math.max(highest, id.generation() + 1);
+        deleteOrphans(disk, directory, completeIds, manifest);
+
+        long nextGeneration = manifest.nextGeneration();
+        for (var id : completeIds) {
+            nextGeneration = Math.max(nextGeneration, id.generation() + 1);
+        }
+        return new SSTables(disk, directory, manifest, nextGeneration, fileNames);
+    }
+
+    private static void deleteOrphans(Disk disk, String directory, List<SSTableId> completeIds, Manifest manifest)
+            throws IOException {
+        for (var id : completeIds) {
             if (!manifest.sstables().contains(id)) {
                 Probe.ORPHAN_SSTABLE_DELETED.reach();
                 SSTableFiles.delete(disk, directory, id, List.of(Component.values()));
             }
         }
-        return new SSTables(disk, directory, manifest, highest, names);
     }
 
     /** Returns an empty set, for a table whose directory is corrupt. */
     static SSTables none(Disk disk, String directory) {
-        return new SSTables(disk, directory, Manifest.EMPTY, 1, List.of());
+        return new SSTables(disk, directory, Manifest.EMPTY, /* nextGeneration= */ 1, List.of());
     }
 
-    private static CorruptFileException missing(String directory, String name, String context) {
+    private static CorruptFileException missingFile(String directory, String name, String explanation) {
         return new CorruptFileException(
                 directory + "/" + name,
                 0,
-                "the file is missing, " + context,
+                "the file is missing, " + explanation,
                 "put it back and restart, or " + CorruptFileException.REBUILD_TABLE);
     }
 
     List<SSTableReader> openAll(TableMetadata table, Partitioner partitioner) throws IOException {
         var readers = new ArrayList<SSTableReader>();
-        for (var id : current().sstables()) {
+        for (var id : currentManifest().sstables()) {
             var sstable = SSTableReader.open(disk, directory, id, table, partitioner);
-            sstable.setOldCopy(current().oldCopyOf(id));
+            sstable.setOldCopy(currentManifest().oldCopyOf(id));
             readers.add(sstable);
         }
         return readers;
     }
 
-    synchronized Manifest current() {
+    synchronized Manifest currentManifest() {
         return manifest;
     }
 
     /** Returns whether the manifest on disk may list SSTables that are not live, because its replacement failed. */
     synchronized boolean mayListOthers() {
-        return !maybeListed.isEmpty();
+        return !possiblyListedIds.isEmpty();
     }
 
     SSTableId nextId() {
@@ -126,7 +134,7 @@ final class SSTables {
     }
 
     /**
-     * Replaces SSTables in the manifest, atomically and durably. If this method throws, {@link #current} is unchanged,
+     * Replaces SSTables in the manifest, atomically and durably. If this method throws, {@link #currentManifest} is unchanged,
      * and the caller must pass the added SSTables to {@link #abandon}.
      */
     synchronized void replace(
@@ -135,17 +143,17 @@ final class SSTables {
         for (var sstable : added) {
             Assertion.LISTED_SSTABLES_ARE_DURABLE.require(!sstable.isUnsynced(), "%s is unsynced", sstable);
         }
-        var next = change.apply(manifest.replacing(ids(removed), added)).reserving(nextGeneration.get());
+        var next = change.apply(manifest.withReplaced(ids(removed), added)).withNextGeneration(nextGeneration.get());
         next.prepare(disk, directory);
         try {
             Manifest.publish(disk, directory);
-        } catch (IOException | AssertionFailedException failed) {
-            maybeListed.addAll(ids(added));
-            throw failed;
+        } catch (IOException | AssertionFailedException failure) {
+            possiblyListedIds.addAll(ids(added));
+            throw failure;
         }
         manifest = next;
-        maybeListed.forEach(this::delete);
-        maybeListed.clear();
+        possiblyListedIds.forEach(this::delete);
+        possiblyListedIds.clear();
     }
 
     /**
@@ -153,7 +161,7 @@ final class SSTables {
      * SSTable, the files remain until the next manifest is durable.
      */
     synchronized void abandon(SSTableReader sstable) {
-        if (!maybeListed.contains(sstable.id())) {
+        if (!possiblyListedIds.contains(sstable.id())) {
             markObsolete(sstable);
         }
         sstable.release();
@@ -161,7 +169,7 @@ final class SSTables {
 
     /** Marks an SSTable for deletion after its last release. */
     void markObsolete(SSTableReader sstable) {
-        boolean isListed = current().sstables().contains(sstable.id());
+        boolean isListed = currentManifest().sstables().contains(sstable.id());
         if (Assertion.LISTED_SSTABLES_ARE_KEPT.check(!isListed, "%s is still listed", sstable)) {
             sstable.markObsolete();
         }
@@ -170,12 +178,12 @@ final class SSTables {
     private void delete(SSTableId id) {
         try {
             SSTableFiles.delete(disk, directory, id, List.of(Component.values()));
-        } catch (IOException refused) {
+        } catch (IOException failure) {
             LOG.warn(
                     "could not delete SSTable {} in {}; its files remain until the next startup: {}",
                     id,
                     directory,
-                    refused.getMessage());
+                    failure.getMessage());
         }
     }
 

@@ -36,51 +36,53 @@ import org.slf4j.LoggerFactory;
  */
 final class SecondaryIndex {
     private static final Logger LOG = LoggerFactory.getLogger(SecondaryIndex.class);
-    private static final int NAME_LENGTH = 48;
+    private static final int MAX_NAME_LENGTH = 48;
 
     private final TableIndex definition;
     private final long fingerprint;
     private final TableContext context;
-    private final SSTables base;
+    private final SSTables baseSSTables;
     private final TableMetadata table;
     private final String directory;
     /** The index SSTables, by the id that they share with their base SSTables. */
-    private final ConcurrentSkipListMap<SSTableId, SSTableReader> attached = new ConcurrentSkipListMap<>();
+    private final ConcurrentSkipListMap<SSTableId, SSTableReader> indexSSTables = new ConcurrentSkipListMap<>();
 
     private volatile boolean coversMemtables;
 
-    private SecondaryIndex(TableIndex definition, TableContext context, TableId id, SSTables base) {
+    private SecondaryIndex(TableIndex definition, TableContext context, TableId id, SSTables baseSSTables) {
         this.definition = definition;
         this.fingerprint = definition.fingerprint();
         this.context = context;
-        this.base = base;
+        this.baseSSTables = baseSSTables;
         var name = definition
                 .name()
-                .substring(0, Math.min(NAME_LENGTH, definition.name().length()));
+                .substring(0, Math.min(MAX_NAME_LENGTH, definition.name().length()));
         this.table = TableMetadata.standard(new TableId(id.keyspace(), id.table() + "." + name));
-        this.directory = IndexDirectories.of(base.directory(), name, fingerprint);
+        this.directory = IndexDirectories.of(baseSSTables.directory(), name, fingerprint);
     }
 
     /** Opens the index SSTables of the live base SSTables, and deletes all other files in the index's directory. */
-    static SecondaryIndex open(TableIndex definition, TableContext context, TableId id, SSTables base)
+    static SecondaryIndex open(TableIndex definition, TableContext context, TableId id, SSTables baseSSTables)
             throws IOException {
-        var index = new SecondaryIndex(definition, context, id, base);
+        var index = new SecondaryIndex(definition, context, id, baseSSTables);
         try {
             SSTableFiles.cleanTemporary(context.disk(), index.directory);
             for (var sstableId : SSTableFiles.list(context.disk(), index.directory)) {
-                index.open(sstableId);
+                index.openOrDelete(sstableId);
             }
-        } catch (IOException failed) {
+        } catch (IOException failure) {
             index.close();
-            throw failed;
+            throw failure;
         }
         return index;
     }
 
-    private void open(SSTableId id) throws IOException {
-        if (base.current().sstables().contains(id)) {
+    /** Opens an index SSTable. Deletes it instead if it is damaged, or if its base SSTable is not live. */
+    private void openOrDelete(SSTableId id) throws IOException {
+        if (baseSSTables.currentManifest().sstables().contains(id)) {
             try {
-                attached.put(id, SSTableReader.open(context.disk(), directory, id, table, IndexFormat.PARTITIONER));
+                indexSSTables.put(
+                        id, SSTableReader.open(context.disk(), directory, id, table, IndexFormat.PARTITIONER));
                 return;
             } catch (CorruptFileException corrupt) {
                 logCorrupt(corrupt);
@@ -101,8 +103,9 @@ final class SecondaryIndex {
 
     /** Logs the live SSTables that have no index SSTable at startup, if there are any. */
     void logMissing() {
-        var live = base.current().sstables();
-        long missing = live.stream().filter(id -> !attached.containsKey(id)).count();
+        var live = baseSSTables.currentManifest().sstables();
+        long missing =
+                live.stream().filter(id -> !indexSSTables.containsKey(id)).count();
         if (missing > 0) {
             LOG.warn(
                     "rebuilding index {} for {} of {} SSTables; indexed queries scan the table until then",
@@ -123,15 +126,18 @@ final class SecondaryIndex {
     /** Adds the entries of an update to a memtable. */
     void add(Partition update, Memtable memtable) {
         // The indexes of a table share the memtable's entries, and the fingerprint keeps their terms apart.
-        LongConsumer add = term -> context.memory().allocated(memtable.index(term ^ fingerprint, update.key()));
-        definition.termsOf(update.key(), update.staticRow(), add);
+        LongConsumer addTerm = term -> context.memory().allocate(memtable.index(term ^ fingerprint, update.key()));
+        definition.forEachTerm(update.key(), update.staticRow(), addTerm);
         for (int i = 0; i < update.rowCount(); i++) {
-            definition.termsOf(update.key(), update.row(i), add);
+            definition.forEachTerm(update.key(), update.row(i), addTerm);
         }
     }
 
-    /** Indexes the contents of the memtables. All writes that have not finished must call {@link #add}. */
-    void cover(List<Memtable> memtables) {
+    /**
+     * Indexes the existing contents of the memtables, after which {@link #find} may use the index. The caller must
+     * ensure that every write that is still running, or starts later, calls {@link #add}.
+     */
+    void indexMemtables(List<Memtable> memtables) {
         for (var memtable : memtables) {
             memtable.iterator().forEachRemaining(partition -> add(partition, memtable));
         }
@@ -139,20 +145,21 @@ final class SecondaryIndex {
     }
 
     boolean covers(SSTableReader sstable) {
-        return attached.containsKey(sstable.id());
+        return indexSSTables.containsKey(sstable.id());
     }
 
     /** Builds the index SSTable of a base SSTable. Blocks until it is durable. */
     void attach(SSTableReader sstable) throws IOException {
         if (SSTableFiles.list(context.disk(), directory).contains(sstable.id())) {
-            deleteFiles(sstable.id()); // An earlier deletion failed.
+            deleteFiles(sstable.id()); // These files remain because an earlier attempt to delete them failed.
         }
-        attached.put(sstable.id(), new IndexBuild(context, directory, table, base::nextId).run(definition, sstable));
+        indexSSTables.put(
+                sstable.id(), new IndexBuild(context, directory, table, baseSSTables::nextId).run(definition, sstable));
     }
 
     /** Deletes the index SSTable of a base SSTable, if there is one, as soon as no reader uses it. */
     void detach(SSTableId id) {
-        var removed = attached.remove(id);
+        var removed = indexSSTables.remove(id);
         if (removed != null) {
             delete(removed);
         }
@@ -165,7 +172,8 @@ final class SecondaryIndex {
 
     /**
      * Returns the first keys with the term in token order, starting at {@code from}. Returns empty if the index does not
-     * cover all data of the view.
+     * cover all data of the view. If an index SSTable turns out to be corrupt, deletes it so that it will be rebuilt, and
+     * returns empty.
      */
     Optional<List<Key>> find(View view, long term, RangeReads.Start from, int limit) throws IOException {
         if (!coversMemtables) {
@@ -173,41 +181,41 @@ final class SecondaryIndex {
         }
         var keys = new TreeSet<Key>();
         for (var memtable : view.memtables()) {
-            keys.addAll(memtable.indexed(term ^ fingerprint, from.key(), from.inclusive(), limit));
+            keys.addAll(memtable.indexedKeys(term ^ fingerprint, from.key(), from.inclusive(), limit));
         }
         var key = IndexFormat.key(term);
         var start = IndexFormat.clustering(from.key());
         var slice = new Slice(from.inclusive() ? Position.before(start) : Position.after(start), Position.TOP);
         for (var sstable : view.sstables()) {
-            var entries = attached.get(sstable.id());
-            if (entries == null || !entries.tryAcquire()) {
+            var indexSSTable = indexSSTables.get(sstable.id());
+            if (indexSSTable == null || !indexSSTable.tryAcquire()) {
                 return Optional.empty();
             }
             try {
-                read(entries, key, slice, limit, keys);
+                collectKeys(indexSSTable, key, slice, limit, keys);
             } catch (CorruptFileException corrupt) {
                 logCorrupt(corrupt);
-                if (attached.remove(sstable.id(), entries)) {
-                    delete(entries);
+                if (indexSSTables.remove(sstable.id(), indexSSTable)) {
+                    delete(indexSSTable);
                 }
                 return Optional.empty();
             } finally {
-                entries.release();
+                indexSSTable.release();
             }
         }
         return Optional.of(new ArrayList<>(keys).subList(0, Math.min(limit, keys.size())));
     }
 
     @SuppressWarnings("PMD.PreserveStackTrace") // rethrows the unwrapped IOException
-    private void read(SSTableReader entries, Key term, Slice slice, int limit, NavigableSet<Key> keys)
+    private void collectKeys(SSTableReader indexSSTable, Key term, Slice slice, int limit, NavigableSet<Key> keys)
             throws IOException {
-        if (!entries.mayContain(term)) {
+        if (!indexSSTable.mayContain(term)) {
             return;
         }
         try {
-            var entry = entries.locate(term);
+            var entry = indexSSTable.locate(term);
             if (entry.isPresent()) {
-                var rows = entries.read(entry.get(), term, List.of(slice), false);
+                var rows = indexSSTable.read(entry.get(), term, List.of(slice), /* reversed= */ false);
                 for (int i = 0; i < limit && rows.hasNext(); i++) {
                     keys.add(IndexFormat.baseKey(((Row) rows.next()).clustering(), context.partitioner()));
                 }
@@ -218,16 +226,16 @@ final class SecondaryIndex {
     }
 
     long diskBytes() {
-        return Flush.bytes(List.copyOf(attached.values()));
+        return Flush.totalBytes(List.copyOf(indexSSTables.values()));
     }
 
     /** Deletes all index SSTables, as soon as no reader uses them. */
     void drop() {
-        attached.keySet().forEach(this::detach);
+        indexSSTables.keySet().forEach(this::detach);
     }
 
     void close() {
-        for (var first = attached.pollFirstEntry(); first != null; first = attached.pollFirstEntry()) {
+        for (var first = indexSSTables.pollFirstEntry(); first != null; first = indexSSTables.pollFirstEntry()) {
             first.getValue().release();
         }
     }

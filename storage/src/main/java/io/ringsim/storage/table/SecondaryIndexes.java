@@ -34,7 +34,7 @@ final class SecondaryIndexes {
     private final TableStore store;
     private final TableContext context;
     private final SSTables sstables;
-    private final AtomicBoolean building = new AtomicBoolean();
+    private final AtomicBoolean isBuilding = new AtomicBoolean();
     private volatile List<SecondaryIndex> indexes = List.of();
 
     SecondaryIndexes(TableStore store, TableContext context, SSTables sstables) {
@@ -44,25 +44,29 @@ final class SecondaryIndexes {
     }
 
     /** Opens the table's indexes at startup, and deletes the files that dropped indexes left behind. */
-    void open(List<TableIndex> wanted) throws IOException {
-        var disk = context.disk();
+    void open(List<TableIndex> definitions) throws IOException {
         var opened = new ArrayList<SecondaryIndex>();
-        for (var definition : wanted) {
+        for (var definition : definitions) {
             var index = SecondaryIndex.open(definition, context, store.table().id(), sstables);
-            index.cover(List.of());
+            index.indexMemtables(List.of()); // The memtables are still empty at startup.
             index.logMissing();
             opened.add(index);
             indexes = List.copyOf(opened);
         }
         for (var directory : sstables.indexDirectories()) {
             if (opened.stream().noneMatch(index -> index.directory().equals(directory))) {
-                for (var file : disk.list(directory)) {
-                    disk.delete(directory + "/" + file);
-                }
-                deleteIfEmpty(directory);
+                deleteWithFiles(directory);
             }
         }
         buildMissing();
+    }
+
+    private void deleteWithFiles(String directory) throws IOException {
+        var disk = context.disk();
+        for (var file : disk.list(directory)) {
+            disk.delete(directory + "/" + file);
+        }
+        deleteIfEmpty(directory);
     }
 
     private void deleteIfEmpty(String directory) throws IOException {
@@ -74,27 +78,31 @@ final class SecondaryIndexes {
     }
 
     /** Creates and drops indexes. Must run on the flush queue, so that no memtable is flushed meanwhile. */
-    void define(List<TableIndex> wanted) throws IOException {
+    void define(List<TableIndex> definitions) throws IOException {
         for (var index : indexes) {
-            if (!wanted.contains(index.definition())) {
+            if (!definitions.contains(index.definition())) {
                 indexes = indexes.stream().filter(other -> !other.equals(index)).toList();
                 index.drop();
                 deleteIfEmpty(index.directory());
             }
         }
-        for (var definition : wanted) {
+        for (var definition : definitions) {
             if (find(definition).isEmpty()) {
-                var index =
-                        SecondaryIndex.open(definition, context, store.table().id(), sstables);
-                var extended = new ArrayList<>(indexes);
-                extended.add(index);
-                indexes = List.copyOf(extended);
-                context.writes().issue().await(); // Earlier writes may not have seen the new index.
-                index.cover(store.view().memtables());
-                Probe.INDEX_CREATED.reach();
-                buildMissing();
+                create(definition);
             }
         }
+    }
+
+    private void create(TableIndex definition) throws IOException {
+        var index = SecondaryIndex.open(definition, context, store.table().id(), sstables);
+        var extended = new ArrayList<>(indexes);
+        extended.add(index);
+        indexes = List.copyOf(extended);
+
+        context.writes().issue().await(); // Earlier writes may not have seen the new index.
+        index.indexMemtables(store.view().memtables());
+        Probe.INDEX_CREATED.reach();
+        buildMissing();
     }
 
     private Optional<SecondaryIndex> find(TableIndex definition) {
@@ -134,48 +142,52 @@ final class SecondaryIndexes {
 
     /** Starts to index the live SSTables that an index does not cover. Does nothing if there are none. */
     void buildMissing() {
-        if (nextMissing().isPresent() && building.compareAndSet(false, true)) {
-            context.io().run(Io.TaskQueue.COMPACTION, this::buildNext, Io.Outcome.of(any -> resume(), this::retry));
+        if (findUnindexed().isPresent() && isBuilding.compareAndSet(false, true)) {
+            context.io().run(Io.TaskQueue.COMPACTION, this::buildNext, buildOutcome());
         }
     }
 
-    private void resume() {
-        building.set(false);
+    /** Returns the callback that continues with the next SSTable, or retries after a failure. */
+    private Io.Outcome<Object> buildOutcome() {
+        return Io.Outcome.of(any -> continueBuilding(), this::scheduleRetry);
+    }
+
+    private void continueBuilding() {
+        isBuilding.set(false);
         buildMissing();
     }
 
-    private void retry(IOException reason) {
+    private void scheduleRetry(IOException reason) {
         LOG.warn(
                 "could not build an index of {}, will retry; indexed queries scan the table until then: {}",
                 store.table().id(),
                 reason.getMessage());
-        context.io()
-                .runAfter(
-                        RETRY_DELAY, Io.TaskQueue.COMPACTION, () -> true, Io.Outcome.of(any -> resume(), this::retry));
+        context.io().runAfter(RETRY_DELAY, Io.TaskQueue.COMPACTION, () -> true, buildOutcome());
     }
 
-    private record Missing(SecondaryIndex index, SSTableReader sstable) {}
+    private record UnindexedSSTable(SecondaryIndex index, SSTableReader sstable) {}
 
-    private Optional<Missing> nextMissing() {
+    private Optional<UnindexedSSTable> findUnindexed() {
         for (var index : indexes) {
             for (var sstable : store.view().sstables()) {
-                if (!index.covers(sstable) && store.quarantined().isEmpty()) {
-                    return Optional.of(new Missing(index, sstable));
+                if (!index.covers(sstable) && store.quarantineCause().isEmpty()) {
+                    return Optional.of(new UnindexedSSTable(index, sstable));
                 }
             }
         }
         return Optional.empty();
     }
 
+    /** Indexes one live SSTable that lacks an index. Returns false if there is none, or it has just been released. */
     private boolean buildNext() throws IOException {
-        var missing = nextMissing();
-        if (missing.isEmpty() || !missing.get().sstable().tryAcquire()) {
+        var unindexed = findUnindexed();
+        if (unindexed.isEmpty() || !unindexed.get().sstable().tryAcquire()) {
             return false;
         }
-        var index = missing.get().index();
-        var sstable = missing.get().sstable();
+        var index = unindexed.get().index();
+        var sstable = unindexed.get().sstable();
         try {
-            return store.availability().guarded(() -> {
+            return store.availability().runGuarded(() -> {
                 attach(index, sstable);
                 Probe.INDEX_BUILT.reach();
                 return true;
@@ -190,7 +202,7 @@ final class SecondaryIndexes {
 
     /**
      * Returns up to {@code limit} keys that the index lists under the term, in token order. Returns empty if this node
-     * does not have the complete index.
+     * does not have the complete index, and then starts to build the missing parts.
      */
     Optional<List<Key>> find(Candidates.Indexed lookup, RangeReads.Start from, int limit) throws IOException {
         var index = find(lookup.index());
@@ -199,7 +211,9 @@ final class SecondaryIndexes {
             var keys = index.get().find(view, lookup.term(), from, limit);
             if (keys.isPresent()) {
                 return keys;
-            } else if (view.equals(store.view())) { // Otherwise a compaction may have replaced an SSTable.
+            }
+            // Retry only if the view has changed, because a compaction may have replaced an SSTable during the lookup.
+            if (view.equals(store.view())) {
                 break;
             }
         }
@@ -212,8 +226,8 @@ final class SecondaryIndexes {
     }
 
     void close() {
-        var open = indexes;
+        var openIndexes = indexes;
         indexes = List.of();
-        open.forEach(SecondaryIndex::close);
+        openIndexes.forEach(SecondaryIndex::close);
     }
 }

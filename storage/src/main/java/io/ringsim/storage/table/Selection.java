@@ -24,33 +24,40 @@ public final class Selection implements AutoCloseable {
             sections = List.copyOf(sections);
         }
 
-        /** Returns the part of an SSTable in normalised ranges, or empty if it has no live data in them. Takes no reference. */
+        /**
+         * Returns the part of an SSTable in normalised ranges, or empty if it has no live data in them. Takes no
+         * reference.
+         */
         public static Optional<Part> of(SSTableReader sstable, List<TokenRange> normalised) throws IOException {
             var sections = sstable.sections(sstable.liveParts(normalised));
+            if (sections.isEmpty()) {
+                return Optional.empty();
+            }
             long partitions =
                     sections.stream().mapToLong(SSTableSection::partitions).sum();
-            return sections.isEmpty()
-                    ? Optional.empty()
-                    : Optional.of(new Part(
-                            sstable, sections, partitions == sstable.stats().partitions()));
+            boolean isWhole = partitions == sstable.stats().partitions();
+            return Optional.of(new Part(sstable, sections, isWhole));
         }
     }
 
     private final List<Part> parts;
-    private boolean open = true;
+    private boolean isOpen = true;
 
     private Selection(List<Part> parts) {
         this.parts = List.copyOf(parts);
     }
 
     static Selection of(TableStore store, List<TokenRange> normalised) throws IOException {
-        var chosen = new ArrayList<Part>();
+        var parts = new ArrayList<Part>();
         try (var snapshot = Snapshot.of(store)) {
             for (var sstable : snapshot.sstables()) {
-                Part.of(sstable, normalised).filter(any -> sstable.tryAcquire()).ifPresent(chosen::add);
+                var part = Part.of(sstable, normalised);
+                if (part.isPresent() && sstable.tryAcquire()) {
+                    parts.add(part.get());
+                }
             }
         }
-        return new Selection(chosen);
+        return new Selection(parts);
     }
 
     public List<Part> parts() {
@@ -59,8 +66,8 @@ public final class Selection implements AutoCloseable {
 
     @Override
     public synchronized void close() {
-        if (open) {
-            open = false;
+        if (isOpen) {
+            isOpen = false;
             parts.forEach(part -> part.sstable().release());
         }
     }

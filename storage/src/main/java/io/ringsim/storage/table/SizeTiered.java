@@ -23,7 +23,9 @@ public record SizeTiered(int minThreshold, int maxThreshold, double bucketLow, d
      * @throws IllegalArgumentException if a threshold or a bucket bound is out of range
      */
     public SizeTiered {
-        if (minThreshold < 2 || maxThreshold < minThreshold || !(bucketLow > 0 && bucketLow < bucketHigh)) {
+        boolean hasValidThresholds = minThreshold >= 2 && maxThreshold >= minThreshold;
+        boolean hasValidBounds = bucketLow > 0 && bucketLow < bucketHigh;
+        if (!hasValidThresholds || !hasValidBounds) {
             throw new IllegalArgumentException(
                     "compaction requires 2 <= min_threshold <= max_threshold and 0 < bucket_low < bucket_high, but got min_threshold "
                             + minThreshold + ", max_threshold " + maxThreshold + ", buckets " + bucketLow + " to "
@@ -41,10 +43,10 @@ public record SizeTiered(int minThreshold, int maxThreshold, double bucketLow, d
 
     private static final class Bucket<T> {
         private final List<T> members = new ArrayList<>();
-        private long average;
+        private long averageBytes;
 
-        private void add(T member, long size) {
-            average = (average * members.size() + size) / (members.size() + 1);
+        private void add(T member, long bytes) {
+            averageBytes = (averageBytes * members.size() + bytes) / (members.size() + 1);
             members.add(member);
         }
     }
@@ -53,34 +55,39 @@ public record SizeTiered(int minThreshold, int maxThreshold, double bucketLow, d
      * {@return the SSTables in buckets of similar size} The buckets and their members are ordered smallest first.
      *
      * @param <T> the type of an SSTable
-     * @param tables the SSTables
-     * @param size returns the size of an SSTable in bytes
+     * @param sstables the SSTables
+     * @param sizeOf returns the size of an SSTable in bytes
      */
-    public <T> List<List<T>> buckets(List<T> tables, ToLongFunction<T> size) {
+    public <T> List<List<T>> buckets(List<T> sstables, ToLongFunction<T> sizeOf) {
         var buckets = new ArrayList<Bucket<T>>();
-        for (var table : tables.stream().sorted(Comparator.comparingLong(size)).toList()) {
-            long bytes = size.applyAsLong(table);
-            var bucket = buckets.stream()
-                    .filter(candidate ->
-                            (bytes > candidate.average * bucketLow && bytes < candidate.average * bucketHigh)
-                                    || (bytes < minSSTableSize && candidate.average < minSSTableSize))
-                    .findFirst()
-                    .orElseGet(() -> {
-                        var fresh = new Bucket<T>();
-                        buckets.add(fresh);
-                        return fresh;
-                    });
-            bucket.add(table, bytes);
+        for (var sstable :
+                sstables.stream().sorted(Comparator.comparingLong(sizeOf)).toList()) {
+            long bytes = sizeOf.applyAsLong(sstable);
+            findOrAddBucket(buckets, bytes).add(sstable, bytes);
         }
         return buckets.stream().map(bucket -> bucket.members).toList();
+    }
+
+    /** Returns the first bucket that suits an SSTable of the given size, or appends a new one. */
+    private <T> Bucket<T> findOrAddBucket(List<Bucket<T>> buckets, long bytes) {
+        for (var bucket : buckets) {
+            boolean isSimilar = bytes > bucket.averageBytes * bucketLow && bytes < bucket.averageBytes * bucketHigh;
+            boolean areBothSmall = bytes < minSSTableSize && bucket.averageBytes < minSSTableSize;
+            if (isSimilar || areBothSmall) {
+                return bucket;
+            }
+        }
+        var bucket = new Bucket<T>();
+        buckets.add(bucket);
+        return bucket;
     }
 
     /**
      * Returns the SSTables to compact next, from the smallest-sized bucket that reaches the minimum threshold, or an
      * empty list.
      */
-    <T> List<T> next(List<T> tables, ToLongFunction<T> size) {
-        return buckets(tables, size).stream()
+    <T> List<T> selectNext(List<T> sstables, ToLongFunction<T> sizeOf) {
+        return buckets(sstables, sizeOf).stream()
                 .filter(bucket -> bucket.size() >= minThreshold)
                 .findFirst()
                 .map(bucket -> bucket.subList(0, Math.min(bucket.size(), maxThreshold)))

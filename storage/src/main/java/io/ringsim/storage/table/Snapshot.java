@@ -35,6 +35,7 @@ final class Snapshot implements AutoCloseable {
             if (tryAcquire(view.sstables())) {
                 return new Snapshot(view);
             }
+            // An SSTable of the view has been released. Either it was replaced, so retry, or the table was closed.
             table.checkOpen();
         }
     }

@@ -19,7 +19,7 @@ public final class TableAvailability {
 
     private final TableId table;
     private final QuarantineMark mark;
-    private final AtomicReference<@Nullable CorruptFileException> quarantined = new AtomicReference<>();
+    private final AtomicReference<@Nullable CorruptFileException> quarantineCause = new AtomicReference<>();
     private volatile boolean dropped;
     private volatile boolean truncated;
 
@@ -43,33 +43,33 @@ public final class TableAvailability {
 
     /** Throws {@link TableQuarantinedException} if a file of the table is corrupt. */
     public void checkNotQuarantined() throws IOException {
-        var corrupt = quarantined.get();
+        var corrupt = quarantineCause.get();
         if (corrupt != null) {
             throw new TableQuarantinedException(table, corrupt);
         }
     }
 
-    Optional<CorruptFileException> quarantined() {
-        return Optional.ofNullable(quarantined.get());
+    Optional<CorruptFileException> quarantineCause() {
+        return Optional.ofNullable(quarantineCause.get());
     }
 
     /** Quarantines the table, and persists the quarantine. Only the first cause is kept. */
     void quarantine(CorruptFileException corrupt) {
-        if (quarantined.compareAndSet(null, corrupt)) {
+        if (quarantineCause.compareAndSet(null, corrupt)) {
             try {
                 mark.write(corrupt);
-            } catch (IOException refused) {
+            } catch (IOException writeFailure) {
                 LOG.warn(
                         "could not persist the quarantine of table {}; after a restart it serves requests until the corruption is detected again: {}",
                         table,
-                        refused.getMessage());
+                        writeFailure.getMessage());
             }
         }
     }
 
     /** Restores a quarantine from before the restart, if the file is still corrupt. */
     void restoreQuarantine() throws IOException {
-        mark.check().ifPresent(this::quarantine);
+        mark.verifyAndRemoveIfRepaired().ifPresent(this::quarantine);
     }
 
     /** Removes the persisted quarantine, after all data of the table has been deleted. */
@@ -96,20 +96,20 @@ public final class TableAvailability {
     }
 
     /** Runs a task on the table. Returns the fallback if the task fails and the table has been dropped meanwhile. */
-    public <T> T unlessDropped(Io.Task<T> task, T fallback) throws IOException {
+    public <T> T runUnlessDropped(Io.Task<T> task, T fallback) throws IOException {
         try {
             return task.run();
-        } catch (IOException failed) {
+        } catch (IOException failure) {
             if (dropped) {
                 return fallback;
             }
-            throw failed;
+            throw failure;
         }
     }
 
     /** Runs a task that reads the table's files, and quarantines the table if the task finds corruption. */
     @SuppressWarnings("PMD.PreserveStackTrace") // rethrows the unwrapped IOException
-    public <T> T guarded(Io.Task<T> task) throws IOException {
+    public <T> T runGuarded(Io.Task<T> task) throws IOException {
         try {
             return task.run();
         } catch (CorruptFileException corrupt) {

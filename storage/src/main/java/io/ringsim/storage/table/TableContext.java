@@ -16,6 +16,9 @@ import java.util.function.Predicate;
  * The components that all tables of a store share.
  *
  * @param writes orders writes against flushes; every write runs in one of its groups
+ * @param memory the memory budget of all memtables
+ * @param caches the memory budget of all key and row caches
+ * @param compaction the compaction settings, which can change at runtime
  * @param awaitsStreams tests whether older data of a table may still arrive, so that its tombstones must be kept
  * @param work the disk metrics of the store
  * @param writing the options for writing SSTables

@@ -21,36 +21,38 @@ public interface TableObserver extends MergeObserver {
     TableObserver NONE = new TableObserver() {};
 
     /** Called when an update is in the commit log, at the given position, and in a memtable. */
-    default void logged(Partition update, CommitLogPosition position) {}
+    default void onLogged(Partition update, CommitLogPosition position) {}
 
     /** Called when an update could not be logged. */
-    default void rejected(Partition update, IOException reason) {}
+    default void onRejected(Partition update, IOException reason) {}
 
     /** Called when a flush starts, before the memtable is switched. */
-    default void flushStarted(FlushReason reason) {}
+    default void onFlushStarted(FlushReason reason) {}
 
     /** Called when a memtable has been sealed, and a new memtable takes the later writes. */
-    default void switched(Memtable sealed) {}
+    default void onMemtableSwitched(Memtable sealed) {}
 
     /** Called when a flush has issued its barrier. Writes that started earlier may still be running. */
-    default void barrierIssued(OpOrder.Barrier barrier) {}
+    default void onBarrierIssued(OpOrder.Barrier barrier) {}
 
     /** Called when the writes before the barrier of a flush have finished. */
-    default void barrierPassed() {}
+    default void onBarrierPassed() {}
 
     /** Called when a memtable has been replaced by its SSTable. The list is empty if no data remained to be written. */
-    default void flushed(List<SSTableReader> written) {}
+    default void onFlushed(List<SSTableReader> written) {}
 
     /** Called when the output of a compaction or a cleanup has replaced its inputs. */
-    default void compacted(boolean isCleanup) {}
+    default void onCompacted(boolean isCleanup) {}
 
     /** Called when ranges have been set aside as an old copy, or restored. */
-    default void oldCopyChanged() {}
+    default void onOldCopyChanged() {}
 
     /** Called when the SSTables of a stream session have become live. */
-    default void received(String plan, NodeId peer) {}
+    default void onStreamReceived(String plan, NodeId peer) {}
 
-    default void read(Partition result) {}
+    /** Called when a single-partition read has returned its result. */
+    default void onRead(Partition result) {}
 
-    default void read(RangeQuery query, RangePage result) {}
+    /** Called when a range read has returned a page. */
+    default void onRead(RangeQuery query, RangePage result) {}
 }

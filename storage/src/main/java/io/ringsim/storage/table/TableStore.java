@@ -55,7 +55,9 @@ public final class TableStore {
     private final Compactions compactions;
     private final TableAvailability availability;
     private final Tracker tracker;
+    /** The counter behind {@link #purgeCount}, which compactions increment. */
     final AtomicLong purges = new AtomicLong();
+
     private volatile boolean closed;
     private volatile TableObserver observer = TableObserver.NONE;
 
@@ -92,8 +94,8 @@ public final class TableStore {
     /** Opens the table and writes its manifest, so that the directory shows that the table exists. */
     public static TableStore create(TableContext context, TableMetadata table, String directory) throws IOException {
         var store = open(context, table, directory);
-        if (store.quarantined().isEmpty()) {
-            store.replace(List.of(), List.of(), null);
+        if (store.quarantineCause().isEmpty()) {
+            store.replace(List.of(), List.of(), /* flushed= */ null);
         }
         return store;
     }
@@ -114,7 +116,7 @@ public final class TableStore {
 
     /** Changes the table options for all later writes, compactions and reads. */
     public void alter(TableOptions options) {
-        table = table.with(options);
+        table = table.withOptions(options);
         reads.resizeCaches(options);
     }
 
@@ -122,14 +124,14 @@ public final class TableStore {
      * Creates and drops secondary indexes, so that the table has exactly the given ones. Existing SSTables are indexed
      * in the background. Must run on the flush queue.
      */
-    public void defineIndexes(List<TableIndex> wanted) throws IOException {
-        indexes.define(wanted);
-        table = table.indexing(wanted);
+    public void defineIndexes(List<TableIndex> definitions) throws IOException {
+        indexes.define(definitions);
+        table = table.withIndexes(definitions);
     }
 
     /** Replaces the observer of this table. */
-    public void observe(TableObserver other) {
-        observer = other;
+    public void setObserver(TableObserver newObserver) {
+        observer = newObserver;
     }
 
     public TableObserver observer() {
@@ -137,7 +139,7 @@ public final class TableStore {
     }
 
     /** Returns the versions of a partition in the memtables, oldest first. */
-    public List<Partition> inMemtables(Key key) {
+    public List<Partition> memtableVersions(Key key) {
         return view().memtables().stream()
                 .flatMap(memtable -> memtable.get(key).stream())
                 .toList();
@@ -178,8 +180,8 @@ public final class TableStore {
     }
 
     /** Returns the corruption for which the table is quarantined, or empty if it is not quarantined. */
-    public Optional<CorruptFileException> quarantined() {
-        return availability.quarantined();
+    public Optional<CorruptFileException> quarantineCause() {
+        return availability.quarantineCause();
     }
 
     public TableAvailability availability() {
@@ -194,39 +196,46 @@ public final class TableStore {
      */
     public void apply(Partition update, CommitLogPosition position) throws IOException {
         availability.check();
-        var memtable = tracker.accepting(position);
-        memtable.logged(position);
+        var memtable = tracker.memtableFor(position);
+        memtable.recordLogPosition(position);
         indexes.add(update, memtable);
-        context.memory().allocated(memtable.put(update, observer));
+        context.memory().allocate(memtable.put(update, observer));
         reads.rowCache().invalidate(update.key());
     }
 
     /** Reads the requested rows of a partition, including tombstones. */
     public Partition read(PartitionQuery query, Tracing trace) throws IOException {
         availability.check();
-        return availability.guarded(() -> requireReadable(reads.read(query, trace)));
+        return availability.runGuarded(() -> requireReadable(reads.read(query, trace)));
     }
 
-    /** Reads a whole partition past the row cache, including the tombstones that a query would omit. For inspections. */
+    /**
+     * Reads a whole partition for inspection, including the tombstones that a query would omit. Bypasses the row cache.
+     */
     public Partition readUnpurged(Key key) throws IOException {
         availability.check();
-        return availability.guarded(() -> reads.readUnpurged(key));
+        return availability.runGuarded(() -> reads.readUnpurged(key));
     }
 
     /** Reads one page of a token range, limited by the number of rows. */
     public RangePage read(RangeQuery query, Tracing trace) throws IOException {
         availability.check();
-        var candidates = query.candidates();
-        return availability.guarded(() -> {
-            var page = candidates.isPresent()
-                    ? IndexedReads.read(this, query, candidates.get(), trace)
-                    : RangeReads.read(this, query);
-            page.partitions().forEach(TableStore::requireReadable);
-            return page;
-        });
+        return availability.runGuarded(() -> readPage(query, trace));
     }
 
-    /** Applies the limit of a row to those that were on the heap anyway, so that a flush does not change what can be read. */
+    private RangePage readPage(RangeQuery query, Tracing trace) throws IOException {
+        var candidates = query.candidates();
+        var page = candidates.isPresent()
+                ? IndexedReads.read(this, query, candidates.get(), trace)
+                : RangeReads.read(this, query);
+        page.partitions().forEach(TableStore::requireReadable);
+        return page;
+    }
+
+    /**
+     * Throws if a row exceeds the size limit for reading it from an SSTable. Rows from memtables are held to the same
+     * limit, so that a flush does not change what can be read.
+     */
     private static Partition requireReadable(Partition partition) {
         if (partition.dataSize() > LazyRow.MAX_BYTES) {
             LazyRow.load(partition.staticRow(), partition.key());
@@ -238,12 +247,12 @@ public final class TableStore {
     /** Reads one page of a token range, limited by the number of partitions. */
     public List<Partition> scan(RangeScan scan) throws IOException {
         availability.check();
-        return availability.guarded(() -> RangeReads.read(this, scan));
+        return availability.runGuarded(() -> RangeReads.read(this, scan));
     }
 
     /** Flushes the current memtable asynchronously, and completes with the number of bytes written. */
-    public void flush(FlushReason reason, Io.Outcome<? super Long> then) {
-        flush.start(reason, then);
+    public void flush(FlushReason reason, Io.Outcome<? super Long> outcome) {
+        flush.start(reason, outcome);
     }
 
     /**
@@ -255,7 +264,7 @@ public final class TableStore {
     }
 
     /** Returns true if the current memtable has reached one of the limits. */
-    public boolean isDue(MemtableLimits limits) {
+    public boolean isFlushDue(MemtableLimits limits) {
         return limits.areReachedBy(view().current(), context.clock().nanos());
     }
 
@@ -280,13 +289,13 @@ public final class TableStore {
     }
 
     /** Returns true if a sealed memtable is waiting to be flushed. */
-    public boolean hasSealed() {
+    public boolean hasSealedMemtable() {
         return view().memtables().size() > 1;
     }
 
     /** Returns true if a failed flush has left a sealed memtable, and no other flush has started since. */
     public boolean needsFlushRetry() {
-        return flush.hasFailed() && hasSealed();
+        return flush.hasFailed() && hasSealedMemtable();
     }
 
     SecondaryIndexes indexes() {
@@ -322,18 +331,24 @@ public final class TableStore {
     }
 
     /** Returns the commit log position up to which all writes are in SSTables. */
-    public CommitLogPosition flushed() {
-        return sstables.current().flushed();
+    public CommitLogPosition flushedPosition() {
+        return sstables.currentManifest().flushed();
     }
 
-    /** Returns a number that grows whenever an SSTable is added, or empty if the table has no SSTables to lose. */
+    /**
+     * Returns the version of the table's data on disk, a number that grows as SSTables are added. Returns empty if the
+     * table has no SSTables, is quarantined, or is dropped.
+     */
     public OptionalLong version() {
-        var manifest = sstables.current();
-        boolean hasData = !manifest.sstables().isEmpty() && quarantined().isEmpty() && !availability.isDropped();
+        var manifest = sstables.currentManifest();
+        boolean hasData = !manifest.sstables().isEmpty() && quarantineCause().isEmpty() && !availability.isDropped();
         return hasData ? OptionalLong.of(manifest.nextGeneration()) : OptionalLong.empty();
     }
 
-    /** Returns whether a table's directory is below a {@link #version}. A missing or corrupt manifest causes a quarantine instead. */
+    /**
+     * Returns whether the manifest in a table's directory is older than a {@link #version}. Returns false if the
+     * manifest is missing or corrupt, because opening the table handles those cases.
+     */
     public static boolean isOlder(Disk disk, String directory, long version) throws IOException {
         try {
             return Manifest.read(disk, directory)
@@ -345,14 +360,18 @@ public final class TableStore {
     }
 
     /**
-     * Replaces SSTables, and the flushed memtable if there is one. The added SSTables are indexed first. The change is durable, and atomic for readers. Takes
-     * ownership of the added SSTables, even if it fails.
+     * Replaces SSTables, and the flushed memtable if there is one. The added SSTables are indexed first. The change is
+     * durable, and atomic for readers. Takes ownership of the added SSTables, even if it fails.
      */
     void replace(Collection<SSTableReader> removed, Collection<SSTableReader> added, @Nullable Memtable flushed)
             throws IOException {
         replace(removed, added, flushed, () -> true);
     }
 
+    /**
+     * Replaces SSTables like {@link #replace(Collection, Collection, Memtable)}, unless the precondition throws. The
+     * precondition runs while no other change to the view can happen.
+     */
     void replace(
             Collection<SSTableReader> removed,
             Collection<SSTableReader> added,
@@ -362,10 +381,10 @@ public final class TableStore {
         try {
             indexes.attach(added);
             tracker.replace(removed, added, flushed, precondition);
-        } catch (IOException | AssertionFailedException failed) {
+        } catch (IOException | AssertionFailedException failure) {
             added.forEach(indexes::detach);
             added.forEach(sstables::abandon);
-            throw failed;
+            throw failure;
         }
         removed.forEach(this::discard);
         indexes.buildMissing(); // An index may have been created since the SSTables were indexed.
@@ -393,18 +412,19 @@ public final class TableStore {
      */
     public long drop() throws IOException {
         long bytes = indexes.diskBytes();
-        var upTo = context.log().appended();
+        var upTo = context.log().appendedPosition();
         try {
             context.log().sync(upTo);
         } catch (NoSpaceLeftException full) {
-            // The manifest may be ahead of the log, because a restart continues in a later segment.
+            // Drop the table even if the disk is full. It is safe for the manifest to record a position that is not
+            // durable in the log, because after a restart new writes go to a later segment.
         }
-        var removed = tracker.empty(upTo);
+        var removed = tracker.clear(upTo);
         reads.rowCache().clear();
         availability.clearQuarantineMark();
-        bytes += Flush.bytes(removed.sstables());
+        bytes += Flush.totalBytes(removed.sstables());
         removed.sstables().forEach(this::discard);
-        removed.memtables().forEach(memtable -> context.memory().released(memtable.bytes()));
+        removed.memtables().forEach(memtable -> context.memory().release(memtable.bytes()));
         context.log().markClean(table.id(), removed.memtables().get(0).from(), upTo);
         return bytes;
     }
@@ -421,12 +441,11 @@ public final class TableStore {
     public void ingest(List<SSTableReader> received) throws IOException {
         try {
             availability.check();
-
-        } catch (IOException failed) {
+        } catch (IOException failure) {
             received.forEach(sstables::abandon);
-            throw failed;
+            throw failure;
         }
-        replace(List.of(), received, null);
+        replace(List.of(), received, /* flushed= */ null);
         reads.rowCache().clear();
     }
 
@@ -453,7 +472,7 @@ public final class TableStore {
     }
 
     /** Returns a writer for a new SSTable, which becomes live only when it is passed to {@link #ingest}. */
-    public SSTableWriter receive(long expectedPartitions) throws IOException {
+    public SSTableWriter newIngestWriter(long expectedPartitions) throws IOException {
         availability.check();
         return newSSTable(expectedPartitions);
     }
@@ -464,7 +483,7 @@ public final class TableStore {
      */
     public Selection select(List<TokenRange> ranges) throws IOException {
         availability.check();
-        return availability.guarded(() -> Selection.of(this, TokenRange.normalise(ranges)));
+        return availability.runGuarded(() -> Selection.of(this, TokenRange.normalise(ranges)));
     }
 
     /** Builds the Merkle tree of a non-wrapping range for repair, with about one leaf per partition in the SSTables. */
@@ -475,11 +494,11 @@ public final class TableStore {
     /** Builds the Merkle tree of a non-wrapping range, with the given depth. */
     public MerkleTree merkleTree(TokenRange range, int depth) throws IOException {
         availability.check();
-        return availability.guarded(() -> MerkleTrees.of(this, range, depth));
+        return availability.runGuarded(() -> MerkleTrees.of(this, range, depth));
     }
 
     /** Returns the tokens of every 128th key of each SSTable that lie in a non-wrapping range. */
-    public List<Token> sample(TokenRange range) {
+    public List<Token> sampleTokens(TokenRange range) {
         return view().sstables().stream()
                 .flatMap(sstable -> sstable.keySample(range).stream())
                 .map(Key::token)
@@ -487,54 +506,63 @@ public final class TableStore {
     }
 
     /** Runs a major compaction, and completes with the number of bytes saved. */
-    public void compactAll(Io.Outcome<? super Long> then) {
-        compactions.compactAll(then);
+    public void compactAll(Io.Outcome<? super Long> outcome) {
+        compactions.compactAll(outcome);
     }
 
     /**
      * Rewrites the SSTables that have partitions outside the owned ranges, without those partitions and without old
-     * copies. If it is stopped, it starts on no further SSTable. Completes with the number of bytes freed.
+     * copies. Completes with the number of bytes freed.
      *
-     * @param unfilled the ranges whose old copies are kept
+     * @param keptOldCopies the ranges whose old copies are kept
+     * @param isStopped checked before each SSTable; once it returns true, no further SSTable is rewritten
      */
     public void cleanup(
             List<TokenRange> owned,
-            List<TokenRange> unfilled,
+            List<TokenRange> keptOldCopies,
             BooleanSupplier isStopped,
-            Io.Outcome<? super Long> then) {
-        var kept = TokenRange.normalise(owned);
+            Io.Outcome<? super Long> outcome) {
+        var ownedRanges = TokenRange.normalise(owned);
         Predicate<SSTableReader> isAffected = sstable -> !isStopped.getAsBoolean()
-                && (Compactions.mayHaveUnownedKeys(sstable, kept)
+                && (Compactions.mayHaveUnownedKeys(sstable, ownedRanges)
                         || !sstable.oldCopy().isEmpty());
-        compactions.rewrite(new CompactionTask.Scope(Optional.of(kept), unfilled, isAffected), then);
+        compactions.rewrite(new CompactionTask.Scope(Optional.of(ownedRanges), keptOldCopies, isAffected), outcome);
     }
 
-    /** Turns the data in normalised ranges, to which no write may be in progress, into an old copy. Completes with 0. */
-    public void setAside(List<TokenRange> ranges, Io.Outcome<? super Long> then) {
+    /**
+     * Turns the data in the ranges into an old copy, which stays on disk but is skipped by reads and streams. Flushes
+     * first if a memtable has data in the ranges. Completes with 0, because no bytes are freed.
+     *
+     * @param ranges normalised ranges, to which no write may be in progress
+     */
+    public void setAside(List<TokenRange> ranges, Io.Outcome<? super Long> outcome) {
         Io.Task<Long> change = () -> tracker.setAside(ranges);
-        if (view().memtables().stream().anyMatch(memtable -> ranges.stream().anyMatch(memtable::hasKeyIn))) {
+        boolean hasUnflushedData =
+                view().memtables().stream().anyMatch(memtable -> ranges.stream().anyMatch(memtable::hasKeyIn));
+        if (hasUnflushedData) {
             flush(
                     FlushReason.OWNED_RANGES_CHANGE,
-                    Io.Outcome.of(flushed -> changeOldCopies(change, then), then::failed));
+                    Io.Outcome.of(flushed -> changeOldCopies(change, outcome), outcome::failed));
         } else {
-            changeOldCopies(change, then);
+            changeOldCopies(change, outcome);
         }
     }
 
-    /** Makes the old copy of the ranges live again. Completes with 0. */
-    public void restore(List<TokenRange> ranges, Io.Outcome<? super Long> then) {
-        changeOldCopies(() -> tracker.restore(ranges), then);
+    /** Makes the old copy of the ranges live again. Completes with 0, because no bytes are freed. */
+    public void restore(List<TokenRange> ranges, Io.Outcome<? super Long> outcome) {
+        changeOldCopies(() -> tracker.restore(ranges), outcome);
     }
 
-    private void changeOldCopies(Io.Task<Long> change, Io.Outcome<? super Long> then) {
-        Io.Task<Long> task = () -> {
-            availability.check();
-            long result = availability.guarded(change);
-            reads.rowCache().clear();
-            observer.oldCopyChanged();
-            return result;
-        };
-        context.io().run(Io.TaskQueue.FLUSH, task, then);
+    private void changeOldCopies(Io.Task<Long> change, Io.Outcome<? super Long> outcome) {
+        context.io().run(Io.TaskQueue.FLUSH, () -> applyOldCopyChange(change), outcome);
+    }
+
+    private long applyOldCopyChange(Io.Task<Long> change) throws IOException {
+        availability.check();
+        long freedBytes = availability.runGuarded(change);
+        reads.rowCache().clear();
+        observer.onOldCopyChanged();
+        return freedBytes;
     }
 
     /** Compacts each SSTable that has an old copy, in the background. */
@@ -553,11 +581,7 @@ public final class TableStore {
 
     /** Returns the size of the SSTables of this table and its indexes, in bytes. */
     public long diskBytes() {
-        long bytes = 0;
-        for (var sstable : view().sstables()) {
-            bytes += sstable.onDiskBytes();
-        }
-        return bytes + indexes.diskBytes();
+        return Flush.totalBytes(view().sstables()) + indexes.diskBytes();
     }
 
     void checkOpen() throws IOException {

@@ -32,10 +32,10 @@ final class Tracker {
         this.table = table;
         this.context = context;
         this.sstables = sstables;
-        this.view = new View(List.of(memtable(sstables.current().flushed())), readers);
+        this.view = new View(List.of(newMemtable(sstables.currentManifest().flushed())), readers);
     }
 
-    private Memtable memtable(CommitLogPosition from) {
+    private Memtable newMemtable(CommitLogPosition from) {
         return new Memtable(table, from, context.clock().nanos());
     }
 
@@ -44,7 +44,7 @@ final class Tracker {
     }
 
     /** Returns the memtable that accepts the write at this commit log position. */
-    Memtable accepting(CommitLogPosition position) {
+    Memtable memtableFor(CommitLogPosition position) {
         while (true) { // Retry, because a concurrent flush may have sealed the memtable before publishing the next one.
             for (var memtable : view.memtables()) {
                 if (memtable.accepts(position)) {
@@ -56,10 +56,10 @@ final class Tracker {
 
     /** Seals the current memtable, and installs a new one for later writes. Returns the sealed memtable. */
     synchronized Memtable switchMemtable() {
-        var bound = context.log().appended();
+        var bound = context.log().appendedPosition();
         var sealed = view.current();
         sealed.seal(bound);
-        view = view.switchedTo(memtable(bound));
+        view = view.withMemtable(newMemtable(bound));
         return sealed;
     }
 
@@ -83,20 +83,26 @@ final class Tracker {
         if (!view.sstables().containsAll(removed)) { // Dropping the table has removed all its SSTables.
             throw new TableDroppedException(table.id());
         }
-        UnaryOperator<Manifest> mark = manifest -> flushed == null ? manifest : manifest.flushedTo(flushed.upTo());
-        var changed = view.replacing(removed, added);
-        var next = flushed == null ? changed : changed.without(flushed);
-        var position = mark.apply(sstables.current()).flushed();
-        var unflushed = next.memtables().get(0).from();
-        boolean isSafe = !sstables.current().flushed().isAfter(position) && !position.isAfter(unflushed);
-        Assertion.FLUSHED_POSITION_IS_SAFE.require(isSafe, "%s records %s, not %s", table.id(), position, unflushed);
-        sstables.replace(removed, added, mark);
-        view = next;
+        UnaryOperator<Manifest> recordFlush =
+                manifest -> flushed == null ? manifest : manifest.withFlushedPosition(flushed.upTo());
+        var withNewSSTables = view.withReplaced(removed, added);
+        var nextView = flushed == null ? withNewSSTables : withNewSSTables.without(flushed);
+
+        // The flushed position must neither move back nor pass a write that is only in a memtable.
+        var flushedPosition = recordFlush.apply(sstables.currentManifest()).flushed();
+        var unflushedFrom = nextView.memtables().get(0).from();
+        boolean isSafe = !sstables.currentManifest().flushed().isAfter(flushedPosition)
+                && !flushedPosition.isAfter(unflushedFrom);
+        Assertion.FLUSHED_POSITION_IS_SAFE.require(
+                isSafe, "%s records %s, not %s", table.id(), flushedPosition, unflushedFrom);
+
+        sstables.replace(removed, added, recordFlush);
+        view = nextView;
     }
 
-    /** Durably sets aside the data that the SSTables have in normalised ranges. */
+    /** Durably sets aside the data that the SSTables have in normalised ranges. Returns 0, as no bytes are freed. */
     synchronized long setAside(List<TokenRange> ranges) throws IOException {
-        var copies = new TreeMap<>(sstables.current().oldCopies());
+        var copies = new TreeMap<>(sstables.currentManifest().oldCopies());
         for (var sstable : view.sstables()) {
             if (Selection.Part.of(sstable, ranges).isPresent()) {
                 var oldRanges = new ArrayList<>(sstable.oldCopy());
@@ -107,20 +113,22 @@ final class Tracker {
         return setOldCopies(copies);
     }
 
-    /** Durably makes the old copies of the ranges live again. */
+    /** Durably makes the old copies of the ranges live again. Returns 0, as no bytes are freed. */
     synchronized long restore(List<TokenRange> ranges) throws IOException {
-        var copies = new TreeMap<>(sstables.current().oldCopies());
+        var copies = new TreeMap<>(sstables.currentManifest().oldCopies());
         copies.replaceAll((generation, copy) -> TokenRange.difference(copy, ranges));
         return setOldCopies(copies);
     }
 
-    /** Returns the number of bytes freed, which is 0. */
+    /** Stores the old copies in the manifest and the readers. Returns the number of bytes freed, which is always 0. */
     private long setOldCopies(SortedMap<Long, List<TokenRange>> copies) throws IOException {
-        // Other SSTables that the manifest on disk may list would become live after a crash.
-        if (!copies.equals(sstables.current().oldCopies()) || sstables.mayListOthers()) {
+        // After a failed replacement, the manifest on disk may list SSTables that are not live. It is then rewritten
+        // even if the old copies are unchanged, because a restart would make all data of those SSTables live.
+        if (!copies.equals(sstables.currentManifest().oldCopies()) || sstables.mayListOthers()) {
             sstables.replace(List.of(), List.of(), manifest -> manifest.withOldCopies(copies));
             view.sstables()
-                    .forEach(sstable -> sstable.setOldCopy(sstables.current().oldCopyOf(sstable.id())));
+                    .forEach(sstable ->
+                            sstable.setOldCopy(sstables.currentManifest().oldCopyOf(sstable.id())));
         }
         return 0;
     }
@@ -129,10 +137,10 @@ final class Tracker {
      * Durably empties the table, and marks its commit log entries up to the position as flushed. Returns the previous
      * view.
      */
-    synchronized View empty(CommitLogPosition upTo) throws IOException {
+    synchronized View clear(CommitLogPosition upTo) throws IOException {
         var previous = view;
-        sstables.replace(previous.sstables(), List.of(), manifest -> manifest.flushedTo(upTo));
-        view = new View(List.of(memtable(upTo)), List.of());
+        sstables.replace(previous.sstables(), List.of(), manifest -> manifest.withFlushedPosition(upTo));
+        view = new View(List.of(newMemtable(upTo)), List.of());
         return previous;
     }
 }

@@ -7,7 +7,6 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
-import java.util.stream.Stream;
 
 /**
  * An immutable snapshot of the memtables and SSTables of a table.
@@ -30,21 +29,29 @@ record View(List<Memtable> memtables, List<SSTableReader> sstables) {
         return memtables.get(memtables.size() - 1);
     }
 
-    /** Returns a lower bound of the timestamps that a key has outside some SSTables. Does not read the disk. */
+    /** Returns a lower bound of the timestamps that a key has outside the excluded SSTables. Does not read the disk. */
     long oldestTimestamp(Key key, List<SSTableReader> excluded) {
-        var inMemory = memtables.stream().filter(memtable -> memtable.get(key).isPresent());
-        var onDisk = sstables.stream()
-                .filter(sstable -> sstable.first().compareTo(key) <= 0 && key.compareTo(sstable.last()) <= 0)
-                .filter(sstable -> !excluded.contains(sstable) && sstable.mayContain(key))
-                .map(sstable -> sstable.stats().minTimestamp());
-        return Stream.concat(inMemory.map(Memtable::minTimestamp), onDisk).reduce(Long.MAX_VALUE, Math::min);
+        long oldest = Long.MAX_VALUE;
+        for (var memtable : memtables) {
+            if (memtable.get(key).isPresent()) {
+                oldest = Math.min(oldest, memtable.minTimestamp());
+            }
+        }
+        for (var sstable : sstables) {
+            boolean isCandidate = sstable.spans(key) && !excluded.contains(sstable);
+            if (isCandidate && sstable.mayContain(key)) {
+                oldest = Math.min(oldest, sstable.stats().minTimestamp());
+            }
+        }
+        return oldest;
     }
 
     /**
-     * Returns the SSTables whose data all expired before {@code gcBefore}, in seconds, and is older than all overlapping
-     * data that has not. Follows {@code CompactionController.getFullyExpiredSSTables}.
+     * Returns the SSTables that can be deleted without a compaction. All data of such an SSTable expired before {@code
+     * gcBefore}, in seconds since the epoch, and is older than the data of every memtable and of every overlapping
+     * SSTable that has not expired. Follows {@code CompactionController.getFullyExpiredSSTables}.
      */
-    List<SSTableReader> fullyExpired(long gcBefore) {
+    List<SSTableReader> fullyExpiredSSTables(long gcBefore) {
         return sstables.stream()
                 .filter(sstable -> isExpired(sstable, gcBefore) && !mayShadow(sstable, gcBefore))
                 .toList();
@@ -60,14 +67,16 @@ record View(List<Memtable> memtables, List<SSTableReader> sstables) {
         for (var other : sstables) {
             boolean overlaps = other.first().compareTo(expired.last()) <= 0
                     && expired.first().compareTo(other.last()) <= 0;
-            if (overlaps && !isExpired(other, gcBefore) && other.stats().minTimestamp() <= newest) {
+            boolean hasOlderLiveData =
+                    !isExpired(other, gcBefore) && other.stats().minTimestamp() <= newest;
+            if (overlaps && hasOlderLiveData) {
                 return true;
             }
         }
         return memtables.stream().anyMatch(memtable -> memtable.minTimestamp() <= newest);
     }
 
-    View switchedTo(Memtable next) {
+    View withMemtable(Memtable next) {
         var extended = new ArrayList<>(memtables);
         extended.add(next);
         return new View(extended, sstables);
@@ -79,7 +88,7 @@ record View(List<Memtable> memtables, List<SSTableReader> sstables) {
         return new View(rest, sstables);
     }
 
-    View replacing(Collection<SSTableReader> removed, Collection<SSTableReader> added) {
+    View withReplaced(Collection<SSTableReader> removed, Collection<SSTableReader> added) {
         var changed = new ArrayList<>(sstables);
         changed.removeAll(removed);
         changed.addAll(added);

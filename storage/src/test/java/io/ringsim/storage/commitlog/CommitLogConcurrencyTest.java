@@ -57,7 +57,7 @@ class CommitLogConcurrencyTest {
                 assertThat(each.stream().map(Replayed::position)).isSorted();
                 appended.addAll(each);
             }
-            assertThat(log.durable()).isLessThanOrEqualTo(log.appended());
+            assertThat(log.durablePosition()).isLessThanOrEqualTo(log.appendedPosition());
         }
 
         appended.sort(Comparator.comparing(Replayed::position));
@@ -81,15 +81,15 @@ class CommitLogConcurrencyTest {
                 }
                 for (int i = 0; i < 300; i++) {
                     log.sync();
-                    log.markClean(USERS, CommitLogPosition.NONE, log.durable());
+                    log.markClean(USERS, CommitLogPosition.NONE, log.durablePosition());
                 }
                 return List.of();
             });
             log.sync();
-            log.markClean(USERS, CommitLogPosition.NONE, log.durable());
+            log.markClean(USERS, CommitLogPosition.NONE, log.durablePosition());
 
             assertThat(log.usage().bytes()).isLessThanOrEqualTo(5L * segmentSize);
-            assertThat(log.dirtyTables(log.appended())).isEmpty();
+            assertThat(log.dirtyTables(log.appendedPosition())).isEmpty();
         }
 
         Writes.replay(RealDisk.at(directory), settings, new ArrayList<>());

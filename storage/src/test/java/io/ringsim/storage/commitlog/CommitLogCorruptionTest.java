@@ -21,10 +21,10 @@ class CommitLogCorruptionTest {
     private static final CommitLogSettings STOPPING =
             new CommitLogSettings(1500, 100_000, 700, 400, ReplayPolicy.STOP, 0, 0, Duration.ZERO);
     private static final CommitLogSettings SKIPPING = STOPPING.withOnCorruption(ReplayPolicy.SKIP);
-    private static final String FIRST = "commitlog/" + SegmentFormat.name(1);
+    private static final String FIRST = "commitlog/" + SegmentFormat.fileName(1);
 
     /** The size of the marker that ends a segment. */
-    private static final int LAST = SegmentFormat.MARKER;
+    private static final int LAST = SegmentFormat.MARKER_BYTES;
 
     private final List<Replayed> appended = new ArrayList<>();
 
@@ -181,7 +181,7 @@ class CommitLogCorruptionTest {
             log.sync();
             int safe = appended.size();
             append(log, 40);
-            log.writeThrough(log.appended());
+            log.writeThrough(log.appendedPosition());
 
             var restored = replay(disk.crash(Randomness.of(seed)), STOPPING);
 

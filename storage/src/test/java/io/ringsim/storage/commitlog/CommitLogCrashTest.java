@@ -109,7 +109,7 @@ class CommitLogCrashTest {
             survives = safe;
         }
         if (random.nextBoolean()) {
-            flush(log.appended());
+            flush(log.appendedPosition());
             log.discardReplayed();
         }
         int steps = random.nextInt(60);
@@ -123,7 +123,7 @@ class CommitLogCrashTest {
         disk.faults().clearNoSpace();
         if (random.nextBoolean()) {
             log.close();
-            safe = log.durable();
+            safe = log.durablePosition();
             survives = safe;
         }
     }
@@ -132,17 +132,17 @@ class CommitLogCrashTest {
         int kind = random.nextInt(20);
         if (kind < 3) {
             safe = log.sync();
-            assertThat(safe).isEqualTo(log.appended());
+            assertThat(safe).isEqualTo(log.appendedPosition());
             survives = safe;
         } else if (kind < 6) {
-            var upTo = log.appended();
+            var upTo = log.appendedPosition();
             log.writeThrough(upTo);
             survives = upTo;
         } else if (kind < 8) {
             var table = random.pick(List.of(USERS, ORDERS));
-            var from = random.pick(List.of(CommitLogPosition.NONE, safe, log.appended()));
-            flushed.put(table, flushed(table).and(from, log.appended()));
-            log.markClean(table, from, log.appended());
+            var from = random.pick(List.of(CommitLogPosition.NONE, safe, log.appendedPosition()));
+            flushed.put(table, flushed(table).union(from, log.appendedPosition()));
+            log.markClean(table, from, log.appendedPosition());
         } else if (kind == 8) {
             log.overflow().ifPresent(upTo -> assertThat(log.dirtyTables(upTo)).isSubsetOf(USERS, ORDERS));
             disk.faults().noSpaceFrom(disk.operations() + random.nextInt(10));
@@ -154,7 +154,7 @@ class CommitLogCrashTest {
 
     private void flush(CommitLogPosition upTo) {
         for (var table : List.of(USERS, ORDERS)) {
-            flushed.put(table, flushed(table).and(CommitLogPosition.NONE, upTo));
+            flushed.put(table, flushed(table).union(CommitLogPosition.NONE, upTo));
         }
     }
 

@@ -33,7 +33,7 @@ class CommitLogTest {
         var log = open(SMALL);
         var expected = append(log, 0, 30);
 
-        assertThat(log.sync()).isEqualTo(log.appended()).isEqualTo(log.durable());
+        assertThat(log.sync()).isEqualTo(log.appendedPosition()).isEqualTo(log.durablePosition());
         disk = disk.crash(Randomness.of(1));
 
         assertThat(replayed(SMALL)).isEqualTo(expected);
@@ -69,7 +69,7 @@ class CommitLogTest {
         var log = open(SMALL);
         append(log, 0, 1);
         var directory = disk.list("").get(0);
-        disk.delete(directory + SegmentFormat.name(1));
+        disk.delete(directory + SegmentFormat.fileName(1));
 
         assertThatThrownBy(() -> append(log, 1, 100)).hasMessageContaining("the current segment is missing");
         assertThat(disk.list(directory.replace("/", ""))).isEmpty();
@@ -101,14 +101,14 @@ class CommitLogTest {
     void neverReusesAPositionAfterDiscardingReplayedSegments() throws IOException {
         var first = open(SMALL);
         append(first, 0, 30);
-        long last = first.appended().segment();
+        long last = first.appendedPosition().segment();
         first.close();
 
         var second = open(SMALL);
         second.discardReplayed();
         second.close();
 
-        assertThat(disk.list("commitlog")).containsExactly(SegmentFormat.name(last + 1));
+        assertThat(disk.list("commitlog")).containsExactly(SegmentFormat.fileName(last + 1));
         assertThat(replayed(SMALL)).isEmpty();
         assertThat(append(open(SMALL), 0, 1).get(0).position().segment()).isEqualTo(last + 2);
     }
@@ -141,23 +141,23 @@ class CommitLogTest {
     @Test
     void freesASegmentWhenEachTableInItIsFlushed() throws IOException {
         var log = open(SMALL);
-        while (log.appended().segment() < 3) {
+        while (log.appendedPosition().segment() < 3) {
             log.append(Writes.of(1, 50, USERS, ORDERS));
         }
         log.sync();
         var end = new CommitLogPosition(1, SMALL.segmentSize());
         assertThat(log.dirtyTables(end)).containsExactly(ORDERS, USERS);
 
-        log.markClean(USERS, CommitLogPosition.NONE, log.appended());
+        log.markClean(USERS, CommitLogPosition.NONE, log.appendedPosition());
         assertThat(disk.list("commitlog")).hasSize(3);
-        assertThat(log.dirtyTables(log.appended())).containsExactly(ORDERS);
+        assertThat(log.dirtyTables(log.appendedPosition())).containsExactly(ORDERS);
         assertThat(log.dirtyTables(end)).containsExactly(ORDERS);
 
-        log.markClean(ORDERS, new CommitLogPosition(1, 500), log.appended());
-        assertThat(disk.list("commitlog")).containsExactly(SegmentFormat.name(1), SegmentFormat.name(3));
+        log.markClean(ORDERS, new CommitLogPosition(1, 500), log.appendedPosition());
+        assertThat(disk.list("commitlog")).containsExactly(SegmentFormat.fileName(1), SegmentFormat.fileName(3));
 
         log.markClean(ORDERS, CommitLogPosition.NONE, new CommitLogPosition(1, 500));
-        assertThat(disk.list("commitlog")).containsExactly(SegmentFormat.name(3));
+        assertThat(disk.list("commitlog")).containsExactly(SegmentFormat.fileName(3));
         assertThat(log.dirtyTables(end)).isEmpty();
     }
 
@@ -167,13 +167,13 @@ class CommitLogTest {
         var log = open(sparing);
         append(log, 0, 60);
         log.sync();
-        long segments = log.appended().segment();
+        long segments = log.appendedPosition().segment();
         assertThat(segments).isGreaterThan(4);
 
-        log.markClean(USERS, CommitLogPosition.NONE, log.appended());
+        log.markClean(USERS, CommitLogPosition.NONE, log.appendedPosition());
         assertThat(disk.list("commitlog").stream().filter(name -> name.startsWith("Spare")))
                 .hasSize(2);
-        var last = log.appended();
+        var last = log.appendedPosition();
         var expected = append(log, 60, 90);
         assertThat(disk.list("commitlog").stream().filter(name -> name.startsWith("Spare")))
                 .isEmpty();
@@ -184,7 +184,7 @@ class CommitLogTest {
         Writes.replay(
                 disk,
                 sparing,
-                table -> Optional.of(FlushedPositions.NOTHING.and(CommitLogPosition.NONE, last)),
+                table -> Optional.of(FlushedPositions.NOTHING.union(CommitLogPosition.NONE, last)),
                 restored);
         assertThat(restored).isEqualTo(expected);
     }
@@ -194,7 +194,7 @@ class CommitLogTest {
         var log = open(SMALL);
         append(log, 0, 1);
         assertThat(log.overflow()).isEmpty();
-        while (log.appended().segment() < 5) {
+        while (log.appendedPosition().segment() < 5) {
             append(log, 0, 1);
         }
         log.sync();
@@ -217,7 +217,7 @@ class CommitLogTest {
         }
         written.add(log.append(Writes.of(4, 10, ORDERS)));
         log.sync();
-        var flushed = FlushedPositions.NOTHING.and(written.get(0), written.get(2));
+        var flushed = FlushedPositions.NOTHING.union(written.get(0), written.get(2));
 
         var restored = new ArrayList<Replayed>();
         var report = Writes.replay(
@@ -237,7 +237,7 @@ class CommitLogTest {
     void replayIsRepeatable() throws IOException {
         var log = open(SMALL);
         append(log, 0, 40);
-        log.writeThrough(log.appended());
+        log.writeThrough(log.appendedPosition());
         disk = disk.crash(Randomness.of(5));
 
         assertThat(replayed(SMALL)).isEqualTo(replayed(SMALL));
@@ -272,16 +272,16 @@ class CommitLogTest {
         append(log, 0, 2);
         var safe = log.sync();
         append(log, 2, 4);
-        disk.faults().failingForces(true);
+        disk.faults().setFailingForces(true);
 
         assertThatThrownBy(log::sync).hasMessageContaining("fsync failed: the device could not write");
-        disk.faults().failingForces(false);
+        disk.faults().setFailingForces(false);
 
         assertThatThrownBy(log::sync)
                 .hasMessageContaining("an fsync failed; check the disk and restart")
-                .hasMessageContaining(SegmentFormat.name(1));
+                .hasMessageContaining(SegmentFormat.fileName(1));
         assertThatThrownBy(() -> append(log, 4, 5)).hasMessageContaining("rejects writes");
-        assertThat(log.durable()).isEqualTo(safe);
+        assertThat(log.durablePosition()).isEqualTo(safe);
     }
 
     @Test
@@ -306,11 +306,11 @@ class CommitLogTest {
         var log = open(SMALL);
         append(log, 0, 2);
         log.close();
-        disk.flip("commitlog/" + SegmentFormat.name(1), 7, 1);
+        disk.flip("commitlog/" + SegmentFormat.fileName(1), 7, 1);
 
         assertThatThrownBy(() -> replayed(SMALL))
                 .isInstanceOf(CorruptFileException.class)
-                .hasMessageContaining(SegmentFormat.name(1) + " at offset 0: unsupported format version 3")
+                .hasMessageContaining(SegmentFormat.fileName(1) + " at offset 0: unsupported format version 3")
                 .hasMessageContaining("this release reads version 1");
     }
 
@@ -320,7 +320,7 @@ class CommitLogTest {
         var log = open(growing);
         var expected = append(log, 0, 1);
         log.sync();
-        long grown = log.appended().offset() + 2000L;
+        long grown = log.appendedPosition().offset() + 2000L;
         assertThat(log.usage().bytes()).isEqualTo(grown);
 
         expected.addAll(append(log, 1, 2));
@@ -329,7 +329,7 @@ class CommitLogTest {
 
         expected.addAll(append(log, 2, 60));
         log.sync();
-        assertThat(log.usage().bytes()).isEqualTo(log.appended().offset());
+        assertThat(log.usage().bytes()).isEqualTo(log.appendedPosition().offset());
         assertThat(replayed(growing)).isEqualTo(expected);
     }
 
@@ -339,12 +339,12 @@ class CommitLogTest {
         var log = CommitLog.open(disk, "commitlog", SMALL, CommitLogPosition.NONE, behind::add);
         var expected = append(log, 0, 60);
         assertThat(behind).hasSize(1);
-        assertThat(log.durable()).isEqualTo(Section.none(1).endPosition());
+        assertThat(log.durablePosition()).isEqualTo(Section.placeholder(1).endPosition());
 
         behind.remove().run();
 
         int safe = (int) expected.stream()
-                .filter(each -> each.position().compareTo(log.durable()) <= 0)
+                .filter(each -> each.position().compareTo(log.durablePosition()) <= 0)
                 .count();
         assertThat(safe).isPositive();
         append(log, 60, 70);
@@ -357,7 +357,7 @@ class CommitLogTest {
         var behind = new ArrayDeque<Runnable>();
         var log = CommitLog.open(disk, "commitlog", SMALL, CommitLogPosition.NONE, behind::add);
         append(log, 0, 60);
-        disk.faults().failingForces(true);
+        disk.faults().setFailingForces(true);
 
         behind.remove().run();
 
@@ -370,7 +370,7 @@ class CommitLogTest {
     void fsyncsTheSegmentsOfACrashedProcess() throws IOException {
         var log = open(SMALL);
         var expected = append(log, 0, 20);
-        log.writeThrough(log.appended());
+        log.writeThrough(log.appendedPosition());
         disk = disk.restart();
 
         open(SMALL);

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 class FlushedPositionsTest {
     @Test
     void includesTheUpperBoundAndExcludesTheLower() {
-        var flushed = FlushedPositions.NOTHING.and(at(10), at(20));
+        var flushed = FlushedPositions.NOTHING.union(at(10), at(20));
 
         assertThat(flushed.contains(at(10))).isFalse();
         assertThat(flushed.contains(at(11))).isTrue();
@@ -20,11 +20,11 @@ class FlushedPositionsTest {
 
     @Test
     void coversOnlyIntervalsWithoutGaps() {
-        var flushed = FlushedPositions.NOTHING.and(at(20), at(30)).and(at(0), at(10));
+        var flushed = FlushedPositions.NOTHING.union(at(20), at(30)).union(at(0), at(10));
 
         assertThat(flushed.covers(at(5), at(25))).isFalse();
-        assertThat(flushed.and(at(10), at(20)).covers(at(5), at(25))).isTrue();
-        assertThat(flushed.and(at(10), at(20)).intervals()).hasSize(1);
+        assertThat(flushed.union(at(10), at(20)).covers(at(5), at(25))).isTrue();
+        assertThat(flushed.union(at(10), at(20)).intervals()).hasSize(1);
     }
 
     @Test
@@ -38,8 +38,8 @@ class FlushedPositionsTest {
                 int after = random.nextInt(40);
                 int upTo = random.nextInt(40);
                 flushed = random.nextBoolean()
-                        ? flushed.and(at(after), at(upTo))
-                        : flushed.and(FlushedPositions.NOTHING.and(at(after), at(upTo)));
+                        ? flushed.union(at(after), at(upTo))
+                        : flushed.union(FlushedPositions.NOTHING.union(at(after), at(upTo)));
                 expected.set(after + 1, Math.max(after, upTo) + 1);
             }
 

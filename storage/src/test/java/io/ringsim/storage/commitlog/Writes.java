@@ -47,7 +47,7 @@ final class Writes {
 
     static ReplayReport replay(Disk disk, CommitLogSettings settings, ReplayFilter filter, List<Replayed> into)
             throws IOException {
-        return LogReplay.of(
+        return LogReplay.replay(
                 disk,
                 "commitlog",
                 settings,

@@ -20,7 +20,7 @@ class BufferPipelineTest {
     }
 
     private static void give(BufferPipeline handover, int number) throws IOException {
-        handover.submit(handover.empty(Integer.BYTES).putInt(number).flip());
+        handover.submit(handover.acquireBuffer(Integer.BYTES).putInt(number).flip());
     }
 
     private static void giveAll(BufferPipeline handover, int count) throws IOException {

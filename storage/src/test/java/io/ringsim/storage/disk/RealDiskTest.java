@@ -23,15 +23,15 @@ class RealDiskTest {
 
     @Test
     void distinguishesAFullDiskFromOtherFailures() {
-        assertThat(RealDisk.failure("a/b", new IOException("No space left on device")))
+        assertThat(RealDisk.translateFailure("a/b", new IOException("No space left on device")))
                 .isInstanceOf(NoSpaceLeftException.class)
                 .hasMessageStartingWith("a/b: ");
-        assertThat(RealDisk.failure("a/b", new IOException("Disk quota exceeded")))
+        assertThat(RealDisk.translateFailure("a/b", new IOException("Disk quota exceeded")))
                 .isInstanceOf(NoSpaceLeftException.class);
-        assertThat(RealDisk.failure("a/b", new IOException("Read-only file system")))
+        assertThat(RealDisk.translateFailure("a/b", new IOException("Read-only file system")))
                 .isInstanceOf(ReadOnlyDiskException.class)
                 .hasMessageStartingWith("a/b: ");
-        assertThat(RealDisk.failure("a/b", new IOException("Input/output error")))
+        assertThat(RealDisk.translateFailure("a/b", new IOException("Input/output error")))
                 .isExactlyInstanceOf(IOException.class)
                 .hasMessage("a/b: Input/output error");
     }

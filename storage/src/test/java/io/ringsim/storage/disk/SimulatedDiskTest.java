@@ -21,7 +21,7 @@ class SimulatedDiskTest {
     void returnsShortReadsWhenTheFaultIsInjected() throws IOException {
         try (var file = disk.create("a")) {
             file.write(ByteBuffer.allocate(10_000), 0);
-            disk.faults().shortReads(Randomness.of(1));
+            disk.faults().injectShortReads(Randomness.of(1));
 
             var buffer = ByteBuffer.allocate(10_000);
             assertThat(file.read(buffer, 0)).isBetween(1, 9_999);
@@ -167,7 +167,7 @@ class SimulatedDiskTest {
 
     @Test
     void failsFsyncsWhenTheFaultIsInjected() throws IOException {
-        disk.faults().failingForces(true);
+        disk.faults().setFailingForces(true);
 
         assertThatThrownBy(() -> write(disk, "a", 1)).hasMessageStartingWith("a: fsync failed");
     }
@@ -218,7 +218,7 @@ class SimulatedDiskTest {
     void rejectsChangesWhenReadOnly() throws IOException {
         write(disk, "a", 1);
         var file = disk.open("a");
-        disk.faults().readOnly(true);
+        disk.faults().setReadOnly(true);
 
         assertThatThrownBy(() -> file.write(ByteBuffer.allocate(1), 0))
                 .isInstanceOf(ReadOnlyDiskException.class)
@@ -272,7 +272,7 @@ class SimulatedDiskTest {
         }
 
         assertThat(hanging.takeCost()).isEqualTo(Long.MAX_VALUE);
-        assertThat(hanging.reached().list("")).containsExactly("before");
+        assertThat(hanging.persistedView().list("")).containsExactly("before");
         var reset = hanging.crash(Randomness.of(1));
         assertThat(reset.list("")).containsExactly("before");
         assertThat(reset.takeCost()).isLessThan(Long.MAX_VALUE);

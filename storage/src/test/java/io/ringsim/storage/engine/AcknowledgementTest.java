@@ -65,12 +65,12 @@ class AcknowledgementTest {
         private final List<IOException> refused = new ArrayList<>();
 
         @Override
-        public void acknowledged() {
+        public void onAcknowledged() {
             acknowledged++;
         }
 
         @Override
-        public void refused(IOException reason) {
+        public void onRefused(IOException reason) {
             refused.add(reason);
         }
 
@@ -223,7 +223,7 @@ class AcknowledgementTest {
     @Test
     void aWriteAfterPostponedFsyncsIsAcknowledgedAndSyncedAtTheUsualTimes() throws Exception {
         var engine = open(new SyncMode.Periodic(Duration.ofSeconds(10)));
-        engine.scheduleChecksThrough(postponedForEver -> {});
+        engine.setIdleGate(postponedForEver -> {});
         world.pass(Duration.ofSeconds(97));
         int forces = disk.logForces();
 
@@ -265,13 +265,13 @@ class AcknowledgementTest {
         }
 
         assertThat(held.flushes).isNotEmpty();
-        assertThat(engine.memory().waiting()).isGreaterThan(50);
+        assertThat(engine.memory().waitingWrites()).isGreaterThan(50);
         assertThat(reported.stream().filter(WriteResult::isOpen))
-                .hasSize(engine.memory().waiting());
+                .hasSize(engine.memory().waitingWrites());
         assertThat(reported).allMatch(each -> each.refused.isEmpty());
         held.release();
         world.pass(Duration.ofSeconds(10));
-        assertThat(engine.memory().waiting()).isZero();
+        assertThat(engine.memory().waitingWrites()).isZero();
         assertThat(reported).allMatch(each -> each.acknowledged == 1 && each.refused.isEmpty());
         for (int i = 0; i < 100; i++) {
             assertThat(isThere(engine, i)).as("write %d", i).isTrue();

@@ -65,8 +65,8 @@ class ConcurrentEngineTest {
         var settings = settings(mode.equals("batch") ? SyncMode.batch() : SyncMode.periodic());
         var options = TableOptions.defaults().withCaches(100, rowsCached).withColumnIndexSize(4 << 10);
         var schema = List.of(
-                TableMetadata.standard(ORDERS).with(options),
-                TableMetadata.standard(LINES).with(options));
+                TableMetadata.standard(ORDERS).withOptions(options),
+                TableMetadata.standard(LINES).withOptions(options));
         try (var opened = new RealWorldEngine(RealDisk.at(directory), schema, settings)) {
             var engine = opened.engine();
             var done = new CountDownLatch(WRITERS);
@@ -220,6 +220,6 @@ class ConcurrentEngineTest {
             assertThat(whole(engine, LINES, key).rowCount()).isOne();
         }
         assertThat(rows).isEqualTo(2L * WRITERS * writes);
-        assertThat(engine.memory().waiting()).isZero();
+        assertThat(engine.memory().waitingWrites()).isZero();
     }
 }

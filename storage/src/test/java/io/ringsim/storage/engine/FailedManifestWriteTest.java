@@ -89,7 +89,7 @@ class FailedManifestWriteTest extends TableWorld {
     }
 
     private long ingest() throws IOException {
-        try (var writer = orders.receive(1)) {
+        try (var writer = orders.newIngestWriter(1)) {
             writer.append(partition(ROWS, 4).read(ORDERS));
             orders.ingest(List.of(writer.finish(SSTableOrigin.NONE)));
         }
@@ -97,7 +97,7 @@ class FailedManifestWriteTest extends TableWorld {
     }
 
     private void hasItsRows(Change change) throws IOException {
-        assertThat(orders.quarantined()).isEmpty();
+        assertThat(orders.quarantineCause()).isEmpty();
         for (int i = 0; i < ROWS; i++) {
             if (change != Change.CLEANUP || LOWER_HALF.contains(key(i).token())) {
                 assertThat(read(i)).isEqualTo(partition(i, 1 + i / 3));

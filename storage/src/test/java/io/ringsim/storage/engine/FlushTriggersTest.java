@@ -17,10 +17,10 @@ class FlushTriggersTest extends TableWorld {
         orders.flush(FlushReason.USER_FORCED, Io.Outcome.IGNORED);
         engine.apply(Mutation.of(ORDERS.id(), partition(10, 1)), new PendingWrite() {
             @Override
-            public void acknowledged() {}
+            public void onAcknowledged() {}
 
             @Override
-            public void refused(IOException reason) {
+            public void onRefused(IOException reason) {
                 throw new IllegalStateException(reason);
             }
         });

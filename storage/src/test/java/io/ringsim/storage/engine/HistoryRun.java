@@ -84,7 +84,7 @@ final class HistoryRun {
         if (disk.operations() >= powerLossAt) {
             recover();
         }
-        if (engine.log().durable().equals(engine.log().appended())) {
+        if (engine.log().durablePosition().equals(engine.log().appendedPosition())) {
             model.markDurable();
         }
     }
@@ -137,14 +137,14 @@ final class HistoryRun {
         var before = engine;
         engine.apply(mutation, new PendingWrite() {
             @Override
-            public void acknowledged() {
+            public void onAcknowledged() {
                 if (engine == before && unanswered.remove(mutation)) {
                     model.acknowledged(mutation);
                 }
             }
 
             @Override
-            public void refused(IOException reason) {}
+            public void onRefused(IOException reason) {}
         });
     }
 
@@ -196,7 +196,7 @@ final class HistoryRun {
         world.forget();
         restart();
         if (drained) {
-            assertThat(engine.replayed().replayed()).isZero();
+            assertThat(engine.replayReport().replayed()).isZero();
         }
     }
 
@@ -274,7 +274,7 @@ final class HistoryRun {
                 if (page.size() < pageSize) {
                     break;
                 }
-                scan = scan.from(page.get(page.size() - 1).key());
+                scan = scan.nextPageAfter(page.get(page.size() - 1).key());
             }
             for (Key key : model.keys()) {
                 assertThat(model.possible(table.id(), key, Slice.ALL, now()))
@@ -308,7 +308,7 @@ final class HistoryRun {
                             .addAll(rows);
                 }
             }
-            next = page.end().map(query::from);
+            next = page.end().map(query::resumeAfter);
         }
         return found;
     }
@@ -321,7 +321,7 @@ final class HistoryRun {
             var lookup = new Candidates.Indexed(index, index.term(List.of(value)));
             var indexed = pages(
                     table,
-                    RangeQuery.all(table.id(), Partitioner.MURMUR3, 1 + i).among(lookup));
+                    RangeQuery.all(table.id(), Partitioner.MURMUR3, 1 + i).withCandidates(lookup));
             var scanned = new TreeMap<>(found);
             for (var partitions : List.of(indexed, scanned)) {
                 partitions

@@ -34,7 +34,7 @@ class IndexRebuildTest extends TableWorld {
     void writeAnIndex() throws IOException {
         write(0, 5, 1);
         flush();
-        directory = IndexDirectories.in(TABLE, disk.list(TABLE)).get(0);
+        directory = IndexDirectories.findAll(TABLE, disk.list(TABLE)).get(0);
         id = SSTableFiles.list(disk, directory).get(0);
         log.start();
         logger.addAppender(log);

@@ -85,7 +85,7 @@ class LargeRowTest extends TableWorld {
         write(ORDERS.id(), Partition.of(key(1), small));
         flush();
 
-        var query = PartitionQuery.named(ORDERS.id(), key(1), List.of(small.clustering()));
+        var query = PartitionQuery.forClusterings(ORDERS.id(), key(1), List.of(small.clustering()));
 
         assertThat(orders.read(query, Tracing.NONE).rows()).containsExactly(small);
     }

@@ -172,12 +172,12 @@ final class RandomHistory {
         TableId id = table.id();
         var query = switch (random.nextInt(3)) {
             case 0 -> PartitionQuery.all(id, key());
-            case 1 -> PartitionQuery.named(id, key(), List.of(name()));
+            case 1 -> PartitionQuery.forClusterings(id, key(), List.of(name()));
             default -> PartitionQuery.slice(id, key(), slice(table), 1 + random.nextInt(NAMES));
         };
         if (query.isNamed() && random.withProbability(0.5)) {
-            query = query.of(List.of(Bytes.utf8("c" + random.nextInt(3))));
+            query = query.withColumns(List.of(Bytes.utf8("c" + random.nextInt(3))));
         }
-        return random.withProbability(0.3) ? query.backwards() : query;
+        return random.withProbability(0.3) ? query.reverse() : query;
     }
 }

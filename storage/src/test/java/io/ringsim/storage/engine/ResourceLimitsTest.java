@@ -57,7 +57,7 @@ class ResourceLimitsTest extends TableWorld {
                 world.io(),
                 world,
                 Partitioner.MURMUR3,
-                List.of(TableMetadata.standard(ORDERS.id()).with(options)),
+                List.of(TableMetadata.standard(ORDERS.id()).withOptions(options)),
                 EngineSettings.simulated()
                         .withSync(SyncMode.batch())
                         .withCompaction(new CompactionSettings(SizeTiered.defaults(), false, 0))

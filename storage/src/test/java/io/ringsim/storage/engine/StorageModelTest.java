@@ -65,10 +65,10 @@ class StorageModelTest {
                 .withColumnIndexSize(seed % 2 == 0 ? 128 : 64 << 10)
                 .withCaches(seed % 4 == 0 ? 0 : 10, seed % 5 == 0 ? 3 : 0);
         return List.of(
-                TableMetadata.standard(new TableId("shop", "orders")).with(options),
+                TableMetadata.standard(new TableId("shop", "orders")).withOptions(options),
                 TableMetadata.standard(new TableId("shop", "lines"))
-                        .with(options)
-                        .indexing(List.of(new TableIndex(
+                        .withOptions(options)
+                        .withIndexes(List.of(new TableIndex(
                                 "by_c", TableIndex.Source.VALUE, Bytes.utf8("c0"), 0, List.of(ComparatorType.BYTES)))));
     }
 

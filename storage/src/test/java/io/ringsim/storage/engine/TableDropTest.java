@@ -29,7 +29,7 @@ class TableDropTest extends TableWorld {
                 .hasMessage("table shop.orders was dropped or truncated");
         assertThatThrownBy(() -> engine.applyAndWait(Mutation.of(ORDERS.id(), partition(1, 3))))
                 .isInstanceOf(TableDroppedException.class);
-        assertThat(engine.tables().of("shop")).containsExactly(engine.table(ITEMS.id()));
+        assertThat(engine.tables().inKeyspace("shop")).containsExactly(engine.table(ITEMS.id()));
         assertThat(all(engine.table(ITEMS.id()))).hasSize(1);
         assertThat(disk.list("data/shop/orders")).contains("rs-1-big-Data.db");
         selection.close();

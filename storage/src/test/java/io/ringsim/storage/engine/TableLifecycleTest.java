@@ -191,7 +191,7 @@ class TableLifecycleTest extends TableWorld {
         write(300, 305, 2);
         flush();
         write(305, 310, 2);
-        settled(then -> engine.tables().define(() -> true, List.of(), List.of(ORDERS.indexing(List.of())), then));
+        settled(then -> engine.tables().define(() -> true, List.of(), List.of(ORDERS.withIndexes(List.of())), then));
         assertThat(disk.list("data/shop/orders")).noneMatch(name -> name.endsWith("/"));
         assertThat(indexed("v2")).as("a scan").hasSize(310);
 
@@ -241,7 +241,7 @@ class TableLifecycleTest extends TableWorld {
 
     @Test
     void aTombstoneIsPurgedOnlyAfterGcGraceAndIfItShadowsNothingElsewhere() throws IOException {
-        var table = ORDERS.with(TableOptions.defaults().withGcGrace(Duration.ofHours(1)));
+        var table = ORDERS.withOptions(TableOptions.defaults().withGcGrace(Duration.ofHours(1)));
         settled(then -> engine.tables().define(() -> true, List.of(), List.of(table), then));
         write(1, 2, 1);
         flush();
@@ -271,7 +271,7 @@ class TableLifecycleTest extends TableWorld {
         settled(orders::compactAll);
         assertThat(read(1).deletion().isLive()).isFalse();
 
-        var altered = ORDERS.with(TableOptions.defaults().withGcGrace(Duration.ofSeconds(1)));
+        var altered = ORDERS.withOptions(TableOptions.defaults().withGcGrace(Duration.ofSeconds(1)));
         settled(then -> engine.tables().define(() -> true, List.of(), List.of(altered), then));
         assertThat(read(1).deletion().isLive()).isTrue();
         settled(orders::compactAll);
@@ -315,12 +315,12 @@ class TableLifecycleTest extends TableWorld {
         assertThat(all(engine.table(ITEMS.id()))).hasSize(1);
         engine.apply(Mutation.of(ORDERS.id(), partition(1, 2)), new PendingWrite() {
             @Override
-            public void acknowledged() {
+            public void onAcknowledged() {
                 throw new IllegalStateException("a quarantined table took a write");
             }
 
             @Override
-            public void refused(IOException reason) {
+            public void onRefused(IOException reason) {
                 assertThat(reason).hasMessageContaining("rs-1-big-Data.db");
             }
         });
@@ -341,7 +341,7 @@ class TableLifecycleTest extends TableWorld {
         assertThatThrownBy(() -> all(orders)).hasMessageContaining("rs-1-big-Data.db at ");
 
         restart();
-        assertThat(orders.quarantined().orElseThrow()).hasMessageContaining("rs-1-big-Data.db");
+        assertThat(orders.quarantineCause().orElseThrow()).hasMessageContaining("rs-1-big-Data.db");
         disk.flip("data/shop/orders/rs-1-big-Data.db", 100, 3);
         assertThatThrownBy(() -> all(orders)).isInstanceOf(TableQuarantinedException.class);
 
@@ -372,7 +372,7 @@ class TableLifecycleTest extends TableWorld {
         disk = disk.restart();
         disk.flip("data/shop/orders/manifest", 20, 0);
         var broken = open(disk);
-        assertThat(broken.table(ORDERS.id()).quarantined()).isPresent();
+        assertThat(broken.table(ORDERS.id()).quarantineCause()).isPresent();
         broken.close();
         world.forget();
         disk = disk.restart();
@@ -408,9 +408,9 @@ class TableLifecycleTest extends TableWorld {
         flush();
         write(0, 10, 2);
         flush();
-        orders.observe(new TableObserver() {
+        orders.setObserver(new TableObserver() {
             @Override
-            public void compacted(boolean isCleanup) {
+            public void onCompacted(boolean isCleanup) {
                 orders.close();
             }
         });
@@ -427,7 +427,9 @@ class TableLifecycleTest extends TableWorld {
         write(table.id(), Partition.of(key(1), Row.of(Bytes.EMPTY, Cell.live(COLUMN, 2, Bytes.utf8("v")))));
 
         var found = engine.read(
-                PartitionQuery.named(table.id(), key(1), List.of(Bytes.EMPTY)).of(List.of(COLUMN)), step -> {});
+                PartitionQuery.forClusterings(table.id(), key(1), List.of(Bytes.EMPTY))
+                        .withColumns(List.of(COLUMN)),
+                step -> {});
 
         assertThat(found.row(0).liveness()).isEqualTo(Liveness.of(1));
     }

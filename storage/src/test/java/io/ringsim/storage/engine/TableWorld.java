@@ -42,7 +42,7 @@ abstract class TableWorld {
     static final TableIndex INDEX =
             new TableIndex("by_c", TableIndex.Source.VALUE, COLUMN, 0, List.of(ComparatorType.BYTES));
     static final TableMetadata ORDERS =
-            TableMetadata.standard(new TableId("shop", "orders")).indexing(List.of(INDEX));
+            TableMetadata.standard(new TableId("shop", "orders")).withIndexes(List.of(INDEX));
     static final TableMetadata ITEMS = TableMetadata.standard(new TableId("shop", "items"));
     static final Token MINIMUM = Partitioner.MURMUR3.minimum();
     static final TokenRange RING = new TokenRange(MINIMUM, MINIMUM);
@@ -93,10 +93,10 @@ abstract class TableWorld {
     void write(TableId table, Partition partition) {
         engine.apply(Mutation.of(table, partition), new PendingWrite() {
             @Override
-            public void acknowledged() {}
+            public void onAcknowledged() {}
 
             @Override
-            public void refused(IOException reason) {
+            public void onRefused(IOException reason) {
                 throw new IllegalStateException(reason);
             }
         });
@@ -142,7 +142,7 @@ abstract class TableWorld {
     List<Partition> indexed(String value) throws IOException {
         var lookup = new Candidates.Indexed(INDEX, INDEX.term(List.of(Bytes.utf8(value))));
         return engine.read(
-                        RangeQuery.all(ORDERS.id(), Partitioner.MURMUR3, 1_000).among(lookup), Tracing.NONE)
+                        RangeQuery.all(ORDERS.id(), Partitioner.MURMUR3, 1_000).withCandidates(lookup), Tracing.NONE)
                 .partitions();
     }
 

@@ -34,7 +34,7 @@ class MemtableTest {
             strings = {"Murmur3Partitioner", "RandomPartitioner", "OrderPreservingPartitioner", "ByteOrderedPartitioner"
             })
     void behavesLikeASortedMap(String name) {
-        var partitioner = Partitioner.named(name);
+        var partitioner = Partitioner.forName(name);
         for (int seed = 0; seed < TestTier.count(20); seed++) {
             var random = Randomness.of(seed);
             var memtable = memtable();
@@ -52,7 +52,7 @@ class MemtableTest {
                 var key = key(partitioner, random, seed);
                 assertThat(memtable.get(key).orElse(Partition.empty(key)))
                         .isEqualTo(model.getOrDefault(key, Partition.empty(key)));
-                assertThat(all(memtable.from(key, i % 2 == 0)))
+                assertThat(all(memtable.iteratorFrom(key, i % 2 == 0)))
                         .isEqualTo(List.copyOf(model.tailMap(key, i % 2 == 0).values()));
             }
         }

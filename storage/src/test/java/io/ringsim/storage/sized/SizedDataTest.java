@@ -44,8 +44,8 @@ class SizedDataTest {
     }
 
     private static boolean differ(SizedData left, SizedData right) {
-        return !TableDifference.tree(left, range(0, SIDE))
-                .difference(TableDifference.tree(right, range(0, SIDE)))
+        return !TableDifference.buildTree(left, range(0, SIDE))
+                .difference(TableDifference.buildTree(right, range(0, SIDE)))
                 .isEmpty();
     }
 

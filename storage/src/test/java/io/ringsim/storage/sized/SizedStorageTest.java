@@ -128,7 +128,7 @@ class SizedStorageTest {
             tell(store, replyTo -> new StreamStore.Seal(RECEIVING, sequence, ALL, newData(ALL, sequence, 3), replyTo));
         }
         assertThat(disk.store().bytes()).isEqualTo(9 * MIB);
-        assertThat(disk.temporaries()).isEqualTo(2);
+        assertThat(disk.incomingFileCount()).isEqualTo(2);
 
         tell(store, replyTo -> new StreamStore.Commit(RECEIVING, replyTo));
 
@@ -137,7 +137,7 @@ class SizedStorageTest {
         assertThat(disk.store().table(TABLE).sstables().stream().map(SizedSSTable::name))
                 .doesNotHaveDuplicates()
                 .hasSize(1);
-        assertThat(disk.used()).isEqualTo(15 * MIB);
+        assertThat(disk.usedBytes()).isEqualTo(15 * MIB);
     }
 
     @Test
@@ -150,8 +150,8 @@ class SizedStorageTest {
         tell(store, replyTo -> write(0, MIB, replyTo));
 
         assertThat(answers.get(1)).isInstanceOf(StreamStore.IoFailed.class);
-        assertThat(disk.used()).isEqualTo(9 * MIB);
-        assertThat(disk.temporaries()).isZero();
+        assertThat(disk.usedBytes()).isEqualTo(9 * MIB);
+        assertThat(disk.incomingFileCount()).isZero();
     }
 
     @Test
@@ -161,13 +161,13 @@ class SizedStorageTest {
         store.tell(new LocalStore.SaveRecord(record));
         store.tell(new StreamStore.Begin(RECEIVING, 0));
         tell(store, replyTo -> write(0, MIB, replyTo));
-        assertThat(disk.used()).isEqualTo(10 * MIB);
+        assertThat(disk.usedBytes()).isEqualTo(10 * MIB);
 
         var restarted = start();
         tell(restarted, LocalStore.LoadRecord::new);
         tell(restarted, LocalStore.GetLoad::new);
 
-        assertThat(disk.used()).isEqualTo(9 * MIB);
+        assertThat(disk.usedBytes()).isEqualTo(9 * MIB);
         assertThat(answers).contains(record, new LocalStore.Load(9 * MIB));
     }
 
@@ -235,12 +235,12 @@ class SizedStorageTest {
 
         assertThat(answers).contains(new Maintenance.Done(9 * MIB / 4));
         assertThat(disk.store().bytes()).isEqualTo(9 * MIB * 3 / 4);
-        assertThat(disk.used()).isEqualTo(9 * MIB * 3 / 4 + 9 * MIB);
+        assertThat(disk.usedBytes()).isEqualTo(9 * MIB * 3 / 4 + 9 * MIB);
         tell(store, replyTo -> new StreamStore.Read("s", TABLE, "nb-1-big-Data.db", 0, MIB, false, replyTo));
         assertThat(answers).contains(new StreamStore.ChunkRead(false, Bytes.EMPTY));
         store.tell(new StreamStore.ReleaseAll("s"));
         simulation.run();
-        assertThat(disk.used()).isEqualTo(disk.store().bytes());
+        assertThat(disk.usedBytes()).isEqualTo(disk.store().bytes());
     }
 
     @Test
@@ -251,7 +251,7 @@ class SizedStorageTest {
         assertThat(disk.store().bytes()).isEqualTo(9 * MIB);
         tell(store, replyTo -> new Maintenance.Cleanup(List.of(new KeyspaceRanges("shop", List.of())), replyTo));
 
-        assertThat(disk.used()).isZero();
+        assertThat(disk.usedBytes()).isZero();
     }
 
     /** Commits one streamed SSTable of the given MiB for each of the ranges (0, 100], (100, 200] and so on. */
@@ -278,7 +278,7 @@ class SizedStorageTest {
 
         assertThat(fileSizes()).containsExactly(3L, 3L, 3L, 500L, 460L);
         assertThat(disk.peakSince(0)).isEqualTo(new DiskUsage(969L * MIB, 0, 460L * MIB));
-        assertThat(disk.used()).isEqualTo(969L * MIB);
+        assertThat(disk.usedBytes()).isEqualTo(969L * MIB);
         assertThat(disk.store().table(TABLE).bytesIn(Coverage.of(List.of(range(0, 100)))))
                 .isCloseTo(100L * MIB + 9 * MIB / 10, within(3L));
         assertThat(simulation.now()).isBetween(Duration.ofSeconds(7), Duration.ofMillis(7_300));
@@ -303,7 +303,7 @@ class SizedStorageTest {
         receiveCopy(store, OTHER_COPY, 110, 110);
         simulation.run();
 
-        assertThat(disk.used()).isCloseTo((9L + 220) * MIB, within(10L));
+        assertThat(disk.usedBytes()).isCloseTo((9L + 220) * MIB, within(10L));
         assertThat(disk.backlog(TABLE).bytes()).isZero();
     }
 
@@ -330,7 +330,7 @@ class SizedStorageTest {
         assertThat(disk.usage()).isEqualTo(new DiskUsage(9 * MIB * 3 / 2, 0, 0, 0, 0, 9 * MIB));
 
         tell(store, replyTo -> new Snapshots.Clear("backup", replyTo));
-        assertThat(disk.used()).isEqualTo(9 * MIB / 2);
+        assertThat(disk.usedBytes()).isEqualTo(9 * MIB / 2);
     }
 
     private static SizedData newData(Coverage ranges, int time, long mebibytes) {
@@ -349,11 +349,11 @@ class SizedStorageTest {
     void aCompactionThatAFullDiskStoppedStartsAgainWhenThereIsSpace() {
         receive(start(), 100, 110, 120, 130);
         simulation.runFor(Duration.ofSeconds(2));
-        disk.faults().full(true);
+        disk.faults().setFull(true);
         simulation.runFor(Duration.ofMinutes(3));
         assertThat(disk.backlog(TABLE).bytes()).isPositive();
 
-        disk.faults().full(false);
+        disk.faults().setFull(false);
         simulation.run();
 
         assertThat(disk.backlog(TABLE).bytes()).isZero();
@@ -375,10 +375,10 @@ class SizedStorageTest {
         store.tell(select(system.ignoreRef()));
         simulation.run();
 
-        assertThat(disk.used()).isEqualTo((469L + 460) * MIB);
+        assertThat(disk.usedBytes()).isEqualTo((469L + 460) * MIB);
         store.tell(new StreamStore.ReleaseAll("s"));
         simulation.run();
-        assertThat(disk.used()).isEqualTo(469L * MIB);
+        assertThat(disk.usedBytes()).isEqualTo(469L * MIB);
     }
 
     @Test
@@ -391,7 +391,7 @@ class SizedStorageTest {
         tell(store, replyTo -> new Maintenance.Cleanup(owned, replyTo));
 
         assertThat(fileSizes()).containsExactly(2L, 2L, 2L, 500L);
-        assertThat(disk.used()).isEqualTo(disk.store().bytes());
+        assertThat(disk.usedBytes()).isEqualTo(disk.store().bytes());
     }
 
     @Test

@@ -38,7 +38,7 @@ public final class SizedTables {
         var settings = StorageSettings.defaults();
         return ring.newDisk(
                 NODE,
-                SizedStore.EMPTY.with(table),
+                SizedStore.EMPTY.withTable(table),
                 new DiskQueue(settings.readBytesPerSecond(), Randomness.of(0)),
                 settings);
     }

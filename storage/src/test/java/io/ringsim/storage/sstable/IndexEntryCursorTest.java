@@ -35,14 +35,14 @@ class IndexEntryCursorTest {
         }
 
         @Override
-        public void entry(Bytes key, long size, ByteBuffer columns) {
+        public void visitEntry(Bytes key, long size, ByteBuffer columns) {
             SectionFormat.putEntry(bytes, key, size, columns);
             entries++;
         }
 
         @Override
-        public void block(int block, int count, int length) throws IOException {
-            var whole = walk.entries(block);
+        public void visitBlock(int block, int count, int length) throws IOException {
+            var whole = walk.readEntries(block);
             assertThat(whole.remaining()).isEqualTo(length);
             bytes.put(whole);
             entries += count;

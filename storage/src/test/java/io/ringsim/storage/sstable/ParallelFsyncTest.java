@@ -34,7 +34,7 @@ class ParallelFsyncTest {
         for (var helper : List.<WriteBehind>of(WriteBehind.NONE, task -> {}, Runnable::run)) {
             var disk = SimulatedDisk.empty();
 
-            ParallelFsync.of(files(disk), helper);
+            ParallelFsync.syncAll(files(disk), helper);
 
             var after = disk.crash(Randomness.of(1));
             for (int i = 0; i < 5; i++) {
@@ -53,7 +53,7 @@ class ParallelFsyncTest {
                 files.add(new TrickleFsyncFile(disk.create("f" + round + "-" + i), threads::execute));
             }
 
-            ParallelFsync.of(files, threads::execute);
+            ParallelFsync.syncAll(files, threads::execute);
 
             for (var file : files) {
                 file.close();
@@ -66,8 +66,8 @@ class ParallelFsyncTest {
     void oneFailedFsyncFailsTheCall() throws IOException {
         var disk = SimulatedDisk.empty();
         var files = files(disk);
-        disk.faults().failingForces(true);
+        disk.faults().setFailingForces(true);
 
-        assertThatIOException().isThrownBy(() -> ParallelFsync.of(files, Runnable::run));
+        assertThatIOException().isThrownBy(() -> ParallelFsync.syncAll(files, Runnable::run));
     }
 }

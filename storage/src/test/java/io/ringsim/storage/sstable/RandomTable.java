@@ -50,7 +50,7 @@ final class RandomTable {
     private static TableMetadata table(Randomness random) {
         var comparator = random.pick(List.of(ComparatorType.BYTES, ComparatorType.LONG, COMPOSITE));
         return TableMetadata.standard(TABLE, comparator)
-                .with(options(
+                .withOptions(options(
                         random.pick(List.of(Compression.values())),
                         1024 << random.nextInt(5),
                         random.nextInt(8) == 0 ? 1 : 0.01,

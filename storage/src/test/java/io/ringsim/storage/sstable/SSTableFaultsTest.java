@@ -36,7 +36,7 @@ class SSTableFaultsTest {
     private static RandomTable source(long seed, Compression compression) {
         var options = RandomTable.options(compression, 1024, 0.01, 200);
         var table =
-                TableMetadata.standard(RandomTable.TABLE, ComparatorType.LONG).with(options);
+                TableMetadata.standard(RandomTable.TABLE, ComparatorType.LONG).withOptions(options);
         return new RandomTable(Randomness.of(seed), table, Partitioner.MURMUR3);
     }
 

@@ -36,7 +36,7 @@ class SSTablePartsTest {
     @ValueSource(doubles = {0.1, 0.01, 0.001})
     void aBloomFilterMeetsItsFalsePositiveRate(double fpChance) {
         for (var partitioner : List.of(Partitioner.MURMUR3, Partitioner.BYTE_ORDERED)) {
-            var filter = BloomFilter.sized(20_000, fpChance);
+            var filter = BloomFilter.withCapacity(20_000, fpChance);
             for (int i = 0; i < 20_000; i++) {
                 filter.add(Key.of(partitioner, Bytes.utf8("user" + i)));
             }
@@ -83,23 +83,23 @@ class SSTablePartsTest {
                 all.add(time);
             }
 
-            assertThat(times.before(Long.MAX_VALUE)).isEqualTo(3_000);
+            assertThat(times.countBefore(Long.MAX_VALUE)).isEqualTo(3_000);
             for (int i = 0; i < 100; i++) {
                 long at = 1_700_000_000L + random.nextInt(spread);
-                assertThat(times.before(at))
+                assertThat(times.countBefore(at))
                         .isLessThanOrEqualTo(
                                 all.stream().filter(time -> time < at).count());
             }
             var buffer = ByteBuffer.allocate(times.maxSize());
             times.write(buffer);
-            assertThat(DeletionTimes.read(buffer.flip()).before(1_700_000_000L + spread / 2))
-                    .isEqualTo(times.before(1_700_000_000L + spread / 2));
+            assertThat(DeletionTimes.read(buffer.flip()).countBefore(1_700_000_000L + spread / 2))
+                    .isEqualTo(times.countBefore(1_700_000_000L + spread / 2));
         }
     }
 
     private static TableMetadata table() {
         return TableMetadata.standard(RandomTable.TABLE)
-                .with(RandomTable.options(Compression.NONE, 64 << 10, 0.01, 64 << 10));
+                .withOptions(RandomTable.options(Compression.NONE, 64 << 10, 0.01, 64 << 10));
     }
 
     private static void appendMebibytes(SSTableWriter writer, int count) throws IOException {
@@ -119,9 +119,9 @@ class SSTablePartsTest {
         var disk = SimulatedDisk.empty();
         var options = new SSTableWriter.Options(
                 task -> {
-                    disk.faults().failingForces(true);
+                    disk.faults().setFailingForces(true);
                     task.run();
-                    disk.faults().failingForces(false);
+                    disk.faults().setFailingForces(false);
                 },
                 true);
         try (var writer = SSTableWriter.create(disk, "data", new SSTableId(1), table(), 40, options)) {

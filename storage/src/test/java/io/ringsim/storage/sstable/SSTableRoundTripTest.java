@@ -182,7 +182,7 @@ class SSTableRoundTripTest {
             }
             assertThat(stats.rows()).isEqualTo(rows);
             assertThat(stats.cells()).isEqualTo(cells);
-            assertThat(stats.deletionTimes().before(Long.MIN_VALUE)).isZero();
+            assertThat(stats.deletionTimes().countBefore(Long.MIN_VALUE)).isZero();
             long files = 0;
             for (var component : reader.components()) {
                 files += SSTableFaultsTest.content(disk, reader.path(component)).length;

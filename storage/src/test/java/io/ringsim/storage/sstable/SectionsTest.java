@@ -93,7 +93,7 @@ class SectionsTest {
                 receiver.append(buffer(content.read(offset, some)));
                 offset += some;
             }
-            assertThat(receiver.received()).isEqualTo(content.length());
+            assertThat(receiver.receivedBytes()).isEqualTo(content.length());
             return receiver.finish();
         }
     }
@@ -139,8 +139,8 @@ class SectionsTest {
             var content = content(reader, entire);
             int damages = 1 + random.nextInt(5);
             try (var receiver = receiver(source, reader)) {
-                while (receiver.received() < content.length()) {
-                    long offset = receiver.received();
+                while (receiver.receivedBytes() < content.length()) {
+                    long offset = receiver.receivedBytes();
                     int some = (int) Math.min(content.length() - offset, 1 + random.nextInt(3_000));
                     var bytes = content.read(offset, some).toArray();
                     boolean damaged = damages > 0 && random.nextInt(4) == 0;
@@ -149,7 +149,7 @@ class SectionsTest {
                     }
                     try {
                         receiver.append(ByteBuffer.wrap(bytes));
-                        if (damaged && receiver.verified() < receiver.received()) {
+                        if (damaged && receiver.verifiedBytes() < receiver.receivedBytes()) {
                             // The corruption is not detected yet; the connection breaks instead.
                             receiver.rewind();
                         }
@@ -177,8 +177,8 @@ class SectionsTest {
         try (var receiver = receiver(source, reader)) {
             var claim = ByteBuffer.allocate(1_000);
             receiver.append(claim.putInt(0, SectionFormat.MAX_FRAME));
-            assertThat(receiver.received()).isEqualTo(1_000);
-            assertThat(receiver.verified()).isZero();
+            assertThat(receiver.receivedBytes()).isEqualTo(1_000);
+            assertThat(receiver.verifiedBytes()).isZero();
         }
     }
 

@@ -37,7 +37,7 @@ class StreamedIndexBuilderTest {
     private final RandomTable source = new RandomTable(
             Randomness.of(3),
             TableMetadata.standard(RandomTable.TABLE, ComparatorType.BYTES)
-                    .with(RandomTable.options(Compression.NONE, 1024, 0.01, 2000)),
+                    .withOptions(RandomTable.options(Compression.NONE, 1024, 0.01, 2000)),
             Partitioner.MURMUR3);
 
     private SSTableReader written(int partitions) throws IOException {
@@ -157,9 +157,9 @@ class StreamedIndexBuilderTest {
         SectionFormat.readEntries(body, (key, size, columns) -> entries.add(new Entry(key, size, columns)));
         lie.accept(entries);
         long bytes = entries.stream()
-                .mapToLong(entry -> SectionFormat.size(entry.key(), entry.size(), entry.columns()))
+                .mapToLong(entry -> SectionFormat.entrySize(entry.key(), entry.size(), entry.columns()))
                 .sum();
-        var alteredHead = SectionFormat.writeHead(
+        var alteredHead = SectionFormat.writeRunHeader(
                 known,
                 new SectionFormat.Entries(entries.size(), bytes),
                 to -> entries.forEach(entry -> SectionFormat.putEntry(to, entry.key(), entry.size(), entry.columns())));

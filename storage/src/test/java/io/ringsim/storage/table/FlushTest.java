@@ -51,7 +51,7 @@ class FlushTest {
         }
 
         @Override
-        public CommitLogPosition appended() {
+        public CommitLogPosition appendedPosition() {
             return new CommitLogPosition(1, last);
         }
 
@@ -193,9 +193,9 @@ class FlushTest {
     @Test
     void theBarrierOfAFlushWaitsOnlyForEarlierWrites() throws IOException {
         var barriers = new ArrayList<OpOrder.Barrier>();
-        orders.observe(new TableObserver() {
+        orders.setObserver(new TableObserver() {
             @Override
-            public void barrierIssued(OpOrder.Barrier barrier) {
+            public void onBarrierIssued(OpOrder.Barrier barrier) {
                 barriers.add(barrier);
             }
         });
@@ -205,9 +205,9 @@ class FlushTest {
         askToFlush();
         write(1);
 
-        assertThat(barriers).extracting(OpOrder.Barrier::running).containsExactly(1, 2);
+        assertThat(barriers).extracting(OpOrder.Barrier::runningOperations).containsExactly(1, 2);
         first.close();
-        assertThat(barriers).extracting(OpOrder.Barrier::running).containsExactly(0, 1);
+        assertThat(barriers).extracting(OpOrder.Barrier::runningOperations).containsExactly(0, 1);
         second.close();
         assertThat(barriers).allMatch(OpOrder.Barrier::isPassed);
     }
@@ -246,7 +246,7 @@ class FlushTest {
         write(1);
         orders.flushNow();
 
-        assertThatThrownBy(() -> orders.apply(partition(2), log.appended()))
+        assertThatThrownBy(() -> orders.apply(partition(2), log.appendedPosition()))
                 .isInstanceOf(AssertionFailedException.class);
 
         write(3);

@@ -25,28 +25,28 @@ import java.util.concurrent.TimeUnit;
 @RealWorld("starts threads for streams that block")
 public final class BlockingStreamExecutor extends ExecutorServiceConfigurator {
     private final int maxThreads;
-    private final Duration idle;
+    private final Duration keepAlive;
 
     /** Called by Akka with the dispatcher's configuration. */
     public BlockingStreamExecutor(Config config, DispatcherPrerequisites prerequisites) {
         super(config, prerequisites);
         this.maxThreads = config.getInt("max-threads");
-        this.idle = config.getDuration("keep-alive");
+        this.keepAlive = config.getDuration("keep-alive");
     }
 
     @Override
     public ExecutorServiceFactory createExecutorServiceFactory(String id, ThreadFactory threads) {
-        var named = threads instanceof MonitorableThreadFactory monitorable
+        var namedThreads = threads instanceof MonitorableThreadFactory monitorable
                 ? monitorable.withName(monitorable.name() + "-" + id)
                 : threads;
-        return () -> create(maxThreads, idle, named);
+        return () -> create(maxThreads, keepAlive, namedThreads);
     }
 
-    static ExecutorService create(int maxThreads, Duration idle, ThreadFactory threads) {
+    static ExecutorService create(int maxThreads, Duration keepAlive, ThreadFactory threads) {
         return new ThreadPoolExecutor(
                 0,
                 maxThreads,
-                idle.toNanos(),
+                keepAlive.toNanos(),
                 TimeUnit.NANOSECONDS,
                 new HandoffQueue(),
                 threads,

@@ -16,18 +16,20 @@ import javax.net.ssl.SSLSocket;
 /**
  * The handshake that opens a data channel.
  * <pre>
- * sender      int 0x52534443, byte version 1, 3 bytes 0, 16 bytes key
- * receiver    byte 1 accepted, 2 unknown version, 3 unknown key; closes the connection after 2 or 3
+ * request (sender)   4 bytes MAGIC, 1 byte VERSION, 3 bytes of zero padding, 16 bytes key
+ * reply (receiver)   1 byte: ACCEPTED, VERSION_UNKNOWN or KEY_UNKNOWN
  * </pre>
  *
- * <p>The key is random and valid once. The receiver has sent it over the messaging network, with its host and port.
+ * <p>The key is random and valid once. The receiver has sent it over the messaging network, with its host and port. The
+ * receiver closes the connection after any reply other than {@code ACCEPTED}.
  */
 @BlockingCode("reads from and writes to a socket")
 final class ChannelHandshake {
     private static final int MAGIC = 0x52534443;
     private static final byte VERSION = 1;
     private static final int KEY_BYTES = 16;
-    private static final int BYTES = 2 * Integer.BYTES + KEY_BYTES;
+    private static final int PADDING_BYTES = 3;
+    private static final int REQUEST_BYTES = Integer.BYTES + Byte.BYTES + PADDING_BYTES + KEY_BYTES;
     private static final int ACCEPTED = 1;
     private static final int VERSION_UNKNOWN = 2;
     private static final int KEY_UNKNOWN = 3;
@@ -49,23 +51,24 @@ final class ChannelHandshake {
     /** Performs the sender's side of the handshake. Blocks until the receiver replies. */
     OutboundChannel initiate(SocketChannel channel, Address peer, Bytes key) throws IOException {
         var socket = channel.socket();
-        socket.setSoTimeout(settings.connectMillis());
-        var request = ByteBuffer.allocate(BYTES).putInt(MAGIC).put(VERSION).put(new byte[3]);
+        socket.setSoTimeout(settings.handshakeTimeoutMillis());
+        var request =
+                ByteBuffer.allocate(REQUEST_BYTES).putInt(MAGIC).put(VERSION).put(new byte[PADDING_BYTES]);
         key.writeTo(request);
         if (settings.tls().isEmpty()) {
             socket.getOutputStream().write(request.array());
-            read(socket.getInputStream());
+            checkReply(socket.getInputStream());
             socket.setSoTimeout(0);
             return new TcpChannels.Outgoing(channel);
         }
-        var secure = client(settings.tls().get(), socket, peer);
+        var secure = startClientTls(settings.tls().get(), socket, peer);
         secure.getOutputStream().write(request.array());
-        read(secure.getInputStream());
+        checkReply(secure.getInputStream());
         secure.setSoTimeout(0);
         return new TlsChannels.Outgoing(channel, secure.getOutputStream());
     }
 
-    private static void read(InputStream replies) throws IOException {
+    private static void checkReply(InputStream replies) throws IOException {
         int reply = replies.read();
         switch (reply) {
             case ACCEPTED -> {}
@@ -83,8 +86,9 @@ final class ChannelHandshake {
         }
     }
 
-    private static SSLSocket client(SSLContext tls, Socket socket, Address peer) throws IOException {
-        var secure = (SSLSocket) tls.getSocketFactory().createSocket(socket, peer.host(), peer.port(), true);
+    private static SSLSocket startClientTls(SSLContext tls, Socket socket, Address peer) throws IOException {
+        var secure = (SSLSocket)
+                tls.getSocketFactory().createSocket(socket, peer.host(), peer.port(), /* autoClose= */ true);
         var parameters = secure.getSSLParameters();
         parameters.setEndpointIdentificationAlgorithm("HTTPS");
         secure.setSSLParameters(parameters);
@@ -95,14 +99,14 @@ final class ChannelHandshake {
     /** Performs the receiver's side of the handshake up to reading the key. The caller sends the reply. */
     PendingInbound receive(SocketChannel channel, PageBuffers buffers) throws IOException {
         var socket = channel.socket();
-        socket.setSoTimeout(settings.connectMillis());
+        socket.setSoTimeout(settings.handshakeTimeoutMillis());
         if (settings.tls().isEmpty()) {
-            var key = key(socket.getInputStream(), socket.getOutputStream());
+            var key = validateRequestAndReadKey(socket.getInputStream(), socket.getOutputStream());
             return new PendingInbound(
                     key, new TcpChannels.Incoming(channel, buffers), socket, socket.getOutputStream());
         }
-        var secure = server(settings.tls().get(), socket);
-        var key = key(secure.getInputStream(), secure.getOutputStream());
+        var secure = startServerTls(settings.tls().get(), socket);
+        var key = validateRequestAndReadKey(secure.getInputStream(), secure.getOutputStream());
         var inbound = new TlsChannels.Incoming(channel, secure.getInputStream());
         return new PendingInbound(key, inbound, secure, secure.getOutputStream());
     }
@@ -112,24 +116,26 @@ final class ChannelHandshake {
      * overload, which takes already consumed bytes, closes the connection when the peer ends the stream and then fails
      * because it is closed.
      */
-    private static SSLSocket server(SSLContext tls, Socket socket) throws IOException {
-        var from = socket.getInetAddress().getHostAddress();
-        var secure = (SSLSocket) tls.getSocketFactory().createSocket(socket, from, socket.getPort(), true);
+    private static SSLSocket startServerTls(SSLContext tls, Socket socket) throws IOException {
+        var peerHost = socket.getInetAddress().getHostAddress();
+        var secure = (SSLSocket)
+                tls.getSocketFactory().createSocket(socket, peerHost, socket.getPort(), /* autoClose= */ true);
         secure.setUseClientMode(false);
         secure.setNeedClientAuth(true);
         secure.startHandshake();
         return secure;
     }
 
-    private static Bytes key(InputStream in, OutputStream out) throws IOException {
-        var request = ByteBuffer.wrap(in.readNBytes(BYTES));
-        if (request.remaining() < BYTES) {
+    /** Reads the sender's request and returns its key. If the version is unknown, replies so and then throws. */
+    private static Bytes validateRequestAndReadKey(InputStream in, OutputStream out) throws IOException {
+        var request = ByteBuffer.wrap(in.readNBytes(REQUEST_BYTES));
+        if (request.remaining() < REQUEST_BYTES) {
             throw new EOFException("the peer closed the connection during the handshake");
         }
         if (request.getInt() != MAGIC) {
             throw new IOException("not a data channel handshake");
         }
-        int version = request.getInt() >>> 24;
+        int version = request.getInt() >>> (PADDING_BYTES * Byte.SIZE);
         if (version != VERSION) {
             reply(out, VERSION_UNKNOWN);
             throw new IOException("unsupported data channel version " + version + ", expected " + VERSION

@@ -29,7 +29,7 @@ public record DataChannelSettings(
         Optional<SSLContext> tls,
         Duration handshakeTimeout,
         int maxHandshakes) {
-    private static final Duration TEN_SECONDS = Duration.ofSeconds(10);
+    private static final Duration DEFAULT_HANDSHAKE_TIMEOUT = Duration.ofSeconds(10);
     private static final int DEFAULT_MAX_HANDSHAKES = 256;
 
     /**
@@ -39,7 +39,9 @@ public record DataChannelSettings(
      *     limit is less than 1
      */
     public DataChannelSettings {
-        if (!isPort(port) || !isPort(advertisedPort) || handshakeTimeout.toMillis() < 1 || maxHandshakes < 1) {
+        boolean arePortsValid = isPort(port) && isPort(advertisedPort);
+        boolean areLimitsValid = handshakeTimeout.toMillis() >= 1 && maxHandshakes >= 1;
+        if (!arePortsValid || !areLimitsValid) {
             throw new IllegalArgumentException("invalid data channel settings: port " + port + ", advertised port "
                     + advertisedPort + ", handshake timeout " + Amounts.duration(handshakeTimeout) + ", at most "
                     + maxHandshakes + " handshakes");
@@ -56,17 +58,24 @@ public record DataChannelSettings(
      * @param host the address to listen on and to advertise
      */
     public static DataChannelSettings at(String host) {
-        return new DataChannelSettings(host, 0, host, 0, Optional.empty(), TEN_SECONDS, DEFAULT_MAX_HANDSHAKES);
+        return new DataChannelSettings(
+                host,
+                /* port= */ 0,
+                host,
+                /* advertisedPort= */ 0,
+                Optional.empty(),
+                DEFAULT_HANDSHAKE_TIMEOUT,
+                DEFAULT_MAX_HANDSHAKES);
     }
 
     /**
      * {@return a copy that listens on the given port}
      *
-     * @param changed the port, or 0 for an ephemeral port
+     * @param newPort the port, or 0 for an ephemeral port
      * @throws IllegalArgumentException if the port is outside 0 to 65535
      */
-    public DataChannelSettings withPort(int changed) {
-        return new DataChannelSettings(bind, changed, advertised, advertisedPort, tls, handshakeTimeout, maxHandshakes);
+    public DataChannelSettings withPort(int newPort) {
+        return new DataChannelSettings(bind, newPort, advertised, advertisedPort, tls, handshakeTimeout, maxHandshakes);
     }
 
     /**
@@ -88,7 +97,7 @@ public record DataChannelSettings(
                 bind, port, advertised, advertisedPort, Optional.of(context), handshakeTimeout, maxHandshakes);
     }
 
-    int connectMillis() {
+    int handshakeTimeoutMillis() {
         return (int) handshakeTimeout.toMillis();
     }
 }

@@ -35,9 +35,9 @@ public final class DataChannels implements Closeable {
     private static final int KEY_BYTES = 16;
     private static final long IDLE_SECONDS = 10;
     /** The buffer size: large enough to amortize system calls, and small enough for the CPU cache. */
-    private static final int BUFFER = 1 << 20;
+    private static final int BUFFER_BYTES = 1 << 20;
 
-    private static final int BUFFERS = 64;
+    private static final int MAX_IDLE_BUFFERS = 64;
 
     private static final int BACKLOG = 1024;
 
@@ -49,13 +49,13 @@ public final class DataChannels implements Closeable {
     private final int port;
     private final Address address;
     private final ChannelHandshake handshake;
-    private final PageBuffers buffers = new PageBuffers(BUFFER, BUFFERS);
+    private final PageBuffers buffers = new PageBuffers(BUFFER_BYTES, MAX_IDLE_BUFFERS);
     private final SecureRandom random = new SecureRandom();
-    private final Map<Bytes, Consumer<InboundChannel>> expected = new ConcurrentHashMap<>();
+    private final Map<Bytes, Consumer<InboundChannel>> registrations = new ConcurrentHashMap<>();
     private final ThreadPoolExecutor handshakeExecutor;
-    private final Thread acceptor = daemon(this::accept, "ringsim-data-accept");
-    private final ConnectionSlots handshakes;
-    private final ThrottledLog rejections = new ThrottledLog(LOG::warn);
+    private final Thread acceptor = newDaemon(this::acceptConnections, "ringsim-data-accept");
+    private final ConnectionSlots handshakeSlots;
+    private final ThrottledLog rejectionLog = new ThrottledLog(LOG::warn);
 
     /** The address at which a host accepts data channels. */
     public record Address(String host, int port) {
@@ -78,12 +78,12 @@ public final class DataChannels implements Closeable {
                 IDLE_SECONDS,
                 TimeUnit.SECONDS,
                 new LinkedBlockingQueue<>(BACKLOG),
-                task -> daemon(task, "ringsim-data-greeting"));
+                task -> newDaemon(task, "ringsim-data-greeting"));
         handshakeExecutor.allowCoreThreadTimeOut(true);
-        this.handshakes = new ConnectionSlots(settings.maxHandshakes());
+        this.handshakeSlots = new ConnectionSlots(settings.maxHandshakes());
     }
 
-    private static Thread daemon(Runnable task, String name) {
+    private static Thread newDaemon(Runnable task, String name) {
         var thread = new Thread(task, name);
         thread.setDaemon(true);
         return thread;
@@ -103,12 +103,12 @@ public final class DataChannels implements Closeable {
             var channels = new DataChannels(settings, server, port);
             channels.acceptor.start();
             return channels;
-        } catch (IOException failed) {
+        } catch (IOException e) {
             server.close();
             throw new IOException(
                     "cannot listen for data channels on " + settings.bind() + ":" + settings.port() + ": "
-                            + failed.getMessage() + "; choose another port, or 0 for any free port",
-                    failed);
+                            + e.getMessage() + "; choose another port, or 0 for any free port",
+                    e);
         }
     }
 
@@ -141,7 +141,7 @@ public final class DataChannels implements Closeable {
         /** Cancels the registration, which invalidates its key. */
         @Override
         public void close() {
-            expected.remove(key);
+            registrations.remove(key);
         }
     }
 
@@ -154,14 +154,14 @@ public final class DataChannels implements Closeable {
         var bytes = new byte[KEY_BYTES];
         random.nextBytes(bytes);
         var key = Bytes.wrap(bytes);
-        expected.put(key, onConnected);
+        registrations.put(key, onConnected);
         return new Registration(key);
     }
 
     /** An outbound connection attempt. Closing it from any thread aborts the attempt or the established channel. */
     public final class Connector implements Closeable {
         private final SocketChannel socket;
-        private final InProcessChannel local = new InProcessChannel(buffers);
+        private final InProcessChannel inProcessChannel = new InProcessChannel(buffers);
 
         private Connector() throws IOException {
             socket = SocketChannel.open();
@@ -171,21 +171,22 @@ public final class DataChannels implements Closeable {
         public OutboundChannel connect(Address peer, Bytes key) throws IOException {
             if (peer.equals(address)) {
                 socket.close();
-                return local(local, key);
+                return connectInProcess(inProcessChannel, key);
             }
             try {
                 socket.setOption(StandardSocketOptions.TCP_NODELAY, true);
-                socket.socket().connect(new InetSocketAddress(peer.host(), peer.port()), settings.connectMillis());
+                socket.socket()
+                        .connect(new InetSocketAddress(peer.host(), peer.port()), settings.handshakeTimeoutMillis());
                 return handshake.initiate(socket, peer, key);
-            } catch (IOException failed) {
+            } catch (IOException e) {
                 socket.close();
-                throw new IOException("cannot send content to " + peer + ": " + failed.getMessage(), failed);
+                throw new IOException("cannot send content to " + peer + ": " + e.getMessage(), e);
             }
         }
 
         @Override
         public void close() throws IOException {
-            local.close();
+            inProcessChannel.close();
             abort();
         }
 
@@ -210,8 +211,8 @@ public final class DataChannels implements Closeable {
         return new Connector();
     }
 
-    private OutboundChannel local(InProcessChannel channel, Bytes key) throws IOException {
-        var onConnected = expected.remove(key);
+    private OutboundChannel connectInProcess(InProcessChannel channel, Bytes key) throws IOException {
+        var onConnected = registrations.remove(key);
         if (onConnected == null) {
             throw new IOException("the data channel key is no longer registered at " + address);
         }
@@ -219,50 +220,52 @@ public final class DataChannels implements Closeable {
         return channel;
     }
 
-    private void accept() {
+    private void acceptConnections() {
         while (server.isOpen()) {
             try {
-                var socket = server.accept();
-                var from = socket.socket().getInetAddress().getHostAddress();
-                var slot = handshakes.add(from, () -> reject(socket, from, "too many concurrent handshakes"));
-                try {
-                    handshakeExecutor.execute(() -> handleConnection(socket, from, slot));
-                } catch (RejectedExecutionException busy) {
-                    slot.release();
-                    reject(socket, from, "too many concurrent handshakes");
-                }
-            } catch (IOException failed) {
+                startHandshake(server.accept());
+            } catch (IOException e) {
                 if (server.isOpen()) {
-                    rejections.warn(
-                            "cannot accept a data channel connection at " + address + ": " + failed.getMessage());
+                    rejectionLog.warn("cannot accept a data channel connection at " + address + ": " + e.getMessage());
                     LockSupport.parkNanos(ACCEPT_PAUSE.toNanos());
                 }
             }
         }
     }
 
-    private void handleConnection(SocketChannel socket, String from, ConnectionSlots.Slot slot) {
+    private void startHandshake(SocketChannel socket) {
+        var peerHost = socket.socket().getInetAddress().getHostAddress();
+        var slot = handshakeSlots.add(peerHost, () -> reject(socket, peerHost, "too many concurrent handshakes"));
+        try {
+            handshakeExecutor.execute(() -> handleConnection(socket, peerHost, slot));
+        } catch (RejectedExecutionException busy) {
+            slot.release();
+            reject(socket, peerHost, "too many concurrent handshakes");
+        }
+    }
+
+    private void handleConnection(SocketChannel socket, String peerHost, ConnectionSlots.Slot slot) {
         try {
             socket.setOption(StandardSocketOptions.TCP_NODELAY, true);
             var inbound = handshake.receive(socket, buffers);
             if (!slot.release()) {
-                return; // evicted, which has closed the socket
+                return; // This handshake was evicted, and the eviction has closed the socket.
             }
-            var onConnected = expected.remove(inbound.key());
+            var onConnected = registrations.remove(inbound.key());
             inbound.reply(onConnected != null);
             if (onConnected == null) {
                 throw new IOException("unknown key");
             }
             onConnected.accept(inbound.channel());
-        } catch (IOException refused) {
+        } catch (IOException e) {
             slot.release();
-            reject(socket, from, String.valueOf(refused.getMessage()));
+            reject(socket, peerHost, String.valueOf(e.getMessage()));
         }
     }
 
-    private void reject(SocketChannel socket, String from, String reason) {
+    private void reject(SocketChannel socket, String peerHost, String reason) {
         if (server.isOpen()) {
-            rejections.warn("rejected a data channel connection from " + from + " at " + address + ": " + reason);
+            rejectionLog.warn("rejected a data channel connection from " + peerHost + " at " + address + ": " + reason);
         }
         try {
             socket.close();
@@ -284,8 +287,8 @@ public final class DataChannels implements Closeable {
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
         }
-        handshakes.evictAll();
+        handshakeSlots.evictAll();
         handshakeExecutor.shutdown();
-        expected.clear();
+        registrations.clear();
     }
 }

@@ -25,7 +25,7 @@ final class InProcessChannel implements OutboundChannel, InboundChannel {
     private ByteBuffer offered = NOTHING;
 
     private boolean isOffering;
-    private boolean closed;
+    private boolean isClosed;
 
     InProcessChannel(PageBuffers buffers) {
         this.buffers = buffers;
@@ -42,20 +42,20 @@ final class InProcessChannel implements OutboundChannel, InboundChannel {
     @Override
     public void write(DiskFile file, long position, long count) throws IOException {
         var next = buffers.take();
-        var other = buffers.take();
-        for (long done = 0; done < count; ) {
-            int partLength = (int) Math.min(next.capacity(), count - done);
-            file.readFully(next.clear().limit(partLength), position + done);
+        var previous = buffers.take();
+        for (long bytesOffered = 0; bytesOffered < count; ) {
+            int partLength = (int) Math.min(next.capacity(), count - bytesOffered);
+            file.readFully(next.clear().limit(partLength), position + bytesOffered);
             offer(next.flip());
-            done += partLength;
-            var offeredBefore = other;
-            other = next;
-            next = offeredBefore;
+            bytesOffered += partLength;
+            var swapped = previous;
+            previous = next;
+            next = swapped;
         }
         awaitTaken();
-        // Skipped if the channel was closed, because the receiver may then still be using a buffer.
+        // Not in a finally block: if the channel was closed, the receiver may still be using one of the buffers.
         buffers.release(next);
-        buffers.release(other);
+        buffers.release(previous);
     }
 
     /** Blocks until the receiver has finished with the previous buffer, then offers this one. */
@@ -74,7 +74,7 @@ final class InProcessChannel implements OutboundChannel, InboundChannel {
     private void awaitTaken() throws IOException {
         lock.lock();
         try {
-            waitUntil(() -> !isOffering || closed);
+            waitUntil(() -> !isOffering || isClosed);
             if (isOffering) {
                 throw new IOException("the receiver closed the data channel");
             }
@@ -91,7 +91,7 @@ final class InProcessChannel implements OutboundChannel, InboundChannel {
                 isOffering = false;
                 changed.signalAll();
             }
-            waitUntil(() -> isOffering || closed);
+            waitUntil(() -> isOffering || isClosed);
             if (!isOffering) {
                 return NOTHING;
             }
@@ -109,9 +109,9 @@ final class InProcessChannel implements OutboundChannel, InboundChannel {
             while (!condition.getAsBoolean()) {
                 changed.await();
             }
-        } catch (InterruptedException stopped) {
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new IOException("interrupted while waiting for the other end of the data channel", stopped);
+            throw new IOException("interrupted while waiting for the other end of the data channel", e);
         }
     }
 
@@ -124,7 +124,7 @@ final class InProcessChannel implements OutboundChannel, InboundChannel {
     public void close() {
         lock.lock();
         try {
-            closed = true;
+            isClosed = true;
             changed.signalAll();
         } finally {
             lock.unlock();

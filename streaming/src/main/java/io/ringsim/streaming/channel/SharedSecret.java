@@ -38,23 +38,36 @@ public final class SharedSecret {
     /** The minimum length of a secret. Anyone can fetch the certificate, and test guesses against it offline. */
     public static final int MIN_LENGTH = 16;
 
-    /** One secret, or two without spaces, so that a comment or the header of a PEM file never becomes a secret. */
+    /**
+     * The accepted text: one line with a secret, or two lines with a secret each. Two lines must not contain spaces, so
+     * that a comment or the header of a PEM file is never taken for a second secret.
+     */
     private static final Pattern FORM = Pattern.compile(".{%1$d,}|\\S{%1$d,}\\R\\S{%1$d,}".formatted(MIN_LENGTH));
 
-    /** Rejects a separator line or a placeholder. Random secrets have more, even if they are 16 digits. */
-    private static final int MIN_DISTINCT = 5;
+    /**
+     * The minimum number of different characters in a secret, which rules out a separator line or a placeholder. A random
+     * secret almost always has more, even if it consists of only 16 digits.
+     */
+    private static final int MIN_DISTINCT_CHARACTERS = 5;
 
     private static final String NAME = "ringsim";
     private static final String ALGORITHM = "Ed25519";
     private static final int ITERATIONS = 50_000;
     private static final int KEY_BITS = 256;
 
+    // The tags of DER.
     private static final int INTEGER = 0x02;
     private static final int BIT_STRING = 0x03;
     private static final int OBJECT_IDENTIFIER = 0x06;
     private static final int UTC_TIME = 0x17;
     private static final int GENERALIZED_TIME = 0x18;
     private static final int SEQUENCE = 0x30;
+
+    /** The DER prefix of a length from 128 to 255. */
+    private static final int ONE_LENGTH_BYTE = 0x81;
+
+    /** The encoding of 1.3.101.112, the object identifier of Ed25519. */
+    private static final byte[] ED25519_OID = {43, 101, 112};
 
     private final SSLContext context;
 
@@ -69,19 +82,19 @@ public final class SharedSecret {
         if (!FORM.matcher(text.strip()).matches()) {
             throw new IllegalArgumentException("expected a secret of at least " + MIN_LENGTH
                     + " characters on one line, or two such lines without spaces");
-        } else if (text.strip().lines().anyMatch(line -> line.chars().distinct().count() < MIN_DISTINCT)) {
-            throw new IllegalArgumentException(
-                    "expected a random secret, but a line has fewer than " + MIN_DISTINCT + " different characters");
+        } else if (text.strip().lines().anyMatch(line -> line.chars().distinct().count() < MIN_DISTINCT_CHARACTERS)) {
+            throw new IllegalArgumentException("expected a random secret, but a line has fewer than "
+                    + MIN_DISTINCT_CHARACTERS + " different characters");
         }
         try {
             var keys = new ArrayList<KeyPair>();
             for (var secret : text.strip().lines().toList()) {
-                keys.add(keys(secret));
+                keys.add(deriveKeyPair(secret));
             }
-            this.context =
-                    context(keys.get(0), keys.stream().map(KeyPair::getPublic).toList());
-        } catch (GeneralSecurityException | IOException missing) {
-            throw new IllegalStateException("this JDK does not support TLS 1.3 with Ed25519", missing);
+            this.context = newContext(
+                    keys.get(0), keys.stream().map(KeyPair::getPublic).toList());
+        } catch (GeneralSecurityException | IOException e) {
+            throw new IllegalStateException("this JDK does not support TLS 1.3 with Ed25519", e);
         }
     }
 
@@ -90,7 +103,7 @@ public final class SharedSecret {
         return context;
     }
 
-    private static KeyPair keys(String secret) throws GeneralSecurityException {
+    private static KeyPair deriveKeyPair(String secret) throws GeneralSecurityException {
         var seed = SecretKeyFactory.getInstance("PBKDF2WithHmacSHA256")
                 .generateSecret(new PBEKeySpec(secret.toCharArray(), ascii(NAME), ITERATIONS, KEY_BITS))
                 .getEncoded();
@@ -114,23 +127,25 @@ public final class SharedSecret {
         }
     }
 
-    private static SSLContext context(KeyPair keyPair, List<PublicKey> trusted)
+    private static SSLContext newContext(KeyPair keyPair, List<PublicKey> trusted)
             throws GeneralSecurityException, IOException {
         var noPassword = new char[0];
         var store = KeyStore.getInstance("JKS");
         store.load(null, noPassword);
-        store.setKeyEntry(NAME, keyPair.getPrivate(), noPassword, new Certificate[] {certificate(keyPair)});
-        return Tls.context(store, noPassword, new KeyHolders(trusted));
+        store.setKeyEntry(NAME, keyPair.getPrivate(), noPassword, new Certificate[] {newCertificate(keyPair)});
+        return Tls.context(store, noPassword, new PinnedKeyTrustManager(trusted));
     }
 
     /** Encodes an X.509 version 1 certificate that never expires (RFC 5280, RFC 8410). The JDK has no API for this. */
-    private static Certificate certificate(KeyPair keys) throws GeneralSecurityException {
-        var algorithm = der(SEQUENCE, der(OBJECT_IDENTIFIER, new byte[] {43, 101, 112}));
+    private static Certificate newCertificate(KeyPair keys) throws GeneralSecurityException {
+        var algorithm = encodeDer(SEQUENCE, encodeDer(OBJECT_IDENTIFIER, ED25519_OID));
         var name = new X500Principal("CN=" + NAME).getEncoded();
-        var validity =
-                der(SEQUENCE, der(UTC_TIME, ascii("700101000000Z")), der(GENERALIZED_TIME, ascii("99991231235959Z")));
-        var serial = der(INTEGER, new byte[] {1});
-        var content = der(
+        var validity = encodeDer(
+                SEQUENCE,
+                encodeDer(UTC_TIME, ascii("700101000000Z")),
+                encodeDer(GENERALIZED_TIME, ascii("99991231235959Z")));
+        var serial = encodeDer(INTEGER, new byte[] {1});
+        var content = encodeDer(
                 SEQUENCE,
                 serial,
                 algorithm,
@@ -141,12 +156,12 @@ public final class SharedSecret {
         var signature = Signature.getInstance(ALGORITHM);
         signature.initSign(keys.getPrivate());
         signature.update(content);
-        var encoded = der(SEQUENCE, content, algorithm, der(BIT_STRING, new byte[] {0}, signature.sign()));
+        var encoded = encodeDer(SEQUENCE, content, algorithm, encodeDer(BIT_STRING, new byte[] {0}, signature.sign()));
         return CertificateFactory.getInstance("X.509").generateCertificate(new ByteArrayInputStream(encoded));
     }
 
     /** Encodes a DER value of fewer than 256 bytes. */
-    private static byte[] der(int tag, byte[]... parts) {
+    private static byte[] encodeDer(int tag, byte[]... parts) {
         var content = new ByteArrayOutputStream();
         for (var part : parts) {
             content.writeBytes(part);
@@ -154,7 +169,7 @@ public final class SharedSecret {
         var value = new ByteArrayOutputStream();
         value.write(tag);
         if (content.size() > Byte.MAX_VALUE) {
-            value.write(0x81);
+            value.write(ONE_LENGTH_BYTE);
         }
         value.write(content.size());
         value.writeBytes(content.toByteArray());
@@ -166,10 +181,10 @@ public final class SharedSecret {
     }
 
     /** Trusts the holders of some keys at any address, because a derived certificate names no host. */
-    private static final class KeyHolders extends X509ExtendedTrustManager {
+    private static final class PinnedKeyTrustManager extends X509ExtendedTrustManager {
         private final List<PublicKey> trusted;
 
-        KeyHolders(List<PublicKey> trusted) {
+        PinnedKeyTrustManager(List<PublicKey> trusted) {
             this.trusted = trusted;
         }
 

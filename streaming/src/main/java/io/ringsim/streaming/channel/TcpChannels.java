@@ -24,12 +24,12 @@ final class TcpChannels {
 
         @Override
         public void write(DiskFile file, long position, long count) throws IOException {
-            for (long done = 0; done < count; ) {
-                long transferred = file.transferTo(position + done, count - done, socket);
+            for (long bytesSent = 0; bytesSent < count; ) {
+                long transferred = file.transferTo(position + bytesSent, count - bytesSent, socket);
                 if (transferred <= 0) {
                     throw new EOFException(file.path() + " ends at " + file.size() + ", before " + (position + count));
                 }
-                done += transferred;
+                bytesSent += transferred;
             }
         }
 
@@ -47,7 +47,7 @@ final class TcpChannels {
         /** Null before the first read and after close. */
         private @Nullable ByteBuffer buffer;
 
-        private boolean ended;
+        private boolean hasEnded;
 
         Incoming(SocketChannel socket, PageBuffers buffers) {
             this.socket = socket;
@@ -56,13 +56,13 @@ final class TcpChannels {
 
         @Override
         public ByteBuffer read(int atMost) throws IOException {
-            var into = buffer == null ? buffers.take() : buffer;
-            buffer = into;
-            into.clear().limit(Math.min(into.capacity(), atMost));
-            while (!ended && into.hasRemaining()) {
-                ended = socket.read(into) < 0;
+            var readBuffer = buffer == null ? buffers.take() : buffer;
+            buffer = readBuffer;
+            readBuffer.clear().limit(Math.min(readBuffer.capacity(), atMost));
+            while (!hasEnded && readBuffer.hasRemaining()) {
+                hasEnded = socket.read(readBuffer) < 0;
             }
-            return into.flip();
+            return readBuffer.flip();
         }
 
         @Override

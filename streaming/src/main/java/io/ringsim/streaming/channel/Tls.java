@@ -51,8 +51,8 @@ public final class Tls {
      */
     public static SSLContext ofPem(Path certificates, Path key, Path trusted) throws IOException {
         try {
-            var identity = identity(certificates, key);
-            return context(identity, NO_PASSWORD, trust(trusted));
+            var identity = readIdentity(certificates, key);
+            return context(identity, NO_PASSWORD, readTrustStore(trusted));
         } catch (GeneralSecurityException e) {
             throw new IOException(
                     certificates + ", " + key + " and " + trusted + " do not form a valid TLS configuration: "
@@ -68,7 +68,7 @@ public final class Tls {
      */
     public static SSLContext ofPem(Path certificates, Path key) throws IOException {
         try {
-            return context(identity(certificates, key), NO_PASSWORD, empty());
+            return context(readIdentity(certificates, key), NO_PASSWORD, newKeyStore());
         } catch (GeneralSecurityException e) {
             throw new IOException(
                     certificates + " and " + key + " do not form a valid TLS configuration: " + e.getMessage(), e);
@@ -81,35 +81,36 @@ public final class Tls {
      * @param trusted a PEM file with the CA certificates that are trusted for servers
      * @throws IOException if the file is unreadable or invalid; the message names the file
      */
-    public static SSLContext trusting(Path trusted) throws IOException {
+    public static SSLContext ofTrustedPem(Path trusted) throws IOException {
         try {
-            return context(empty(), NO_PASSWORD, trust(trusted));
+            return context(newKeyStore(), NO_PASSWORD, readTrustStore(trusted));
         } catch (GeneralSecurityException e) {
             throw new IOException(trusted + " cannot be used: " + e.getMessage(), e);
         }
     }
 
     /**
-     * Returns when the first certificate of a chain in a PEM file expires.
+     * Returns the earliest expiry time among the certificates of the chain in a PEM file.
      *
      * @throws IOException if the file is unreadable or invalid
      */
     public static Optional<Instant> expiryOfPem(Path certificates) throws IOException {
-        return firstExpiry(certificates(certificates));
+        return earliestExpiry(readCertificates(certificates));
     }
 
     /**
-     * Returns when the last of the keys in a key store becomes unusable, because a certificate of its chain expires.
+     * Returns the time after which a key store has no usable key, or empty if it has no keys. A key is usable until the
+     * earliest expiry time in its certificate chain.
      *
      * @throws IOException if the file is unreadable or the password is wrong
      */
     public static Optional<Instant> expiryOfKeyStore(Path keys, char[] password) throws IOException {
-        var store = load(keys, password);
+        var store = loadKeyStore(keys, password);
         var expiries = new ArrayList<Instant>();
         try {
             for (var alias : Collections.list(store.aliases())) {
                 var chain = store.getCertificateChain(alias);
-                firstExpiry(chain == null ? List.of() : List.of(chain)).ifPresent(expiries::add);
+                earliestExpiry(chain == null ? List.of() : List.of(chain)).ifPresent(expiries::add);
             }
         } catch (GeneralSecurityException e) {
             throw new IOException(keys + " cannot be used: " + e.getMessage(), e);
@@ -117,33 +118,36 @@ public final class Tls {
         return expiries.stream().max(Comparator.naturalOrder());
     }
 
-    private static Optional<Instant> firstExpiry(Collection<? extends Certificate> chain) {
+    private static Optional<Instant> earliestExpiry(Collection<? extends Certificate> chain) {
         return chain.stream()
                 .map(certificate ->
                         ((X509Certificate) certificate).getNotAfter().toInstant())
                 .min(Comparator.naturalOrder());
     }
 
-    private static KeyStore trust(Path trusted) throws IOException, GeneralSecurityException {
-        var trust = empty();
+    private static KeyStore readTrustStore(Path trusted) throws IOException, GeneralSecurityException {
+        var trust = newKeyStore();
         int number = 0;
-        for (var certificate : certificates(trusted)) {
+        for (var certificate : readCertificates(trusted)) {
             trust.setCertificateEntry("trusted" + number++, certificate);
         }
         return trust;
     }
 
-    private static KeyStore identity(Path certificates, Path key) throws IOException, GeneralSecurityException {
-        var chain = certificates(certificates).toArray(Certificate[]::new);
-        var privateKey = key(key);
-        requirePair(privateKey, chain[0]);
-        var identity = empty();
+    private static KeyStore readIdentity(Path certificates, Path key) throws IOException, GeneralSecurityException {
+        var chain = readCertificates(certificates).toArray(Certificate[]::new);
+        var privateKey = readPrivateKey(key);
+        requireMatchingKey(privateKey, chain[0]);
+        var identity = newKeyStore();
         identity.setKeyEntry("host", privateKey, NO_PASSWORD, chain);
-        return usable(identity);
+        return requireUsable(identity);
     }
 
-    /** The two files are replaced one after the other, and the JDK would accept the new certificate with the old key. */
-    private static void requirePair(PrivateKey key, Certificate certificate) throws GeneralSecurityException {
+    /**
+     * Checks that the key belongs to the certificate. A rotation replaces the two files one after the other, and the JDK
+     * would accept the new certificate with the old key.
+     */
+    private static void requireMatchingKey(PrivateKey key, Certificate certificate) throws GeneralSecurityException {
         var signature = Signature.getInstance(
                 switch (key.getAlgorithm()) {
                     case "RSA" -> "SHA256withRSA";
@@ -158,7 +162,8 @@ public final class Tls {
         }
     }
 
-    private static KeyStore usable(KeyStore identity) throws GeneralSecurityException {
+    /** Returns the key store if it has a private key whose certificate has not expired. */
+    private static KeyStore requireUsable(KeyStore identity) throws GeneralSecurityException {
         for (var alias : Collections.list(identity.aliases())) {
             if (identity.isKeyEntry(alias)
                     && identity.getCertificate(alias) instanceof X509Certificate hostCertificate
@@ -169,7 +174,7 @@ public final class Tls {
         throw new KeyException("the certificate has expired, or has no private key");
     }
 
-    private static KeyStore empty() throws IOException, GeneralSecurityException {
+    private static KeyStore newKeyStore() throws IOException, GeneralSecurityException {
         var store = KeyStore.getInstance("PKCS12");
         store.load(null, NO_PASSWORD);
         return store;
@@ -182,7 +187,7 @@ public final class Tls {
      */
     public static SSLContext ofKeyStore(Path keys, char[] password) throws IOException {
         try {
-            return context(usable(load(keys, password)), password, empty());
+            return context(requireUsable(loadKeyStore(keys, password)), password, newKeyStore());
         } catch (GeneralSecurityException e) {
             throw new IOException(keys + " cannot be used: " + e.getMessage(), e);
         }
@@ -196,11 +201,11 @@ public final class Tls {
     public static SSLContext ofKeyStores(Path keys, char[] password, Path trusted, char[] trustedPassword)
             throws IOException {
         try {
-            var trust = load(trusted, trustedPassword);
+            var trust = loadKeyStore(trusted, trustedPassword);
             if (trust.size() == 0) {
                 throw new KeyException("the trust store has no trusted certificate");
             }
-            return context(usable(load(keys, password)), password, trust);
+            return context(requireUsable(loadKeyStore(keys, password)), password, trust);
         } catch (GeneralSecurityException e) {
             throw new IOException(keys + " and " + trusted + " cannot be used: " + e.getMessage(), e);
         }
@@ -213,7 +218,7 @@ public final class Tls {
      */
     public static SSLContext ofSecret(Path file) throws IOException {
         try {
-            return new SharedSecret(Source.text(file, Source.MAX_SETTINGS_BYTES)).context();
+            return new SharedSecret(Source.readText(file, Source.MAX_SETTINGS_BYTES)).context();
         } catch (CharacterCodingException binary) {
             throw new IOException(file + " is not text; encode the secret with base64", binary);
         } catch (IllegalArgumentException invalid) {
@@ -221,7 +226,7 @@ public final class Tls {
         }
     }
 
-    private static KeyStore load(Path path, char[] password) throws IOException {
+    private static KeyStore loadKeyStore(Path path, char[] password) throws IOException {
         try {
             return KeyStore.getInstance(path.toFile(), password);
         } catch (IOException | GeneralSecurityException | IllegalArgumentException e) {
@@ -231,9 +236,9 @@ public final class Tls {
 
     private static SSLContext context(KeyStore identity, char[] password, KeyStore trust)
             throws GeneralSecurityException {
-        var trusts = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
-        trusts.init(trust);
-        return context(identity, password, trusts.getTrustManagers());
+        var trustManagers = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
+        trustManagers.init(trust);
+        return context(identity, password, trustManagers.getTrustManagers());
     }
 
     static SSLContext context(KeyStore identity, char[] password, TrustManager... trust)
@@ -245,7 +250,7 @@ public final class Tls {
         return context;
     }
 
-    private static Collection<? extends Certificate> certificates(Path path) throws IOException {
+    private static Collection<? extends Certificate> readCertificates(Path path) throws IOException {
         try (var in = Files.newInputStream(path)) {
             var certificates = CertificateFactory.getInstance("X.509").generateCertificates(in);
             if (certificates.isEmpty()) {
@@ -257,15 +262,15 @@ public final class Tls {
         }
     }
 
-    private static PrivateKey key(Path path) throws IOException, GeneralSecurityException {
-        var matcher = PRIVATE_KEY.matcher(Source.text(path, Source.MAX_SETTINGS_BYTES));
+    private static PrivateKey readPrivateKey(Path path) throws IOException, GeneralSecurityException {
+        var matcher = PRIVATE_KEY.matcher(Source.readText(path, Source.MAX_SETTINGS_BYTES));
         if (!matcher.find()) {
             throw new IOException(
                     path + " has no PRIVATE KEY block; convert the key with: openssl pkcs8 -topk8 -nocrypt");
         }
         var spec = new PKCS8EncodedKeySpec(Base64.getMimeDecoder().decode(matcher.group(1)));
         for (var algorithm : List.of("RSA", "EC", "EdDSA")) {
-            var key = key(spec, algorithm);
+            var key = tryParseKey(spec, algorithm);
             if (key.isPresent()) {
                 return key.get();
             }
@@ -273,11 +278,11 @@ public final class Tls {
         throw new IOException(path + " contains an unsupported key type; use RSA, EC or Ed25519");
     }
 
-    private static Optional<PrivateKey> key(PKCS8EncodedKeySpec spec, String algorithm)
+    private static Optional<PrivateKey> tryParseKey(PKCS8EncodedKeySpec spec, String algorithm)
             throws GeneralSecurityException {
         try {
             return Optional.of(KeyFactory.getInstance(algorithm).generatePrivate(spec));
-        } catch (InvalidKeySpecException other) {
+        } catch (InvalidKeySpecException wrongAlgorithm) {
             return Optional.empty();
         }
     }

@@ -11,7 +11,7 @@ import java.nio.channels.SocketChannel;
 
 /** The two ends of a data channel over TLS. Encryption rules out zero-copy, so content passes through a heap buffer. */
 final class TlsChannels {
-    private static final int BYTES = 256 << 10;
+    private static final int BUFFER_BYTES = 256 << 10;
 
     private TlsChannels() {}
 
@@ -19,7 +19,7 @@ final class TlsChannels {
     static final class Outgoing implements OutboundChannel {
         private final SocketChannel socket;
         private final OutputStream encrypted;
-        private final byte[] bytes = new byte[BYTES];
+        private final byte[] buffer = new byte[BUFFER_BYTES];
 
         Outgoing(SocketChannel socket, OutputStream encrypted) {
             this.socket = socket;
@@ -27,24 +27,24 @@ final class TlsChannels {
         }
 
         @Override
-        public void write(ByteBuffer from) throws IOException {
-            while (from.hasRemaining()) {
-                int partLength = Math.min(from.remaining(), BYTES);
-                from.get(bytes, 0, partLength);
-                encrypted.write(bytes, 0, partLength);
+        public void write(ByteBuffer source) throws IOException {
+            while (source.hasRemaining()) {
+                int partLength = Math.min(source.remaining(), BUFFER_BYTES);
+                source.get(buffer, 0, partLength);
+                encrypted.write(buffer, 0, partLength);
             }
         }
 
         @Override
         public void write(DiskFile file, long position, long count) throws IOException {
-            for (long done = 0; done < count; ) {
-                int most = (int) Math.min(BYTES, count - done);
-                int partLength = file.read(ByteBuffer.wrap(bytes, 0, most), position + done);
+            for (long bytesSent = 0; bytesSent < count; ) {
+                int maxLength = (int) Math.min(BUFFER_BYTES, count - bytesSent);
+                int partLength = file.read(ByteBuffer.wrap(buffer, 0, maxLength), position + bytesSent);
                 if (partLength <= 0) {
                     throw new EOFException(file.path() + " ends at " + file.size() + ", before " + (position + count));
                 }
-                encrypted.write(bytes, 0, partLength);
-                done += partLength;
+                encrypted.write(buffer, 0, partLength);
+                bytesSent += partLength;
             }
         }
 
@@ -58,7 +58,7 @@ final class TlsChannels {
     static final class Incoming implements InboundChannel {
         private final SocketChannel socket;
         private final InputStream decrypted;
-        private final byte[] bytes = new byte[BYTES];
+        private final byte[] buffer = new byte[BUFFER_BYTES];
 
         Incoming(SocketChannel socket, InputStream decrypted) {
             this.socket = socket;
@@ -67,7 +67,7 @@ final class TlsChannels {
 
         @Override
         public ByteBuffer read(int atMost) throws IOException {
-            return ByteBuffer.wrap(bytes, 0, decrypted.readNBytes(bytes, 0, Math.min(BYTES, atMost)));
+            return ByteBuffer.wrap(buffer, 0, decrypted.readNBytes(buffer, 0, Math.min(BUFFER_BYTES, atMost)));
         }
 
         @Override

@@ -43,7 +43,9 @@ final class DirectoryFileSet implements FileSet {
     private static final String STAGED = "new";
 
     private final Path path;
-    private @Nullable Path work;
+
+    /** The work directory of the current transfer, or null if none has been created. */
+    private @Nullable Path workDirectory;
 
     private interface FileOperation<T> {
         T run() throws IOException;
@@ -64,27 +66,27 @@ final class DirectoryFileSet implements FileSet {
     public CompletionStage<List<Entry>> list() {
         return attempt(() -> {
             var entries = new ArrayList<Entry>();
-            collect(committed(), "", entries);
+            collect(committedDirectory(), "", entries);
             return entries;
         });
     }
 
     private static void collect(Path directory, String prefix, List<Entry> entries) throws IOException {
-        var children = children(directory);
+        var children = listChildren(directory);
         if (children.isEmpty() && !prefix.isEmpty()) {
-            entries.add(new Entry(prefix, 0, ""));
+            entries.add(new Entry(prefix, /* size= */ 0, /* version= */ ""));
         }
         for (var child : children) {
             var name = prefix + child.getFileName();
             if (Files.isDirectory(child, LinkOption.NOFOLLOW_LINKS)) {
                 collect(child, name + "/", entries);
             } else {
-                entries.add(entry(name, child));
+                entries.add(readEntry(name, child));
             }
         }
     }
 
-    private static Entry entry(String name, Path file) throws IOException {
+    private static Entry readEntry(String name, Path file) throws IOException {
         var attributes = Files.readAttributes(file, BasicFileAttributes.class, LinkOption.NOFOLLOW_LINKS);
         if (!attributes.isRegularFile()) {
             throw new IOException(file + " is a symbolic link or a special file: replace it with a regular file");
@@ -98,47 +100,54 @@ final class DirectoryFileSet implements FileSet {
 
     @Override
     public CompletionStage<ByteString> read(Entry file, long offset, int length) {
-        return attempt(() -> {
-            checkName(file.name());
-            var location = committed().resolve(file.name());
-            var content = new byte[length];
-            var buffer = ByteBuffer.wrap(content);
-            try (var channel = FileChannel.open(location, StandardOpenOption.READ, LinkOption.NOFOLLOW_LINKS)) {
-                int count = 0;
-                while (buffer.hasRemaining() && count >= 0) {
-                    count = channel.read(buffer, offset + buffer.position());
-                }
+        return attempt(() -> readCommitted(file, offset, length));
+    }
+
+    private ByteString readCommitted(Entry file, long offset, int length) throws IOException {
+        checkName(file.name());
+        var location = committedDirectory().resolve(file.name());
+        var content = new byte[length];
+        var buffer = ByteBuffer.wrap(content);
+        try (var channel = FileChannel.open(location, StandardOpenOption.READ, LinkOption.NOFOLLOW_LINKS)) {
+            int count = 0;
+            while (buffer.hasRemaining() && count >= 0) {
+                count = channel.read(buffer, offset + buffer.position());
             }
-            if (buffer.hasRemaining() || !entry(file.name(), location).equals(file)) {
-                throw new IOException(location + " changed while it was read: fetch the set again");
-            }
-            return ByteString.fromArrayUnsafe(content);
-        });
+        }
+        if (buffer.hasRemaining() || !readEntry(file.name(), location).equals(file)) {
+            throw new IOException(location + " changed while it was read: fetch the set again");
+        }
+        return ByteString.fromArrayUnsafe(content);
     }
 
     @Override
     public synchronized CompletionStage<Done> write(String name, long offset, ByteString content) {
-        return attempt(() -> {
-            checkName(name);
-            var staged = work().resolve(STAGED);
-            if (offset == 0) {
-                createParents(staged, name);
-                checkSpelling(staged.resolve(name), name);
-            }
-            if (!name.endsWith("/")) {
-                var mode = offset == 0 ? StandardOpenOption.CREATE_NEW : StandardOpenOption.APPEND;
-                try (var channel = FileChannel.open(staged.resolve(name), StandardOpenOption.WRITE, mode)) {
-                    var buffer = content.asByteBuffer();
-                    while (buffer.hasRemaining()) {
-                        channel.write(buffer);
-                    }
-                }
-            }
-            return Done.done();
-        });
+        return attempt(() -> writeStaged(name, offset, content));
     }
 
-    /** On Windows, a name such as {@code C:/x} or {@code nul} would refer to a file outside the directory. */
+    private Done writeStaged(String name, long offset, ByteString content) throws IOException {
+        checkName(name);
+        var staged = getOrCreateWorkDirectory().resolve(STAGED);
+        if (offset == 0) {
+            createParents(staged, name);
+            checkSpelling(staged.resolve(name), name);
+        }
+        if (!name.endsWith("/")) {
+            var mode = offset == 0 ? StandardOpenOption.CREATE_NEW : StandardOpenOption.APPEND;
+            try (var channel = FileChannel.open(staged.resolve(name), StandardOpenOption.WRITE, mode)) {
+                var buffer = content.asByteBuffer();
+                while (buffer.hasRemaining()) {
+                    channel.write(buffer);
+                }
+            }
+        }
+        return Done.done();
+    }
+
+    /**
+     * Rejects a name that could refer to a file outside the directory. On Windows, this includes names such as {@code
+     * C:/x} and {@code nul}.
+     */
     private void checkName(String name) throws IOException {
         Entry.checkName(name);
         if (PlatformFiles.isWindows(path)
@@ -149,15 +158,18 @@ final class DirectoryFileSet implements FileSet {
 
     /** Rejects a name that a case-insensitive file system would merge with an earlier name. */
     private static void checkSpelling(Path file, String name) throws IOException {
-        var wanted = String.valueOf(file.getFileName());
-        var existing = Files.exists(file) ? String.valueOf(file.toRealPath().getFileName()) : wanted;
-        if (!existing.equals(wanted) && existing.equalsIgnoreCase(wanted)) {
+        var requested = String.valueOf(file.getFileName());
+        var existing = Files.exists(file) ? String.valueOf(file.toRealPath().getFileName()) : requested;
+        if (!existing.equals(requested) && existing.equalsIgnoreCase(requested)) {
             throw new IOException("'" + name + "' collides with '" + existing
                     + "' on a case-insensitive file system: rename one of them in the source");
         }
     }
 
-    /** Never creates the staged directory itself, which a later transfer may have removed. */
+    /**
+     * Creates the parent directories of a file below the staged directory. Never creates the staged directory itself, so
+     * that this transfer fails if a later transfer has removed that directory.
+     */
     private static void createParents(Path staged, String name) throws IOException {
         for (int end = name.indexOf('/'); end >= 0; end = name.indexOf('/', end + 1)) {
             var parent = staged.resolve(name.substring(0, end));
@@ -170,56 +182,63 @@ final class DirectoryFileSet implements FileSet {
 
     @Override
     public synchronized CompletionStage<Done> commit() {
-        return attempt(() -> {
-            var staged = work().resolve(STAGED);
-            var target = target();
-            for (var path : bottomUp(staged)) {
-                sync(path);
-            }
-            if (Files.exists(target)) {
-                if (PlatformFiles.isPosix(target)) {
-                    Files.setPosixFilePermissions(staged, Files.getPosixFilePermissions(target));
-                }
-                rename(target, old(target));
-            }
-            rename(staged, target);
-            sync(parent(target));
-            deleteReplaced(target);
-            return Done.done();
-        });
+        return attempt(this::commitStaged);
     }
 
-    /** Logs a failure instead of throwing, because the new files are already visible. */
+    private Done commitStaged() throws IOException {
+        var staged = getOrCreateWorkDirectory().resolve(STAGED);
+        var target = resolveTarget();
+        for (var stagedPath : listBottomUp(staged)) {
+            sync(stagedPath);
+        }
+
+        if (Files.exists(target)) {
+            if (PlatformFiles.isPosix(target)) {
+                Files.setPosixFilePermissions(staged, Files.getPosixFilePermissions(target));
+            }
+            rename(target, oldDirectory(target));
+        }
+        rename(staged, target);
+        sync(parent(target));
+        deleteReplaced(target);
+        return Done.done();
+    }
+
+    /**
+     * Deletes the replaced files and the work directory. Logs a failure instead of throwing, because the new files are
+     * already visible.
+     */
     private void deleteReplaced(Path target) {
         try {
-            if (Files.exists(old(target))) {
-                rename(old(target), work().resolve("replaced"));
+            if (Files.exists(oldDirectory(target))) {
+                rename(oldDirectory(target), getOrCreateWorkDirectory().resolve("replaced"));
             }
-            deleteWork();
-        } catch (IOException | UncheckedIOException failed) {
-            LoggerFactory.getLogger(DirectoryFileSet.class)
-                    .warn("cannot delete the replaced files of {}", target, failed);
+            deleteWorkDirectory();
+        } catch (IOException | UncheckedIOException e) {
+            LoggerFactory.getLogger(DirectoryFileSet.class).warn("cannot delete the replaced files of {}", target, e);
         }
     }
 
     @Override
     public synchronized CompletionStage<Done> abort() {
         return attempt(() -> {
-            restore(target());
-            deleteWork();
+            rollBackIfHalfReplaced(resolveTarget());
+            deleteWorkDirectory();
             return Done.done();
         });
     }
 
-    /** Returns the work directory of the current transfer, which the first call creates. */
-    private Path work() throws IOException {
-        if (work == null) {
-            var target = target();
-            restore(target);
+    /** Returns the work directory of the current transfer. The first call rolls back an interrupted commit, creates
+     * the directory, and removes the work directories of earlier transfers.
+     */
+    private Path getOrCreateWorkDirectory() throws IOException {
+        if (workDirectory == null) {
+            var target = resolveTarget();
+            rollBackIfHalfReplaced(target);
             createDurably(parent(target));
-            var siblings = children(parent(target));
+            var siblings = listChildren(parent(target));
             var created = Files.createTempDirectory(parent(target), prefix(target));
-            work = created;
+            workDirectory = created;
             var leftover = Pattern.compile(Pattern.quote(prefix(target)) + "(old|\\d+)");
             for (var sibling : siblings) {
                 if (leftover.matcher(String.valueOf(sibling.getFileName())).matches()) {
@@ -227,39 +246,39 @@ final class DirectoryFileSet implements FileSet {
                 }
             }
             Files.createDirectory(created.resolve(STAGED));
-        } else if (!Files.exists(work)) {
+        } else if (!Files.exists(workDirectory)) {
             throw new IOException("the staged files were removed: run only one transfer to " + path + " at a time");
         }
-        return work;
+        return workDirectory;
     }
 
-    private void deleteWork() throws IOException {
-        var finished = work;
-        work = null;
+    private void deleteWorkDirectory() throws IOException {
+        var finished = workDirectory;
+        workDirectory = null;
         if (finished != null && Files.exists(finished)) {
             delete(finished);
         }
     }
 
     /** Rolls back a commit that stopped between its two renames. */
-    private static void restore(Path target) throws IOException {
+    private static void rollBackIfHalfReplaced(Path target) throws IOException {
         if (isHalfReplaced(target)) {
-            rename(old(target), target);
+            rename(oldDirectory(target), target);
             sync(parent(target));
         }
     }
 
     private static boolean isHalfReplaced(Path target) {
-        return !Files.exists(target) && Files.exists(old(target));
+        return !Files.exists(target) && Files.exists(oldDirectory(target));
     }
 
-    private Path committed() throws IOException {
-        var target = target();
-        return isHalfReplaced(target) ? old(target) : target;
+    private Path committedDirectory() throws IOException {
+        var target = resolveTarget();
+        return isHalfReplaced(target) ? oldDirectory(target) : target;
     }
 
     /** Resolves symbolic links, so that a commit replaces the directory and not a link to it. */
-    private Path target() throws IOException {
+    private Path resolveTarget() throws IOException {
         if (Files.isDirectory(path)) {
             return path.toRealPath();
         }
@@ -273,7 +292,7 @@ final class DirectoryFileSet implements FileSet {
         return "." + target.getFileName() + ".ringsim-";
     }
 
-    private static Path old(Path target) {
+    private static Path oldDirectory(Path target) {
         return target.resolveSibling(prefix(target) + "old");
     }
 
@@ -289,20 +308,20 @@ final class DirectoryFileSet implements FileSet {
         }
     }
 
-    private static List<Path> children(Path directory) throws IOException {
+    private static List<Path> listChildren(Path directory) throws IOException {
         try (var children = Files.list(directory)) {
             return children.sorted().toList();
         }
     }
 
-    private static List<Path> bottomUp(Path directory) throws IOException {
+    private static List<Path> listBottomUp(Path directory) throws IOException {
         try (var tree = Files.walk(directory)) {
             return tree.sorted(Comparator.reverseOrder()).toList();
         }
     }
 
     private static void delete(Path directory) throws IOException {
-        for (var path : bottomUp(directory)) {
+        for (var path : listBottomUp(directory)) {
             Files.delete(path);
         }
     }
@@ -325,8 +344,8 @@ final class DirectoryFileSet implements FileSet {
     private static <T> CompletionStage<T> attempt(FileOperation<T> operation) {
         try {
             return completedFuture(operation.run());
-        } catch (IOException | UncheckedIOException | IllegalArgumentException failed) {
-            return failedFuture(failed);
+        } catch (IOException | UncheckedIOException | IllegalArgumentException e) {
+            return failedFuture(e);
         }
     }
 

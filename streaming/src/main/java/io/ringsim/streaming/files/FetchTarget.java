@@ -25,14 +25,20 @@ final class FetchTarget {
     /** The reason why a call failed. */
     record Failure(String detail, Throwable cause) {}
 
-    private record Call(String action, Duration startedAt, boolean hasTimeout, Runnable onSuccess) {}
+    /** Whether the idle timeout applies to a call. */
+    private enum Timeout {
+        IDLE,
+        NONE
+    }
+
+    private record Call(String action, Duration startedAt, Timeout timeout, Runnable onSuccess) {}
 
     private final ActorContext<FileFetch.Command> context;
     private final FileFetch.Setup setup;
     private final FileTransfer transfer;
     private final Clock clock;
-    private @Nullable Call unanswered;
-    private long calls;
+    private @Nullable Call pendingCall;
+    private long lastCallNumber;
     private Duration quietSince = Duration.ZERO;
 
     FetchTarget(ActorContext<FileFetch.Command> context, FileFetch.Setup setup, FileTransfer transfer) {
@@ -44,55 +50,59 @@ final class FetchTarget {
 
     /** Discards the files that an earlier transfer has staged. */
     void prepare() {
-        call("prepare", true, transfer.target::abort, () -> {});
+        call("prepare", Timeout.IDLE, transfer.target::abort, () -> {});
     }
 
     void write(String file, long offset, ByteString content, Runnable onWritten) {
-        call("write '" + file + "' to", true, () -> transfer.target.write(file, offset, content), onWritten);
+        call("write '" + file + "' to", Timeout.IDLE, () -> transfer.target.write(file, offset, content), onWritten);
     }
 
     /** Commits without a timeout, because the files could still become visible after the transfer had failed. */
     void commit() {
-        call("commit", false, transfer.target::commit, () -> {});
+        call("commit", Timeout.NONE, transfer.target::commit, () -> {});
     }
 
     void abort() {
-        call("abort", true, transfer.target::abort, () -> {});
+        call("abort", Timeout.IDLE, transfer.target::abort, () -> {});
     }
 
-    private void call(String action, boolean hasTimeout, Supplier<CompletionStage<Done>> method, Runnable onSuccess) {
-        long number = ++calls;
+    private void call(String action, Timeout timeout, Supplier<CompletionStage<Done>> method, Runnable onSuccess) {
+        lastCallNumber++;
+        long number = lastCallNumber;
         quietSince = clock.now();
-        unanswered = new Call(action, quietSince, hasTimeout, onSuccess);
-        context.pipeToSelf(setup.calls().run(method), (done, failed) -> new FileFetch.TargetAnswered(number, failed));
+        pendingCall = new Call(action, quietSince, timeout, onSuccess);
+        context.pipeToSelf(setup.calls().run(method), (done, failure) -> new FileFetch.TargetAnswered(number, failure));
     }
 
     boolean isBusy() {
-        return unanswered != null;
+        return pendingCall != null;
     }
 
     /** Returns false for the late answer to a call that has timed out. */
     boolean isAwaited(FileFetch.TargetAnswered answer) {
-        return answer.call() == calls;
+        return answer.call() == lastCallNumber;
     }
 
     /** Ends the unanswered call, and returns its failure, if any. */
-    Optional<Failure> endCall(@Nullable Throwable failed) {
-        var call = requireNonNull(unanswered);
-        unanswered = null;
-        if (failed == null) {
+    Optional<Failure> endCall(@Nullable Throwable failure) {
+        var call = requireNonNull(pendingCall);
+        pendingCall = null;
+        if (failure == null) {
             call.onSuccess().run();
             return Optional.empty();
         }
         var target = transfer.target instanceof DirectoryFileSet directory ? directory.toString() : "the target";
-        var detail = "cannot " + call.action() + " " + target + ": " + FileSetCalls.describe(failed);
-        return Optional.of(new Failure(detail, FileSetCalls.unwrap(failed)));
+        var detail = "cannot " + call.action() + " " + target + ": " + FileSetCalls.describe(failure);
+        return Optional.of(new Failure(detail, FileSetCalls.unwrap(failure)));
     }
 
     /** Ends the unanswered call if it has timed out, and returns that failure. */
     Optional<Failure> endCallIfOverdue() {
         var timeout = setup.settings().idleTimeout();
-        return unanswered != null && unanswered.hasTimeout() && hasElapsed(timeout, unanswered.startedAt())
+        if (pendingCall == null || pendingCall.timeout() == Timeout.NONE) {
+            return Optional.empty();
+        }
+        return hasElapsed(timeout, pendingCall.startedAt())
                 ? endCall(new IOException("no answer within the idle-timeout of " + Amounts.duration(timeout)))
                 : Optional.empty();
     }
@@ -101,7 +111,7 @@ final class FetchTarget {
     void warnIfQuiet(Step step) {
         if (hasElapsed(WARN_INTERVAL, quietSince)) {
             quietSince = clock.now();
-            var awaited = unanswered == null ? "for the member" : "to " + unanswered.action() + " the target";
+            var awaited = pendingCall == null ? "for the member" : "to " + pendingCall.action() + " the target";
             context.getLog().warn("{} is waiting {} (step {})", transfer, awaited, step);
         }
     }

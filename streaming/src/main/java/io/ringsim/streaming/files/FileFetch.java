@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  * <pre>
  * idle --> inSession --> idle --> committing
  *              |--> backingOff --> idle         the session was interrupted
- *              '--> probing                     and the member has had its time
+ *              '--> probing                     and the timeout has expired
  * any failure --> failing --> aborting
  * </pre>
  *
@@ -83,12 +83,17 @@ final class FileFetch {
     /**
      * The state that outlives a session.
      *
-     * @param received has no files until the listing has arrived
+     * @param received the files written so far; its listing is empty until the member's listing has arrived
      * @param waitingSince the start of the transfer, or its last interruption
      */
     private record Fetch(
             Step step, ReceivedFiles received, Duration waitingSince, int sessions, int retries, int resumptions) {
-        Fetch with(Step next) {
+        static Fetch startedAt(Duration now) {
+            var nothing = new ReceivedFiles(new FileListing(List.of()));
+            return new Fetch(Step.LISTING, nothing, now, /* sessions= */ 0, /* retries= */ 0, /* resumptions= */ 0);
+        }
+
+        Fetch withStep(Step next) {
             return new Fetch(next, received, waitingSince, sessions, retries, resumptions);
         }
 
@@ -96,19 +101,19 @@ final class FileFetch {
             return new Fetch(step, received, waitingSince, sessions + 1, retries, resumptions);
         }
 
-        Fetch listed(FileListing listing) {
+        Fetch withListing(FileListing listing) {
             return new Fetch(Step.STREAMING, new ReceivedFiles(listing), waitingSince, sessions, retries, resumptions);
         }
 
-        Fetch retried() {
+        Fetch withRetry() {
             return new Fetch(step, received, waitingSince, sessions, retries + 1, resumptions);
         }
 
-        Fetch interrupted(Duration now) {
+        Fetch withInterruption(Duration now) {
             return new Fetch(Step.RESUMING, received, now, sessions, retries, resumptions);
         }
 
-        Fetch resumed() {
+        Fetch withResumption() {
             return new Fetch(Step.STREAMING, received, waitingSince, sessions, retries, resumptions + 1);
         }
 
@@ -152,18 +157,19 @@ final class FileFetch {
         return plan.substring(plan.indexOf('@') + 1);
     }
 
+    /** Returns the id of the stream plan of the latest session: the session's number, "@", and this actor's name. */
     private String plan(Fetch fetch) {
         return fetch.sessions() + "@" + context.getSelf().path().name();
     }
 
     private Behavior<Command> start() {
         target.prepare();
-        return idle(new Fetch(Step.LISTING, new ReceivedFiles(new FileListing(List.of())), clock.now(), 0, 0, 0));
+        return idle(Fetch.startedAt(clock.now()));
     }
 
     /** Has no session, and waits for the target's answer before it continues. */
     private Behavior<Command> idle(Fetch fetch) {
-        return cancellable(Behaviors.receive(Command.class), fetch, () -> advance(fetch));
+        return withCancelHandler(Behaviors.receive(Command.class), fetch, () -> advance(fetch));
     }
 
     /** Receives the listing or content until the session ends. */
@@ -177,27 +183,30 @@ final class FileFetch {
                 .onMessage(
                         CorruptFileEnded.class,
                         file -> file.rewind().id().plan().equals(plan),
-                        file -> onCorrupt(file.rewind(), published(fetch.retried()), session))
+                        file -> onCorrupt(file.rewind(), publishProgress(fetch.withRetry()), session))
                 .onMessage(SessionEnded.class, ended -> onSessionEnded(ended.result(), fetch, session));
-        return cancellable(state, fetch, Behaviors::same);
+        return withCancelHandler(state, fetch, Behaviors::same);
     }
 
     /** Waits for the next tick before it replaces an interrupted session. */
     private Behavior<Command> backingOff(Fetch fetch) {
         var state = Behaviors.receive(Command.class).onMessageEquals(Tick.INSTANCE, () -> onBackedOff(fetch));
-        return cancellable(state, fetch, Behaviors::same);
+        return withCancelHandler(state, fetch, Behaviors::same);
     }
 
     /** Waits to learn whether the member is reachable, which decides the reason of the failure. */
     private Behavior<Command> probing(Fetch fetch) {
         var state = Behaviors.receive(Command.class).onMessage(Probed.class, probed -> onProbed(probed, fetch));
-        return cancellable(state, fetch, Behaviors::same);
+        return withCancelHandler(state, fetch, Behaviors::same);
     }
 
     /** Waits for the commit, which cannot be cancelled. */
     private Behavior<Command> committing(Fetch fetch) {
         return withTargetHandlers(
-                Behaviors.receive(Command.class), fetch, () -> complete(fetch), failed -> fail(fetch, failed));
+                Behaviors.receive(Command.class),
+                fetch,
+                () -> complete(fetch),
+                targetFailure -> fail(fetch, targetFailure));
     }
 
     /** Waits for the call that was running when the transfer failed, and then aborts the target. */
@@ -206,26 +215,33 @@ final class FileFetch {
                 Behaviors.receive(Command.class),
                 fetch,
                 () -> abort(fetch, failure),
-                also -> abort(fetch, suppress(also, failure)));
+                laterFailure -> abort(fetch, suppress(laterFailure, failure)));
     }
 
     /** Waits for the target to discard its staged files, and then reports the failure. */
     private Behavior<Command> aborting(Fetch fetch, FileStreamingException failure) {
         return withTargetHandlers(
-                Behaviors.receive(Command.class), fetch, () -> stop(failure), also -> stop(suppress(also, failure)));
+                Behaviors.receive(Command.class),
+                fetch,
+                () -> stop(failure),
+                laterFailure -> stop(suppress(laterFailure, failure)));
     }
 
-    /** Completes a state that a cancellation or a failure of the target ends. */
-    private Behavior<Command> cancellable(
+    /**
+     * Builds a state in which a cancellation, or a failed call to the target, fails the transfer.
+     *
+     * @param onSuccess returns the next state after a successful call to the target
+     */
+    private Behavior<Command> withCancelHandler(
             BehaviorBuilder<Command> state, Fetch fetch, Supplier<Behavior<Command>> onSuccess) {
         return withTargetHandlers(
-                state.onMessage(Cancel.class, cancel -> fail(fetch, Reason.CANCELLED, cancel.reason(), null)),
+                state.onMessage(Cancel.class, cancel -> fail(fetch, Reason.CANCELLED, cancel.reason())),
                 fetch,
                 onSuccess,
-                failed -> fail(fetch, failed));
+                targetFailure -> fail(fetch, targetFailure));
     }
 
-    /** Completes a state with the handlers for the target's answer and timeout. */
+    /** Adds the handlers for the target's answer and timeout to a state, and builds the state. */
     private Behavior<Command> withTargetHandlers(
             BehaviorBuilder<Command> state,
             Fetch fetch,
@@ -234,28 +250,31 @@ final class FileFetch {
         return state.onMessage(
                         TargetAnswered.class,
                         target::isAwaited,
-                        answer -> endCall(answer, fetch).map(onFailure).orElseGet(onSuccess))
+                        answer -> endCallAndPublishProgress(answer, fetch)
+                                .map(onFailure)
+                                .orElseGet(onSuccess))
                 .onMessageEquals(Tick.INSTANCE, () -> tick(fetch).map(onFailure).orElseGet(Behaviors::same))
                 .onAnyMessage(obsolete -> Behaviors.same())
                 .build();
     }
 
-    private Optional<FetchTarget.Failure> endCall(TargetAnswered answer, Fetch fetch) {
+    private Optional<FetchTarget.Failure> endCallAndPublishProgress(TargetAnswered answer, Fetch fetch) {
         var failure = target.endCall(answer.failure());
-        if (fetch.progress().percent() != transfer.published().percent()) {
-            published(fetch);
+        if (fetch.progress().percent() != transfer.latestProgress().percent()) {
+            publishProgress(fetch);
         }
         return failure;
     }
 
     /** Reports the progress, and returns the failure of a call that has timed out. */
     private Optional<FetchTarget.Failure> tick(Fetch fetch) {
-        target.warnIfQuiet(published(fetch).step());
+        publishProgress(fetch);
+        target.warnIfQuiet(fetch.step());
         return target.endCallIfOverdue();
     }
 
     private Behavior<Command> onBackedOff(Fetch fetch) {
-        return tick(fetch).map(failed -> fail(fetch, failed)).orElseGet(() -> advance(fetch));
+        return tick(fetch).map(targetFailure -> fail(fetch, targetFailure)).orElseGet(() -> advance(fetch));
     }
 
     /** Starts the next action of a fetch that has no session, once the target has answered. */
@@ -265,19 +284,19 @@ final class FileFetch {
             return idle(fetch);
         }
         if (fetch.step() == Step.LISTING) {
-            return openSession(fetch.withNewSession(), "", List.of(EVERYTHING));
+            return openSession(fetch.withNewSession(), /* digest= */ "", List.of(EVERYTHING));
         }
         if (received.isComplete()) {
-            var complete = published(fetch.with(Step.COMMITTING));
+            var next = publishProgress(fetch.withStep(Step.COMMITTING));
             target.commit();
-            return committing(complete);
+            return committing(next);
         }
-        var empty = received.takeEmptyFile();
-        if (empty.isPresent()) {
-            write(received, empty.get(), ByteString.emptyByteString(), () -> {});
+        var emptyFile = received.takeEmptyFile();
+        if (emptyFile.isPresent()) {
+            write(received, emptyFile.get(), ByteString.emptyByteString(), () -> {});
             return idle(fetch);
         }
-        return openSession(fetch.withNewSession(), received.digest(), received.requestMissing());
+        return openSession(fetch.withNewSession(), received.digest(), received.beginRequestForMissing());
     }
 
     private Behavior<Command> openSession(Fetch fetch, String digest, List<TokenRange> ranges) {
@@ -289,21 +308,32 @@ final class FileFetch {
         setup.streamer()
                 .tell(new RangeStreamer.Stream(
                         plan(fetch), "Fetch", transfers, context.getSystem().ignoreRef()));
-        return inSession(fetch, new Session(ByteString.emptyByteString(), 0));
+        return inSession(fetch, new Session(ByteString.emptyByteString(), /* retries= */ 0));
     }
 
     private Behavior<Command> onChunk(StreamStore.Write chunk, Fetch fetch, Session session) {
         if (fetch.step() == Step.LISTING) {
             return onListingChunk(chunk, fetch, session);
         }
-        var next = fetch.step() == Step.RESUMING ? published(fetch.resumed()) : fetch;
-        var received = fetch.received();
-        var file = received.requested(chunk.sequence()).map(FileTail::file);
-        file.flatMap(entry -> FileTail.decode(entry.name(), received.written(entry), chunk.content()))
-                .ifPresentOrElse(
-                        content -> write(received, file.orElseThrow(), content, () -> acknowledge(chunk)),
-                        () -> reject(chunk));
+        var next = fetch.step() == Step.RESUMING ? publishProgress(fetch.withResumption()) : fetch;
+        writeIfIntact(chunk, fetch.received());
         return inSession(next, session);
+    }
+
+    /** Writes a chunk to the target and then acknowledges it, or rejects it if it is corrupt or was not requested. */
+    private void writeIfIntact(StreamStore.Write chunk, ReceivedFiles received) {
+        Optional<FileTail> tail = received.requestedTail(chunk.sequence());
+        if (tail.isEmpty()) {
+            reject(chunk);
+            return;
+        }
+        FileSet.Entry file = tail.get().file();
+        Optional<ByteString> content = FileTail.decode(file.name(), received.writtenBytes(file), chunk.content());
+        if (content.isPresent()) {
+            write(received, file, content.get(), () -> acknowledge(chunk));
+        } else {
+            reject(chunk);
+        }
     }
 
     private Behavior<Command> onListingChunk(StreamStore.Write chunk, Fetch fetch, Session session) {
@@ -324,25 +354,25 @@ final class FileFetch {
         chunk.replyTo().tell(new StreamStore.Corrupt(chunk.sequence(), "checksum mismatch"));
     }
 
-    private void write(ReceivedFiles received, FileSet.Entry file, ByteString content, Runnable then) {
-        target.write(file.name(), received.written(file), content, () -> {
-            received.add(file, content.size());
-            then.run();
+    private void write(ReceivedFiles received, FileSet.Entry file, ByteString content, Runnable onWritten) {
+        target.write(file.name(), received.writtenBytes(file), content, () -> {
+            received.recordWritten(file, content.size());
+            onWritten.run();
         });
     }
 
     private Behavior<Command> onCorrupt(StreamStore.Rewind rewind, Fetch fetch, Session session) {
-        var tail = fetch.received().requested(rewind.sequence());
+        var tail = fetch.received().requestedTail(rewind.sequence());
         var name = tail.map(part -> "'" + part.file().name() + "'").orElse("the list of files");
-        int max = setup.settings().maxRetries();
-        if (session.retries() >= max) {
-            var detail = name + " arrived corrupt, and max-retries (" + max + ") is used up: check the network";
-            return fail(fetch, Reason.CORRUPT, detail, null);
+        int maxRetries = setup.settings().maxRetries();
+        if (session.retries() >= maxRetries) {
+            var detail = name + " arrived corrupt, and max-retries (" + maxRetries + ") is used up: check the network";
+            return fail(fetch, Reason.CORRUPT, detail);
         }
         context.getLog().warn("{}: {} arrived corrupt; retrying from the corrupt chunk", transfer, name);
-        long valid = tail.map(part -> fetch.received().written(part.file()) - part.from())
+        long validBytes = tail.map(part -> fetch.received().writtenBytes(part.file()) - part.from())
                 .orElse((long) session.listing().size());
-        rewind.replyTo().tell(new StreamStore.Rewound(rewind.sequence(), FileTail.wireBytes(valid)));
+        rewind.replyTo().tell(new StreamStore.Rewound(rewind.sequence(), FileTail.wireBytes(validBytes)));
         return inSession(fetch, new Session(session.listing(), session.retries() + 1));
     }
 
@@ -356,36 +386,43 @@ final class FileFetch {
                     : onInterrupted("the member did not send all files", fetch);
         }
         // A restarted member may answer before its application has offered the set again.
-        if (result.cause() == FailureCause.NOT_OFFERED && (fetch.step() != Step.RESUMING || isOverdue(fetch))) {
-            return fail(fetch, Reason.UNKNOWN_SET, result.failure(), null);
+        if (result.cause() == FailureCause.NOT_OFFERED && !mayStillResume(fetch)) {
+            return fail(fetch, Reason.UNKNOWN_SET, result.failure());
         }
         return result.cause() == FailureCause.SOURCE_FAILED
-                ? fail(fetch, Reason.SOURCE_FAILED, result.failure(), null)
+                ? fail(fetch, Reason.SOURCE_FAILED, result.failure())
                 : onInterrupted(result.failure(), fetch);
     }
 
     private Behavior<Command> onListed(ByteString listing, Fetch fetch) {
         try {
-            return advance(published(fetch.listed(FileListing.decode(listing))));
+            return advance(publishProgress(fetch.withListing(FileListing.decode(listing))));
         } catch (IOException invalid) {
             var detail = "the list of files is invalid: " + FileSetCalls.describe(invalid);
             return fail(fetch, Reason.SOURCE_FAILED, detail, invalid);
         }
     }
 
+    /**
+     * Backs off before the next session. If the timeout has expired, instead probes the member's system guardian to learn
+     * whether the member is reachable.
+     */
     private Behavior<Command> onInterrupted(String reason, Fetch fetch) {
         var next = fetch;
         if (fetch.step() == Step.STREAMING) {
             context.getLog().warn("{} was interrupted: {}", transfer, reason);
-            next = published(fetch.interrupted(clock.now()));
+            next = publishProgress(fetch.withInterruption(clock.now()));
         }
         if (!isOverdue(next)) {
             return backingOff(next);
         }
         var guardian = Adapter.toClassic(context).actorSelection(transfer.member + "/system");
-        context.pipeToSelf(
-                guardian.resolveOne(PROBE_TIMEOUT), (resolved, silent) -> new Probed(silent == null, reason));
+        context.pipeToSelf(guardian.resolveOne(PROBE_TIMEOUT), (resolved, error) -> new Probed(error == null, reason));
         return probing(next);
+    }
+
+    private boolean mayStillResume(Fetch fetch) {
+        return fetch.step() == Step.RESUMING && !isOverdue(fetch);
     }
 
     private boolean isOverdue(Fetch fetch) {
@@ -400,11 +437,11 @@ final class FileFetch {
                 ? "the member is reachable, but does not stream: check that it has called FileStreaming.get(system).offer, and that its FileSet responds"
                 : "the member is unreachable: check its address, and that it is running";
         var reason = probed.reachable() ? Reason.UNAVAILABLE : Reason.UNREACHABLE;
-        return fail(fetch, reason, advice + " (" + probed.sessionFailure() + ")", null);
+        return fail(fetch, reason, advice + " (" + probed.sessionFailure() + ")");
     }
 
     private Behavior<Command> complete(Fetch fetch) {
-        transfer.complete(fetch.with(Step.COMPLETED).progress());
+        transfer.complete(fetch.withStep(Step.COMPLETED).progress());
         return Behaviors.stopped();
     }
 
@@ -412,8 +449,12 @@ final class FileFetch {
         return fail(fetch, Reason.TARGET_FAILED, failure.detail(), failure.cause());
     }
 
+    private Behavior<Command> fail(Fetch fetch, Reason reason, String detail) {
+        return fail(fetch, reason, detail, /* cause= */ null);
+    }
+
     private Behavior<Command> fail(Fetch fetch, Reason reason, String detail, @Nullable Throwable cause) {
-        var failure = transfer.failure(reason, detail, cause);
+        var failure = transfer.newFailure(reason, detail, cause);
         setup.streamer().tell(new RangeStreamer.Cancel(plan(fetch), detail));
         return target.isBusy() ? failing(fetch, failure) : abort(fetch, failure);
     }
@@ -439,8 +480,8 @@ final class FileFetch {
     }
 
     /** Publishes the progress if it has changed, and returns the argument. */
-    private Fetch published(Fetch fetch) {
-        if (!fetch.progress().equals(transfer.published())) {
+    private Fetch publishProgress(Fetch fetch) {
+        if (!fetch.progress().equals(transfer.latestProgress())) {
             transfer.publish(fetch.progress());
         }
         return fetch;

@@ -69,29 +69,39 @@ record FileListing(List<FileSet.Entry> files) {
     }
 
     /** Returns the ranges that are still missing, sorted and merged, given the bytes written per file name. */
-    List<TokenRange> missing(Map<String, Long> written) {
+    List<TokenRange> missingRanges(Map<String, Long> written) {
         var ranges = new ArrayDeque<TokenRange>();
         long end = 0;
         for (var file : files) {
             var from = new LongToken(end + written.getOrDefault(file.name(), 0L));
             end += file.size();
             if (from.value() < end) {
-                boolean adjacent = !ranges.isEmpty() && ranges.getLast().right().equals(from);
-                ranges.add(new TokenRange(adjacent ? ranges.removeLast().left() : from, new LongToken(end)));
+                boolean isAdjacent =
+                        !ranges.isEmpty() && ranges.getLast().right().equals(from);
+                var left = isAdjacent ? ranges.removeLast().left() : from;
+                ranges.add(new TokenRange(left, new LongToken(end)));
             }
         }
         return List.copyOf(ranges);
     }
 
-    /** Returns the parts of the files within ranges from {@link #missing}, in the order of their sequence numbers. */
+    /**
+     * Returns the tail of each file whose last byte lies in one of the ranges. The index of a tail in the result is its
+     * sequence number in the session.
+     *
+     * @param ranges a result of {@link #missingRanges}
+     */
     List<FileTail> tails(List<TokenRange> ranges) {
         var tails = new ArrayList<FileTail>();
         long end = 0;
         for (var file : files) {
             long start = end;
             end += file.size();
+            if (file.size() == 0) {
+                continue;
+            }
             for (var range : ranges) {
-                if (start < end && range.left() instanceof LongToken left && range.contains(new LongToken(end))) {
+                if (range.left() instanceof LongToken left && range.contains(new LongToken(end))) {
                     tails.add(new FileTail(file, Math.max(0, left.value() - start)));
                 }
             }

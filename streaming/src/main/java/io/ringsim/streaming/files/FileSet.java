@@ -50,7 +50,8 @@ public interface FileSet {
         static void checkName(String name) {
             var path = name.endsWith("/") ? name.substring(0, name.length() - 1) : name;
             for (var part : path.split("/", -1)) {
-                if (List.of("", ".", "..").contains(part) || part.contains("\\") || part.contains("\0")) {
+                boolean hasForbiddenCharacter = part.contains("\\") || part.contains("\0");
+                if (List.of("", ".", "..").contains(part) || hasForbiddenCharacter) {
                     throw new IllegalArgumentException("invalid file name '" + name
                             + "': use a relative path such as a/b.txt, without '.', '..', backslashes or NUL");
                 }

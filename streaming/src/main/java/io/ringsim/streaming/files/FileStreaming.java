@@ -64,8 +64,8 @@ public final class FileStreaming implements Extension {
     private FileStreamingSettings settings;
     private @Nullable Incarnation running;
     private CompletableFuture<Done> allStopped = completedFuture(Done.done());
-    private long incarnations;
-    private boolean shuttingDown;
+    private long incarnationCount;
+    private boolean isShuttingDown;
 
     private record Started(FileTransfer transfer, Incarnation owner) {}
 
@@ -90,7 +90,7 @@ public final class FileStreaming implements Extension {
         this.system = system;
         this.settings = FileStreamingSettings.from(system.settings().config());
         this.calls = new FileSetCalls(system);
-        start();
+        ensureStarted();
         CoordinatedShutdown.get(system)
                 .addTask(CoordinatedShutdown.PhaseServiceStop(), "ringsim-file-streaming", this::shutDown);
     }
@@ -121,19 +121,19 @@ public final class FileStreaming implements Extension {
             throw new IllegalArgumentException(
                     "dispatcher cannot be overridden; set it in the configuration of the actor system");
         }
-        var changed = FileStreamingSettings.from(overrides
+        var newSettings = FileStreamingSettings.from(overrides
                 .atPath(FileStreamingSettings.PATH)
                 .withFallback(system.settings().config())
                 .resolve());
-        if (running != null && !changed.equals(settings)) {
-            if (!running.offers.isEmpty() || !unfinished(running).isEmpty()) {
+        if (running != null && !newSettings.equals(settings)) {
+            if (!running.offers.isEmpty() || !unfinishedTransfers(running).isEmpty()) {
                 throw new IllegalStateException(
                         "file streaming is in use with other settings: call init before offer and fetch, or after stop");
             }
             stopRunning();
         }
-        settings = changed;
-        start();
+        settings = newSettings;
+        ensureStarted();
         return this;
     }
 
@@ -147,7 +147,7 @@ public final class FileStreaming implements Extension {
      */
     public synchronized void offer(String name, FileSet source) {
         checkName(name);
-        start().offers.put(name, requireNonNull(source, "source"));
+        ensureStarted().offers.put(name, requireNonNull(source, "source"));
     }
 
     /**
@@ -177,11 +177,13 @@ public final class FileStreaming implements Extension {
         var transfer = new FileTransfer(name, member, requireNonNull(target, "target"));
         transfers.removeIf(started -> started.transfer().hasEnded());
         if (transfers.stream().anyMatch(started -> started.transfer().writesTo(target))) {
-            transfer.fail(transfer.failure(
-                    Reason.TARGET_FAILED, "another transfer is writing to the target: wait for its result", null));
+            transfer.fail(transfer.newFailure(
+                    Reason.TARGET_FAILED,
+                    "another transfer is writing to the target: wait for its result",
+                    /* cause= */ null));
             return transfer;
         }
-        var owner = start();
+        var owner = ensureStarted();
         owner.senders.put(FileStreamingService.senderAt(member), member);
         transfers.add(new Started(transfer, owner));
         owner.service.tell(new FileStreamingService.Fetch(transfer));
@@ -205,12 +207,13 @@ public final class FileStreaming implements Extension {
         }
     }
 
-    private synchronized Incarnation start() {
-        if (shuttingDown) {
+    private synchronized Incarnation ensureStarted() {
+        if (isShuttingDown) {
             throw new IllegalStateException("cannot stream files: " + system.name() + " is shutting down");
         }
         if (running == null) {
-            running = new Incarnation("ringsim-file-streaming-" + ++incarnations);
+            incarnationCount++;
+            running = new Incarnation("ringsim-file-streaming-" + incarnationCount);
         }
         return running;
     }
@@ -226,11 +229,11 @@ public final class FileStreaming implements Extension {
     }
 
     private synchronized CompletionStage<Done> shutDown() {
-        shuttingDown = true;
+        isShuttingDown = true;
         return stop();
     }
 
-    private synchronized List<FileTransfer> unfinished(Incarnation owner) {
+    private synchronized List<FileTransfer> unfinishedTransfers(Incarnation owner) {
         return transfers.stream()
                 .filter(started ->
                         started.owner() == owner && !started.transfer().hasEnded())
@@ -238,7 +241,10 @@ public final class FileStreaming implements Extension {
                 .toList();
     }
 
-    /** Also runs if the actors end without {@link #stop}, as when the system terminates without coordinated shutdown. */
+    /**
+     * Fails the unfinished transfers of an incarnation whose actors have stopped. The actors can also stop without a call
+     * to {@link #stop}, for example when the system terminates without coordinated shutdown.
+     */
     private void onStopped(Incarnation ended) {
         synchronized (this) {
             if (running == ended) {
@@ -246,8 +252,8 @@ public final class FileStreaming implements Extension {
                 ended.network.close();
             }
         }
-        for (var transfer : unfinished(ended)) {
-            transfer.fail(transfer.failure(Reason.CANCELLED, FileStreamingService.STOPPED, null));
+        for (var transfer : unfinishedTransfers(ended)) {
+            transfer.fail(transfer.newFailure(Reason.CANCELLED, FileStreamingService.STOPPED, /* cause= */ null));
         }
         ended.stopped.complete(Done.done());
     }

@@ -44,8 +44,8 @@ final class FileStreamingService extends AbstractBehavior<FileStreamingService.C
     private final FileFetch.Setup setup;
     private final Runnable onStopped;
     private final Map<String, ActorRef<FileFetch.Command>> fetches = new TreeMap<>();
-    private long spawned;
-    private boolean stopping;
+    private long spawnCount;
+    private boolean isStopping;
 
     static Behavior<Command> create(
             Network network,
@@ -53,22 +53,33 @@ final class FileStreamingService extends AbstractBehavior<FileStreamingService.C
             FileSetCalls calls,
             FileStreamingSettings settings,
             Runnable onStopped) {
-        return Behaviors.setup(context -> {
-            var system = context.getSystem();
-            var sessions = settings.forSessions();
-            var offered = context.spawn(OfferedSets.create(offers, calls), "offers");
-            var sending = new Streamer.Setup(
-                    senderAt(system.address()), sessions, network, offered, peer -> false, system.ignoreRef());
-            var self = new NodeId(system.address() + "/receiver");
-            var store = context.messageAdapter(LocalStore.Command.class, FromSession::new);
-            var events = context.messageAdapter(RangeStreamer.Event.class, FromStreamer::new);
-            var receiving = new Streamer.Setup(self, sessions, network, store, peer -> false, events);
-            var receiver = context.spawn(Streamer.create(receiving), "receiver");
-            context.watch(offered);
-            context.watch(receiver);
-            context.watch(context.spawn(Streamer.create(sending), "sender"));
-            return new FileStreamingService(context, new FileFetch.Setup(self, receiver, calls, settings), onStopped);
-        });
+        return Behaviors.setup(context -> new FileStreamingService(
+                context, spawnStreamers(context, network, offers, calls, settings), onStopped));
+    }
+
+    /** Spawns and watches both streamers and the store of the sender. Returns the dependencies of the fetches. */
+    private static FileFetch.Setup spawnStreamers(
+            ActorContext<Command> context,
+            Network network,
+            Map<String, FileSet> offers,
+            FileSetCalls calls,
+            FileStreamingSettings settings) {
+        var system = context.getSystem();
+        var sessionSettings = settings.forSessions();
+        var offeredSets = context.spawn(OfferedSets.create(offers, calls), "offers");
+        var senderSetup = new Streamer.Setup(
+                senderAt(system.address()), sessionSettings, network, offeredSets, peer -> false, system.ignoreRef());
+
+        var self = new NodeId(system.address() + "/receiver");
+        var store = context.messageAdapter(LocalStore.Command.class, FromSession::new);
+        var events = context.messageAdapter(RangeStreamer.Event.class, FromStreamer::new);
+        var receiverSetup = new Streamer.Setup(self, sessionSettings, network, store, peer -> false, events);
+        var receiver = context.spawn(Streamer.create(receiverSetup), "receiver");
+
+        context.watch(offeredSets);
+        context.watch(receiver);
+        context.watch(context.spawn(Streamer.create(senderSetup), "sender"));
+        return new FileFetch.Setup(self, receiver, calls, settings);
     }
 
     private FileStreamingService(ActorContext<Command> context, FileFetch.Setup setup, Runnable onStopped) {
@@ -85,8 +96,8 @@ final class FileStreamingService extends AbstractBehavior<FileStreamingService.C
     @Override
     public Receive<Command> createReceive() {
         return newReceiveBuilder()
-                .onMessage(FromSession.class, from -> onStoreCommand(from.command()))
-                .onMessage(FromStreamer.class, from -> onEvent(from.event()))
+                .onMessage(FromSession.class, message -> onStoreCommand(message.command()))
+                .onMessage(FromStreamer.class, message -> onEvent(message.event()))
                 .onMessage(Fetch.class, fetch -> onFetch(fetch.transfer()))
                 .onMessage(FetchEnded.class, this::onFetchEnded)
                 .onMessageEquals(Stop.INSTANCE, this::onStop)
@@ -95,14 +106,17 @@ final class FileStreamingService extends AbstractBehavior<FileStreamingService.C
     }
 
     private Behavior<Command> onFetch(FileTransfer transfer) {
-        var name = "fetch-" + spawned++;
+        var name = "fetch-" + spawnCount++;
         var fetch = getContext().spawn(FileFetch.create(setup, transfer), name);
         getContext().watchWith(fetch, new FetchEnded(name, transfer));
         fetches.put(name, fetch);
         return this;
     }
 
-    /** Staged files outlive a session, so only the fetch begins, commits and aborts the target. */
+    /**
+     * Handles a command that a receiving session sends to its store. Writes and rewinds go to the fetch. Seal and Commit
+     * are only acknowledged, because staged files outlive a session, and the fetch itself commits or aborts the target.
+     */
     private Behavior<Command> onStoreCommand(LocalStore.Command command) {
         if (command instanceof StreamStore.Write write) {
             route(write.id().plan(), new FileFetch.ChunkArrived(write));
@@ -111,14 +125,18 @@ final class FileStreamingService extends AbstractBehavior<FileStreamingService.C
         } else if (command instanceof StreamStore.Seal seal) {
             seal.replyTo().tell(new StreamStore.Sealed(seal.sequence()));
         } else if (command instanceof StreamStore.Commit commit) {
-            commit.replyTo().tell(new StreamStore.Committed(commit.id(), 0));
-        } else if (!(command instanceof StreamStore.Expect
-                || command instanceof StreamStore.Begin
-                || command instanceof StreamStore.Abort
-                || command instanceof StreamStore.ReleaseAll)) {
+            commit.replyTo().tell(new StreamStore.Committed(commit.id(), /* sstables= */ 0));
+        } else if (!needsNoAction(command)) {
             return Behaviors.unhandled();
         }
         return this;
+    }
+
+    private static boolean needsNoAction(LocalStore.Command command) {
+        return command instanceof StreamStore.Expect
+                || command instanceof StreamStore.Begin
+                || command instanceof StreamStore.Abort
+                || command instanceof StreamStore.ReleaseAll;
     }
 
     private Behavior<Command> onEvent(RangeStreamer.Event event) {
@@ -141,13 +159,14 @@ final class FileStreamingService extends AbstractBehavior<FileStreamingService.C
         fetches.remove(ended.name());
         var transfer = ended.transfer();
         if (!transfer.hasEnded()) {
-            transfer.fail(transfer.failure(Reason.CANCELLED, "its actor stopped unexpectedly: see the log", null));
+            transfer.fail(transfer.newFailure(
+                    Reason.CANCELLED, "its actor stopped unexpectedly: see the log", /* cause= */ null));
         }
-        return stopping && fetches.isEmpty() ? Behaviors.stopped() : this;
+        return isStopping && fetches.isEmpty() ? Behaviors.stopped() : this;
     }
 
     private Behavior<Command> onStop() {
-        stopping = true;
+        isStopping = true;
         fetches.values().forEach(fetch -> fetch.tell(new FileFetch.Cancel(STOPPED)));
         return fetches.isEmpty() ? Behaviors.stopped() : this;
     }

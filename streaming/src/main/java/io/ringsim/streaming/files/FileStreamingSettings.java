@@ -40,27 +40,29 @@ record FileStreamingSettings(
         require(maxRetries >= 0, "max-retries must not be negative", maxRetries);
         require(!resumeTimeout.isNegative(), "resume-timeout must not be negative", Amounts.duration(resumeTimeout));
         require(idleTimeout.toSeconds() >= 1, "idle-timeout must be at least 1s", Amounts.duration(idleTimeout));
-        long lowest = CHECKS_PER_TIMEOUT * (long) FileTail.CONTENT_BYTES / idleTimeout.toSeconds();
+        long minThroughput = CHECKS_PER_TIMEOUT * (long) FileTail.CONTENT_BYTES / idleTimeout.toSeconds();
         require(
-                throughput == 0 || throughput >= lowest,
-                "throughput must be 0 (no limit) or, with this idle-timeout, at least " + lowest + " bytes per second",
+                throughput == 0 || throughput >= minThroughput,
+                "throughput must be 0 (no limit) or, with this idle-timeout, at least " + minThroughput
+                        + " bytes per second",
                 throughput);
     }
 
-    private static void require(boolean valid, String rule, Object value) {
-        if (!valid) {
+    private static void require(boolean isValid, String rule, Object value) {
+        if (!isValid) {
             throw new IllegalArgumentException(PATH + "." + rule + ", but is " + value);
         }
     }
 
     static FileStreamingSettings from(Config root) {
         var config = root.getConfig(PATH);
-        new TreeMap<>(config.root()).forEach((key, value) -> {
+        for (var entry : new TreeMap<>(config.root()).entrySet()) {
+            String key = entry.getKey();
             if (!KEYS.contains(key)) {
                 throw new ConfigException.BadValue(
-                        value.origin(), PATH + "." + key, "unknown key; " + Suggestion.remedy(key, KEYS));
+                        entry.getValue().origin(), PATH + "." + key, "unknown key; " + Suggestion.remedy(key, KEYS));
             }
-        });
+        }
         return new FileStreamingSettings(
                 config.getBytes("throughput"),
                 config.getBytes("window"),
@@ -71,7 +73,7 @@ record FileStreamingSettings(
 
     StreamingSettings forSessions() {
         return StreamingSettings.defaults()
-                .withThroughput(throughput, 0)
+                .withThroughput(throughput, /* interDc= */ 0)
                 .withMaxStreamingRetries(maxRetries)
                 .withResumeRetries(true)
                 .withChunks(new StreamingSettings.Chunks(FileTail.CHUNK_BYTES, FileTail.CHUNK_BYTES, window))

@@ -59,7 +59,7 @@ public final class FileTransfer {
     private final CompletableFuture<Done> cancellation = new CompletableFuture<>();
     private volatile Published latest =
             new Published(new Progress(Step.LISTING, 0, 0, 0, 0, 0, 0), new CompletableFuture<>());
-    private volatile boolean ended;
+    private volatile boolean hasEnded;
 
     FileTransfer(String set, Address member, FileSet target) {
         this.set = set;
@@ -74,12 +74,13 @@ public final class FileTransfer {
      * @return a source that completes after {@link Step#COMPLETED}, or fails like {@link #result}
      */
     public Source<Progress, NotUsed> progress() {
-        return Source.unfoldAsync(
-                completedFuture(true),
-                superseded -> superseded.thenApply(hasNewer -> {
-                    var now = latest;
-                    return hasNewer ? Optional.of(Pair.create(now.superseded(), now.progress())) : Optional.empty();
-                }));
+        return Source.unfoldAsync(completedFuture(true), superseded -> superseded.thenApply(this::nextState));
+    }
+
+    /** Returns the latest state with the future that signals its successor, or empty to complete the source. */
+    private Optional<Pair<CompletableFuture<Boolean>, Progress>> nextState(boolean hasNewer) {
+        Published state = latest;
+        return hasNewer ? Optional.of(Pair.create(state.superseded(), state.progress())) : Optional.empty();
     }
 
     /**
@@ -102,14 +103,14 @@ public final class FileTransfer {
     }
 
     boolean hasEnded() {
-        return ended;
+        return hasEnded;
     }
 
     boolean writesTo(FileSet other) {
         return target == other || (target instanceof DirectoryFileSet directory && directory.hasSamePath(other));
     }
 
-    Progress published() {
+    Progress latestProgress() {
         return latest.progress();
     }
 
@@ -120,19 +121,19 @@ public final class FileTransfer {
     }
 
     void complete(Progress progress) {
-        ended = true;
+        hasEnded = true;
         publish(progress);
         latest.superseded().complete(false);
         result.complete(progress);
     }
 
     void fail(FileStreamingException failure) {
-        ended = true;
+        hasEnded = true;
         latest.superseded().completeExceptionally(failure);
         result.completeExceptionally(failure);
     }
 
-    FileStreamingException failure(Reason reason, String detail, @Nullable Throwable cause) {
+    FileStreamingException newFailure(Reason reason, String detail, @Nullable Throwable cause) {
         return new FileStreamingException(reason, this + " failed: " + detail, cause);
     }
 

@@ -37,13 +37,13 @@ final class OfferedSets extends AbstractBehavior<LocalStore.Command> {
         CompletionStage<ByteString> read(FileSet.Entry file, long offset, int length);
     }
 
-    /** The files of one session, which knows each file by its index. */
+    /** The files that one session sends. The session uses the index of a file in {@code tails} as its SSTable name. */
     private record Content(List<FileTail> tails, Reader reader) {}
 
     private final Map<String, FileSet> offers;
     private final FileSetCalls calls;
-    private final TreeSet<String> beingListed = new TreeSet<>();
-    private final Map<String, Content> selections = new TreeMap<>();
+    private final TreeSet<String> pendingSelectionIds = new TreeSet<>();
+    private final Map<String, Content> contentBySelectionId = new TreeMap<>();
 
     /** Creates the store over a thread-safe map, which may change at any time. */
     static Behavior<LocalStore.Command> create(Map<String, FileSet> offers, FileSetCalls calls) {
@@ -79,26 +79,31 @@ final class OfferedSets extends AbstractBehavior<LocalStore.Command> {
             select.replyTo().tell(new StreamStore.IoFailed(FailureCause.NOT_OFFERED, detail));
             return this;
         }
-        beingListed.add(select.selection());
-        var content = calls.run(
-                () -> set.list().thenApply(files -> select(set, new FileListing(files), request, ranges.ranges())));
-        getContext().pipeToSelf(content, (selected, failure) -> {
-            if (failure != null) {
-                return new NotListed(select, "cannot list the source: " + FileSetCalls.describe(failure));
-            }
-            return selected.isPresent()
-                    ? new Listed(select, selected.get())
-                    : new NotListed(select, "the source changed during the transfer: fetch the set again");
-        });
+        pendingSelectionIds.add(select.selection());
+        var content = calls.run(() ->
+                set.list().thenApply(files -> selectContent(set, new FileListing(files), request, ranges.ranges())));
+        getContext()
+                .pipeToSelf(
+                        content,
+                        (selected, failure) -> failure == null
+                                ? toListingResult(select, selected)
+                                : new NotListed(select, "cannot list the source: " + FileSetCalls.describe(failure)));
         return this;
     }
 
+    private static LocalStore.Command toListingResult(StreamStore.Select select, Optional<Content> content) {
+        return content.isPresent()
+                ? new Listed(select, content.get())
+                : new NotListed(select, "the source changed during the transfer: fetch the set again");
+    }
+
     /** Returns the requested content, or empty if the set has changed since the peer fetched its listing. */
-    private static Optional<Content> select(
+    private static Optional<Content> selectContent(
             FileSet set, FileListing listing, FileSetRequest request, List<TokenRange> ranges) {
         if (request.digest().isEmpty()) {
             var encoded = listing.encode();
-            var whole = new FileTail(new FileSet.Entry(FileListing.NAME, encoded.size(), ""), 0);
+            var whole =
+                    new FileTail(new FileSet.Entry(FileListing.NAME, encoded.size(), /* version= */ ""), /* from= */ 0);
             return Optional.of(new Content(
                     List.of(whole),
                     (file, offset, length) -> completedFuture(encoded.slice((int) offset, (int) offset + length))));
@@ -109,28 +114,33 @@ final class OfferedSets extends AbstractBehavior<LocalStore.Command> {
     }
 
     private Behavior<LocalStore.Command> onListed(Listed listed) {
-        if (beingListed.remove(listed.select().selection())) {
-            selections.put(listed.select().selection(), listed.content());
+        if (pendingSelectionIds.remove(listed.select().selection())) {
+            contentBySelectionId.put(listed.select().selection(), listed.content());
             var files = new ArrayList<StreamableFile>();
             for (var tail : listed.content().tails()) {
                 long bytes = tail.file().size() - tail.from();
                 files.add(new StreamableFile(
-                        TABLE, String.valueOf(files.size()), Coverage.NONE, FileTail.wireBytes(bytes), bytes, 1));
+                        TABLE,
+                        String.valueOf(files.size()),
+                        Coverage.NONE,
+                        FileTail.wireBytes(bytes),
+                        bytes,
+                        /* components= */ 1));
             }
             listed.select().replyTo().tell(new StreamStore.Selected(files));
         }
         return this;
     }
 
-    private Behavior<LocalStore.Command> onNotListed(NotListed failed) {
-        if (beingListed.remove(failed.select().selection())) {
-            failed.select().replyTo().tell(sourceFailed(failed.reason()));
+    private Behavior<LocalStore.Command> onNotListed(NotListed notListed) {
+        if (pendingSelectionIds.remove(notListed.select().selection())) {
+            notListed.select().replyTo().tell(sourceFailed(notListed.reason()));
         }
         return this;
     }
 
     private Behavior<LocalStore.Command> onRead(StreamStore.Read read) {
-        var content = selections.get(read.selection());
+        var content = contentBySelectionId.get(read.selection());
         if (content == null) {
             return this; // the session has ended
         }
@@ -138,37 +148,39 @@ final class OfferedSets extends AbstractBehavior<LocalStore.Command> {
         var file = tail.file();
         long offset = tail.fileOffset(read.offset());
         int length = (int) Math.min(FileTail.CONTENT_BYTES, file.size() - offset);
-        var chunk = calls.run(() ->
-                content.reader().read(file, offset, length).thenApply(bytes -> chunk(file, offset, length, bytes)));
+        var chunk = calls.run(() -> content.reader()
+                .read(file, offset, length)
+                .thenApply(bytes -> encodeChunk(file, offset, length, bytes)));
         getContext()
                 .pipeToSelf(
                         chunk,
-                        (outcome, failure) -> new ReadEnded(
-                                read,
-                                failure == null
-                                        ? outcome
-                                        : sourceFailed("cannot read '" + file.name() + "': "
-                                                + FileSetCalls.describe(failure))));
+                        (outcome, failure) ->
+                                new ReadEnded(read, failure == null ? outcome : readFailed(file, failure)));
         return this;
     }
 
-    private static StreamStore.ReadOutcome chunk(FileSet.Entry file, long offset, int length, ByteString content) {
+    private static StreamStore.IoFailed readFailed(FileSet.Entry file, Throwable failure) {
+        return sourceFailed("cannot read '" + file.name() + "': " + FileSetCalls.describe(failure));
+    }
+
+    private static StreamStore.ReadOutcome encodeChunk(
+            FileSet.Entry file, long offset, int length, ByteString content) {
         return content.size() == length
-                ? new StreamStore.ChunkRead(false, FileTail.encode(file.name(), offset, content))
+                ? new StreamStore.ChunkRead(/* corrupt= */ false, FileTail.encode(file.name(), offset, content))
                 : sourceFailed("reading '" + file.name() + "' at offset " + offset + " returned " + content.size()
                         + " bytes instead of " + length + ": the file changed, or its listed size is wrong");
     }
 
     private Behavior<LocalStore.Command> onReadEnded(ReadEnded ended) {
-        if (selections.containsKey(ended.read().selection())) {
+        if (contentBySelectionId.containsKey(ended.read().selection())) {
             ended.read().replyTo().tell(ended.outcome());
         }
         return this;
     }
 
     private Behavior<LocalStore.Command> onReleaseAll(StreamStore.ReleaseAll release) {
-        beingListed.remove(release.selection());
-        selections.remove(release.selection());
+        pendingSelectionIds.remove(release.selection());
+        contentBySelectionId.remove(release.selection());
         return this;
     }
 

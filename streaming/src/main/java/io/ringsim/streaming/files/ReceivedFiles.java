@@ -13,33 +13,39 @@ final class ReceivedFiles {
     private final FileListing listing;
     private final String digest;
     private final long totalBytes;
-    private final Map<String, Long> written = new TreeMap<>();
+    private final Map<String, Long> writtenBytes = new TreeMap<>();
     private final Queue<FileSet.Entry> emptyFiles = new ArrayDeque<>();
-    private List<FileTail> requested = List.of();
-    private int files;
-    private long bytes;
+    private List<FileTail> requestedTails = List.of();
+    private int completedFiles;
+    private long totalWrittenBytes;
 
     ReceivedFiles(FileListing listing) {
         this.listing = listing;
         this.digest = listing.digest();
         this.totalBytes =
                 listing.files().stream().mapToLong(FileSet.Entry::size).sum();
-        listing.files().stream().filter(file -> file.size() == 0).forEach(emptyFiles::add);
+        emptyFiles.addAll(
+                listing.files().stream().filter(file -> file.size() == 0).toList());
     }
 
     String digest() {
         return digest;
     }
 
-    /** Returns the ranges for a new session, to which sequence numbers refer from now on. */
-    List<TokenRange> requestMissing() {
-        var ranges = listing.missing(written);
-        requested = listing.tails(ranges);
+    /**
+     * Returns the missing ranges for a new session to request. Also records the file tails in these ranges, so that
+     * {@link #requestedTail} can resolve the sequence numbers of that session.
+     */
+    List<TokenRange> beginRequestForMissing() {
+        var ranges = listing.missingRanges(writtenBytes);
+        requestedTails = listing.tails(ranges);
         return ranges;
     }
 
-    Optional<FileTail> requested(int sequence) {
-        return sequence >= 0 && sequence < requested.size() ? Optional.of(requested.get(sequence)) : Optional.empty();
+    Optional<FileTail> requestedTail(int sequence) {
+        return sequence >= 0 && sequence < requestedTails.size()
+                ? Optional.of(requestedTails.get(sequence))
+                : Optional.empty();
     }
 
     /** Removes and returns the next entry that has no content, and therefore needs no session. */
@@ -47,22 +53,23 @@ final class ReceivedFiles {
         return Optional.ofNullable(emptyFiles.poll());
     }
 
-    long written(FileSet.Entry file) {
-        return written.getOrDefault(file.name(), 0L);
+    long writtenBytes(FileSet.Entry file) {
+        return writtenBytes.getOrDefault(file.name(), 0L);
     }
 
-    void add(FileSet.Entry file, long count) {
-        bytes += count;
-        if (written.merge(file.name(), count, Long::sum) == file.size()) {
-            files++;
+    void recordWritten(FileSet.Entry file, long count) {
+        totalWrittenBytes += count;
+        if (writtenBytes.merge(file.name(), count, Long::sum) == file.size()) {
+            completedFiles++;
         }
     }
 
     boolean isComplete() {
-        return files == listing.files().size() && bytes == totalBytes;
+        return completedFiles == listing.files().size() && totalWrittenBytes == totalBytes;
     }
 
     FileTransfer.Progress progress(FileTransfer.Step step, int retries, int resumptions) {
-        return new FileTransfer.Progress(step, files, listing.files().size(), bytes, totalBytes, retries, resumptions);
+        return new FileTransfer.Progress(
+                step, completedFiles, listing.files().size(), totalWrittenBytes, totalBytes, retries, resumptions);
     }
 }

@@ -97,7 +97,7 @@ class FileStreamingTest {
     @Test
     void aSlowTargetStopsTheSourceWithinTheWindow() {
         var transfer = fetchPartly();
-        long written = transfer.published().bytes();
+        long written = transfer.latestProgress().bytes();
         target.writes = new CompletableFuture<>();
 
         simulation.runFor(Duration.ofSeconds(20));
@@ -140,9 +140,9 @@ class FileStreamingTest {
 
         simulation.network().partition(simulation.host(sender), simulation.host(receiver));
         simulation.runFor(Duration.ofSeconds(25));
-        assertThat(transfer.published().step()).isEqualTo(Step.RESUMING);
+        assertThat(transfer.latestProgress().step()).isEqualTo(Step.RESUMING);
         simulation.network().heal();
-        assertThat(simulation.runUntil(() -> transfer.published().resumptions() == 1, LIMIT))
+        assertThat(simulation.runUntil(() -> transfer.latestProgress().resumptions() == 1, LIMIT))
                 .isTrue();
         corruptAfter(300_000);
 
@@ -156,7 +156,7 @@ class FileStreamingTest {
         simulation.crash(sender);
         var restarted = FileStreaming.get(simulation.restart(sender));
         simulation.runFor(Duration.ofSeconds(30));
-        var before = transfer.published();
+        var before = transfer.latestProgress();
         source.bytesRead = 0;
         restarted.offer("models", source);
 
@@ -289,7 +289,7 @@ class FileStreamingTest {
 
     private FileTransfer fetchPartly() {
         var transfer = fetch();
-        assertThat(simulation.runUntil(() -> transfer.published().percent() >= 10, LIMIT))
+        assertThat(simulation.runUntil(() -> transfer.latestProgress().percent() >= 10, LIMIT))
                 .isTrue();
         return transfer;
     }

@@ -34,7 +34,7 @@ class RandomFileFaultsTest {
         var receiver = simulation.start("app", Behaviors.empty(), CONFIG);
         FileStreaming.get(sender).offer("set", source);
         var transfer = FileStreaming.get(receiver).fetch("set", sender.address(), target);
-        assertThat(simulation.runUntil(() -> transfer.published().bytes() > 0, Duration.ofMinutes(1)))
+        assertThat(simulation.runUntil(() -> transfer.latestProgress().bytes() > 0, Duration.ofMinutes(1)))
                 .isTrue();
 
         var network = simulation.network();

@@ -13,22 +13,27 @@ import java.util.Optional;
  * it. Grants on a dropped object are removed, so that they do not apply to a later object of the same name.
  */
 record AutomaticGrants(Statement statement, Optional<String> currentKeyspace, Optional<Login> login) {
-    /** Returns the result of the statement with the grants adjusted. */
-    Schema appliedTo(Schema changed) {
+    /** Takes the schema that the statement has produced, and returns it with the grants adjusted. */
+    Schema applyTo(Schema schema) {
         if (statement instanceof Statement.DropKeyspace || statement instanceof Statement.DropTable) {
-            return withoutDroppedData(changed);
+            return withoutGrantsOnDroppedData(schema);
         } else if (statement instanceof Statement.DropRole drop) {
-            return withoutRole(changed, drop.name());
+            return withoutReferencesToRole(schema, drop.name());
         }
         // A user that was removed from the configuration leaves grants behind, which a new role must not inherit.
-        var clean = statement instanceof Statement.CreateRole create ? withoutRole(changed, create.name()) : changed;
-        return login.flatMap(creator -> created()
-                        .map(resource -> new Grant(creator.user(), resource, resource.applicablePermissions())))
-                .map(grant -> grant.savedIn(clean))
-                .orElse(clean);
+        Schema cleaned = statement instanceof Statement.CreateRole create
+                ? withoutReferencesToRole(schema, create.name())
+                : schema;
+        if (login.isEmpty()) {
+            return cleaned;
+        }
+        var creator = login.get().user();
+        return createdResource()
+                .map(resource -> new Grant(creator, resource, resource.applicablePermissions()).saveIn(cleaned))
+                .orElse(cleaned);
     }
 
-    private Optional<AuthResource> created() {
+    private Optional<AuthResource> createdResource() {
         if (statement instanceof Statement.CreateKeyspace create) {
             return Optional.of(AuthResource.ofKeyspace(create.name()));
         } else if (statement instanceof Statement.CreateTable create) {
@@ -41,28 +46,29 @@ record AutomaticGrants(Statement statement, Optional<String> currentKeyspace, Op
         return Optional.empty();
     }
 
-    private static Schema withoutDroppedData(Schema changed) {
-        var roles = new Roles(changed, List.of());
-        var result = changed;
+    private static Schema withoutGrantsOnDroppedData(Schema schema) {
+        var roles = new Roles(schema, /* configuredUsers= */ List.of());
+        var result = schema;
         for (var grant : roles.grants()) {
             if (grant.resource().isData() && !roles.exists(grant.resource())) {
-                result = result.without(grant.described());
+                result = result.drop(grant.toSchemaEntry());
             }
         }
         return result;
     }
 
-    private static Schema withoutRole(Schema changed, String role) {
-        var roles = new Roles(changed, List.of());
-        var result = changed;
+    /** Removes the grants to and on a role, and the memberships that it is part of. */
+    private static Schema withoutReferencesToRole(Schema schema, String role) {
+        var roles = new Roles(schema, /* configuredUsers= */ List.of());
+        var result = schema;
         for (var grant : roles.grants()) {
             if (grant.role().equals(role) || grant.resource().equals(AuthResource.ofRole(role))) {
-                result = result.without(grant.described());
+                result = result.drop(grant.toSchemaEntry());
             }
         }
         for (var membership : roles.memberships()) {
             if (membership.role().equals(role) || membership.member().equals(role)) {
-                result = result.without(membership.described());
+                result = result.drop(membership.toSchemaEntry());
             }
         }
         return result;

@@ -15,7 +15,8 @@ import java.util.Optional;
 /**
  * Supplies CQL columns for tables that are defined in a configuration file or a scenario. Such a table looks like a
  * Thrift column family in Cassandra: {@code (key blob, column1 COMPARATOR, value blob, PRIMARY KEY (key, column1))}.
- * As in Cassandra 2, a super column family also has {@code column2}, the name of the subcolumn.
+ * As in Cassandra 2, a super column family also has {@code column2}, the name of the subcolumn. In the schema, such a
+ * table is recognized by its empty list of columns.
  */
 final class ConfiguredTables {
 
@@ -47,19 +48,21 @@ final class ConfiguredTables {
     }
 
     private static Optional<List<ColumnDefinition>> columns(TableMetadata table) {
-        var names = table.isSuper() && table.comparator() instanceof CompositeType both
-                ? both.parts()
+        var nameTypes = table.isSuper() && table.comparator() instanceof CompositeType composite
+                ? composite.parts()
                 : List.of(table.comparator());
         var columns = new ArrayList<ColumnDefinition>();
-        columns.add(new ColumnDefinition("key", Kind.PARTITION_KEY, 0, false, "blob"));
-        for (int i = 0; i < names.size(); i++) {
-            var type = cqlType(names.get(i));
+        columns.add(
+                new ColumnDefinition("key", Kind.PARTITION_KEY, /* position= */ 0, /* descending= */ false, "blob"));
+        for (int i = 0; i < nameTypes.size(); i++) {
+            var type = cqlType(nameTypes.get(i));
             if (type.isEmpty()) {
                 return Optional.empty();
             }
-            columns.add(new ColumnDefinition("column" + (i + 1), Kind.CLUSTERING, i, false, type.get()));
+            columns.add(
+                    new ColumnDefinition("column" + (i + 1), Kind.CLUSTERING, i, /* descending= */ false, type.get()));
         }
-        columns.add(new ColumnDefinition("value", Kind.REGULAR, -1, false, "blob"));
+        columns.add(new ColumnDefinition("value", Kind.REGULAR, /* position= */ -1, /* descending= */ false, "blob"));
         return Optional.of(columns);
     }
 

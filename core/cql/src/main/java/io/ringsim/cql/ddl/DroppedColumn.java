@@ -14,24 +14,26 @@ import java.util.SortedMap;
  * @param type the column's type in CQL syntax
  */
 public record DroppedColumn(String name, long micros, Column.Kind kind, String type) {
-    private static final String MAP = TableDefinition.DROPPED_COLUMNS;
+    private static final String MAP_PROPERTY = TableDefinition.DROPPED_COLUMNS;
 
     /** Returns the dropped columns recorded in a table's properties, sorted by name. */
-    public static List<DroppedColumn> of(SortedMap<String, String> properties) {
-        return TableProperties.map(properties, MAP).entrySet().stream()
-                .map(entry -> read(entry.getKey(), entry.getValue().split(" ", 3)))
+    public static List<DroppedColumn> readAll(SortedMap<String, String> properties) {
+        return TableProperties.subOptions(properties, MAP_PROPERTY).entrySet().stream()
+                .map(entry -> parse(entry.getKey(), entry.getValue()))
                 .toList();
     }
 
-    static Optional<DroppedColumn> named(String name, SortedMap<String, String> properties) {
-        return Optional.ofNullable(properties.get(MAP + "/" + name)).map(stored -> read(name, stored.split(" ", 3)));
+    static Optional<DroppedColumn> find(String name, SortedMap<String, String> properties) {
+        return Optional.ofNullable(properties.get(MAP_PROPERTY + "/" + name)).map(stored -> parse(name, stored));
     }
 
-    private static DroppedColumn read(String name, String[] parts) {
+    /** Parses the property value that {@link #putInto} writes. The type comes last, because it may contain spaces. */
+    private static DroppedColumn parse(String name, String stored) {
+        String[] parts = stored.split(" ", 3);
         return new DroppedColumn(name, Long.parseLong(parts[0]), Column.Kind.valueOf(parts[1]), parts[2]);
     }
 
     void putInto(SortedMap<String, String> properties) {
-        properties.put(MAP + "/" + name, micros + " " + kind + " " + type);
+        properties.put(MAP_PROPERTY + "/" + name, micros + " " + kind + " " + type);
     }
 }

@@ -35,11 +35,11 @@ public record Grant(String role, AuthResource resource, Set<Permission> permissi
     }
 
     /** Returns the schema with this grant in place of the previous one. A grant without permissions is removed. */
-    Schema savedIn(Schema schema) {
-        return permissions.isEmpty() ? schema.without(described()) : schema.with(described());
+    Schema saveIn(Schema schema) {
+        return permissions.isEmpty() ? schema.drop(toSchemaEntry()) : schema.withDefinition(toSchemaEntry());
     }
 
-    Described described() {
+    Described toSchemaEntry() {
         var properties = new TreeMap<String, String>();
         properties.put("role", role);
         properties.put("kind", resource.kind().name());

@@ -8,6 +8,7 @@ import io.ringsim.cql.schema.Column;
 import io.ringsim.cql.schema.Column.Kind;
 import io.ringsim.cql.schema.IndexedColumn;
 import io.ringsim.cql.schema.SaiOptions;
+import io.ringsim.cql.syntax.QualifiedName;
 import io.ringsim.cql.syntax.Statement;
 import io.ringsim.cql.type.CqlName;
 import io.ringsim.cql.type.CqlType;
@@ -41,29 +42,35 @@ final class IndexChanges {
         this.currentKeyspace = currentKeyspace;
     }
 
-    /** Returns the name of the indexed column. */
+    /** Returns the name of the indexed column, from a target such as {@code tags} or {@code keys(tags)}. */
     static String columnOf(IndexDefinition index) {
-        return CqlName.unquoted(index.options().getOrDefault("target", "").replaceFirst("^\\w+\\((.*)\\)$", "$1"));
+        return CqlName.unquote(index.options().getOrDefault("target", "").replaceFirst("^\\w+\\((.*)\\)$", "$1"));
     }
 
     /**
-     * Returns the definitions of a table's indexes for the storage engine, which finds equal values only. Queries on
-     * vectors and on transformed text scan the table instead.
+     * Returns the indexes that the storage engine maintains for a table. The engine can only look up equal values, so
+     * indexes on vectors and on transformed (for example, case-insensitive) text are left out. Queries that use such an
+     * index scan the table instead.
      */
-    static List<TableIndex> stored(List<IndexDefinition> indexes, List<Column> columns) {
-        return indexes.stream()
-                .filter(index -> !SaiOptions.of(index.options()).transformsText())
-                .flatMap(index -> columns.stream()
-                        .filter(column -> column.name().equals(columnOf(index)))
-                        .filter(column -> !(column.type() instanceof VectorType))
-                        .map(column -> stored(index, column)))
-                .toList();
+    static List<TableIndex> storageIndexes(List<IndexDefinition> indexes, List<Column> columns) {
+        var storageIndexes = new ArrayList<TableIndex>();
+        for (var index : indexes) {
+            if (SaiOptions.of(index.options()).transformsText()) {
+                continue;
+            }
+            for (var column : columns) {
+                if (column.name().equals(columnOf(index)) && !(column.type() instanceof VectorType)) {
+                    storageIndexes.add(toStorageIndex(index, column));
+                }
+            }
+        }
+        return List.copyOf(storageIndexes);
     }
 
-    private static TableIndex stored(IndexDefinition index, Column column) {
+    private static TableIndex toStorageIndex(IndexDefinition index, Column column) {
         var target = IndexedColumn.Target.of(index.options().getOrDefault("target", ""));
         var types = target.types(column.type()).stream().map(CqlType::order).toList();
-        var inCell = switch (target) {
+        var cellSource = switch (target) {
             case WHOLE -> Source.VALUE;
             case KEYS -> Source.PATH;
             case VALUES -> column.type() instanceof SetType ? Source.PATH : Source.VALUE;
@@ -72,19 +79,53 @@ final class IndexChanges {
         var source = switch (column.kind()) {
             case PARTITION_KEY -> Source.PARTITION_KEY;
             case CLUSTERING -> Source.CLUSTERING;
-            case STATIC, REGULAR -> inCell;
+            case STATIC, REGULAR -> cellSource;
         };
         return new TableIndex(index.name(), source, column.id(), column.isPrimaryKey() ? column.position() : 0, types);
     }
 
     SchemaChange create(Statement.CreateIndex create) {
-        var tables = new TableChanges(schema, currentKeyspace);
-        var id = tables.idOf(create.table());
+        var id = new TableChanges(schema, currentKeyspace).idOf(create.table());
+        var table = requireIndexableTable(id);
+        var column = requireIndexableColumn(id, table, create);
+
+        var saiClassName = saiClassName(create);
+        boolean isSai = saiClassName.isPresent();
+        var userOptions = parseOptions(create.properties(), isSai);
+        var target = formatTarget(column, create.part());
+        var options = new TreeMap<>(userOptions);
+        saiClassName.ifPresent(className -> options.put("class_name", className));
+        options.put("target", target);
+
+        var name = indexName(id, create);
+        var conflict = describeConflict(table, name, options);
+        if (conflict.isPresent()) {
+            check(create.ifNotExists(), conflict.get());
+            return SchemaChange.NO_CHANGE;
+        }
+
+        List<String> warnings = List.of();
+        if (isSai) {
+            warnings = SaiRules.validate(column, IndexedColumn.Target.of(target), userOptions);
+            check(
+                    !hasSaiOn(table, target),
+                    "Cannot create more than one storage-attached index on the same column: " + column.name());
+        }
+
+        var indexes = new ArrayList<>(table.indexes());
+        indexes.add(new IndexDefinition(name, isSai ? "CUSTOM" : "COMPOSITES", options));
+        indexes.sort(Comparator.comparing(IndexDefinition::name));
+        return replaceIndexes(table, indexes, warnings);
+    }
+
+    private TableDefinition requireIndexableTable(TableId id) {
         check(schema.keyspace(id.keyspace()).isPresent(), "Keyspace '" + id.keyspace() + "' doesn't exist");
-        var existingTable = tables.find(id);
-        check(existingTable.isPresent(), "Table '" + id.table() + "' doesn't exist");
-        var table = existingTable.orElseThrow();
+        var table = schema.table(id).orElseThrow(() -> CqlError.invalid("Table '" + id.table() + "' doesn't exist"));
         ConfiguredTables.checkAlterable(table);
+        return table;
+    }
+
+    private Column requireIndexableColumn(TableId id, TableDefinition table, Statement.CreateIndex create) {
         var columns = SchemaCatalog.columnsOf(schema, table);
         check(
                 columns.stream().noneMatch(column -> column.type() == SimpleType.COUNTER),
@@ -94,55 +135,48 @@ final class IndexChanges {
                 .findFirst()
                 .orElseThrow(() -> CqlError.invalid("Undefined column name " + create.column() + " in table " + id));
         checkTarget(column, columns, create.part());
-        var className = className(create);
-        boolean isSai = !className.isEmpty();
-        var givenOptions = options(create.properties(), isSai);
-        var options = new TreeMap<>(givenOptions);
-        if (isSai) {
-            options.put("class_name", className);
-        }
-        var quoted = CqlName.quoted(create.column());
-        var part = create.part().isEmpty() && column.type().isMultiCell() ? "values" : create.part();
-        var target = part.isEmpty() ? quoted : part + "(" + quoted + ")";
-        options.put("target", target);
-        var name = create.name().map(indexName -> indexName.name()).orElseGet(() -> generateName(id, create.column()));
+        return column;
+    }
+
+    /** Formats the {@code target} option. An index on a non-frozen collection covers its values by default. */
+    private static String formatTarget(Column column, String requestedPart) {
+        var quotedName = CqlName.quoteIfNeeded(column.name());
+        var part = requestedPart.isEmpty() && column.type().isMultiCell() ? "values" : requestedPart;
+        return part.isEmpty() ? quotedName : part + "(" + quotedName + ")";
+    }
+
+    private String indexName(TableId id, Statement.CreateIndex create) {
+        var name = create.name().map(QualifiedName::name).orElseGet(() -> generateName(id, create.column()));
         if (!name.matches("\\w+")) {
             throw CqlError.config("Illegal index name " + name);
         }
-        var duplicate = table.indexes().stream()
-                .filter(index -> index.options().equals(options))
-                .findFirst();
-        boolean nameExists = find(id.keyspace(), name).isPresent();
-        if (nameExists || duplicate.isPresent()) {
-            check(
-                    create.ifNotExists(),
-                    nameExists
-                            ? "Index '" + name + "' already exists"
-                            : "Index " + name + " is a duplicate of existing index "
-                                    + duplicate.orElseThrow().name());
-            return SchemaChange.NO_CHANGE;
+        return name;
+    }
+
+    /** Returns an error message if the keyspace has an index of this name, or the table has one with these options. */
+    private Optional<String> describeConflict(TableDefinition table, String name, SortedMap<String, String> options) {
+        if (findTableWithIndex(table.metadata().id().keyspace(), name).isPresent()) {
+            return Optional.of("Index '" + name + "' already exists");
         }
-        var warnings =
-                isSai ? SaiRules.validate(column, IndexedColumn.Target.of(target), givenOptions) : List.<String>of();
-        check(
-                !isSai
-                        || table.indexes().stream()
-                                .noneMatch(index -> index.kind().equals("CUSTOM")
-                                        && target.equals(index.options().get("target"))),
-                "Cannot create more than one storage-attached index on the same column: " + column.name());
-        var indexes = new ArrayList<>(table.indexes());
-        indexes.add(new IndexDefinition(name, isSai ? "CUSTOM" : "COMPOSITES", options));
-        indexes.sort(Comparator.comparing(IndexDefinition::name));
-        return changed(table, indexes, warnings);
+        return table.indexes().stream()
+                .filter(index -> index.options().equals(options))
+                .findFirst()
+                .map(duplicate -> "Index " + name + " is a duplicate of existing index " + duplicate.name());
+    }
+
+    private static boolean hasSaiOn(TableDefinition table, String target) {
+        return table.indexes().stream()
+                .anyMatch(index -> index.kind().equals("CUSTOM")
+                        && target.equals(index.options().get("target")));
     }
 
     /** Returns the options of the WITH clause, checked as by {@code IndexAttributes#validate}. */
-    private static SortedMap<String, String> options(Statement.Properties properties, boolean isCustom) {
-        var names = new TreeSet<>(properties.maps().keySet());
-        names.remove("options");
-        names.addAll(properties.texts().keySet());
-        if (!names.isEmpty()) {
-            throw CqlError.syntax("Invalid property '" + names.first() + "'; an index takes OPTIONS = {...}");
+    private static SortedMap<String, String> parseOptions(Statement.Properties properties, boolean isCustom) {
+        var invalidNames = new TreeSet<>(properties.maps().keySet());
+        invalidNames.remove("options");
+        invalidNames.addAll(properties.texts().keySet());
+        if (!invalidNames.isEmpty()) {
+            throw CqlError.syntax("Invalid property '" + invalidNames.first() + "'; an index takes OPTIONS = {...}");
         }
         check(isCustom || properties.maps().isEmpty(), "Cannot specify options for a non-CUSTOM index");
         var options = properties.maps().getOrDefault("options", new TreeMap<>());
@@ -154,20 +188,24 @@ final class IndexChanges {
 
     /** Generates a name for an unnamed index, with a numeric suffix if the default name is already in use. */
     private String generateName(TableId id, String column) {
-        var name = id.table() + "_" + column.replaceAll("\\W", "") + "_idx";
-        int number = 0;
-        while (find(id.keyspace(), number == 0 ? name : name + "_" + number).isPresent()) {
-            number++;
+        var defaultName = id.table() + "_" + column.replaceAll("\\W", "") + "_idx";
+        var name = defaultName;
+        for (int suffix = 1; findTableWithIndex(id.keyspace(), name).isPresent(); suffix++) {
+            name = defaultName + "_" + suffix;
         }
-        return number == 0 ? name : name + "_" + number;
+        return name;
     }
 
+    /**
+     * Rejects a column that cannot be indexed, or whose type does not have the requested part.
+     *
+     * @param part the function around the column name: keys, values, entries or full; empty if there is none
+     */
     private static void checkTarget(Column column, List<Column> columns, String part) {
-        boolean isOnlyKey = column.kind() == Kind.PARTITION_KEY
-                && columns.stream()
-                                .filter(keyColumn -> keyColumn.kind() == Kind.PARTITION_KEY)
-                                .count()
-                        == 1;
+        long partitionKeySize = columns.stream()
+                .filter(other -> other.kind() == Kind.PARTITION_KEY)
+                .count();
+        boolean isOnlyKey = column.kind() == Kind.PARTITION_KEY && partitionKeySize == 1;
         check(!isOnlyKey, "Cannot create secondary index on the only partition key column " + column.name());
         var type = column.type();
         check(
@@ -181,40 +219,47 @@ final class IndexChanges {
                 !isFrozen || part.equals("full"),
                 "Cannot create " + targetKind + "() index on frozen column " + column.name()
                         + ". Frozen collections are immutable and must be fully indexed by using the 'full("
-                        + CqlName.quoted(column.name()) + ")' modifier");
+                        + CqlName.quoteIfNeeded(column.name()) + ")' modifier");
         check(isFrozen || !part.equals("full"), "full() indexes can only be created on frozen collections");
         check(
                 isCollection || part.isEmpty(),
                 "Cannot create " + part + "() index on " + column.name()
                         + ". Non-collection columns only support simple indexes");
+        boolean requiresMap = part.equals("keys") || part.equals("entries");
         check(
-                type instanceof MapType || !(part.equals("keys") || part.equals("entries")),
+                !requiresMap || type instanceof MapType,
                 "Cannot create index on " + part + " of column " + column.name() + " with non-map type");
         check(
                 !(type instanceof UserType) || !type.isMultiCell(),
                 "Cannot create index on non-frozen UDT column " + column.name());
     }
 
-    /** Returns the class of a storage-attached index as it was written, or an empty string for a legacy index. */
-    private static String className(Statement.CreateIndex create) {
+    /** Returns the class name of a storage-attached index (SAI) as the statement spells it, or empty for a legacy index. */
+    private static Optional<String> saiClassName(Statement.CreateIndex create) {
         var name = create.using().isEmpty() ? "legacy_local_table" : create.using();
         if (!create.isCustom() && name.equalsIgnoreCase("legacy_local_table")) {
-            return "";
+            return Optional.empty();
         } else if (!name.matches(
                 "(?i:sai|StorageAttachedIndex)|org\\.apache\\.cassandra\\.index\\.sai\\.StorageAttachedIndex")) {
             throw CqlError.config("Unable to find custom indexer class '" + name + "'");
         }
-        return name;
+        return Optional.of(name);
     }
 
-    private SchemaChange changed(TableDefinition table, List<IndexDefinition> indexes, List<String> warnings) {
+    private SchemaChange replaceIndexes(TableDefinition table, List<IndexDefinition> indexes, List<String> warnings) {
         var id = table.metadata().id();
-        var metadata = table.metadata().indexing(stored(indexes, SchemaCatalog.columnsOf(schema, table)));
-        var next = new TableDefinition(table.id(), metadata, table.columns(), indexes, table.properties());
-        return SchemaChange.of(schema.with(next), "UPDATED", TableChanges.TARGET, id.keyspace(), id.table(), warnings);
+        var metadata = table.metadata().withIndexes(storageIndexes(indexes, SchemaCatalog.columnsOf(schema, table)));
+        var updatedTable = new TableDefinition(table.id(), metadata, table.columns(), indexes, table.properties());
+        return SchemaChange.of(
+                schema.withDefinition(updatedTable),
+                "UPDATED",
+                TableChanges.TARGET,
+                id.keyspace(),
+                id.table(),
+                warnings);
     }
 
-    Optional<TableDefinition> find(String keyspace, String index) {
+    Optional<TableDefinition> findTableWithIndex(String keyspace, String index) {
         return schema.tables(keyspace).stream()
                 .filter(table -> table.indexes().stream()
                         .anyMatch(existing -> existing.name().equals(index)))
@@ -223,12 +268,12 @@ final class IndexChanges {
 
     SchemaChange drop(Statement.DropIndex drop) {
         var keyspace = Catalog.keyspaceOf(drop.name(), currentKeyspace);
-        var table = find(keyspace, drop.name().name());
+        var table = findTableWithIndex(keyspace, drop.name().name());
         if (table.isEmpty()) {
             check(drop.ifExists(), "Index '" + keyspace + "." + drop.name().name() + "' doesn't exist'");
             return SchemaChange.NO_CHANGE;
         }
-        return changed(
+        return replaceIndexes(
                 table.get(),
                 table.get().indexes().stream()
                         .filter(index -> !index.name().equals(drop.name().name()))

@@ -18,6 +18,7 @@ import java.util.TreeMap;
 /** Computes the schema changes for CREATE, ALTER and DROP KEYSPACE. */
 final class KeyspaceChanges {
     private static final String TARGET = "KEYSPACE";
+    private static final boolean DEFAULT_DURABLE_WRITES = true;
 
     private KeyspaceChanges() {}
 
@@ -32,30 +33,45 @@ final class KeyspaceChanges {
             if (create.ifNotExists()) {
                 return SchemaChange.NO_CHANGE;
             }
-            throw CqlError.exists("Cannot add existing keyspace \"" + name + "\"", name, "");
+            throw CqlError.alreadyExists("Cannot add existing keyspace \"" + name + "\"", name, /* table= */ "");
         }
-        var definition = define(name, create.properties(), true, new TreeMap<>(), ring);
-        return SchemaChange.of(schema.with(definition), "CREATED", TARGET, name, "", warnings(definition, ring));
+        var definition = define(name, create.properties(), DEFAULT_DURABLE_WRITES, new TreeMap<>(), ring);
+        return SchemaChange.of(
+                schema.withDefinition(definition),
+                "CREATED",
+                TARGET,
+                name,
+                /* name= */ "",
+                replicationWarnings(definition, ring));
     }
 
-    /** Follows {@code maybeWarnOnOptions} of Cassandra's replication strategies. */
-    private static List<String> warnings(KeyspaceDefinition definition, TopologySummary ring) {
+    /**
+     * Returns a warning for each replication factor that exceeds the number of nodes. Follows
+     * {@code maybeWarnOnOptions} of Cassandra's replication strategies.
+     */
+    private static List<String> replicationWarnings(KeyspaceDefinition definition, TopologySummary ring) {
         var warnings = new ArrayList<String>();
-        definition.replication().forEach((option, factor) -> {
-            boolean isTotal = option.equals("replication_factor");
-            int nodes = isTotal ? ring.nodes() : ring.nodes(option);
-            if (!option.equals("class") && nodes > 0 && Integer.parseInt(factor) > nodes) {
-                warnings.add("Your replication factor " + factor + " for keyspace "
-                        + definition.keyspace().name() + " is higher than the number of nodes " + nodes
-                        + (isTotal ? "" : " for datacenter " + option));
+        for (var entry : definition.replication().entrySet()) {
+            String option = entry.getKey();
+            if (option.equals("class")) {
+                continue;
             }
-        });
+            String factor = entry.getValue();
+            boolean isRingWide = option.equals("replication_factor");
+            int nodeCount = isRingWide ? ring.nodeCount() : ring.nodeCount(option);
+            if (nodeCount > 0 && Integer.parseInt(factor) > nodeCount) {
+                warnings.add("Your replication factor " + factor + " for keyspace "
+                        + definition.keyspace().name() + " is higher than the number of nodes " + nodeCount
+                        + (isRingWide ? "" : " for datacenter " + option));
+            }
+        }
         return warnings;
     }
 
-    /** Follows {@code AlterKeyspaceStatement#clientWarnings}. */
-    private static List<String> warnings(KeyspaceDefinition before, KeyspaceDefinition after, TopologySummary ring) {
-        var warnings = new ArrayList<>(warnings(after, ring));
+    /** Returns the client warnings of ALTER KEYSPACE. Follows {@code AlterKeyspaceStatement#clientWarnings}. */
+    private static List<String> alterWarnings(
+            KeyspaceDefinition before, KeyspaceDefinition after, TopologySummary ring) {
+        var warnings = new ArrayList<>(replicationWarnings(after, ring));
         if (after.keyspace().replication().replicationFactor()
                 > before.keyspace().replication().replicationFactor()) {
             warnings.add(
@@ -64,11 +80,16 @@ final class KeyspaceChanges {
         return warnings;
     }
 
+    /**
+     * Validates the properties of a statement, and returns the keyspace definition that results from them.
+     *
+     * @param previousReplication the keyspace's current replication options; empty for a new keyspace
+     */
     private static KeyspaceDefinition define(
             String name,
             Statement.Properties properties,
-            boolean isDurable,
-            SortedMap<String, String> replication,
+            boolean defaultDurableWrites,
+            SortedMap<String, String> previousReplication,
             TopologySummary ring) {
         for (var property : properties.texts().keySet()) {
             if (!property.equals("durable_writes")) {
@@ -81,15 +102,15 @@ final class KeyspaceChanges {
             }
         }
         var requestedReplication = properties.maps().get("replication");
-        check(requestedReplication != null || !replication.isEmpty(), "Missing mandatory option 'replication'");
-        var map = requestedReplication == null
-                ? replication
-                : ReplicationParser.of(name, requestedReplication, replication, ring.datacenters());
+        check(requestedReplication != null || !previousReplication.isEmpty(), "Missing mandatory option 'replication'");
+        var newReplication = requestedReplication == null
+                ? previousReplication
+                : ReplicationParser.parse(name, requestedReplication, previousReplication, ring.datacenters());
         var durable = properties.texts().get("durable_writes");
         return new KeyspaceDefinition(
-                new Keyspace(name, ReplicationParser.strategy(map)),
-                durable == null ? isDurable : TableProperties.parseBoolean("durable_writes", durable),
-                map);
+                new Keyspace(name, ReplicationParser.strategy(newReplication)),
+                durable == null ? defaultDurableWrites : TableProperties.parseBoolean("durable_writes", durable),
+                newReplication);
     }
 
     static SchemaChange alter(Schema schema, Statement.AlterKeyspace alter, TopologySummary ring) {
@@ -106,7 +127,8 @@ final class KeyspaceChanges {
                 before.get().durableWrites(),
                 new TreeMap<>(before.get().replication()),
                 ring);
-        if (definition.replication().size() == 1) {
+        boolean hasOnlyStrategyClass = definition.replication().size() == 1;
+        if (hasOnlyStrategyClass) {
             throw CqlError.config("Configuration for at least one datacenter must be present");
         }
         if (name.equals(Role.KEYSPACE)) {
@@ -115,11 +137,15 @@ final class KeyspaceChanges {
         if (definition.equals(before.get())) {
             return SchemaChange.NO_CHANGE;
         }
-        var changed = schema.with(isSystem ? SystemKeyspace.described(definition) : definition);
-        return SchemaChange.of(changed, "UPDATED", TARGET, name, "", warnings(before.get(), definition, ring));
+        var changed = schema.withDefinition(isSystem ? SystemKeyspace.toSchemaEntry(definition) : definition);
+        return SchemaChange.of(
+                changed, "UPDATED", TARGET, name, /* name= */ "", alterWarnings(before.get(), definition, ring));
     }
 
-    /** Logins need a local replica in Cassandra ({@code NetworkTopologyStrategy#validateExpectedOptions}). */
+    /**
+     * Rejects replication options of {@code system_auth} that omit a datacenter, because in Cassandra a login needs a
+     * local replica. Follows {@code NetworkTopologyStrategy#validateExpectedOptions}.
+     */
     private static void checkAllDatacenters(SortedMap<String, String> replication, TopologySummary ring) {
         var missing = ring.datacenters().stream()
                 .filter(name -> !replication.containsKey(name))
@@ -137,6 +163,6 @@ final class KeyspaceChanges {
             check(drop.ifExists(), "Keyspace '" + drop.name() + "' doesn't exist");
             return SchemaChange.NO_CHANGE;
         }
-        return SchemaChange.of(schema.without(before.get()), "DROPPED", TARGET, drop.name(), "");
+        return SchemaChange.of(schema.drop(before.get()), "DROPPED", TARGET, drop.name(), /* name= */ "");
     }
 }

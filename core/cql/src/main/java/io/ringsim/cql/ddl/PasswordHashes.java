@@ -4,10 +4,10 @@ import at.favre.lib.crypto.bcrypt.BCrypt;
 import java.nio.charset.StandardCharsets;
 import java.util.regex.Pattern;
 
-/** Creates and verifies bcrypt password hashes in Cassandra's format. Either takes about 60 ms of CPU time. */
+/** Creates and verifies bcrypt password hashes in Cassandra's format. Each operation takes about 60 ms of CPU time. */
 public final class PasswordHashes {
     /** The maximum password length that bcrypt supports, in bytes. */
-    public static final int PASSWORD_MAX = 72;
+    public static final int MAX_PASSWORD_BYTES = 72;
 
     /** The bcrypt cost factor, which is Cassandra's default of 2^10 rounds. */
     private static final int COST = 10;
@@ -25,11 +25,11 @@ public final class PasswordHashes {
     }
 
     public static boolean isWithinMaxLength(String password) {
-        return password.getBytes(StandardCharsets.UTF_8).length <= PASSWORD_MAX;
+        return password.getBytes(StandardCharsets.UTF_8).length <= MAX_PASSWORD_BYTES;
     }
 
     /** Returns a hash with a random salt. The password must be within the maximum length. */
-    public static String of(String password) {
+    public static String hash(String password) {
         return BCrypt.withDefaults().hashToString(COST, password.toCharArray());
     }
 

@@ -36,8 +36,9 @@ record PermissionStatements(Roles roles, String user, Optional<String> currentKe
             .thenComparing(grant -> grant.resource().name());
 
     SchemaChange change(Statement.ChangePermissions change) {
-        var resource = qualified(change.resource());
+        var resource = qualify(change.resource());
         var permissions = resource.applicablePermissions();
+        // A statement with ALL PERMISSIONS has an empty list of permissions.
         if (!change.permissions().isEmpty()) {
             permissions.retainAll(change.permissions());
         }
@@ -45,17 +46,19 @@ record PermissionStatements(Roles roles, String user, Optional<String> currentKe
         permissions.forEach(permission -> roles.check(user, permission, resource));
         check(roles.find(change.grantee()).isPresent(), "Role " + change.grantee() + " doesn't exist");
         check(roles.exists(resource), "Resource " + resource + " doesn't exist");
-        if (change.isGrant() && isStoredSystemData(resource) && !VALID_FOR_SYSTEM_KEYSPACES.containsAll(permissions)) {
+        boolean isRestricted = isStoredSystemData(resource) && !VALID_FOR_SYSTEM_KEYSPACES.containsAll(permissions);
+        if (change.isGrant() && isRestricted) {
             throw CqlError.unauthorized(
                     "Granting permissions on system keyspaces is strictly limited, this operation is not permitted");
         }
-        var before = roles.granted(change.grantee(), resource);
+
+        var before = roles.directPermissions(change.grantee(), resource);
         var after = EnumSet.noneOf(Permission.class);
         after.addAll(before);
         boolean isChanged = change.isGrant() ? after.addAll(permissions) : after.removeAll(permissions);
         return new SchemaChange(
                 isChanged
-                        ? Optional.of(new Grant(change.grantee(), resource, after).savedIn(roles.schema()))
+                        ? Optional.of(new Grant(change.grantee(), resource, after).saveIn(roles.schema()))
                         : Optional.empty(),
                 new CqlResponse(CqlResponse.VOID.message(), warnings(change, resource, before)));
     }
@@ -81,32 +84,46 @@ record PermissionStatements(Roles roles, String user, Optional<String> currentKe
     }
 
     CqlResponse list(Statement.ListPermissions list) {
-        var of = list.of();
-        if (!roles.holds(user, Permission.DESCRIBE, of.map(AuthResource::ofRole).orElse(AuthResource.ALL_ROLES))
-                && of.filter(roles.grantedTo(user, true)::contains).isEmpty()) {
-            throw CqlError.unauthorized("You are not authorized to view " + of.orElse("everyone") + "'s permissions");
+        Optional<String> role = list.role();
+        if (!mayViewPermissionsOf(role)) {
+            throw CqlError.unauthorized("You are not authorized to view " + role.orElse("everyone") + "'s permissions");
         }
-        var resource = list.resource().map(this::qualified);
-        Stream.concat(resource.stream(), of.map(AuthResource::ofRole).stream())
-                .forEach(grantee -> check(roles.exists(grantee), grantee + " doesn't exist"));
-        var grantees = of.map(role -> roles.grantedTo(role, true));
-        var resources = resource.map(on -> list.isRecursive() ? on.chain() : List.of(on));
-        var grants = roles.grants().stream()
-                .filter(grant -> grantees.map(granteeNames -> granteeNames.contains(grant.role()))
-                        .orElse(true))
-                .filter(grant -> resources
-                        .map(listedResources -> listedResources.contains(grant.resource()))
-                        .orElse(true))
-                .sorted(ORDER)
-                .toList();
-        return response(grants, list.permissions());
+        Optional<AuthResource> resource = list.resource().map(this::qualify);
+        resource.ifPresent(this::checkExists);
+        role.map(AuthResource::ofRole).ifPresent(this::checkExists);
+
+        var grants = new ArrayList<>(roles.grants());
+        if (role.isPresent()) {
+            var grantees = roles.effectiveRoles(role.get());
+            grants.removeIf(grant -> !grantees.contains(grant.role()));
+        }
+        if (resource.isPresent()) {
+            var resources = list.isRecursive() ? resource.get().chain() : List.of(resource.get());
+            grants.removeIf(grant -> !resources.contains(grant.resource()));
+        }
+        grants.sort(ORDER);
+        return toResponse(grants, list.permissions());
     }
 
-    private static CqlResponse response(List<Grant> grants, List<Permission> named) {
+    /**
+     * Returns true if the user may list the permissions of a role, or of all roles if {@code role} is empty. This needs
+     * the DESCRIBE permission, except for the user's own role and the roles that the user inherits from.
+     */
+    private boolean mayViewPermissionsOf(Optional<String> role) {
+        var resource = role.map(AuthResource::ofRole).orElse(AuthResource.ALL_ROLES);
+        return roles.hasPermission(user, Permission.DESCRIBE, resource)
+                || role.filter(roles.effectiveRoles(user)::contains).isPresent();
+    }
+
+    private void checkExists(AuthResource resource) {
+        check(roles.exists(resource), resource + " doesn't exist");
+    }
+
+    private static CqlResponse toResponse(List<Grant> grants, List<Permission> permissionFilter) {
         var rows = new ArrayList<List<Value>>();
         for (var grant : grants) {
             for (var permission : grant.permissions()) {
-                if (named.isEmpty() || named.contains(permission)) {
+                if (permissionFilter.isEmpty() || permissionFilter.contains(permission)) {
                     rows.add(Stream.of(
                                     grant.role(), grant.role(), grant.resource().toString(), permission.name())
                             .map(text -> Value.of(Bytes.utf8(text)))
@@ -121,7 +138,8 @@ record PermissionStatements(Roles roles, String user, Optional<String> currentKe
         return rows.isEmpty() ? CqlResponse.VOID : RowsResponse.of(columns, rows, Optional.empty(), List.of());
     }
 
-    private AuthResource qualified(AuthResource resource) {
+    /** Adds the connection's current keyspace to a table that the statement names without a keyspace. */
+    private AuthResource qualify(AuthResource resource) {
         return resource.kind() == AuthResource.Kind.TABLE && resource.keyspace().isEmpty()
                 ? AuthResource.ofTable(
                         Catalog.keyspaceOf(new QualifiedName(Optional.empty(), resource.name()), currentKeyspace),

@@ -24,8 +24,9 @@ import java.util.function.Supplier;
 
 /**
  * A prepared statement that changes the schema or manages roles. The change is computed against the current schema at
- * execution time, and is recomputed if a concurrent change is applied first. A statement that is rejected or has no
- * effect is checked against the metadata log too, because the node may be behind.
+ * execution time, and is recomputed if a concurrent change is applied first. This node's schema may be outdated. So
+ * even if a statement is rejected or has no effect, the unchanged schema is proposed to the metadata log, whose reply
+ * says whether a newer schema exists.
  *
  * @param schema supplies the current schema
  */
@@ -39,38 +40,46 @@ public record PreparedSchemaStatement(
 
     @Override
     public StatementStep execute(ExecutionOptions request) {
-        return change(schema.get(), request.moment().micros(), request.login());
+        return attemptChange(schema.get(), request.timeSource().micros(), request.login());
     }
 
-    private StatementStep change(Schema from, long micros, Optional<Login> login) {
+    /**
+     * Authorizes the statement, computes its change and proposes the change to the metadata log.
+     *
+     * @param from the schema that the change is based on
+     * @param micros the time at which the statement was executed
+     */
+    private StatementStep attemptChange(Schema from, long micros, Optional<Login> login) {
         login.ifPresent(user -> authorize(user, from));
         SchemaChange change;
         try {
             change = computeChange(from, micros, login);
-        } catch (CqlError rejected) {
+        } catch (CqlError rejection) {
             Probe.DDL_REJECTED.reach();
-            return ask(from, from, micros, login, outcome -> {
-                throw rejected;
+            // Proposing the unchanged schema reveals whether the rejection was based on an outdated one.
+            return propose(from, from, micros, login, outcome -> {
+                throw rejection;
             });
         }
         if (change.response().message() instanceof Rows) {
+            // A LIST statement only reads the schema.
             return new StatementStep.Done(change.response());
         }
-        var to = change.to()
-                .map(new AutomaticGrants(statement, currentKeyspace, login)::appliedTo)
+
+        var to = change.newSchema()
+                .map(new AutomaticGrants(statement, currentKeyspace, login)::applyTo)
                 .orElse(from);
         checkSize(from, to);
-        return ask(
+        boolean isRepeatedCreation = change.newSchema().isEmpty() && isCreation();
+        return propose(
                 from,
                 to,
                 micros,
                 login,
-                outcome -> change.to().isEmpty() && isCreation()
-                        ? new StatementStep.Done(change.response())
-                        : onOutcome(outcome, change));
+                outcome -> isRepeatedCreation ? new StatementStep.Done(change.response()) : onOutcome(outcome, change));
     }
 
-    /** Rejects a change that makes the schema grow beyond its limit. A DROP or REVOKE shrinks it. */
+    /** Rejects a change that makes the schema grow beyond its limit. A change that shrinks the schema always passes. */
     private static void checkSize(Schema from, Schema to) {
         int bytes = CODEC.write(to).length;
         check(
@@ -79,7 +88,10 @@ public record PreparedSchemaStatement(
                         + MAX_SCHEMA_BYTES + "; drop unused tables, types or roles");
     }
 
-    /** Applications repeat {@code IF NOT EXISTS} at each start. As in Cassandra 5.0, that needs no majority. */
+    /**
+     * Returns true if the statement creates an object or adds a column. Applications repeat such statements with
+     * {@code IF NOT EXISTS} at each start. As in Cassandra 5.0, a repetition succeeds even if no majority is available.
+     */
     private boolean isCreation() {
         return statement instanceof Statement.CreateKeyspace
                 || statement instanceof Statement.CreateTable
@@ -91,17 +103,20 @@ public record PreparedSchemaStatement(
     }
 
     /** Proposes a change, and starts again if the schema that it is based on is not the newest. */
-    private StatementStep ask(
+    private StatementStep propose(
             Schema from, Schema to, long micros, Optional<Login> login, Function<SchemaOutcome, StatementStep> next) {
         return new StatementStep.Ask<>(
                 SchemaOutcome.class,
                 replyTo -> new Node.ChangeSchema(from, to, replyTo),
                 outcome -> outcome instanceof SchemaOutcome.Outdated outdated
-                        ? change(outdated.current(), micros, login)
+                        ? attemptChange(outdated.current(), micros, login)
                         : next.apply(outcome));
     }
 
-    /** Checks against the schema that is changed, so that no change is applied after a concurrent REVOKE. */
+    /**
+     * Checks the user's permissions. They are read from the schema that the change is based on, so the statement cannot
+     * take effect after a concurrent REVOKE.
+     */
     private void authorize(Login login, Schema from) {
         var roles = new Roles(from, login.configuredUsers());
         roles.checkActive(login);
@@ -112,8 +127,9 @@ public record PreparedSchemaStatement(
     private static StatementStep onOutcome(SchemaOutcome outcome, SchemaChange change) {
         if (outcome instanceof SchemaOutcome.Refused refused) {
             throw CqlError.invalid(refused.reason());
-        } else if (outcome instanceof SchemaOutcome.Unavailable minority) {
-            throw new CqlError(new Unavailable(minority.reason(), QUORUM, minority.required(), minority.alive()));
+        } else if (outcome instanceof SchemaOutcome.Unavailable unavailable) {
+            throw new CqlError(
+                    new Unavailable(unavailable.reason(), QUORUM, unavailable.required(), unavailable.alive()));
         } else if (outcome instanceof SchemaOutcome.TimedOut timeout) {
             throw new CqlError(
                     new WriteTimeout(timeout.reason(), QUORUM, timeout.received(), timeout.required(), "CAS"));

@@ -25,17 +25,19 @@ public record RequiredPermission(Permission permission, AuthResource resource, S
      * Returns the permissions that a statement requires on keyspaces and tables. Role statements have none, because
      * {@link RoleStatements} and {@link PermissionStatements} apply their more complex rules.
      */
-    public static List<RequiredPermission> of(Statement statement, Optional<String> current, Schema schema) {
+    public static List<RequiredPermission> of(Statement statement, Optional<String> currentKeyspace, Schema schema) {
         if (statement instanceof Statement.Select select) {
-            var read = onTable(Permission.SELECT, select.table(), current);
+            var read = onTable(Permission.SELECT, select.table(), currentKeyspace);
             return isReadableByAll(read.resource()) ? List.of() : List.of(read);
         } else if (statement instanceof Statement.Write write) {
-            var modify = onTable(Permission.MODIFY, write.table(), current);
+            var modify = onTable(Permission.MODIFY, write.table(), currentKeyspace);
             // The result of a conditional write reveals the row.
-            return isConditional(write) ? List.of(modify, on(Permission.SELECT, modify.resource())) : List.of(modify);
+            return isConditional(write)
+                    ? List.of(modify, onResource(Permission.SELECT, modify.resource()))
+                    : List.of(modify);
         } else if (statement instanceof Statement.Batch batch) {
             return batch.writes().stream()
-                    .flatMap(write -> of(write, current, schema).stream())
+                    .flatMap(write -> of(write, currentKeyspace, schema).stream())
                     .distinct()
                     .toList();
         } else if (statement instanceof Statement.Use
@@ -44,42 +46,42 @@ public record RequiredPermission(Permission permission, AuthResource resource, S
                 || statement instanceof Statement.DropFunction) {
             return List.of();
         }
-        return List.of(ofChange(statement, current, schema));
+        return List.of(ofChange(statement, currentKeyspace, schema));
     }
 
-    private static RequiredPermission ofChange(Statement statement, Optional<String> current, Schema schema) {
+    private static RequiredPermission ofChange(Statement statement, Optional<String> currentKeyspace, Schema schema) {
         if (statement instanceof Statement.Truncate truncate) {
-            return onTable(Permission.MODIFY, truncate.table(), current);
+            return onTable(Permission.MODIFY, truncate.table(), currentKeyspace);
         } else if (statement instanceof Statement.CreateKeyspace create) {
             return new RequiredPermission(Permission.CREATE, AuthResource.ALL_KEYSPACES, create.name());
         } else if (statement instanceof Statement.AlterKeyspace alter) {
-            return on(Permission.ALTER, AuthResource.ofKeyspace(alter.name()));
+            return onResource(Permission.ALTER, AuthResource.ofKeyspace(alter.name()));
         } else if (statement instanceof Statement.DropKeyspace drop) {
-            return on(Permission.DROP, AuthResource.ofKeyspace(drop.name()));
+            return onResource(Permission.DROP, AuthResource.ofKeyspace(drop.name()));
         } else if (statement instanceof Statement.CreateTable create) {
-            return onAllTables(Permission.CREATE, create.name(), current);
+            return onAllTables(Permission.CREATE, create.name(), currentKeyspace);
         } else if (statement instanceof Statement.AlterTable alter) {
-            return onTable(Permission.ALTER, alter.name(), current);
+            return onTable(Permission.ALTER, alter.name(), currentKeyspace);
         } else if (statement instanceof Statement.DropTable drop) {
-            return onTable(Permission.DROP, drop.name(), current);
+            return onTable(Permission.DROP, drop.name(), currentKeyspace);
         } else if (statement instanceof Statement.CreateType create) {
-            return onAllTables(Permission.CREATE, create.name(), current);
+            return onAllTables(Permission.CREATE, create.name(), currentKeyspace);
         } else if (statement instanceof Statement.AlterType alter) {
-            return onAllTables(Permission.ALTER, alter.name(), current);
+            return onAllTables(Permission.ALTER, alter.name(), currentKeyspace);
         } else if (statement instanceof Statement.DropType drop) {
-            return onAllTables(Permission.DROP, drop.name(), current);
+            return onAllTables(Permission.DROP, drop.name(), currentKeyspace);
         } else if (statement instanceof Statement.CreateIndex create) {
-            return onTable(Permission.ALTER, create.table(), current);
+            return onTable(Permission.ALTER, create.table(), currentKeyspace);
         } else if (statement instanceof Statement.DropIndex drop) {
-            var keyspace = Catalog.keyspaceOf(drop.name(), current);
-            return new IndexChanges(schema, current)
-                    .find(keyspace, drop.name().name())
-                    .map(table -> on(
+            var keyspace = Catalog.keyspaceOf(drop.name(), currentKeyspace);
+            return new IndexChanges(schema, currentKeyspace)
+                    .findTableWithIndex(keyspace, drop.name().name())
+                    .map(table -> onResource(
                             Permission.ALTER,
                             AuthResource.ofTable(keyspace, table.metadata().id().table())))
-                    .orElseGet(() -> onAllTables(Permission.ALTER, drop.name(), current));
+                    .orElseGet(() -> onAllTables(Permission.ALTER, drop.name(), currentKeyspace));
         } else if (statement instanceof Statement.DropView drop) {
-            return onAllTables(Permission.ALTER, drop.name(), current);
+            return onAllTables(Permission.ALTER, drop.name(), currentKeyspace);
         }
         throw new IllegalStateException("no permission is defined for " + statement.getClass());
     }
@@ -101,15 +103,17 @@ public record RequiredPermission(Permission permission, AuthResource resource, S
                 || (table.keyspace().equals("system") && READABLE_SYSTEM_TABLES.contains(table.name()));
     }
 
-    private static RequiredPermission on(Permission permission, AuthResource resource) {
+    private static RequiredPermission onResource(Permission permission, AuthResource resource) {
         return new RequiredPermission(permission, resource, resource.keyspace());
     }
 
-    private static RequiredPermission onTable(Permission permission, QualifiedName table, Optional<String> current) {
-        return on(permission, AuthResource.ofTable(Catalog.keyspaceOf(table, current), table.name()));
+    private static RequiredPermission onTable(
+            Permission permission, QualifiedName table, Optional<String> currentKeyspace) {
+        return onResource(permission, AuthResource.ofTable(Catalog.keyspaceOf(table, currentKeyspace), table.name()));
     }
 
-    private static RequiredPermission onAllTables(Permission permission, QualifiedName name, Optional<String> current) {
-        return on(permission, AuthResource.ofAllTables(Catalog.keyspaceOf(name, current)));
+    private static RequiredPermission onAllTables(
+            Permission permission, QualifiedName name, Optional<String> currentKeyspace) {
+        return onResource(permission, AuthResource.ofAllTables(Catalog.keyspaceOf(name, currentKeyspace)));
     }
 }

@@ -26,7 +26,7 @@ public record Role(String name, boolean canLogIn, boolean isSuperuser, String ha
                 Long.parseLong(properties.getOrDefault("created", "0")));
     }
 
-    Described described() {
+    Described toSchemaEntry() {
         var properties = new TreeMap<String, String>();
         properties.put("login", String.valueOf(canLogIn));
         properties.put("superuser", String.valueOf(isSuperuser));
@@ -36,7 +36,7 @@ public record Role(String name, boolean canLogIn, boolean isSuperuser, String ha
     }
 
     /** Returns a copy of this role with the options of a CREATE ROLE or ALTER ROLE statement applied. */
-    Role with(Statement.RoleOptions options) {
+    Role withOptions(Statement.RoleOptions options) {
         return new Role(
                 name,
                 options.canLogIn().orElse(canLogIn),
@@ -54,8 +54,8 @@ public record Role(String name, boolean canLogIn, boolean isSuperuser, String ha
         }
         check(
                 PasswordHashes.isWithinMaxLength(password.text()),
-                "A password must not be longer than " + PasswordHashes.PASSWORD_MAX + " bytes");
-        return PasswordHashes.of(password.text());
+                "A password must not be longer than " + PasswordHashes.MAX_PASSWORD_BYTES + " bytes");
+        return PasswordHashes.hash(password.text());
     }
 
     /** Returns the role's name. The password hash is omitted to keep it out of logs. */

@@ -12,7 +12,7 @@ public record RoleMembership(String role, String member) {
         return new RoleMembership(properties.getOrDefault("role", ""), properties.getOrDefault("member", ""));
     }
 
-    Described described() {
+    Described toSchemaEntry() {
         var properties = new TreeMap<String, String>();
         properties.put("role", role);
         properties.put("member", member);

@@ -17,15 +17,16 @@ import io.ringsim.cql.type.ValueText;
 import io.ringsim.data.Bytes;
 import io.ringsim.data.TableId;
 import io.ringsim.schema.Schema;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
 /** Executes the statements that manage and list roles on behalf of a user, with the rules of Cassandra 5.0. */
 final class RoleStatements {
-    private static final MapType OPTIONS = new MapType(SimpleType.TEXT, SimpleType.TEXT, false);
+    private static final MapType OPTIONS_TYPE = new MapType(SimpleType.TEXT, SimpleType.TEXT, /* isFrozen= */ false);
 
     /** The maximum length of a role name, in characters. The names of grants are derived from it. */
-    private static final int NAME_MAX = 256;
+    private static final int MAX_NAME_LENGTH = 256;
 
     private final Roles roles;
     private final String user;
@@ -38,7 +39,7 @@ final class RoleStatements {
     /**
      * Executes a statement about roles or permissions.
      *
-     * @param micros the current time
+     * @param micros the current time, which becomes the creation time of a new role
      */
     static SchemaChange execute(
             Statement.RoleStatement statement,
@@ -47,28 +48,30 @@ final class RoleStatements {
             Optional<String> currentKeyspace,
             long micros) {
         if (login.isEmpty()) {
-            throw statement instanceof Statement.CreateRole create
-                            && create.options().password().isPresent()
-                    ? CqlError.invalid("org.apache.cassandra.auth.CassandraRoleManager doesn't support PASSWORD")
-                    : CqlError.unauthorized("You have to be logged in and not anonymous to perform this request");
+            if (statement instanceof Statement.CreateRole create
+                    && create.options().password().isPresent()) {
+                throw CqlError.invalid("org.apache.cassandra.auth.CassandraRoleManager doesn't support PASSWORD");
+            }
+            throw CqlError.unauthorized("You have to be logged in and not anonymous to perform this request");
         }
         var allRoles = new Roles(schema, login.get().configuredUsers());
-        var roles = new RoleStatements(allRoles, login.get().user());
-        var permissions = new PermissionStatements(allRoles, login.get().user(), currentKeyspace);
+        var roleStatements = new RoleStatements(allRoles, login.get().user());
+        var permissionStatements =
+                new PermissionStatements(allRoles, login.get().user(), currentKeyspace);
         if (statement instanceof Statement.CreateRole create) {
-            return roles.create(create, micros);
+            return roleStatements.create(create, micros);
         } else if (statement instanceof Statement.AlterRole alter) {
-            return roles.alter(alter);
+            return roleStatements.alter(alter);
         } else if (statement instanceof Statement.DropRole drop) {
-            return roles.drop(drop);
+            return roleStatements.drop(drop);
         } else if (statement instanceof Statement.ChangeMembership change) {
-            return roles.change(change);
+            return roleStatements.changeMembership(change);
         } else if (statement instanceof Statement.ChangePermissions change) {
-            return permissions.change(change);
+            return permissionStatements.change(change);
         } else if (statement instanceof Statement.ListPermissions list) {
-            return new SchemaChange(Optional.empty(), permissions.list(list));
+            return new SchemaChange(Optional.empty(), permissionStatements.list(list));
         }
-        return new SchemaChange(Optional.empty(), roles.list((Statement.ListRoles) statement));
+        return new SchemaChange(Optional.empty(), roleStatements.list((Statement.ListRoles) statement));
     }
 
     private SchemaChange create(Statement.CreateRole create, long micros) {
@@ -78,12 +81,15 @@ final class RoleStatements {
                 !create.options().isSuperuser().orElse(false) || roles.isSuperuser(user),
                 "Only superusers can create a role with superuser status");
         check(!name.isEmpty(), "Role name can't be an empty string");
-        check(name.length() <= NAME_MAX, "A role name must not be longer than " + NAME_MAX + " characters");
+        check(
+                name.length() <= MAX_NAME_LENGTH,
+                "A role name must not be longer than " + MAX_NAME_LENGTH + " characters");
         if (roles.find(name).isPresent()) {
             check(create.ifNotExists(), name + " already exists");
             return SchemaChange.NO_CHANGE;
         }
-        return save(new Role(name, false, false, "", micros).with(create.options()));
+        return changeThatStores(new Role(name, /* canLogIn= */ false, /* isSuperuser= */ false, /* hash= */ "", micros)
+                .withOptions(create.options()));
     }
 
     private SchemaChange alter(Statement.AlterRole alter) {
@@ -91,7 +97,7 @@ final class RoleStatements {
         var name = alter.name();
         if (options.isSuperuser().isPresent()) {
             checkAuthorized(
-                    !roles.grantedTo(user, true).contains(name),
+                    !roles.effectiveRoles(user).contains(name),
                     "You aren't allowed to alter your own superuser status or that of a role granted to you");
             checkAuthorized(roles.isSuperuser(user), "Only superusers are allowed to alter superuser status");
         }
@@ -105,18 +111,17 @@ final class RoleStatements {
                     !roles.isSuperuser(name) || roles.isSuperuser(user),
                     "Only superusers can alter a role with superuser status");
         }
-        check(
-                options.password().isPresent()
-                        || options.canLogIn().isPresent()
-                        || options.isSuperuser().isPresent(),
-                "ALTER [ROLE|USER] can't be empty");
+        boolean hasOption = options.password().isPresent()
+                || options.canLogIn().isPresent()
+                || options.isSuperuser().isPresent();
+        check(hasOption, "ALTER [ROLE|USER] can't be empty");
         var role = roles.find(name);
         if (role.isEmpty()) {
             check(alter.ifExists(), "Role " + name + " doesn't exist");
             return SchemaChange.NO_CHANGE;
         }
         checkNotConfigured(name);
-        return save(role.get().with(options));
+        return changeThatStores(role.get().withOptions(options));
     }
 
     private SchemaChange drop(Statement.DropRole drop) {
@@ -132,10 +137,10 @@ final class RoleStatements {
         }
         check(!name.equals(user), "Cannot DROP primary role for current login");
         checkNotConfigured(name);
-        return changed(roles.schema().without(role.get().described()));
+        return changeTo(roles.schema().drop(role.get().toSchemaEntry()));
     }
 
-    private SchemaChange change(Statement.ChangeMembership change) {
+    private SchemaChange changeMembership(Statement.ChangeMembership change) {
         var role = change.role();
         var grantee = change.grantee();
         checkPermission(Permission.AUTHORIZE, AuthResource.ofRole(role));
@@ -144,64 +149,65 @@ final class RoleStatements {
         var membership = new RoleMembership(role, grantee);
         if (!change.isGrant()) {
             check(roles.memberships().contains(membership), grantee + " is not a member of " + role);
-            return changed(roles.schema().without(membership.described()));
+            return changeTo(roles.schema().drop(membership.toSchemaEntry()));
         }
-        check(!roles.grantedTo(grantee, true).contains(role), grantee + " is a member of " + role);
-        check(!roles.grantedTo(role, true).contains(grantee), role + " is a member of " + grantee);
-        return changed(roles.schema().with(membership.described()));
+        check(!roles.effectiveRoles(grantee).contains(role), grantee + " is a member of " + role);
+        check(!roles.effectiveRoles(role).contains(grantee), role + " is a member of " + grantee);
+        return changeTo(roles.schema().withDefinition(membership.toSchemaEntry()));
     }
 
-    private SchemaChange save(Role role) {
-        return changed(roles.schema().with(role.described()));
+    private SchemaChange changeThatStores(Role role) {
+        return changeTo(roles.schema().withDefinition(role.toSchemaEntry()));
     }
 
-    private static SchemaChange changed(Schema to) {
+    private static SchemaChange changeTo(Schema to) {
         return new SchemaChange(Optional.of(to), CqlResponse.VOID);
     }
 
     private CqlResponse list(Statement.ListRoles list) {
-        boolean seesAll = roles.holds(user, Permission.DESCRIBE, AuthResource.ALL_ROLES);
-        list.of().ifPresent(name -> {
+        boolean mayViewAll = roles.hasPermission(user, Permission.DESCRIBE, AuthResource.ALL_ROLES);
+        if (list.role().isPresent()) {
+            String name = list.role().get();
             checkAuthorized(
-                    seesAll || roles.grantedTo(user, true).contains(name),
+                    mayViewAll || roles.effectiveRoles(user).contains(name),
                     "You are not authorized to view roles granted to " + name + " ");
             check(roles.find(name).isPresent(), AuthResource.ofRole(name) + " doesn't exist");
-        });
-        var only = list.of()
-                .or(() -> seesAll ? Optional.empty() : Optional.of(user))
-                .map(name -> roles.grantedTo(name, list.isRecursive()));
-        var listed = roles.all().stream()
-                .filter(role -> only.map(names -> names.contains(role.name())).orElse(true))
-                .toList();
-        return list.usersOnly() ? users(listed) : roles(listed);
+        }
+
+        var listedRoles = new ArrayList<>(roles.all());
+        if (list.role().isPresent() || !mayViewAll) {
+            var grantedRoles = roles.grantedTo(list.role().orElse(user), list.isRecursive());
+            listedRoles.removeIf(role -> !grantedRoles.contains(role.name()));
+        }
+        return list.usersOnly() ? usersResponse(listedRoles) : rolesResponse(listedRoles);
     }
 
-    private static CqlResponse roles(List<Role> roles) {
+    private static CqlResponse rolesResponse(List<Role> roles) {
         var table = new TableId("system_auth", "roles");
         var columns = List.of(
                 new ResultColumn(table, "role", SimpleType.TEXT),
                 new ResultColumn(table, "super", SimpleType.BOOLEAN),
                 new ResultColumn(table, "login", SimpleType.BOOLEAN),
-                new ResultColumn(table, "options", OPTIONS),
+                new ResultColumn(table, "options", OPTIONS_TYPE),
                 new ResultColumn(table, "datacenters", SimpleType.TEXT));
         var rows = roles.stream()
                 .map(role -> List.of(
                         text(role.name()),
                         flag(role.isSuperuser()),
                         flag(role.canLogIn()),
-                        Value.of(OPTIONS.of(List.of())),
+                        Value.of(OPTIONS_TYPE.serialize(List.of())),
                         text("ALL")))
                 .toList();
         return RowsResponse.of(columns, rows, Optional.empty(), List.of());
     }
 
-    private CqlResponse users(List<Role> listed) {
+    private CqlResponse usersResponse(List<Role> listedRoles) {
         var table = new TableId("system_auth", "users");
         var columns = List.of(
                 new ResultColumn(table, "name", SimpleType.TEXT),
                 new ResultColumn(table, "super", SimpleType.BOOLEAN),
                 new ResultColumn(table, "datacenters", SimpleType.TEXT));
-        var rows = listed.stream()
+        var rows = listedRoles.stream()
                 .filter(Role::canLogIn)
                 .map(role -> List.of(text(role.name()), flag(roles.isSuperuser(role.name())), text("ALL")))
                 .toList();
@@ -218,7 +224,7 @@ final class RoleStatements {
 
     private void checkPermission(Permission permission, AuthResource resource) {
         checkAuthorized(
-                roles.holds(user, permission, resource),
+                roles.hasPermission(user, permission, resource),
                 "User " + user + " does not have sufficient privileges to perform the requested operation");
     }
 

@@ -24,17 +24,17 @@ import java.util.TreeSet;
  * Cassandra 5.0's {@code CassandraAuthorizer} and {@code ClientState}. Immutable.
  */
 public final class Roles {
-    private record Held(String role, AuthResource resource) {}
+    private record GrantKey(String role, AuthResource resource) {}
 
     private final Schema schema;
     private final List<String> configuredUsers;
     private final SortedMap<String, Role> byName = new TreeMap<>();
-    private final SortedMap<String, List<String>> byMember = new TreeMap<>();
+    private final SortedMap<String, List<String>> rolesByMember = new TreeMap<>();
     private final List<RoleMembership> memberships;
     private final List<Grant> grants;
 
-    /** An index of {@link #grants}, which is never iterated. */
-    private final Map<Held, Set<Permission>> held = new HashMap<>();
+    /** The permissions of {@link #grants}, for lookups. The map is never iterated, so its order does not matter. */
+    private final Map<GrantKey, Set<Permission>> permissionsByGrant = new HashMap<>();
 
     /**
      * Indexes a schema.
@@ -44,20 +44,35 @@ public final class Roles {
     public Roles(Schema schema, List<String> configuredUsers) {
         this.schema = schema;
         this.configuredUsers = List.copyOf(configuredUsers);
-        schema.described(Role.KIND, Role.KEYSPACE).forEach(role -> byName.put(role.title(), Role.of(role)));
-        configuredUsers.forEach(name -> byName.put(name, new Role(name, true, true, "", 0)));
-        memberships = schema.described(RoleMembership.KIND, Role.KEYSPACE).stream()
+        for (var entry : schema.describedObjects(Role.KIND, Role.KEYSPACE)) {
+            byName.put(entry.title(), Role.of(entry));
+        }
+        for (var name : configuredUsers) {
+            byName.put(
+                    name,
+                    new Role(name, /* canLogIn= */ true, /* isSuperuser= */ true, /* hash= */ "", /* created= */ 0));
+        }
+
+        memberships = schema.describedObjects(RoleMembership.KIND, Role.KEYSPACE).stream()
                 .map(RoleMembership::of)
                 .toList();
-        memberships.forEach(membership -> byMember.computeIfAbsent(membership.member(), any -> new ArrayList<>())
-                .add(membership.role()));
-        grants = schema.described(Grant.KIND, Role.KEYSPACE).stream()
+        for (var membership : memberships) {
+            rolesByMember
+                    .computeIfAbsent(membership.member(), any -> new ArrayList<>())
+                    .add(membership.role());
+        }
+
+        grants = schema.describedObjects(Grant.KIND, Role.KEYSPACE).stream()
                 .map(Grant::of)
                 .toList();
-        grants.forEach(grant -> held.put(new Held(grant.role(), grant.resource()), grant.permissions()));
+        grants.forEach(
+                grant -> permissionsByGrant.put(new GrantKey(grant.role(), grant.resource()), grant.permissions()));
     }
 
-    /** Returns the title of a definition with two names. The length prefix keeps it unique for any role name. */
+    /**
+     * Returns the name under which the schema stores a grant or a membership. It combines a role with a resource or
+     * with another role. The length prefix keeps the name unique even if the role's name contains a colon.
+     */
     static String title(String role, String other) {
         return role.length() + ":" + role + ":" + other;
     }
@@ -88,12 +103,17 @@ public final class Roles {
         return configuredUsers.contains(name);
     }
 
+    /** Returns a role and all roles whose permissions it inherits. */
+    NavigableSet<String> effectiveRoles(String role) {
+        return grantedTo(role, /* isRecursive= */ true);
+    }
+
     /** Returns a role and the roles that were granted to it: directly, or also through other roles. */
     NavigableSet<String> grantedTo(String role, boolean isRecursive) {
         var grantedRoles = new TreeSet<>(List.of(role));
         var pending = new ArrayDeque<>(grantedRoles);
         while (!pending.isEmpty()) {
-            for (var granted : byMember.getOrDefault(pending.remove(), List.of())) {
+            for (var granted : rolesByMember.getOrDefault(pending.remove(), List.of())) {
                 if (grantedRoles.add(granted) && isRecursive) {
                     pending.add(granted);
                 }
@@ -104,7 +124,7 @@ public final class Roles {
 
     /** Returns true if the role is a superuser, or inherits that status. */
     public boolean isSuperuser(String role) {
-        return grantedTo(role, true).stream().anyMatch(this::isSuperuserItself);
+        return effectiveRoles(role).stream().anyMatch(this::isSuperuserItself);
     }
 
     private boolean isSuperuserItself(String role) {
@@ -112,19 +132,21 @@ public final class Roles {
     }
 
     /** Returns the permissions that were granted to exactly this role on exactly this resource. */
-    Set<Permission> granted(String role, AuthResource resource) {
-        return held.getOrDefault(new Held(role, resource), Collections.emptySet());
+    Set<Permission> directPermissions(String role, AuthResource resource) {
+        return permissionsByGrant.getOrDefault(new GrantKey(role, resource), Collections.emptySet());
     }
 
     /** Returns true if a role has a permission on a resource or its parents, itself or through its granted roles. */
-    boolean holds(String role, Permission permission, AuthResource resource) {
+    boolean hasPermission(String role, Permission permission, AuthResource resource) {
         var chain = resource.chain();
         if (SystemKeyspaceNames.ALL.contains(resource.keyspace())) {
             chain = chain.subList(0, chain.size() - 1); // ALL KEYSPACES excludes the system keyspaces
         }
-        for (var grantedRole : grantedTo(role, true)) {
+        for (var grantedRole : effectiveRoles(role)) {
             if (isSuperuserItself(grantedRole)
-                    || chain.stream().anyMatch(on -> granted(grantedRole, on).contains(permission))) {
+                    || chain.stream()
+                            .anyMatch(ancestor ->
+                                    directPermissions(grantedRole, ancestor).contains(permission))) {
                 return true;
             }
         }
@@ -137,7 +159,7 @@ public final class Roles {
      * @throws CqlError if the user lacks it
      */
     public void check(String user, Permission permission, AuthResource resource) {
-        if (!holds(user, permission, resource)) {
+        if (!hasPermission(user, permission, resource)) {
             throw CqlError.unauthorized(
                     "User " + user + " has no " + permission + " permission on " + resource + " or any of its parents");
         }

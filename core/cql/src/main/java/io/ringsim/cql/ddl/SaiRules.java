@@ -43,17 +43,20 @@ final class SaiRules {
                 column.name().matches("\\w{1,48}"),
                 "Column '" + column.name() + "' is longer than the permissible name length of 48 characters or"
                         + " contains non-alphanumeric-underscore characters");
-        var unknown = new TreeSet<>(options.keySet());
-        List.of(TEXT_OPTIONS, GRAPH_OPTIONS, VECTOR_OPTIONS).forEach(unknown::removeAll);
-        if (!unknown.isEmpty()) {
-            throw CqlError.config("Properties specified " + unknown + " are not understood by StorageAttachedIndex");
+        var unknownOptions = new TreeSet<>(options.keySet());
+        List.of(TEXT_OPTIONS, GRAPH_OPTIONS, VECTOR_OPTIONS).forEach(unknownOptions::removeAll);
+        if (!unknownOptions.isEmpty()) {
+            throw CqlError.config(
+                    "Properties specified " + unknownOptions + " are not understood by StorageAttachedIndex");
         }
         var types = target.types(column.type());
         var type = types.size() == 1 ? types.get(0) : column.type();
         checkTextOptions(column, type, options);
         checkVectorOptions(type, options);
-        types.forEach(partType -> check(
-                partType != SimpleType.BLOB && !(partType instanceof CustomType), "Unsupported type: " + partType));
+        for (var partType : types) {
+            check(partType != SimpleType.BLOB && !(partType instanceof CustomType), "Unsupported type: " + partType);
+        }
+
         if (!(type instanceof VectorType vector)) {
             return List.of();
         }
@@ -75,9 +78,8 @@ final class SaiRules {
                         + textOptions.entrySet().stream()
                                 .map(option -> "'" + option.getKey() + "': '" + option.getValue() + "'")
                                 .collect(Collectors.joining(", ", "{", "}")));
-        check(
-                textOptions.isEmpty() || type == SimpleType.TEXT || type == SimpleType.ASCII,
-                "CQL type " + type + " cannot be analyzed.");
+        boolean isText = type == SimpleType.TEXT || type == SimpleType.ASCII;
+        check(textOptions.isEmpty() || isText, "CQL type " + type + " cannot be analyzed.");
         textOptions.forEach((name, value) -> {
             check(!value.isEmpty(), "Empty value for boolean option '" + name + "'");
             check(value.matches("(?i)true|false"), "Illegal value for boolean option '" + name + "': " + value);
@@ -96,11 +98,11 @@ final class SaiRules {
         }
         var function = options.getOrDefault("similarity_function", "cosine").toUpperCase(Locale.ROOT);
         var functions = Arrays.stream(Similarity.values()).map(Similarity::name).toList();
-        var unrecognized = " was not recognized for index null. Valid values are: ";
+        var errorInfix = " was not recognized for index null. Valid values are: ";
         check(
                 functions.contains(function),
-                "Similarity function " + function + unrecognized + String.join(", ", functions));
+                "Similarity function " + function + errorInfix + String.join(", ", functions));
         var goal = options.getOrDefault("optimize_for", "latency").toUpperCase(Locale.ROOT);
-        check(goal.matches("LATENCY|RECALL"), "optimize_for '" + goal + "'" + unrecognized + "LATENCY, RECALL");
+        check(goal.matches("LATENCY|RECALL"), "optimize_for '" + goal + "'" + errorInfix + "LATENCY, RECALL");
     }
 }

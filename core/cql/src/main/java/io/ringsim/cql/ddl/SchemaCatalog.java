@@ -50,13 +50,13 @@ public final class SchemaCatalog {
     }
 
     public CqlTypeResolver types(String keyspace) {
-        return UserTypeDefinitions.of(schema, keyspace);
+        return UserTypeDefinitions.resolver(schema, keyspace);
     }
 
     /** Returns the user-defined types of a keyspace. */
     public List<UserType> userTypes(String keyspace) {
-        return schema.described(UserTypeDefinitions.KIND, keyspace).stream()
-                .map(type -> UserTypeDefinitions.of(schema, type))
+        return schema.describedObjects(UserTypeDefinitions.KIND, keyspace).stream()
+                .map(type -> UserTypeDefinitions.toUserType(schema, type))
                 .toList();
     }
 
@@ -72,9 +72,9 @@ public final class SchemaCatalog {
 
     /** Returns true unless a user-defined type that a table uses is defined differently in another catalog. */
     public boolean hasSameColumnTypes(TableId id, SchemaCatalog other) {
-        return schema.described(UserTypeDefinitions.KIND, id.keyspace())
-                        .equals(other.schema.described(UserTypeDefinitions.KIND, id.keyspace()))
-                || columnTypes(id).equals(other.columnTypes(id));
+        var userTypes = schema.describedObjects(UserTypeDefinitions.KIND, id.keyspace());
+        var otherUserTypes = other.schema.describedObjects(UserTypeDefinitions.KIND, id.keyspace());
+        return userTypes.equals(otherUserTypes) || columnTypes(id).equals(other.columnTypes(id));
     }
 
     private List<CqlType> columnTypes(TableId id) {
@@ -93,7 +93,8 @@ public final class SchemaCatalog {
                         index.kind().equals("CUSTOM"),
                         SaiOptions.of(index.options())))
                 .toList();
-        boolean hasDroppedColumns = !DroppedColumn.of(definition.properties()).isEmpty();
+        boolean hasDroppedColumns =
+                !DroppedColumn.readAll(definition.properties()).isEmpty();
         return new CqlTable(
                 definition.metadata(), columnsOf(schema, definition), indexes, partitioner, hasDroppedColumns);
     }
@@ -103,31 +104,33 @@ public final class SchemaCatalog {
      * never.
      */
     private static long droppedAt(TableDefinition table, String column) {
-        return DroppedColumn.named(column, table.properties())
+        return DroppedColumn.find(column, table.properties())
                 .map(DroppedColumn::micros)
                 .orElse(Long.MIN_VALUE);
     }
 
     static List<Column> columnsOf(Schema schema, TableDefinition table) {
-        var types = UserTypeDefinitions.of(schema, table.metadata().id().keyspace());
+        var types = UserTypeDefinitions.resolver(schema, table.metadata().id().keyspace());
         return table.columns().stream()
                 .map(column -> new Column(
                                 column.name(),
                                 Column.Kind.valueOf(column.kind().name()),
                                 column.position(),
                                 column.descending(),
-                                types.of(CqlStatementParser.parseType(column.type())))
-                        .droppedAt(droppedAt(table, column.name())))
+                                types.resolve(CqlStatementParser.parseType(column.type())))
+                        .withDroppedAt(droppedAt(table, column.name())))
                 .map(column -> withStoredOrder(column, table.metadata().comparator()))
                 .toList();
     }
 
-    /** CQL has no type that sorts like {@code LexicalUUIDType}, so the order comes from the table's comparator. */
+    /**
+     * Gives a clustering column the order of {@code LexicalUUIDType} if the table's comparator has that order. No CQL
+     * type sorts that way, so the order cannot be derived from the column's type.
+     */
     private static Column withStoredOrder(Column column, ComparatorType comparator) {
         var parts = comparator instanceof CompositeType composite ? composite.parts() : List.of(comparator);
-        return column.kind() == Column.Kind.CLUSTERING
-                        && parts.get(column.position()).equals(ComparatorType.LEXICAL_UUID)
-                ? column.orderedBy(ComparatorType.LEXICAL_UUID)
-                : column;
+        boolean isLexicalUuid = column.kind() == Column.Kind.CLUSTERING
+                && parts.get(column.position()).equals(ComparatorType.LEXICAL_UUID);
+        return isLexicalUuid ? column.withOrder(ComparatorType.LEXICAL_UUID) : column;
     }
 }

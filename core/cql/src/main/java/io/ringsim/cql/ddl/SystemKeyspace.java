@@ -13,8 +13,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * The options of a system keyspace. They are reported to clients, but place no data: every node generates the rows of
- * the system tables itself. Altered options are a definition in the schema.
+ * The options of a system keyspace. They are reported to clients, but do not affect where data is stored, because every
+ * node generates the rows of the system tables itself. The schema stores the options only after an ALTER KEYSPACE.
  */
 public record SystemKeyspace(String name, boolean durableWrites, SortedMap<String, String> replication) {
     private static final String KIND = "options";
@@ -30,7 +30,7 @@ public record SystemKeyspace(String name, boolean durableWrites, SortedMap<Strin
 
     /** Returns the current options of a system keyspace that is not virtual. */
     public static SystemKeyspace of(Schema schema, String name) {
-        var options = new TreeMap<>(schema.described(KIND, name).stream()
+        var options = new TreeMap<>(schema.describedObjects(KIND, name).stream()
                 .findFirst()
                 .map(Described::properties)
                 .orElseGet(() -> defaults(name)));
@@ -48,6 +48,7 @@ public record SystemKeyspace(String name, boolean durableWrites, SortedMap<Strin
         return options;
     }
 
+    /** Returns Cassandra's default replication factor of a keyspace, or 0 if the keyspace is not replicated. */
     private static int defaultFactor(String name) {
         return switch (name) {
             case "system_auth" -> 1;
@@ -62,7 +63,10 @@ public record SystemKeyspace(String name, boolean durableWrites, SortedMap<Strin
         return defaultFactor(name) > 0;
     }
 
-    /** Rejects any other change to a system keyspace ({@code ClientState#preventSystemKSSchemaModification}). */
+    /**
+     * Rejects every change to a system keyspace, except ALTER KEYSPACE on a replicated one. Follows
+     * {@code ClientState#preventSystemKSSchemaModification}.
+     */
     static void checkModifiable(RequiredPermission change) {
         var name = change.resource().keyspace();
         if (isReplicated(name)) {
@@ -79,7 +83,7 @@ public record SystemKeyspace(String name, boolean durableWrites, SortedMap<Strin
                 new Keyspace(name, ReplicationParser.strategy(replication)), durableWrites, replication);
     }
 
-    static Described described(KeyspaceDefinition altered) {
+    static Described toSchemaEntry(KeyspaceDefinition altered) {
         var options = new TreeMap<>(altered.replication());
         options.put(DURABLE, String.valueOf(altered.durableWrites()));
         var name = altered.keyspace().name();

@@ -43,41 +43,34 @@ final class TableChanges {
         return Catalog.idOf(keyspace, name.name());
     }
 
-    Optional<TableDefinition> find(TableId id) {
-        return schema.table(id);
-    }
-
     SchemaChange create(Statement.CreateTable create) {
         var id = idOf(create.name());
         check(schema.keyspace(id.keyspace()).isPresent(), "Keyspace '" + id.keyspace() + "' doesn't exist");
-        if (find(id).isPresent()) {
+        if (schema.table(id).isPresent()) {
             if (create.ifNotExists()) {
                 return SchemaChange.NO_CHANGE;
             }
-            throw CqlError.exists(
+            throw CqlError.alreadyExists(
                     "Cannot add already existing table \"" + id.table() + "\" to keyspace \"" + id.keyspace() + "\"",
                     id.keyspace(),
                     id.table());
         }
+        // Names of up to 222 characters are accepted, although the message names a limit of 48.
         if (!id.table().matches("\\w{1,222}")) {
             throw CqlError.config(id + ": Table name must not be empty, more than 48 characters long, or contain"
                     + " non-alphanumeric-underscore characters (got \"" + id.table() + "\")");
         }
-        var columns = TableColumns.of(create, UserTypeDefinitions.of(schema, id.keyspace()));
-        var properties = TableProperties.with(TableProperties.defaults(), create.properties());
+        var columns = TableColumns.of(create, UserTypeDefinitions.resolver(schema, id.keyspace()));
+        var properties = TableProperties.merge(TableProperties.defaults(), create.properties());
         var warnings = create.isCompact()
                 ? List.of(
                         "RingSim does not implement COMPACT STORAGE: " + id
                                 + " is an ordinary table, so an inserted row"
                                 + " remains when all its values are null. Remove the option to get the same behavior in Cassandra.")
                 : List.<String>of();
-        return SchemaChange.of(
-                UserTypeDefinitions.checked(schema.with(define(id, columns, List.of(), properties)), id.keyspace()),
-                "CREATED",
-                TARGET,
-                id.keyspace(),
-                id.table(),
-                warnings);
+        var table = define(id, columns, List.of(), properties);
+        var newSchema = UserTypeDefinitions.requireResolvable(schema.withDefinition(table), id.keyspace());
+        return SchemaChange.of(newSchema, "CREATED", TARGET, id.keyspace(), id.table(), warnings);
     }
 
     private static TableDefinition define(
@@ -87,13 +80,13 @@ final class TableChanges {
                         || properties.getOrDefault("default_time_to_live", "0").equals("0"),
                 "Cannot set default_time_to_live on a table with counters");
         var metadata = TableMetadata.standard(id, TableColumns.orderOf(columns))
-                .with(TableProperties.options(properties))
-                .indexing(IndexChanges.stored(indexes, columns));
+                .withOptions(TableProperties.options(properties))
+                .withIndexes(IndexChanges.storageIndexes(indexes, columns));
         return TableDefinition.of(
-                metadata, columns.stream().map(TableChanges::define).toList(), indexes, properties);
+                metadata, columns.stream().map(TableChanges::toDefinition).toList(), indexes, properties);
     }
 
-    private static ColumnDefinition define(Column column) {
+    private static ColumnDefinition toDefinition(Column column) {
         return new ColumnDefinition(
                 column.name(),
                 ColumnDefinition.Kind.valueOf(column.kind().name()),
@@ -104,57 +97,63 @@ final class TableChanges {
 
     SchemaChange alter(Statement.AlterTable alter, long micros) {
         var id = idOf(alter.name());
-        var before = find(id);
+        var before = schema.table(id);
         if (before.isEmpty()) {
             check(alter.ifExists(), "Table '" + id + "' doesn't exist");
             return SchemaChange.NO_CHANGE;
         }
         var table = before.get();
         ConfiguredTables.checkAlterable(table);
+        // The alteration edits the columns in place, or replaces the properties.
         var columns = new ArrayList<>(SchemaCatalog.columnsOf(schema, table));
         var properties = table.properties();
         var alteration = alter.alteration();
         if (alteration instanceof Statement.AddColumns adds) {
-            if (!add(table, columns, adds)) {
+            boolean hasAddedAny = addColumns(table, columns, adds);
+            if (!hasAddedAny) {
                 return SchemaChange.NO_CHANGE;
             }
         } else if (alteration instanceof Statement.DropColumns drops) {
-            if (!drop(id, columns, drops, table.indexes())) {
+            boolean hasDroppedAny = dropColumns(id, columns, drops, table.indexes());
+            if (!hasDroppedAny) {
                 return SchemaChange.NO_CHANGE;
             }
-            properties = dropped(table, columns, drops.timestamp().orElse(micros));
+            properties = withDroppedColumns(table, columns, drops.timestamp().orElse(micros));
         } else if (alteration instanceof Statement.RenameColumns renames) {
             for (var renaming : renames.renamings()) {
-
-                rename(id, columns, renaming);
+                renameColumn(id, columns, renaming);
                 checkNoIndex("Can't rename", renaming.from(), table.indexes());
             }
         } else if (alteration instanceof Statement.ChangeProperties changes) {
             if (changes.properties().texts().containsKey("id")) {
                 throw CqlError.config("Cannot alter table id.");
             }
-            properties = TableProperties.with(properties, changes.properties());
+            properties = TableProperties.merge(properties, changes.properties());
         } else {
             throw invalid("Altering column types is no longer supported");
         }
-        var changed = define(table.metadata().id(), columns, table.indexes(), properties);
-        var updated = new TableDefinition(
-                table.id(), changed.metadata(), changed.columns(), changed.indexes(), changed.properties());
-        return updated.equals(table)
-                ? SchemaChange.NO_CHANGE
-                : SchemaChange.of(
-                        UserTypeDefinitions.checked(schema.with(updated), id.keyspace()),
-                        "UPDATED",
-                        TARGET,
-                        id.keyspace(),
-                        id.table());
+        return update(table, columns, properties);
+    }
+
+    /** Returns the change that gives a table new columns and properties. The table keeps its id. */
+    private SchemaChange update(TableDefinition table, List<Column> columns, SortedMap<String, String> properties) {
+        var id = table.metadata().id();
+        var definition = define(id, columns, table.indexes(), properties);
+        var updatedTable = new TableDefinition(
+                table.id(), definition.metadata(), definition.columns(), definition.indexes(), definition.properties());
+        if (updatedTable.equals(table)) {
+            return SchemaChange.NO_CHANGE;
+        }
+        var newSchema = UserTypeDefinitions.requireResolvable(schema.withDefinition(updatedTable), id.keyspace());
+        return SchemaChange.of(newSchema, "UPDATED", TARGET, id.keyspace(), id.table());
     }
 
     /** Returns the table's properties with a {@link DroppedColumn} entry added for each removed column. */
-    private static SortedMap<String, String> dropped(TableDefinition table, List<Column> remaining, long micros) {
+    private static SortedMap<String, String> withDroppedColumns(
+            TableDefinition table, List<Column> remaining, long micros) {
         var properties = new TreeMap<>(table.properties());
         for (var column : table.columns()) {
-            if (find(remaining, column.name()).isEmpty()) {
+            if (findColumn(remaining, column.name()).isEmpty()) {
                 new DroppedColumn(
                                 column.name(),
                                 micros,
@@ -166,21 +165,22 @@ final class TableChanges {
         return properties;
     }
 
-    private static Optional<Column> find(List<Column> columns, String name) {
+    private static Optional<Column> findColumn(List<Column> columns, String name) {
         return columns.stream().filter(column -> column.name().equals(name)).findFirst();
     }
 
-    private boolean add(TableDefinition table, List<Column> columns, Statement.AddColumns adds) {
+    /** Adds the statement's columns to {@code columns}. Returns false if all of them exist already. */
+    private boolean addColumns(TableDefinition table, List<Column> columns, Statement.AddColumns adds) {
         var id = table.metadata().id();
-        var types = UserTypeDefinitions.of(schema, id.keyspace());
+        var types = UserTypeDefinitions.resolver(schema, id.keyspace());
         boolean isCounter = columns.stream().anyMatch(column -> column.type() == SimpleType.COUNTER);
         boolean isChanged = false;
         for (var spec : adds.columns()) {
-            if (find(columns, spec.name()).isPresent()) {
+            if (findColumn(columns, spec.name()).isPresent()) {
                 check(adds.ifNotExists(), "Column with name '" + spec.name() + "' already exists");
                 continue;
             }
-            var type = types.of(spec.type());
+            var type = types.resolve(spec.type());
             if (isCounter && type != SimpleType.COUNTER) {
                 throw CqlError.config(
                         id + ": Cannot have a non counter column (\"" + spec.name() + "\") in a counter table");
@@ -193,8 +193,13 @@ final class TableChanges {
                     !spec.isStatic() || columns.stream().anyMatch(column -> column.kind() == Kind.CLUSTERING),
                     "Static columns are only useful (and thus allowed) if the table has at least one clustering"
                             + " column");
-            var column = new Column(spec.name(), spec.isStatic() ? Kind.STATIC : Kind.REGULAR, -1, false, type);
-            checkDropped(table, column);
+            var column = new Column(
+                    spec.name(),
+                    spec.isStatic() ? Kind.STATIC : Kind.REGULAR,
+                    /* position= */ -1,
+                    /* isDescending= */ false,
+                    type);
+            checkMayReAdd(table, column);
             columns.add(column);
             isChanged = true;
         }
@@ -205,10 +210,10 @@ final class TableChanges {
      * Checks that a previously dropped column is re-added with the same type and kind, because its old cells may still
      * be stored.
      */
-    private static void checkDropped(TableDefinition table, Column column) {
-        var dropped = DroppedColumn.named(column.name(), table.properties());
-        if (dropped.isPresent()) {
-            var before = dropped.get();
+    private static void checkMayReAdd(TableDefinition table, Column column) {
+        var droppedColumn = DroppedColumn.find(column.name(), table.properties());
+        if (droppedColumn.isPresent()) {
+            var before = droppedColumn.get();
             check(
                     column.type() != SimpleType.COUNTER,
                     "Cannot re-add previously dropped counter column " + column.name());
@@ -232,11 +237,12 @@ final class TableChanges {
                 errorPrefix + " column " + column + " because it has dependent secondary indexes (" + names + ")");
     }
 
-    private static boolean drop(
+    /** Removes the statement's columns from {@code columns}. Returns false if none of them exists. */
+    private static boolean dropColumns(
             TableId id, List<Column> columns, Statement.DropColumns drops, List<IndexDefinition> indexes) {
         boolean isChanged = false;
         for (var name : drops.columns()) {
-            var column = find(columns, name);
+            var column = findColumn(columns, name);
             if (column.isEmpty()) {
                 check(drops.ifExists(), "Column " + name + " was not found in table '" + id + "'");
                 continue;
@@ -253,12 +259,12 @@ final class TableChanges {
         return isChanged;
     }
 
-    private static void rename(TableId id, List<Column> columns, Statement.Renaming renaming) {
-        var column = find(columns, renaming.from())
+    private static void renameColumn(TableId id, List<Column> columns, Statement.Renaming renaming) {
+        var column = findColumn(columns, renaming.from())
                 .orElseThrow(() -> invalid("Undefined column name " + renaming.from() + " in table " + id));
         check(column.isPrimaryKey(), "Cannot rename non PRIMARY KEY column " + renaming.from());
         check(
-                find(columns, renaming.to()).isEmpty(),
+                findColumn(columns, renaming.to()).isEmpty(),
                 "Cannot rename column " + renaming.from() + " to " + renaming.to() + " in table '" + id
                         + "'; another column with that name already exists");
         columns.set(
@@ -268,11 +274,11 @@ final class TableChanges {
 
     SchemaChange drop(Statement.DropTable drop) {
         var id = idOf(drop.name());
-        var before = find(id);
+        var before = schema.table(id);
         if (before.isEmpty()) {
             check(drop.ifExists(), "Table '" + id + "' doesn't exist");
             return SchemaChange.NO_CHANGE;
         }
-        return SchemaChange.of(schema.without(before.get()), "DROPPED", TARGET, id.keyspace(), id.table());
+        return SchemaChange.of(schema.drop(before.get()), "DROPPED", TARGET, id.keyspace(), id.table());
     }
 }

@@ -9,11 +9,11 @@ public record TopologySummary(List<String> datacenterOfNodes) {
         datacenterOfNodes = List.copyOf(datacenterOfNodes);
     }
 
-    int nodes() {
+    int nodeCount() {
         return datacenterOfNodes.size();
     }
 
-    int nodes(String datacenter) {
+    int nodeCount(String datacenter) {
         return Collections.frequency(datacenterOfNodes, datacenter);
     }
 

@@ -17,7 +17,7 @@ public sealed class CqlError extends RuntimeException permits InvalidRequestExce
     }
 
     public CqlError(Error response, @Nullable Throwable cause) {
-        super(response.message, cause, false, false);
+        super(response.message, cause, /* enableSuppression= */ false, /* writableStackTrace= */ false);
         this.response = response;
     }
 
@@ -66,7 +66,7 @@ public sealed class CqlError extends RuntimeException permits InvalidRequestExce
         return invalid(feature + " is not supported");
     }
 
-    public static CqlError exists(String message, String keyspace, String table) {
+    public static CqlError alreadyExists(String message, String keyspace, String table) {
         return new CqlError(new AlreadyExists(message, keyspace, table));
     }
 

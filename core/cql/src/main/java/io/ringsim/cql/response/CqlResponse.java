@@ -24,7 +24,7 @@ public record CqlResponse(Message message, List<String> warnings, Optional<UUID>
     }
 
     /** Returns a copy of this response with the given tracing session id. */
-    public CqlResponse traced(UUID session) {
+    public CqlResponse withTrace(UUID session) {
         return new CqlResponse(message, warnings, Optional.of(session));
     }
 

@@ -15,13 +15,16 @@ public final class StatementBudget {
     /** The limit does not depend on the heap, so that all nodes accept the same statements. */
     private static final long MAX_BYTES = 64 << 20;
 
-    /** The unit of reservations from the node. The first is free, so small statements touch no shared state. */
+    /**
+     * The number of bytes that a statement reserves from the node's budget beyond its current usage. A statement starts
+     * with this amount without reserving it, so small statements touch no shared state.
+     */
     private static final int RESERVATION_BYTES = 8 << 10;
 
-    private final MemoryBudget node;
-    private final long limit;
-    private long used;
-    private long reserved = RESERVATION_BYTES;
+    private final MemoryBudget nodeBudget;
+    private final long limitBytes;
+    private long usedBytes;
+    private long reservedBytes = RESERVATION_BYTES;
     private boolean isClosed;
 
     /** Creates a budget that counts toward no node's limit, and need not be closed. */
@@ -30,13 +33,13 @@ public final class StatementBudget {
     }
 
     /** Creates a budget whose peak also counts toward the budget of all statements of a node, until it is closed. */
-    public StatementBudget(MemoryBudget node) {
-        this(node, MAX_BYTES);
+    public StatementBudget(MemoryBudget nodeBudget) {
+        this(nodeBudget, MAX_BYTES);
     }
 
-    private StatementBudget(MemoryBudget node, long limit) {
-        this.node = node;
-        this.limit = limit;
+    private StatementBudget(MemoryBudget nodeBudget, long limitBytes) {
+        this.nodeBudget = nodeBudget;
+        this.limitBytes = limitBytes;
     }
 
     /** Returns a budget without a limit, for tools that serve no clients. */
@@ -51,10 +54,10 @@ public final class StatementBudget {
      * @throws CqlError INVALID if the statement exceeds its limit, or OVERLOADED if the node has reached its own
      */
     public void charge(long bytes, String purpose) {
-        used += bytes;
-        if (used > limit) {
-            throw exceeded(purpose);
-        } else if (used > reserved) {
+        usedBytes += bytes;
+        if (usedBytes > limitBytes) {
+            throw limitExceededError(purpose);
+        } else if (usedBytes > reservedBytes) {
             reserve();
         }
     }
@@ -62,16 +65,16 @@ public final class StatementBudget {
     /** Rejects a number of values that no budget could hold, before a decoder creates them. */
     public static void checkValueCount(long count) {
         if (count > MAX_BYTES / VALUE_BYTES) {
-            throw exceeded("the " + count + " elements of a value");
+            throw limitExceededError("the " + count + " elements of a value");
         }
     }
 
     /** Estimates the number of values in CQL or JSON text, without parsing it. */
     public static long valueCount(String text) {
-        return text.chars().filter(sign -> ",([{".indexOf(sign) >= 0).count();
+        return text.chars().filter(character -> ",([{".indexOf(character) >= 0).count();
     }
 
-    private static CqlError exceeded(String purpose) {
+    private static CqlError limitExceededError(String purpose) {
         return CqlError.invalid("The statement exceeds its memory budget of " + (MAX_BYTES >> 20) + " MiB with "
                 + purpose + "; split the statement, or use fewer or smaller values");
     }
@@ -79,29 +82,32 @@ public final class StatementBudget {
     private synchronized void reserve() {
         if (isClosed) {
             return;
-        } else if (node.isFull()) {
+        } else if (nodeBudget.isFull()) {
             throw new CqlError(new Error(
                     ErrorCode.OVERLOADED, "Server is in overloaded state. Running statements use too much memory"));
         }
-        node.add(used + RESERVATION_BYTES - reserved);
-        reserved = used + RESERVATION_BYTES;
+        nodeBudget.add(usedBytes + RESERVATION_BYTES - reservedBytes);
+        reservedBytes = usedBytes + RESERVATION_BYTES;
     }
 
     /** Returns the bytes that are charged, for a later {@link #resetTo}. */
-    public long used() {
-        return used;
+    public long usedBytes() {
+        return usedBytes;
     }
 
-    /** Cancels the charges since {@link #used} returned the mark, because their objects are now garbage. */
+    /**
+     * Cancels all charges that were made since {@link #usedBytes} returned {@code mark}. Call this when the objects that
+     * were charged for are no longer referenced.
+     */
     public void resetTo(long mark) {
-        used = mark;
+        usedBytes = mark;
     }
 
     /** Returns the reservation to the node. Call this once, when the statement has ended. */
     public synchronized void close() {
         isClosed = true;
-        if (reserved > RESERVATION_BYTES) {
-            node.release(reserved - RESERVATION_BYTES);
+        if (reservedBytes > RESERVATION_BYTES) {
+            nodeBudget.release(reservedBytes - RESERVATION_BYTES);
         }
     }
 }

@@ -10,19 +10,24 @@ import java.util.stream.Collectors;
 
 /** The replacement of accented letters, ligatures and typographic symbols by their ASCII equivalents. */
 final class AsciiFolding {
-    private static final SortedMap<Character, String> REPLACEMENTS = read();
+    private static final SortedMap<Character, String> REPLACEMENTS = loadReplacements();
 
     private AsciiFolding() {}
 
-    private static SortedMap<Character, String> read() {
+    /** Reads the resource, in which each line has a run of characters, a space, and the replacement for each of them. */
+    private static SortedMap<Character, String> loadReplacements() {
         var replacements = new TreeMap<Character, String>();
         try (var file = Objects.requireNonNull(AsciiFolding.class.getResourceAsStream("ascii-folding.txt"))) {
-            new String(file.readAllBytes(), StandardCharsets.UTF_8)
+            var lines = new String(file.readAllBytes(), StandardCharsets.UTF_8)
                     .lines()
                     .filter(line -> !line.startsWith("#"))
-                    .map(line -> line.split(" ", 2))
-                    .forEach(parts ->
-                            parts[0].chars().forEach(character -> replacements.put((char) character, parts[1])));
+                    .toList();
+            for (var line : lines) {
+                String[] parts = line.split(" ", 2);
+                for (int i = 0; i < parts[0].length(); i++) {
+                    replacements.put(parts[0].charAt(i), parts[1]);
+                }
+            }
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

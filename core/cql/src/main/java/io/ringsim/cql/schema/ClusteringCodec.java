@@ -15,10 +15,10 @@ import java.util.stream.Stream;
 public sealed interface ClusteringCodec {
 
     /** Encodes clustering values as a row name. */
-    Bytes of(List<Bytes> values);
+    Bytes encode(List<Bytes> values);
 
     /** Decodes a row name into its clustering values. */
-    List<Bytes> split(Bytes name);
+    List<Bytes> decode(Bytes name);
 
     /** Returns the slice of all rows with the given clustering prefix. */
     Slice startingWith(List<Bytes> prefix);
@@ -31,16 +31,16 @@ public sealed interface ClusteringCodec {
 
     /** The encoding for tables created with CQL: the row name is a composite of any number of clustering values. */
     record Composite(CompositeType order) implements ClusteringCodec {
-        private static final int VALUE_MAX = 0xFFFF;
+        private static final int MAX_VALUE_BYTES = 0xFFFF;
 
         @Override
-        public Bytes of(List<Bytes> values) {
+        public Bytes encode(List<Bytes> values) {
             values.forEach(Composite::checkSize);
             return values.isEmpty() ? Bytes.EMPTY : CompositeType.of(values);
         }
 
         @Override
-        public List<Bytes> split(Bytes name) {
+        public List<Bytes> decode(Bytes name) {
             return name.isEmpty() ? List.of() : CompositeType.split(name);
         }
 
@@ -58,9 +58,9 @@ public sealed interface ClusteringCodec {
         }
 
         private static void checkSize(Bytes value) {
-            if (value.size() > VALUE_MAX) {
+            if (value.size() > MAX_VALUE_BYTES) {
                 throw CqlError.invalid(
-                        "a key value must not be longer than " + VALUE_MAX + " bytes, got " + value.size());
+                        "a key value must not be longer than " + MAX_VALUE_BYTES + " bytes, got " + value.size());
             }
         }
     }
@@ -68,7 +68,7 @@ public sealed interface ClusteringCodec {
     /** The encoding for Thrift-style column families: the row name is the value of the only clustering column. */
     record Single(ComparatorType order) implements ClusteringCodec {
         @Override
-        public Bytes of(List<Bytes> values) {
+        public Bytes encode(List<Bytes> values) {
             if (values.isEmpty()) {
                 return Bytes.EMPTY;
             }
@@ -77,7 +77,7 @@ public sealed interface ClusteringCodec {
         }
 
         @Override
-        public List<Bytes> split(Bytes name) {
+        public List<Bytes> decode(Bytes name) {
             return List.of(name);
         }
 
@@ -88,14 +88,14 @@ public sealed interface ClusteringCodec {
 
         @Override
         public Optional<Slice> between(List<Bytes> prefix, Optional<Bound> lower, Optional<Bound> upper) {
-            var from =
-                    lower.map(bound -> beside(bound.value(), bound.inclusive())).orElse(Position.BOTTOM);
-            var to = upper.map(bound -> beside(bound.value(), !bound.inclusive()))
+            var from = lower.map(bound -> positionNextTo(bound.value(), bound.inclusive()))
+                    .orElse(Position.BOTTOM);
+            var to = upper.map(bound -> positionNextTo(bound.value(), !bound.inclusive()))
                     .orElse(Position.TOP);
             return from.compareTo(to, order) < 0 ? Optional.of(new Slice(from, to)) : Optional.empty();
         }
 
-        private static Position beside(Bytes name, boolean isBefore) {
+        private static Position positionNextTo(Bytes name, boolean isBefore) {
             return isBefore ? Position.before(name) : Position.after(name);
         }
     }

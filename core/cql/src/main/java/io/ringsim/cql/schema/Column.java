@@ -36,12 +36,12 @@ public record Column(
     }
 
     /** Returns a copy of this column that records when an earlier column with the same name was dropped. */
-    public Column droppedAt(long micros) {
+    public Column withDroppedAt(long micros) {
         return new Column(name, kind, position, isDescending, type, id, micros, order);
     }
 
     /** Returns a copy of this column whose values sort differently from those of its type. */
-    public Column orderedBy(ComparatorType other) {
+    public Column withOrder(ComparatorType other) {
         return new Column(name, kind, position, isDescending, type, id, droppedAt, other);
     }
 
@@ -52,6 +52,6 @@ public record Column(
     /** Returns the column name as a CQL identifier, quoted if necessary. */
     @Override
     public String toString() {
-        return CqlName.quoted(name);
+        return CqlName.quoteIfNeeded(name);
     }
 }

@@ -71,8 +71,8 @@ public record CqlTable(
 
     public Column column(String name) {
         return find(name)
-                .orElseThrow(
-                        () -> CqlError.invalid("Undefined column name " + CqlName.quoted(name) + " in table " + this));
+                .orElseThrow(() ->
+                        CqlError.invalid("Undefined column name " + CqlName.quoteIfNeeded(name) + " in table " + this));
     }
 
     /**
@@ -100,13 +100,13 @@ public record CqlTable(
     }
 
     /** Returns the column names as a comma-separated list. */
-    public static String names(List<Column> columns, Function<Column, String> name) {
+    public static String joinNames(List<Column> columns, Function<Column, String> name) {
         return columns.stream().map(name).collect(Collectors.joining(", "));
     }
 
     /** Returns the keyspace-qualified table name. */
     @Override
     public String toString() {
-        return CqlName.quoted(id().keyspace()) + "." + CqlName.quoted(id().table());
+        return CqlName.quoteIfNeeded(id().keyspace()) + "." + CqlName.quoteIfNeeded(id().table());
     }
 }

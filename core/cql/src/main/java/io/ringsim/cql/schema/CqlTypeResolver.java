@@ -23,11 +23,14 @@ import java.util.function.Function;
  * @param userTypes looks up the keyspace's user-defined types by name
  */
 public record CqlTypeResolver(String keyspace, Function<String, Optional<UserType>> userTypes) {
+    /** Takes the place of a name such as {@code list} in the switches below if a type has no type parameters. */
+    private static final String NO_PARAMETERS = "";
+
     /** Resolves and validates a parsed type name. */
-    public CqlType of(TypeName name) {
-        return switch (name.parts().isEmpty() ? "" : name.name()) {
+    public CqlType resolve(TypeName name) {
+        return switch (name.parts().isEmpty() ? NO_PARAMETERS : name.name()) {
             case "frozen" -> {
-                var type = frozen(part(name, 1, 0));
+                var type = resolveFrozen(onlyTypeParameter(name));
                 if (type instanceof SimpleType) {
                     throw CqlError.syntax(
                             "frozen<> is only allowed on collections, tuples, and user-defined types (got " + type
@@ -35,19 +38,22 @@ public record CqlTypeResolver(String keyspace, Function<String, Optional<UserTyp
                 }
                 yield type;
             }
-            case "list" -> new ListType(element(name, part(name, 1, 0)), false);
-            case "set" -> new SetType(key(name, part(name, 1, 0), "inside sets"), false);
+            case "list" -> new ListType(resolveElement(name, onlyTypeParameter(name)), /* isFrozen= */ false);
+            case "set" -> new SetType(resolveKey(name, onlyTypeParameter(name), "inside sets"), /* isFrozen= */ false);
             case "map" ->
-                new MapType(key(name, part(name, 2, 0), "as map keys"), element(name, part(name, 2, 1)), false);
-            case "tuple" -> tuple(name);
-            case "vector" -> vector(name);
-            case "" -> simple(name);
+                new MapType(
+                        resolveKey(name, keyTypeParameter(name), "as map keys"),
+                        resolveElement(name, valueTypeParameter(name)),
+                        /* isFrozen= */ false);
+            case "tuple" -> resolveTuple(name);
+            case "vector" -> resolveVector(name);
+            case NO_PARAMETERS -> resolveUnparameterized(name);
             default -> throw CqlError.syntax("Unknown type " + name);
         };
     }
 
-    private CqlType tuple(TypeName name) {
-        var fields = name.parts().stream().map(this::frozen).toList();
+    private CqlType resolveTuple(TypeName name) {
+        var fields = name.parts().stream().map(this::resolveFrozen).toList();
         check(!fields.contains(SimpleType.COUNTER), "Counters are not allowed inside tuples");
         return new TupleType(fields);
     }
@@ -56,30 +62,44 @@ public record CqlTypeResolver(String keyspace, Function<String, Optional<UserTyp
      * Resolves a type inside {@code frozen<>}. All nested types are frozen too, whether or not they are declared as
      * frozen.
      */
-    private CqlType frozen(TypeName inner) {
-        return switch (inner.parts().isEmpty() ? "" : inner.name()) {
-            case "list" -> new ListType(frozen(part(inner, 1, 0)), true);
+    private CqlType resolveFrozen(TypeName inner) {
+        return switch (inner.parts().isEmpty() ? NO_PARAMETERS : inner.name()) {
+            case "list" -> new ListType(resolveFrozen(onlyTypeParameter(inner)), /* isFrozen= */ true);
             case "set" ->
-                new SetType(checkOrderable(frozen(part(inner, 1, 0)), "inside sets: frozen<" + inner + ">"), true);
+                new SetType(
+                        checkOrderable(resolveFrozen(onlyTypeParameter(inner)), "inside sets: frozen<" + inner + ">"),
+                        /* isFrozen= */ true);
             case "map" ->
                 new MapType(
-                        checkOrderable(frozen(part(inner, 2, 0)), "as map keys: frozen<" + inner + ">"),
-                        frozen(part(inner, 2, 1)),
-                        true);
-            default -> of(inner).frozen();
+                        checkOrderable(resolveFrozen(keyTypeParameter(inner)), "as map keys: frozen<" + inner + ">"),
+                        resolveFrozen(valueTypeParameter(inner)),
+                        /* isFrozen= */ true);
+            default -> resolve(inner).frozen();
         };
     }
 
-    private static TypeName part(TypeName name, int parts, int index) {
-        if (name.parts().size() != parts) {
-            throw CqlError.syntax(name.name() + " expects " + parts + " type parameters, got "
+    private static TypeName onlyTypeParameter(TypeName name) {
+        return typeParameter(name, /* expectedCount= */ 1, /* index= */ 0);
+    }
+
+    private static TypeName keyTypeParameter(TypeName map) {
+        return typeParameter(map, /* expectedCount= */ 2, /* index= */ 0);
+    }
+
+    private static TypeName valueTypeParameter(TypeName map) {
+        return typeParameter(map, /* expectedCount= */ 2, /* index= */ 1);
+    }
+
+    private static TypeName typeParameter(TypeName name, int expectedCount, int index) {
+        if (name.parts().size() != expectedCount) {
+            throw CqlError.syntax(name.name() + " expects " + expectedCount + " type parameters, got "
                     + name.parts().size());
         }
         return name.parts().get(index);
     }
 
-    private CqlType key(TypeName collection, TypeName element, String place) {
-        return checkOrderable(element(collection, element), place + ": " + collection);
+    private CqlType resolveKey(TypeName collection, TypeName element, String place) {
+        return checkOrderable(resolveElement(collection, element), place + ": " + collection);
     }
 
     /** Rejects {@code duration} as a set element or map key, because durations have no ordering. */
@@ -88,35 +108,36 @@ public record CqlTypeResolver(String keyspace, Function<String, Optional<UserTyp
         return type;
     }
 
-    private CqlType element(TypeName collection, TypeName element) {
-        boolean isSimple = element.parts().isEmpty()
+    private CqlType resolveElement(TypeName collection, TypeName element) {
+        boolean isPlainName = element.parts().isEmpty()
                 && element.dimension() == 0
                 && !element.name().startsWith("'");
         check(
-                !isSimple || SimpleType.named(element.name()).isPresent(),
+                !isPlainName || SimpleType.findByName(element.name()).isPresent(),
                 "Non-frozen UDTs are not allowed inside collections: " + collection);
-        var type = of(element);
+        var type = resolve(element);
         check(type != SimpleType.COUNTER, "Counters are not allowed inside collections: " + collection);
         var kind = type instanceof UserType ? "UDTs" : "collections";
         check(!type.isMultiCell(), "Non-frozen " + kind + " are not allowed inside collections: " + collection);
         return type;
     }
 
-    private CqlType vector(TypeName name) {
-        var type = new VectorType(of(part(name, 1, 0)), name.dimension());
+    private CqlType resolveVector(TypeName name) {
+        var type = new VectorType(resolve(onlyTypeParameter(name)), name.dimension());
         check(name.dimension() > 0, "vectors may only have positive dimensions; given " + name.dimension());
         return type;
     }
 
-    private CqlType simple(TypeName name) {
+    /** Resolves a quoted class name, a native type or a user-defined type. */
+    private CqlType resolveUnparameterized(TypeName name) {
         if (name.name().startsWith("'")) {
             var type = TypeClassNames.parse(name.name().replace("'", ""));
-            // The schema stores the CQL name, so the rules for that name must hold too.
-            return type.parts().isEmpty() ? type : of(CqlStatementParser.parseType(type.toString()));
+            // The schema stores the type in CQL syntax, so that form of the type must be valid too.
+            return type.parts().isEmpty() ? type : resolve(CqlStatementParser.parseType(type.toString()));
         }
-        var simple = name.keyspace().isEmpty() ? SimpleType.named(name.name()) : Optional.<SimpleType>empty();
-        if (simple.isPresent()) {
-            return simple.get();
+        var nativeType = name.keyspace().isEmpty() ? SimpleType.findByName(name.name()) : Optional.<SimpleType>empty();
+        if (nativeType.isPresent()) {
+            return nativeType.get();
         }
         var typeKeyspace = name.keyspace().orElse(keyspace);
         check(

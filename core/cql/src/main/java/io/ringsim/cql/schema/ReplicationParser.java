@@ -22,39 +22,39 @@ public final class ReplicationParser {
      *     {@code replication_factor} applies only to datacenters that have no factor in this map.
      * @param datacenters the names of all datacenters in the ring
      */
-    public static SortedMap<String, String> of(
+    public static SortedMap<String, String> parse(
             String keyspace,
             SortedMap<String, String> requested,
             SortedMap<String, String> before,
             List<String> datacenters) {
-        var map = new TreeMap<>(requested);
-        var name = map.remove("class");
+        var replication = new TreeMap<>(requested);
+        var name = replication.remove("class");
         if (name == null) {
             throw CqlError.config("Missing replication strategy class");
         }
-        var full = name.contains(".") ? name : PACKAGE + name;
-        var factor = map.get("replication_factor");
-        switch (full.replace(PACKAGE, "")) {
+        var className = name.contains(".") ? name : PACKAGE + name;
+        var factor = replication.get("replication_factor");
+        switch (className.replace(PACKAGE, "")) {
             case "SimpleStrategy" -> {
-                map.putIfAbsent("replication_factor", "1");
-                checkOptions(map, List.of("replication_factor"), "SimpleStrategy for keyspace " + keyspace);
+                replication.putIfAbsent("replication_factor", "1");
+                checkOptions(replication, List.of("replication_factor"), "SimpleStrategy for keyspace " + keyspace);
             }
             case "NetworkTopologyStrategy" -> {
-                map.remove("replication_factor");
+                replication.remove("replication_factor");
                 if (factor != null) {
                     datacenters.forEach(
-                            datacenter -> map.putIfAbsent(datacenter, before.getOrDefault(datacenter, factor)));
+                            datacenter -> replication.putIfAbsent(datacenter, before.getOrDefault(datacenter, factor)));
                 }
-                checkOptions(map, datacenters, "NetworkTopologyStrategy for keyspace " + keyspace);
+                checkOptions(replication, datacenters, "NetworkTopologyStrategy for keyspace " + keyspace);
             }
             case "LocalStrategy" ->
                 throw CqlError.invalid(
                         "Unable to use given strategy class: LocalStrategy is reserved for internal use.");
-            default -> throw CqlError.config("Unable to find replication strategy class '" + full + "'");
+            default -> throw CqlError.config("Unable to find replication strategy class '" + className + "'");
         }
-        map.values().forEach(ReplicationParser::checkFactor);
-        map.put("class", full);
-        return map;
+        replication.values().forEach(ReplicationParser::checkFactor);
+        replication.put("class", className);
+        return replication;
     }
 
     private static void checkOptions(SortedMap<String, String> options, List<String> allowedOptions, String strategy) {
@@ -76,12 +76,12 @@ public final class ReplicationParser {
         }
     }
 
-    public static ReplicationStrategy strategy(SortedMap<String, String> map) {
-        if (String.valueOf(map.get("class")).endsWith(".SimpleStrategy")) {
-            return new SimpleStrategy(Integer.parseInt(map.getOrDefault("replication_factor", "1")));
+    public static ReplicationStrategy strategy(SortedMap<String, String> replication) {
+        if (String.valueOf(replication.get("class")).endsWith(".SimpleStrategy")) {
+            return new SimpleStrategy(Integer.parseInt(replication.getOrDefault("replication_factor", "1")));
         }
         var factors = new TreeMap<String, Integer>();
-        map.forEach((datacenter, factor) -> {
+        replication.forEach((datacenter, factor) -> {
             if (!datacenter.equals("class")) {
                 factors.put(datacenter, Integer.valueOf(factor));
             }

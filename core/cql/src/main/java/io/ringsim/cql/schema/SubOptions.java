@@ -32,11 +32,11 @@ final class SubOptions {
     }
 
     /** Rejects an entry that does not match a regular expression. */
-    void match(String name, String pattern, Function<String, String> error) {
+    void takeMatching(String name, String pattern, Function<String, String> error) {
         take(name).ifPresent(text -> require(text.matches(pattern), error.apply(text)));
     }
 
-    List<String> unknown() {
+    List<String> remainingNames() {
         return List.copyOf(remaining.keySet());
     }
 

@@ -23,53 +23,67 @@ public final class TableColumns {
     public static List<Column> of(Statement.CreateTable create, CqlTypeResolver types) {
         var table = create.name();
         var declaredTypes = new TreeMap<String, CqlType>();
-        var statics = new ArrayList<String>();
+        var staticNames = new ArrayList<String>();
         for (var column : create.columns()) {
-            var type = types.of(column.type());
-            check(
-                    !(type instanceof UserType user)
-                            || !type.isMultiCell()
-                            || user.parts().stream().noneMatch(CqlType::isMultiCell),
-                    "Non-frozen UDTs with nested non-frozen collections are not supported");
-            check(
-                    declaredTypes.put(column.name(), type) == null,
-                    "Duplicate column '" + column.name() + "' declaration for table '" + table + "'");
+            var type = types.resolve(column.type());
+            boolean hasNestedMultiCell = type instanceof UserType user
+                    && type.isMultiCell()
+                    && user.parts().stream().anyMatch(CqlType::isMultiCell);
+            check(!hasNestedMultiCell, "Non-frozen UDTs with nested non-frozen collections are not supported");
+            boolean isDuplicate = declaredTypes.put(column.name(), type) != null;
+            check(!isDuplicate, "Duplicate column '" + column.name() + "' declaration for table '" + table + "'");
             if (column.isStatic()) {
-                statics.add(column.name());
+                staticNames.add(column.name());
             }
         }
-        var errorSuffix = " PRIMARY KEY specif" + (create.primaryKeys().isEmpty() ? "ed" : "ied") + " for table '"
-                + table + "' (exactly one required)";
-        check(!create.primaryKeys().isEmpty(), "No" + errorSuffix);
-        check(create.primaryKeys().size() == 1, "Multiple" + errorSuffix);
-        var key = create.primaryKeys().get(0);
+
+        // The key columns are removed from declaredTypes, which leaves the static and regular columns.
+        var key = requireSinglePrimaryKey(create);
         var columns = new ArrayList<Column>();
-        addKeys(columns, key.partition(), Kind.PARTITION_KEY, declaredTypes, create, statics);
-        addKeys(columns, key.clustering(), Kind.CLUSTERING, declaredTypes, create, statics);
+        moveKeyColumns(columns, key.partition(), Kind.PARTITION_KEY, declaredTypes, create, staticNames);
+        moveKeyColumns(columns, key.clustering(), Kind.CLUSTERING, declaredTypes, create, staticNames);
+        boolean hasStatics = !staticNames.isEmpty();
+        boolean hasClustering = !key.clustering().isEmpty();
+        boolean hasUselessStatics = hasStatics && !hasClustering;
         check(
-                create.isCompact() || statics.isEmpty() || !key.clustering().isEmpty(),
+                create.isCompact() || !hasUselessStatics,
                 "Static columns are only useful (and thus allowed) if the table has at least one clustering column");
-        declaredTypes.forEach((name, type) ->
-                columns.add(new Column(name, statics.contains(name) ? Kind.STATIC : Kind.REGULAR, -1, false, type)));
+        declaredTypes.forEach((name, type) -> columns.add(new Column(
+                name,
+                staticNames.contains(name) ? Kind.STATIC : Kind.REGULAR,
+                /* position= */ -1,
+                /* isDescending= */ false,
+                type)));
+
         checkCounters(columns);
         checkOrder(key.clustering(), create.clusteringOrder());
         if (create.isCompact()) {
-            checkCompact(declaredTypes, !statics.isEmpty(), !key.clustering().isEmpty());
+            checkCompact(declaredTypes, hasStatics, hasClustering);
         }
         return columns;
     }
 
+    private static Statement.PrimaryKey requireSinglePrimaryKey(Statement.CreateTable create) {
+        var keys = create.primaryKeys();
+        var errorSuffix = " for table '" + create.name() + "' (exactly one required)";
+        // The misspelling is part of Cassandra's message.
+        check(!keys.isEmpty(), "No PRIMARY KEY specifed" + errorSuffix);
+        check(keys.size() == 1, "Multiple PRIMARY KEY specified" + errorSuffix);
+        return keys.get(0);
+    }
+
     /** Checks the columns outside the primary key. Follows {@code CreateTableStatement#validateCompactTable}. */
-    private static void checkCompact(SortedMap<String, CqlType> values, boolean hasStatics, boolean hasClustering) {
+    private static void checkCompact(
+            SortedMap<String, CqlType> nonKeyTypes, boolean hasStatics, boolean hasClustering) {
         check(
-                values.values().stream().noneMatch(CqlType::isMultiCell),
+                nonKeyTypes.values().stream().noneMatch(CqlType::isMultiCell),
                 "Non-frozen collections and UDTs are not supported with COMPACT STORAGE");
         check(!hasStatics, "Static columns are not supported in COMPACT STORAGE tables");
-        check(hasClustering || !values.isEmpty(), "No definition found that is not part of the PRIMARY KEY");
+        check(hasClustering || !nonKeyTypes.isEmpty(), "No definition found that is not part of the PRIMARY KEY");
         check(
-                !hasClustering || values.size() <= 1,
+                !hasClustering || nonKeyTypes.size() <= 1,
                 "COMPACT STORAGE with composite PRIMARY KEY allows no more than one column not part of the PRIMARY KEY"
-                        + " (got: " + String.join(", ", values.keySet()) + ")");
+                        + " (got: " + String.join(", ", nonKeyTypes.keySet()) + ")");
     }
 
     /** Checks that the columns in CLUSTERING ORDER BY are a prefix of the clustering columns. */
@@ -92,13 +106,14 @@ public final class TableColumns {
         }
     }
 
-    private static void addKeys(
+    /** Validates the named key columns, removes them from {@code declaredTypes} and appends them to {@code columns}. */
+    private static void moveKeyColumns(
             List<Column> columns,
             List<String> names,
             Kind kind,
             SortedMap<String, CqlType> declaredTypes,
             Statement.CreateTable create,
-            List<String> statics) {
+            List<String> staticNames) {
         for (var name : names) {
             check(
                     columns.stream().noneMatch(column -> column.name().equals(name)),
@@ -109,7 +124,7 @@ public final class TableColumns {
                 throw CqlError.invalid("Unknown column '" + name + "' referenced in PRIMARY KEY for table '"
                         + create.name().name() + "'");
             }
-            check(!statics.contains(name), "Static column '" + name + "' cannot be part of the PRIMARY KEY");
+            check(!staticNames.contains(name), "Static column '" + name + "' cannot be part of the PRIMARY KEY");
             checkKeyType(name, type);
             check(
                     kind != Kind.CLUSTERING || !CustomType.isOpaque(type),
@@ -121,21 +136,24 @@ public final class TableColumns {
     }
 
     private static void checkKeyType(String name, CqlType type) {
-        var of = " for PRIMARY KEY column '" + name + "'";
+        var errorSuffix = " for PRIMARY KEY column '" + name + "'";
         var typeDescription = type instanceof UserType user
                 ? "user-defined type \"" + user.keyspace() + "." + user.name() + "\""
                 : "collection type " + type;
-        check(!type.isMultiCell(), "Invalid non-frozen " + typeDescription + of);
-        check(type != SimpleType.COUNTER, "counter type is not supported" + of);
-        check(!type.hasDuration(), "duration type is not supported" + of);
+        check(!type.isMultiCell(), "Invalid non-frozen " + typeDescription + errorSuffix);
+        check(type != SimpleType.COUNTER, "counter type is not supported" + errorSuffix);
+        check(!type.hasDuration(), "duration type is not supported" + errorSuffix);
     }
 
     private static void checkCounters(List<Column> columns) {
-        long counters = columns.stream()
+        long counterCount = columns.stream()
                 .filter(column -> column.type() == SimpleType.COUNTER)
                 .count();
-        long others = columns.stream().filter(column -> !column.isPrimaryKey()).count() - counters;
-        check(counters == 0 || others == 0, "Cannot mix counter and non counter columns in the same table");
+        long nonCounterCount =
+                columns.stream().filter(column -> !column.isPrimaryKey()).count() - counterCount;
+        check(
+                counterCount == 0 || nonCounterCount == 0,
+                "Cannot mix counter and non counter columns in the same table");
     }
 
     /** Returns the clustering comparator for a table with the given columns. */

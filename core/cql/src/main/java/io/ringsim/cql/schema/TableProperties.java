@@ -24,12 +24,12 @@ import java.util.function.DoublePredicate;
  * {@code option/entry}.
  */
 public final class TableProperties {
-    private static final String BLOOM = "bloom_filter_fp_chance";
+    private static final String BLOOM_FILTER_CHANCE = "bloom_filter_fp_chance";
     private static final SortedMap<String, String> DEFAULTS = new TreeMap<>();
     /** The capacity of the row cache of a table that enables it, in partitions. */
     private static final int ROWS_CACHED = 1_000;
 
-    private static final List<String> MAPS = List.of("caching", "compaction", "compression", "extensions");
+    private static final List<String> MAP_PROPERTIES = List.of("caching", "compaction", "compression", "extensions");
 
     static {
         for (var property : List.of(
@@ -56,9 +56,9 @@ public final class TableProperties {
         }
     }
 
-    private static final List<String> OTHERS =
+    private static final List<String> PROPERTIES_WITHOUT_DEFAULT =
             List.of("allow_auto_snapshot", "cdc", "id", "incremental_backups", "memtable");
-    private static final List<String> NUMBERS = List.of(
+    private static final List<String> NUMERIC_PROPERTIES = List.of(
             "bloom_filter_fp_chance",
             "crc_check_chance",
             "default_time_to_live",
@@ -70,7 +70,8 @@ public final class TableProperties {
     /** The memtable configurations that Cassandra 5.0's {@code cassandra.yaml} defines. */
     private static final List<String> MEMTABLES = List.of("default", "skiplist", "trie");
 
-    private static final int MAX_TTL = 630_720_000;
+    /** Cassandra's maximum TTL of 20 years, in seconds. */
+    private static final int MAX_TTL_SECONDS = 630_720_000;
 
     private TableProperties() {}
 
@@ -78,12 +79,15 @@ public final class TableProperties {
         return new TreeMap<>(DEFAULTS);
     }
 
-    /** Returns the properties that describe storage options. Properties have no cache capacities, only on and off. */
+    /**
+     * Converts the storage engine's options to table properties. The capacities of the caches are lost, because the
+     * {@code caching} property can only turn a cache on or off.
+     */
     public static SortedMap<String, String> of(TableOptions options) {
         var properties = defaults();
         properties.put("gc_grace_seconds", Long.toString(options.gcGrace().toSeconds()));
         properties.put("default_time_to_live", Integer.toString(options.defaultTtl()));
-        properties.put(BLOOM, Double.toString(options.bloomFilterChance()));
+        properties.put(BLOOM_FILTER_CHANCE, Double.toString(options.bloomFilterChance()));
         properties.put("caching/keys", options.keysCached() > 0 ? "ALL" : "NONE");
         properties.put("caching/rows_per_partition", options.rowsCached() > 0 ? "ALL" : "NONE");
         if (options.compression() == TableOptions.Compression.NONE) {
@@ -99,29 +103,43 @@ public final class TableProperties {
     }
 
     /** Returns the existing properties with the given properties validated and applied. */
-    public static SortedMap<String, String> with(SortedMap<String, String> before, Statement.Properties requested) {
+    public static SortedMap<String, String> merge(SortedMap<String, String> before, Statement.Properties requested) {
         var properties = new TreeMap<>(before);
-        requested.texts().forEach((name, value) -> {
-            check(name, false);
-            if (name.endsWith("_chance") && !value.matches("[-+]?(\\d+(\\.\\d*)?|\\.\\d+)([eE][-+]?\\d+)?")) {
-                throw CqlError.syntax("Invalid double value " + value + " for '" + name + "'");
-            }
-            if (NUMBERS.contains(name) && !name.endsWith("_chance") && !isInt(value)) {
-                throw CqlError.syntax("Invalid integer value " + value + " for '" + name + "'");
-            }
-            properties.put(name, stored(name, value));
-        });
-        requested.maps().forEach((name, map) -> {
-            check(name, true);
-            properties.keySet().removeIf(key -> key.startsWith(name + "/"));
-            stored(name, map).forEach((key, value) -> properties.put(name + "/" + key, value));
-        });
-        if (!requested.texts().containsKey(BLOOM) && requested.maps().containsKey("compaction")) {
+        requested.texts().forEach((name, value) -> putText(properties, name, value));
+        requested.maps().forEach((name, map) -> putMap(properties, name, map));
+
+        // Leveled compaction has a higher default false-positive chance.
+        if (!requested.texts().containsKey(BLOOM_FILTER_CHANCE)
+                && requested.maps().containsKey("compaction")) {
             boolean isLeveled = properties.getOrDefault("compaction/class", "").endsWith(".LeveledCompactionStrategy");
-            properties.put(BLOOM, isLeveled ? "0.1" : properties.getOrDefault(BLOOM, "0.01"));
+            properties.put(
+                    BLOOM_FILTER_CHANCE, isLeveled ? "0.1" : properties.getOrDefault(BLOOM_FILTER_CHANCE, "0.01"));
         }
         checkRanges(properties);
         return properties;
+    }
+
+    private static void putText(SortedMap<String, String> properties, String name, String value) {
+        checkNameAndShape(name, /* isMap= */ false);
+        if (isDoubleProperty(name)) {
+            if (!value.matches("[-+]?(\\d+(\\.\\d*)?|\\.\\d+)([eE][-+]?\\d+)?")) {
+                throw CqlError.syntax("Invalid double value " + value + " for '" + name + "'");
+            }
+        } else if (NUMERIC_PROPERTIES.contains(name) && !isInt(value)) {
+            throw CqlError.syntax("Invalid integer value " + value + " for '" + name + "'");
+        }
+        properties.put(name, normalize(name, value));
+    }
+
+    /** Replaces all entries of a map-valued property. */
+    private static void putMap(SortedMap<String, String> properties, String name, SortedMap<String, String> map) {
+        checkNameAndShape(name, /* isMap= */ true);
+        properties.keySet().removeIf(key -> key.startsWith(name + "/"));
+        normalize(name, map).forEach((key, value) -> properties.put(name + "/" + key, value));
+    }
+
+    private static boolean isDoubleProperty(String name) {
+        return name.endsWith("_chance");
     }
 
     private static boolean isInt(String value) {
@@ -129,7 +147,7 @@ public final class TableProperties {
     }
 
     /** Returns the entries of a map-valued property, such as {@code compaction}. */
-    public static SortedMap<String, String> map(SortedMap<String, String> properties, String name) {
+    public static SortedMap<String, String> subOptions(SortedMap<String, String> properties, String name) {
         var map = new TreeMap<String, String>();
         properties.forEach((key, value) -> {
             if (key.startsWith(name + "/")) {
@@ -142,8 +160,8 @@ public final class TableProperties {
     /** Extracts the options that the storage engine applies. */
     public static TableOptions options(SortedMap<String, String> properties) {
         var defaultOptions = TableOptions.defaults();
-        var caching = map(properties, "caching");
-        var compressor = map(properties, "compression").getOrDefault("class", "");
+        var caching = subOptions(properties, "caching");
+        var compressor = subOptions(properties, "compression").getOrDefault("class", "");
         var compression = Arrays.stream(TableOptions.Compression.values())
                 .filter(algorithm -> compressor.toUpperCase(Locale.ROOT).contains(algorithm.name()))
                 .findFirst()
@@ -161,11 +179,14 @@ public final class TableProperties {
     }
 
     /** Rejects an unknown property, a map where a single value is expected, and the reverse. */
-    private static void check(String name, boolean isMap) {
-        if (!MAPS.contains(name) && !DEFAULTS.containsKey(name) && !OTHERS.contains(name)) {
+    private static void checkNameAndShape(String name, boolean isMap) {
+        boolean isKnown = MAP_PROPERTIES.contains(name)
+                || DEFAULTS.containsKey(name)
+                || PROPERTIES_WITHOUT_DEFAULT.contains(name);
+        if (!isKnown) {
             throw CqlError.syntax("Unknown property '" + name + "'");
         }
-        if (MAPS.contains(name) != isMap) {
+        if (MAP_PROPERTIES.contains(name) != isMap) {
             throw CqlError.syntax(
                     "Invalid value for property '" + name + "'. It should be a " + (isMap ? "string" : "map."));
         }
@@ -175,11 +196,11 @@ public final class TableProperties {
      * Returns a property value in the form stored in the schema, which must be valid for the property's column in
      * {@code system_schema.tables}.
      */
-    private static String stored(String name, String value) {
+    private static String normalize(String name, String value) {
         return switch (name) {
             case "cdc", "incremental_backups", "allow_auto_snapshot" -> String.valueOf(parseBoolean(name, value));
-            case "id" -> parse(name, SimpleType.UUID, value);
-            case "speculative_retry", "additional_write_policy" -> retryPolicy(value);
+            case "id" -> requireParsable(name, SimpleType.UUID, value);
+            case "speculative_retry", "additional_write_policy" -> normalizeRetryPolicy(value);
             case "memtable" -> {
                 SubOptions.require(MEMTABLES.contains(value), "Memtable configuration \"" + value + "\" not found.");
                 yield value;
@@ -188,8 +209,11 @@ public final class TableProperties {
         };
     }
 
-    /** Cassandra's errors name {@code speculative_retry} for both options that have such a policy. */
-    private static String retryPolicy(String value) {
+    /**
+     * Normalizes the value of {@code speculative_retry} or {@code additional_write_policy}. As in Cassandra, the error
+     * message names {@code speculative_retry} for both options.
+     */
+    private static String normalizeRetryPolicy(String value) {
         try {
             return SpeculativeRetry.parse(value).toString();
         } catch (IllegalArgumentException invalid) {
@@ -197,19 +221,19 @@ public final class TableProperties {
         }
     }
 
-    private static SortedMap<String, String> stored(String name, SortedMap<String, String> map) {
+    private static SortedMap<String, String> normalize(String name, SortedMap<String, String> map) {
         return switch (name) {
-            case "compaction" -> CompactionOptions.stored(map);
-            case "compression" -> CompressionOptions.stored(map);
-            case "caching" -> caching(map);
+            case "compaction" -> CompactionOptions.normalize(map);
+            case "compression" -> CompressionOptions.normalize(map);
+            case "caching" -> normalizeCaching(map);
             default -> {
-                map.values().forEach(value -> parse(name, SimpleType.BLOB, value));
+                map.values().forEach(value -> requireParsable(name, SimpleType.BLOB, value));
                 yield map;
             }
         };
     }
 
-    private static String parse(String name, SimpleType type, String value) {
+    private static String requireParsable(String name, SimpleType type, String value) {
         try {
             ValueText.parse(type, value);
             return value;
@@ -229,35 +253,31 @@ public final class TableProperties {
 
     /** Rejects property values that are out of range. */
     private static void checkRanges(SortedMap<String, String> properties) {
-        range(
+        checkRange(
                 properties,
                 "bloom_filter_fp_chance",
                 value -> value > 6.71E-5 && value <= 1,
-                "must be larger than 6.71E-5 and less than or equal to 1.0",
-                true);
-        range(
+                "must be larger than 6.71E-5 and less than or equal to 1.0");
+        checkRange(
                 properties,
                 "crc_check_chance",
                 value -> value >= 0 && value <= 1,
-                "must be larger than or equal to 0 and smaller than or equal to 1.0",
-                true);
+                "must be larger than or equal to 0 and smaller than or equal to 1.0");
         for (var name : List.of("default_time_to_live", "gc_grace_seconds", "memtable_flush_period_in_ms")) {
-            range(properties, name, value -> value >= 0, "must be greater than or equal to 0", false);
+            checkRange(properties, name, value -> value >= 0, "must be greater than or equal to 0");
         }
-        range(
+        checkRange(
                 properties,
                 "default_time_to_live",
-                value -> value <= MAX_TTL,
-                "must be less than or equal to " + MAX_TTL,
-                false);
-        range(properties, "min_index_interval", value -> value >= 1, "must be greater than or equal to 1", false);
+                value -> value <= MAX_TTL_SECONDS,
+                "must be less than or equal to " + MAX_TTL_SECONDS);
+        checkRange(properties, "min_index_interval", value -> value >= 1, "must be greater than or equal to 1");
         var minimum = properties.getOrDefault("min_index_interval", "128");
-        range(
+        checkRange(
                 properties,
                 "max_index_interval",
                 value -> value >= Double.parseDouble(minimum),
-                "must be greater than or equal to min_index_interval (" + minimum + ")",
-                false);
+                "must be greater than or equal to min_index_interval (" + minimum + ")");
         var repair = properties.getOrDefault("read_repair", "BLOCKING");
         if (!repair.matches("(?i)none|blocking")) {
             throw config(
@@ -265,31 +285,33 @@ public final class TableProperties {
         }
     }
 
-    private static void range(
-            SortedMap<String, String> properties, String name, DoublePredicate isAllowed, String rule, boolean isReal) {
+    private static void checkRange(
+            SortedMap<String, String> properties, String name, DoublePredicate isAllowed, String rule) {
         var text = properties.get(name);
         if (text != null && !isAllowed.test(Double.parseDouble(text))) {
-            throw config(
-                    name + " " + rule + " (got " + (isReal ? Double.toString(Double.parseDouble(text)) : text) + ")");
+            var formattedValue = isDoubleProperty(name) ? Double.toString(Double.parseDouble(text)) : text;
+            throw config(name + " " + rule + " (got " + formattedValue + ")");
         }
     }
 
-    private static SortedMap<String, String> caching(SortedMap<String, String> caching) {
-        caching.forEach((name, value) -> {
-            boolean isKeysOption = name.equals("keys");
-            if (!isKeysOption && !name.equals("rows_per_partition")) {
-                throw config(
-                        "Invalid caching sub-options [" + name + "]: only 'keys' and 'rows_per_partition' are allowed");
-            }
-            if (!value.matches(isKeysOption ? "(?i)all|none" : "(?i)all|none|\\d+")) {
-                throw config("Invalid value '" + value + "' for caching sub-option '" + name + "': only 'ALL'"
-                        + (isKeysOption ? " and 'NONE'" : ", 'NONE', and integer values") + " are allowed");
-            }
-        });
-        var stored = new TreeMap<String, String>();
+    private static SortedMap<String, String> normalizeCaching(SortedMap<String, String> caching) {
+        caching.forEach(TableProperties::checkCachingOption);
+        var normalized = new TreeMap<String, String>();
         for (var name : List.of("keys", "rows_per_partition")) {
-            stored.put(name, caching.getOrDefault(name, "NONE").toUpperCase(Locale.ROOT));
+            normalized.put(name, caching.getOrDefault(name, "NONE").toUpperCase(Locale.ROOT));
         }
-        return stored;
+        return normalized;
+    }
+
+    private static void checkCachingOption(String name, String value) {
+        boolean isKeysOption = name.equals("keys");
+        if (!isKeysOption && !name.equals("rows_per_partition")) {
+            throw config(
+                    "Invalid caching sub-options [" + name + "]: only 'keys' and 'rows_per_partition' are allowed");
+        }
+        if (!value.matches(isKeysOption ? "(?i)all|none" : "(?i)all|none|\\d+")) {
+            throw config("Invalid value '" + value + "' for caching sub-option '" + name + "': only 'ALL'"
+                    + (isKeysOption ? " and 'NONE'" : ", 'NONE', and integer values") + " are allowed");
+        }
     }
 }

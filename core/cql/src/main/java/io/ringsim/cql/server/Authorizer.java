@@ -19,23 +19,24 @@ import java.util.function.Supplier;
 final class Authorizer {
     private final Supplier<Schema> schema;
     private final List<String> configuredUsers;
-    private final Optional<Permissions> fromFile;
-    private volatile Roles latest;
+    private final Optional<Permissions> filePermissions;
+    private volatile Roles latestRoles;
 
     Authorizer(Supplier<Schema> schema, CqlAccessSettings access) {
         this.schema = schema;
         this.configuredUsers = List.copyOf(access.passwords().byUser().keySet());
-        this.fromFile = access.permissions();
-        this.latest = new Roles(schema.get(), configuredUsers);
+        this.filePermissions = access.permissions();
+        this.latestRoles = new Roles(schema.get(), configuredUsers);
     }
 
+    /** Returns the roles of the node's current schema. They are cached until the schema changes. */
     @SuppressWarnings("ReferenceEquality") // comparing the content of two schemas is too slow for each request
     private Roles roles() {
-        var current = schema.get();
-        var cachedRoles = latest;
-        if (cachedRoles.schema() != current) {
-            cachedRoles = new Roles(current, configuredUsers);
-            latest = cachedRoles;
+        var currentSchema = schema.get();
+        var cachedRoles = latestRoles;
+        if (cachedRoles.schema() != currentSchema) {
+            cachedRoles = new Roles(currentSchema, configuredUsers);
+            latestRoles = cachedRoles;
         }
         return cachedRoles;
     }
@@ -50,20 +51,21 @@ final class Authorizer {
     }
 
     /**
-     * Checks that a user may prepare a statement. As in Cassandra, that needs no grant. {@code access.properties} hides
-     * keyspaces completely, as in Cassandra 0.6, so it also restricts PREPARE and USE.
+     * Checks that a user may prepare a statement. As in Cassandra, preparing needs an active login but no grant. If
+     * {@code access.properties} is configured, it hides keyspaces completely, as in Cassandra 0.6. Then preparing needs
+     * the same permissions as executing, and USE needs the permission to read the keyspace.
      *
      * @throws CqlError if the user is not authorized
      */
     void checkPrepare(Login login, Statement statement, Optional<String> currentKeyspace) {
         roles().checkActive(login);
-        if (fromFile.isEmpty()) {
+        if (filePermissions.isEmpty()) {
             return;
         } else if (statement instanceof Statement.RoleStatement) {
             throw CqlError.invalid(
                     "Roles are not supported when keyspace permissions are configured in access.properties");
         } else if (statement instanceof Statement.Use use) {
-            fromFile.get().check(login.user(), Permission.SELECT, use.keyspace());
+            filePermissions.get().check(login.user(), Permission.SELECT, use.keyspace());
         }
         checkExecute(login, statement, currentKeyspace);
     }
@@ -76,8 +78,8 @@ final class Authorizer {
     void checkExecute(Login login, Statement statement, Optional<String> currentKeyspace) {
         var roles = roles();
         for (var required : RequiredPermission.of(statement, currentKeyspace, roles.schema())) {
-            if (fromFile.isPresent()) {
-                fromFile.get().check(login.user(), required.permission(), required.keyspace());
+            if (filePermissions.isPresent()) {
+                filePermissions.get().check(login.user(), required.permission(), required.keyspace());
             } else {
                 roles.check(login.user(), required.permission(), required.resource());
             }

@@ -31,15 +31,15 @@ final class BufferCodec implements PrimitiveCodec<WireBuffer> {
 
     @Override
     public int sizeOf(WireBuffer buffer) {
-        return buffer.readable();
+        return buffer.readableBytes();
     }
 
     @Override
     public WireBuffer concat(WireBuffer left, WireBuffer right) {
-        var both = WireBuffer.ofSize(left.readable() + right.readable());
-        both.writeReadable(left);
-        both.writeReadable(right);
-        return both;
+        var joined = WireBuffer.ofSize(left.readableBytes() + right.readableBytes());
+        joined.writeReadable(left);
+        joined.writeReadable(right);
+        return joined;
     }
 
     @Override
@@ -99,23 +99,23 @@ final class BufferCodec implements PrimitiveCodec<WireBuffer> {
 
     @Override
     public String readString(WireBuffer source) {
-        return utf8(readShortBytes(source));
+        return decodeUtf8(readShortBytes(source));
     }
 
     @Override
     public String readLongString(WireBuffer source) {
-        return utf8(source.read(readInt(source)));
+        return decodeUtf8(source.read(readInt(source)));
     }
 
-    private static String utf8(byte[] bytes) {
+    private static String decodeUtf8(byte[] bytes) {
         try {
             return StandardCharsets.UTF_8
                     .newDecoder()
                     .decode(ByteBuffer.wrap(bytes))
                     .toString();
         } catch (CharacterCodingException e) {
-            var start = HexFormat.of().formatHex(bytes, 0, Math.min(bytes.length, MAX_QUOTED_BYTES));
-            throw CqlError.protocol("Cannot decode string as UTF8: '" + start + "'; " + e, e);
+            var hexPrefix = HexFormat.of().formatHex(bytes, 0, Math.min(bytes.length, MAX_QUOTED_BYTES));
+            throw CqlError.protocol("Cannot decode string as UTF8: '" + hexPrefix + "'; " + e, e);
         }
     }
 

@@ -19,10 +19,12 @@ import java.util.UUID;
  * they are compressed if the client requested it, and with protocol v5 they are wrapped in segments.
  */
 final class ConnectionCodec {
-    private static final int SEGMENTED = 5;
+    private static final int FIRST_VERSION_WITH_WARNINGS = 4;
+    private static final int FIRST_SEGMENTED_VERSION = 5;
     private static final FrameCodec<WireBuffer> PLAIN = FrameCodec.defaultServer(new BufferCodec(), Compressor.none());
 
-    private static final int COMPRESSED = 1;
+    private static final int FLAGS_OFFSET = 1;
+    private static final int COMPRESSED_FLAG = 1;
 
     /** The codec of compressed connections, loaded on first use. Codecs are shared because each uses 140 KiB of heap. */
     private static final class Lz4 {
@@ -53,10 +55,10 @@ final class ConnectionCodec {
      * Removes and returns the next frame, or returns empty if it is incomplete. Segments are decompressed only as far
      * as this frame needs, because they can expand by a factor of 255.
      *
-     * @param limit the maximum body length in bytes; of a longer frame, only the header is returned
+     * @param limit the maximum body length in bytes; if the body is longer, only the frame's header is returned
      * @throws CqlError if a segment is corrupt; the rest of the stream is then unusable
      */
-    Optional<ByteString> next(int limit) {
+    Optional<ByteString> nextFrame(int limit) {
         var frame = splitter.next(limit);
         while (frame.isEmpty() && !isOutOfSync()) {
             var payload = segments.flatMap(SegmentFraming::next);
@@ -89,11 +91,13 @@ final class ConnectionCodec {
     long uncompressedSize(ByteString frame) {
         boolean isCompressed = codec != PLAIN
                 && segments.isEmpty()
-                && (frame.apply(1) & COMPRESSED) != 0
-                && frame.size() >= FrameSplitter.HEADER + Integer.BYTES;
-        int plain =
-                isCompressed ? frame.drop(FrameSplitter.HEADER).iterator().getInt(ByteOrder.BIG_ENDIAN) : frame.size();
-        return Math.max(frame.size(), Math.min(plain, maxFrameSize));
+                && (frame.apply(FLAGS_OFFSET) & COMPRESSED_FLAG) != 0
+                && frame.size() >= FrameSplitter.HEADER_BYTES + Integer.BYTES;
+        // A compressed body starts with its uncompressed length.
+        int declaredSize = isCompressed
+                ? frame.drop(FrameSplitter.HEADER_BYTES).iterator().getInt(ByteOrder.BIG_ENDIAN)
+                : frame.size();
+        return Math.max(frame.size(), Math.min(declaredSize, maxFrameSize));
     }
 
     /**
@@ -115,8 +119,8 @@ final class ConnectionCodec {
         }
     }
 
-    ByteString encode(int version, int stream, CqlResponse response) {
-        var frame = codec.encode(frame(version, stream, response));
+    ByteString encode(int version, int streamId, CqlResponse response) {
+        var frame = codec.encode(frame(version, streamId, response));
         return segments.map(framing -> framing.wrap(frame)).orElseGet(() -> ByteString.fromArrayUnsafe(frame.array()));
     }
 
@@ -124,31 +128,33 @@ final class ConnectionCodec {
      * Encodes a response without compression or segments, as required for responses to STARTUP and to unsupported
      * protocol versions.
      */
-    static ByteString plain(int version, int stream, CqlResponse response) {
+    static ByteString encodePlain(int version, int streamId, CqlResponse response) {
         return ByteString.fromArrayUnsafe(
-                PLAIN.encode(frame(version, stream, response)).array());
+                PLAIN.encode(frame(version, streamId, response)).array());
     }
 
-    private static Frame frame(int version, int stream, CqlResponse response) {
+    private static Frame frame(int version, int streamId, CqlResponse response) {
         var message = LegacyProtocolTypes.forVersion(version, response.message());
-        return frame(version, stream, response.trace(), message, version < 4 ? List.of() : response.warnings());
+        List<String> warnings = version < FIRST_VERSION_WITH_WARNINGS ? List.of() : response.warnings();
+        return frame(version, streamId, response.trace(), message, warnings);
     }
 
     @SuppressWarnings("NullAway") // a null tracing id means that the request was not traced
-    private static Frame frame(int version, int stream, Optional<UUID> trace, Message message, List<String> warnings) {
-        return Frame.forResponse(version, stream, trace.orElse(null), Collections.emptyMap(), warnings, message);
+    private static Frame frame(
+            int version, int streamId, Optional<UUID> trace, Message message, List<String> warnings) {
+        return Frame.forResponse(version, streamId, trace.orElse(null), Collections.emptyMap(), warnings, message);
     }
 
     /** Encodes the response to STARTUP, and switches the connection to the negotiated compression and framing. */
-    ByteString start(int version, int stream, CqlResponse response, Optional<String> compression) {
-        if (version >= SEGMENTED) {
+    ByteString completeStartup(int version, int streamId, CqlResponse response, Optional<String> compression) {
+        if (version >= FIRST_SEGMENTED_VERSION) {
             Compressor<WireBuffer> compressor = compression.isPresent() ? new Lz4FrameCompressor() : Compressor.none();
-            var first = plain(version, stream, response);
+            var startupResponse = encodePlain(version, streamId, response);
             segments = Optional.of(new SegmentFraming(compressor));
             add(splitter.takeAll()); // what the client sent after STARTUP is already segmented
-            return first;
+            return startupResponse;
         }
         codec = compression.isPresent() ? Lz4.CODEC : PLAIN;
-        return encode(version, stream, response);
+        return encode(version, streamId, response);
     }
 }

@@ -27,7 +27,7 @@ public record CqlAccessSettings(
      */
     public record Tls(SSLContext context, boolean provesClients) {
         /** Creates the engine for one accepted connection. */
-        public SSLEngine engine() {
+        public SSLEngine createEngine() {
             var engine = context.createSSLEngine();
             engine.setUseClientMode(false);
             engine.setNeedClientAuth(provesClients);
@@ -42,12 +42,12 @@ public record CqlAccessSettings(
         return new CqlAccessSettings(passwords, Optional.empty(), Optional.empty(), CqlServerLimits.defaults());
     }
 
-    public CqlAccessSettings withPermissions(Permissions other) {
-        return new CqlAccessSettings(passwords, Optional.of(other), tls, limits);
+    public CqlAccessSettings withPermissions(Permissions newPermissions) {
+        return new CqlAccessSettings(passwords, Optional.of(newPermissions), tls, limits);
     }
 
-    public CqlAccessSettings withTls(Optional<Tls> other) {
-        return new CqlAccessSettings(passwords, permissions, other, limits);
+    public CqlAccessSettings withTls(Optional<Tls> newTls) {
+        return new CqlAccessSettings(passwords, permissions, newTls, limits);
     }
 
     /** Returns true if clients need neither a password nor a client certificate. */

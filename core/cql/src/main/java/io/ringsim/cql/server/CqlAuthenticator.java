@@ -28,21 +28,25 @@ final class CqlAuthenticator {
 
     private final Passwords passwords;
     private final Supplier<CompletionStage<Schema>> schema;
-    private final Executor blocking;
-    private final FailedLoginLog failures;
-    private int pending;
-    private CompletionStage<?> last = CompletableFuture.completedFuture(true);
+    private final Executor blockingExecutor;
+    private final FailedLoginLog failedLogins;
+    private int pendingCheckCount;
+    /** The tail of the queue. Each check starts when the previous one has finished, whatever its outcome. */
+    private CompletionStage<?> lastCheck = CompletableFuture.completedFuture(true);
 
     /**
      * Creates an authenticator. {@code schema} fetches the current schema from the node, so a role can log in
      * immediately after it is created.
      */
     CqlAuthenticator(
-            Passwords passwords, Supplier<CompletionStage<Schema>> schema, Executor blocking, FailedLoginLog failures) {
+            Passwords passwords,
+            Supplier<CompletionStage<Schema>> schema,
+            Executor blockingExecutor,
+            FailedLoginLog failedLogins) {
         this.passwords = passwords;
         this.schema = schema;
-        this.blocking = blocking;
-        this.failures = failures;
+        this.blockingExecutor = blockingExecutor;
+        this.failedLogins = failedLogins;
     }
 
     boolean isLoginRequired() {
@@ -58,45 +62,49 @@ final class CqlAuthenticator {
     CompletionStage<Login> authenticate(byte[] credentials, String client) {
         var parts = new String(credentials, StandardCharsets.UTF_8).split("\0", -1);
         if (parts.length != 3) {
-            failures.record("", client, "malformed credentials");
+            failedLogins.record(/* user= */ "", client, "malformed credentials");
             return CompletableFuture.failedFuture(authError("Password must not be null"));
         }
         var user = parts[1];
-        if (!passwords.byUser().containsKey(user) || passwords.isHashed(user)) {
-            return enqueueCheck(user, parts[2], client);
+        var password = parts[2];
+        boolean needsBcrypt = !passwords.byUser().containsKey(user) || passwords.isHashed(user);
+        if (needsBcrypt) {
+            return enqueueCheck(user, password, client);
         }
-        return passwords.matches(user, parts[2])
-                ? CompletableFuture.completedFuture(new Login(user, configuredUsers(), 0))
-                : CompletableFuture.failedFuture(badCredentials(user, client));
+        return passwords.matches(user, password)
+                ? CompletableFuture.completedFuture(new Login(user, configuredUsers(), /* roleCreated= */ 0))
+                : CompletableFuture.failedFuture(recordBadCredentials(user, client));
     }
 
     private synchronized CompletionStage<Login> enqueueCheck(String user, String password, String client) {
-        if (pending == MAX_PENDING) {
-            failures.record(user, client, "too many pending login attempts");
+        if (pendingCheckCount == MAX_PENDING) {
+            failedLogins.record(user, client, "too many pending login attempts");
             return CompletableFuture.failedFuture(
                     new CqlError(new Error(ErrorCode.OVERLOADED, "Too many pending login attempts; retry later")));
         }
-        pending++;
-        var checked = last.handle((before, failure) -> user)
-                .thenCompose(turn -> schema.get())
-                .thenApplyAsync(currentSchema -> check(currentSchema, user, password, client), blocking);
-        last = checked.whenComplete((login, failure) -> done());
-        return checked;
+        pendingCheckCount++;
+        var result = lastCheck
+                .handle((previousLogin, previousFailure) -> user)
+                .thenCompose(any -> schema.get())
+                .thenApplyAsync(
+                        currentSchema -> verifyPassword(currentSchema, user, password, client), blockingExecutor);
+        lastCheck = result.whenComplete((login, failure) -> onCheckFinished());
+        return result;
     }
 
-    private synchronized void done() {
-        pending--;
+    private synchronized void onCheckFinished() {
+        pendingCheckCount--;
     }
 
-    private Login check(Schema currentSchema, String user, String password, String client) {
+    private Login verifyPassword(Schema currentSchema, String user, String password, String client) {
         var roles = new Roles(currentSchema, configuredUsers());
         var role = roles.find(user)
                 .filter(storedRole -> passwords.isHashed(user)
                         ? passwords.matches(user, password)
                         : PasswordHashes.matches(storedRole.hash(), password))
-                .orElseThrow(() -> badCredentials(user, client));
+                .orElseThrow(() -> recordBadCredentials(user, client));
         if (!role.canLogIn()) {
-            failures.record(user, client, "the role is not permitted to log in");
+            failedLogins.record(user, client, "the role is not permitted to log in");
             throw authError(user + " is not permitted to log in");
         }
         return new Login(user, configuredUsers(), role.created(), roles.isSuperuser(user));
@@ -106,8 +114,8 @@ final class CqlAuthenticator {
         return List.copyOf(passwords.byUser().keySet());
     }
 
-    private CqlError badCredentials(String user, String client) {
-        failures.record(user, client, "unknown user or wrong password");
+    private CqlError recordBadCredentials(String user, String client) {
+        failedLogins.record(user, client, "unknown user or wrong password");
         return authError("Provided username " + user + " and/or password are incorrect");
     }
 

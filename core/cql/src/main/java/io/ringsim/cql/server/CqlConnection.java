@@ -1,5 +1,8 @@
 package io.ringsim.cql.server;
 
+import static io.ringsim.cql.server.FrameSplitter.MAX_VERSION;
+import static io.ringsim.cql.server.FrameSplitter.MIN_VERSION;
+
 import akka.util.ByteString;
 import com.datastax.oss.protocol.internal.Frame;
 import com.datastax.oss.protocol.internal.ProtocolConstants.ErrorCode;
@@ -45,8 +48,10 @@ import org.slf4j.LoggerFactory;
  */
 final class CqlConnection {
     private static final Logger LOG = LoggerFactory.getLogger(CqlConnection.class);
-    private static final int MIN_VERSION = 3;
-    private static final int MAX_VERSION = 5;
+
+    /** The stream id of an error that cannot be attributed to a request. */
+    private static final int UNKNOWN_STREAM_ID = 0;
+
     private static final String VERSIONS = "3/v3, 4/v4, 5/v5";
     private static final String AUTHENTICATOR = "org.apache.cassandra.auth.PasswordAuthenticator";
 
@@ -65,19 +70,19 @@ final class CqlConnection {
         AUTHENTICATING("SASL_RESPONSE"),
         READY("");
 
-        private final String expected;
+        private final String expectedMessages;
 
-        State(String expected) {
-            this.expected = expected;
+        State(String expectedMessages) {
+            this.expectedMessages = expectedMessages;
         }
     }
 
     private final RequestExecutor requests;
     private final Tracer tracer;
     private final EventSubscription events;
-    private final ConnectionCodec framing;
+    private final ConnectionCodec codec;
     private final CqlAuthenticator authenticator;
-    private final String client;
+    private final String clientAddress;
     private volatile State state = State.NEW;
 
     /** The protocol version of the client's STARTUP message. */
@@ -90,39 +95,37 @@ final class CqlConnection {
             RequestExecutor requests,
             Tracer tracer,
             EventSubscription events,
-            ConnectionCodec framing,
+            ConnectionCodec codec,
             CqlAuthenticator authenticator,
-            String client) {
+            String clientAddress) {
         this.requests = requests;
         this.tracer = tracer;
         this.events = events;
-        this.framing = framing;
+        this.codec = codec;
         this.authenticator = authenticator;
-        this.client = client;
+        this.clientAddress = clientAddress;
     }
 
     /**
      * Returns the OVERLOADED error frame for a client that exceeds the connection limit. The protocol version and
-     * stream id are read from {@code first}, the first bytes that the client sent.
+     * stream id are read from {@code firstBytes}, the first bytes that the client sent.
      */
-    static ByteString connectionLimitError(ByteString first) {
-        boolean isFrame = first.size() >= FrameSplitter.HEADER;
-        int version = isFrame ? first.apply(0) & 0x7F : MAX_VERSION;
-        return ConnectionCodec.plain(
-                Math.max(MIN_VERSION, Math.min(version, MAX_VERSION)),
-                isFrame ? streamOf(first) : 0,
+    static ByteString connectionLimitError(ByteString firstBytes) {
+        boolean isFrame = firstBytes.size() >= FrameSplitter.HEADER_BYTES;
+        return ConnectionCodec.encodePlain(
+                isFrame ? nearestSupportedVersion(firstBytes) : MAX_VERSION,
+                isFrame ? FrameSplitter.streamOf(firstBytes) : UNKNOWN_STREAM_ID,
                 error(ErrorCode.OVERLOADED, "The node has reached its maximum number of client connections"));
     }
 
     /** Returns the error frame that is sent before closing a connection whose input can no longer be decoded. */
     ByteString fatalError(CqlError error) {
-        return framing.encode(MAX_VERSION, 0, CqlResponse.of(error.response()));
+        return codec.encode(MAX_VERSION, UNKNOWN_STREAM_ID, CqlResponse.of(error.response()));
     }
 
     /** Returns the error frame for a request that is rejected without being decoded. */
     ByteString reject(ByteString header, int code, String message) {
-        int version = Math.max(MIN_VERSION, Math.min(header.apply(0) & 0x7F, MAX_VERSION));
-        return framing.encode(version, streamOf(header), error(code, message));
+        return codec.encode(nearestSupportedVersion(header), FrameSplitter.streamOf(header), error(code, message));
     }
 
     /** Returns true once the client has completed STARTUP and, if the server requires it, the login. */
@@ -133,9 +136,9 @@ final class CqlConnection {
     /** Returns this connection's row of {@code system_views.clients}. Thread-safe. */
     Map<String, Object> describe(int port, boolean isEncrypted) {
         var row = new TreeMap<String, Object>();
-        row.put("address", client.replaceFirst("%.*", "")); // an inet value has no IPv6 scope
+        row.put("address", clientAddress.replaceFirst("%.*", "")); // an inet value has no IPv6 scope
         row.put("port", port);
-        row.put("hostname", client);
+        row.put("hostname", clientAddress);
         row.put(
                 "connection_stage",
                 state == State.NEW ? "established" : state.name().toLowerCase(Locale.ROOT));
@@ -154,8 +157,8 @@ final class CqlConnection {
         return row;
     }
 
-    private static int streamOf(ByteString frame) {
-        return (short) ((frame.apply(2) & 0xFF) << 8 | (frame.apply(3) & 0xFF));
+    private static int nearestSupportedVersion(ByteString frame) {
+        return Math.max(MIN_VERSION, Math.min(FrameSplitter.versionOf(frame), MAX_VERSION));
     }
 
     /**
@@ -166,41 +169,36 @@ final class CqlConnection {
      */
     CompletionStage<ByteString> respond(ByteString bytes, boolean isOverloaded) {
         requestCount.incrementAndGet();
-        int version = bytes.apply(0) & 0x7F;
+        int version = FrameSplitter.versionOf(bytes);
         if (version < MIN_VERSION || version > MAX_VERSION) {
-            return completed(ConnectionCodec.plain(
-                    MAX_VERSION,
-                    0,
-                    error(
-                            ErrorCode.PROTOCOL_ERROR,
-                            "Invalid or unsupported protocol version (" + version + "); supported versions are ("
-                                    + VERSIONS + ")")));
+            var message = "Invalid or unsupported protocol version (" + version + "); supported versions are ("
+                    + VERSIONS + ")";
+            return completed(ConnectionCodec.encodePlain(
+                    MAX_VERSION, UNKNOWN_STREAM_ID, error(ErrorCode.PROTOCOL_ERROR, message)));
         }
-        int stream = streamOf(bytes);
-        if (isOverloaded && STATEMENT_OPCODES.contains((int) bytes.apply(4))) {
-            return completed(framing.encode(
-                    version,
-                    stream,
-                    error(
-                            ErrorCode.OVERLOADED,
-                            "Server is in overloaded state. Cannot accept more requests at this point")));
+        int streamId = FrameSplitter.streamOf(bytes);
+        if (isOverloaded && STATEMENT_OPCODES.contains(FrameSplitter.opcodeOf(bytes))) {
+            var message = "Server is in overloaded state. Cannot accept more requests at this point";
+            return completed(codec.encode(version, streamId, error(ErrorCode.OVERLOADED, message)));
         }
+
         CompletionStage<CqlResponse> pending;
         try {
-            var frame = framing.decode(bytes);
+            var frame = codec.decode(bytes);
             checkVersionUnchanged(version);
+            // A successful STARTUP changes the framing of the connection, so its response is encoded separately.
             if (frame.message instanceof Startup startup
                     && rejectionReason(startup).isEmpty()) {
-                return completed(start(startup, version, stream));
+                return completed(onStartup(startup, version, streamId));
             }
-            pending = respond(frame);
+            pending = dispatch(frame);
         } catch (RuntimeException | StackOverflowError e) {
             pending = completed(errorResponse(e));
         }
         // Encoding the response can also fail, hence the second error handler.
         return pending.exceptionally(this::errorResponse)
-                .thenApply(response -> framing.encode(version, stream, response))
-                .exceptionally(thrown -> framing.encode(version, stream, errorResponse(thrown)));
+                .thenApply(response -> codec.encode(version, streamId, response))
+                .exceptionally(thrown -> codec.encode(version, streamId, errorResponse(thrown)));
     }
 
     private void checkVersionUnchanged(int version) {
@@ -228,12 +226,16 @@ final class CqlConnection {
         var cause = thrown instanceof CompletionException && thrown.getCause() != null ? thrown.getCause() : thrown;
         if (cause instanceof CqlError rejection) {
             var response = rejection.response();
+            // Only a plain error is truncated. The subclasses have further fields, which must be kept.
             return response.getClass() == Error.class
                     ? error(response.code, response.message)
                     : CqlResponse.of(response);
         } else if (cause instanceof SyntaxError syntaxError) {
             return error(ErrorCode.SYNTAX_ERROR, String.valueOf(syntaxError.getMessage()));
-        } else if (cause instanceof TimeoutException) { // A running node always replies. Cassandra uses this code too.
+        } else if (cause
+                instanceof
+                TimeoutException) { // A running node always replies, so the node must be stopping. Cassandra also
+            // reports OVERLOADED then.
             return error(ErrorCode.OVERLOADED, "Server is shutting down");
         }
         requests.bugLog()
@@ -241,11 +243,12 @@ final class CqlConnection {
         return error(ErrorCode.SERVER_ERROR, String.valueOf(cause));
     }
 
-    private CompletionStage<CqlResponse> respond(Frame frame) {
+    private CompletionStage<CqlResponse> dispatch(Frame frame) {
         var message = frame.message;
         if (message instanceof Options && state != State.AUTHENTICATING) {
             return completed(CqlResponse.of(supported()));
         } else if (message instanceof Startup startup) {
+            // An acceptable STARTUP does not get here, because respond handles it.
             return completed(
                     error(ErrorCode.PROTOCOL_ERROR, rejectionReason(startup).orElseThrow()));
         } else if (message instanceof AuthResponse response && state != State.NEW) {
@@ -254,25 +257,27 @@ final class CqlConnection {
         if (state != State.READY) {
             return completed(error(
                     ErrorCode.PROTOCOL_ERROR,
-                    "Unexpected message " + RequestDecoder.nameOf(message.opcode) + ", expecting " + state.expected));
+                    "Unexpected message " + RequestDecoder.nameOf(message.opcode) + ", expecting "
+                            + state.expectedMessages));
         }
         if (message instanceof Register register) {
             events.register(register.eventTypes, frame.protocolVersion, requests::hasAccess);
             return completed(CqlResponse.of(new Ready()));
         } else if (message instanceof Query query) {
-            return traced(frame, query.query, trace -> requests.query(query, trace));
+            return executeWithOptionalTrace(frame, query.query, trace -> requests.query(query, trace));
         } else if (message instanceof Prepare prepare) {
-            return traced(frame, prepare.cqlQuery, trace -> requests.prepare(prepare));
+            return executeWithOptionalTrace(frame, prepare.cqlQuery, trace -> requests.prepare(prepare));
         } else if (message instanceof Execute execute) {
-            return traced(frame, requests.textOf(execute.queryId), trace -> requests.execute(execute, trace));
+            return executeWithOptionalTrace(
+                    frame, requests.textOf(execute.queryId), trace -> requests.execute(execute, trace));
         } else if (message instanceof Batch batch) {
-            return traced(frame, "", trace -> requests.batch(batch, trace));
+            return executeWithOptionalTrace(frame, /* text= */ "", trace -> requests.batch(batch, trace));
         }
         return completed(
                 error(ErrorCode.PROTOCOL_ERROR, "Unexpected message " + RequestDecoder.nameOf(message.opcode)));
     }
 
-    private CompletionStage<CqlResponse> traced(
+    private CompletionStage<CqlResponse> executeWithOptionalTrace(
             Frame frame, String text, Function<Optional<RequestTrace>, CompletionStage<CqlResponse>> execution) {
         return frame.tracing
                 ? tracer.executeTraced(
@@ -308,30 +313,32 @@ final class CqlConnection {
                 .map(name -> name.toLowerCase(Locale.ROOT));
     }
 
-    private ByteString start(Startup startup, int version, int stream) {
+    private ByteString onStartup(Startup startup, int version, int streamId) {
         negotiatedVersion = version;
         startupOptions = startup.options;
         state = authenticator.isLoginRequired() ? State.AUTHENTICATING : State.READY;
         var response = CqlResponse.of(authenticator.isLoginRequired() ? new Authenticate(AUTHENTICATOR) : new Ready());
-        return framing.start(version, stream, response, compression(startup));
+        return codec.completeStartup(version, streamId, response, compression(startup));
     }
 
     private CompletionStage<CqlResponse> logIn(AuthResponse response) {
         if (!authenticator.isLoginRequired()) {
-            return completed(success());
+            return completed(authSuccess());
         }
         var token = response.token == null ? ByteBuffer.allocate(0) : response.token;
         var credentials = new byte[token.remaining()];
         token.duplicate().get(credentials);
-        return authenticator.authenticate(credentials, client).thenApply(login -> {
+        return authenticator.authenticate(credentials, clientAddress).thenApply(login -> {
             requests.setLogin(login);
-            state = state == State.AUTHENTICATING ? State.READY : state;
-            return success();
+            if (state == State.AUTHENTICATING) {
+                state = State.READY;
+            }
+            return authSuccess();
         });
     }
 
     @SuppressWarnings("NullAway") // a null token means that the SASL exchange has no final data
-    private static CqlResponse success() {
+    private static CqlResponse authSuccess() {
         return CqlResponse.of(new AuthSuccess(null));
     }
 }

@@ -29,14 +29,17 @@ import scala.jdk.javaapi.FutureConverters;
  * <p>Until the client has logged in, it gets one small request at a time, for a limited time.
  */
 final class CqlConnectionStage extends GraphStage<FlowShape<ByteString, ByteString>> {
-    /** The size above which a response is replaced with an error if the node has no memory for it. Only rows are so large. */
+    /**
+     * The size above which a response is replaced with an error if the node has no memory for it. Only responses that
+     * contain rows reach this size.
+     */
     private static final int LARGE_RESPONSE_BYTES = 16 << 10;
 
     private final Inlet<ByteString> in = Inlet.create("Conversation.requests");
     private final Outlet<ByteString> out = Outlet.create("Conversation.answers");
     private final FlowShape<ByteString, ByteString> shape = FlowShape.of(in, out);
     private final CqlConnection connection;
-    private final ConnectionCodec framing;
+    private final ConnectionCodec codec;
     private final CqlServerLimits limits;
     private final InFlightBytes inFlightBytes;
     private final Runnable onReady;
@@ -51,14 +54,14 @@ final class CqlConnectionStage extends GraphStage<FlowShape<ByteString, ByteStri
      */
     CqlConnectionStage(
             CqlConnection connection,
-            ConnectionCodec framing,
+            ConnectionCodec codec,
             CqlServerLimits limits,
             InFlightBytes inFlightBytes,
             Runnable onReady,
             Consumer<String> onDisconnect) {
         this.onReady = onReady;
         this.connection = connection;
-        this.framing = framing;
+        this.codec = codec;
         this.limits = limits;
         this.inFlightBytes = inFlightBytes;
         this.onDisconnect = onDisconnect;
@@ -80,32 +83,38 @@ final class CqlConnectionStage extends GraphStage<FlowShape<ByteString, ByteStri
      */
     static final class ConnectionAborted extends RuntimeException {
         ConnectionAborted(String reason) {
-            super(reason, null, false, false);
+            super(reason, /* cause= */ null, /* enableSuppression= */ false, /* writableStackTrace= */ false);
         }
     }
 
-    /** The bytes that a request counts for, and its response. */
-    private record CompletedRequest(long bytes, ByteString answer) {}
+    /** The response to a request, and the number of in-flight bytes that were charged when the request started. */
+    private record CompletedRequest(long chargedBytes, ByteString response) {}
 
     private final class Logic extends TimerGraphStageLogic implements InHandler, OutHandler, InFlightBytes.Holder {
-        private static final String TIMEOUT_CHECK = "look";
+        private static final String STALL_CHECK = "look";
         private static final String LOGIN_DEADLINE = "login";
 
         private final AsyncCallback<CompletedRequest> responseCallback = createAsyncCallback(this::onResponse);
-        private final AsyncCallback<Throwable> failed = createAsyncCallback(this::failStage);
-        private final AsyncCallback<Boolean> evicted = createAsyncCallback(any -> onEvicted());
+        private final AsyncCallback<Throwable> failureCallback = createAsyncCallback(this::failStage);
+        private final AsyncCallback<Boolean> evictionCallback = createAsyncCallback(any -> onEvicted());
 
         private final Queue<ByteString> responses = new ArrayDeque<>();
-        private int inFlight;
+        private int requestsInFlight;
+        /** The bytes of this connection's running requests and queued responses. */
         private long heldBytes;
+
+        /** The bytes of buffered input that cannot be processed until the client sends more data or reads responses. */
         private long partialFrameBytes;
+
         private int requestsBeforeLogin;
+        /** Whether the client has completed STARTUP and the login. */
         private boolean isReady;
 
         /** Whether the buffered bytes may contain a complete frame. */
-        private boolean hasInput;
+        private boolean mayHaveFrame;
 
         private boolean isInputClosed;
+        /** Whether the client has sent or read anything since the stall check was scheduled. */
         private boolean hasProgressed;
 
         Logic() {
@@ -128,8 +137,8 @@ final class CqlConnectionStage extends GraphStage<FlowShape<ByteString, ByteStri
             hasProgressed = true;
             var received = grab(in);
             if (!isInputClosed) {
-                framing.add(received);
-                hasInput = true;
+                codec.add(received);
+                mayHaveFrame = true;
             }
             advance();
         }
@@ -138,7 +147,7 @@ final class CqlConnectionStage extends GraphStage<FlowShape<ByteString, ByteStri
         private void stopReading(String reason) {
             onDisconnect.accept(reason);
             isInputClosed = true;
-            hasInput = false;
+            mayHaveFrame = false;
         }
 
         @Override
@@ -154,80 +163,97 @@ final class CqlConnectionStage extends GraphStage<FlowShape<ByteString, ByteStri
         }
 
         private void onResponse(CompletedRequest completed) {
-            inFlight--;
-            adjustHeldBytes(-completed.bytes());
-            add(completed.answer());
+            requestsInFlight--;
+            adjustHeldBytes(-completed.chargedBytes());
+            enqueueResponse(completed.response());
             advance();
         }
 
-        /** Passes a response to the stage, from any thread. A large response counts while it waits for the stage. */
-        private void deliver(ByteString frame, long bytes, ByteString answer) {
-            if (answer.size() <= LARGE_RESPONSE_BYTES) {
-                responseCallback.invoke(new CompletedRequest(bytes, answer));
+        /**
+         * Passes a response to the stage. May be called from any thread. A large response counts toward the node's
+         * in-flight bytes until the stage has received it, and is replaced with an error if the node has no memory left.
+         */
+        private void deliver(ByteString frame, long chargedBytes, ByteString response) {
+            if (response.size() <= LARGE_RESPONSE_BYTES) {
+                responseCallback.invoke(new CompletedRequest(chargedBytes, response));
             } else if (inFlightBytes.isFull()) {
-                // A small request can have a large response, and many may have been admitted before the first one
-                // ended.
-                deliver(
-                        frame,
-                        bytes,
-                        connection.reject(
-                                frame,
-                                ErrorCode.OVERLOADED,
-                                "Server is in overloaded state. Too many unread responses"));
+                // A small request can have a large response, and many may be admitted before the first one ends.
+                var rejection = connection.reject(
+                        frame, ErrorCode.OVERLOADED, "Server is in overloaded state. Too many unread responses");
+                deliver(frame, chargedBytes, rejection);
             } else {
-                int size = answer.size();
+                int size = response.size();
                 inFlightBytes.add(size);
                 Stages.direct(FutureConverters.asJava(
-                                responseCallback.invokeWithFeedback(new CompletedRequest(bytes, answer))))
-                        .whenComplete((done, stopped) -> inFlightBytes.add(-size));
+                                responseCallback.invokeWithFeedback(new CompletedRequest(chargedBytes, response))))
+                        .whenComplete((any, failure) -> inFlightBytes.add(-size));
             }
         }
 
-        private void add(ByteString answer) {
-            adjustHeldBytes(answer.size());
-            responses.add(answer);
+        private void enqueueResponse(ByteString response) {
+            adjustHeldBytes(response.size());
+            responses.add(response);
         }
 
         private boolean hasCapacity() {
             if (!isReady) {
-                return inFlight == 0 && responses.isEmpty();
+                return requestsInFlight == 0 && responses.isEmpty();
             }
-            return inFlight + responses.size() < limits.requests()
-                    && heldBytes < limits.bytesPerConnection()
-                    && (responses.isEmpty() || !inFlightBytes.isFull());
+            boolean isWithinConnectionLimits =
+                    requestsInFlight + responses.size() < limits.requests() && heldBytes < limits.bytesPerConnection();
+            // If the node's memory for requests is used up, a client must read its responses before it may start
+            // another request.
+            return isWithinConnectionLimits && (responses.isEmpty() || !inFlightBytes.isFull());
         }
 
+        /** Sends responses and starts buffered requests as far as possible. Runs after every event of the stage. */
         private void advance() {
             updateReadiness();
-            pushResponse();
-            while (hasInput && hasCapacity()) {
-                readFrame();
+            maybePushResponse();
+            while (mayHaveFrame && hasCapacity()) {
+                maybeStartNextRequest();
                 updateReadiness();
-                pushResponse();
+                maybePushResponse();
             }
-            if (!isReady && !isInputClosed && framing.bufferedBytes() > 2L * CqlServerLimits.LOGIN_FRAME_BYTES) {
+            boolean isAwaitingLogin = !isReady && !isInputClosed;
+            if (isAwaitingLogin && codec.bufferedBytes() > 2L * CqlServerLimits.LOGIN_FRAME_BYTES) {
                 abort("the client sent too much data before its login");
                 return;
             }
-            // Bytes that wait for the node are exempt from eviction; bytes that wait for the client to read are not.
-            setPartialFrameBytes(hasInput && responses.isEmpty() ? 0 : framing.bufferedBytes());
+            // Input that only waits for running requests is not reported, so that it cannot be evicted.
+            boolean isWaitingForNode = mayHaveFrame && responses.isEmpty();
+            setPartialFrameBytes(isWaitingForNode ? 0 : codec.bufferedBytes());
 
-            if (isInputClosed && !hasInput && responses.isEmpty() && inFlight == 0) {
-                completeStage();
-            } else if (!isInputClosed && !hasInput && !hasBeenPulled(in) && hasCapacity()) {
-                pull(in);
+            if (!mayHaveFrame) {
+                pullOrComplete();
             }
-            if ((!responses.isEmpty() || partialFrameBytes > 0) && !isTimerActive(TIMEOUT_CHECK)) {
-                hasProgressed = false;
-                scheduleOnce(TIMEOUT_CHECK, limits.stallTimeout());
+            maybeScheduleStallCheck();
+        }
+
+        /** Asks for more bytes or, after the end of the input, completes the stage once all responses are sent. */
+        private void pullOrComplete() {
+            if (isInputClosed) {
+                if (responses.isEmpty() && requestsInFlight == 0) {
+                    completeStage();
+                }
+            } else if (!hasBeenPulled(in) && hasCapacity()) {
+                pull(in);
             }
         }
 
-        private void pushResponse() {
+        private void maybeScheduleStallCheck() {
+            boolean isWaitingForClient = !responses.isEmpty() || partialFrameBytes > 0;
+            if (isWaitingForClient && !isTimerActive(STALL_CHECK)) {
+                hasProgressed = false;
+                scheduleOnce(STALL_CHECK, limits.stallTimeout());
+            }
+        }
+
+        private void maybePushResponse() {
             if (!responses.isEmpty() && isAvailable(out)) {
-                var answer = responses.remove();
-                adjustHeldBytes(-answer.size());
-                push(out, answer);
+                var response = responses.remove();
+                adjustHeldBytes(-response.size());
+                push(out, response);
             }
         }
 
@@ -239,6 +265,7 @@ final class CqlConnectionStage extends GraphStage<FlowShape<ByteString, ByteStri
             }
         }
 
+        /** Reports the size of the buffered input to the node, which may {@link #evict} the input to free memory. */
         private void setPartialFrameBytes(long bytes) {
             if (bytes != partialFrameBytes) {
                 partialFrameBytes = bytes;
@@ -247,38 +274,41 @@ final class CqlConnectionStage extends GraphStage<FlowShape<ByteString, ByteStri
         }
 
         /** Begins the next request, if its frame is complete. */
-        private void readFrame() {
+        private void maybeStartNextRequest() {
             try {
-                var frame = framing.next(isReady ? limits.frame() : CqlServerLimits.LOGIN_FRAME_BYTES);
-                hasInput = frame.isPresent();
-                frame.ifPresent(isReady || framing.isOutOfSync() ? this::begin : this::beginBeforeLogin);
+                var frame = codec.nextFrame(isReady ? limits.frame() : CqlServerLimits.LOGIN_FRAME_BYTES);
+                mayHaveFrame = frame.isPresent();
+                // An invalid header is answered with its own protocol error, not with the error for the login limits.
+                frame.ifPresent(isReady || codec.isOutOfSync() ? this::startRequest : this::startRequestBeforeLogin);
             } catch (CqlError e) {
-                add(connection.fatalError(e));
+                enqueueResponse(connection.fatalError(e));
                 stopReading(String.valueOf(e.getMessage()));
             }
-            if (framing.isOutOfSync()) {
+            if (codec.isOutOfSync()) {
                 stopReading("the client sent data that is not a native protocol frame");
             }
         }
 
-        private void beginBeforeLogin(ByteString frame) {
+        private void startRequestBeforeLogin(ByteString frame) {
             long length =
-                    Math.max(FrameSplitter.lengthOf(frame), framing.uncompressedSize(frame) - FrameSplitter.HEADER);
-            if (length <= CqlServerLimits.LOGIN_FRAME_BYTES
-                    && ++requestsBeforeLogin <= CqlServerLimits.LOGIN_REQUESTS) {
-                begin(frame);
-                return;
+                    Math.max(FrameSplitter.lengthOf(frame), codec.uncompressedSize(frame) - FrameSplitter.HEADER_BYTES);
+            if (length <= CqlServerLimits.LOGIN_FRAME_BYTES) {
+                requestsBeforeLogin++;
+                if (requestsBeforeLogin <= CqlServerLimits.LOGIN_REQUESTS) {
+                    startRequest(frame);
+                    return;
+                }
             }
             var reason =
                     "Before STARTUP and the login are complete, a client may send " + CqlServerLimits.LOGIN_REQUESTS
                             + " requests of at most " + CqlServerLimits.LOGIN_FRAME_BYTES + " bytes";
-            add(connection.reject(frame, ErrorCode.PROTOCOL_ERROR, reason));
+            enqueueResponse(connection.reject(frame, ErrorCode.PROTOCOL_ERROR, reason));
             stopReading(reason);
         }
 
         @Override
         public void evict() {
-            evicted.invoke(true);
+            evictionCallback.invoke(true);
         }
 
         /** Frees the incomplete frame, because the node needs its memory for the frames of other clients. */
@@ -286,12 +316,13 @@ final class CqlConnectionStage extends GraphStage<FlowShape<ByteString, ByteStri
             if (partialFrameBytes == 0) {
                 return; // the frame was completed in the meantime
             }
-            var header = isReady && !isInputClosed && !hasInput ? framing.discardFrame() : Optional.<ByteString>empty();
+            boolean isAwaitingRestOfRequest = isReady && !isInputClosed && !mayHaveFrame;
+            var header = isAwaitingRestOfRequest ? codec.discardFrame() : Optional.<ByteString>empty();
             if (header.isEmpty()) {
                 abort("incomplete frames use too much of the node's memory");
                 return;
             }
-            add(connection.reject(
+            enqueueResponse(connection.reject(
                     header.get(), ErrorCode.OVERLOADED, "Server is in overloaded state. Too many incomplete requests"));
             advance();
         }
@@ -301,30 +332,31 @@ final class CqlConnectionStage extends GraphStage<FlowShape<ByteString, ByteStri
             failStage(new ConnectionAborted(reason));
         }
 
-        private void begin(ByteString frame) {
-            long bytes = MemoryBudget.REQUEST_BYTES + framing.uncompressedSize(frame);
+        private void startRequest(ByteString frame) {
+            long chargedBytes = MemoryBudget.REQUEST_BYTES + codec.uncompressedSize(frame);
             boolean isOverloaded = inFlightBytes.isFull();
-            inFlight++;
-            adjustHeldBytes(bytes);
+            requestsInFlight++;
+            adjustHeldBytes(chargedBytes);
             var pending = connection.respond(frame, isOverloaded);
-            var answer = pending.toCompletableFuture();
-            if (answer.isDone() && !answer.isCompletedExceptionally()) {
-                inFlight--;
-                adjustHeldBytes(-bytes);
-                add(answer.join());
+            var response = pending.toCompletableFuture();
+            if (response.isDone() && !response.isCompletedExceptionally()) {
+                requestsInFlight--;
+                adjustHeldBytes(-chargedBytes);
+                enqueueResponse(response.join());
                 return;
             }
-            pending.whenComplete((frames, failure) -> {
+            pending.whenComplete((encodedResponse, failure) -> {
                 if (failure == null) {
-                    deliver(frame, bytes, frames);
+                    deliver(frame, chargedBytes, encodedResponse);
                 } else {
-                    failed.invoke(failure);
+                    failureCallback.invoke(failure);
                 }
             });
         }
 
         @Override
         public void onTimer(Object timerKey) {
+            // Every branch after the first handles the stall check, which is the only other timer.
             if (timerKey.equals(LOGIN_DEADLINE)) {
                 abort("timed out waiting for STARTUP or the login");
             } else if (hasProgressed) {

@@ -9,6 +9,7 @@ import akka.actor.typed.javadsl.AbstractBehavior;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.Receive;
+import akka.japi.function.Procedure;
 import akka.stream.KillSwitches;
 import akka.stream.Materializer;
 import akka.stream.javadsl.Flow;
@@ -35,6 +36,7 @@ import java.util.WeakHashMap;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.IntSupplier;
 import java.util.function.Supplier;
@@ -56,17 +58,24 @@ public final class CqlServer extends AbstractBehavior<CqlServer.Command> {
 
     public sealed interface Command {}
 
-    /** Queues the topology and status events until {@link Synchronize}, so that clients do not connect to a peer before it listens. */
+    /**
+     * Makes the server hold back topology and status events until it receives {@link Synchronize}, so that clients do
+     * not connect to a new peer before the peer listens.
+     */
     public enum HoldNodeEvents implements Command {
         INSTANCE
     }
 
-    /** Sends the queued events, and replies. By then, the server uses every state that its node published before this message. */
+    /**
+     * Makes the server send the events that it has held back, and reply. When the reply arrives, the server has applied
+     * every state that its node published before this message.
+     */
     public record Synchronize(ActorRef<Done> replyTo) implements Command {}
 
     private record NodeStateChanged(Node.State state) implements Command {}
 
-    private record Bound(Tcp.ServerBinding binding, CompletionStage<Done> listening) implements Command {}
+    /** The address is bound. {@code listenerTermination} completes when the server stops accepting connections. */
+    private record Bound(Tcp.ServerBinding binding, CompletionStage<Done> listenerTermination) implements Command {}
 
     private record ListenerTerminated(Optional<Throwable> reason) implements Command {}
 
@@ -96,20 +105,23 @@ public final class CqlServer extends AbstractBehavior<CqlServer.Command> {
     private final ActorRef<? super BindStatus> statusSubscriber;
     private final Materializer materializer;
     private final PreparedCache cache = new PreparedCache();
-    private final CopyOnWriteArrayList<EventSubscription> feeds = new CopyOnWriteArrayList<>();
-    private final List<Supplier<Map<String, Object>>> clients = new CopyOnWriteArrayList<>();
+    private final CopyOnWriteArrayList<EventSubscription> subscriptions = new CopyOnWriteArrayList<>();
+    private final List<Supplier<Map<String, Object>>> clientDescriptions = new CopyOnWriteArrayList<>();
     private final InFlightBytes inFlightBytes;
-    private final AtomicInteger hostConnections;
-    private final ConnectionSlots beforeLogin;
-    private final ProcessLimits process;
+    private final AtomicInteger processConnectionCount;
+    private final ConnectionSlots slotsBeforeLogin;
+    private final ProcessLimits processLimits;
     private final RejectionLog rejectionLog = new RejectionLog();
     private final List<Event> heldEvents = new ArrayList<>();
-    private boolean isHolding;
+    private boolean isHoldingNodeEvents;
 
-    /** The state up to which events have been derived. The state of {@link #service} can be newer, because requests refresh it. */
-    private Node.@Nullable State announced;
+    /**
+     * The last node state for which client events were generated; null until the first state arrives. The state of
+     * {@link #processor} can be newer, because requests refresh it.
+     */
+    private Node.@Nullable State announcedState;
 
-    private @Nullable QueryProcessor service;
+    private @Nullable QueryProcessor processor;
     private Optional<CompletionStage<Tcp.ServerBinding>> binding = Optional.empty();
 
     private CqlServer(
@@ -126,9 +138,9 @@ public final class CqlServer extends AbstractBehavior<CqlServer.Command> {
         this.clusterInfo = clusterInfo;
         this.interceptor = interceptor;
         this.access = access;
-        this.process = ProcessLimits.of(context.getSystem());
-        this.beforeLogin = new ConnectionSlots(CqlServerLimits.LOGIN_CONNECTIONS, process);
-        this.hostConnections = CONNECTIONS_BY_SYSTEM.computeIfAbsent(
+        this.processLimits = ProcessLimits.of(context.getSystem());
+        this.slotsBeforeLogin = new ConnectionSlots(CqlServerLimits.LOGIN_CONNECTIONS, processLimits);
+        this.processConnectionCount = CONNECTIONS_BY_SYSTEM.computeIfAbsent(
                 context.getSystem().classicSystem(), system -> new AtomicInteger());
         this.statusSubscriber = statusSubscriber;
         this.inFlightBytes = new InFlightBytes(access.limits().bytes());
@@ -160,43 +172,27 @@ public final class CqlServer extends AbstractBehavior<CqlServer.Command> {
                 .onMessageEquals(HoldNodeEvents.INSTANCE, this::onHold)
                 .onMessage(Synchronize.class, this::onSynchronize)
                 .onMessage(Bound.class, this::onBound)
-                .onMessage(
-                        BindFailed.class,
-                        failed -> close(true, String.valueOf(failed.reason().getMessage())))
-                .onMessage(
-                        ListenerTerminated.class,
-                        terminated -> close(
-                                false,
-                                "the server stopped listening"
-                                        + terminated
-                                                .reason()
-                                                .map(cause -> ": " + cause.getMessage())
-                                                .orElse("")))
-                .onSignal(PostStop.class, stop -> {
-                    binding.ifPresent(CqlServer::unbind);
-                    return this;
-                })
+                .onMessage(BindFailed.class, this::onBindFailed)
+                .onMessage(ListenerTerminated.class, this::onListenerTerminated)
+                .onSignal(PostStop.class, any -> onPostStop())
                 .build();
     }
 
     private Behavior<Command> onNodeState(Node.State state) {
-        var current = service;
-        var before = announced;
-        announced = state;
-        if (current == null || before == null) {
-            var first = new QueryProcessor(
-                    getContext().getSystem(),
-                    node,
-                    clusterInfo,
-                    access.serverInfo(() -> clients.stream().map(Supplier::get).toList()),
-                    state);
-            service = first;
-            bind(first, state);
+        var previousState = announcedState;
+        announcedState = state;
+        if (processor == null || previousState == null) {
+            // This is the node's first state, which the server needs before it can accept clients.
+            var serverInfo = access.serverInfo(
+                    () -> clientDescriptions.stream().map(Supplier::get).toList());
+            processor = new QueryProcessor(getContext().getSystem(), node, clusterInfo, serverInfo, state);
+            bind(processor, state);
             return this;
         }
-        current.updateState(state);
-        for (var event : new StateEvents(clusterInfo).between(before, state)) {
-            if (isHolding && !(event instanceof SchemaChangeEvent)) {
+
+        processor.updateState(state);
+        for (var event : new StateEvents(clusterInfo).between(previousState, state)) {
+            if (isHoldingNodeEvents && !(event instanceof SchemaChangeEvent)) {
                 heldEvents.add(event);
             } else {
                 publish(event);
@@ -206,41 +202,39 @@ public final class CqlServer extends AbstractBehavior<CqlServer.Command> {
     }
 
     private void publish(Event event) {
-        feeds.forEach(feed -> feed.publish(event));
+        subscriptions.forEach(subscription -> subscription.publish(event));
     }
 
     private Behavior<Command> onHold() {
-        isHolding = true;
+        isHoldingNodeEvents = true;
         return this;
     }
 
     private Behavior<Command> onSynchronize(Synchronize command) {
-        isHolding = false;
+        isHoldingNodeEvents = false;
         heldEvents.forEach(this::publish);
         heldEvents.clear();
         command.replyTo().tell(Done.getInstance());
         return this;
     }
 
-    private void bind(QueryProcessor first, Node.State state) {
-
+    private void bind(QueryProcessor processor, Node.State state) {
         var timestamps =
                 new TimestampGenerator(getContext().getSystem(), state.node().value());
         var authenticator = new CqlAuthenticator(
                 access.passwords(),
-                () -> first.refresh().thenApply(Node.State::schema),
+                () -> processor.refresh().thenApply(Node.State::schema),
                 getContext().getSystem().dispatchers().lookup(BlockingIo.DISPATCHER),
                 failedLoginLog(getContext().getSystem(), state));
-        var authorizer = new Authorizer(() -> first.state().schema(), access);
-        var bound = connections()
-                .toMat(
-                        Sink.foreach(client -> client.handleWith(
-                                evictable(
-                                        client,
-                                        onReady -> connectionFlow(
-                                                client, first, timestamps, authenticator, authorizer, onReady)),
-                                materializer)),
-                        Keep.both())
+        var authorizer = new Authorizer(() -> processor.state().schema(), access);
+        Procedure<Tcp.IncomingConnection> serveClient = client -> {
+            var flow = makeEvictable(
+                    client,
+                    onReady -> connectionFlow(client, processor, timestamps, authenticator, authorizer, onReady));
+            client.handleWith(flow, materializer);
+        };
+        var bound = incomingConnections()
+                .toMat(Sink.foreach(serveClient), Keep.both())
                 // Run on the system materializer so that the stream outlives this actor and can unbind cleanly. An
                 // aborted listener keeps its port until there is activity on another socket.
                 .run(getContext().getSystem());
@@ -248,8 +242,8 @@ public final class CqlServer extends AbstractBehavior<CqlServer.Command> {
         getContext()
                 .pipeToSelf(
                         binding.get(),
-                        (listening, failure) -> failure == null
-                                ? new Bound(listening, Stages.direct(bound.second()))
+                        (serverBinding, failure) -> failure == null
+                                ? new Bound(serverBinding, Stages.direct(bound.second()))
                                 : new BindFailed(failure));
     }
 
@@ -261,17 +255,19 @@ public final class CqlServer extends AbstractBehavior<CqlServer.Command> {
                 (delay, task) -> system.scheduler().scheduleOnce(delay, task, system.executionContext()));
     }
 
-    private Source<Tcp.IncomingConnection, CompletionStage<Tcp.ServerBinding>> connections() {
+    private Source<Tcp.IncomingConnection, CompletionStage<Tcp.ServerBinding>> incomingConnections() {
         var tcp = Tcp.get(getContext().getSystem());
         return access.tls()
-                .map(tls -> tcp.bindWithTls(address.getHostString(), address.getPort(), tls::engine))
+                .map(tls -> tcp.bindWithTls(address.getHostString(), address.getPort(), tls::createEngine))
                 .orElseGet(() -> tcp.bind(address.getHostString(), address.getPort()));
     }
 
     private Behavior<Command> onBound(Bound bound) {
-        statusSubscriber.tell(new Listening(bound.binding().localAddress(), clients::size));
+        statusSubscriber.tell(new Listening(bound.binding().localAddress(), clientDescriptions::size));
         getContext()
-                .pipeToSelf(bound.listening(), (done, failure) -> new ListenerTerminated(Optional.ofNullable(failure)));
+                .pipeToSelf(
+                        bound.listenerTermination(),
+                        (result, failure) -> new ListenerTerminated(Optional.ofNullable(failure)));
         return this;
     }
 
@@ -279,79 +275,100 @@ public final class CqlServer extends AbstractBehavior<CqlServer.Command> {
         binding.thenCompose(Tcp.ServerBinding::unbind);
     }
 
-    private Behavior<Command> close(boolean isBindFailure, String cause) {
-        statusSubscriber.tell(new Closed(isBindFailure, cause));
+    private Behavior<Command> onBindFailed(BindFailed failure) {
+        statusSubscriber.tell(new Closed(
+                /* isBindFailure= */ true, String.valueOf(failure.reason().getMessage())));
         return Behaviors.stopped();
+    }
+
+    private Behavior<Command> onListenerTerminated(ListenerTerminated termination) {
+        var detail =
+                termination.reason().map(cause -> ": " + cause.getMessage()).orElse("");
+        statusSubscriber.tell(new Closed(/* isBindFailure= */ false, "the server stopped listening" + detail));
+        return Behaviors.stopped();
+    }
+
+    private Behavior<Command> onPostStop() {
+        binding.ifPresent(CqlServer::unbind);
+        return this;
     }
 
     /**
      * Makes a connection evictable by newer connections until its client has logged in.
      *
-     * @param flow creates the connection's flow from the callback that reports the login
+     * @param flowFactory creates the connection's flow from the callback that reports the login
      */
-    private Flow<ByteString, ByteString, ?> evictable(
-            Tcp.IncomingConnection client, Function<Runnable, Flow<ByteString, ByteString, ?>> flow) {
-        var from = client.remoteAddress().getAddress().getHostAddress();
+    private Flow<ByteString, ByteString, ?> makeEvictable(
+            Tcp.IncomingConnection client, Function<Runnable, Flow<ByteString, ByteString, ?>> flowFactory) {
+        var clientAddress = client.remoteAddress().getAddress().getHostAddress();
         var eviction = KillSwitches.shared("eviction");
-        var slot = beforeLogin.add(from, () -> {
+        var slot = slotsBeforeLogin.add(clientAddress, () -> {
             var reason = "too many connections are waiting to log in";
-            rejectionLog.logDisconnect(from, reason);
+            rejectionLog.logDisconnect(clientAddress, reason);
             eviction.abort(new CqlConnectionStage.ConnectionAborted(reason));
         });
-        return flow.apply(slot::release)
+        return flowFactory
+                .apply(slot::release)
                 .via(eviction.<ByteString>flow())
-                .watchTermination(
-                        (nothing, ended) -> Stages.direct(ended).whenComplete((done, failure) -> slot.release()));
+                .watchTermination((any, termination) ->
+                        Stages.direct(termination).whenComplete((result, failure) -> slot.release()));
     }
 
     /**
-     * Creates the flow for one client connection, which emits the responses merged with the events that the client
-     * registered for.
+     * Registers a client connection and creates its flow, which emits the responses merged with the events that the
+     * client registered for. If a connection limit is reached, returns a flow that rejects the client instead.
      */
     private Flow<ByteString, ByteString, ?> connectionFlow(
             Tcp.IncomingConnection client,
-            QueryProcessor service,
+            QueryProcessor processor,
             TimestampGenerator timestamps,
             CqlAuthenticator authenticator,
             Authorizer authorizer,
             Runnable onReady) {
-        var from = client.remoteAddress().getAddress();
+        var clientAddress = client.remoteAddress().getAddress();
         var limits = access.limits();
-        boolean isProcessFull = hostConnections.get() >= process.clientConnections();
-        if (isProcessFull || feeds.size() >= limits.connections()) {
+        boolean isProcessFull = processConnectionCount.get() >= processLimits.clientConnections();
+        if (isProcessFull || subscriptions.size() >= limits.connections()) {
             rejectionLog.logDisconnect(
-                    from.getHostAddress(),
-                    "the connection limit is reached (" + feeds.size() + " open connections)"
+                    clientAddress.getHostAddress(),
+                    "the connection limit is reached (" + subscriptions.size() + " open connections)"
                             + (isProcessFull ? "; raise ulimit -n, the heap or the direct memory" : ""));
-            return Flow.of(ByteString.class)
-                    .completionTimeout(limits.stallTimeout())
-                    .take(1)
-                    .map(CqlConnection::connectionLimitError);
+            return rejectionFlow();
         }
+
+        // The stage and the event subscription share the codec, because both write frames to the connection.
         var events = Source.<ByteString>queue(MAX_QUEUED_EVENTS).preMaterialize(materializer);
-        var framing = new ConnectionCodec(limits.frame());
-        var feed = new EventSubscription(events.first(), framing);
-        feeds.add(feed);
-        hostConnections.incrementAndGet();
-        var requests = new RequestExecutor(service, cache, timestamps, interceptor, authorizer);
-        var tracer = new Tracer(service, timestamps, from);
-        var connection = new CqlConnection(requests, tracer, feed, framing, authenticator, from.getHostAddress());
+        var codec = new ConnectionCodec(limits.frame());
+        var subscription = new EventSubscription(events.first(), codec);
+        subscriptions.add(subscription);
+        processConnectionCount.incrementAndGet();
+        var requests = new RequestExecutor(processor, cache, timestamps, interceptor, authorizer);
+        var tracer = new Tracer(processor, timestamps, clientAddress);
+        var connection =
+                new CqlConnection(requests, tracer, subscription, codec, authenticator, clientAddress.getHostAddress());
         Supplier<Map<String, Object>> description = () -> connection.describe(
                 client.remoteAddress().getPort(), access.tls().isPresent());
-        clients.add(description);
+        clientDescriptions.add(description);
+
+        Consumer<String> onDisconnect = cause -> rejectionLog.logDisconnect(clientAddress.getHostAddress(), cause);
         return Flow.of(ByteString.class)
-                .via(new CqlConnectionStage(
-                        connection,
-                        framing,
-                        limits,
-                        inFlightBytes,
-                        onReady,
-                        cause -> rejectionLog.logDisconnect(from.getHostAddress(), cause)))
-                .merge(events.second(), true)
-                .watchTermination((nothing, ended) -> Stages.direct(ended).whenComplete((done, failure) -> {
-                    feeds.remove(feed);
-                    hostConnections.decrementAndGet();
-                    clients.remove(description);
-                }));
+                .via(new CqlConnectionStage(connection, codec, limits, inFlightBytes, onReady, onDisconnect))
+                .merge(events.second(), /* eagerComplete= */ true)
+                .watchTermination((any, termination) -> Stages.direct(termination)
+                        .whenComplete((result, failure) -> unregister(subscription, description)));
+    }
+
+    /** Creates a flow that answers the client's first bytes with an OVERLOADED error, and closes the connection. */
+    private Flow<ByteString, ByteString, ?> rejectionFlow() {
+        return Flow.of(ByteString.class)
+                .completionTimeout(access.limits().stallTimeout())
+                .take(1)
+                .map(CqlConnection::connectionLimitError);
+    }
+
+    private void unregister(EventSubscription subscription, Supplier<Map<String, Object>> description) {
+        subscriptions.remove(subscription);
+        processConnectionCount.decrementAndGet();
+        clientDescriptions.remove(description);
     }
 }

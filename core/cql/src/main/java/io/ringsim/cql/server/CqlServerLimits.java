@@ -26,16 +26,22 @@ public record CqlServerLimits(int connections, int requests, int frame, long byt
     /** The maximum number of connections that have not logged in. A further connection evicts one of them. */
     static final int LOGIN_CONNECTIONS = 512;
 
-    /** The time from connecting to the login. It exceeds the longest wait for a password check. */
+    /** The time that a client has to log in after it connects. It exceeds the longest wait for a password check. */
     static final Duration LOGIN_TIMEOUT = Duration.ofSeconds(30);
 
+    private static final int DEFAULT_CONNECTIONS = 4_096;
+    private static final int DEFAULT_REQUESTS = 1_024;
     private static final int MAX_FRAME_SIZE = 16 << 20;
 
     /** Returns the default limits. As in Cassandra, requests in flight may use a tenth of the JVM's maximum heap. */
     public static CqlServerLimits defaults() {
         long heap = Runtime.getRuntime().maxMemory();
         return new CqlServerLimits(
-                4_096, 1_024, MAX_FRAME_SIZE, Math.max(heap / 10, 2L * MAX_FRAME_SIZE), Duration.ofMinutes(1));
+                DEFAULT_CONNECTIONS,
+                DEFAULT_REQUESTS,
+                MAX_FRAME_SIZE,
+                Math.max(heap / 10, 2L * MAX_FRAME_SIZE),
+                Duration.ofMinutes(1));
     }
 
     long bytesPerConnection() {

@@ -54,29 +54,28 @@ public final class DirectSession {
      */
     public record Page(List<String> columns, List<List<CqlValue>> rows, Optional<Bytes> next, List<String> warnings) {}
 
-    private final QueryProcessor node;
+    private final QueryProcessor processor;
     private final RequestExecutor requests;
 
     public DirectSession(
             ActorSystem<?> system, ActorRef<Node.Command> actor, CqlClusterInfo cluster, Node.State state) {
-        var processor = new QueryProcessor(system, actor, cluster, CqlServerInfo.NONE, state);
-        this.node = processor;
+        this.processor = new QueryProcessor(system, actor, cluster, CqlServerInfo.NONE, state);
         this.requests = new RequestExecutor(
                 processor,
                 new PreparedCache(),
-                new TimestampGenerator(system, "direct " + state.node(), true),
+                new TimestampGenerator(system, "direct " + state.node(), /* followsStoredTimestamps= */ true),
                 Interceptor.NONE,
                 new Authorizer(() -> processor.state().schema(), CqlAccessSettings.OPEN));
     }
 
     /** Sets the node state against which later statements are prepared. */
     public void updateState(Node.State state) {
-        node.updateState(state);
+        processor.updateState(state);
     }
 
     /** Returns a table of the live schema, or empty if it does not exist. */
     public CompletionStage<Optional<CqlTable>> table(TableId id) {
-        return node.table(id);
+        return processor.table(id);
     }
 
     /**
@@ -85,20 +84,23 @@ public final class DirectSession {
      */
     public CompletionStage<Long> latestTimestamp(TableId table, Bytes key, ConsistencyLevel level) {
         var query = PartitionQuery.slice(
-                table, Key.of(node.state().knowledge().view().ring().partitioner(), key), Slice.ALL, 2);
-        return node.read(query, level).thenApply(outcome -> {
+                table,
+                Key.of(processor.state().knowledge().view().ring().partitioner(), key),
+                Slice.ALL,
+                /* limit= */ 2);
+        return processor.read(query, level).thenApply(outcome -> {
             if (outcome instanceof ReadOutcome.Found found) {
                 return found.partition().maxTimestamp();
             }
-            throw ConsistencyCodes.error(outcome, replica -> InetAddress.getLoopbackAddress());
+            throw ConsistencyCodes.toError(outcome, replica -> InetAddress.getLoopbackAddress());
         });
     }
 
     /** Executes a statement. The stage fails with a {@link CqlError} if the statement is invalid or fails. */
     public CompletionStage<Page> execute(String statement, Parameters parameters) {
         try {
-            return requests.prepareAndExecute(statement, variables -> options(variables, parameters))
-                    .thenApply(DirectSession::page);
+            return requests.prepareAndExecute(statement, variables -> toQueryOptions(variables, parameters))
+                    .thenApply(DirectSession::toPage);
         } catch (SyntaxError malformed) {
             return CompletableFuture.failedFuture(CqlError.syntax(String.valueOf(malformed.getMessage())));
         } catch (CqlError rejected) {
@@ -107,17 +109,18 @@ public final class DirectSession {
     }
 
     @SuppressWarnings("NullAway") // the native-protocol library uses null for absent values and options
-    private static QueryOptions options(List<Variables.Variable> variables, Parameters parameters) {
+    private static QueryOptions toQueryOptions(List<Variables.Variable> variables, Parameters parameters) {
         var arguments = parameters.values();
         if (arguments.size() != variables.size()) {
             throw CqlError.invalid("the statement has " + variables.size() + " bind markers, but " + arguments.size()
                     + " values were given");
         }
         var values = new ArrayList<ByteBuffer>(arguments.size());
-        for (var variable : variables) {
+        for (int i = 0; i < variables.size(); i++) {
+            var variable = variables.get(i);
             try {
                 values.add(arguments
-                        .get(values.size())
+                        .get(i)
                         .serialize(variable.type())
                         .map(Bytes::toBuffer)
                         .orElse(null));
@@ -130,34 +133,35 @@ public final class DirectSession {
                 ConsistencyCodes.codeOf(parameters.level()),
                 values,
                 Collections.emptyMap(),
-                false,
+                /* skipMetadata= */ false,
                 parameters.pageSize(),
                 parameters.pagingState().map(Bytes::toBuffer).orElse(null),
                 ConsistencyCodes.codeOf(serial),
                 parameters.timestamp(),
-                null,
+                /* keyspace= */ null,
                 QueryOptions.NO_NOW_IN_SECONDS);
     }
 
-    private static Page page(CqlResponse response) {
+    private static Page toPage(CqlResponse response) {
         if (!(response.message() instanceof RowsResponse.TypedRows result)) {
             return new Page(List.of(), List.of(), Optional.empty(), response.warnings());
         }
         var rows = new ArrayList<List<CqlValue>>();
         for (var cells : result.getData()) {
             var row = new ArrayList<CqlValue>(cells.size());
-            result.columns()
-                    .forEach(column -> row.add(CqlValue.deserialize(column.type(), bytes(cells.get(row.size())))));
+            for (int i = 0; i < result.columns().size(); i++) {
+                row.add(CqlValue.deserialize(result.columns().get(i).type(), toBytes(cells.get(i))));
+            }
             rows.add(row);
         }
         return new Page(
                 result.columns().stream().map(ResultColumn::name).toList(),
                 rows,
-                bytes(result.getMetadata().pagingState),
+                toBytes(result.getMetadata().pagingState),
                 response.warnings());
     }
 
-    private static Optional<Bytes> bytes(@Nullable ByteBuffer buffer) {
+    private static Optional<Bytes> toBytes(@Nullable ByteBuffer buffer) {
         return buffer == null ? Optional.empty() : Optional.of(Bytes.read(buffer.duplicate(), buffer.remaining()));
     }
 }

@@ -16,39 +16,39 @@ import java.util.stream.Stream;
  * queue is full.
  */
 final class EventSubscription {
-    private static final int STREAM = -1;
-    private static final List<String> KINDS =
+    private static final int EVENT_STREAM_ID = -1;
+    private static final List<String> EVENT_TYPES =
             List.of(EventType.TOPOLOGY_CHANGE, EventType.STATUS_CHANGE, EventType.SCHEMA_CHANGE);
 
     private final BoundedSourceQueue<ByteString> out;
-    private final ConnectionCodec framing;
-    private volatile List<String> kinds = List.of();
+    private final ConnectionCodec codec;
+    private volatile List<String> registeredTypes = List.of();
     private volatile int version;
     private volatile BooleanSupplier hasAccess = () -> false;
 
-    EventSubscription(BoundedSourceQueue<ByteString> out, ConnectionCodec framing) {
+    EventSubscription(BoundedSourceQueue<ByteString> out, ConnectionCodec codec) {
         this.out = out;
-        this.framing = framing;
+        this.codec = codec;
     }
 
     /** Adds event types to the subscription. Events are sent only while {@code access} returns true. */
     void register(List<String> eventTypes, int protocolVersion, BooleanSupplier access) {
-        for (var kind : eventTypes) {
-            if (!KINDS.contains(kind.toUpperCase(Locale.ROOT))) {
-                throw CqlError.protocol("Invalid value '" + kind + "' for Type");
+        for (var type : eventTypes) {
+            if (!EVENT_TYPES.contains(type.toUpperCase(Locale.ROOT))) {
+                throw CqlError.protocol("Invalid value '" + type + "' for Type");
             }
         }
         version = protocolVersion;
         hasAccess = access;
-        kinds = Stream.concat(kinds.stream(), eventTypes.stream())
-                .map(kind -> kind.toUpperCase(Locale.ROOT))
+        registeredTypes = Stream.concat(registeredTypes.stream(), eventTypes.stream())
+                .map(type -> type.toUpperCase(Locale.ROOT))
                 .distinct()
                 .toList();
     }
 
     void publish(Event event) {
-        if (kinds.contains(event.type) && hasAccess.getAsBoolean()) {
-            out.offer(framing.encode(version, STREAM, CqlResponse.of(event)));
+        if (registeredTypes.contains(event.type) && hasAccess.getAsBoolean()) {
+            out.offer(codec.encode(version, EVENT_STREAM_ID, CqlResponse.of(event)));
         }
     }
 }

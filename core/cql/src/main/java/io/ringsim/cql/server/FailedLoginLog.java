@@ -7,16 +7,17 @@ import java.util.function.Consumer;
 
 /**
  * Logs failed logins. To keep a client from flooding the log, only the first failures of each interval get a line, and
- * the others are counted in a summary at its end. This class is thread-safe.
+ * the others are counted in a summary when the interval ends. An interval starts with its first failure. This class is
+ * thread-safe.
  */
 final class FailedLoginLog {
     static final int LINES_PER_INTERVAL = 10;
     private static final Duration INTERVAL = Duration.ofSeconds(10);
-    private static final int NAME_MAX = 64;
+    private static final int MAX_NAME_LENGTH = 64;
 
     private final Consumer<String> log;
     private final BiConsumer<Duration, Runnable> scheduler;
-    private long failures;
+    private long failuresInInterval;
     private String lastClient = "";
 
     /** Creates a log that writes its lines to {@code log}, and runs delayed tasks with {@code scheduler}. */
@@ -27,25 +28,26 @@ final class FailedLoginLog {
 
     synchronized void record(String user, String client, String reason) {
         lastClient = client;
-        if (++failures <= LINES_PER_INTERVAL) {
-            log.accept("Failed login of user '" + printable(user) + "' from " + client + ": " + reason);
+        failuresInInterval++;
+        if (failuresInInterval <= LINES_PER_INTERVAL) {
+            log.accept("Failed login of user '" + sanitize(user) + "' from " + client + ": " + reason);
         }
-        if (failures == 1) {
+        if (failuresInInterval == 1) {
             scheduler.accept(INTERVAL, this::endInterval);
         }
     }
 
     private synchronized void endInterval() {
-        if (failures > LINES_PER_INTERVAL) {
-            log.accept((failures - LINES_PER_INTERVAL) + " more failed logins in the last " + Amounts.duration(INTERVAL)
-                    + "; the last was from " + lastClient);
+        if (failuresInInterval > LINES_PER_INTERVAL) {
+            log.accept((failuresInInterval - LINES_PER_INTERVAL) + " more failed logins in the last "
+                    + Amounts.duration(INTERVAL) + "; the last was from " + lastClient);
         }
-        failures = 0;
+        failuresInInterval = 0;
     }
 
     /** Shortens a name that a client sent, and replaces the characters with which it could forge a log line. */
-    private static String printable(String name) {
-        var shown = name.length() > NAME_MAX ? name.substring(0, NAME_MAX) + "..." : name;
-        return shown.replaceAll("[\\p{C}\\p{Zl}\\p{Zp}']", "?");
+    private static String sanitize(String name) {
+        var shortened = name.length() > MAX_NAME_LENGTH ? name.substring(0, MAX_NAME_LENGTH) + "..." : name;
+        return shortened.replaceAll("[\\p{C}\\p{Zl}\\p{Zp}']", "?");
     }
 }

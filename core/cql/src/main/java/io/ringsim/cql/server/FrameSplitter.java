@@ -10,19 +10,39 @@ import java.util.Optional;
  * the header is emitted and the body is discarded.
  */
 final class FrameSplitter {
-    static final int HEADER = 9;
+    static final int HEADER_BYTES = 9;
 
+    /** The oldest and the newest supported protocol version. */
+    static final int MIN_VERSION = 3;
+
+    static final int MAX_VERSION = 5;
+
+    /** The first byte of a header holds the version, and the direction in its highest bit. */
+    private static final int VERSION_MASK = 0x7F;
+
+    private static final int STREAM_OFFSET = 2;
+    private static final int OPCODE_OFFSET = 4;
     private static final int LENGTH_OFFSET = 5;
-    private static final int MIN_VERSION = 3;
-    private static final int MAX_VERSION = 5;
 
     private final ByteQueue buffered = new ByteQueue();
     private long bytesToSkip;
     private boolean isOutOfSync;
 
+    static int versionOf(ByteString frame) {
+        return frame.apply(0) & VERSION_MASK;
+    }
+
+    static int streamOf(ByteString frame) {
+        return (short) ((frame.apply(STREAM_OFFSET) & 0xFF) << 8 | (frame.apply(STREAM_OFFSET + 1) & 0xFF));
+    }
+
+    static int opcodeOf(ByteString frame) {
+        return frame.apply(OPCODE_OFFSET);
+    }
+
     /** Returns the body length that the frame's header declares, in bytes. */
     static int lengthOf(ByteString frame) {
-        return frame.slice(LENGTH_OFFSET, HEADER).iterator().getInt(ByteOrder.BIG_ENDIAN);
+        return frame.slice(LENGTH_OFFSET, HEADER_BYTES).iterator().getInt(ByteOrder.BIG_ENDIAN);
     }
 
     void add(ByteString received) {
@@ -33,18 +53,20 @@ final class FrameSplitter {
 
     /** Removes and returns the next frame, or returns empty if it is incomplete. */
     Optional<ByteString> next(int maxFrameSize) {
-        if (isOutOfSync || buffered.size() < HEADER) {
+        if (isOutOfSync || buffered.size() < HEADER_BYTES) {
             return Optional.empty();
         }
-        var header = buffered.peek(HEADER);
+        var header = buffered.peek(HEADER_BYTES);
         int length = lengthOf(header);
         if (isInvalid(header, length, maxFrameSize)) {
             isOutOfSync = true;
-            return Optional.of(takeAll().take(HEADER));
+            return Optional.of(takeAll().take(HEADER_BYTES));
         } else if (length > maxFrameSize) {
             return discardFrame();
         }
-        return buffered.size() < HEADER + length ? Optional.empty() : Optional.of(buffered.take(HEADER + length));
+        return buffered.size() < HEADER_BYTES + length
+                ? Optional.empty()
+                : Optional.of(buffered.take(HEADER_BYTES + length));
     }
 
     /**
@@ -52,13 +74,13 @@ final class FrameSplitter {
      * header is incomplete.
      */
     Optional<ByteString> discardFrame() {
-        if (buffered.size() < HEADER) {
+        if (buffered.size() < HEADER_BYTES) {
             return Optional.empty();
         }
-        var header = ByteString.fromArrayUnsafe(buffered.peek(HEADER).toArray());
-        long size = (long) HEADER + lengthOf(header);
-        bytesToSkip =
-                size - buffered.take((int) Math.min(size, buffered.size())).size();
+        var header = ByteString.fromArrayUnsafe(buffered.peek(HEADER_BYTES).toArray());
+        long size = (long) HEADER_BYTES + lengthOf(header);
+        ByteString receivedPart = buffered.take((int) Math.min(size, buffered.size()));
+        bytesToSkip = size - receivedPart.size();
         return Optional.of(header);
     }
 
@@ -71,8 +93,9 @@ final class FrameSplitter {
      * client may not be using the native protocol at all.
      */
     private static boolean isInvalid(ByteString header, int length, int maxFrameSize) {
-        int version = header.apply(0) & 0x7F;
-        return version < MIN_VERSION || length < 0 || (version > MAX_VERSION && length > maxFrameSize);
+        int version = versionOf(header);
+        boolean isOtherProtocol = version > MAX_VERSION && length > maxFrameSize;
+        return version < MIN_VERSION || length < 0 || isOtherProtocol;
     }
 
     /** Returns true if an invalid header was received, so that the start of the next frame cannot be determined. */

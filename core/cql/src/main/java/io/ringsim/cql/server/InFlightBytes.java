@@ -20,18 +20,18 @@ final class InFlightBytes {
     }
 
     /** The sizes of incomplete frames, least recently extended first. */
-    private final Map<Holder, Long> incomplete = new LinkedHashMap<>();
+    private final Map<Holder, Long> incompleteFrames = new LinkedHashMap<>();
 
     private long incompleteBytes;
-    private final AtomicLong bytes = new AtomicLong();
-    private final long limit;
+    private final AtomicLong totalBytes = new AtomicLong();
+    private final long limitBytes;
 
-    InFlightBytes(long limit) {
-        this.limit = limit;
+    InFlightBytes(long limitBytes) {
+        this.limitBytes = limitBytes;
     }
 
     void add(long delta) {
-        bytes.addAndGet(delta);
+        totalBytes.addAndGet(delta);
     }
 
     /**
@@ -41,21 +41,27 @@ final class InFlightBytes {
      */
     synchronized void setIncomplete(Holder holder, long size) {
         long before = incompleteBytes;
-        incompleteBytes += size - Objects.requireNonNullElse(incomplete.remove(holder), 0L);
-        var stalest = incomplete.entrySet().iterator();
-        while (size > 0 && incompleteBytes > limit / 2 && stalest.hasNext()) {
-            var evicted = stalest.next();
-            incompleteBytes -= evicted.getValue();
-            evicted.getKey().evict();
-            stalest.remove();
-        }
+        long previousSize = Objects.requireNonNullElse(incompleteFrames.remove(holder), 0L);
+        incompleteBytes += size - previousSize;
         if (size > 0) {
-            incomplete.put(holder, size);
+            // The frame is put back afterwards, so that it cannot evict itself.
+            evictStalestFrames();
+            incompleteFrames.put(holder, size);
         }
         add(incompleteBytes - before);
     }
 
+    private void evictStalestFrames() {
+        var frames = incompleteFrames.entrySet().iterator();
+        while (incompleteBytes > limitBytes / 2 && frames.hasNext()) {
+            var frame = frames.next();
+            incompleteBytes -= frame.getValue();
+            frame.getKey().evict();
+            frames.remove();
+        }
+    }
+
     boolean isFull() {
-        return bytes.get() > limit;
+        return totalBytes.get() > limitBytes;
     }
 }

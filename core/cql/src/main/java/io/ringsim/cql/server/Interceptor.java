@@ -18,7 +18,7 @@ import java.util.function.Supplier;
 @FunctionalInterface
 public interface Interceptor {
     /** An interceptor that passes every request to the node unchanged. */
-    Interceptor NONE = (request, node) -> node.get();
+    Interceptor NONE = (request, execution) -> execution.get();
 
     /**
      * A client's QUERY, EXECUTE or BATCH request, after its statements were prepared, authorized and bound.
@@ -42,8 +42,8 @@ public interface Interceptor {
     /**
      * Intercepts a request. Implementations must not block.
      *
-     * @param node executes the request on the node when called
+     * @param execution executes the request on the node when called
      * @return the response to send to the client
      */
-    CompletionStage<CqlResponse> intercept(CqlRequest request, Supplier<CompletionStage<CqlResponse>> node);
+    CompletionStage<CqlResponse> intercept(CqlRequest request, Supplier<CompletionStage<CqlResponse>> execution);
 }

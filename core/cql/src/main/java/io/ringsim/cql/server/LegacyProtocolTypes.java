@@ -28,21 +28,21 @@ final class LegacyProtocolTypes {
         }
         var types = new LegacyProtocolTypes(version);
         if (message instanceof Rows rows) {
-            return new DefaultRows(types.of(rows.getMetadata()), rows.getData());
+            return new DefaultRows(types.adapt(rows.getMetadata()), rows.getData());
         } else if (message instanceof Prepared prepared) {
             return new Prepared(
                     prepared.preparedQueryId,
                     prepared.resultMetadataId,
-                    types.of(prepared.variablesMetadata),
-                    types.of(prepared.resultMetadata));
+                    types.adapt(prepared.variablesMetadata),
+                    types.adapt(prepared.resultMetadata));
         }
         return message;
     }
 
-    private RowsMetadata of(RowsMetadata metadata) {
+    private RowsMetadata adapt(RowsMetadata metadata) {
         var columns = metadata.columnSpecs.stream()
                 .map(column ->
-                        new ColumnSpec(column.ksName, column.tableName, column.name, column.index, of(column.type)))
+                        new ColumnSpec(column.ksName, column.tableName, column.name, column.index, adapt(column.type)))
                 .toList();
         return new RowsMetadata(
                 metadata.flags,
@@ -53,31 +53,32 @@ final class LegacyProtocolTypes {
                 metadata.newResultMetadataId);
     }
 
-    private RawType of(RawType type) {
+    private RawType adapt(RawType type) {
         if (type instanceof RawType.RawList list) {
-            return new RawType.RawList(of(list.elementType));
+            return new RawType.RawList(adapt(list.elementType));
         } else if (type instanceof RawType.RawSet set) {
-            return new RawType.RawSet(of(set.elementType));
+            return new RawType.RawSet(adapt(set.elementType));
         } else if (type instanceof RawType.RawMap map) {
-            return new RawType.RawMap(of(map.keyType), of(map.valueType));
+            return new RawType.RawMap(adapt(map.keyType), adapt(map.valueType));
         } else if (type instanceof RawType.RawTuple tuple) {
-            return new RawType.RawTuple(tuple.fieldTypes.stream().map(this::of).toList());
+            return new RawType.RawTuple(
+                    tuple.fieldTypes.stream().map(this::adapt).toList());
         } else if (type instanceof RawType.RawUdt user) {
             var fields = new LinkedHashMap<String, RawType>();
-            user.fields.forEach((name, field) -> fields.put(name, of(field)));
+            user.fields.forEach((name, field) -> fields.put(name, adapt(field)));
             return new RawType.RawUdt(user.keyspace, user.typeName, fields);
         }
         return switch (type.id) {
-            case DataType.DURATION -> since(5, type, "DurationType");
-            case DataType.DATE -> since(4, type, "SimpleDateType");
-            case DataType.TIME -> since(4, type, "TimeType");
-            case DataType.SMALLINT -> since(4, type, "ShortType");
-            case DataType.TINYINT -> since(4, type, "ByteType");
+            case DataType.DURATION -> customIfOlderThan(5, type, "DurationType");
+            case DataType.DATE -> customIfOlderThan(4, type, "SimpleDateType");
+            case DataType.TIME -> customIfOlderThan(4, type, "TimeType");
+            case DataType.SMALLINT -> customIfOlderThan(4, type, "ShortType");
+            case DataType.TINYINT -> customIfOlderThan(4, type, "ByteType");
             default -> type;
         };
     }
 
-    private RawType since(int first, RawType type, String className) {
-        return version >= first ? type : new RawType.RawCustom("org.apache.cassandra.db.marshal." + className);
+    private RawType customIfOlderThan(int firstVersion, RawType type, String className) {
+        return version >= firstVersion ? type : new RawType.RawCustom("org.apache.cassandra.db.marshal." + className);
     }
 }

@@ -28,7 +28,7 @@ final class Lz4FrameCompressor implements Compressor<WireBuffer> {
     @Override
     public WireBuffer compress(WireBuffer plain) {
         var length = WireBuffer.ofSize(Integer.BYTES);
-        codec.writeInt(plain.readable(), length);
+        codec.writeInt(plain.readableBytes(), length);
         return codec.concat(length, compressWithoutLength(plain));
     }
 
@@ -39,18 +39,20 @@ final class Lz4FrameCompressor implements Compressor<WireBuffer> {
 
     @Override
     public WireBuffer compressWithoutLength(WireBuffer plain) {
-        return WireBuffer.of(lz4.fastCompressor().compress(plain.read(plain.readable())));
+        return WireBuffer.of(lz4.fastCompressor().compress(plain.read(plain.readableBytes())));
     }
 
     @Override
     public WireBuffer decompressWithoutLength(WireBuffer compressed, int length) {
-        if (length < 0 || length > MAX_UNCOMPRESSED_SIZE || length > MAX_RATIO * compressed.readable()) {
+        long maxLength = Math.min(MAX_UNCOMPRESSED_SIZE, MAX_RATIO * compressed.readableBytes());
+        if (length < 0 || length > maxLength) {
             throw CqlError.protocol("A compressed frame of " + length + " bytes is too large");
         }
         try {
             var plain = new byte[length];
-            int filled = lz4.safeDecompressor().decompress(compressed.read(compressed.readable()), plain);
-            if (filled == length) {
+            int decompressedLength =
+                    lz4.safeDecompressor().decompress(compressed.read(compressed.readableBytes()), plain);
+            if (decompressedLength == length) {
                 return WireBuffer.of(plain);
             }
         } catch (LZ4Exception e) {

@@ -34,7 +34,8 @@ public record Permissions(SortedMap<String, SortedMap<String, Level>> byKeyspace
     void check(String user, Permission permission, String keyspace) {
         var required = permission == Permission.SELECT ? Level.READ : Level.FULL;
         boolean showsUsers = keyspace.equals("system_auth") || keyspace.equals("system_views");
-        if (required == Level.READ && SystemTables.isSystemKeyspace(keyspace) && !showsUsers) {
+        boolean isReadableByAll = SystemTables.isSystemKeyspace(keyspace) && !showsUsers;
+        if (required == Level.READ && isReadableByAll) {
             return;
         }
         var level = byKeyspace.getOrDefault(keyspace, new TreeMap<>()).get(user);

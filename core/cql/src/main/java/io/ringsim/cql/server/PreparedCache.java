@@ -14,10 +14,13 @@ final class PreparedCache {
 
     private static final long MAX_BYTES = 32 << 20;
 
-    /** The estimated heap of an entry. Its syntax tree and its plan grow with the text, up to the limit on tokens. */
+    /** The estimated heap usage of an entry, in addition to the parts that depend on its statement. */
     private static final int ENTRY_BYTES = 2 << 10;
 
+    /** The estimated heap usage of a statement's syntax tree and plan, for each character of its text. */
     private static final int BYTES_PER_CHARACTER = 32;
+
+    /** The cap on the estimate for a syntax tree and plan. They stop growing because the parser limits the tokens. */
     private static final int MAX_TREE_BYTES = 16 << 20;
 
     /**
@@ -35,23 +38,28 @@ final class PreparedCache {
             Bytes resultId) {}
 
     private final ConcurrentSkipListMap<Bytes, Entry> byId = new ConcurrentSkipListMap<>();
-    private long bytes;
+    private long usedBytes;
 
     synchronized void put(Bytes id, Entry entry) {
-        if (bytes >= MAX_BYTES) {
+        if (usedBytes >= MAX_BYTES) {
             byId.clear();
-            bytes = 0;
+            usedBytes = 0;
         }
         if (byId.put(id, entry) == null) {
-            long length = entry.text().length();
-            bytes += ENTRY_BYTES + length + Math.min(length * BYTES_PER_CHARACTER, MAX_TREE_BYTES);
-            for (var variable : entry.prepared().variables()) {
-                bytes += variable.name().length() + variable.type().heapBytes();
-            }
-            for (var column : entry.prepared().columns()) {
-                bytes += column.type().heapBytes();
-            }
+            usedBytes += estimateHeapBytes(entry);
         }
+    }
+
+    private static long estimateHeapBytes(Entry entry) {
+        long length = entry.text().length();
+        long total = ENTRY_BYTES + length + Math.min(length * BYTES_PER_CHARACTER, MAX_TREE_BYTES);
+        for (var variable : entry.prepared().variables()) {
+            total += variable.name().length() + variable.type().heapBytes();
+        }
+        for (var column : entry.prepared().columns()) {
+            total += column.type().heapBytes();
+        }
+        return total;
     }
 
     Optional<Entry> get(Bytes id) {

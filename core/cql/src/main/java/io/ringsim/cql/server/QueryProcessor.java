@@ -54,11 +54,11 @@ final class QueryProcessor {
 
     private final ActorSystem<?> system;
     private final ActorRef<Node.Command> node;
-    private final StatementPreparer statements;
+    private final StatementPreparer preparer;
     private final CqlClusterInfo clusterInfo;
     private final MemoryBudget statementMemory;
     private final ThrottledLog bugLog;
-    private CompletableFuture<Boolean> catchingUp = CompletableFuture.completedFuture(true);
+    private CompletableFuture<Boolean> catchUpRequest = CompletableFuture.completedFuture(true);
 
     QueryProcessor(
             ActorSystem<?> system,
@@ -71,11 +71,11 @@ final class QueryProcessor {
         this.bugLog = new ThrottledLog(LoggerFactory.getLogger(QueryProcessor.class)::error, Clock.of(system)::nanos);
         this.statementMemory = new MemoryBudget(2 * MemoryBudget.share(system));
         this.clusterInfo = clusterInfo;
-        this.statements = new StatementPreparer(clusterInfo, server, state);
+        this.preparer = new StatementPreparer(clusterInfo, server, state);
     }
 
     void updateState(Node.State state) {
-        statements.updateState(state);
+        preparer.updateState(state);
     }
 
     /** Returns the throttle for unexpected exceptions, which all connections of the node share. */
@@ -88,28 +88,28 @@ final class QueryProcessor {
     }
 
     SchemaVersions schemaVersions() {
-        return statements.schemaVersions();
+        return preparer.schemaVersions();
     }
 
     Node.State state() {
-        return statements.state();
+        return preparer.state();
     }
 
     /** Returns a table. If it is unknown, first lets the node catch up, because the table may have just been created. */
     CompletionStage<Optional<CqlTable>> table(TableId id) {
-        var knownTable = statements.table(id);
+        var knownTable = preparer.table(id);
         return knownTable.isPresent()
                 ? CompletableFuture.completedFuture(knownTable)
-                : catchUp().thenApply(state -> statements.table(id));
+                : catchUp().thenApply(state -> preparer.table(id));
     }
 
     Statement parse(String text) {
-        return statements.parse(text);
+        return preparer.parse(text);
     }
 
     /** Prepares a statement for a client with the given current keyspace. */
     Prepared prepare(Statement statement, Optional<String> currentKeyspace) {
-        return statements.prepare(statement, currentKeyspace);
+        return preparer.prepare(statement, currentKeyspace);
     }
 
     /**
@@ -117,10 +117,13 @@ final class QueryProcessor {
      * current keyspace is irrelevant.
      */
     boolean isFullyQualified(String text) {
-        return statements.isFullyQualified(text);
+        return preparer.isFullyQualified(text);
     }
 
-    /** Runs a statement with a new budget, which is closed after the dependent stages have encoded the response. */
+    /**
+     * Runs a statement with a new memory budget. The budget is closed only after the returned stage has completed, so it
+     * still covers the response while the dependent stages encode it.
+     */
     CompletionStage<CqlResponse> withBudget(Function<StatementBudget, CompletionStage<CqlResponse>> execution) {
         var budget = new StatementBudget(statementMemory);
         var result = new CompletableFuture<CqlResponse>();
@@ -170,7 +173,7 @@ final class QueryProcessor {
         CompletionStage<Node.State> reply = AskPattern.ask(node, Node.GetState::new, ASK_TIMEOUT, system.scheduler());
         return reply.thenApplyAsync(
                 state -> {
-                    statements.updateState(before, state);
+                    preparer.updateState(before, state);
                     return state;
                 },
                 DIRECT_EXECUTOR);
@@ -181,16 +184,17 @@ final class QueryProcessor {
      * since a majority may be unreachable. Concurrent callers share one request.
      */
     synchronized CompletionStage<Node.State> catchUp() {
-        if (catchingUp.isDone()) {
+        if (catchUpRequest.isDone()) {
+            // Proposing the unchanged schema makes the node compare it with the metadata log.
             var schema = state().schema();
             CompletionStage<SchemaOutcome> reply = AskPattern.ask(
                     node,
                     replyTo -> new Node.ChangeSchema(schema, schema, replyTo),
                     CATCH_UP_TIMEOUT,
                     system.scheduler());
-            catchingUp = reply.handleAsync((outcome, timeout) -> true, DIRECT_EXECUTOR)
+            catchUpRequest = reply.handleAsync((outcome, timeout) -> true, DIRECT_EXECUTOR)
                     .toCompletableFuture();
         }
-        return catchingUp.thenCompose(any -> refresh());
+        return catchUpRequest.thenCompose(any -> refresh());
     }
 }

@@ -30,16 +30,20 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Decodes and validates one request frame, by the rules of Cassandra's {@code Message.Decoder} and message codecs. The
- * decoder of the native-protocol library accepts values that Cassandra rejects, and the reverse.
+ * decoder of the native-protocol library accepts values that Cassandra rejects, and rejects values that Cassandra accepts.
  */
 @SuppressWarnings("NullAway") // the native-protocol library uses null for absent fields
 final class RequestDecoder {
     private static final BufferCodec CODEC = new BufferCodec();
-    private static final int RESPONSE = 0x80;
-    private static final int COMPRESSED = 0x01;
-    private static final int TRACING = 0x02;
-    private static final int CUSTOM_PAYLOAD = 0x04;
-    private static final int PREPARE_WITH_KEYSPACE = 0x01;
+    private static final int RESPONSE_DIRECTION_BIT = 0x80;
+    private static final int COMPRESSED_FLAG = 0x01;
+    private static final int TRACING_FLAG = 0x02;
+    private static final int CUSTOM_PAYLOAD_FLAG = 0x04;
+    private static final int PREPARE_WITH_KEYSPACE_FLAG = 0x01;
+    private static final byte BATCH_ENTRY_TEXT = 0;
+    private static final byte BATCH_ENTRY_ID = 1;
+    private static final int NULL_LENGTH = -1;
+    private static final int UNSET_LENGTH = -2;
 
     /** The message types, indexed by opcode. */
     private static final List<String> TYPES = List.of(
@@ -70,19 +74,20 @@ final class RequestDecoder {
     }
 
     static Frame decode(WireBuffer frame, Compressor<WireBuffer> compressor) {
-        int first = frame.read();
+        int version = frame.read();
         int flags = frame.read();
-        int stream = (short) CODEC.readUnsignedShort(frame);
+        int streamId = (short) CODEC.readUnsignedShort(frame);
         int opcode = frame.read();
         int length = CODEC.readInt(frame);
         if (length < 0) {
             throw CqlError.protocol("Invalid value for envelope header body length field: " + length);
-        } else if (has(first, RESPONSE)) {
+        } else if (hasFlag(version, RESPONSE_DIRECTION_BIT)) {
             throw wrongDirection("REQUEST", "RESPONSE", opcode);
         }
-        var decoder = new RequestDecoder(first, has(flags, COMPRESSED) ? compressor.decompress(frame) : frame);
-        var payload = has(flags, CUSTOM_PAYLOAD) ? decoder.payload() : Frame.NO_PAYLOAD;
-        return Frame.forRequest(first, stream, has(flags, TRACING), payload, decoder.message(opcode));
+        var decoder =
+                new RequestDecoder(version, hasFlag(flags, COMPRESSED_FLAG) ? compressor.decompress(frame) : frame);
+        var payload = hasFlag(flags, CUSTOM_PAYLOAD_FLAG) ? decoder.readPayload() : Frame.NO_PAYLOAD;
+        return Frame.forRequest(version, streamId, hasFlag(flags, TRACING_FLAG), payload, decoder.readMessage(opcode));
     }
 
     /** Returns the name of a message type in the protocol specification. */
@@ -98,34 +103,31 @@ final class RequestDecoder {
                 + opcode + " (" + nameOf(opcode) + ")");
     }
 
-    private static boolean has(int flags, int flag) {
+    private static boolean hasFlag(int flags, int flag) {
         return (flags & flag) != 0;
     }
 
-    private Map<String, ByteBuffer> payload() {
+    private Map<String, ByteBuffer> readPayload() {
         if (version < 4) {
             throw CqlError.protocol("Received frame with CUSTOM_PAYLOAD flag for native protocol version < 4");
         }
-        return map(() -> CODEC.readBytes(body));
+        return readMap(() -> CODEC.readBytes(body));
     }
 
-    private Message message(int opcode) {
+    private Message readMessage(int opcode) {
         return switch (opcode) {
-            case Opcode.STARTUP -> startup();
+            case Opcode.STARTUP -> readStartup();
             case Opcode.OPTIONS -> Options.INSTANCE;
             case Opcode.AUTH_RESPONSE -> new AuthResponse(CODEC.readBytes(body));
             case Opcode.REGISTER -> new Register(CODEC.readStringList(body));
-            case Opcode.QUERY -> new Query(CODEC.readLongString(body), pagedOptions());
-            case Opcode.PREPARE ->
-                new Prepare(
-                        CODEC.readLongString(body),
-                        version >= 5 && has(CODEC.readInt(body), PREPARE_WITH_KEYSPACE)
-                                ? CODEC.readString(body)
-                                : null);
+            case Opcode.QUERY -> new Query(CODEC.readLongString(body), readPagedOptions());
+            case Opcode.PREPARE -> readPrepare();
             case Opcode.EXECUTE ->
                 new Execute(
-                        CODEC.readShortBytes(body), version >= 5 ? CODEC.readShortBytes(body) : null, pagedOptions());
-            case Opcode.BATCH -> batch();
+                        CODEC.readShortBytes(body),
+                        version >= 5 ? CODEC.readShortBytes(body) : null,
+                        readPagedOptions());
+            case Opcode.BATCH -> readBatch();
             default ->
                 throw nameOf(opcode).equals("CREDENTIALS")
                         ? CqlError.protocol("Unsupported message")
@@ -133,38 +135,45 @@ final class RequestDecoder {
         };
     }
 
-    private Startup startup() {
+    private Prepare readPrepare() {
+        var text = CODEC.readLongString(body);
+        boolean hasKeyspace = version >= 5 && hasFlag(CODEC.readInt(body), PREPARE_WITH_KEYSPACE_FLAG);
+        return new Prepare(text, hasKeyspace ? CODEC.readString(body) : null);
+    }
+
+    private Startup readStartup() {
         var options = new TreeMap<String, String>();
-        map(() -> CODEC.readString(body)).forEach((name, value) -> options.put(name.toUpperCase(Locale.ROOT), value));
-        var cql = options.get(Startup.CQL_VERSION_KEY);
-        if (cql == null) {
+        readMap(() -> CODEC.readString(body))
+                .forEach((name, value) -> options.put(name.toUpperCase(Locale.ROOT), value));
+        var cqlVersion = options.get(Startup.CQL_VERSION_KEY);
+        if (cqlVersion == null) {
             throw CqlError.protocol("Missing value CQL_VERSION in STARTUP message");
-        } else if (!cql.matches("\\d+\\.\\d+([-.+][-.+\\w]+)?")) {
-            throw CqlError.protocol("Invalid version value: " + cql);
-        } else if (cql.matches("[012]\\..*")) {
-            throw CqlError.protocol(
-                    "CQL version " + cql + " is not supported by the binary protocol (supported version are >= 3.0.0)");
+        } else if (!cqlVersion.matches("\\d+\\.\\d+([-.+][-.+\\w]+)?")) {
+            throw CqlError.protocol("Invalid version value: " + cqlVersion);
+        } else if (cqlVersion.matches("[012]\\..*")) {
+            throw CqlError.protocol("CQL version " + cqlVersion
+                    + " is not supported by the binary protocol (supported version are >= 3.0.0)");
         }
         return new Startup(options);
     }
 
-    private Batch batch() {
+    private Batch readBatch() {
         byte type = body.read();
         var statements = new ArrayList<Object>();
         var values = new ArrayList<List<ByteBuffer>>();
-        for (int left = CODEC.readUnsignedShort(body); left > 0; left--) {
+        for (int remaining = CODEC.readUnsignedShort(body); remaining > 0; remaining--) {
             byte kind = body.read();
             statements.add(
                     switch (kind) {
-                        case 0 -> CODEC.readLongString(body);
-                        case 1 -> CODEC.readShortBytes(body);
+                        case BATCH_ENTRY_TEXT -> CODEC.readLongString(body);
+                        case BATCH_ENTRY_ID -> CODEC.readShortBytes(body);
                         default ->
                             throw CqlError.protocol(
                                     "Invalid query kind in BATCH messages. Must be 0 or 1 but got " + kind);
                     });
-            values.add(values());
+            values.add(readValues());
         }
-        var options = options();
+        var options = readOptions();
         if (type < ProtocolConstants.BatchType.LOGGED || type > ProtocolConstants.BatchType.COUNTER) {
             throw CqlError.protocol("Invalid BATCH message type " + type);
         }
@@ -180,40 +189,41 @@ final class RequestDecoder {
                 options.nowInSeconds);
     }
 
-    private QueryOptions pagedOptions() {
-        var options = options();
+    private QueryOptions readPagedOptions() {
+        var options = readOptions();
         if (options.pageSize == 0) {
             throw CqlError.protocol("The page size cannot be 0");
         }
         return options;
     }
 
-    private QueryOptions options() {
-        int level = level();
+    private QueryOptions readOptions() {
+        int level = readLevel();
         int flags = version >= 5 ? CODEC.readInt(body) : body.read() & 0xFF;
-        boolean hasValues = has(flags, QueryFlag.VALUES);
-        boolean hasNames = has(flags, QueryFlag.VALUE_NAMES);
+        boolean hasValues = hasFlag(flags, QueryFlag.VALUES);
+        boolean hasNames = hasFlag(flags, QueryFlag.VALUE_NAMES);
+        // The arguments are evaluated in the order in which the fields appear in the frame.
         return new QueryOptions(
                 flags,
                 level,
-                hasValues && !hasNames ? values() : List.of(),
-                hasValues && hasNames ? map(this::value) : Collections.emptyMap(),
-                has(flags, QueryFlag.SKIP_METADATA),
-                has(flags, QueryFlag.PAGE_SIZE) ? CODEC.readInt(body) : -1,
-                has(flags, QueryFlag.PAGING_STATE) ? CODEC.readBytes(body) : null,
-                has(flags, QueryFlag.SERIAL_CONSISTENCY) ? level() : ProtocolConstants.ConsistencyLevel.SERIAL,
-                has(flags, QueryFlag.DEFAULT_TIMESTAMP) ? timestamp() : QueryOptions.NO_DEFAULT_TIMESTAMP,
-                has(flags, QueryFlag.WITH_KEYSPACE) ? CODEC.readString(body) : null,
-                has(flags, QueryFlag.NOW_IN_SECONDS) ? CODEC.readInt(body) : QueryOptions.NO_NOW_IN_SECONDS);
+                hasValues && !hasNames ? readValues() : List.of(),
+                hasValues && hasNames ? readMap(this::readValue) : Collections.emptyMap(),
+                hasFlag(flags, QueryFlag.SKIP_METADATA),
+                hasFlag(flags, QueryFlag.PAGE_SIZE) ? CODEC.readInt(body) : -1,
+                hasFlag(flags, QueryFlag.PAGING_STATE) ? CODEC.readBytes(body) : null,
+                hasFlag(flags, QueryFlag.SERIAL_CONSISTENCY) ? readLevel() : ProtocolConstants.ConsistencyLevel.SERIAL,
+                hasFlag(flags, QueryFlag.DEFAULT_TIMESTAMP) ? readTimestamp() : QueryOptions.NO_DEFAULT_TIMESTAMP,
+                hasFlag(flags, QueryFlag.WITH_KEYSPACE) ? CODEC.readString(body) : null,
+                hasFlag(flags, QueryFlag.NOW_IN_SECONDS) ? CODEC.readInt(body) : QueryOptions.NO_NOW_IN_SECONDS);
     }
 
-    private int level() {
+    private int readLevel() {
         int code = CODEC.readUnsignedShort(body);
         ConsistencyCodes.check(code);
         return code;
     }
 
-    private long timestamp() {
+    private long readTimestamp() {
         long micros = CODEC.readLong(body);
         if (micros == Long.MIN_VALUE) {
             throw CqlError.protocol("Out of bound timestamp, must be in [" + -Long.MAX_VALUE + ", " + Long.MAX_VALUE
@@ -222,33 +232,36 @@ final class RequestDecoder {
         return micros;
     }
 
-    private List<ByteBuffer> values() {
+    private List<ByteBuffer> readValues() {
         var values = new ArrayList<ByteBuffer>();
-        for (int left = CODEC.readUnsignedShort(body); left > 0; left--) {
-            values.add(value());
+        for (int remaining = CODEC.readUnsignedShort(body); remaining > 0; remaining--) {
+            values.add(readValue());
         }
         return values;
     }
 
     /** Reads a map with string keys. Of two entries with the same key, the first counts. */
-    private <V> Map<String, V> map(Supplier<V> values) {
+    private <V> Map<String, V> readMap(Supplier<V> valueReader) {
         var map = new LinkedHashMap<String, V>();
-        for (int left = CODEC.readUnsignedShort(body); left > 0; left--) {
+        for (int remaining = CODEC.readUnsignedShort(body); remaining > 0; remaining--) {
             var key = CODEC.readString(body);
-            map.put(key, map.getOrDefault(key, values.get()));
+            V value = valueReader.get();
+            if (!map.containsKey(key)) {
+                map.put(key, value);
+            }
         }
         return map;
     }
 
     /** Reads a bound value. Protocol v3 has no unset values. See {@code CBUtil#readBoundValue}. */
-    private @Nullable ByteBuffer value() {
+    private @Nullable ByteBuffer readValue() {
         body.countValue();
         int length = CODEC.readInt(body);
         if (length >= 0) {
             return ByteBuffer.wrap(body.read(length));
-        } else if (length == -1 || version < 4) {
+        } else if (length == NULL_LENGTH || version < 4) {
             return null;
-        } else if (length == -2) {
+        } else if (length == UNSET_LENGTH) {
             return ProtocolConstants.UNSET_VALUE;
         }
         throw CqlError.protocol("Invalid ByteBuf length " + length);

@@ -52,7 +52,7 @@ final class RequestExecutor {
     /** The estimated heap of a value in a syntax tree and its plan. */
     private static final int PLAN_BYTES_PER_VALUE = 256;
 
-    private final QueryProcessor node;
+    private final QueryProcessor processor;
     private final PreparedCache cache;
     private final TimestampGenerator timestamps;
     private final Interceptor interceptor;
@@ -61,12 +61,12 @@ final class RequestExecutor {
     private volatile Optional<Login> login = Optional.empty();
 
     RequestExecutor(
-            QueryProcessor node,
+            QueryProcessor processor,
             PreparedCache cache,
             TimestampGenerator timestamps,
             Interceptor interceptor,
             Authorizer authorizer) {
-        this.node = node;
+        this.processor = processor;
         this.cache = cache;
         this.timestamps = timestamps;
         this.interceptor = interceptor;
@@ -87,12 +87,12 @@ final class RequestExecutor {
      * Completes with {@code result} if the user may execute a statement. Before a denial, refreshes the node state and
      * checks again, because the permission may have just been granted.
      */
-    private <T> CompletionStage<T> authorized(Statement statement, Optional<String> keyspace, T result) {
+    private <T> CompletionStage<T> authorize(Statement statement, Optional<String> keyspace, T result) {
         try {
             login.ifPresent(user -> authorizer.checkExecute(user, statement, keyspace));
             return CompletableFuture.completedFuture(result);
         } catch (CqlError denied) {
-            return node.refresh().thenApply(state -> {
+            return processor.refresh().thenApply(state -> {
                 login.ifPresent(user -> authorizer.checkExecute(user, statement, keyspace));
                 return result;
             });
@@ -100,91 +100,102 @@ final class RequestExecutor {
     }
 
     /** Prepares a statement for immediate execution. */
-    private CompletionStage<Prepared> preparedAndAuthorized(Statement statement, Optional<String> keyspace) {
-        return prepared(statement, keyspace).thenCompose(prepared -> authorized(statement, keyspace, prepared));
+    private CompletionStage<Prepared> prepareAndAuthorize(Statement statement, Optional<String> keyspace) {
+        return prepareStatement(statement, keyspace).thenCompose(prepared -> authorize(statement, keyspace, prepared));
     }
 
-    /** Returns the keyspace that a request names, which must be valid for USE, or else that of the connection. */
-    private CompletionStage<Optional<String>> keyspace(@Nullable String ofRequest) {
-        return ofRequest == null
+    /**
+     * Returns the keyspace that a request names, or the connection's current keyspace if the request names none. A named
+     * keyspace is validated by preparing a USE statement for it.
+     */
+    private CompletionStage<Optional<String>> resolveKeyspace(@Nullable String requestKeyspace) {
+        return requestKeyspace == null
                 ? CompletableFuture.completedFuture(currentKeyspace)
-                : prepared(new Statement.Use(ofRequest), Optional.empty()).thenApply(valid -> Optional.of(ofRequest));
+                : prepareStatement(new Statement.Use(requestKeyspace), Optional.empty())
+                        .thenApply(any -> Optional.of(requestKeyspace));
     }
 
     CompletionStage<CqlResponse> query(Query query, Optional<RequestTrace> trace) {
-        trace.ifPresent(steps -> steps.step("Parsing " + CqlSecrets.masked(query.query)));
-        var parsed = node.parse(query.query);
-        return keyspace(query.options.keyspace)
-                .thenCompose(keyspace -> preparedAndAuthorized(parsed, keyspace)
-                        .thenCompose(statement -> run(query.query, parsed, keyspace, statement, query.options, trace)))
-                .thenApply(response -> query.options.skipMetadata ? ResultMetadata.omitted(response) : response);
+        trace.ifPresent(requestTrace -> requestTrace.step("Parsing " + CqlSecrets.mask(query.query)));
+        var parsed = processor.parse(query.query);
+        return resolveKeyspace(query.options.keyspace)
+                .thenCompose(keyspace -> prepareAndAuthorize(parsed, keyspace)
+                        .thenCompose(statement ->
+                                bindAndRun(query.query, parsed, keyspace, statement, query.options, trace)))
+                .thenApply(response -> query.options.skipMetadata ? ResultMetadata.omitColumns(response) : response);
     }
 
-    private CompletionStage<CqlResponse> intercepted(
-            List<BoundStatement> statements, Optional<BatchKind> batch, ExecutionOptions options, StatementStep first) {
+    private CompletionStage<CqlResponse> runThroughInterceptor(
+            List<BoundStatement> statements,
+            Optional<BatchKind> batch,
+            ExecutionOptions options,
+            StatementStep firstStep) {
         var request = new Interceptor.CqlRequest(
-                node.state(),
+                processor.state(),
                 statements,
                 batch,
-                ConsistencyCodes.of(options.level()),
-                ConsistencyCodes.of(options.serial()));
-        return interceptor.intercept(request, () -> node.run(first));
+                ConsistencyCodes.levelOf(options.level()),
+                ConsistencyCodes.levelOf(options.serial()));
+        return interceptor.intercept(request, () -> processor.run(firstStep));
     }
 
+    /** Returns the CQL text of a prepared statement, or an empty string if the id is unknown. */
     String textOf(byte[] queryId) {
         return cache.get(Bytes.of(queryId)).map(PreparedCache.Entry::text).orElse("");
     }
 
-    private CompletionStage<Prepared> prepared(Statement statement, Optional<String> keyspace) {
+    private CompletionStage<Prepared> prepareStatement(Statement statement, Optional<String> keyspace) {
         login.ifPresent(user -> authorizer.checkPrepare(user, statement, keyspace));
-        return retried(() -> node.prepare(statement, keyspace));
+        return retryAfterCatchUp(() -> processor.prepare(statement, keyspace));
     }
 
     /** If a statement is invalid, lets the node catch up and retries once, because the schema may have just changed. */
-    private <T> CompletionStage<T> retried(Supplier<T> preparation) {
+    private <T> CompletionStage<T> retryAfterCatchUp(Supplier<T> preparation) {
         try {
             return CompletableFuture.completedFuture(preparation.get());
         } catch (InvalidRequestException e) {
-            return node.catchUp().thenApply(state -> preparation.get());
+            return processor.catchUp().thenApply(state -> preparation.get());
         }
     }
 
-    private static StatementStep traced(Supplier<StatementStep> first, Optional<RequestTrace> trace) {
-        trace.ifPresent(steps -> steps.step("Preparing statement"));
-        var step = first.get();
-        return trace.isPresent() ? step.traced(trace.get()) : step;
+    private static StatementStep createFirstStep(Supplier<StatementStep> firstStep, Optional<RequestTrace> trace) {
+        trace.ifPresent(requestTrace -> requestTrace.step("Preparing statement"));
+        var step = firstStep.get();
+        return trace.isPresent() ? step.withTracing(trace.get()) : step;
     }
 
-    private CompletionStage<CqlResponse> run(
+    private CompletionStage<CqlResponse> bindAndRun(
             String text,
             Statement parsed,
             Optional<String> keyspace,
-            Prepared statement,
+            Prepared prepared,
             QueryOptions options,
             Optional<RequestTrace> trace) {
-        return node.withBudget(budget -> {
-            var values = values(statement.variables(), options.positionalValues, options.namedValues, budget);
-            var bound = new BoundStatement(text, parsed, keyspace, statement, request(options, values, budget));
-            var batch =
-                    parsed instanceof Statement.Batch writes ? Optional.of(writes.kind()) : Optional.<BatchKind>empty();
-            return intercepted(
-                            List.of(bound),
-                            batch,
-                            bound.options(),
-                            traced(() -> statement.execute(bound.options()), trace))
-                    .thenCompose(response ->
-                            applySideEffects(parsed, response.withWarnings(warnings(parsed, statement, options))));
+        return processor.withBudget(budget -> {
+            var values = bindValues(prepared.variables(), options.positionalValues, options.namedValues, budget);
+            var bound = new BoundStatement(text, parsed, keyspace, prepared, executionOptions(options, values, budget));
+            var batchKind =
+                    parsed instanceof Statement.Batch batch ? Optional.of(batch.kind()) : Optional.<BatchKind>empty();
+            var firstStep = createFirstStep(() -> prepared.execute(bound.options()), trace);
+            return runThroughInterceptor(List.of(bound), batchKind, bound.options(), firstStep)
+                    .thenCompose(response -> applySideEffects(
+                            parsed, response.withWarnings(guardrailWarnings(parsed, prepared, options))));
         });
     }
 
-    /** Superusers are exempt from guardrails, and so are all clients without authentication ({@code ClientState#isSuper}). */
-    private List<String> warnings(Statement parsed, Prepared statement, QueryOptions options) {
-        var warnings = Guardrails.warnings(
+    /**
+     * Returns the guardrail warnings for a statement. Superusers get none, and neither does any client if authentication
+     * is off ({@code ClientState#isSuper}).
+     */
+    private List<String> guardrailWarnings(Statement parsed, Prepared statement, QueryOptions options) {
+        var guardrailWarnings = Guardrails.warnings(
                 parsed,
                 statement,
-                ConsistencyCodes.of(options.consistency),
-                node.state().schema());
-        return warnings.isEmpty() || login.map(authorizer::isSuperuser).orElse(true) ? List.of() : warnings;
+                ConsistencyCodes.levelOf(options.consistency),
+                processor.state().schema());
+        return guardrailWarnings.isEmpty() || login.map(authorizer::isSuperuser).orElse(true)
+                ? List.of()
+                : guardrailWarnings;
     }
 
     /**
@@ -196,35 +207,43 @@ final class RequestExecutor {
             currentKeyspace = Optional.of(use.keyspace);
         }
         return response.message() instanceof SchemaChange || statement instanceof Statement.RoleStatement
-                ? node.refresh().thenApply(state -> response)
+                ? processor.refresh().thenApply(state -> response)
                 : CompletableFuture.completedFuture(response);
     }
 
-    private ExecutionOptions request(QueryOptions options, List<Value> values, StatementBudget budget) {
+    private ExecutionOptions executionOptions(QueryOptions options, List<Value> values, StatementBudget budget) {
         return new ExecutionOptions(
                 values,
                 options.consistency,
                 options.serialConsistency,
                 options.pageSize > 0 ? options.pageSize : Integer.MAX_VALUE,
                 Optional.ofNullable((@Nullable ByteBuffer) options.pagingState),
-                options.defaultTimestamp == QueryOptions.NO_DEFAULT_TIMESTAMP
-                        ? Optional.empty()
-                        : Optional.of(timestamps.fromClient(options.defaultTimestamp)),
+                clientTimestamp(options.defaultTimestamp),
                 timestamps,
                 login,
                 nowSeconds(options.flags, options.nowInSeconds),
-                node.clusterInfo().addresses(),
+                processor.clusterInfo().addresses(),
                 budget);
     }
 
-    private long nowSeconds(int flags, int ofRequest) {
-        return (flags & ProtocolConstants.QueryFlag.NOW_IN_SECONDS) == 0
-                ? timestamps.seconds()
-                : Integer.toUnsignedLong(ofRequest);
+    private Optional<Long> clientTimestamp(long micros) {
+        return micros == QueryOptions.NO_DEFAULT_TIMESTAMP
+                ? Optional.empty()
+                : Optional.of(timestamps.fromClient(micros));
     }
 
-    /** Rejects a wrong number of values. Cassandra's messages for EXECUTE and BATCH differ in their first word. */
-    private static void checkCount(
+    private long nowSeconds(int flags, int requestSeconds) {
+        return (flags & ProtocolConstants.QueryFlag.NOW_IN_SECONDS) == 0
+                ? timestamps.seconds()
+                : Integer.toUnsignedLong(requestSeconds);
+    }
+
+    /**
+     * Rejects a request whose number of values differs from the statement's number of bind markers.
+     *
+     * @param firstWord the start of the error message, which Cassandra capitalizes for BATCH but not for EXECUTE
+     */
+    private static void checkValueCount(
             String firstWord, Prepared statement, List<ByteBuffer> positional, Map<String, ByteBuffer> named) {
         var variables = statement.variables();
         long count = named.isEmpty()
@@ -238,29 +257,28 @@ final class RequestExecutor {
         }
     }
 
-    private static List<Value> values(
+    private static List<Value> bindValues(
             List<Variables.Variable> variables,
             List<ByteBuffer> positional,
             Map<String, ByteBuffer> named,
             StatementBudget budget) {
         var values = new ArrayList<Value>();
         if (named.isEmpty()) {
-            positional.forEach(value -> values.add(value(value)));
+            positional.forEach(buffer -> values.add(toValue(buffer)));
         } else {
-            variables.stream()
-                    .map(Variables.Variable::name)
-                    .filter(named::containsKey)
-                    .forEach(name -> {
-                        var value = value(named.get(name)); // each marker with this name gets a copy
-                        budget.charge(value.bytes().size(), "named values");
-                        values.add(value);
-                    });
+            for (var variable : variables) {
+                if (named.containsKey(variable.name())) {
+                    var value = toValue(named.get(variable.name())); // each marker with this name gets a copy
+                    budget.charge(value.bytes().size(), "named values");
+                    values.add(value);
+                }
+            }
         }
-        return Variables.bound(variables, values);
+        return Variables.bind(variables, values);
     }
 
     @SuppressWarnings("ReferenceEquality") // an unset value is identified by this buffer instance
-    private static Value value(@Nullable ByteBuffer value) {
+    private static Value toValue(@Nullable ByteBuffer value) {
         if (value == null) {
             return Value.NULL;
         }
@@ -271,16 +289,19 @@ final class RequestExecutor {
 
     CompletionStage<CqlResponse> prepare(Prepare prepare) {
         var text = prepare.cqlQuery;
-        return keyspace(prepare.keyspace).thenCompose(keyspace -> {
-            var key = node.isFullyQualified(text) ? text : keyspace.orElse("") + text;
-            var id = ResultMetadata.md5(key.getBytes(StandardCharsets.UTF_8));
-            return cached(id, text, node.parse(text), keyspace)
-                    .thenApply(entry -> CqlResponse.of(new com.datastax.oss.protocol.internal.response.result.Prepared(
-                            id.toArray(),
-                            entry.resultId().toArray(),
-                            ResultMetadata.variables(entry.prepared()),
-                            ResultMetadata.columns(entry.prepared()))));
-        });
+        return resolveKeyspace(prepare.keyspace).thenCompose(keyspace -> prepare(text, keyspace));
+    }
+
+    private CompletionStage<CqlResponse> prepare(String text, Optional<String> keyspace) {
+        // The same text is a different statement in each keyspace, unless it names the keyspaces of its tables.
+        var key = processor.isFullyQualified(text) ? text : keyspace.orElse("") + text;
+        var id = ResultMetadata.md5(key.getBytes(StandardCharsets.UTF_8));
+        return prepareAndCache(id, text, processor.parse(text), keyspace)
+                .thenApply(entry -> CqlResponse.of(new com.datastax.oss.protocol.internal.response.result.Prepared(
+                        id.toArray(),
+                        entry.resultId().toArray(),
+                        ResultMetadata.variables(entry.prepared()),
+                        ResultMetadata.columns(entry.prepared()))));
     }
 
     CompletionStage<CqlResponse> execute(Execute execute, Optional<RequestTrace> trace) {
@@ -289,45 +310,60 @@ final class RequestExecutor {
 
     private CompletionStage<CqlResponse> execute(
             PreparedCache.Entry entry, Execute execute, Optional<RequestTrace> trace) {
-        checkCount("there", entry.prepared(), execute.options.positionalValues, execute.options.namedValues);
-        return run(entry.text(), entry.parsed(), entry.currentKeyspace(), entry.prepared(), execute.options, trace)
+        checkValueCount(
+                /* firstWord= */ "there",
+                entry.prepared(),
+                execute.options.positionalValues,
+                execute.options.namedValues);
+        return bindAndRun(
+                        entry.text(), entry.parsed(), entry.currentKeyspace(), entry.prepared(), execute.options, trace)
                 .thenApply(response -> ResultMetadata.forClient(response, entry, execute));
     }
 
-    /** Executes a statement that is cached under its text, with options that depend on its bind variables. */
+    /**
+     * Prepares and executes a statement for a {@link DirectSession}. The prepared statement is cached with its text as
+     * the id.
+     *
+     * @param optionsFactory builds the values and options of the request from the statement's bind variables
+     */
     CompletionStage<CqlResponse> prepareAndExecute(
-            String text, Function<List<Variables.Variable>, QueryOptions> options) {
+            String text, Function<List<Variables.Variable>, QueryOptions> optionsFactory) {
         var id = Bytes.utf8(text);
         return cache.get(id)
-                .map(entry -> renewed(id, entry))
-                .orElseGet(() -> {
-                    var parsed = node.parse(text);
-                    CqlError.check(
-                            !(parsed instanceof Statement.Use),
-                            "USE is not supported without a connection; qualify table names with their keyspace");
-                    return cached(id, text, parsed, Optional.empty());
-                })
-                .thenCompose(entry -> run(
+                .map(entry -> checkAccessAndRenew(id, entry))
+                .orElseGet(() -> prepareWithoutKeyspace(id, text))
+                .thenCompose(entry -> bindAndRun(
                         entry.text(),
                         entry.parsed(),
                         entry.currentKeyspace(),
                         entry.prepared(),
-                        options.apply(entry.prepared().variables()),
+                        optionsFactory.apply(entry.prepared().variables()),
                         Optional.empty()));
     }
 
-    /** Looks up a prepared statement by id, and authorizes it. Any user may have prepared it. */
+    private CompletionStage<PreparedCache.Entry> prepareWithoutKeyspace(Bytes id, String text) {
+        var parsed = processor.parse(text);
+        CqlError.check(
+                !(parsed instanceof Statement.Use),
+                "USE is not supported without a connection; qualify table names with their keyspace");
+        return prepareAndCache(id, text, parsed, Optional.empty());
+    }
+
+    /**
+     * Looks up a prepared statement by id, and checks that this connection's user may execute it, since another user may
+     * have prepared it. The stage fails with UNPREPARED if the id is unknown or a schema change invalidated the entry.
+     */
     private CompletionStage<PreparedCache.Entry> lookUpPrepared(byte[] queryId) {
         var id = Bytes.of(queryId);
         var entry = cache.get(id);
-        if (entry.isEmpty() || node.schemaVersions().invalidates(entry.get())) {
+        if (entry.isEmpty() || processor.schemaVersions().invalidates(entry.get())) {
             return unprepared(id);
         }
         // The second check covers a schema change that arrives during the renewal.
-        return renewed(id, entry.get())
-                .thenCompose(current -> node.schemaVersions().invalidates(entry.get())
+        return checkAccessAndRenew(id, entry.get())
+                .thenCompose(renewedEntry -> processor.schemaVersions().invalidates(entry.get())
                         ? unprepared(id)
-                        : authorized(current.parsed(), current.currentKeyspace(), current));
+                        : authorize(renewedEntry.parsed(), renewedEntry.currentKeyspace(), renewedEntry));
     }
 
     private static CompletionStage<PreparedCache.Entry> unprepared(Bytes id) {
@@ -339,26 +375,26 @@ final class RequestExecutor {
                 id.toArray())));
     }
 
-    /** Prepares a cached statement again if the schema has changed since. */
-    private CompletionStage<PreparedCache.Entry> renewed(Bytes id, PreparedCache.Entry entry) {
-        if (entry.schemaVersion() == node.schemaVersions().current()) {
+    /** Checks that the user may prepare a cached statement, and prepares it again if the schema has changed. */
+    private CompletionStage<PreparedCache.Entry> checkAccessAndRenew(Bytes id, PreparedCache.Entry entry) {
+        if (entry.schemaVersion() == processor.schemaVersions().current()) {
             login.ifPresent(user -> authorizer.checkPrepare(user, entry.parsed(), entry.currentKeyspace()));
             return CompletableFuture.completedFuture(entry);
         }
-        return cached(id, entry.text(), entry.parsed(), entry.currentKeyspace());
+        return prepareAndCache(id, entry.text(), entry.parsed(), entry.currentKeyspace());
     }
 
-    private CompletionStage<PreparedCache.Entry> cached(
+    private CompletionStage<PreparedCache.Entry> prepareAndCache(
             Bytes id, String text, Statement parsed, Optional<String> keyspace) {
         login.ifPresent(user -> authorizer.checkPrepare(user, parsed, keyspace));
-        return retried(() -> {
-            // Read first, so that a concurrent schema change invalidates the entry.
-            long version = node.schemaVersions().current();
-            var statement = node.prepare(parsed, keyspace);
-            int markers = statement.variables().size();
+        return retryAfterCatchUp(() -> {
+            // The version is read before preparing, so that a concurrent schema change invalidates the entry.
+            long version = processor.schemaVersions().current();
+            var statement = processor.prepare(parsed, keyspace);
+            int markerCount = statement.variables().size();
             CqlError.check(
-                    markers <= MAX_MARKERS,
-                    "Too many markers(?). " + markers + " markers exceed the allowed maximum of " + MAX_MARKERS);
+                    markerCount <= MAX_MARKERS,
+                    "Too many markers(?). " + markerCount + " markers exceed the allowed maximum of " + MAX_MARKERS);
             var entry =
                     new PreparedCache.Entry(text, parsed, keyspace, statement, version, ResultMetadata.idOf(statement));
             cache.put(id, entry);
@@ -366,20 +402,25 @@ final class RequestExecutor {
         });
     }
 
-    private CompletionStage<BoundStatement> boundInBatch(
+    /**
+     * Prepares, authorizes and binds one statement of a BATCH request.
+     *
+     * @param textOrId the CQL text as a {@code String}, or the id of a prepared statement as a {@code byte[]}
+     */
+    private CompletionStage<BoundStatement> bindBatchEntry(
             Object textOrId, List<ByteBuffer> values, @Nullable String batchKeyspace, ExecutionOptions batch) {
-        Function<Prepared, ExecutionOptions> options = prepared -> {
-            checkCount("There", prepared, values, Collections.emptyMap());
-            return batch.withValues(values(prepared.variables(), values, Collections.emptyMap(), batch.budget()));
+        Function<Prepared, ExecutionOptions> bindOptions = prepared -> {
+            checkValueCount(/* firstWord= */ "There", prepared, values, Collections.emptyMap());
+            return batch.withValues(bindValues(prepared.variables(), values, Collections.emptyMap(), batch.budget()));
         };
         if (textOrId instanceof String text) {
             batch.budget()
                     .charge(PLAN_BYTES_PER_VALUE * (1 + StatementBudget.valueCount(text)), "unprepared statements");
-            var parsed = node.parse(text);
-            return keyspace(batchKeyspace)
-                    .thenCompose(keyspace -> preparedAndAuthorized(parsed, keyspace)
+            var parsed = processor.parse(text);
+            return resolveKeyspace(batchKeyspace)
+                    .thenCompose(keyspace -> prepareAndAuthorize(parsed, keyspace)
                             .thenApply(prepared ->
-                                    new BoundStatement(text, parsed, keyspace, prepared, options.apply(prepared))));
+                                    new BoundStatement(text, parsed, keyspace, prepared, bindOptions.apply(prepared))));
         }
         return lookUpPrepared((byte[]) textOrId)
                 .thenApply(entry -> new BoundStatement(
@@ -387,11 +428,11 @@ final class RequestExecutor {
                         entry.parsed(),
                         entry.currentKeyspace(),
                         entry.prepared(),
-                        options.apply(entry.prepared())));
+                        bindOptions.apply(entry.prepared())));
     }
 
     CompletionStage<CqlResponse> batch(Batch batch, Optional<RequestTrace> trace) {
-        return node.withBudget(budget -> batch(batch, trace, budget));
+        return processor.withBudget(budget -> batch(batch, trace, budget));
     }
 
     private CompletionStage<CqlResponse> batch(Batch batch, Optional<RequestTrace> trace, StatementBudget budget) {
@@ -399,32 +440,30 @@ final class RequestExecutor {
                 List.of(),
                 batch.consistency,
                 batch.serialConsistency,
-                Integer.MAX_VALUE,
-                Optional.empty(),
-                batch.defaultTimestamp == QueryOptions.NO_DEFAULT_TIMESTAMP
-                        ? Optional.empty()
-                        : Optional.of(timestamps.fromClient(batch.defaultTimestamp)),
+                /* pageSize= */ Integer.MAX_VALUE,
+                /* pagingState= */ Optional.empty(),
+                clientTimestamp(batch.defaultTimestamp),
                 timestamps,
                 login,
                 nowSeconds(batch.flags, batch.nowInSeconds),
-                node.clusterInfo().addresses(),
+                processor.clusterInfo().addresses(),
                 budget);
         CompletionStage<List<BoundStatement>> entries = CompletableFuture.completedFuture(new ArrayList<>());
         for (int i = 0; i < batch.queriesOrIds.size(); i++) {
             var queryOrId = batch.queriesOrIds.get(i);
             var values = batch.values.get(i);
             entries = entries.thenCombine(
-                    boundInBatch(queryOrId, values, batch.keyspace, request), (boundSoFar, next) -> {
+                    bindBatchEntry(queryOrId, values, batch.keyspace, request), (boundSoFar, next) -> {
                         boundSoFar.add(next);
                         return boundSoFar;
                     });
         }
         var kind = kindOf(batch);
-        return entries.thenCompose(boundStatements -> intercepted(
+        return entries.thenCompose(boundStatements -> runThroughInterceptor(
                 boundStatements,
                 Optional.of(kind),
                 request,
-                traced(() -> ProtocolBatch.batch(kind, boundStatements, request), trace)));
+                createFirstStep(() -> ProtocolBatch.execute(kind, boundStatements, request), trace)));
     }
 
     private static BatchKind kindOf(Batch batch) {
@@ -444,6 +483,6 @@ final class RequestExecutor {
     }
 
     ThrottledLog bugLog() {
-        return node.bugLog();
+        return processor.bugLog();
     }
 }

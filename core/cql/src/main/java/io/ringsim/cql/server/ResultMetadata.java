@@ -14,7 +14,12 @@ import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.function.Function;
 
-/** Builds the column metadata of PREPARED and ROWS responses, and decides when a client needs it. */
+/**
+ * Builds the column metadata of PREPARED and ROWS responses, and decides when a client needs it.
+ *
+ * <p>After the columns, {@link RowsMetadata} takes the paging state, the partition key indexes and the new result
+ * metadata id. Each of them is null if the response does not carry it.
+ */
 @SuppressWarnings("NullAway") // the native-protocol library uses null for absent metadata fields
 final class ResultMetadata {
     private ResultMetadata() {}
@@ -30,7 +35,8 @@ final class ResultMetadata {
     static RowsMetadata variables(Prepared statement) {
         var columns = new ArrayList<ResultColumn>();
         for (var variable : statement.variables()) {
-            columns.add(new ResultColumn(statement.tableOf(columns.size()), variable.name(), variable.type()));
+            int index = columns.size();
+            columns.add(new ResultColumn(statement.tableOf(index), variable.name(), variable.type()));
         }
         return new RowsMetadata(
                 ResultColumn.specs(columns),
@@ -41,32 +47,35 @@ final class ResultMetadata {
 
     static RowsMetadata columns(Prepared statement) {
         return statement.columns().isEmpty()
-                ? new RowsMetadata(0, null, null, null)
+                ? new RowsMetadata(/* columnCount= */ 0, null, null, null)
                 : new RowsMetadata(ResultColumn.specs(statement.columns()), null, null, null);
     }
 
     /** Returns the result metadata id: a digest of the result columns, including the fields of their types. */
     static Bytes idOf(Prepared statement) {
         var columns = columns(statement);
-        var encoded = WireBuffer.ofSize(columns.encodedSize(false, ProtocolConstants.Version.V5));
-        columns.encode(encoded, new BufferCodec(), false, ProtocolConstants.Version.V5);
+        boolean withPkIndices = false;
+        var encoded = WireBuffer.ofSize(columns.encodedSize(withPkIndices, ProtocolConstants.Version.V5));
+        columns.encode(encoded, new BufferCodec(), withPkIndices, ProtocolConstants.Version.V5);
         return md5(encoded.array());
     }
 
     /** Returns the response without the names and types of its columns. */
-    static CqlResponse omitted(CqlResponse response) {
-        return changed(response, original -> new RowsMetadata(original.columnCount, original.pagingState, null, null));
+    static CqlResponse omitColumns(CqlResponse response) {
+        return replaceMetadata(
+                response, original -> new RowsMetadata(original.columnCount, original.pagingState, null, null));
     }
 
     /**
-     * Adds the new id if the client's is stale, or else omits the columns on request. Columns that PREPARE did not
-     * announce, as those of a conditional write, are always sent. See {@code ExecuteMessage#execute}.
+     * Adapts the metadata of an EXECUTE response. If the client's result metadata id is stale, the response gets the new
+     * id. Otherwise, the columns are omitted if the client asked to skip them. If PREPARE announced no result columns,
+     * as for a conditional write, the columns are always sent. See {@code ExecuteMessage#execute}.
      */
     static CqlResponse forClient(CqlResponse response, PreparedCache.Entry entry, Execute request) {
         if (entry.prepared().columns().isEmpty()) {
             return response;
         } else if (request.resultMetadataId != null && !entry.resultId().equals(Bytes.of(request.resultMetadataId))) {
-            return changed(
+            return replaceMetadata(
                     response,
                     original -> new RowsMetadata(
                             original.columnSpecs,
@@ -74,10 +83,10 @@ final class ResultMetadata {
                             null,
                             entry.resultId().toArray()));
         }
-        return request.options.skipMetadata ? omitted(response) : response;
+        return request.options.skipMetadata ? omitColumns(response) : response;
     }
 
-    private static CqlResponse changed(CqlResponse response, Function<RowsMetadata, RowsMetadata> change) {
+    private static CqlResponse replaceMetadata(CqlResponse response, Function<RowsMetadata, RowsMetadata> change) {
         return response.message() instanceof Rows rows
                 ? new CqlResponse(
                         new DefaultRows(change.apply(rows.getMetadata()), rows.getData()), response.warnings())

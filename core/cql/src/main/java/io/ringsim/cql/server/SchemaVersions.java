@@ -16,28 +16,33 @@ import java.util.TreeMap;
  * Numbers the schemas that a node has published, to decide which prepared statements are still valid. Immutable.
  *
  * @param current the number of the latest schema
- * @param changed for each table, the number of the last schema that invalidated its statements
+ * @param lastChangeByTable for each table, the number of the last schema that invalidated its statements
  */
-record SchemaVersions(long current, SortedMap<TableId, Long> changed) {
+record SchemaVersions(long current, SortedMap<TableId, Long> lastChangeByTable) {
     static SchemaVersions of(SchemaCatalog first) {
-        return new SchemaVersions(0, Collections.emptySortedMap()).next(first, first);
+        return new SchemaVersions(/* current= */ 0, Collections.emptySortedMap()).next(first, first);
     }
 
     SchemaVersions next(SchemaCatalog before, SchemaCatalog after) {
         long next = current + 1;
         var tables = new TreeMap<TableId, Long>();
         for (var table : after.schema().tables()) {
-            var id = table.metadata().id().named();
-            boolean isKept =
-                    before.schema().table(id).filter(old -> isSame(old, table)).isPresent()
-                            && before.hasSameColumnTypes(id, after);
-            tables.put(id, isKept ? changed.getOrDefault(id, next) : next);
+            var id = table.metadata().id().withoutIncarnation();
+            boolean staysValid = before.schema()
+                            .table(id)
+                            .filter(old -> hasSameDefinition(old, table))
+                            .isPresent()
+                    && before.hasSameColumnTypes(id, after);
+            tables.put(id, staysValid ? lastChangeByTable.getOrDefault(id, next) : next);
         }
         return new SchemaVersions(next, tables);
     }
 
-    /** Follows {@code TableMetadata#changeAffectsPreparedStatements}. */
-    private static boolean isSame(TableDefinition before, TableDefinition after) {
+    /**
+     * Returns true if a table is unchanged in everything that prepared statements depend on. Follows
+     * {@code TableMetadata#changeAffectsPreparedStatements}.
+     */
+    private static boolean hasSameDefinition(TableDefinition before, TableDefinition after) {
         return before.id().equals(after.id())
                 && before.columns().size() == after.columns().size()
                 && before.columns().containsAll(after.columns())
@@ -49,11 +54,13 @@ record SchemaVersions(long current, SortedMap<TableId, Long> changed) {
 
     /** Returns true if a table that the statement reads or writes was changed or dropped since it was prepared. */
     boolean invalidates(PreparedCache.Entry entry) {
-        return entry.schemaVersion() != current
-                && tablesOf(entry.parsed()).stream()
-                        .map(name -> new TableId(Catalog.keyspaceOf(name, entry.currentKeyspace()), name.name()))
-                        .filter(id -> !SystemTables.isSystemKeyspace(id.keyspace()))
-                        .anyMatch(id -> changed.getOrDefault(id, current) > entry.schemaVersion());
+        if (entry.schemaVersion() == current) {
+            return false;
+        }
+        return tablesOf(entry.parsed()).stream()
+                .map(name -> new TableId(Catalog.keyspaceOf(name, entry.currentKeyspace()), name.name()))
+                .filter(id -> !SystemTables.isSystemKeyspace(id.keyspace()))
+                .anyMatch(id -> lastChangeByTable.getOrDefault(id, current) > entry.schemaVersion());
     }
 
     /** Follows {@code QueryProcessor.StatementInvalidatingListener#shouldInvalidate}. */

@@ -18,12 +18,12 @@ final class SegmentFraming {
     private static final int MAX_PAYLOAD_SIZE = 128 * 1024 - 1;
 
     private final SegmentCodec<WireBuffer> codec;
-    private final int header;
+    private final int headerLength;
     private final ByteQueue buffered = new ByteQueue();
 
     SegmentFraming(Compressor<WireBuffer> compressor) {
         this.codec = new SegmentCodec<>(new BufferCodec(), compressor);
-        this.header = codec.headerLength() + SegmentCodec.CRC24_LENGTH;
+        this.headerLength = codec.headerLength() + SegmentCodec.CRC24_LENGTH;
     }
 
     void add(ByteString received) {
@@ -36,17 +36,18 @@ final class SegmentFraming {
      * @throws CqlError if a checksum does not match; the rest of the stream is then unusable
      */
     Optional<ByteString> next() {
-        if (buffered.size() < header) {
+        if (buffered.size() < headerLength) {
             return Optional.empty();
         }
         try {
-            var segmentHeader = codec.decodeHeader(buffer(buffered.peek(header)));
-            int end = header + segmentHeader.payloadLength + SegmentCodec.CRC32_LENGTH;
+            var segmentHeader = codec.decodeHeader(toWireBuffer(buffered.peek(headerLength)));
+            int end = headerLength + segmentHeader.payloadLength + SegmentCodec.CRC32_LENGTH;
             if (buffered.size() < end) {
                 return Optional.empty();
             }
-            var payload = codec.decode(segmentHeader, buffer(buffered.take(end).drop(header))).payload;
-            return Optional.of(ByteString.fromArrayUnsafe(payload.read(payload.readable())));
+            var payload =
+                    codec.decode(segmentHeader, toWireBuffer(buffered.take(end).drop(headerLength))).payload;
+            return Optional.of(ByteString.fromArrayUnsafe(payload.read(payload.readableBytes())));
         } catch (CrcMismatchException e) {
             throw CqlError.protocol(String.valueOf(e.getMessage()), e);
         }
@@ -57,21 +58,22 @@ final class SegmentFraming {
         return buffered.size();
     }
 
-    private static WireBuffer buffer(ByteString bytes) {
+    private static WireBuffer toWireBuffer(ByteString bytes) {
         return WireBuffer.of(bytes.toArray());
     }
 
     /** Wraps an encoded frame in one or more segments. */
     ByteString wrap(WireBuffer frame) {
         var parts = new ArrayList<Object>();
-        boolean isSelfContained = frame.readable() <= MAX_PAYLOAD_SIZE;
-        while (frame.readable() > 0) {
+        boolean isSelfContained = frame.readableBytes() <= MAX_PAYLOAD_SIZE;
+        while (frame.readableBytes() > 0) {
             codec.encode(
-                    new Segment<>(frame.slice(Math.min(MAX_PAYLOAD_SIZE, frame.readable())), isSelfContained), parts);
+                    new Segment<>(frame.slice(Math.min(MAX_PAYLOAD_SIZE, frame.readableBytes())), isSelfContained),
+                    parts);
         }
         int size = 0;
         for (var part : parts) {
-            size += ((WireBuffer) part).readable();
+            size += ((WireBuffer) part).readableBytes();
         }
         var joined = WireBuffer.ofSize(size);
         parts.forEach(part -> joined.writeReadable((WireBuffer) part));

@@ -15,6 +15,7 @@ import io.ringsim.schema.TableDefinition;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /** Derives the topology, status and schema change events for clients by comparing two states of a node. */
 record StateEvents(CqlClusterInfo clusterInfo) {
@@ -24,28 +25,32 @@ record StateEvents(CqlClusterInfo clusterInfo) {
         var newMembers = members(after);
         for (var node : newMembers) {
             if (!oldMembers.contains(node)) {
-                topology("NEW_NODE", node, events);
+                addTopologyEvent("NEW_NODE", node, events);
             }
         }
         for (var node : oldMembers) {
             if (!newMembers.contains(node)) {
-                topology("REMOVED_NODE", node, events);
+                addTopologyEvent("REMOVED_NODE", node, events);
             } else if (isUp(before, node) != isUp(after, node)) {
-                status(node, isUp(after, node), events);
+                addStatusEvent(node, isUp(after, node), events);
             }
         }
-        newMembers.stream().filter(node -> !oldMembers.contains(node)).forEach(node -> status(node, true, events));
+        for (var node : newMembers) {
+            if (!oldMembers.contains(node)) {
+                addStatusEvent(node, /* isUp= */ true, events);
+            }
+        }
         if (!before.schema().equals(after.schema())) {
-            schema(before.schema(), after.schema(), events);
+            addSchemaEvents(before.schema(), after.schema(), events);
         }
         return events;
     }
 
-    private void topology(String change, NodeId node, List<Event> events) {
+    private void addTopologyEvent(String change, NodeId node, List<Event> events) {
         clusterInfo.addresses().apply(node).ifPresent(address -> events.add(new TopologyChangeEvent(change, address)));
     }
 
-    private void status(NodeId node, boolean isUp, List<Event> events) {
+    private void addStatusEvent(NodeId node, boolean isUp, List<Event> events) {
         clusterInfo
                 .addresses()
                 .apply(node)
@@ -53,42 +58,52 @@ record StateEvents(CqlClusterInfo clusterInfo) {
     }
 
     private static TreeSet<NodeId> members(Node.State state) {
-        var members = new TreeSet<NodeId>();
-        state.knowledge().view().members().stream().map(Endpoint::node).forEach(members::add);
-        return members;
+        return state.knowledge().view().members().stream()
+                .map(Endpoint::node)
+                .collect(Collectors.toCollection(TreeSet::new));
     }
 
     private static boolean isUp(Node.State state, NodeId node) {
         return node.equals(state.node()) || state.knowledge().up().contains(node);
     }
 
-    private static void schema(Schema before, Schema after, List<Event> events) {
-        SystemKeyspace.all(after).stream()
-                .filter(system -> !system.equals(SystemKeyspace.of(before, system.name())))
-                .forEach(system -> events.add(keyspace("UPDATED", system.name())));
+    private static void addSchemaEvents(Schema before, Schema after, List<Event> events) {
+        for (var systemKeyspace : SystemKeyspace.all(after)) {
+            if (!systemKeyspace.equals(SystemKeyspace.of(before, systemKeyspace.name()))) {
+                events.add(keyspaceEvent("UPDATED", systemKeyspace.name()));
+            }
+        }
         for (var keyspace : after.keyspaces()) {
             var name = keyspace.keyspace().name();
             var previous = before.keyspace(name);
             if (previous.isEmpty() || !previous.get().equals(keyspace)) {
-                events.add(keyspace(previous.isEmpty() ? "CREATED" : "UPDATED", name));
+                events.add(keyspaceEvent(previous.isEmpty() ? "CREATED" : "UPDATED", name));
             }
         }
         for (var table : after.tables()) {
             var previous = before.table(table.metadata().id());
             if (previous.isEmpty() || isRedefined(previous.get(), table)) {
-                events.add(table(previous.isEmpty() ? "CREATED" : "UPDATED", table));
+                events.add(tableEvent(previous.isEmpty() ? "CREATED" : "UPDATED", table));
             }
         }
-        before.tables().stream()
-                .filter(table -> after.table(table.metadata().id()).isEmpty())
-                .forEach(table -> events.add(table("DROPPED", table)));
-        before.keyspaces().stream()
-                .map(keyspace -> keyspace.keyspace().name())
-                .filter(name -> after.keyspace(name).isEmpty())
-                .forEach(name -> events.add(keyspace("DROPPED", name)));
+        // Tables are dropped before their keyspace.
+        for (var table : before.tables()) {
+            if (after.table(table.metadata().id()).isEmpty()) {
+                events.add(tableEvent("DROPPED", table));
+            }
+        }
+        for (var keyspace : before.keyspaces()) {
+            var name = keyspace.keyspace().name();
+            if (after.keyspace(name).isEmpty()) {
+                events.add(keyspaceEvent("DROPPED", name));
+            }
+        }
     }
 
-    /** Ignores the incarnation, because a truncation is not a schema change to clients. */
+    /**
+     * Returns true if clients see a table as changed. The storage metadata is not compared, because TRUNCATE changes the
+     * incarnation in it, and a truncation is not a schema change to clients.
+     */
     private static boolean isRedefined(TableDefinition before, TableDefinition after) {
         return !before.id().equals(after.id())
                 || !before.columns().equals(after.columns())
@@ -97,12 +112,12 @@ record StateEvents(CqlClusterInfo clusterInfo) {
     }
 
     @SuppressWarnings("NullAway") // the object name is null for a keyspace
-    private static SchemaChangeEvent keyspace(String change, String name) {
+    private static SchemaChangeEvent keyspaceEvent(String change, String name) {
         return new SchemaChangeEvent(change, SchemaChangeTarget.KEYSPACE, name, null, null);
     }
 
     @SuppressWarnings("NullAway") // the arguments are null except for functions
-    private static SchemaChangeEvent table(String change, TableDefinition table) {
+    private static SchemaChangeEvent tableEvent(String change, TableDefinition table) {
         var id = table.metadata().id();
         return new SchemaChangeEvent(change, SchemaChangeTarget.TABLE, id.keyspace(), id.table(), null);
     }

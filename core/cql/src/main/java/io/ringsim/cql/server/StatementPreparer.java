@@ -43,7 +43,7 @@ public final class StatementPreparer {
     private volatile Snapshot latest;
 
     /** The node's latest state and the catalog for its schema. */
-    private record Snapshot(Node.State state, SchemaCatalog schema, SchemaVersions versions) {}
+    private record Snapshot(Node.State state, SchemaCatalog catalog, SchemaVersions versions) {}
 
     public StatementPreparer(CqlClusterInfo clusterInfo, Node.State state) {
         this(clusterInfo, CqlServerInfo.NONE, state);
@@ -60,7 +60,7 @@ public final class StatementPreparer {
         return new SchemaCatalog(state.schema(), state.knowledge().view().ring().partitioner());
     }
 
-    /** Sets the node state against which later statements are prepared. Ignores a state that was overtaken. */
+    /** Sets the node state against which later statements are prepared. Ignores a state with an older epoch. */
     public synchronized void updateState(Node.State state) {
         var before = latest;
         if (state.record().metadata().epoch()
@@ -68,10 +68,10 @@ public final class StatementPreparer {
             return;
         }
         if (before.state().schema().equals(state.schema())) {
-            latest = new Snapshot(state, before.schema(), before.versions());
+            latest = new Snapshot(state, before.catalog(), before.versions());
         } else {
             var catalog = catalog(state);
-            latest = new Snapshot(state, catalog, before.versions().next(before.schema(), catalog));
+            latest = new Snapshot(state, catalog, before.versions().next(before.catalog(), catalog));
         }
     }
 
@@ -80,8 +80,10 @@ public final class StatementPreparer {
     }
 
     /**
-     * Sets a state that was requested while {@code before} was current. If another state has arrived since, that one may be the
-     * newer, so only a change of the schema replaces it.
+     * Sets a state that was fetched from the node. If another state was set while the fetch was in progress, that state
+     * may be newer than the fetched one. The fetched state is then used only if it has a different schema.
+     *
+     * @param before the state that was current when the fetch started
      */
     synchronized void updateState(Node.State before, Node.State fetched) {
         if (state().equals(before) || !state().schema().equals(fetched.schema())) {
@@ -102,21 +104,26 @@ public final class StatementPreparer {
     public Prepared prepare(Statement statement, Optional<String> currentKeyspace) {
         var snapshot = latest;
         if (statement instanceof Statement.Describe describe) {
-            return request -> new StatementStep.Done(new DescribeExecution(describe, latest.schema(), currentKeyspace)
+            return request -> new StatementStep.Done(new DescribeExecution(describe, latest.catalog(), currentKeyspace)
                     .execute(request, clusterName, systemTables.owners(latest.state())));
         }
-        return new StatementPlanner(new Tables(snapshot, List.of()), currentKeyspace)
-                .plan(statement)
-                .map(prepared ->
-                        prepared.tableId().filter(SystemTables::isTraceTable).isEmpty()
-                                ? prepared
-                                : new TraceSelect(
-                                        prepared,
-                                        traces -> new StatementPlanner(new Tables(snapshot, traces), currentKeyspace)
-                                                .plan(statement)
-                                                .orElseThrow()))
-                .orElseGet(() ->
-                        new PreparedSchemaStatement(statement, currentKeyspace, this::schema, this::topologySummary));
+        Optional<Prepared> plan = plan(statement, currentKeyspace, snapshot, /* traces= */ List.of());
+        if (plan.isEmpty()) {
+            return new PreparedSchemaStatement(statement, currentKeyspace, this::schema, this::topologySummary);
+        }
+        Prepared prepared = plan.get();
+        if (prepared.tableId().filter(SystemTables::isTraceTable).isPresent()) {
+            return new TraceSelect(
+                    prepared,
+                    traces -> plan(statement, currentKeyspace, snapshot, traces).orElseThrow());
+        }
+        return prepared;
+    }
+
+    /** Plans a statement. Returns empty for a schema or role statement, which has no plan. */
+    private Optional<Prepared> plan(
+            Statement statement, Optional<String> currentKeyspace, Snapshot snapshot, List<TracedRequest> traces) {
+        return new StatementPlanner(new Tables(snapshot, traces), currentKeyspace).plan(statement);
     }
 
     boolean isFullyQualified(String text) {
@@ -134,9 +141,9 @@ public final class StatementPreparer {
     }
 
     Statement parse(String text) {
-        var before = parseCache.get(text);
-        if (before != null) {
-            return before;
+        var cachedStatement = parseCache.get(text);
+        if (cachedStatement != null) {
+            return cachedStatement;
         }
         var statement = CqlStatementParser.parse(text);
         boolean isCacheable = statement instanceof Statement.Select || statement instanceof Statement.Write;
@@ -151,7 +158,7 @@ public final class StatementPreparer {
 
     /** Returns a table of the latest schema. */
     Optional<CqlTable> table(TableId id) {
-        return latest.schema().table(id);
+        return latest.catalog().table(id);
     }
 
     private Schema schema() {
@@ -181,14 +188,14 @@ public final class StatementPreparer {
         @Override
         public boolean hasKeyspace(String name) {
             return SystemTables.isSystemKeyspace(name)
-                    || snapshot.schema().schema().keyspace(name).isPresent();
+                    || snapshot.catalog().schema().keyspace(name).isPresent();
         }
 
         @Override
         public Optional<CqlTable> table(TableId id) {
             return SystemTables.isSystemKeyspace(id.keyspace())
                     ? systemTables.table(id)
-                    : snapshot.schema().table(id);
+                    : snapshot.catalog().table(id);
         }
 
         @Override
@@ -198,13 +205,13 @@ public final class StatementPreparer {
 
         @Override
         public CqlTypeResolver types(String keyspace) {
-            return snapshot.schema().types(keyspace);
+            return snapshot.catalog().types(keyspace);
         }
 
         @Override
         public Optional<Supplier<List<Partition>>> virtualRows(CqlTable table) {
             return SystemTables.isSystemKeyspace(table.id().keyspace())
-                    ? Optional.of(() -> systemTables.rows(table, latest.state(), latest.schema(), traces))
+                    ? Optional.of(() -> systemTables.rows(table, latest.state(), latest.catalog(), traces))
                     : Optional.empty();
         }
     }

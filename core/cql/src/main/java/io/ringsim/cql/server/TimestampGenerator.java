@@ -12,30 +12,48 @@ import java.util.concurrent.TimeUnit;
  * system's clock and random source. This class is thread-safe.
  */
 public final class TimestampGenerator implements EvaluationScope.TimeSource {
-    private static final long GREGORIAN = 0x01B21DD213814000L;
+    /** A time UUID counts ticks of 100 ns since 1582-10-15 (RFC 4122). */
+    private static final long TICKS_PER_MICRO = 10;
+
+    private static final long UNIX_EPOCH_TICKS = 0x01B21DD213814000L;
+
+    /** The variant bits in the low half of a UUID. */
     private static final long VARIANT = Long.MIN_VALUE;
 
-    /** The age up to which a client's timestamp counts as its current time. A paused node may have held the request. */
+    /** The version bits in the high half of a UUID. */
+    private static final long VERSION_MASK = 0xF000;
+
+    private static final long TIME_VERSION = 0x1000;
+    private static final long RANDOM_VERSION = 0x4000;
+
+    /**
+     * How far a client's timestamp may be in the past and still count as the real time. The limit is generous because a
+     * paused node may have held the request.
+     */
     private static final long CLIENT_LAG_MICROS = TimeUnit.MINUTES.toMicros(10);
 
-    /** A driver's timestamps run slightly ahead of its clock when it generates many at once. */
+    /**
+     * How far a client's timestamp may be in the future and still count as the real time. A driver's timestamps run
+     * slightly ahead of its clock when it generates many at once.
+     */
     private static final long CLIENT_LEAD_MICROS = TimeUnit.SECONDS.toMicros(1);
 
     private final Clock clock;
 
     private final Randomness random;
-    private final long node;
+    private final long timeUuidLowBits;
     private final boolean followsStoredTimestamps;
-    // Both are without the clock's offset, which a test can take back.
+    // The last generated values exclude the clock's offset, because a test can reset that offset.
     private long lastMicros;
-    private long lastTime;
+    private long lastTicks;
 
     public TimestampGenerator(ActorSystem<?> system, String name) {
-        this(system, name, false);
+        this(system, name, /* followsStoredTimestamps= */ false);
     }
 
     TimestampGenerator(ActorSystem<?> system, String name, boolean followsStoredTimestamps) {
-        // Without the time, a node that restarts within its actor system would repeat its UUIDs.
+        // The name of the random source includes the time. Otherwise, a node that restarts within the same actor system
+        // would repeat its UUIDs.
         this(
                 Clock.of(system),
                 Randomness.of(system, "cql " + name + " " + Clock.of(system).nanos()),
@@ -43,35 +61,35 @@ public final class TimestampGenerator implements EvaluationScope.TimeSource {
     }
 
     public TimestampGenerator(Clock clock, Randomness random) {
-        this(clock, random, false);
+        this(clock, random, /* followsStoredTimestamps= */ false);
     }
 
     private TimestampGenerator(Clock clock, Randomness random, boolean followsStoredTimestamps) {
         this.followsStoredTimestamps = followsStoredTimestamps;
         this.clock = clock;
-
         this.random = random;
-        this.node = VARIANT | random.nextLong() >>> 2;
+        this.timeUuidLowBits = VARIANT | random.nextLong() >>> 2;
     }
 
-    private long now() {
+    private long nowMicros() {
         var instant = clock.instant();
         return TimeUnit.SECONDS.toMicros(instant.getEpochSecond()) + instant.getNano() / 1_000;
     }
 
     /**
-     * Converts the default timestamp of a request to the node's time. A driver's clock stays behind when a test advances the node's,
-     * so its writes would lose against earlier ones with server timestamps. A timestamp that is not the real time was chosen by the
-     * application, and is kept.
+     * Converts the default timestamp of a request to the node's time. When a test advances the node's clock, the driver's
+     * clock stays behind, so the driver's writes would lose against earlier writes with server timestamps. A timestamp
+     * near the real time is therefore advanced by the same offset. Any other timestamp was chosen by the application,
+     * and is returned unchanged.
      */
     long fromClient(long micros) {
         long offset = offsetMicros();
         if (offset == 0) {
             return micros;
         }
-        long real = clock.timestampMicros() - offset;
-        boolean isRealTime =
-                micros >= real - CLIENT_LAG_MICROS && micros <= real + Math.min(CLIENT_LEAD_MICROS, offset / 2);
+        long realMicros = clock.timestampMicros() - offset;
+        boolean isRealTime = micros >= realMicros - CLIENT_LAG_MICROS
+                && micros <= realMicros + Math.min(CLIENT_LEAD_MICROS, offset / 2);
         return isRealTime ? micros + offset : micros;
     }
 
@@ -93,19 +111,22 @@ public final class TimestampGenerator implements EvaluationScope.TimeSource {
 
     @Override
     public long seconds() {
-        return Math.floorDiv(now(), 1_000_000);
+        return Math.floorDiv(nowMicros(), 1_000_000);
     }
 
     @Override
     public synchronized UUID randomUuid() {
-        return new UUID((random.nextLong() & ~0xF000L) | 0x4000, VARIANT | random.nextLong() >>> 2);
+        return new UUID((random.nextLong() & ~VERSION_MASK) | RANDOM_VERSION, VARIANT | random.nextLong() >>> 2);
     }
 
     @Override
     public synchronized UUID timeUuid() {
-        long offset = TimeUnit.MICROSECONDS.convert(clock.offset()) * 10;
-        lastTime = Math.max(lastTime + 1, now() * 10 + GREGORIAN - offset);
-        long time = lastTime + offset;
-        return new UUID(time << 32 | (time & 0xFFFF_0000_0000L) >>> 16 | 0x1000 | (time >>> 48 & 0x0FFF), node);
+        long offset = TimeUnit.MICROSECONDS.convert(clock.offset()) * TICKS_PER_MICRO;
+        lastTicks = Math.max(lastTicks + 1, nowMicros() * TICKS_PER_MICRO + UNIX_EPOCH_TICKS - offset);
+        long ticks = lastTicks + offset;
+        long timeLow = ticks << 32;
+        long timeMid = (ticks & 0xFFFF_0000_0000L) >>> 16;
+        long timeHigh = (ticks >>> 48) & 0x0FFF;
+        return new UUID(timeLow | timeMid | TIME_VERSION | timeHigh, timeUuidLowBits);
     }
 }

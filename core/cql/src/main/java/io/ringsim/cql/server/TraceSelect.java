@@ -15,28 +15,28 @@ import java.util.function.Function;
 /**
  * A SELECT on a {@code system_traces} table, which first fetches the traces from the node.
  *
- * @param empty the statement prepared against empty trace tables; it supplies the metadata
+ * @param withoutTraces the statement prepared against empty trace tables; it supplies the metadata
  * @param withTraces prepares the statement against the fetched traces
  */
-record TraceSelect(Prepared empty, Function<List<TracedRequest>, Prepared> withTraces) implements Prepared {
+record TraceSelect(Prepared withoutTraces, Function<List<TracedRequest>, Prepared> withTraces) implements Prepared {
     @Override
     public List<Variable> variables() {
-        return empty.variables();
+        return withoutTraces.variables();
     }
 
     @Override
     public List<ResultColumn> columns() {
-        return empty.columns();
+        return withoutTraces.columns();
     }
 
     @Override
     public Optional<TableId> tableId() {
-        return empty.tableId();
+        return withoutTraces.tableId();
     }
 
     @Override
     public List<Integer> partitionKey() {
-        return empty.partitionKey();
+        return withoutTraces.partitionKey();
     }
 
     @Override

@@ -22,12 +22,12 @@ import java.util.function.Function;
  * its trace events.
  */
 final class Tracer {
-    private final QueryProcessor node;
+    private final QueryProcessor processor;
     private final TimestampGenerator timestamps;
     private final String client;
 
-    Tracer(QueryProcessor node, TimestampGenerator timestamps, InetAddress client) {
-        this.node = node;
+    Tracer(QueryProcessor processor, TimestampGenerator timestamps, InetAddress client) {
+        this.processor = processor;
         this.timestamps = timestamps;
         this.client = client.getHostAddress().replaceFirst("%.*", ""); // strip the IPv6 scope id
     }
@@ -41,10 +41,10 @@ final class Tracer {
     CompletionStage<CqlResponse> executeTraced(
             Message message, String text, Function<RequestTrace, CompletionStage<CqlResponse>> execution) {
         var session = timestamps.timeUuid();
-        var trace = node.trace(session);
+        var trace = processor.trace(session);
         return execution.apply(trace).thenApply(response -> {
-            node.storeTrace(trace.ended(client, kindOf(message), parameters(message, text)));
-            return response.traced(session);
+            processor.storeTrace(trace.finish(client, kindOf(message), parameters(message, text)));
+            return response.withTrace(session);
         });
     }
 
@@ -59,23 +59,25 @@ final class Tracer {
 
     private static List<Parameter> parameters(Message message, String text) {
         if (message instanceof Batch batch) {
-            return levels(batch.consistency, batch.serialConsistency);
+            return consistencyParameters(batch.consistency, batch.serialConsistency);
         } else if (message instanceof Prepare) {
-            return List.of(new Parameter("query", CqlSecrets.masked(text)));
+            return List.of(new Parameter("query", CqlSecrets.mask(text)));
         }
         QueryOptions options = message instanceof Query query ? query.options : ((Execute) message).options;
-        var parameters = new ArrayList<>(levels(options.consistency, options.serialConsistency));
-        parameters.add(new Parameter("query", CqlSecrets.masked(text)));
+        var parameters = new ArrayList<>(consistencyParameters(options.consistency, options.serialConsistency));
+        parameters.add(new Parameter("query", CqlSecrets.mask(text)));
         if (options.pageSize > 0) {
             parameters.add(new Parameter("page_size", String.valueOf(options.pageSize)));
         }
         return parameters;
     }
 
-    private static List<Parameter> levels(int level, int serial) {
+    private static List<Parameter> consistencyParameters(int level, int serial) {
         return List.of(
-                new Parameter("consistency_level", ConsistencyCodes.of(level).name()),
                 new Parameter(
-                        "serial_consistency_level", ConsistencyCodes.of(serial).name()));
+                        "consistency_level", ConsistencyCodes.levelOf(level).name()),
+                new Parameter(
+                        "serial_consistency_level",
+                        ConsistencyCodes.levelOf(serial).name()));
     }
 }

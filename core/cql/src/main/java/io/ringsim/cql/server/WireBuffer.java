@@ -11,7 +11,7 @@ final class WireBuffer {
     private static final int MAX_VALUES = 250_000;
 
     private final byte[] bytes;
-    private int values;
+    private int valueCount;
     private int readerIndex;
     private int markedIndex;
     private int writerIndex;
@@ -24,11 +24,11 @@ final class WireBuffer {
     }
 
     static WireBuffer ofSize(int size) {
-        return new WireBuffer(new byte[size], 0, 0);
+        return new WireBuffer(new byte[size], /* readerIndex= */ 0, /* writerIndex= */ 0);
     }
 
     static WireBuffer of(byte[] bytes) {
-        return new WireBuffer(bytes, 0, bytes.length);
+        return new WireBuffer(bytes, /* readerIndex= */ 0, bytes.length);
     }
 
     /** Returns the backing array. Use this only when the buffer has been written to its full capacity. */
@@ -36,7 +36,7 @@ final class WireBuffer {
         return bytes;
     }
 
-    int readable() {
+    int readableBytes() {
         return writerIndex - readerIndex;
     }
 
@@ -49,42 +49,44 @@ final class WireBuffer {
     }
 
     byte read() {
-        check(1);
+        checkReadable(1);
         return bytes[readerIndex++];
     }
 
     byte[] read(int size) {
-        check(size);
-        var read = new byte[size];
-        System.arraycopy(bytes, readerIndex, read, 0, size);
+        checkReadable(size);
+        var copy = new byte[size];
+        System.arraycopy(bytes, readerIndex, copy, 0, size);
         readerIndex += size;
-        return read;
+        return copy;
     }
 
     /** Consumes the next {@code size} bytes and returns them as a buffer that shares this buffer's array. */
     WireBuffer slice(int size) {
-        check(size);
+        checkReadable(size);
         readerIndex += size;
         return new WireBuffer(bytes, readerIndex - size, readerIndex);
     }
 
     /** Counts a value that is about to be read, and throws {@link CqlError} if there are too many. */
     void countValue() {
-        CqlError.check(++values <= MAX_VALUES, "The request has more than " + MAX_VALUES + " values; split the batch");
+        valueCount++;
+        CqlError.check(
+                valueCount <= MAX_VALUES, "The request has more than " + MAX_VALUES + " values; split the batch");
     }
 
-    private void check(int size) {
-        if (size < 0 || size > readable()) {
+    private void checkReadable(int size) {
+        if (size < 0 || size > readableBytes()) {
             throw new BufferUnderflowException();
         }
     }
 
     int intAt(int offset) {
-        int at = readerIndex + offset;
-        return (bytes[at] & 0xFF) << 24
-                | (bytes[at + 1] & 0xFF) << 16
-                | (bytes[at + 2] & 0xFF) << 8
-                | (bytes[at + 3] & 0xFF);
+        int index = readerIndex + offset;
+        return (bytes[index] & 0xFF) << 24
+                | (bytes[index + 1] & 0xFF) << 16
+                | (bytes[index + 2] & 0xFF) << 8
+                | (bytes[index + 3] & 0xFF);
     }
 
     void write(int value) {
@@ -97,7 +99,7 @@ final class WireBuffer {
     }
 
     void writeReadable(WireBuffer other) {
-        write(other.bytes, other.readerIndex, other.readable());
+        write(other.bytes, other.readerIndex, other.readableBytes());
     }
 
     /** Writes the remaining bytes of a buffer, whose position does not change. */
@@ -108,6 +110,6 @@ final class WireBuffer {
 
     /** Adds the readable bytes to a checksum without consuming them. */
     void addTo(Checksum checksum) {
-        checksum.update(bytes, readerIndex, readable());
+        checksum.update(bytes, readerIndex, readableBytes());
     }
 }

@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** An aggregate function call in a SELECT: its result type, argument and kind. */
-record Aggregate(CqlType type, Expression of, Kind kind) {
+record Aggregate(CqlType type, Expression argument, Kind kind) {
     enum Kind {
         COUNT,
         SUM,
@@ -43,7 +43,8 @@ record Aggregate(CqlType type, Expression of, Kind kind) {
         return new Aggregate(SimpleType.BIGINT, ONE, Kind.COUNT);
     }
 
-    static Optional<Kind> named(String function) {
+    /** Returns the kind of the aggregate function with this name, or empty if the function is not an aggregate. */
+    static Optional<Kind> findKind(String function) {
         return Stream.of(Kind.values())
                 .filter(kind -> kind.name().toLowerCase(Locale.ROOT).equals(function))
                 .findFirst();
@@ -70,14 +71,17 @@ record Aggregate(CqlType type, Expression of, Kind kind) {
     /** The state of the aggregate for one group, updated row by row. */
     final class Accumulator {
         private final RunningSum sum = new RunningSum(type instanceof SimpleType number ? number : SimpleType.BIGINT);
-        private Value value = Value.NULL;
+        /** The minimum or maximum so far. Stays null for the other kinds. */
+        private Value extreme = Value.NULL;
+
         private long count;
 
         void add(EvaluationScope row) {
-            long mark = row.budget().used();
-            add(kind == Kind.SUM || kind == Kind.AVG ? of.computeArgument(row) : of.compute(row));
+            // Intermediate values are released after each row, so only the accumulator's own state is charged.
+            long mark = row.budget().usedBytes();
+            add(kind == Kind.SUM || kind == Kind.AVG ? argument.computeArgument(row) : argument.compute(row));
             row.budget().resetTo(mark);
-            row.budget().charge(sum.heapBytes() + value.bytes().size(), "aggregates");
+            row.budget().charge(sum.heapBytes() + extreme.bytes().size(), "aggregates");
         }
 
         private void add(Value next) {
@@ -87,13 +91,16 @@ record Aggregate(CqlType type, Expression of, Kind kind) {
             count++;
             if (kind == Kind.SUM || kind == Kind.AVG) {
                 sum.add(next.bytes());
-            } else if (kind != Kind.COUNT && (!value.isPresent() || isNewExtreme(next))) {
-                value = next;
+            } else if (kind != Kind.COUNT && isNewExtreme(next)) {
+                extreme = next;
             }
         }
 
         private boolean isNewExtreme(Value next) {
-            int order = type.compare(next.bytes(), value.bytes());
+            if (!extreme.isPresent()) {
+                return true;
+            }
+            int order = type.compare(next.bytes(), extreme.bytes());
             return kind == Kind.MIN ? order < 0 : order > 0;
         }
 
@@ -102,7 +109,7 @@ record Aggregate(CqlType type, Expression of, Kind kind) {
                 case COUNT -> Value.of(Bytes.ofLong(count));
                 case SUM -> Value.of(sum.total());
                 case AVG -> Value.of(sum.average());
-                case MIN, MAX -> value;
+                case MIN, MAX -> extreme;
             };
         }
     }

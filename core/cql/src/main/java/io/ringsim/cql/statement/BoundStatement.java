@@ -52,6 +52,6 @@ public record BoundStatement(
     /** Returns the text, with passwords masked. */
     @Override
     public String toString() {
-        return CqlSecrets.masked(text);
+        return CqlSecrets.mask(text);
     }
 }

@@ -30,7 +30,16 @@ final class ColumnOperations {
      *
      * @param requiresRead whether the operation requires a read before the write
      */
-    record Operation(Column column, boolean requiresRead, Consumer<RowBuilder> change) {}
+    record Operation(Column column, boolean requiresRead, Consumer<RowBuilder> change) {
+        static Operation withoutRead(Column column, Consumer<RowBuilder> change) {
+            return new Operation(column, /* requiresRead= */ false, change);
+        }
+
+        /** Returns the operation that replaces the column's whole value. */
+        static Operation set(Column column, Expression value) {
+            return withoutRead(column, builder -> builder.set(column, value.compute(builder.scope())));
+        }
+    }
 
     private final CqlTable table;
     private final TermCompiler terms;
@@ -40,64 +49,79 @@ final class ColumnOperations {
         this.terms = terms;
     }
 
-    Operation of(Statement.Assignment assignment) {
+    /** Prepares one assignment in the SET clause of an UPDATE. */
+    Operation prepare(Statement.Assignment assignment) {
         var column = table.column(assignment.column());
         check(!column.isPrimaryKey(), "PRIMARY KEY part " + column.name() + " found in SET part");
         if (!assignment.part().isAll()) {
-            return part(column, assignment);
+            return assignment.part().field().isPresent()
+                    ? setField(column, assignment)
+                    : setElement(column, assignment);
         }
-        boolean isSet = assignment.change() == Change.SET;
         if (column.type() == SimpleType.COUNTER) {
-            return counter(column, assignment);
+            return prepareCounterUpdate(column, assignment);
         }
-        check(
-                isSet || column.type().isMultiCell() || !isCollection(column.type()),
-                "Invalid operation (" + assignment + ") for frozen collection column " + column.name());
-        check(
-                isSet || isCollection(column.type()),
-                "Invalid operation (" + assignment + ") for "
-                        + (column.type() instanceof TupleType ? "tuple" : "non counter") + " column " + column.name());
+        if (assignment.change() != Change.SET) {
+            checkMultiCellCollection(column, assignment);
+        }
         return switch (assignment.change()) {
-            case SET -> {
-                var value = terms.of(assignment.value(), Receiver.of(column));
-                yield new Operation(column, false, builder -> builder.set(column, value.compute(builder.scope())));
-            }
-            case ADD -> {
-                var value = column.type() instanceof MapType
-                        ? ofMap("addition has to be a map", assignment.value(), Receiver.of(column))
-                        : terms.of(assignment.value(), Receiver.of(column));
-                yield new Operation(column, false, builder -> builder.add(column, value.compute(builder.scope())));
-            }
-            case PREPEND -> {
-                check(
-                        column.type() instanceof ListType,
-                        "Invalid operation (" + column.name() + " = " + assignment.value() + " - " + column.name()
-                                + ") for non list column " + column.name());
-                var value = terms.of(assignment.value(), Receiver.of(column));
-                yield new Operation(column, false, builder -> builder.prepend(column, value.compute(builder.scope())));
-            }
-            case SUBTRACT -> {
-                var type = column.type() instanceof MapType map ? new SetType(map.key(), false) : column.type();
-                var receiver = new Receiver(column.name(), type);
-                var value = column.type() instanceof MapType
-                        ? ofMap("substraction has to be a set", assignment.value(), receiver)
-                        : terms.of(assignment.value(), receiver);
-                yield new Operation(
-                        column,
-                        column.type() instanceof ListType,
-                        builder -> builder.subtract(column, value.compute(builder.scope())));
-            }
+            case SET -> prepare(column, assignment.value());
+            case ADD -> prepareAddition(column, assignment.value());
+            case PREPEND -> preparePrepend(column, assignment.value());
+            case SUBTRACT -> prepareSubtraction(column, assignment.value());
         };
     }
 
-    private Expression ofMap(String rule, Term value, Receiver receiver) {
-        boolean isInvalid = value instanceof Term.ListLiteral
-                || (value instanceof Term.SetLiteral set
-                        && !set.elements().isEmpty()
-                        && receiver.type() instanceof MapType)
-                || (value instanceof Term.MapLiteral && receiver.type() instanceof SetType);
+    private static void checkMultiCellCollection(Column column, Statement.Assignment assignment) {
+        checkNotFrozenCollection(column, assignment);
+        check(
+                isCollection(column.type()),
+                "Invalid operation (" + assignment + ") for "
+                        + (column.type() instanceof TupleType ? "tuple" : "non counter") + " column " + column.name());
+    }
+
+    private static void checkNotFrozenCollection(Column column, Statement.Assignment assignment) {
+        check(
+                column.type().isMultiCell() || !isCollection(column.type()),
+                "Invalid operation (" + assignment + ") for frozen collection column " + column.name());
+    }
+
+    private Operation prepareAddition(Column column, Term operand) {
+        var value = column.type() instanceof MapType
+                ? compileMapOperand("addition has to be a map", operand, Receiver.of(column))
+                : terms.compile(operand, Receiver.of(column));
+        return Operation.withoutRead(column, builder -> builder.add(column, value.compute(builder.scope())));
+    }
+
+    private Operation preparePrepend(Column column, Term operand) {
+        check(
+                column.type() instanceof ListType,
+                "Invalid operation (" + column.name() + " = " + operand + " - " + column.name()
+                        + ") for non list column " + column.name());
+        var value = terms.compile(operand, Receiver.of(column));
+        return Operation.withoutRead(column, builder -> builder.prepend(column, value.compute(builder.scope())));
+    }
+
+    private Operation prepareSubtraction(Column column, Term operand) {
+        var type = column.type() instanceof MapType map ? new SetType(map.key(), /* isFrozen= */ false) : column.type();
+        var receiver = new Receiver(column.name(), type);
+        var value = column.type() instanceof MapType
+                ? compileMapOperand("substraction has to be a set", operand, receiver)
+                : terms.compile(operand, receiver);
+        boolean requiresRead = column.type() instanceof ListType;
+        return new Operation(column, requiresRead, builder -> builder.subtract(column, value.compute(builder.scope())));
+    }
+
+    /** Compiles the term that is added to or subtracted from a map, and rejects the wrong kind of collection literal. */
+    private Expression compileMapOperand(String rule, Term value, Receiver receiver) {
+        // The literal {} is parsed as a set, but is also an empty map.
+        boolean isNonEmptySet =
+                value instanceof Term.SetLiteral set && !set.elements().isEmpty();
+        boolean isSetForMap = isNonEmptySet && receiver.type() instanceof MapType;
+        boolean isMapForSet = value instanceof Term.MapLiteral && receiver.type() instanceof SetType;
+        boolean isInvalid = value instanceof Term.ListLiteral || isSetForMap || isMapForSet;
         check(!isInvalid, "Value for a map " + rule + ", but was: '" + value + "'");
-        return terms.of(value, receiver);
+        return terms.compile(value, receiver);
     }
 
     private static boolean isCollection(CqlType type) {
@@ -105,14 +129,14 @@ final class ColumnOperations {
     }
 
     /** Prepares a counter increment or decrement. The cell holds the delta, which the node adds to the counter. */
-    private Operation counter(Column column, Statement.Assignment assignment) {
+    private Operation prepareCounterUpdate(Column column, Statement.Assignment assignment) {
         check(
                 assignment.change() == Change.ADD || assignment.change() == Change.SUBTRACT,
                 "Cannot set the value of counter column " + column.name()
                         + " (counters can only be incremented/decremented, not set)");
-        var delta = terms.of(assignment.value(), Receiver.of(column)).emptyAsNull();
+        var delta = terms.compile(assignment.value(), Receiver.of(column)).emptyAsNull();
         int sign = assignment.change() == Change.ADD ? 1 : -1;
-        return new Operation(column, false, builder -> {
+        return Operation.withoutRead(column, builder -> {
             var value = delta.compute(builder.scope());
             check(!value.isNull(), "Invalid null value for counter increment/decrement");
             if (value.isPresent()) {
@@ -121,65 +145,62 @@ final class ColumnOperations {
         });
     }
 
-    private Operation part(Column column, Statement.Assignment assignment) {
-        return assignment.part().field().isPresent() ? setField(column, assignment) : setElement(column, assignment);
-    }
-
     private Operation setField(Column column, Statement.Assignment assignment) {
         var fieldName = assignment.part().field().orElseThrow();
-        var user = userType(column, assignment.toString());
-        int index = user.indexOf(fieldName);
+        var userType = requireMultiCellUserType(column, assignment.toString());
+        int index = userType.indexOf(fieldName);
         check(index >= 0, "UDT column " + column.name() + " does not have a field named " + fieldName);
-        var value = terms.of(
+        var value = terms.compile(
                 assignment.value(),
                 new Receiver(
                         column.name() + "." + fieldName,
-                        user.fields().get(index).type()));
-        return new Operation(column, false, builder -> {
+                        userType.fields().get(index).type()));
+        return Operation.withoutRead(column, builder -> {
             var field = value.compute(builder.scope());
             if (field.isNull()) {
-                builder.deleteElement(column, MultiCellValues.field(index));
+                builder.deleteElement(column, MultiCellValues.fieldPath(index));
             } else if (field.isPresent()) {
-                builder.element(column, MultiCellValues.field(index), field.bytes());
+                builder.setElement(column, MultiCellValues.fieldPath(index), field.bytes());
             }
         });
     }
 
     private Operation setElement(Column column, Statement.Assignment assignment) {
         var type = column.type();
-        check(
-                type.isMultiCell() || !isCollection(type),
-                "Invalid operation (" + assignment + ") for frozen collection column " + column.name());
+        checkNotFrozenCollection(column, assignment);
         check(
                 type instanceof ListType || type instanceof MapType,
                 "Invalid operation (" + assignment + ") for " + (type instanceof SetType ? "set" : "non collection")
                         + " column " + column.name());
         var element = type instanceof MapType map ? map.value() : ((ListType) type).element();
-        var key = key(column, assignment.part());
-        var value = terms.of(assignment.value(), new Receiver("value(" + column.name() + ")", element));
-        return new Operation(column, type instanceof ListType, builder -> {
-            var place = type instanceof ListType
-                    ? at(builder, column, key, "set an element on")
-                    : given(key, builder, "map key");
-            var newValue = value.compute(builder.scope());
-            if (newValue.isNull()) {
-                builder.deleteElement(column, place);
-            } else if (newValue.isPresent()) {
-                builder.element(column, place, newValue.bytes());
-            }
-        });
+        var key = compileKey(column, assignment.part());
+        var value = terms.compile(assignment.value(), new Receiver("value(" + column.name() + ")", element));
+        return new Operation(
+                column,
+                /* requiresRead= */ type instanceof ListType,
+                builder -> {
+                    var path = type instanceof ListType
+                            ? listElementPath(builder, column, key, "set an element on")
+                            : requireBytes(key, builder, "map key");
+                    var newValue = value.compute(builder.scope());
+                    if (newValue.isNull()) {
+                        builder.deleteElement(column, path);
+                    } else if (newValue.isPresent()) {
+                        builder.setElement(column, path, newValue.bytes());
+                    }
+                });
     }
 
-    private static UserType userType(Column column, String text) {
-        if (!(column.type() instanceof UserType user)) {
+    private static UserType requireMultiCellUserType(Column column, String text) {
+        if (!(column.type() instanceof UserType userType)) {
             throw invalid("Invalid operation (" + text + ") for non-UDT column " + column.name());
         }
         check(column.type().isMultiCell(), "Invalid operation (" + text + ") for frozen UDT column " + column.name());
-        return user;
+        return userType;
     }
 
-    private Expression key(Column column, Part part) {
-        return terms.of(part.key().orElseThrow(), keyReceiver(column));
+    private Expression compileKey(Column column, Part part) {
+        return terms.compile(part.key().orElseThrow(), keyReceiver(column));
     }
 
     private static Receiver keyReceiver(Column column) {
@@ -192,58 +213,68 @@ final class ColumnOperations {
                 (column.type() instanceof ListType ? "idx(" : "key(") + column.name() + ")", SimpleType.INT);
     }
 
-    private static Bytes at(RowBuilder builder, Column column, Expression index, String attempt) {
-        return builder.at(column, ValueText.intOf(given(index.emptyAsNull(), builder, "value for list index")), attempt)
-                .element();
+    private static Bytes listElementPath(RowBuilder builder, Column column, Expression index, String attempt) {
+        int position = ValueText.intOf(requireBytes(index.emptyAsNull(), builder, "value for list index"));
+        return builder.listElementAt(column, position, attempt).element();
     }
 
-    private static Bytes given(Expression place, RowBuilder builder, String name) {
-        var value = place.compute(builder.scope());
+    private static Bytes requireBytes(Expression key, RowBuilder builder, String name) {
+        var value = key.compute(builder.scope());
         check(value.isPresent(), "Invalid " + (value.isNull() ? "null " : "unset ") + name);
         return value.bytes();
     }
 
-    Operation of(Statement.Deletion deletion) {
+    /** Prepares one entry in the column list of a DELETE. */
+    Operation prepare(Statement.Deletion deletion) {
         var column = table.column(deletion.column());
         check(
                 !column.isPrimaryKey(),
                 "Invalid identifier " + column.name() + " for deletion (should not be a PRIMARY KEY part)");
         if (deletion.part().isAll()) {
-            return new Operation(column, false, builder -> builder.delete(column));
+            return Operation.withoutRead(column, builder -> builder.delete(column));
         } else if (deletion.part().field().isPresent()) {
-            var field = deletion.part().field().get();
-            check(
-                    column.type() instanceof UserType,
-                    "Invalid field deletion operation for non-UDT column " + column.name());
-            check(
-                    column.type().isMultiCell(),
-                    "Frozen UDT column " + column.name() + " does not support field deletions");
-            int index = userType(column, column.name() + "." + field).indexOf(field);
-            check(index >= 0, "UDT column " + column.name() + " does not have a field named " + field);
-            return new Operation(column, false, builder -> builder.deleteElement(column, MultiCellValues.field(index)));
+            return deleteField(column, deletion.part().field().get());
         }
+        return deleteElement(column, deletion.part());
+    }
+
+    private static Operation deleteField(Column column, String field) {
+        check(
+                column.type() instanceof UserType,
+                "Invalid field deletion operation for non-UDT column " + column.name());
+        check(column.type().isMultiCell(), "Frozen UDT column " + column.name() + " does not support field deletions");
+        int index =
+                requireMultiCellUserType(column, column.name() + "." + field).indexOf(field);
+        check(index >= 0, "UDT column " + column.name() + " does not have a field named " + field);
+        return Operation.withoutRead(
+                column, builder -> builder.deleteElement(column, MultiCellValues.fieldPath(index)));
+    }
+
+    /** Prepares the deletion of an element. An unset list index or set element deletes nothing; an unset map key fails. */
+    private Operation deleteElement(Column column, Part part) {
         check(
                 isCollection(column.type()) && column.type().isMultiCell(),
                 "Invalid deletion operation for " + (isCollection(column.type()) ? "frozen" : "non")
                         + " collection column " + column.name());
-        var key = key(column, deletion.part());
+        var key = compileKey(column, part);
         boolean isList = column.type() instanceof ListType;
         boolean isMap = column.type() instanceof MapType;
         var keyDescription = isMap ? "map key" : "set element";
-        return new Operation(column, isList, builder -> {
-            if (isMap || !key.compute(builder.scope()).isUnset()) {
-                builder.deleteElement(
-                        column,
-                        isList
-                                ? at(builder, column, key, "delete an element from")
-                                : given(key, builder, keyDescription));
-            }
-        });
+        return new Operation(
+                column,
+                /* requiresRead= */ isList,
+                builder -> {
+                    if (isMap || !key.compute(builder.scope()).isUnset()) {
+                        var path = isList
+                                ? listElementPath(builder, column, key, "delete an element from")
+                                : requireBytes(key, builder, keyDescription);
+                        builder.deleteElement(column, path);
+                    }
+                });
     }
 
     /** Prepares the assignment of one column in an INSERT. */
-    Operation of(Column column, Term term) {
-        var value = terms.of(term, Receiver.of(column));
-        return new Operation(column, false, builder -> builder.set(column, value.compute(builder.scope())));
+    Operation prepare(Column column, Term term) {
+        return Operation.set(column, terms.compile(term, Receiver.of(column)));
     }
 }

@@ -15,22 +15,22 @@ import java.util.Optional;
 record ColumnValueContext(CqlTable table) implements TermCompiler.Context {
 
     @Override
-    public Expression column(String name) {
+    public Expression compileColumn(String name) {
         throw invalid("Unexpected column name " + name);
     }
 
     @Override
-    public Optional<Expression> special(Term.Call call, TermCompiler terms) {
-        if (Aggregate.named(call.function()).isPresent()) {
+    public Optional<Expression> compileContextFunction(Term.Call call, TermCompiler terms) {
+        if (Aggregate.findKind(call.function()).isPresent()) {
             throw invalid("Aggregation function are not supported in the where clause");
         }
         return call.function().equals("token")
-                ? Optional.of(KeyTokens.of(table, terms, call.arguments()))
+                ? Optional.of(KeyTokens.compileTokenCall(table, terms, call.arguments()))
                 : Optional.empty();
     }
 
     @Override
-    public Expression part(Term term, TermCompiler terms) {
+    public Expression compileSelector(Term term, TermCompiler terms) {
         throw invalid("Invalid value " + term);
     }
 }

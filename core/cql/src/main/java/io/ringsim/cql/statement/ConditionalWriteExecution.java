@@ -41,6 +41,7 @@ final class ConditionalWriteExecution {
     private final ExecutionOptions request;
     private final CqlTable table;
     private final boolean isBatch;
+    // These fields carry the results of decide, which runs on the node's actor, to onOutcome on another thread.
     private volatile Optional<RuntimeException> deferredError = Optional.empty();
     private volatile List<String> warnings = List.of();
 
@@ -51,20 +52,21 @@ final class ConditionalWriteExecution {
         this.isBatch = isBatch;
     }
 
-    static StatementStep of(List<Part> parts, ExecutionOptions request, boolean isBatch) {
-        return new ConditionalWriteExecution(parts, request, isBatch).ask();
+    static StatementStep start(List<Part> parts, ExecutionOptions request, boolean isBatch) {
+        return new ConditionalWriteExecution(parts, request, isBatch).submit();
     }
 
-    private StatementStep ask() {
+    private StatementStep submit() {
         check(
                 ConsistencyCodes.isSerial(request.serial()),
                 "Invalid consistency for conditional update. Must be one of SERIAL or LOCAL_SERIAL");
         check(
                 !ConsistencyCodes.isSerial(request.level()),
-                ConsistencyCodes.of(request.level())
+                ConsistencyCodes.levelOf(request.level())
                         + " is not supported as conditional update commit consistency. Use ANY if you"
                         + " mean \"make sure it is accepted but I don't care how many replicas commit it for non-SERIAL"
                         + " reads\"");
+
         var keys = new LinkedHashSet<Key>();
         parts.forEach(part -> keys.addAll(part.modification().keys(part.request())));
         check(
@@ -73,28 +75,30 @@ final class ConditionalWriteExecution {
         parts.forEach(part -> checkOneRow(part.modification()));
         check(keys.size() == 1, "Batch with conditions cannot span multiple partitions");
         checkNoContradiction();
-        var read = read(keys.iterator().next()).at(request.nowSeconds());
+
+        var read = buildRead(keys.iterator().next()).withNowSeconds(request.nowSeconds());
         return new StatementStep.Ask<>(
                 ConditionalOutcome.class,
                 replyTo -> new ClientCommand.WriteIf(
                         read,
                         this::decide,
-                        ConsistencyCodes.of(request.serial()),
-                        ConsistencyCodes.of(request.level()),
+                        ConsistencyCodes.levelOf(request.serial()),
+                        ConsistencyCodes.levelOf(request.level()),
                         replyTo),
                 this::onOutcome);
     }
 
     /**
-     * Builds the read for the rows that have conditions or list operations that need a read. If there are no such rows,
-     * reads the partition's first row.
+     * Builds the read of the transaction. If a row has conditions, the read names the rows that have conditions or list
+     * operations that need a read. If only list operations need rows, the whole partition is read. Otherwise, only the
+     * first row is read.
      */
-    private PartitionQuery read(Key key) {
+    private PartitionQuery buildRead(Key key) {
         var rows = rowsOf(write -> write.isConditionalOnRow() || write.requiresRead());
         if (rowsWithConditions().isEmpty()) {
             return PartitionQuery.slice(table.id(), key, Slice.ALL, rows.isEmpty() ? 1 : Integer.MAX_VALUE);
         }
-        return PartitionQuery.named(table.id(), key, List.copyOf(rows));
+        return PartitionQuery.forClusterings(table.id(), key, List.copyOf(rows));
     }
 
     private NavigableSet<Bytes> rowsWithConditions() {
@@ -128,16 +132,16 @@ final class ConditionalWriteExecution {
 
     /** Rejects a batch that mixes column conditions, IF EXISTS and IF NOT EXISTS on the same row. */
     private void checkNoContradiction() {
-        var byRow = new TreeMap<Bytes, Optional<Boolean>>();
+        // A value is true or false for the two existence conditions, and empty for column conditions.
+        var existenceByRow = new TreeMap<Bytes, Optional<Boolean>>();
         for (var part : parts) {
             var write = part.modification();
             if (!write.conditions().isNone()) {
-                var next = write.conditions().existence();
-                var first = byRow.computeIfAbsent(
-                        write.restrictions().clusterings(part.request().scope()).get(0), any -> next);
+                var existence = write.conditions().existence();
+                var firstExistence = existenceByRow.computeIfAbsent(clusteringOf(part), any -> existence);
                 check(
-                        first.equals(next),
-                        first.isPresent() && next.isPresent()
+                        firstExistence.equals(existence),
+                        firstExistence.isPresent() && existence.isPresent()
                                 ? "Cannot mix IF EXISTS and IF NOT EXISTS conditions for the same row"
                                 : "Cannot mix IF conditions and IF NOT EXISTS for the same row");
             }
@@ -160,58 +164,62 @@ final class ConditionalWriteExecution {
      * An exception is saved and rethrown when the outcome arrives.
      */
     private Optional<Mutation> decide(Partition current, long ballot) {
-        long mark = request.budget().used();
+        long mark = request.budget().usedBytes();
         try {
-            // A partition deletion takes one microsecond less.
-            return changes(
-                    current,
-                    request.moment().followsStoredTimestamps() ? Math.max(ballot, current.maxTimestamp() + 2) : ballot);
-        } catch (
-                RuntimeException e) { // must not fail the node's actor, or other requests for this partition would wait
-            // forever
-
+            // Adds 2, so that a partition deletion, which subtracts 1, is also later than the stored data.
+            long timestamp = request.timeSource().followsStoredTimestamps()
+                    ? Math.max(ballot, current.maxTimestamp() + 2)
+                    : ballot;
+            return buildMutation(current, timestamp);
+        } catch (RuntimeException e) {
+            // Throwing here would fail the node's actor, and other requests for this partition would wait forever.
             deferredError = Optional.of(e);
             return Optional.empty();
         } finally {
-            request.budget().resetTo(mark); // a contended round decides again
+            request.budget().resetTo(mark); // under contention, this method is called again and charges again
         }
     }
 
-    private Optional<Mutation> changes(Partition current, long timestamp) {
+    private Optional<Mutation> buildMutation(Partition current, long timestamp) {
         if (parts.stream().anyMatch(part -> !conditionsHold(part, current))) {
             return Optional.empty();
         }
         var currentByKey = new TreeMap<Key, Partition>();
         currentByKey.put(current.key(), current);
-        return parts.stream()
-                .flatMap(part -> part
-                        .modification()
-                        .changes(part.request(), timestampOf(part.modification(), timestamp), currentByKey)
-                        .stream())
-                .reduce((merged, other) -> merged.merge(other, table.metadata()))
-                .map(changes -> {
-                    warnings = SaiTerms.validate(table, changes, request.login());
-                    var mutation = Mutation.of(table.id(), changes);
-                    WriteLimits.checkConditionalSize(mutation, table);
-                    return mutation;
-                });
+        Optional<Partition> mergedUpdate = Optional.empty();
+        for (var part : parts) {
+            var write = part.modification();
+            for (var update : write.computeUpdates(part.request(), timestampOf(write, timestamp), currentByKey)) {
+                mergedUpdate = Optional.of(
+                        mergedUpdate.isEmpty() ? update : mergedUpdate.get().merge(update, table.metadata()));
+            }
+        }
+        if (mergedUpdate.isEmpty()) {
+            return Optional.empty();
+        }
+
+        warnings = SaiTerms.validate(table, mergedUpdate.get(), request.login());
+        var mutation = Mutation.of(table.id(), mergedUpdate.get());
+        WriteLimits.checkConditionalSize(mutation, table);
+        return Optional.of(mutation);
     }
 
     private boolean conditionsHold(Part part, Partition current) {
         var write = part.modification();
         var row = write.isConditionalOnRow()
-                ? current.row(
-                                write.restrictions()
-                                        .clusterings(part.request().scope())
-                                        .get(0),
-                                table.order())
-                        .orElse(NO_ROW)
+                ? current.row(clusteringOf(part), table.order()).orElse(NO_ROW)
                 : NO_ROW;
         var scope = RowScope.of(part.request().scope(), request.nowSeconds(), table, current, row);
-        return write.conditions()
-                .areSatisfied(
-                        scope,
-                        table.isLive(write.isConditionalOnRow() ? row : current.staticRow(), request.nowSeconds()));
+        boolean exists = table.isLive(write.isConditionalOnRow() ? row : current.staticRow(), request.nowSeconds());
+        return write.conditions().areSatisfied(scope, exists);
+    }
+
+    /** Returns the clustering of a conditional write, which selects only one. */
+    private static Bytes clusteringOf(Part part) {
+        return part.modification()
+                .restrictions()
+                .clusterings(part.request().scope())
+                .get(0);
     }
 
     private StatementStep onOutcome(ConditionalOutcome outcome) {
@@ -220,27 +228,32 @@ final class ConditionalWriteExecution {
         }
         if (!(outcome instanceof ConditionalOutcome.Decided decided)) {
             throw outcome instanceof WriteOutcome write
-                    ? ConsistencyCodes.error(write, request::addressOf)
-                    : ConsistencyCodes.error((ReadOutcome) outcome, request::addressOf);
+                    ? ConsistencyCodes.toError(write, request::addressOf)
+                    : ConsistencyCodes.toError((ReadOutcome) outcome, request::addressOf);
         }
+        return respond(decided);
+    }
+
+    /** Returns the {@code [applied]} column, followed by the current values if a condition failed on an existing row. */
+    private StatementStep respond(ConditionalOutcome.Decided decided) {
         var columns = new LinkedHashSet<Column>();
         var rows = new ArrayList<List<Value>>();
         if (!decided.applied()) {
-            var tested = parts.stream()
+            var conditionalParts = parts.stream()
                     .filter(part -> !part.modification().conditions().isNone())
                     .toList();
-            columns.addAll(resultColumns(tested));
+            columns.addAll(resultColumns(conditionalParts));
             for (var row : resultRows(decided.current())) {
                 var scope = RowScope.of(request.scope(), request.nowSeconds(), table, decided.current(), row);
-                var values = new ArrayList<>(List.of(applied(false)));
-                columns.forEach(column -> values.add(isRead(column) ? scope.column(column) : Value.NULL));
+                var values = new ArrayList<>(List.of(appliedValue(/* isApplied= */ false)));
+                columns.forEach(column -> values.add(isReadColumn(column) ? scope.column(column) : Value.NULL));
                 request.budget().charge(scope.heapBytes(), "its result");
                 rows.add(values);
             }
         }
         if (rows.isEmpty()) {
             columns.clear();
-            rows.add(List.of(applied(decided.applied())));
+            rows.add(List.of(appliedValue(decided.applied())));
         }
         var resultColumns = new ArrayList<ResultColumn>();
         resultColumns.add(new ResultColumn(table.id(), APPLIED, SimpleType.BOOLEAN));
@@ -252,12 +265,16 @@ final class ConditionalWriteExecution {
      * Returns true if the transaction reads the column: primary key and condition columns always, regular columns if a
      * row is written, and static columns if a static column is written.
      */
-    private boolean isRead(Column column) {
+    private boolean isReadColumn(Column column) {
         return column.isPrimaryKey()
-                || parts.stream()
-                        .map(Part::modification)
-                        .anyMatch(part -> part.conditions().columns().contains(column)
-                                || (column.kind() == Kind.STATIC ? part.changesStatics() : part.targetsRows()));
+                || parts.stream().map(Part::modification).anyMatch(write -> readsColumn(write, column));
+    }
+
+    private static boolean readsColumn(Modification write, Column column) {
+        if (write.conditions().columns().contains(column)) {
+            return true;
+        }
+        return column.kind() == Kind.STATIC ? write.changesStatics() : write.targetsRows();
     }
 
     /**
@@ -265,18 +282,18 @@ final class ConditionalWriteExecution {
      * conditions are on static columns. Static values are returned even if no row exists.
      */
     private List<Row> resultRows(Partition current) {
-        var tested = rowsWithConditions();
+        var conditionRows = rowsWithConditions();
         var rows = current.rows().stream()
-                .filter(row -> tested.isEmpty() || tested.contains(row.clustering()))
-                .filter(row -> table.isLive(row, request.nowSeconds(), this::isRead))
-                .limit(Math.max(1, tested.size()))
+                .filter(row -> conditionRows.isEmpty() || conditionRows.contains(row.clustering()))
+                .filter(row -> table.isLive(row, request.nowSeconds(), this::isReadColumn))
+                .limit(Math.max(1, conditionRows.size()))
                 .toList();
-        return rows.isEmpty() && table.isLive(current.staticRow(), request.nowSeconds(), this::isRead)
+        return rows.isEmpty() && table.isLive(current.staticRow(), request.nowSeconds(), this::isReadColumn)
                 ? List.of(NO_ROW)
                 : rows;
     }
 
-    private static Value applied(boolean isApplied) {
+    private static Value appliedValue(boolean isApplied) {
         return Value.of(Bytes.of((byte) (isApplied ? 1 : 0)));
     }
 
@@ -284,8 +301,8 @@ final class ConditionalWriteExecution {
      * Returns the columns of a not-applied result: all columns for IF EXISTS or IF NOT EXISTS, and otherwise the
      * condition columns, preceded by the primary key in a batch.
      */
-    private List<Column> resultColumns(List<Part> tested) {
-        if (tested.stream()
+    private List<Column> resultColumns(List<Part> conditionalParts) {
+        if (conditionalParts.stream()
                 .anyMatch(part -> part.modification().conditions().existence().isPresent())) {
             return table.columns();
         }
@@ -294,7 +311,7 @@ final class ConditionalWriteExecution {
             columns.addAll(table.partitionKey());
             columns.addAll(table.clustering());
         }
-        for (var part : tested) {
+        for (var part : conditionalParts) {
             part.modification().conditions().columns().stream()
                     .sorted(Comparator.comparing(column -> column.kind() == Kind.STATIC))
                     .forEach(columns::add);

@@ -29,6 +29,12 @@ import java.util.stream.Collectors;
  * client errors.
  */
 public final class ConsistencyCodes {
+    private static final int UNKNOWN_FAILURE = 0;
+
+    /** The value of {@code data_present} in read errors, which is the same for every failed read. */
+    private static final boolean DATA_PRESENT = false;
+
+    /** The names of the consistency levels, indexed by their protocol codes. */
     private static final List<String> NAMES = List.of(
             "ANY",
             "ONE",
@@ -48,7 +54,7 @@ public final class ConsistencyCodes {
         return name(code).endsWith("SERIAL");
     }
 
-    public static ConsistencyLevel of(int code) {
+    public static ConsistencyLevel levelOf(int code) {
         return ConsistencyLevel.valueOf(name(code));
     }
 
@@ -68,36 +74,36 @@ public final class ConsistencyCodes {
         return NAMES.indexOf(level.name());
     }
 
-    public static CqlError error(ReadOutcome outcome) {
-        return error(outcome, replica -> InetAddress.getLoopbackAddress());
+    public static CqlError toError(ReadOutcome outcome) {
+        return toError(outcome, replica -> InetAddress.getLoopbackAddress());
     }
 
-    public static CqlError error(ReadOutcome outcome, Function<NodeId, InetAddress> addresses) {
+    public static CqlError toError(ReadOutcome outcome, Function<NodeId, InetAddress> addresses) {
         if (outcome instanceof ReadOutcome.ReadTimedOut timeout) {
             return new CqlError(new ReadTimeout(
                     timeoutMessage(timeout.received()),
                     codeOf(timeout.level()),
                     timeout.received(),
                     timeout.required(),
-                    false));
-        } else if (outcome instanceof ReadOutcome.ReadFailed failed) {
+                    DATA_PRESENT));
+        } else if (outcome instanceof ReadOutcome.ReadFailed failure) {
             return new CqlError(new ReadFailure(
-                    failed(failed.received(), failed.reasons().values()),
-                    codeOf(failed.level()),
-                    failed.received(),
-                    failed.required(),
-                    failed.reasons().size(),
-                    reasons(failed.reasons().keySet(), addresses),
-                    false));
+                    failureMessage(failure.received(), failure.reasons().values()),
+                    codeOf(failure.level()),
+                    failure.received(),
+                    failure.required(),
+                    failure.reasons().size(),
+                    failureCodes(failure.reasons().keySet(), addresses),
+                    DATA_PRESENT));
         }
         return rejectionError(outcome);
     }
 
-    public static CqlError error(WriteOutcome outcome) {
-        return error(outcome, replica -> InetAddress.getLoopbackAddress());
+    public static CqlError toError(WriteOutcome outcome) {
+        return toError(outcome, replica -> InetAddress.getLoopbackAddress());
     }
 
-    static CqlError error(WriteOutcome outcome, Function<NodeId, InetAddress> addresses) {
+    static CqlError toError(WriteOutcome outcome, Function<NodeId, InetAddress> addresses) {
         if (outcome instanceof WriteOutcome.WriteTimedOut timeout) {
             return new CqlError(new WriteTimeout(
                     timeoutMessage(timeout.received()),
@@ -105,15 +111,15 @@ public final class ConsistencyCodes {
                     timeout.received(),
                     timeout.required(),
                     timeout.type().name()));
-        } else if (outcome instanceof WriteOutcome.WriteFailed failed) {
+        } else if (outcome instanceof WriteOutcome.WriteFailed failure) {
             return new CqlError(new WriteFailure(
-                    failed(failed.received(), failed.reasons().values()),
-                    codeOf(failed.level()),
-                    failed.received(),
-                    failed.required(),
-                    failed.reasons().size(),
-                    reasons(failed.reasons().keySet(), addresses),
-                    failed.type().name()));
+                    failureMessage(failure.received(), failure.reasons().values()),
+                    codeOf(failure.level()),
+                    failure.received(),
+                    failure.required(),
+                    failure.reasons().size(),
+                    failureCodes(failure.reasons().keySet(), addresses),
+                    failure.type().name()));
         }
         return rejectionError(outcome);
     }
@@ -143,16 +149,16 @@ public final class ConsistencyCodes {
         return "Operation timed out - received only " + received + " responses.";
     }
 
-    private static String failed(int received, Collection<Rejection> reasons) {
+    private static String failureMessage(int received, Collection<Rejection> reasons) {
         return "Operation failed - received " + received + " responses and " + reasons.size() + " failures: "
                 + reasons.stream().map(Rejection::toString).collect(Collectors.joining("; "));
     }
 
-    /** Builds the map from replica address to failure code that protocol v5 requires. The code 0 is UNKNOWN. */
-    private static Map<InetAddress, Integer> reasons(
+    /** Builds the map from replica address to failure code that protocol v5 requires. */
+    private static Map<InetAddress, Integer> failureCodes(
             Collection<NodeId> replicas, Function<NodeId, InetAddress> addresses) {
         var reasons = new LinkedHashMap<InetAddress, Integer>();
-        replicas.forEach(replica -> reasons.put(addresses.apply(replica), 0));
+        replicas.forEach(replica -> reasons.put(addresses.apply(replica), UNKNOWN_FAILURE));
         return reasons;
     }
 }

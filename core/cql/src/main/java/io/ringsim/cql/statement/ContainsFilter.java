@@ -27,7 +27,7 @@ record ContainsFilter(Column column, boolean isContainsKey, Expression element) 
                 "Cannot use CONTAINS KEY on non-map column " + column.name());
         var receiver = new Receiver(
                 (isContainsKey ? "key(" : "value(") + column.name() + ")", elementOf(column, isContainsKey));
-        return new ContainsFilter(column, isContainsKey, terms.of(relation.value(), receiver));
+        return new ContainsFilter(column, isContainsKey, terms.compile(relation.value(), receiver));
     }
 
     private static CqlType elementOf(Column column, boolean isContainsKey) {
@@ -46,12 +46,14 @@ record ContainsFilter(Column column, boolean isContainsKey, Expression element) 
         return accepts(row, (stored, wanted) -> element.type().compare(stored, wanted) == 0);
     }
 
-    /** Tests a row with another equality than that of the element type. */
+    /** Tests a row, using {@code matches} to compare each stored element with the value in the relation. */
     boolean accepts(EvaluationScope row, BiPredicate<Bytes, Bytes> matches) {
-        int parts = column.type() instanceof MapType ? 2 : 1;
-        var elements = Elements.ofCollection(row.column(column).bytes(), parts);
+        int partsPerElement = Elements.partsPerElement(column.type());
+        var elements = Elements.deserializeCollection(row.column(column).bytes(), partsPerElement);
         var expected = element.compute(row).bytes();
-        for (int i = isContainsKey ? 0 : parts - 1; i < elements.size(); i += parts) {
+        // The keys and values of a map alternate.
+        int firstIndex = isContainsKey ? 0 : partsPerElement - 1;
+        for (int i = firstIndex; i < elements.size(); i += partsPerElement) {
             if (matches.test(elements.get(i), expected)) {
                 return true;
             }

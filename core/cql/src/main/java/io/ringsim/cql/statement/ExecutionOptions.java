@@ -18,6 +18,7 @@ import java.util.function.Function;
  * @param serial the native protocol code of the serial consistency level
  * @param pageSize the maximum number of rows per page, or {@link Integer#MAX_VALUE} for no paging
  * @param timestamp the client's default write timestamp in microseconds; USING TIMESTAMP overrides it
+ * @param timeSource the source of the current time and of UUIDs
  * @param login the authenticated user; empty for an anonymous client
  * @param nowSeconds the time of the request in seconds since the epoch, from which TTLs count and by which they expire
  * @param addresses returns the CQL address of a node, for errors that name replicas
@@ -30,7 +31,7 @@ public record ExecutionOptions(
         int pageSize,
         Optional<ByteBuffer> pagingState,
         Optional<Long> timestamp,
-        EvaluationScope.TimeSource moment,
+        EvaluationScope.TimeSource timeSource,
         Optional<Login> login,
         long nowSeconds,
         Function<NodeId, Optional<InetSocketAddress>> addresses,
@@ -47,7 +48,7 @@ public record ExecutionOptions(
             int pageSize,
             Optional<ByteBuffer> pagingState,
             Optional<Long> timestamp,
-            EvaluationScope.TimeSource moment,
+            EvaluationScope.TimeSource timeSource,
             Optional<Login> login) {
         this(
                 values,
@@ -56,15 +57,15 @@ public record ExecutionOptions(
                 pageSize,
                 pagingState,
                 timestamp,
-                moment,
+                timeSource,
                 login,
-                moment.seconds(),
+                timeSource.seconds(),
                 node -> Optional.empty(),
                 new StatementBudget());
     }
 
     EvaluationScope scope() {
-        return new EvaluationScope.RequestScope(values, moment, budget);
+        return new EvaluationScope.RequestScope(values, timeSource, budget);
     }
 
     /** Returns a copy with a different default write timestamp, in microseconds. */
@@ -76,7 +77,7 @@ public record ExecutionOptions(
                 pageSize,
                 pagingState,
                 Optional.of(micros),
-                moment,
+                timeSource,
                 login,
                 nowSeconds,
                 addresses,
@@ -84,13 +85,23 @@ public record ExecutionOptions(
     }
 
     /** Returns a copy with different bound values. */
-    public ExecutionOptions withValues(List<Value> others) {
+    public ExecutionOptions withValues(List<Value> newValues) {
         return new ExecutionOptions(
-                others, level, serial, pageSize, pagingState, timestamp, moment, login, nowSeconds, addresses, budget);
+                newValues,
+                level,
+                serial,
+                pageSize,
+                pagingState,
+                timestamp,
+                timeSource,
+                login,
+                nowSeconds,
+                addresses,
+                budget);
     }
 
     long timestampOrNow() {
-        return timestamp.orElseGet(moment::micros);
+        return timestamp.orElseGet(timeSource::micros);
     }
 
     InetAddress addressOf(NodeId node) {

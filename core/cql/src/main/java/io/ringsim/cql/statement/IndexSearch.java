@@ -18,15 +18,21 @@ import java.util.Optional;
 record IndexSearch(TableIndex index, List<Expression> values) {
     /** Returns the search for a relation on a part of a column, or empty if that part has no index. */
     static Optional<IndexSearch> of(CqlTable table, Column column, IndexedColumn.Target part, Expression... values) {
-        return table.indexes().stream()
+        var indexNames = table.indexes().stream()
                 .filter(index -> index.column().equals(column.name()) && index.target() == part)
-                .flatMap(index -> table.metadata().indexed().stream()
-                        .filter(stored -> stored.name().equals(index.name())))
-                .findFirst()
-                .map(stored -> new IndexSearch(stored, List.of(values)));
+                .map(IndexedColumn::name)
+                .toList();
+        for (var name : indexNames) {
+            for (var stored : table.metadata().indexed()) {
+                if (stored.name().equals(name)) {
+                    return Optional.of(new IndexSearch(stored, List.of(values)));
+                }
+            }
+        }
+        return Optional.empty();
     }
 
-    /** Returns the lookup for one request, whose values have been checked. */
+    /** Returns the index lookup for one request. The caller must already have rejected null and unset values. */
     Candidates candidates(EvaluationScope request) {
         var operands =
                 values.stream().map(value -> value.compute(request).bytes()).toList();

@@ -19,7 +19,10 @@ import io.ringsim.data.Key;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Serializes partition keys from their components, and computes their tokens. */
+/**
+ * Helpers for primary key values. They serialize partition keys and split them into components, enforce the limit on
+ * the key length, format key values for messages, and compute tokens, including those of CQL's {@code token(...)}.
+ */
 final class KeyTokens {
     /** The maximum size of a partition key, a clustering or an indexed value, in bytes. */
     static final int MAX_LENGTH = 0xFFFF;
@@ -40,6 +43,7 @@ final class KeyTokens {
         }
     }
 
+    /** Returns the total size of the components, in bytes. */
     static long length(List<Bytes> parts) {
         long length = 0;
         for (var part : parts) {
@@ -57,12 +61,13 @@ final class KeyTokens {
         }
     }
 
+    /** Splits a serialized partition key into its components. This reverses {@link #keyOf}. */
     static List<Bytes> partsOf(Bytes key, CqlTable table) {
         return table.partitionKey().size() == 1 ? List.of(key) : CompositeType.split(key);
     }
 
     /** Returns the value of a key column as text, for messages. */
-    static String text(Column column, Bytes value) {
+    static String formatValue(Column column, Bytes value) {
         if (value.isEmpty()) {
             return "";
         }
@@ -72,7 +77,7 @@ final class KeyTokens {
     }
 
     /** Prepares a {@code token(...)} call, which takes one argument per partition key column. */
-    static Expression of(CqlTable table, TermCompiler terms, List<Term> arguments) {
+    static Expression compileTokenCall(CqlTable table, TermCompiler terms, List<Term> arguments) {
         var columns = table.partitionKey();
         check(
                 arguments.size() == columns.size(),
@@ -80,11 +85,11 @@ final class KeyTokens {
                         + arguments.size() + " provided");
         var parts = new ArrayList<Expression>();
         for (int i = 0; i < arguments.size(); i++) {
-            parts.add(
-                    terms.argument("token", i, arguments.get(i), columns.get(i).type()));
+            parts.add(terms.compileArgument(
+                    "token", i, arguments.get(i), columns.get(i).type()));
         }
-        var tokens = TokenType.of(table.partitioner());
-        return Expression.of(tokens.type(), scope -> {
+        var tokenType = TokenType.of(table.partitioner());
+        return Expression.of(tokenType.type(), scope -> {
             var values = new ArrayList<Bytes>();
             for (var part : parts) {
                 var value = part.compute(scope);
@@ -93,7 +98,7 @@ final class KeyTokens {
                 }
                 values.add(value.bytes());
             }
-            return Value.of(tokens.value(decorate(table, keyOf(values)).token()));
+            return Value.of(tokenType.value(decorate(table, keyOf(values)).token()));
         });
     }
 }

@@ -84,12 +84,13 @@ record Modification(
         if (slices.isEmpty()) {
             return List.of();
         }
-        // Any read returns the static row. The whole partition may be too large for one read.
-        int limit = operations.stream().allMatch(operation -> isStatic(operation)) ? 1 : Integer.MAX_VALUE;
+        // Every read returns the static row, so a write to static columns asks for one row only. The whole partition
+        // could be too large for one read.
+        int limit = operations.stream().allMatch(this::isStatic) ? 1 : Integer.MAX_VALUE;
         return keys(request).stream()
-                .map(key ->
-                        new PartitionQuery(table.id(), key, slices, List.of(), false, limit).at(request.nowSeconds()))
-                .map(query -> QueryPager.charged(query, request.scope()))
+                .map(key -> new PartitionQuery(table.id(), key, slices, List.of(), /* reversed= */ false, limit)
+                        .withNowSeconds(request.nowSeconds()))
+                .map(query -> QueryPager.chargeRead(query, request.scope()))
                 .toList();
     }
 
@@ -107,19 +108,16 @@ record Modification(
      *
      * @param current the partitions that were read before the write, by key
      */
-    List<Partition> changes(ExecutionOptions request, long defaultTimestamp, SortedMap<Key, Partition> current) {
+    List<Partition> computeUpdates(ExecutionOptions request, long defaultTimestamp, SortedMap<Key, Partition> current) {
         var scope = request.scope();
         check(
                 request.nowSeconds() < Integer.MAX_VALUE,
                 "The time of a write must not be after 2038-01-19T03:14:06+00:00; use a lower now_in_seconds");
-        var time = new WriteTime(
-                timestamp
-                        .map(expression -> resolveTimestamp(expression, scope, defaultTimestamp))
-                        .orElse(defaultTimestamp),
-                timeToLive(scope, request.nowSeconds()),
-                request.nowSeconds());
+        long micros =
+                timestamp.isPresent() ? resolveTimestamp(timestamp.get(), scope, defaultTimestamp) : defaultTimestamp;
+        var time = new WriteTime(micros, timeToLive(scope, request.nowSeconds()), request.nowSeconds());
         return keys(request).stream()
-                .map(key -> change(key, scope, time, Optional.ofNullable(current.get(key))))
+                .map(key -> buildUpdate(key, scope, time, Optional.ofNullable(current.get(key))))
                 .toList();
     }
 
@@ -158,43 +156,52 @@ record Modification(
         }
     }
 
-    private Partition change(Key key, EvaluationScope scope, WriteTime time, Optional<Partition> current) {
+    private Partition buildUpdate(Key key, EvaluationScope scope, WriteTime time, Optional<Partition> current) {
         var deletion = new Deletion(time.timestamp(), time.nowSeconds());
         if (verb == Verb.DELETE && operations.isEmpty()) {
-            return delete(key, scope, deletion);
+            return buildDeletion(key, scope, deletion);
         }
-        var statics = new RowBuilder(
-                scope,
-                time,
-                current.map(partition -> partition.staticRow().cells()).orElse(List.of()));
-        operations.stream()
-                .filter(operation -> isStatic(operation)
-                        && !restrictions
-                                .clusterings(scope)
-                                .isEmpty()) // an empty IN () matches no row, so nothing is written
-                .forEach(operation -> operation.change().accept(statics));
+        var currentStatics =
+                current.map(partition -> partition.staticRow().cells()).orElse(List.of());
+        var staticRowBuilder = new RowBuilder(scope, time, currentStatics);
+        for (var operation : operations) {
+            // An empty IN () matches no row, so nothing is written.
+            if (isStatic(operation) && !restrictions.clusterings(scope).isEmpty()) {
+                operation.change().accept(staticRowBuilder);
+            }
+        }
+
         var rows = new ArrayList<Row>();
-        boolean targetsRows = operations.stream().anyMatch(operation -> !isStatic(operation))
-                || (verb == Verb.INSERT && restrictions.selectsSingleRows());
-        for (var clustering : targetsRows ? restrictions.clusterings(scope) : List.<Bytes>of()) {
-            var builder = new RowBuilder(
-                    scope,
-                    time,
-                    current.flatMap(partition -> partition.row(clustering, table.order()))
-                            .map(Row::cells)
-                            .orElse(List.of()));
-            operations.stream()
-                    .filter(operation -> !isStatic(operation))
-                    .forEach(operation -> operation.change().accept(builder));
-            var liveness = verb == Verb.INSERT
-                    ? Liveness.expiring(time.timestamp(), time.ttl(), time.nowSeconds())
-                    : Liveness.NONE;
-            checkIndexed(builder);
-            rows.add(Row.ofUnsorted(clustering, liveness, Deletion.LIVE, builder.cells()));
+        if (writesRows()) {
+            for (var clustering : restrictions.clusterings(scope)) {
+                rows.add(buildRow(clustering, scope, time, current));
+            }
         }
-        checkIndexed(statics);
-        var staticRow = Row.ofUnsorted(Bytes.EMPTY, Liveness.NONE, Deletion.LIVE, statics.cells());
+
+        checkIndexed(staticRowBuilder);
+        var staticRow = Row.ofUnsorted(Bytes.EMPTY, Liveness.NONE, Deletion.LIVE, staticRowBuilder.cells());
         return Partition.of(key, Deletion.LIVE, staticRow, rows, List.of());
+    }
+
+    /** Returns true if the statement changes a regular column, or is an INSERT of a row, which creates the row. */
+    private boolean writesRows() {
+        return !operations.stream().allMatch(this::isStatic)
+                || (verb == Verb.INSERT && restrictions.selectsSingleRows());
+    }
+
+    private Row buildRow(Bytes clustering, EvaluationScope scope, WriteTime time, Optional<Partition> current) {
+        var currentRow = current.flatMap(partition -> partition.row(clustering, table.order()));
+        var builder = new RowBuilder(scope, time, currentRow.map(Row::cells).orElse(List.of()));
+        for (var operation : operations) {
+            if (!isStatic(operation)) {
+                operation.change().accept(builder);
+            }
+        }
+        var liveness = verb == Verb.INSERT
+                ? Liveness.expiring(time.timestamp(), time.ttl(), time.nowSeconds())
+                : Liveness.NONE;
+        checkIndexed(builder);
+        return Row.ofUnsorted(clustering, liveness, Deletion.LIVE, builder.cells());
     }
 
     /**
@@ -205,9 +212,8 @@ record Modification(
         for (var index : table.indexes()) {
             for (var cell : builder.cells()) {
                 int size = indexedSize(index, cell);
-                if (size > KeyTokens.MAX_LENGTH
-                        && !index.isStorageAttached()
-                        && cell.column().toUtf8().equals(index.column())) {
+                boolean isOversized = size > KeyTokens.MAX_LENGTH && !index.isStorageAttached();
+                if (isOversized && cell.column().toUtf8().equals(index.column())) {
                     throw CqlError.invalid("Cannot index value of size "
                             + size + " for index " + index.name() + " on " + table + "(" + index.column()
                             + ") (maximum allowed size=" + KeyTokens.MAX_LENGTH + ")");
@@ -223,7 +229,7 @@ record Modification(
         return indexesPath ? cell.path().get(0).size() : cell.value().size();
     }
 
-    private Partition delete(Key key, EvaluationScope scope, Deletion deletion) {
+    private Partition buildDeletion(Key key, EvaluationScope scope, Deletion deletion) {
         if (restrictions.selectsWholePartitions()) {
             return Partition.deleted(key, deletion);
         } else if (restrictions.selectsSingleRows()) {

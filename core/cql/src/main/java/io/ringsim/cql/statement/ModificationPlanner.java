@@ -24,6 +24,7 @@ import io.ringsim.cql.type.JsonValues;
 import io.ringsim.cql.type.SimpleType;
 import io.ringsim.data.Bytes;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -42,38 +43,35 @@ final class ModificationPlanner {
 
     Modification plan(Statement.Write write) {
         if (write instanceof Statement.Insert insert) {
-            return insert(insert);
+            return planInsert(insert);
         } else if (write instanceof Statement.Update update) {
-            return update(update);
+            return planUpdate(update);
         } else if (write instanceof Statement.Delete delete) {
-            return delete(delete);
+            return planDelete(delete);
         }
-        return insertJson((Statement.InsertJson) write);
+        return planInsertJson((Statement.InsertJson) write);
     }
 
     /**
      * Prepares INSERT JSON. Each column extracts its value from the JSON at execution time, because the JSON may be a
      * bound value.
      */
-    private Modification insertJson(Statement.InsertJson insert) {
+    private Modification planInsertJson(Statement.InsertJson insert) {
         check(!table.isCounter(), "INSERT statements are not allowed on counter tables, use UPDATE instead");
-        var json = terms.of(insert.json(), new Receiver("[json]", SimpleType.TEXT))
+        var json = terms.compile(insert.json(), new Receiver("[json]", SimpleType.TEXT))
                 .rejectNull("Got null for INSERT JSON values");
         var defaultValue = insert.defaultsToUnset() ? Value.UNSET : Value.NULL;
         var keys = table.partitionKey().stream()
-                .map(column -> Restriction.equal(column, ofJson(json, column, Value.NULL)))
+                .map(column -> Restriction.equal(column, extractJsonValue(json, column, Value.NULL)))
                 .toList();
         var prefix = table.clustering().stream()
-                .map(column -> Restriction.equal(column, ofJson(json, column, Value.NULL)))
+                .map(column -> Restriction.equal(column, extractJsonValue(json, column, Value.NULL)))
                 .toList();
         var changes = table.columns().stream()
                 .filter(column -> !column.isPrimaryKey())
-                .map(column -> {
-                    var value = ofJson(json, column, defaultValue);
-                    return new Operation(column, false, builder -> builder.set(column, value.compute(builder.scope())));
-                })
+                .map(column -> Operation.set(column, extractJsonValue(json, column, defaultValue)))
                 .toList();
-        return of(
+        return buildModification(
                 Verb.INSERT,
                 new PrimaryKeyRestrictions(table, keys, prefix, Optional.empty(), List.of()),
                 changes,
@@ -81,11 +79,11 @@ final class ModificationPlanner {
                 insert.ifNotExists() ? WriteConditions.notExists() : WriteConditions.NONE);
     }
 
-    private Expression ofJson(Expression json, Column column, Value defaultValue) {
+    private Expression extractJsonValue(Expression json, Column column, Value defaultValue) {
         return Expression.of(column.type(), scope -> {
             try {
-                var columns =
-                        JsonValues.columns(json.computeArgument(scope).bytes().toUtf8());
+                var columns = JsonValues.parseColumns(
+                        json.computeArgument(scope).bytes().toUtf8());
                 for (var name : columns.keySet()) {
                     check(table.find(name).isPresent(), "JSON values map contains unrecognized column: " + name);
                 }
@@ -101,17 +99,17 @@ final class ModificationPlanner {
 
     private static Bytes decode(Column column, Object value, StatementBudget budget) {
         try {
-            return JsonValues.of(column.type(), value, budget);
+            return JsonValues.convert(column.type(), value, budget);
         } catch (InvalidValueException e) {
             throw invalid("Error decoding JSON value for " + column.name() + ": " + e.getMessage(), e);
         }
     }
 
-    private Optional<Expression> using(Optional<Term> value, String name, SimpleType type) {
-        return value.map(term -> terms.of(term, new Receiver(name, type)).emptyAsNull());
+    private Optional<Expression> compileUsingOption(Optional<Term> value, String name, SimpleType type) {
+        return value.map(term -> terms.compile(term, new Receiver(name, type)).emptyAsNull());
     }
 
-    private Modification of(
+    private Modification buildModification(
             Verb verb,
             PrimaryKeyRestrictions restrictions,
             List<Operation> changes,
@@ -134,34 +132,34 @@ final class ModificationPlanner {
                 table,
                 restrictions,
                 changes,
-                using(using.timestamp(), "[timestamp]", SimpleType.BIGINT),
-                using(using.ttl(), "[ttl]", SimpleType.INT),
+                compileUsingOption(using.timestamp(), "[timestamp]", SimpleType.BIGINT),
+                compileUsingOption(using.ttl(), "[ttl]", SimpleType.INT),
                 conditions);
     }
 
-    private Modification insert(Statement.Insert insert) {
+    private Modification planInsert(Statement.Insert insert) {
         check(!table.isCounter(), "INSERT statements are not allowed on counter tables, use UPDATE instead");
         check(insert.columns().size() == insert.values().size(), "Unmatched column names/values");
         check(
                 insert.columns().stream().distinct().count() == insert.columns().size(),
                 "The column names contains duplicates");
         var changes = new ArrayList<Operation>();
-        var key = new ArrayList<Relation>();
+        var keyRelations = new ArrayList<Relation>();
         for (int i = 0; i < insert.columns().size(); i++) {
             var column = table.column(insert.columns().get(i));
             var value = insert.values().get(i);
             if (column.isPrimaryKey()) {
-                key.add(new Relation.ColumnComparison(
+                keyRelations.add(new Relation.ColumnComparison(
                         column.name(), Relation.Part.ALL, Relation.Comparison.EQUAL, value));
             } else {
-                changes.add(operations.of(column, value));
+                changes.add(operations.prepare(column, value));
             }
         }
         boolean isStaticOnly = isStaticOnly(changes)
                 && table.clustering().stream()
                         .noneMatch(column -> insert.columns().contains(column.name()));
-        var restrictions = where(key, Verb.INSERT, isStaticOnly);
-        return of(
+        var restrictions = planWhere(keyRelations, Verb.INSERT, isStaticOnly);
+        return buildModification(
                 Verb.INSERT,
                 restrictions,
                 changes,
@@ -173,11 +171,11 @@ final class ModificationPlanner {
      * Validates the WHERE clause of a write. The checks run in the same order as in Cassandra, so that the same error
      * is reported.
      */
-    private PrimaryKeyRestrictions where(List<Relation> relations, Verb verb, boolean isStaticOnly) {
+    private PrimaryKeyRestrictions planWhere(List<Relation> relations, Verb verb, boolean isStaticOnly) {
         for (var relation : relations) {
-            if (relation instanceof Relation.ColumnComparison compares
-                    && compares.comparison().isContains()) {
-                throw invalid("Cannot use " + verb + " with " + compares.comparison());
+            if (relation instanceof Relation.ColumnComparison columnRelation
+                    && columnRelation.comparison().isContains()) {
+                throw invalid("Cannot use " + verb + " with " + columnRelation.comparison());
             }
         }
         var rules = WhereRules.ofWrite(table);
@@ -187,40 +185,42 @@ final class ModificationPlanner {
                 "The token function cannot be used in WHERE clauses for " + verb + " statements");
         checkAllRestricted(rules, Kind.PARTITION_KEY, "partition key parts");
         check(
-                rules.of(Kind.PARTITION_KEY).stream().allMatch(RelationShape::isEqOrIn),
+                rules.relationsOn(Kind.PARTITION_KEY).stream().allMatch(RelationShape::isEqOrIn),
                 "Only EQ and IN relation are supported on the partition key (unless you use the token() function)"
                         + " for " + verb + " statements");
         check(
-                !isStaticOnly || rules.of(Kind.CLUSTERING).isEmpty(),
+                !isStaticOnly || rules.relationsOn(Kind.CLUSTERING).isEmpty(),
                 "Invalid restrictions on clustering columns since the " + verb
                         + " statement modifies only static columns");
         if (verb == Verb.DELETE) {
             rules.checkNoGap();
         } else if (!isStaticOnly) {
             check(
-                    rules.of(Kind.CLUSTERING).stream().allMatch(RelationShape::isEqOrIn),
+                    rules.relationsOn(Kind.CLUSTERING).stream().allMatch(RelationShape::isEqOrIn),
                     "Slice restrictions are not supported on the clustering columns in UPDATE statements");
             checkAllRestricted(rules, Kind.CLUSTERING, "clustering keys");
         }
-        var others = rules.columns(Kind.STATIC, Kind.REGULAR);
+        var nonKeyColumns = rules.columns(Kind.STATIC, Kind.REGULAR);
         check(
-                others.isEmpty(),
-                "Non PRIMARY KEY columns found in where clause: " + CqlTable.names(others, Column::name) + " ");
+                nonKeyColumns.isEmpty(),
+                "Non PRIMARY KEY columns found in where clause: " + CqlTable.joinNames(nonKeyColumns, Column::name)
+                        + " ");
         return PrimaryKeyRestrictions.of(table, where);
     }
 
-    private void checkAllRestricted(WhereRules rules, Kind kind, String words) {
+    private void checkAllRestricted(WhereRules rules, Kind kind, String description) {
         var missing = new ArrayList<>(table.columns(kind));
         missing.removeAll(rules.columns(kind));
-        check(missing.isEmpty(), "Some " + words + " are missing: " + CqlTable.names(missing, Column::name));
+        check(missing.isEmpty(), "Some " + description + " are missing: " + CqlTable.joinNames(missing, Column::name));
     }
 
-    private Modification update(Statement.Update update) {
+    private Modification planUpdate(Statement.Update update) {
         checkNoConflictingAssignments(update.assignments());
         var conditions = WriteConditions.of(table, terms, update.condition());
-        var changes = update.assignments().stream().map(operations::of).toList();
-        var restrictions = where(update.where(), Verb.UPDATE, isStaticOnly(changes) && !conditions.hasRegularColumns());
-        return of(Verb.UPDATE, restrictions, changes, update.using(), conditions);
+        var changes = update.assignments().stream().map(operations::prepare).toList();
+        var restrictions =
+                planWhere(update.where(), Verb.UPDATE, isStaticOnly(changes) && !conditions.hasRegularColumns());
+        return buildModification(Verb.UPDATE, restrictions, changes, update.using(), conditions);
     }
 
     /**
@@ -228,17 +228,14 @@ final class ModificationPlanner {
      */
     private static void checkNoConflictingAssignments(List<Statement.Assignment> assignments) {
         for (var assignment : assignments) {
-            long others = assignments.stream()
+            var sameColumn = assignments.stream()
                     .filter(other -> other.column().equals(assignment.column()))
-                    .count();
-            boolean isFieldTwice = assignment.part().field().isPresent()
-                    && assignments.stream()
-                                    .filter(other -> other.column().equals(assignment.column())
-                                            && other.part().equals(assignment.part()))
-                                    .count()
-                            > 1;
-            if (isFieldTwice
-                    || (others > 1 && assignment.part().isAll() && assignment.change() == Statement.Change.SET)) {
+                    .map(Statement.Assignment::part)
+                    .toList();
+            var part = assignment.part();
+            boolean setsFieldTwice = part.field().isPresent() && Collections.frequency(sameColumn, part) > 1;
+            boolean setsWholeColumn = part.isAll() && assignment.change() == Statement.Change.SET;
+            if (setsFieldTwice || (setsWholeColumn && sameColumn.size() > 1)) {
                 throw CqlError.syntax("Multiple incompatible setting of column " + assignment.column());
             }
         }
@@ -249,17 +246,17 @@ final class ModificationPlanner {
                 && changes.stream().allMatch(change -> change.column().kind() == Kind.STATIC);
     }
 
-    private Modification delete(Statement.Delete delete) {
-        var changes = delete.deletions().stream().map(operations::of).toList();
+    private Modification planDelete(Statement.Delete delete) {
+        var changes = delete.deletions().stream().map(operations::prepare).toList();
 
         var conditions = WriteConditions.of(table, terms, delete.condition());
         boolean isStaticOnly = isStaticOnly(changes);
-        var restrictions = where(delete.where(), Verb.DELETE, isStaticOnly && !conditions.hasRegularColumns());
+        var restrictions = planWhere(delete.where(), Verb.DELETE, isStaticOnly && !conditions.hasRegularColumns());
         if (!conditions.isNone() && !restrictions.selectsSingleRows()) {
-            var needsKeys =
+            var errorPrefix =
                     "DELETE statements must restrict all PRIMARY KEY columns with equality relations in order to ";
-            check(isStaticOnly, needsKeys + "delete non static columns");
-            check(!conditions.hasRegularColumns(), needsKeys + "use IF condition on non static columns");
+            check(isStaticOnly, errorPrefix + "delete non static columns");
+            check(!conditions.hasRegularColumns(), errorPrefix + "use IF condition on non static columns");
         }
         check(
                 changes.isEmpty() || isStaticOnly || restrictions.selectsSingleRows(),
@@ -267,21 +264,21 @@ final class ModificationPlanner {
         if (delete.using().ttl().isPresent()) {
             throw CqlError.syntax("mismatched input 'TTL' expecting K_TIMESTAMP");
         }
-        return of(Verb.DELETE, restrictions, changes, delete.using(), conditions);
+        return buildModification(Verb.DELETE, restrictions, changes, delete.using(), conditions);
     }
 
     /** Returns the indexes of the bind variables that make up the partition key. */
-    List<Integer> partitionKey(Statement.Write write, Variables variables) {
+    List<Integer> partitionKeyIndexes(Statement.Write write, Variables variables) {
         if (write instanceof Statement.Insert insert) {
             var byColumn = new TreeMap<String, Term>();
             for (int i = 0; i < insert.columns().size(); i++) {
                 byColumn.put(insert.columns().get(i), insert.values().get(i));
             }
-            return PartitionMarkers.of(table, byColumn, variables);
+            return PartitionMarkers.findIndexes(table, byColumn, variables);
         } else if (write instanceof Statement.Update update) {
-            return PartitionMarkers.of(table, update.where(), variables);
+            return PartitionMarkers.findIndexes(table, update.where(), variables);
         }
-        return PartitionMarkers.of(
+        return PartitionMarkers.findIndexes(
                 table, write instanceof Statement.Delete delete ? delete.where() : List.of(), variables);
     }
 }

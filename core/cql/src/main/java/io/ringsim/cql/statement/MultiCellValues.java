@@ -9,6 +9,7 @@ import io.ringsim.cql.type.SetType;
 import io.ringsim.cql.type.UserType;
 import io.ringsim.data.Bytes;
 import io.ringsim.data.Cell;
+import io.ringsim.data.ComparatorType;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -22,7 +23,7 @@ final class MultiCellValues {
     private MultiCellValues() {}
 
     /** Returns the live element cells, sorted in the collection's element order. */
-    static List<Cell> live(CqlType type, List<Cell> cells, long nowSeconds) {
+    static List<Cell> liveElements(CqlType type, List<Cell> cells, long nowSeconds) {
         return cells.stream()
                 .filter(cell -> cell.isElement() && cell.isLive(nowSeconds))
                 .sorted(Comparator.comparing(Cell::element, elementOrder(type)))
@@ -31,27 +32,25 @@ final class MultiCellValues {
 
     private static Comparator<Bytes> elementOrder(CqlType type) {
         if (type instanceof ListType) {
-            return LIST_ORDER;
+            return ComparatorType.TIME_UUID; // the path of a list element is a time UUID
         } else if (type instanceof SetType set) {
             return set.element();
         }
         return type instanceof MapType map ? map.key() : Comparator.naturalOrder();
     }
 
-    private static final Comparator<Bytes> LIST_ORDER = io.ringsim.data.ComparatorType.TIME_UUID;
-
     /** Assembles the serialized value from its live cells. Returns a CQL null if there are no cells. */
-    static Value compose(CqlType type, List<Cell> live) {
-        if (live.isEmpty()) {
+    static Value compose(CqlType type, List<Cell> liveCells) {
+        if (liveCells.isEmpty()) {
             return Value.NULL;
         }
         var parts = new ArrayList<Bytes>();
         if (type instanceof UserType user) {
             var fields = new ArrayList<>(Collections.nCopies(user.fields().size(), Optional.<Bytes>empty()));
-            live.forEach(cell -> fields.set(fieldOf(cell), Optional.of(cell.value())));
-            return Value.of(Elements.toTuple(fields));
+            liveCells.forEach(cell -> fields.set(fieldIndexOf(cell), Optional.of(cell.value())));
+            return Value.of(Elements.serializeTuple(fields));
         }
-        for (var cell : live) {
+        for (var cell : liveCells) {
             if (!(type instanceof ListType)) {
                 parts.add(cell.element());
             }
@@ -59,15 +58,15 @@ final class MultiCellValues {
                 parts.add(cell.value());
             }
         }
-        return Value.of(Elements.toCollection(parts, type instanceof MapType ? 2 : 1));
+        return Value.of(Elements.serializeCollection(parts, Elements.partsPerElement(type)));
     }
 
-    private static int fieldOf(Cell cell) {
+    private static int fieldIndexOf(Cell cell) {
         return (cell.element().at(0) & 0xFF) << 8 | (cell.element().at(1) & 0xFF);
     }
 
     /** Returns the cell path for the field of a user-defined type at the given index. */
-    static Bytes field(int index) {
+    static Bytes fieldPath(int index) {
         return Bytes.of((byte) (index >> 8), (byte) index);
     }
 }

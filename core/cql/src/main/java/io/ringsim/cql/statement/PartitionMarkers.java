@@ -13,22 +13,23 @@ import java.util.TreeMap;
 final class PartitionMarkers {
     private PartitionMarkers() {}
 
-    static List<Integer> of(CqlTable table, List<Relation> where, Variables variables) {
+    static List<Integer> findIndexes(CqlTable table, List<Relation> where, Variables variables) {
         var byColumn = new TreeMap<String, Term>();
         for (var relation : where) {
-            if (relation instanceof Relation.ColumnComparison compares
-                    && compares.comparison() == Relation.Comparison.EQUAL) {
-                byColumn.put(compares.column(), compares.value());
+            if (relation instanceof Relation.ColumnComparison columnRelation
+                    && columnRelation.comparison() == Relation.Comparison.EQUAL) {
+                byColumn.put(columnRelation.column(), columnRelation.value());
             } else if (relation instanceof Relation.ColumnIn in
                     && !in.values().terms().isEmpty()) {
-                byColumn.put(
-                        in.column(), in.values().terms().get(in.values().terms().size() - 1));
+                var values = in.values().terms();
+                byColumn.put(in.column(), values.get(values.size() - 1));
             }
         }
-        return of(table, byColumn, variables);
+        return findIndexes(table, byColumn, variables);
     }
 
-    static List<Integer> of(CqlTable table, SortedMap<String, Term> byColumn, Variables variables) {
+    /** Returns the variable index of each partition key column, or an empty list unless all of them are bind markers. */
+    static List<Integer> findIndexes(CqlTable table, SortedMap<String, Term> byColumn, Variables variables) {
         var indexes = new ArrayList<Integer>();
         for (var column : table.partitionKey()) {
             if (byColumn.get(column.name()) instanceof Term.Marker marker) {

@@ -9,17 +9,17 @@ import java.util.Optional;
 /** A term context that allows only plain values, with no column references or table-specific functions. */
 final class PlainValueContext implements TermCompiler.Context {
     @Override
-    public Expression column(String name) {
+    public Expression compileColumn(String name) {
         throw CqlError.invalid("Unexpected column name " + name);
     }
 
     @Override
-    public Optional<Expression> special(Term.Call call, TermCompiler terms) {
+    public Optional<Expression> compileContextFunction(Term.Call call, TermCompiler terms) {
         return Optional.empty();
     }
 
     @Override
-    public Expression part(Term term, TermCompiler terms) {
+    public Expression compileSelector(Term term, TermCompiler terms) {
         throw CqlError.invalid("Invalid value " + term);
     }
 }

@@ -23,7 +23,7 @@ public interface Prepared {
     }
 
     /** Returns the table that the bind variable with the given zero-based index belongs to. */
-    default TableId tableOf(int variable) {
+    default TableId tableOf(int variableIndex) {
         return tableId().orElseThrow();
     }
 

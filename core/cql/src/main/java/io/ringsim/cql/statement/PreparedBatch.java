@@ -5,6 +5,7 @@ import static io.ringsim.cql.response.CqlError.check;
 import io.ringsim.cql.response.CqlResponse;
 import io.ringsim.cql.syntax.Statement.BatchKind;
 import io.ringsim.cql.term.Expression;
+import io.ringsim.cql.term.Value;
 import io.ringsim.cql.term.Variables.Variable;
 import io.ringsim.data.TableId;
 import java.util.List;
@@ -39,16 +40,18 @@ record PreparedBatch(
 
     /** Rejects combinations of counter and non-counter statements that the batch type does not allow. */
     static void checkKinds(List<Modification> modifications, BatchKind kind) {
-        long counters = modifications.stream()
+        long counterWriteCount = modifications.stream()
                 .filter(modification -> modification.table().isCounter())
                 .count();
         check(
-                kind != BatchKind.COUNTER || counters == modifications.size(),
+                kind != BatchKind.COUNTER || counterWriteCount == modifications.size(),
                 "Cannot include non-counter statement in a counter batch");
         check(
-                counters == 0 || counters == modifications.size(),
+                counterWriteCount == 0 || counterWriteCount == modifications.size(),
                 "Counter and non-counter mutations cannot exist in the same batch");
-        check(counters == 0 || kind != BatchKind.LOGGED, "Cannot include a counter statement in a logged batch");
+        check(
+                counterWriteCount == 0 || kind != BatchKind.LOGGED,
+                "Cannot include a counter statement in a logged batch");
     }
 
     @Override
@@ -61,14 +64,14 @@ record PreparedBatch(
         if (modifications.isEmpty()) {
             return new StatementStep.Done(CqlResponse.VOID);
         }
-        var timed = timestamp
+        var batchRequest = timestamp
                 .map(expression -> expression.compute(request.scope()))
-                .filter(value -> value.isPresent())
+                .filter(Value::isPresent)
                 .map(value -> request.withTimestamp(value.bytes().longAt(0)))
                 .orElse(request);
         var parts = modifications.stream()
-                .map(modification -> new WriteExecution.Part(modification, timed))
+                .map(modification -> new WriteExecution.Part(modification, batchRequest))
                 .toList();
-        return WriteExecution.of(parts, timed, Optional.of(kind));
+        return WriteExecution.start(parts, batchRequest, Optional.of(kind));
     }
 }

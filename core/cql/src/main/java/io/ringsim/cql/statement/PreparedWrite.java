@@ -19,17 +19,17 @@ record PreparedWrite(Modification modification, List<Variable> variables, List<I
     @Override
     public StatementStep execute(ExecutionOptions request) {
         if (!modification.conditions().isNone()) {
-            return ConditionalWriteExecution.of(
-                    List.of(new WriteExecution.Part(modification, request)), request, false);
+            return ConditionalWriteExecution.start(
+                    List.of(new WriteExecution.Part(modification, request)), request, /* isBatch= */ false);
         }
         if (modification.table().isCounter()) {
             check(
-                    ConsistencyCodes.of(request.level()) != ConsistencyLevel.ANY,
+                    ConsistencyCodes.levelOf(request.level()) != ConsistencyLevel.ANY,
                     "Consistency level ANY is not yet supported for counter table "
                             + modification.table().id().table());
             check(!ConsistencyCodes.isSerial(request.level()), "Counter operations are inherently non-serializable");
         }
         check(!ConsistencyCodes.isSerial(request.level()), "You must use conditional updates for serializable writes");
-        return WriteExecution.of(List.of(new WriteExecution.Part(modification, request)), request, Optional.empty());
+        return WriteExecution.start(List.of(new WriteExecution.Part(modification, request)), request, Optional.empty());
     }
 }

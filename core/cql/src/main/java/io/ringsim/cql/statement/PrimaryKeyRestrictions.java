@@ -32,29 +32,30 @@ record PrimaryKeyRestrictions(
     static PrimaryKeyRestrictions of(CqlTable table, WhereClause where) {
         var keys = new ArrayList<Restriction>();
         for (var column : table.partitionKey()) {
-            where.of(column).filter(restriction -> !restriction.isRange()).ifPresent(keys::add);
+            where.restrictionOn(column)
+                    .filter(restriction -> !restriction.isRange())
+                    .ifPresent(keys::add);
         }
         var prefix = new ArrayList<Restriction>();
-        var whole = keys.size() == table.partitionKey().size() ? keys : List.<Restriction>of();
+        var completeKey = keys.size() == table.partitionKey().size() ? keys : List.<Restriction>of();
         var clustering = table.clustering();
-        for (int next = 0; next < clustering.size(); next = width(prefix)) {
+        for (int next = 0; next < clustering.size(); next = columnCount(prefix)) {
             var column = clustering.get(next);
-            var choice = Stream.concat(where.of(column).stream(), where.tuples(column).stream())
+            var eqOrIn = Stream.concat(where.restrictionOn(column).stream(), where.tuplesStartingAt(column).stream())
                     .filter(restriction -> !restriction.isRange())
                     .findFirst();
-            if (choice.isEmpty()) {
-                return new PrimaryKeyRestrictions(table, whole, prefix, where.of(column), where.tuples(column));
+            if (eqOrIn.isEmpty()) {
+                return new PrimaryKeyRestrictions(
+                        table, completeKey, prefix, where.restrictionOn(column), where.tuplesStartingAt(column));
             }
-            prefix.add(choice.get());
+            prefix.add(eqOrIn.get());
         }
-        return new PrimaryKeyRestrictions(table, whole, prefix, Optional.empty(), List.of());
+        return new PrimaryKeyRestrictions(table, completeKey, prefix, Optional.empty(), List.of());
     }
 
     /** Returns the number of columns that the restrictions cover. */
-    private static int width(List<Restriction> parts) {
-        return parts.stream()
-                .mapToInt(part -> part.isMultiColumn() ? -part.column().position() : 1)
-                .sum();
+    private static int columnCount(List<Restriction> parts) {
+        return parts.stream().mapToInt(Restriction::columnCount).sum();
     }
 
     boolean hasKeys() {
@@ -69,7 +70,7 @@ record PrimaryKeyRestrictions(
      * Returns true if all clustering columns are restricted by EQ or IN, so that the statement selects individual rows.
      */
     boolean selectsSingleRows() {
-        return width(prefix) == table.clustering().size();
+        return columnCount(prefix) == table.clustering().size();
     }
 
     /** Returns true if no clustering column is restricted, so that the statement selects whole partitions. */
@@ -89,83 +90,88 @@ record PrimaryKeyRestrictions(
         return combinations(keys, scope).stream().map(KeyTokens::keyOf).toList();
     }
 
+    /** Returns the Cartesian product of the restrictions' values, with one value per column in each combination. */
     private static List<List<Bytes>> combinations(List<Restriction> parts, EvaluationScope scope) {
         var prefixes = List.of(List.<Bytes>of());
         for (var part : parts) {
             var values = part.values(scope);
             scope.budget()
                     .charge(COMBINATION_BYTES * prefixes.size() * values.size(), "the combinations of its IN values");
-            var longer = new ArrayList<List<Bytes>>();
-            for (var begin : prefixes) {
+            var extended = new ArrayList<List<Bytes>>();
+            for (var shorter : prefixes) {
                 for (var value : values) {
-                    var next = new ArrayList<>(begin);
-                    next.addAll(part.isMultiColumn() ? TupleSlices.parts(part, value) : List.of(value));
-                    scope.budget().charge(8L * next.size() + KeyTokens.length(next), "its key values");
-                    longer.add(next);
+                    var next = new ArrayList<>(shorter);
+                    next.addAll(TupleSlices.splitValue(part, value));
+                    scope.budget().charge((long) Long.BYTES * next.size() + KeyTokens.length(next), "its key values");
+                    extended.add(next);
                 }
             }
-            prefixes = longer;
+            prefixes = extended;
         }
         return prefixes;
     }
 
     /** Returns the selected clusterings in clustering order. All clustering columns must be restricted by EQ or IN. */
     List<Bytes> clusterings(EvaluationScope scope) {
-        long mark = scope.budget().used();
+        // The combinations are built here only to reject oversized ones, so they do not stay charged to the budget.
+        long mark = scope.budget().usedBytes();
         combinations(prefix, scope).forEach(KeyTokens::checkLength);
         scope.budget().resetTo(mark);
         return clusteringPrefixes(scope).stream()
-                .map(table.clusteringCodec()::of)
+                .map(table.clusteringCodec()::encode)
                 .toList();
     }
 
     /** Returns the selected clustering prefixes in clustering order. */
     private List<List<Bytes>> clusteringPrefixes(EvaluationScope scope) {
         var prefixes = new ArrayList<>(combinations(prefix, scope));
-        prefixes.removeIf(
-                parts -> KeyTokens.length(parts) > KeyTokens.MAX_LENGTH); // an oversized prefix cannot match any row
+        // An oversized prefix cannot match any row.
+        prefixes.removeIf(parts -> KeyTokens.length(parts) > KeyTokens.MAX_LENGTH);
         return prefixes.size() < 2
                 ? prefixes
                 : prefixes.stream()
-                        .sorted(Comparator.comparing(table.clusteringCodec()::of, table.order()))
+                        .sorted(Comparator.comparing(table.clusteringCodec()::encode, table.order()))
                         .toList();
     }
 
     /** Returns the selected slices of each partition, in clustering order. */
     List<Slice> slices(EvaluationScope scope) {
-        var names = table.clusteringCodec();
         if (selectsWholePartitions()) {
             return List.of(Slice.ALL);
-        } else if (!tuples.isEmpty()) {
+        }
+        var slices = new ArrayList<Slice>();
+        for (var values : clusteringPrefixes(scope)) {
+            for (var slice : slicesWithPrefix(values, scope)) {
+                chargeSlice(slice, scope);
+                slices.add(slice);
+            }
+        }
+        return List.copyOf(slices);
+    }
+
+    private List<Slice> slicesWithPrefix(List<Bytes> values, EvaluationScope scope) {
+        if (!tuples.isEmpty()) {
             var ranges = new ArrayList<>(tuples);
             range.ifPresent(ranges::add);
-            return clusteringPrefixes(scope).stream()
-                    .flatMap(parts -> TupleSlices.of(table, parts, ranges, scope).stream())
-                    .map(slice -> charged(slice, scope))
-                    .toList();
+            return TupleSlices.of(table, values, ranges, scope);
         }
-        return clusteringPrefixes(scope).stream()
-                .flatMap(parts -> range
-                        .map(between -> names.between(
-                                parts, bound(between, between.lower(), scope), bound(between, between.upper(), scope)))
-                        .orElseGet(() -> Optional.of(names.startingWith(parts)))
-                        .stream())
-                .map(slice -> charged(slice, scope))
-                .toList();
+        if (range.isEmpty()) {
+            return List.of(table.clusteringCodec().startingWith(values));
+        }
+        var lower = evaluateBound(range.get(), range.get().lower(), scope);
+        var upper = evaluateBound(range.get(), range.get().upper(), scope);
+        return table.clusteringCodec().between(values, lower, upper).stream().toList();
     }
 
-    private static Optional<CompositeType.Bound> bound(
-            Restriction of, Optional<Restriction.Bound> bound, EvaluationScope scope) {
-        return bound.map(limit -> new CompositeType.Bound(of.value(limit, scope), limit.isInclusive()));
+    private static Optional<CompositeType.Bound> evaluateBound(
+            Restriction restriction, Optional<Restriction.Bound> bound, EvaluationScope scope) {
+        return bound.map(limit -> new CompositeType.Bound(restriction.value(limit, scope), limit.isInclusive()));
     }
 
-    private static Slice charged(Slice slice, EvaluationScope scope) {
-        scope.budget()
-                .charge(
-                        COMBINATION_BYTES
-                                + slice.from().clustering().size()
-                                + slice.to().clustering().size(),
-                        "clustering ranges");
-        return slice;
+    private static void chargeSlice(Slice slice, EvaluationScope scope) {
+        long bytes = COMBINATION_BYTES
+                + slice.from().clustering().size()
+                + slice.to().clustering().size();
+        scope.budget().charge(bytes, "clustering ranges");
     }
 }

@@ -1,6 +1,7 @@
 package io.ringsim.cql.statement;
 
 import io.ringsim.cql.response.CqlError;
+import io.ringsim.cql.response.CqlResponse;
 import io.ringsim.cql.syntax.Statement.BatchKind;
 import java.util.ArrayList;
 import java.util.List;
@@ -10,7 +11,7 @@ import java.util.Optional;
 public final class ProtocolBatch {
     private ProtocolBatch() {}
 
-    public static StatementStep batch(BatchKind kind, List<BoundStatement> entries, ExecutionOptions request) {
+    public static StatementStep execute(BatchKind kind, List<BoundStatement> entries, ExecutionOptions request) {
         var parts = new ArrayList<WriteExecution.Part>();
         for (var entry : entries) {
             if (!(entry.prepared() instanceof PreparedWrite write)) {
@@ -22,7 +23,7 @@ public final class ProtocolBatch {
         PreparedBatch.checkKinds(
                 parts.stream().map(WriteExecution.Part::modification).toList(), kind);
         return parts.isEmpty()
-                ? new StatementStep.Done(io.ringsim.cql.response.CqlResponse.VOID)
-                : WriteExecution.of(parts, request, Optional.of(kind));
+                ? new StatementStep.Done(CqlResponse.VOID)
+                : WriteExecution.start(parts, request, Optional.of(kind));
     }
 }

@@ -84,28 +84,28 @@ record RelationShape(List<Column> columns, Test test, boolean isTuple) {
      * Rejects a second relation on the same column, unless the two form the bounds of a range or both restrict
      * collection elements.
      */
-    void checkWith(RelationShape later) {
-        var common = columns.stream()
+    void checkCompatibleWith(RelationShape later) {
+        var sharedColumns = columns.stream()
                 .filter(later.columns::contains)
                 .map(Column::name)
                 .collect(Collectors.joining(" ,"));
-        if (common.isEmpty()) {
+        if (sharedColumns.isEmpty()) {
             return;
         }
         if (isOnElements()) {
             check(
                     later.isOnElements(),
-                    "Collection column " + common
+                    "Collection column " + sharedColumns
                             + " can only be restricted by CONTAINS, CONTAINS KEY, or map-entry equality");
             return;
         }
         check(
                 isRange(),
-                common + " cannot be restricted by more than one relation if it includes "
+                sharedColumns + " cannot be restricted by more than one relation if it includes "
                         + (test == Test.IN ? "a IN" : "an Equal"));
         check(
                 later.isRange(),
-                "Column \"" + common + "\" cannot be restricted by both an equality and an inequality relation");
+                "Column \"" + sharedColumns + "\" cannot be restricted by both an equality and an inequality relation");
         var second = first().position() > later.first().position() ? first() : later.first();
         check(
                 first().equals(later.first()),
@@ -114,6 +114,6 @@ record RelationShape(List<Column> columns, Test test, boolean isTuple) {
         check(
                 test != later.test,
                 "More than one restriction was found for the " + (test == Test.LOWER_BOUND ? "start" : "end")
-                        + " bound on " + common);
+                        + " bound on " + sharedColumns);
     }
 }

@@ -23,6 +23,7 @@ record Restriction(Column column, Optional<AllowedValues> allowed, Optional<Boun
     /** The allowed values of an EQ or IN restriction. */
     record AllowedValues(boolean isIn, Values values) {}
 
+    /** Computes the values of an EQ or IN restriction for a request. */
     interface Values {
         List<Value> of(EvaluationScope scope);
     }
@@ -32,26 +33,34 @@ record Restriction(Column column, Optional<AllowedValues> allowed, Optional<Boun
     static Restriction equal(Column column, Expression value) {
         return new Restriction(
                 column,
-                Optional.of(new AllowedValues(false, scope -> List.of(value.compute(scope)))),
+                Optional.of(new AllowedValues(/* isIn= */ false, scope -> List.of(value.compute(scope)))),
                 Optional.empty(),
                 Optional.empty());
     }
 
     static Restriction in(Column column, Values values) {
         return new Restriction(
-                column, Optional.of(new AllowedValues(true, values)), Optional.empty(), Optional.empty());
+                column, Optional.of(new AllowedValues(/* isIn= */ true, values)), Optional.empty(), Optional.empty());
     }
 
     static Restriction range(Column column, Comparison comparison, Expression value) {
         var bound = Optional.of(new Bound(value, comparison.isInclusive()));
-        return comparison.isLower()
+        return comparison.isLowerBound()
                 ? new Restriction(column, Optional.empty(), bound, Optional.empty())
                 : new Restriction(column, Optional.empty(), Optional.empty(), bound);
     }
 
-    /** Returns true for a multi-column restriction. */
+    /**
+     * Returns true for a multi-column restriction. Its column is a synthetic tuple column, whose position is the negated
+     * number of columns that it covers.
+     */
     boolean isMultiColumn() {
         return column.kind() == Column.Kind.CLUSTERING && column.position() < 0;
+    }
+
+    /** Returns the number of columns that this restriction covers. */
+    int columnCount() {
+        return isMultiColumn() ? -column.position() : 1;
     }
 
     boolean isRange() {
@@ -73,9 +82,9 @@ record Restriction(Column column, Optional<AllowedValues> allowed, Optional<Boun
                 isRange() && other.isRange(),
                 name + " cannot be restricted by more than one relation if it includes "
                         + (isIn() || other.isIn() ? "a IN" : "an Equal"));
-        var twice = "More than one restriction was found for the ";
-        check(lower.isEmpty() || other.lower.isEmpty(), twice + "start bound on " + name);
-        check(upper.isEmpty() || other.upper.isEmpty(), twice + "end bound on " + name);
+        var duplicateBoundPrefix = "More than one restriction was found for the ";
+        check(lower.isEmpty() || other.lower.isEmpty(), duplicateBoundPrefix + "start bound on " + name);
+        check(upper.isEmpty() || other.upper.isEmpty(), duplicateBoundPrefix + "end bound on " + name);
         return new Restriction(column, allowed, lower.or(other::lower), upper.or(other::upper));
     }
 
@@ -83,36 +92,37 @@ record Restriction(Column column, Optional<AllowedValues> allowed, Optional<Boun
     NavigableSet<Bytes> values(EvaluationScope scope) {
         var order = column.order();
         var sorted = new TreeSet<Bytes>(column.isDescending() ? order.descending() : order);
-        allowed.orElseThrow().values().of(scope).stream()
-                .filter(value -> !value.isNull() || !isIn() || column.isPrimaryKey())
-                .forEach(value -> sorted.add(required(value)));
+        // A null in an IN list matches nothing, but is an error for a primary key column.
+        boolean skipsNulls = isIn() && !column.isPrimaryKey();
+        for (var value : allowed.orElseThrow().values().of(scope)) {
+            if (!skipsNulls || !value.isNull()) {
+                sorted.add(requireBytes(column, value));
+            }
+        }
         return sorted;
     }
 
     /** Rejects null or unset values in the restriction. */
     void checkValues(EvaluationScope scope) {
+        // Computing the values validates them. The results are not needed.
         allowed.ifPresent(any -> values(scope));
         lower.ifPresent(bound -> value(bound, scope));
         upper.ifPresent(bound -> value(bound, scope));
     }
 
-    private Bytes required(Value value) {
-        return required(column, value);
-    }
-
     /** Returns the bytes of a value, and rejects a null or unset value. */
-    static Bytes required(Column column, Value value) {
+    static Bytes requireBytes(Column column, Value value) {
         if (value.isPresent()) {
             return value.bytes();
         }
-        var invalidKey = value.isUnset() ? "Invalid unset value" : "Invalid null value in condition";
-        var errorPrefix = column.isPrimaryKey() ? invalidKey : "Unsupported " + value + " value";
+        var keyErrorPrefix = value.isUnset() ? "Invalid unset value" : "Invalid null value in condition";
+        var errorPrefix = column.isPrimaryKey() ? keyErrorPrefix : "Unsupported " + value + " value";
         throw CqlError.invalid(errorPrefix + " for "
                 + (column.position() < 0 && column.isPrimaryKey() ? "tuple " : "column ") + column.name());
     }
 
     Bytes value(Bound bound, EvaluationScope scope) {
-        return required(bound.value().compute(scope));
+        return requireBytes(column, bound.value().compute(scope));
     }
 
     /** Returns true if the value satisfies the restriction. */
@@ -123,10 +133,12 @@ record Restriction(Column column, Optional<AllowedValues> allowed, Optional<Boun
         if (allowed.isPresent()) {
             return values(scope).contains(value.bytes());
         }
-        return within(lower, value.bytes(), scope, 1) && within(upper, value.bytes(), scope, -1);
+        return isWithinBound(lower, value.bytes(), scope, /* side= */ 1)
+                && isWithinBound(upper, value.bytes(), scope, /* side= */ -1);
     }
 
-    private boolean within(Optional<Bound> bound, Bytes value, EvaluationScope scope, int side) {
+    /** Tests a value against one bound. {@code side} is 1 for the lower bound, and -1 for the upper bound. */
+    private boolean isWithinBound(Optional<Bound> bound, Bytes value, EvaluationScope scope, int side) {
         if (bound.isEmpty()) {
             return true;
         }

@@ -19,11 +19,11 @@ final class ResultSetBuilder {
     private final SelectClause selection;
     private final List<Expression> groupBy;
     private final boolean isGrouped;
-    private final List<List<Value>> finished = new ArrayList<>();
-    private Optional<Group> open = Optional.empty();
-    private long bytes;
+    private final List<List<Value>> finishedRows = new ArrayList<>();
+    private Optional<Group> openGroup = Optional.empty();
+    private long heapBytes;
 
-    private record Group(Bytes key, EvaluationScope first, List<Aggregate.Accumulator> running) {}
+    private record Group(Bytes groupKey, EvaluationScope firstRow, List<Aggregate.Accumulator> accumulators) {}
 
     /**
      * Creates an empty builder.
@@ -38,116 +38,122 @@ final class ResultSetBuilder {
 
     /** Returns true if adding this row would start a new result row. */
     boolean startsNewRow(EvaluationScope row) {
-        return !isGrouped || open.filter(group -> group.key().equals(key(row))).isEmpty();
+        return !isGrouped
+                || openGroup
+                        .filter(group -> group.groupKey().equals(groupKey(row)))
+                        .isEmpty();
     }
 
-    private Bytes key(EvaluationScope row) {
-        return Elements.toTuple(
+    private Bytes groupKey(EvaluationScope row) {
+        return Elements.serializeTuple(
                 groupBy.stream().map(term -> term.compute(row).toOptional()).toList());
     }
 
     void add(EvaluationScope row) {
         if (!isGrouped) {
-            addResult(selection.of(row));
+            addResult(selection.evaluate(row));
             return;
         }
         if (startsNewRow(row)) {
-            finish();
-            open = Optional.of(new Group(key(row), row, running()));
+            finishGroup();
+            openGroup = Optional.of(new Group(groupKey(row), row, newAccumulators()));
         }
-        open.orElseThrow().running().forEach(aggregate -> aggregate.add(row));
+        openGroup.orElseThrow().accumulators().forEach(aggregate -> aggregate.add(row));
     }
 
-    private List<Aggregate.Accumulator> running() {
+    private List<Aggregate.Accumulator> newAccumulators() {
         return selection.aggregates().stream()
                 .map(aggregate -> aggregate.new Accumulator())
                 .toList();
     }
 
-    private void finish() {
-        open.ifPresent(group -> addResult(selection.of(new GroupScope(group.first(), group.running()))));
-        open = Optional.empty();
+    private void finishGroup() {
+        openGroup.ifPresent(
+                group -> addResult(selection.evaluate(new GroupScope(group.firstRow(), group.accumulators()))));
+        openGroup = Optional.empty();
     }
 
     private void addResult(List<Value> row) {
-        finished.add(row);
+        finishedRows.add(row);
         for (var value : row) {
-            bytes += VALUE_OVERHEAD + (value.isPresent() ? value.bytes().size() : 0);
+            heapBytes += VALUE_OVERHEAD + (value.isPresent() ? value.bytes().size() : 0);
         }
     }
 
     /** Returns the estimated heap of the finished rows, in bytes. */
     long bytes() {
-        return bytes;
+        return heapBytes;
     }
 
     /** Returns the heap of the finished rows and of the buffers that wrap their values in a response, in bytes. */
     long responseBytes() {
-        return bytes
+        return heapBytes
                 + (long) VALUE_OVERHEAD
-                        * finished.size()
+                        * finishedRows.size()
                         * selection.expressions().size();
     }
 
     int size() {
-        return finished.size() + (open.isPresent() ? 1 : 0);
+        return finishedRows.size() + (openGroup.isPresent() ? 1 : 0);
     }
 
     /**
      * Closes the open group and returns all result rows. An aggregate query without GROUP BY returns one row even if
      * there was no input.
      */
-    List<List<Value>> rows(EvaluationScope request) {
-        finish();
-        if (finished.isEmpty() && selection.isAggregate() && groupBy.isEmpty()) {
-            finished.add(selection.of(new GroupScope(new NoRow(request), running())));
+    List<List<Value>> build(EvaluationScope request) {
+        finishGroup();
+        boolean isSingleAggregate = selection.isAggregate() && groupBy.isEmpty();
+        if (isSingleAggregate && finishedRows.isEmpty()) {
+            finishedRows.add(selection.evaluate(new GroupScope(new NoRow(request), newAccumulators())));
         }
-        return finished;
+        return finishedRows;
     }
 
     /** The evaluation scope of a group: its first row and the results of its aggregates. */
-    private record GroupScope(EvaluationScope first, List<Aggregate.Accumulator> running) implements EvaluationScope {
+    private record GroupScope(EvaluationScope firstRow, List<Aggregate.Accumulator> accumulators)
+            implements EvaluationScope {
         @Override
-        public Value bound(int index) {
-            return first.bound(index);
+        public Value boundValue(int index) {
+            return firstRow.boundValue(index);
         }
 
         @Override
-        public TimeSource moment() {
-            return first.moment();
+        public TimeSource timeSource() {
+            return firstRow.timeSource();
         }
 
         @Override
         public StatementBudget budget() {
-            return first.budget();
+            return firstRow.budget();
         }
 
         @Override
         public Value column(Column column) {
-            return first.column(column);
+            return firstRow.column(column);
         }
 
         @Override
         public List<CellTimes> cellTimes(Column column) {
-            return first.cellTimes(column);
+            return firstRow.cellTimes(column);
         }
 
         @Override
         public Value aggregate(int index) {
-            return running.get(index).result();
+            return accumulators.get(index).result();
         }
     }
 
     /** The evaluation scope when no row was found: all columns are null. */
     private record NoRow(EvaluationScope request) implements EvaluationScope {
         @Override
-        public Value bound(int index) {
-            return request.bound(index);
+        public Value boundValue(int index) {
+            return request.boundValue(index);
         }
 
         @Override
-        public TimeSource moment() {
-            return request.moment();
+        public TimeSource timeSource() {
+            return request.timeSource();
         }
 
         @Override

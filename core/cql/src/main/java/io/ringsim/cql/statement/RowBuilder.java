@@ -18,7 +18,6 @@ import io.ringsim.data.Liveness;
 import io.ringsim.data.Row;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.UUID;
 import java.util.stream.Stream;
 
 /** Collects the cells that a write produces for one row. */
@@ -27,12 +26,12 @@ final class RowBuilder {
      * The reference time from which the ids of prepended list elements count backwards: 2010-01-01, in units of 100 ns
      * since 1582-10-15.
      */
-    private static final long REFERENCE_TIME = 0x01B21DD213814000L + 1_262_304_000_000L * 10_000;
+    private static final long REFERENCE_TIME = ValueText.UUID_EPOCH_OFFSET + 1_262_304_000_000L * 10_000;
 
     private final EvaluationScope scope;
     private final WriteTime time;
     private final List<Cell> cells = new ArrayList<>();
-    private final List<Cell> current;
+    private final List<Cell> existingCells;
 
     /**
      * The time parameters of a write.
@@ -45,12 +44,12 @@ final class RowBuilder {
     /**
      * Creates an empty builder.
      *
-     * @param current the row's existing cells if the write required a read, otherwise empty
+     * @param existingCells the row's existing cells if the write required a read, otherwise empty
      */
-    RowBuilder(EvaluationScope scope, WriteTime time, List<Cell> current) {
+    RowBuilder(EvaluationScope scope, WriteTime time, List<Cell> existingCells) {
         this.scope = scope;
         this.time = time;
-        this.current = current;
+        this.existingCells = existingCells;
     }
 
     EvaluationScope scope() {
@@ -74,18 +73,19 @@ final class RowBuilder {
                                     column.id(), time.timestamp(), time.ttl(), time.nowSeconds(), value.bytes()));
             return;
         }
+        // The tombstone is one microsecond older, so that it deletes the old elements but not the new ones.
         addCell(Cell.tombstone(column.id(), time.timestamp() - 1, time.nowSeconds()));
         add(column, value);
     }
 
     /** Adds to the delta that this write applies to a counter column. */
     void incrementCounter(Column column, long delta) {
-        long before = cells.stream()
+        long earlierDelta = cells.stream()
                 .filter(cell -> cell.column().equals(column.id()))
                 .mapToLong(cell -> cell.value().longAt(0))
                 .sum();
         cells.removeIf(cell -> cell.column().equals(column.id()));
-        set(column, Value.of(Bytes.ofLong(before + delta)));
+        set(column, Value.of(Bytes.ofLong(earlierDelta + delta)));
     }
 
     void delete(Column column) {
@@ -99,26 +99,26 @@ final class RowBuilder {
         }
         var type = column.type();
         if (type instanceof ListType) {
-            for (var element : Elements.ofCollection(value.bytes(), 1)) {
-                element(column, ValueText.ofUuid(scope.moment().timeUuid()), element);
+            for (var element : Elements.deserializeListOrSet(value.bytes())) {
+                setElement(column, ValueText.ofUuid(scope.timeSource().timeUuid()), element);
             }
         } else if (type instanceof SetType) {
-            Elements.ofCollection(value.bytes(), 1).forEach(element -> element(column, element, Bytes.EMPTY));
+            Elements.deserializeListOrSet(value.bytes()).forEach(element -> setElement(column, element, Bytes.EMPTY));
         } else if (type instanceof MapType) {
-            var parts = Elements.ofCollection(value.bytes(), 2);
+            var parts = Elements.deserializeMap(value.bytes());
             for (int i = 0; i < parts.size(); i += 2) {
-                element(column, parts.get(i), parts.get(i + 1));
+                setElement(column, parts.get(i), parts.get(i + 1));
             }
         } else {
-            var fields = Elements.ofTuple(value.bytes());
+            var fields = Elements.deserializeTuple(value.bytes());
             for (int i = 0; i < fields.size(); i++) {
                 int index = i;
-                fields.get(i).ifPresent(field -> element(column, MultiCellValues.field(index), field));
+                fields.get(i).ifPresent(field -> setElement(column, MultiCellValues.fieldPath(index), field));
             }
         }
     }
 
-    void element(Column column, Bytes path, Bytes value) {
+    void setElement(Column column, Bytes path, Bytes value) {
         addCell(Cell.element(column.id(), path, time.timestamp(), time.ttl(), time.nowSeconds(), value));
     }
 
@@ -131,17 +131,17 @@ final class RowBuilder {
         if (!value.isPresent()) {
             return;
         }
-        var elements = Elements.ofCollection(value.bytes(), 1);
-        long now = scope.moment().timeUuid().timestamp();
-        long first = 2 * REFERENCE_TIME - now - elements.size();
-        for (var element : elements) {
-            element(column, ValueText.ofUuid(timeUuid(first++)), element);
+        var elements = Elements.deserializeListOrSet(value.bytes());
+        long now = scope.timeSource().timeUuid().timestamp();
+        // The ids lie as far before the reference time as the current time is after it. Later prepends therefore sort
+        // before earlier ones.
+        long firstTime = 2 * REFERENCE_TIME - now - elements.size();
+        for (int i = 0; i < elements.size(); i++) {
+            setElement(
+                    column,
+                    ValueText.ofTimeUuid(firstTime + i - ValueText.UUID_EPOCH_OFFSET, Long.MIN_VALUE),
+                    elements.get(i));
         }
-    }
-
-    private static UUID timeUuid(long time) {
-        return new UUID(
-                time << 32 | (time & 0xFFFF_0000_0000L) >>> 16 | 0x1000 | (time >>> 48 & 0x0FFF), Long.MIN_VALUE);
     }
 
     /** Removes the given elements from a list or set, or the given keys from a map. */
@@ -149,28 +149,30 @@ final class RowBuilder {
         if (!value.isPresent()) {
             return;
         }
-        var elements = Elements.ofCollection(value.bytes(), 1);
+        var elements = Elements.deserializeListOrSet(value.bytes());
         if (column.type() instanceof ListType) {
-            live(column).stream()
-                    .filter(cell -> elements.contains(cell.value()))
-                    .forEach(cell -> deleteElement(column, cell.element()));
+            for (var cell : liveElements(column)) {
+                if (elements.contains(cell.value())) {
+                    deleteElement(column, cell.element());
+                }
+            }
         } else {
             elements.forEach(element -> deleteElement(column, element));
         }
     }
 
     /** Returns the column's live elements, including the changes that this write has made so far. */
-    private List<Cell> live(Column column) {
-        var both = Stream.concat(current.stream(), cells.stream())
+    private List<Cell> liveElements(Column column) {
+        var allCells = Stream.concat(existingCells.stream(), cells.stream())
                 .filter(cell -> cell.column().equals(column.id()) && cell.timestamp() > column.droppedAt())
                 .toList();
-        var merged = Row.ofUnsorted(Bytes.EMPTY, Liveness.NONE, Deletion.LIVE, both);
-        return MultiCellValues.live(column.type(), merged.cells(), time.nowSeconds());
+        var merged = Row.ofUnsorted(Bytes.EMPTY, Liveness.NONE, Deletion.LIVE, allCells);
+        return MultiCellValues.liveElements(column.type(), merged.cells(), time.nowSeconds());
     }
 
-    /** Returns the cell of the list element at the given index. */
-    Cell at(Column column, int index, String attempt) {
-        var list = live(column);
+    /** Returns the cell of the list element at the given index. {@code attempt} names the operation in errors. */
+    Cell listElementAt(Column column, int index, String attempt) {
+        var list = liveElements(column);
         check(!list.isEmpty(), "Attempted to " + attempt + " a list which is null");
         check(index >= 0 && index < list.size(), "List index " + index + " out of bound, list has size " + list.size());
         return list.get(index);

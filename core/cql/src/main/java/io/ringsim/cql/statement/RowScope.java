@@ -36,19 +36,19 @@ final class RowScope implements EvaluationScope {
     }
 
     static RowScope of(EvaluationScope request, long nowSeconds, CqlTable table, Partition partition, Row row) {
-        var clustering = table.clusteringCodec().split(row.clustering());
+        var clustering = table.clusteringCodec().decode(row.clustering());
         var key = KeyTokens.partsOf(partition.key().bytes(), table);
         return new RowScope(request, nowSeconds, key, clustering, partition.staticRow(), row);
     }
 
     @Override
-    public Value bound(int index) {
-        return request.bound(index);
+    public Value boundValue(int index) {
+        return request.boundValue(index);
     }
 
     @Override
-    public TimeSource moment() {
-        return request.moment();
+    public TimeSource timeSource() {
+        return request.timeSource();
     }
 
     @Override
@@ -62,21 +62,21 @@ final class RowScope implements EvaluationScope {
             case PARTITION_KEY -> Value.of(key.get(column.position()));
             case CLUSTERING ->
                 column.position() < clustering.size() ? Value.of(clustering.get(column.position())) : Value.NULL;
-            case STATIC, REGULAR -> cell(column);
+            case STATIC, REGULAR -> cellValue(column);
         };
     }
 
-    private Value cell(Column column) {
-        var in = rowOf(column);
+    private Value cellValue(Column column) {
+        var sourceRow = rowOf(column);
         if (column.type() == SimpleType.COUNTER) {
-            return Value.of(in.counter(column.id()).map(Bytes::ofLong));
+            return Value.of(sourceRow.counter(column.id()).map(Bytes::ofLong));
         }
         if (column.type().isMultiCell()) {
             return MultiCellValues.compose(
-                    column.type(), MultiCellValues.live(column.type(), cellsOf(column), nowSeconds));
+                    column.type(), MultiCellValues.liveElements(column.type(), cellsOf(column), nowSeconds));
         }
-        for (int i = 0; i < in.size(); i++) {
-            var cell = in.cell(i);
+        for (int i = 0; i < sourceRow.size(); i++) {
+            var cell = sourceRow.cell(i);
             if (cell.column().equals(column.id())) {
                 return cell.isLive(nowSeconds) && cell.timestamp() > column.droppedAt()
                         ? Value.of(cell.value())
@@ -103,7 +103,7 @@ final class RowScope implements EvaluationScope {
     public List<CellTimes> cellTimes(Column column) {
         var cells = cellsOf(column);
         var live = column.type().isMultiCell()
-                ? MultiCellValues.live(column.type(), cells, nowSeconds)
+                ? MultiCellValues.liveElements(column.type(), cells, nowSeconds)
                 : cells.stream().filter(cell -> cell.isLive(nowSeconds)).toList();
         return live.stream().map(this::cellTimes).toList();
     }

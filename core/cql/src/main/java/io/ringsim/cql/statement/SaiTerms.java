@@ -27,12 +27,12 @@ record SaiTerms(Column column, IndexedColumn index) {
         FROZEN(1 << 10, 8 << 10),
         VECTOR(16 << 10, 32 << 10);
 
-        private final int warn;
-        private final int fail;
+        private final int warnBytes;
+        private final int failBytes;
 
-        Guardrail(int warn, int fail) {
-            this.warn = warn;
-            this.fail = fail;
+        Guardrail(int warnBytes, int failBytes) {
+            this.warnBytes = warnBytes;
+            this.failBytes = failBytes;
         }
     }
 
@@ -60,21 +60,21 @@ record SaiTerms(Column column, IndexedColumn index) {
     }
 
     /** Returns true if a search for a value finds a stored value. An oversized term is not indexed. */
-    boolean matches(Bytes stored, Bytes wanted) {
+    boolean matches(Bytes stored, Bytes searchValue) {
         var term = index.options().term(stored);
-        return term.size() <= guardrail().fail
-                && type().compare(term, index.options().term(wanted)) == 0;
+        return term.size() <= guardrail().failBytes
+                && type().compare(term, index.options().term(searchValue)) == 0;
     }
 
-    /** Returns true if a vector search can find a stored vector, which may be older than the index. */
+    /** Returns true if the index accepts a stored vector. One that was written before CREATE INDEX may be invalid. */
     boolean holdsVector(Bytes stored) {
-        return stored.size() <= guardrail().fail
-                && index.options().similarity().rejection(stored).isEmpty();
+        return stored.size() <= guardrail().failBytes
+                && index.options().similarity().rejectionReason(stored).isEmpty();
     }
 
     /** Rejects a vector that the index can neither store nor search for. */
     void checkVector(Bytes vector) {
-        index.options().similarity().rejection(vector).ifPresent(reason -> {
+        index.options().similarity().rejectionReason(vector).ifPresent(reason -> {
             throw CqlError.invalid(reason);
         });
     }
@@ -84,38 +84,40 @@ record SaiTerms(Column column, IndexedColumn index) {
      * warnings. Guardrails exempt superusers, and all clients if authentication is off ({@code Guardrail#enabled}).
      */
     static List<String> validate(CqlTable table, Partition update, Optional<Login> login) {
-        boolean isGuarded = login.filter(user -> !user.isSuperuser()).isPresent();
+        boolean appliesGuardrails = login.filter(user -> !user.isSuperuser()).isPresent();
         var warnings = new ArrayList<String>();
         for (var index : table.indexes()) {
             if (index.isStorageAttached()) {
                 var terms = new SaiTerms(table.column(index.column()), index);
-                terms.cells(update)
-                        .forEach(cell -> terms.validate(cell, isGuarded).ifPresent(warnings::add));
+                for (var cell : terms.cells(update)) {
+                    terms.validate(cell, appliesGuardrails).ifPresent(warnings::add);
+                }
             }
         }
         return warnings;
     }
 
-    private Stream<Cell> cells(Partition update) {
+    private List<Cell> cells(Partition update) {
         return Stream.concat(Stream.of(update.staticRow()), update.rows().stream())
                 .flatMap(row -> row.cells(column.id()).stream())
-                .filter(cell -> !cell.isTombstone());
+                .filter(cell -> !cell.isTombstone())
+                .toList();
     }
 
-    private Optional<String> validate(Cell cell, boolean isGuarded) {
+    private Optional<String> validate(Cell cell, boolean appliesGuardrails) {
         if (column.type() instanceof VectorType) {
             checkVector(cell.value());
         }
         var guardrail = guardrail();
-        int size = isGuarded ? termSize(cell) : 0;
-        if (size <= guardrail.warn) {
+        int size = appliesGuardrails ? termSize(cell) : 0;
+        if (size <= guardrail.warnBytes) {
             return Optional.empty();
         }
         var message =
                 "Guardrail sai_" + guardrail.name().toLowerCase(Locale.ROOT) + "_term_size violated: Value of column '"
                         + column.name() + "' has size " + size + ", this exceeds the ";
-        check(size <= guardrail.fail, message + "failure threshold of " + guardrail.fail + ".");
-        return Optional.of(message + "warning threshold of " + guardrail.warn + ".");
+        check(size <= guardrail.failBytes, message + "failure threshold of " + guardrail.failBytes + ".");
+        return Optional.of(message + "warning threshold of " + guardrail.warnBytes + ".");
     }
 
     private int termSize(Cell cell) {

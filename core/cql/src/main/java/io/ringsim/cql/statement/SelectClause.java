@@ -28,9 +28,11 @@ record SelectClause(List<ResultColumn> columns, List<Expression> expressions, Li
         }
         for (var selector : selectors) {
             if (selector.term() instanceof Term.Literal) {
-                context.part(selector.term(), terms);
+                // This call throws, because a selected constant needs a type hint.
+                context.compileSelector(selector.term(), terms);
             }
             var expression = terms.infer(selector.term());
+            // A cast to the term's own type does not appear in the name.
             var name = selector.term() instanceof Term.Cast cast
                             && expression.type().equals(terms.infer(cast.term()).type())
                     ? nameOf(cast.term())
@@ -43,18 +45,20 @@ record SelectClause(List<ResultColumn> columns, List<Expression> expressions, Li
 
     /** Returns the selection for SELECT JSON, which combines all columns into one JSON object. */
     SelectClause asJson(CqlTable table) {
-        var json = Expression.of(SimpleType.TEXT, scope -> {
-            var texts = new ArrayList<String>();
-            for (int i = 0; i < columns.size(); i++) {
-                var type = columns.get(i).type();
-                var value = expressions.get(i).compute(scope);
-                texts.add(JsonValues.name(columns.get(i).name()) + ": "
-                        + (value.isPresent() ? JsonValues.print(type, value.bytes(), scope.budget()) : "null"));
-            }
-            return Value.of(Bytes.utf8("{" + String.join(", ", texts) + "}"));
-        });
+        var json = Expression.of(SimpleType.TEXT, this::formatJson);
         return new SelectClause(
                 List.of(new ResultColumn(table.id(), "[json]", SimpleType.TEXT)), List.of(json), aggregates);
+    }
+
+    private Value formatJson(EvaluationScope scope) {
+        var members = new ArrayList<String>();
+        for (int i = 0; i < columns.size(); i++) {
+            var column = columns.get(i);
+            var value = expressions.get(i).compute(scope);
+            var json = value.isPresent() ? JsonValues.print(column.type(), value.bytes(), scope.budget()) : "null";
+            members.add(JsonValues.formatKey(column.name()) + ": " + json);
+        }
+        return Value.of(Bytes.utf8("{" + String.join(", ", members) + "}"));
     }
 
     /**
@@ -84,7 +88,7 @@ record SelectClause(List<ResultColumn> columns, List<Expression> expressions, Li
         return !aggregates.isEmpty();
     }
 
-    List<Value> of(EvaluationScope scope) {
+    List<Value> evaluate(EvaluationScope scope) {
         var values = new ArrayList<Value>(expressions.size());
         for (var expression : expressions) {
             values.add(expression.compute(scope));

@@ -19,33 +19,47 @@ import java.util.function.Supplier;
 /**
  * A prepared SELECT statement.
  *
- * @param includesStaticOnlyPartitions whether a partition with only static values produces a result row
- * @param filters the predicates that each row must satisfy after it is read
- * @param sorting the columns by which the rows of several partitions are sorted together
- * @param usesIndex whether Cassandra answers the query from an index, even if RingSim scans the table
- * @param isDistinct whether this is a SELECT DISTINCT, which returns one row per partition
+ * @param partitionKey the indexes of the bind variables that make up the partition key
  * @param virtual the row supplier of a virtual table; empty for a stored table
  */
 record SelectPlan(
         CqlTable table,
         SelectClause selection,
         PrimaryKeyRestrictions restrictions,
-        WhereClause where,
-        boolean includesStaticOnlyPartitions,
-        List<Filter> filters,
+        Filtering filtering,
         List<Expression> groupBy,
-        boolean isReversed,
-        List<Column> sorting,
-        Optional<VectorSearch> vectorSearch,
-        boolean usesIndex,
-        boolean isDistinct,
-        Optional<Expression> perPartitionLimit,
-        Optional<Expression> limit,
+        Ordering ordering,
+        Limits limits,
         List<Variable> variables,
         List<Integer> partitionKey,
         List<String> warnings,
         Optional<Supplier<List<Partition>>> virtual)
         implements Prepared {
+    /**
+     * The rules that decide which rows are in the result.
+     *
+     * @param filters the predicates that each row must satisfy after it is read
+     * @param includesStaticOnlyPartitions whether a partition with only static values produces a result row
+     * @param usesIndex whether Cassandra answers the query from an index, even if RingSim scans the table
+     */
+    record Filtering(
+            WhereClause where, List<Filter> filters, boolean includesStaticOnlyPartitions, boolean usesIndex) {}
+
+    /**
+     * The prepared ORDER BY clause.
+     *
+     * @param isReversed whether rows are returned in the reverse of the clustering order
+     * @param sorting the columns by which the rows of several partitions are sorted together
+     */
+    record Ordering(boolean isReversed, List<Column> sorting, Optional<VectorSearch> vectorSearch) {}
+
+    /**
+     * The limits on the number of result rows.
+     *
+     * @param isDistinct whether this is a SELECT DISTINCT, which returns one row per partition
+     */
+    record Limits(boolean isDistinct, Optional<Expression> perPartition, Optional<Expression> total) {}
+
     @Override
     public List<ResultColumn> columns() {
         return selection.columns();
@@ -53,7 +67,7 @@ record SelectPlan(
 
     @Override
     public boolean filtersSeveralMutableColumns() {
-        return where.rules().filtersSeveralMutableColumns();
+        return filtering.where().rules().filtersSeveralMutableColumns();
     }
 
     @Override
@@ -63,7 +77,7 @@ record SelectPlan(
 
     @Override
     public StatementStep execute(ExecutionOptions request) {
-        return new QueryPager(this, request).next();
+        return new QueryPager(this, request).start();
     }
 
     /**
@@ -72,16 +86,16 @@ record SelectPlan(
      * {@code SinglePartitionReadCommand#queryMemtableAndDiskInternal}.
      */
     PartitionQuery partitionQuery(Key key, List<Slice> slices) {
-        var cells = new ArrayList<Bytes>();
+        var columnIds = new ArrayList<Bytes>();
         for (var column : table.columns()) {
-            if (column.kind() == Column.Kind.CLUSTERING
-                    || column.type().isMultiCell()
-                    || column.type() == SimpleType.COUNTER) {
-                return new PartitionQuery(table.id(), key, slices, List.of(), isReversed, Integer.MAX_VALUE);
+            boolean needsAllVersions = column.type().isMultiCell() || column.type() == SimpleType.COUNTER;
+            if (column.kind() == Column.Kind.CLUSTERING || needsAllVersions) {
+                return new PartitionQuery(table.id(), key, slices, List.of(), ordering.isReversed(), Integer.MAX_VALUE);
             } else if (column.kind() != Column.Kind.PARTITION_KEY) {
-                cells.add(column.id());
+                columnIds.add(column.id());
             }
         }
-        return new PartitionQuery(table.id(), key, List.of(Slice.of(Bytes.EMPTY)), cells, false, Integer.MAX_VALUE);
+        return new PartitionQuery(
+                table.id(), key, List.of(Slice.of(Bytes.EMPTY)), columnIds, /* reversed= */ false, Integer.MAX_VALUE);
     }
 }

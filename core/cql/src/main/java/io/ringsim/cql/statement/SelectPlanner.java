@@ -24,12 +24,15 @@ import java.util.Optional;
 import java.util.TreeSet;
 import java.util.function.Supplier;
 
-/** Validates a SELECT statement and plans the reads, filters, grouping and ordering that execute it. */
+/**
+ * Validates a SELECT statement and plans the reads, filters, grouping and ordering that execute it. The order of the
+ * steps matters, because it decides which error is reported for a statement that breaks several rules.
+ */
 final class SelectPlanner {
     private final Statement.Select select;
     private final CqlTable table;
     private final Variables variables = new Variables();
-    private final TermCompiler values;
+    private final TermCompiler valueTerms;
     private final WhereRules rules;
     private final WhereClause where;
     private final PrimaryKeyRestrictions restrictions;
@@ -39,16 +42,19 @@ final class SelectPlanner {
     private SelectPlanner(Statement.Select select, CqlTable table, CqlTypeResolver types, boolean isVirtual) {
         this.select = select;
         this.table = table;
-        this.values = new TermCompiler(types, variables, new ColumnValueContext(table));
+        this.valueTerms = new TermCompiler(types, variables, new ColumnValueContext(table));
         this.rules = WhereRules.ofSelect(table, select.allowsFiltering() || isVirtual);
-        this.where = new WhereClause(table, values, select.where(), rules);
+        this.where = new WhereClause(table, valueTerms, select.where(), rules);
         this.restrictions = PrimaryKeyRestrictions.of(table, where);
-        this.vectorSearch = VectorSearch.of(table, select.orderBy(), values);
+        this.vectorSearch = VectorSearch.of(table, select.orderBy(), valueTerms);
         vectorSearch.ifPresent(search -> rules.add(search.shape()));
         this.orderBy = vectorSearch.isPresent() ? List.of() : lastOfEachColumn(select.orderBy());
     }
 
-    /** A repeated column keeps its first position and its last direction ({@code SelectStatement#getOrderingColumns}). */
+    /**
+     * Removes repeated columns from ORDER BY. A repeated column keeps its first position and its last direction, as in
+     * {@code SelectStatement#getOrderingColumns}.
+     */
     private static List<Statement.Ordering> lastOfEachColumn(List<Statement.Ordering> orderings) {
         var byColumn = new LinkedHashMap<String, Statement.Ordering>();
         orderings.forEach(ordering -> byColumn.put(ordering.column(), ordering));
@@ -76,30 +82,33 @@ final class SelectPlanner {
         if (select.isDistinct()) {
             checkDistinct();
         }
-        var groupBy = groupBy(rowTerms);
+        var groupBy = compileGroupBy(rowTerms);
+        boolean isSingleAggregate = selection.isAggregate() && groupBy.isEmpty();
         check(
-                select.perPartitionLimit().isEmpty() || !selection.isAggregate() || !groupBy.isEmpty(),
+                select.perPartitionLimit().isEmpty() || !isSingleAggregate,
                 "PER PARTITION LIMIT is not allowed with aggregate queries.");
-        boolean isReversed = isReversed();
+        boolean isReversed = resolveIsReversed();
         rules.checkFiltering();
         boolean isAggregation = virtual.isEmpty() && (selection.isAggregate() || !groupBy.isEmpty());
+        boolean includesStaticOnlyPartitions =
+                rules.relationsOn(Kind.CLUSTERING, Kind.REGULAR).isEmpty();
+        var filtering = new SelectPlan.Filtering(
+                where, buildFilters(virtual.isPresent()), includesStaticOnlyPartitions, rules.usesIndex());
+        var ordering = new SelectPlan.Ordering(isReversed, sorting(), vectorSearch);
+        var limits = new SelectPlan.Limits(
+                select.isDistinct(),
+                compileLimit(select.perPartitionLimit(), "[per_partition_limit]"),
+                compileLimit(select.limit(), "[limit]"));
         return new SelectPlan(
                 table,
                 selection,
                 restrictions,
-                where,
-                rules.of(Kind.CLUSTERING, Kind.REGULAR).isEmpty(),
-                filters(virtual.isPresent()),
+                filtering,
                 groupBy,
-                isReversed,
-                sorting(),
-                vectorSearch,
-                rules.usesIndex(),
-                select.isDistinct(),
-                limit(select.perPartitionLimit(), "[per_partition_limit]"),
-                limit(select.limit(), "[limit]"),
+                ordering,
+                limits,
                 variables.all(),
-                PartitionMarkers.of(table, select.where(), variables),
+                PartitionMarkers.findIndexes(table, select.where(), variables),
                 isAggregation ? aggregationWarnings() : warnings,
                 virtual);
     }
@@ -113,29 +122,30 @@ final class SelectPlanner {
                 : List.of();
     }
 
-    private Optional<Expression> limit(Optional<Term> limit, String name) {
+    private Optional<Expression> compileLimit(Optional<Term> limit, String name) {
         return limit.map(term -> {
             check(
                     !(term instanceof Term.Literal literal) || !literal.text().matches("-\\d+|0+"),
                     "LIMIT must be strictly positive");
-            return values.of(term, new Receiver(name, SimpleType.INT)).emptyAsNull();
+            return valueTerms.compile(term, new Receiver(name, SimpleType.INT)).emptyAsNull();
         });
     }
 
     private void checkDistinct() {
         check(select.perPartitionLimit().isEmpty(), "PER PARTITION LIMIT is not allowed with SELECT DISTINCT queries");
         check(
-                rules.of(Kind.CLUSTERING, Kind.REGULAR).isEmpty(),
+                rules.relationsOn(Kind.CLUSTERING, Kind.REGULAR).isEmpty(),
                 "SELECT DISTINCT with WHERE clause only supports restriction by partition key and/or static columns.");
-        var requested = new TreeSet<String>();
-        select.selectors().forEach(selector -> Term.collectColumns(selector.term(), requested));
+        var requestedNames = new TreeSet<String>();
+        select.selectors().forEach(selector -> Term.collectColumns(selector.term(), requestedNames));
         if (select.selectors().isEmpty()) {
-            table.columns().forEach(column -> checkDistinct(column));
+            table.columns().forEach(SelectPlanner::checkDistinct);
         }
-        requested.forEach(name -> checkDistinct(table.column(name)));
+        requestedNames.forEach(name -> checkDistinct(table.column(name)));
+        boolean mustRequestKey = !select.selectors().isEmpty() && rules.isScan();
         for (var column : table.partitionKey()) {
             check(
-                    requested.contains(column.name()) || select.selectors().isEmpty() || !rules.isScan(),
+                    !mustRequestKey || requestedNames.contains(column.name()),
                     "SELECT DISTINCT queries must request all the partition key columns (missing " + column.name()
                             + ")");
         }
@@ -149,82 +159,93 @@ final class SelectPlanner {
     }
 
     /** Builds a row filter for each restriction that the key lookup does not apply. */
-    private List<Filter> filters(boolean isVirtual) {
+    private List<Filter> buildFilters(boolean isVirtual) {
         var filters = new ArrayList<>(where.filters());
-        for (var restriction : where.all()) {
-            if (isVirtual || !isUsed(restriction)) {
-                filters.add(filter(restriction));
+        for (var restriction : where.columnRestrictions()) {
+            if (isVirtual || !isAppliedByKeyLookup(restriction)) {
+                filters.add(buildFilter(restriction));
             }
         }
-        where.token()
-                .filter(token -> isVirtual
-                        || restrictions.hasKeys()
-                        || table.partitioner().preservesOrder())
-                .ifPresent(token -> {
-                    var rowToken = KeyTokens.of(
-                            table,
-                            new TermCompiler(values.types(), variables, new SelectionContext(table)),
-                            table.partitionKey().stream()
-                                    .map(column -> (Term) new Term.ColumnRef(column.name()))
-                                    .toList());
-                    filters.add(row -> restrictions.hasKeys()
-                            ? token.accepts(rowToken.compute(row), row)
-                            : TokenBounds.of(table.partitioner(), Optional.of(token), row)
-                                    .contains(rowToken.compute(row).bytes()));
-                });
+        // A scan with a hashing partitioner reads exactly the token range, so it needs no token filter.
+        boolean needsTokenFilter =
+                isVirtual || restrictions.hasKeys() || table.partitioner().preservesOrder();
+        if (needsTokenFilter && where.token().isPresent()) {
+            filters.add(buildTokenFilter(where.token().get()));
+        }
         return filters;
     }
 
-    /** An equality that a storage-attached index answers compares the terms of that index instead of the values. */
-    private Filter filter(Restriction restriction) {
+    private Filter buildTokenFilter(Restriction token) {
+        var rowTerms = new TermCompiler(valueTerms.types(), variables, new SelectionContext(table));
+        List<Term> keyColumns = table.partitionKey().stream()
+                .<Term>map(column -> new Term.ColumnRef(column.name()))
+                .toList();
+        var rowToken = KeyTokens.compileTokenCall(table, rowTerms, keyColumns);
+        if (restrictions.hasKeys()) {
+            return row -> token.accepts(rowToken.compute(row), row);
+        }
+        return row -> TokenBounds.of(table.partitioner(), Optional.of(token), row)
+                .contains(rowToken.compute(row).bytes());
+    }
+
+    /**
+     * Builds the row filter for a restriction. An equality on a column with a storage-attached index is compared as the
+     * index compares it, for example without regard to case.
+     */
+    private Filter buildFilter(Restriction restriction) {
         var column = restriction.column();
-        return SaiTerms.of(table, column, IndexedColumn.Target.WHOLE)
-                .filter(index -> !restriction.isRange() && !restriction.isIn())
-                .<Filter>map(index -> row -> row.column(column).isPresent()
-                        && index.matches(
-                                row.column(column).bytes(),
-                                restriction.values(row).first()))
-                .orElse(row -> restriction.accepts(row.column(column), row));
+        var index = SaiTerms.of(table, column, IndexedColumn.Target.WHOLE);
+        boolean isEquality = !restriction.isRange() && !restriction.isIn();
+        if (isEquality && index.isPresent()) {
+            return row -> row.column(column).isPresent()
+                    && index.get()
+                            .matches(
+                                    row.column(column).bytes(),
+                                    restriction.values(row).first());
+        }
+        return row -> restriction.accepts(row.column(column), row);
     }
 
     /**
      * Returns true if the key lookup applies the restriction. Clustering restrictions narrow the read only if the
      * partition key is fully restricted.
      */
-    private boolean isUsed(Restriction restriction) {
+    private boolean isAppliedByKeyLookup(Restriction restriction) {
         return restrictions.hasKeys() && restrictions.uses(restriction.column());
     }
 
     /** Returns true if the statement selects static columns and, apart from those, only partition key columns. */
     private boolean selectsOnlyStatics() {
-        var requested = new TreeSet<String>();
-        select.selectors().forEach(selector -> Term.collectColumns(selector.term(), requested));
-        var kinds = requested.stream().map(name -> table.column(name).kind()).toList();
+        var requestedNames = new TreeSet<String>();
+        select.selectors().forEach(selector -> Term.collectColumns(selector.term(), requestedNames));
+        var kinds =
+                requestedNames.stream().map(name -> table.column(name).kind()).toList();
         return kinds.contains(Kind.STATIC) && !kinds.contains(Kind.CLUSTERING) && !kinds.contains(Kind.REGULAR);
     }
 
-    private List<Expression> groupBy(TermCompiler rowTerms) {
+    /** Checks that GROUP BY follows the order of the primary key columns, and compiles its terms. */
+    private List<Expression> compileGroupBy(TermCompiler rowTerms) {
         var keys = new ArrayList<>(table.partitionKey());
         keys.addAll(table.clustering());
-        int next = 0;
+        int nextKeyIndex = 0;
         boolean hasFunction = false;
         for (var term : select.groupBy()) {
             check(!hasFunction, "Functions are only supported on the last element of the GROUP BY clause");
             hasFunction = !(term instanceof Term.ColumnRef);
-            var column = grouped(term);
-            while (next < keys.size() && !keys.get(next).equals(column) && isRestrictedByEq(keys.get(next))) {
-                next++;
-            }
+            var column = groupByColumn(term);
+            nextKeyIndex = skipRestrictedByEq(keys, nextKeyIndex, column);
             check(
-                    next < keys.size() && keys.get(next).equals(column),
+                    nextKeyIndex < keys.size() && keys.get(nextKeyIndex).equals(column),
                     "Group by currently only support groups of columns following their declared order in the PRIMARY"
                             + " KEY");
-            next++;
+            nextKeyIndex++;
         }
         int partitionKeySize = table.partitionKey().size();
-        check(next == 0 || next >= partitionKeySize, "Group by is not supported on only a part of the partition key");
         check(
-                next <= partitionKeySize || !select.isDistinct(),
+                nextKeyIndex == 0 || nextKeyIndex >= partitionKeySize,
+                "Group by is not supported on only a part of the partition key");
+        check(
+                nextKeyIndex <= partitionKeySize || !select.isDistinct(),
                 "Grouping on clustering columns is not allowed for SELECT DISTINCT queries");
         return select.groupBy().stream().map(rowTerms::infer).toList();
     }
@@ -233,9 +254,9 @@ final class SelectPlanner {
      * Returns the column of a GROUP BY term. The only function allowed is {@code floor}, because it preserves the row
      * order.
      */
-    private Column grouped(Term term) {
-        if (term instanceof Term.ColumnRef of) {
-            var column = table.column(of.name());
+    private Column groupByColumn(Term term) {
+        if (term instanceof Term.ColumnRef reference) {
+            var column = table.column(reference.name());
             check(
                     column.isPrimaryKey(),
                     "Group by is currently only supported on the columns of the PRIMARY KEY, got " + column.name());
@@ -254,14 +275,27 @@ final class SelectPlanner {
         return column;
     }
 
+    /**
+     * Returns the first index from {@code start} whose column is the target or is not restricted by EQ. GROUP BY and
+     * ORDER BY may omit columns that have a single value.
+     */
+    private int skipRestrictedByEq(List<Column> columns, int start, Column target) {
+        for (int i = start; i < columns.size(); i++) {
+            if (columns.get(i).equals(target) || !isRestrictedByEq(columns.get(i))) {
+                return i;
+            }
+        }
+        return columns.size();
+    }
+
     private boolean isRestrictedByEq(Column column) {
-        return rules.of(column.kind()).stream()
+        return rules.relationsOn(column.kind()).stream()
                 .anyMatch(relation -> relation.test() == RelationShape.Test.EQUAL
                         && relation.columns().contains(column));
     }
 
     /** Validates ORDER BY and returns true if it reverses the clustering order. */
-    private boolean isReversed() {
+    private boolean resolveIsReversed() {
         if (orderBy.isEmpty()) {
             return false;
         }
@@ -278,19 +312,16 @@ final class SelectPlanner {
         }
         var clustering = table.clustering();
         Optional<Boolean> reversed = Optional.empty();
-        int next = 0;
+        int nextKeyIndex = 0;
         for (var ordering : orderBy) {
             var column = table.column(ordering.column());
-            while (next < clustering.size()
-                    && !clustering.get(next).equals(column)
-                    && isRestrictedByEq(clustering.get(next))) {
-                next++;
-            }
+            nextKeyIndex = skipRestrictedByEq(clustering, nextKeyIndex, column);
             check(
-                    next < clustering.size() && clustering.get(next).equals(column),
+                    nextKeyIndex < clustering.size()
+                            && clustering.get(nextKeyIndex).equals(column),
                     "Order by currently only supports the ordering of columns following their declared order in the"
                             + " PRIMARY KEY");
-            next++;
+            nextKeyIndex++;
             boolean isColumnReversed = ordering.isDescending() != column.isDescending();
             check(reversed.filter(before -> before != isColumnReversed).isEmpty(), "Unsupported order by relation");
             reversed = Optional.of(isColumnReversed);

@@ -45,23 +45,23 @@ public final class StatementPlanner {
             var table = catalog.table(select.table(), currentKeyspace);
             return Optional.of(SelectPlanner.plan(select, table, catalog));
         } else if (statement instanceof Statement.Write write) {
-            return Optional.of(write(write));
+            return Optional.of(planWrite(write));
         } else if (statement instanceof Statement.Batch batch) {
-            return Optional.of(batch(batch));
+            return Optional.of(planBatch(batch));
         } else if (statement instanceof Statement.Use use) {
             check(catalog.hasKeyspace(use.keyspace()), "Keyspace '" + use.keyspace() + "' does not exist");
             return Optional.of(request -> new StatementStep.Done(CqlResponse.of(new SetKeyspace(use.keyspace()))));
         } else if (statement instanceof Statement.Truncate truncate) {
-            return Optional.of(truncate(writableTable(truncate.table())));
+            return Optional.of(planTruncate(writableTable(truncate.table())));
         }
         return Optional.empty();
     }
 
-    private static Prepared truncate(CqlTable table) {
+    private static Prepared planTruncate(CqlTable table) {
         return request -> new StatementStep.Ask<>(
                 WriteOutcome.class, replyTo -> new ClientCommand.Truncate(table.id(), replyTo), outcome -> {
                     if (!(outcome instanceof WriteOutcome.Written)) {
-                        throw ConsistencyCodes.error(outcome, request::addressOf);
+                        throw ConsistencyCodes.toError(outcome, request::addressOf);
                     }
                     return new StatementStep.Done(CqlResponse.VOID);
                 });
@@ -74,43 +74,46 @@ public final class StatementPlanner {
         return table;
     }
 
-    private PreparedWrite write(Statement.Write write) {
+    private PreparedWrite planWrite(Statement.Write write) {
         var variables = new Variables();
         var table = writableTable(write.table());
         var planner = new ModificationPlanner(table, catalog.types(table.id().keyspace()), variables);
         var modification = planner.plan(write);
-        return new PreparedWrite(modification, variables.all(), planner.partitionKey(write, variables));
+        return new PreparedWrite(modification, variables.all(), planner.partitionKeyIndexes(write, variables));
     }
 
-    private PreparedBatch batch(Statement.Batch batch) {
+    private PreparedBatch planBatch(Statement.Batch batch) {
         check(batch.using().ttl().isEmpty(), "Global TTL on the BATCH statement is not supported.");
         var variables = new Variables();
         var timestamp = batch.using()
                 .timestamp()
                 .map(term -> new TermCompiler(catalog.types("system"), variables, new PlainValueContext())
-                        .of(term, new Receiver("[timestamp]", SimpleType.BIGINT))
+                        .compile(term, new Receiver("[timestamp]", SimpleType.BIGINT))
                         .emptyAsNull());
-        var tables = new ArrayList<>(Collections.nCopies(variables.all().size(), BATCH_TABLE));
+        var tableByVariable =
+                new ArrayList<>(Collections.nCopies(variables.all().size(), BATCH_TABLE));
         var modifications = new ArrayList<Modification>();
-        List<Integer> partitionKey = List.of();
+        List<Integer> partitionKeyIndexes = List.of();
         for (var write : batch.writes()) {
             var table = writableTable(write.table());
             var planner =
                     new ModificationPlanner(table, catalog.types(table.id().keyspace()), variables);
             modifications.add(planner.plan(write));
-            tables.addAll(Collections.nCopies(variables.all().size() - tables.size(), table.id()));
-            partitionKey = planner.partitionKey(write, variables);
+            // The variables that this write has just added belong to its table.
+            tableByVariable.addAll(Collections.nCopies(variables.all().size() - tableByVariable.size(), table.id()));
+            partitionKeyIndexes = planner.partitionKeyIndexes(write, variables);
         }
-        var named = Stream.concat(
-                tables.stream(),
+        var tableIds = Stream.concat(
+                tableByVariable.stream(),
                 modifications.stream().map(modification -> modification.table().id()));
-        boolean isSingleTable = named.distinct().count() == 1;
+        // A batch reports the partition key variables of its last write, and only if it involves a single table.
+        boolean isSingleTable = tableIds.distinct().count() == 1;
         return new PreparedBatch(
                 batch.kind(),
                 modifications,
                 timestamp,
                 variables.all(),
-                tables,
-                isSingleTable ? partitionKey : List.of());
+                tableByVariable,
+                isSingleTable ? partitionKeyIndexes : List.of());
     }
 }

@@ -12,28 +12,29 @@ import java.util.function.Function;
  * its reply. Steps are plain values; the caller that runs them holds the reference to the node.
  */
 public sealed interface StatementStep {
+    /** The final step, which holds the response to the client. */
     record Done(CqlResponse response) implements StatementStep {
         @Override
-        public StatementStep traced(RequestTrace trace) {
+        public StatementStep withTracing(RequestTrace trace) {
             return this;
         }
     }
 
     /** Returns this step with tracing enabled for its request to the node and for all later steps. */
-    StatementStep traced(RequestTrace trace);
+    StatementStep withTracing(RequestTrace trace);
 
     /** A request to the node that expects exactly one reply. */
     record Ask<O>(Class<O> replyType, Function<ActorRef<O>, Node.Command> request, Function<O, StatementStep> then)
             implements StatementStep {
         @Override
-        public StatementStep traced(RequestTrace trace) {
+        public StatementStep withTracing(RequestTrace trace) {
             return new Ask<>(
                     replyType,
-                    replyTo -> traced(request.apply(replyTo), trace),
-                    outcome -> then.apply(outcome).traced(trace));
+                    replyTo -> wrapForTracing(request.apply(replyTo), trace),
+                    outcome -> then.apply(outcome).withTracing(trace));
         }
 
-        private static Node.Command traced(Node.Command command, RequestTrace trace) {
+        private static Node.Command wrapForTracing(Node.Command command, RequestTrace trace) {
             return command instanceof ClientCommand client ? new ClientCommand.Traced(client, trace) : command;
         }
 

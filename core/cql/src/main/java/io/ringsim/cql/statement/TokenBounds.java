@@ -16,28 +16,28 @@ record TokenBounds(Partitioner partitioner, Bound lower, Bound upper) {
     private record Bound(Token token, boolean isInclusive) {}
 
     static TokenBounds of(Partitioner partitioner, Optional<Restriction> restriction, EvaluationScope scope) {
-        var open = new Bound(partitioner.minimum(), true);
+        var unbounded = new Bound(partitioner.minimum(), /* isInclusive= */ true);
         if (restriction.isEmpty()) {
-            return new TokenBounds(partitioner, open, open);
+            return new TokenBounds(partitioner, unbounded, unbounded);
         }
         var tokenRestriction = restriction.get();
         if (!tokenRestriction.isRange()) {
-            var only = end(partitioner, tokenRestriction.values(scope).first(), true);
-            return new TokenBounds(partitioner, only, only);
+            var point = toBound(partitioner, tokenRestriction.values(scope).first(), /* isInclusive= */ true);
+            return new TokenBounds(partitioner, point, point);
         }
         return new TokenBounds(
                 partitioner,
                 tokenRestriction
                         .lower()
-                        .map(bound -> end(partitioner, tokenRestriction.value(bound, scope), bound.isInclusive()))
-                        .orElse(open),
+                        .map(bound -> toBound(partitioner, tokenRestriction.value(bound, scope), bound.isInclusive()))
+                        .orElse(unbounded),
                 tokenRestriction
                         .upper()
-                        .map(bound -> end(partitioner, tokenRestriction.value(bound, scope), bound.isInclusive()))
-                        .orElse(open));
+                        .map(bound -> toBound(partitioner, tokenRestriction.value(bound, scope), bound.isInclusive()))
+                        .orElse(unbounded));
     }
 
-    private static Bound end(Partitioner partitioner, Bytes value, boolean isInclusive) {
+    private static Bound toBound(Partitioner partitioner, Bytes value, boolean isInclusive) {
         return new Bound(
                 value.isEmpty()
                         ? partitioner.minimum()
@@ -51,19 +51,23 @@ record TokenBounds(Partitioner partitioner, Bound lower, Bound upper) {
      */
     Optional<TokenRange> range() {
         var type = TokenType.of(partitioner);
-        var left = lower.isInclusive() && !lower.token().isMinimum() ? type.below(lower.token()) : lower.token();
+        // A token range excludes its left end and includes its right end.
+        var left = lower.isInclusive() && !lower.token().isMinimum() ? type.smallerToken(lower.token()) : lower.token();
         if (upper.token().isMinimum()) {
             return Optional.of(new TokenRange(left, upper.token()));
         }
-        var right = upper.isInclusive() || partitioner.preservesOrder() ? upper.token() : type.below(upper.token());
+        var right =
+                upper.isInclusive() || partitioner.preservesOrder() ? upper.token() : type.smallerToken(upper.token());
         return left.compareTo(right) < 0 ? Optional.of(new TokenRange(left, right)) : Optional.empty();
     }
 
     /** Returns true if a {@code token(...)} value is within the bounds. */
     boolean contains(Bytes value) {
         var token = TokenType.of(partitioner).token(value);
-        int above = token.compareTo(lower.token());
-        int below = upper.token().isMinimum() ? 1 : upper.token().compareTo(token);
-        return (above > 0 || (above == 0 && lower.isInclusive())) && (below > 0 || (below == 0 && upper.isInclusive()));
+        int lowerOrder = token.compareTo(lower.token());
+        int upperOrder = upper.token().isMinimum() ? 1 : upper.token().compareTo(token);
+        boolean satisfiesLower = lower.isInclusive() ? lowerOrder >= 0 : lowerOrder > 0;
+        boolean satisfiesUpper = upper.isInclusive() ? upperOrder >= 0 : upperOrder > 0;
+        return satisfiesLower && satisfiesUpper;
     }
 }

@@ -16,7 +16,7 @@ enum TokenType {
         }
 
         @Override
-        Token below(Token token) {
+        Token smallerToken(Token token) {
             return new Token.LongToken(((Token.LongToken) token).value() - 1);
         }
     },
@@ -27,7 +27,7 @@ enum TokenType {
         }
 
         @Override
-        Token below(Token token) {
+        Token smallerToken(Token token) {
             return new Token.BigIntegerToken(
                     ((Token.BigIntegerToken) token).value().subtract(BigInteger.ONE));
         }
@@ -39,7 +39,7 @@ enum TokenType {
         }
 
         @Override
-        Token below(Token token) {
+        Token smallerToken(Token token) {
             var text = token.toString();
             return new Token.StringToken(text.substring(0, text.offsetByCodePoints(text.length(), -1)));
         }
@@ -51,7 +51,7 @@ enum TokenType {
         }
 
         @Override
-        Token below(Token token) {
+        Token smallerToken(Token token) {
             var hex = token.toString();
             return new Token.BytesToken(hex.substring(0, hex.length() - 2));
         }
@@ -87,5 +87,5 @@ enum TokenType {
      * Returns a token smaller than the given one, which must not be the minimum token. For numeric tokens, the result
      * is the immediate predecessor.
      */
-    abstract Token below(Token token);
+    abstract Token smallerToken(Token token);
 }

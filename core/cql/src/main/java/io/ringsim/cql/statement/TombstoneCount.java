@@ -18,7 +18,8 @@ import java.util.Optional;
 
 /**
  * Applies Cassandra's default tombstone thresholds to the reads of one page. As in {@code ReadCommand#withMetricsRecording},
- * they apply to each read: one partition or token range, and for an aggregate one internal page of it.
+ * the thresholds apply to each read separately. A read covers one partition or one token range. Cassandra pages an
+ * aggregate internally, so there each internal page is a read of its own.
  */
 final class TombstoneCount {
     private static final int WARN_THRESHOLD = 1_000;
@@ -31,62 +32,72 @@ final class TombstoneCount {
 
     private final SelectPlan plan;
     private final ExecutionOptions request;
-    private final boolean isAggregate;
-    private final int limit;
+    private final boolean isSingleAggregate;
+    private final int rowsPerRead;
     private final List<String> warnings = new ArrayList<>();
-    private Optional<Key> key = Optional.empty();
-    private int liveRows;
-    private int tombstones;
+    private Optional<Key> currentKey = Optional.empty();
+    private int liveRowCount;
+    private int tombstoneCount;
 
     TombstoneCount(SelectPlan plan, ExecutionOptions request, int remainingRows) {
         this.plan = plan;
         this.request = request;
-        this.isAggregate = plan.selection().isAggregate() && plan.groupBy().isEmpty();
-        int internalPage = request.pageSize() == Integer.MAX_VALUE ? DEFAULT_PAGE_SIZE : request.pageSize();
-        this.limit = isAggregate ? internalPage : Math.min(request.pageSize(), remainingRows);
+        this.isSingleAggregate =
+                plan.selection().isAggregate() && plan.groupBy().isEmpty();
+        int internalPageSize = request.pageSize() == Integer.MAX_VALUE ? DEFAULT_PAGE_SIZE : request.pageSize();
+        this.rowsPerRead = isSingleAggregate ? internalPageSize : Math.min(request.pageSize(), remainingRows);
     }
 
     /**
      * Counts the tombstones in the merged response of some replicas.
      *
-     * @param last the row at which the query reached a limit; rows that were fetched beyond it do not count
+     * @param lastClustering the row at which the query reached a limit; rows that were fetched beyond it do not count
      * @throws CqlError if the failure threshold is exceeded
      */
-    void add(Partition partition, Optional<Bytes> last, List<NodeId> replicas) {
-        if (plan.restrictions().hasKeys() && !key.equals(Optional.of(partition.key()))) {
+    void add(Partition partition, Optional<Bytes> lastClustering, List<NodeId> replicas) {
+        if (plan.restrictions().hasKeys() && !currentKey.equals(Optional.of(partition.key()))) {
             endRead();
         }
-        key = Optional.of(partition.key());
-        count(partition.staticRow());
-        var content = partition.read(Slice.ALL, plan.isReversed(), plan.table().metadata());
+        currentKey = Optional.of(partition.key());
+        countRow(partition.staticRow());
+        var content = partition.read(
+                Slice.ALL, plan.ordering().isReversed(), plan.table().metadata());
         boolean isAtLimit = false;
         while (!isAtLimit && content.hasNext()) {
             if (content.next() instanceof Row row) {
-                count(row);
-                isAtLimit = last.isPresent() && last.get().equals(row.clustering());
+                countRow(row);
+                isAtLimit = lastClustering.isPresent() && lastClustering.get().equals(row.clustering());
             } else {
-                tombstones++;
+                tombstoneCount++;
             }
-            if (tombstones > FAILURE_THRESHOLD) {
+            if (tombstoneCount > FAILURE_THRESHOLD) {
                 throw failure(replicas);
-            } else if (isAggregate && liveRows == limit) {
+            } else if (isSingleAggregate && liveRowCount == rowsPerRead) {
                 endRead();
             }
         }
     }
 
-    private void count(Row row) {
-        int dead = 0;
+    private void countRow(Row row) {
+        int deadCellCount = 0;
         for (int i = 0; i < row.size(); i++) {
-            dead += !row.cell(i).isLive(request.nowSeconds()) && counts(row.cell(i)) ? 1 : 0;
+            if (!row.cell(i).isLive(request.nowSeconds()) && isCassandraCell(row.cell(i))) {
+                deadCellCount++;
+            }
         }
-        boolean isLive = row.isLive(request.nowSeconds());
-        liveRows += isLive ? 1 : 0;
-        tombstones += dead == 0 && !isLive && !row.isEmpty() ? 1 : dead;
+        tombstoneCount += deadCellCount;
+        if (row.isLive(request.nowSeconds())) {
+            liveRowCount++;
+        } else if (deadCellCount == 0 && !row.isEmpty()) {
+            tombstoneCount++; // a deleted or expired row without dead cells counts once
+        }
     }
 
-    /** Returns false for a dropped column, and for the deletion of a whole collection, which is no cell in Cassandra. */
-    private boolean counts(Cell cell) {
+    /**
+     * Returns true if Cassandra would see this cell. It does not see the cells of a dropped column, and it does not
+     * represent the deletion of a whole collection as a cell.
+     */
+    private boolean isCassandraCell(Cell cell) {
         for (var column : plan.table().columns()) {
             if (column.id().equals(cell.column())) {
                 return cell.timestamp() > column.droppedAt()
@@ -103,40 +114,40 @@ final class TombstoneCount {
     }
 
     private void endRead() {
-        if (tombstones > WARN_THRESHOLD) {
-            var query = query(key.orElseThrow());
-            warnings.add("Read " + liveRows + " live rows and " + tombstones + " tombstone cells for query "
+        if (tombstoneCount > WARN_THRESHOLD) {
+            var query = formatQuery(currentKey.orElseThrow());
+            warnings.add("Read " + liveRowCount + " live rows and " + tombstoneCount + " tombstone cells for query "
                     + query.substring(0, Math.min(query.length(), MAX_QUERY_LENGTH)) + "; token "
-                    + key.orElseThrow().token() + " (see tombstone_warn_threshold)");
+                    + currentKey.orElseThrow().token() + " (see tombstone_warn_threshold)");
         }
-        liveRows = 0;
-        tombstones = 0;
+        liveRowCount = 0;
+        tombstoneCount = 0;
     }
 
-    private String query(Key read) {
+    private String formatQuery(Key partitionKey) {
         var text = new StringBuilder("SELECT * FROM ").append(plan.table());
-        var values = KeyTokens.partsOf(read.bytes(), plan.table());
+        var values = KeyTokens.partsOf(partitionKey.bytes(), plan.table());
         for (int i = 0; plan.restrictions().hasKeys() && i < values.size(); i++) {
             var column = plan.table().partitionKey().get(i);
             text.append(i == 0 ? " WHERE " : " AND ")
                     .append(column)
                     .append(" = ")
-                    .append(literal(column, values.get(i)));
+                    .append(formatLiteral(column, values.get(i)));
         }
-        return text + (limit == Integer.MAX_VALUE ? "" : " LIMIT " + limit) + " ALLOW FILTERING";
+        return text + (rowsPerRead == Integer.MAX_VALUE ? "" : " LIMIT " + rowsPerRead) + " ALLOW FILTERING";
     }
 
-    private static String literal(Column column, Bytes value) {
-        var text = KeyTokens.text(column, value);
+    private static String formatLiteral(Column column, Bytes value) {
+        var text = KeyTokens.formatValue(column, value);
         return column.type().toString().matches("text|ascii|inet|date|time|timestamp")
                 ? "'" + text.replace("'", "''") + "'"
                 : text;
     }
 
-    /** Returns the error for the first replica's failure, at which Cassandra's coordinator gives up. */
+    /** Returns the read failure. It names only the first replica, because Cassandra's coordinator gives up there. */
     private CqlError failure(List<NodeId> replicas) {
         var address = replicas.stream().findFirst().map(request::addressOf).orElseGet(InetAddress::getLoopbackAddress);
-        int required = switch (ConsistencyCodes.of(request.level())) {
+        int required = switch (ConsistencyCodes.levelOf(request.level())) {
             case ONE, LOCAL_ONE -> 1;
             default -> Math.max(1, replicas.size());
         };
@@ -144,10 +155,10 @@ final class TombstoneCount {
                 "Operation failed - received 0 responses and 1 failures: READ_TOO_MANY_TOMBSTONES from /"
                         + address.getHostAddress() + ":7000",
                 request.level(),
-                0,
+                /* received= */ 0,
                 required,
-                1,
+                /* numFailures= */ 1,
                 Collections.singletonMap(address, READ_TOO_MANY_TOMBSTONES),
-                false));
+                /* dataPresent= */ false));
     }
 }

@@ -10,6 +10,7 @@ import io.ringsim.data.Slice;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * Converts a multi-column range on clustering columns into slices of a partition. One range needs several slices if the
@@ -20,12 +21,12 @@ final class TupleSlices {
     private record TupleBound(List<Bytes> values, boolean isInclusive) {}
 
     private final CqlTable table;
-    private final int begin;
+    private final int firstColumnIndex;
     private final List<Slice> slices = new ArrayList<>();
 
-    private TupleSlices(CqlTable table, int begin) {
+    private TupleSlices(CqlTable table, int firstColumnIndex) {
         this.table = table;
-        this.begin = begin;
+        this.firstColumnIndex = firstColumnIndex;
     }
 
     /**
@@ -35,42 +36,51 @@ final class TupleSlices {
      */
     static List<Slice> of(CqlTable table, List<Bytes> prefix, List<Restriction> ranges, EvaluationScope scope) {
         var collector = new TupleSlices(table, prefix.size());
-        collector.add(prefix, end(ranges, true, scope), end(ranges, false, scope));
+        collector.add(
+                prefix, findBound(ranges, Restriction::lower, scope), findBound(ranges, Restriction::upper, scope));
         var order = table.order();
         collector.slices.sort((slice, other) -> slice.from().compareTo(other.from(), order));
         return collector.slices;
     }
 
-    private static Optional<TupleBound> end(List<Restriction> ranges, boolean isLower, EvaluationScope scope) {
-        return ranges.stream()
-                .flatMap(range -> (isLower ? range.lower() : range.upper())
-                                .map(bound ->
-                                        new TupleBound(parts(range, range.value(bound, scope)), bound.isInclusive()))
-                                .stream())
-                .findFirst();
+    private static Optional<TupleBound> findBound(
+            List<Restriction> ranges, Function<Restriction, Optional<Restriction.Bound>> side, EvaluationScope scope) {
+        for (var range : ranges) {
+            var bound = side.apply(range);
+            if (bound.isPresent()) {
+                var values = splitValue(range, range.value(bound.get(), scope));
+                return Optional.of(new TupleBound(values, bound.get().isInclusive()));
+            }
+        }
+        return Optional.empty();
     }
 
     /** Returns the components of a multi-column value, or a one-element list for a single-column restriction. */
-    static List<Bytes> parts(Restriction restriction, Bytes value) {
+    static List<Bytes> splitValue(Restriction restriction, Bytes value) {
         if (!restriction.isMultiColumn()) {
             return List.of(value);
         }
-        return Elements.ofTuple(value).stream()
+        return Elements.deserializeTuple(value).stream()
                 .map(part -> part.orElseThrow(() -> CqlError.invalid("Invalid null value in condition for columns "
                         + restriction.column().name())))
                 .toList();
     }
 
+    /**
+     * Adds the slices for the rows that start with {@code prefix}. Each level of the recursion extends the prefix by one
+     * column. A bound is present only while the prefix equals the bound's leading values, because otherwise the bound no
+     * longer limits the rows.
+     */
     private void add(List<Bytes> prefix, Optional<TupleBound> lower, Optional<TupleBound> upper) {
-        int next = prefix.size() - begin;
-        if (lower.filter(end -> end.values().size() == next).isPresent()) {
-            addWithin(prefix, lower.get(), Optional.empty(), upper);
-        } else if (upper.filter(end -> end.values().size() == next).isPresent()) {
-            addWithin(prefix, upper.get(), lower, Optional.empty());
+        int boundIndex = prefix.size() - firstColumnIndex;
+        if (lower.filter(bound -> bound.values().size() == boundIndex).isPresent()) {
+            addIfInclusive(prefix, lower.get(), Optional.empty(), upper);
+        } else if (upper.filter(bound -> bound.values().size() == boundIndex).isPresent()) {
+            addIfInclusive(prefix, upper.get(), lower, Optional.empty());
         } else if (lower.isEmpty() && upper.isEmpty()) {
             slices.add(table.clusteringCodec().startingWith(prefix));
         } else {
-            addFrom(prefix, lower, upper, next);
+            splitAtColumn(prefix, lower, upper, boundIndex);
         }
     }
 
@@ -78,8 +88,9 @@ final class TupleSlices {
      * Handles a bound that the prefix matches completely: rows with this prefix are included only if the bound is
      * inclusive.
      */
-    private void addWithin(List<Bytes> prefix, TupleBound end, Optional<TupleBound> lower, Optional<TupleBound> upper) {
-        if (end.isInclusive()) {
+    private void addIfInclusive(
+            List<Bytes> prefix, TupleBound bound, Optional<TupleBound> lower, Optional<TupleBound> upper) {
+        if (bound.isInclusive()) {
             add(prefix, lower, upper);
         }
     }
@@ -88,27 +99,28 @@ final class TupleSlices {
      * Splits the range at the next column. Rows that equal a bound in this column are further limited by the bound's
      * remaining values; rows strictly between the bounds are all included.
      */
-    private void addFrom(List<Bytes> prefix, Optional<TupleBound> lower, Optional<TupleBound> upper, int next) {
-        var low = lower.map(end -> end.values().get(next));
-        var high = upper.map(end -> end.values().get(next));
-        var type = table.clustering().get(prefix.size()).order();
-        int order = low.isPresent() && high.isPresent() ? type.compare(low.get(), high.get()) : -1;
+    private void splitAtColumn(
+            List<Bytes> prefix, Optional<TupleBound> lower, Optional<TupleBound> upper, int boundIndex) {
+        var low = lower.map(bound -> bound.values().get(boundIndex));
+        var high = upper.map(bound -> bound.values().get(boundIndex));
+        var comparator = table.clustering().get(prefix.size()).order();
+        int order = low.isPresent() && high.isPresent() ? comparator.compare(low.get(), high.get()) : -1;
         if (order == 0) {
-            add(with(prefix, low.orElseThrow()), lower, upper);
+            add(append(prefix, low.orElseThrow()), lower, upper);
         } else if (order < 0) {
-            low.ifPresent(value -> add(with(prefix, value), lower, Optional.empty()));
+            low.ifPresent(value -> add(append(prefix, value), lower, Optional.empty()));
             table.clusteringCodec()
-                    .between(prefix, low.map(TupleSlices::open), high.map(TupleSlices::open))
+                    .between(prefix, low.map(TupleSlices::exclusiveBound), high.map(TupleSlices::exclusiveBound))
                     .ifPresent(slices::add);
-            high.ifPresent(value -> add(with(prefix, value), Optional.empty(), upper));
+            high.ifPresent(value -> add(append(prefix, value), Optional.empty(), upper));
         }
     }
 
-    private static CompositeType.Bound open(Bytes value) {
-        return new CompositeType.Bound(value, false);
+    private static CompositeType.Bound exclusiveBound(Bytes value) {
+        return new CompositeType.Bound(value, /* inclusive= */ false);
     }
 
-    static List<Bytes> with(List<Bytes> prefix, Bytes value) {
+    private static List<Bytes> append(List<Bytes> prefix, Bytes value) {
         var longer = new ArrayList<>(prefix);
         longer.add(value);
         return longer;

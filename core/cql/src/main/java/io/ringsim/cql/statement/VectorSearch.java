@@ -18,8 +18,11 @@ import java.util.Optional;
  * clause, and keeps the best.
  */
 record VectorSearch(SaiTerms terms, Expression target) {
-    /** Validates an ORDER BY clause ({@code StatementRestrictions#addOrderingRestrictions}); empty if it has no ANN OF. */
-    static Optional<VectorSearch> of(CqlTable table, List<Statement.Ordering> orderBy, TermCompiler values) {
+    /**
+     * Validates and prepares an ORDER BY clause, or returns empty if it has no ANN OF. Follows
+     * {@code StatementRestrictions#addOrderingRestrictions}.
+     */
+    static Optional<VectorSearch> of(CqlTable table, List<Statement.Ordering> orderBy, TermCompiler valueTerms) {
         var searches = orderBy.stream()
                 .filter(clause -> clause.nearestTo().isPresent())
                 .toList();
@@ -28,7 +31,7 @@ record VectorSearch(SaiTerms terms, Expression target) {
         }
         var ordering = searches.get(0);
         var column = table.column(ordering.column());
-        var target = values.of(ordering.nearestTo().orElseThrow(), Receiver.of(column));
+        var target = valueTerms.compile(ordering.nearestTo().orElseThrow(), Receiver.of(column));
         check(searches.size() == 1, "Cannot specify more than one ANN ordering");
         check(orderBy.size() == 1, "ANN ordering does not support any other ordering");
         check(!ordering.isDescending(), "Descending ANN ordering is not supported");
@@ -44,6 +47,6 @@ record VectorSearch(SaiTerms terms, Expression target) {
     }
 
     RelationShape shape() {
-        return new RelationShape(List.of(terms.column()), RelationShape.Test.NEAREST, false);
+        return new RelationShape(List.of(terms.column()), RelationShape.Test.NEAREST, /* isTuple= */ false);
     }
 }

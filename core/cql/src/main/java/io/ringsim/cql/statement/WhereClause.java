@@ -34,17 +34,20 @@ import java.util.stream.Collectors;
 
 /**
  * A prepared WHERE clause, split into single-column restrictions, multi-column restrictions, a token restriction and
- * row filters.
+ * row filters. The constructor compiles the relations. It also adds the shape of each relation to the given
+ * {@link WhereRules}, which reject conflicting relations, and picks the first relation that an index can answer.
  */
 final class WhereClause {
+    /** A multi-column restriction, and the first of the clustering columns that it covers. */
+    private record TupleRestriction(Column firstColumn, Restriction restriction) {}
+
     private final CqlTable table;
     private final TermCompiler terms;
     private final Map<String, Restriction> byColumn = new LinkedHashMap<>();
     private final List<Filter> filters = new ArrayList<>();
     private final WhereRules rules;
-    private final List<Consumer<EvaluationScope>> checks = new ArrayList<>();
-    private final List<Column> tupleStartColumns = new ArrayList<>();
-    private final List<Restriction> tuples = new ArrayList<>();
+    private final List<Consumer<EvaluationScope>> valueChecks = new ArrayList<>();
+    private final List<TupleRestriction> tuples = new ArrayList<>();
     private Optional<IndexSearch> search = Optional.empty();
     private Optional<Restriction> token = Optional.empty();
 
@@ -55,7 +58,7 @@ final class WhereClause {
         relations.forEach(this::add);
     }
 
-    Optional<Restriction> of(Column column) {
+    Optional<Restriction> restrictionOn(Column column) {
         return Optional.ofNullable(byColumn.get(column.name()));
     }
 
@@ -63,7 +66,7 @@ final class WhereClause {
         return rules;
     }
 
-    List<Restriction> all() {
+    List<Restriction> columnRestrictions() {
         return List.copyOf(byColumn.values());
     }
 
@@ -81,74 +84,81 @@ final class WhereClause {
         return search;
     }
 
+    /** Makes a relation the index search of the query, if the column part has an index and no search is chosen yet. */
     private void offerSearch(Column column, IndexedColumn.Target part, Expression... values) {
         search = search.or(() -> IndexSearch.of(table, column, part, values));
     }
 
-    private Restriction equal(Column column, Expression value) {
+    private Restriction buildEqualityAndOfferSearch(Column column, Expression value) {
         offerSearch(column, IndexedColumn.Target.WHOLE, value);
         return Restriction.equal(column, value);
     }
 
     private void add(Relation relation) {
-        if (relation instanceof Relation.ColumnComparison compares) {
-            compares(compares);
+        if (relation instanceof Relation.ColumnComparison comparison) {
+            addColumnComparison(comparison);
         } else if (relation instanceof Relation.ColumnIn in) {
-            var column = table.column(in.column());
-            checkNotMultiCell(column, "IN");
-            boolean isSingle =
-                    in.values().marker().isEmpty() && in.values().terms().size() == 1;
-            recordRelation(column, isSingle ? RelationShape.Test.EQUAL : RelationShape.Test.IN);
-            restrict(
-                    isSingle
-                            ? equal(column, terms.of(in.values().terms().get(0), Receiver.of(column)))
-                            : in(column, in.values()));
+            addIn(table.column(in.column()), in.values());
         } else if (relation instanceof Relation.TokenComparison tokenRelation) {
-            compares(tokenRelation);
+            addTokenComparison(tokenRelation);
         } else if (relation instanceof Relation.TupleComparison tuple) {
-            compares(tuple);
+            addTupleComparison(tuple);
         } else {
-            isIn((Relation.TupleIn) relation);
+            addTupleIn((Relation.TupleIn) relation);
+        }
+    }
+
+    private void addIn(Column column, Relation.Values values) {
+        checkNotMultiCell(column, "IN");
+        if (values.marker().isEmpty() && values.terms().size() == 1) {
+            recordRelation(column, RelationShape.Test.EQUAL);
+            restrict(buildEqualityAndOfferSearch(
+                    column, terms.compile(values.terms().get(0), Receiver.of(column))));
+        } else {
+            recordRelation(column, RelationShape.Test.IN);
+            restrict(buildInRestriction(column, values));
         }
     }
 
     private void recordRelation(Column column, RelationShape.Test test) {
-        rules.add(new RelationShape(List.of(column), test, false));
+        rules.add(new RelationShape(List.of(column), test, /* isTuple= */ false));
     }
 
     private void restrict(Restriction restriction) {
         byColumn.merge(restriction.column().name(), restriction, Restriction::and);
     }
 
-    private void compares(Relation.ColumnComparison relation) {
+    private void addColumnComparison(Relation.ColumnComparison relation) {
         var column = table.column(relation.column());
         if (relation.part().key().isPresent()) {
-            entry(column, relation);
+            addMapEntry(column, relation);
             return;
         }
         switch (relation.comparison()) {
             case NOT_EQUAL ->
                 throw invalid(
-                        relation.value() instanceof Term.Literal literal && literal.kind() == Term.Kind.NULL
+                        isNull(relation.value())
                                 ? "Unsupported restriction: " + relation.column() + " IS NOT NULL"
                                 : "Unsupported \"!=\" relation: " + relation);
             case LIKE ->
                 throw invalid("LIKE restriction is only supported on properly indexed columns. " + relation
                         + " is not valid. " + UnsupportedFeature.SASI.message());
-            case CONTAINS, CONTAINS_KEY -> contains(column, relation);
-            default -> {
-                checkOrdered(column, relation.comparison());
-                checkNotMultiCell(column, relation.comparison().toString());
-                recordRelation(column, RelationShape.Test.of(relation.comparison()));
-                if (column.kind() == Kind.CLUSTERING && relation.comparison().isBound() && isNull(relation.value())) {
-                    if (!relation.comparison().isLower()) {
-                        restrict(Restriction.in(
-                                column, scope -> List.of())); // no value is less than null, so no row matches
-                    }
-                    return;
-                }
-                restrict(compare(column, relation.comparison(), terms.of(relation.value(), Receiver.of(column))));
-            }
+            case CONTAINS, CONTAINS_KEY -> addContains(column, relation);
+            default -> addEqualityOrBound(column, relation.comparison(), relation.value());
+        }
+    }
+
+    private void addEqualityOrBound(Column column, Comparison comparison, Term value) {
+        checkOrdered(column, comparison);
+        checkNotMultiCell(column, comparison.toString());
+        recordRelation(column, RelationShape.Test.of(comparison));
+
+        boolean isNullClusteringBound = column.kind() == Kind.CLUSTERING && comparison.isBound() && isNull(value);
+        if (!isNullClusteringBound) {
+            restrict(buildRestriction(column, comparison, terms.compile(value, Receiver.of(column))));
+        } else if (!comparison.isLowerBound()) {
+            // Null sorts first: no row matches it as an upper bound, and every row matches it as a lower bound.
+            restrict(Restriction.in(column, scope -> List.of()));
         }
     }
 
@@ -174,50 +184,58 @@ final class WhereClause {
                         + (type == SimpleType.DURATION ? "duration columns" : type.describeWithDurations()));
     }
 
-    private Restriction compare(Column column, Comparison comparison, Expression value) {
-        return comparison == Comparison.EQUAL ? equal(column, value) : Restriction.range(column, comparison, value);
+    /** Builds an equality or a range. An equality is also passed to {@link #offerSearch}. */
+    private Restriction buildRestriction(Column column, Comparison comparison, Expression value) {
+        return comparison == Comparison.EQUAL
+                ? buildEqualityAndOfferSearch(column, value)
+                : Restriction.range(column, comparison, value);
     }
 
-    private Restriction in(Column column, Relation.Values values) {
+    private Restriction buildInRestriction(Column column, Relation.Values values) {
         if (values.marker().isPresent()) {
-            var list = terms.of(
-                    values.marker().get(),
-                    new Receiver(
-                            column.name().startsWith("(") ? "in" + column.name() : "in(" + column.name() + ")",
-                            new ListType(column.type().frozen(), false)));
-            return Restriction.in(column, scope -> {
-                var inList = list.compute(scope);
-                if (!inList.isPresent()) {
-                    throw invalid("Invalid " + inList + " value for "
-                            + (column.name().startsWith("(") ? "in" : "column ") + column.name());
-                }
-                return Elements.ofCollection(inList.bytes(), 1).stream()
-                        .map(Value::of)
-                        .toList();
-            });
+            return buildInMarkerRestriction(column, values.marker().get());
         }
         var expressions = values.terms().stream()
-                .map(term -> terms.of(term, Receiver.of(column)))
+                .map(term -> terms.compile(term, Receiver.of(column)))
                 .toList();
-        return Restriction.in(
-                column,
-                scope -> expressions.stream()
-                        .map(expression -> expression.compute(scope))
-                        .toList());
+        return Restriction.in(column, scope -> computeAll(expressions, scope));
     }
 
-    private void contains(Column column, Relation.ColumnComparison relation) {
-        var contains = ContainsFilter.of(column, relation, terms);
+    /** Prepares {@code IN ?}, whose single marker is bound to the list of values. */
+    private Restriction buildInMarkerRestriction(Column column, Term marker) {
+        // The synthetic column of a multi-column relation is named after its columns, in parentheses.
+        boolean isTuple = column.name().startsWith("(");
+        var name = isTuple ? "in" + column.name() : "in(" + column.name() + ")";
+        var list = terms.compile(
+                marker, new Receiver(name, new ListType(column.type().frozen(), /* isFrozen= */ false)));
+        return Restriction.in(column, scope -> {
+            var inList = list.compute(scope);
+            if (!inList.isPresent()) {
+                throw invalid("Invalid " + inList + " value for " + (isTuple ? "in" : "column ") + column.name());
+            }
+            return Elements.deserializeListOrSet(inList.bytes()).stream()
+                    .map(Value::of)
+                    .toList();
+        });
+    }
+
+    private static List<Value> computeAll(List<Expression> expressions, EvaluationScope scope) {
+        return expressions.stream().map(expression -> expression.compute(scope)).toList();
+    }
+
+    private void addContains(Column column, Relation.ColumnComparison relation) {
+        var containsFilter = ContainsFilter.of(column, relation, terms);
         recordRelation(column, RelationShape.Test.of(relation.comparison()));
-        checks.add(scope -> Restriction.required(column, contains.element().compute(scope)));
-        var part = contains.isContainsKey() ? IndexedColumn.Target.KEYS : IndexedColumn.Target.VALUES;
+        valueChecks.add(scope ->
+                Restriction.requireBytes(column, containsFilter.element().compute(scope)));
+        var part = containsFilter.isContainsKey() ? IndexedColumn.Target.KEYS : IndexedColumn.Target.VALUES;
         filters.add(SaiTerms.of(table, column, part)
-                .<Filter>map(index -> row -> contains.accepts(row, index::matches))
-                .orElse(contains));
-        offerSearch(column, part, contains.element());
+                .<Filter>map(index -> row -> containsFilter.accepts(row, index::matches))
+                .orElse(containsFilter));
+        offerSearch(column, part, containsFilter.element());
     }
 
-    private void entry(Column column, Relation.ColumnComparison relation) {
+    private void addMapEntry(Column column, Relation.ColumnComparison relation) {
         check(
                 !(column.type() instanceof ListType),
                 "Indexes on list entries (" + column.name() + "[index] = value) are not currently supported.");
@@ -228,22 +246,23 @@ final class WhereClause {
                 map.isMultiCell(),
                 "Map-entry equality predicates on frozen map column " + column.name() + " are not supported");
         check(relation.comparison() == Comparison.EQUAL, "Only EQ relations are supported on map entries");
-        var key = terms.of(relation.part().key().orElseThrow(), new Receiver("key(" + column.name() + ")", map.key()));
-        var value = terms.of(relation.value(), new Receiver("value(" + column.name() + ")", map.value()));
+        var key = terms.compile(
+                relation.part().key().orElseThrow(), new Receiver("key(" + column.name() + ")", map.key()));
+        var value = terms.compile(relation.value(), new Receiver("value(" + column.name() + ")", map.value()));
         recordRelation(column, RelationShape.Test.ENTRY);
         offerSearch(column, IndexedColumn.Target.ENTRIES, key, value);
-        checks.add(scope -> {
-            checkGiven(key.compute(scope), "map key", column);
-            checkGiven(value.compute(scope), "map value", column);
+        valueChecks.add(scope -> {
+            checkPresent(key.compute(scope), "map key", column);
+            checkPresent(value.compute(scope), "map value", column);
         });
-        filters.add(scope -> map.get(
-                        scope.column(column).bytes(), key.compute(scope).bytes())
-                .filter(entryValue ->
-                        map.value().compare(entryValue, value.compute(scope).bytes()) == 0)
-                .isPresent());
+        filters.add(row -> {
+            var stored = map.get(row.column(column).bytes(), key.compute(row).bytes());
+            return stored.isPresent()
+                    && map.value().compare(stored.get(), value.compute(row).bytes()) == 0;
+        });
     }
 
-    private static void checkGiven(Value value, String subject, Column column) {
+    private static void checkPresent(Value value, String subject, Column column) {
         if (!value.isPresent()) {
             throw invalid("Unsupported " + value + " " + subject + " for column " + column.name());
         }
@@ -251,15 +270,15 @@ final class WhereClause {
 
     /** Rejects null and unset comparison values up front, so that the error is reported even if no row is read. */
     void checkValues(EvaluationScope request) {
-        checks.forEach(check -> check.accept(request));
+        valueChecks.forEach(check -> check.accept(request));
         byColumn.values().forEach(restriction -> restriction.checkValues(request));
-        tuples.forEach(restriction -> restriction.checkValues(request));
+        tuples.forEach(tuple -> tuple.restriction().checkValues(request));
     }
 
-    private void compares(Relation.TokenComparison relation) {
-        checkNotUnequal(relation.comparison(), relation);
+    private void addTokenComparison(Relation.TokenComparison relation) {
+        rejectNotEqual(relation.comparison(), relation);
         var key = table.partitionKey().stream().map(Column::name).toList();
-        relation.columns().forEach(table::column);
+        relation.columns().forEach(table::column); // rejects unknown columns
         check(
                 relation.columns().stream().distinct().count()
                         == relation.columns().size(),
@@ -274,11 +293,11 @@ final class WhereClause {
         var column = new Column(
                 "partition key token",
                 Kind.PARTITION_KEY,
-                0,
-                false,
+                /* position= */ 0,
+                /* isDescending= */ false,
                 TokenType.of(table.partitioner()).type());
-        var value = terms.of(relation.value(), Receiver.of(column)).rejectNull("Invalid null token value");
-        var next = compare(column, relation.comparison(), value);
+        var value = terms.compile(relation.value(), Receiver.of(column)).rejectNull("Invalid null token value");
+        var next = buildRestriction(column, relation.comparison(), value);
         rules.addToken();
         token = Optional.of(
                 token.map(before -> before.and(next, String.join(", ", key))).orElse(next));
@@ -288,7 +307,7 @@ final class WhereClause {
      * Resolves the columns of a multi-column relation, which must be consecutive clustering columns in primary key
      * order.
      */
-    private List<Column> columns(List<String> names, Relation relation) {
+    private List<Column> resolveTupleColumns(List<String> names, Relation relation) {
         var columns = names.stream().map(table::column).toList();
         for (int i = 0; i < columns.size(); i++) {
             var column = columns.get(i);
@@ -311,32 +330,32 @@ final class WhereClause {
     }
 
     private static Bytes valuesOf(List<Column> columns, EvaluationScope row) {
-        return Elements.toTuple(
+        return Elements.serializeTuple(
                 columns.stream().map(column -> row.column(column).toOptional()).toList());
     }
 
-    private static void checkNotUnequal(Comparison comparison, Relation relation) {
+    private static void rejectNotEqual(Comparison comparison, Relation relation) {
         check(comparison != Comparison.NOT_EQUAL, "Unsupported \"!=\" relation: " + relation);
     }
 
     /** Prepares a tuple with one value for each of the given columns. */
-    private Expression tuple(List<Column> columns, Term term) {
+    private Expression compileTuple(List<Column> columns, Term term) {
         var type = tupleOf(columns);
         if (!(term instanceof Term.TupleLiteral tuple)) {
-            return terms.of(term, new Receiver(inParentheses(columns), type));
+            return terms.compile(term, new Receiver(inParentheses(columns), type));
         }
         checkWidth(columns, term);
         var values = new ArrayList<Expression>();
         for (int i = 0; i < columns.size(); i++) {
-            values.add(field(tuple, i, columns));
+            values.add(compileField(tuple, i, columns));
         }
         return Expression.of(type, scope -> {
             var fields = new ArrayList<Optional<Bytes>>();
             for (int i = 0; i < columns.size(); i++) {
                 fields.add(Optional.of(
-                        Restriction.required(columns.get(i), values.get(i).compute(scope))));
+                        Restriction.requireBytes(columns.get(i), values.get(i).compute(scope))));
             }
-            return Value.of(Elements.toTuple(fields));
+            return Value.of(Elements.serializeTuple(fields));
         });
     }
 
@@ -348,44 +367,47 @@ final class WhereClause {
                 "Expected " + columns.size() + " elements in value tuple, but got " + fieldCount + ": " + term);
     }
 
-    private Expression field(Term.TupleLiteral tuple, int index, List<Column> columns) {
-        return terms.of(tuple.fields().get(index), Receiver.of(columns.get(index)))
+    private Expression compileField(Term.TupleLiteral tuple, int index, List<Column> columns) {
+        return terms.compile(tuple.fields().get(index), Receiver.of(columns.get(index)))
                 .rejectUnset("Invalid unset value for tuple field number " + index);
     }
 
     /** Returns the multi-column restrictions that start at the given column. */
-    List<Restriction> tuples(Column begin) {
-        var matching = new ArrayList<Restriction>();
-        for (int i = 0; i < tuples.size(); i++) {
-            if (tupleStartColumns.get(i).equals(begin)) {
-                matching.add(tuples.get(i));
-            }
-        }
-        return matching;
+    List<Restriction> tuplesStartingAt(Column firstColumn) {
+        return tuples.stream()
+                .filter(tuple -> tuple.firstColumn().equals(firstColumn))
+                .map(TupleRestriction::restriction)
+                .toList();
     }
 
-    private static Column whole(List<Column> columns) {
-        return new Column(inParentheses(columns), Kind.CLUSTERING, -columns.size(), false, tupleOf(columns))
-                .orderedBy(
+    /** Returns the synthetic column of a multi-column restriction. See {@link Restriction#isMultiColumn}. */
+    private static Column tupleColumn(List<Column> columns) {
+        return new Column(
+                        inParentheses(columns),
+                        Kind.CLUSTERING,
+                        -columns.size(),
+                        /* isDescending= */ false,
+                        tupleOf(columns))
+                .withOrder(
                         ComparatorType.tuple(columns.stream().map(Column::order).toList()));
     }
 
-    private void compares(Relation.TupleComparison relation) {
-        checkNotUnequal(relation.comparison(), relation);
-        var columns = columns(relation.columns(), relation);
+    private void addTupleComparison(Relation.TupleComparison relation) {
+        rejectNotEqual(relation.comparison(), relation);
+        var columns = resolveTupleColumns(relation.columns(), relation);
         checkWidth(columns, relation.value());
-        rules.add(new RelationShape(columns, RelationShape.Test.of(relation.comparison()), true));
-        if (relation.value() instanceof Term.TupleLiteral tuple
-                && (columns.size() == 1 || relation.comparison() == Comparison.EQUAL)) {
+        rules.add(new RelationShape(columns, RelationShape.Test.of(relation.comparison()), /* isTuple= */ true));
+        boolean canRestrictEachColumn = columns.size() == 1 || relation.comparison() == Comparison.EQUAL;
+        if (canRestrictEachColumn && relation.value() instanceof Term.TupleLiteral tuple) {
             for (int i = 0; i < columns.size(); i++) {
-                restrict(compare(columns.get(i), relation.comparison(), field(tuple, i, columns)));
+                restrict(buildRestriction(columns.get(i), relation.comparison(), compileField(tuple, i, columns)));
             }
             return;
         }
-        var order = whole(columns).order();
-        var value = tuple(columns, relation.value());
-        tupleStartColumns.add(columns.get(0));
-        tuples.add(compare(whole(columns), relation.comparison(), value));
+        var order = tupleColumn(columns).order();
+        var value = compileTuple(columns, relation.value());
+        var restriction = buildRestriction(tupleColumn(columns), relation.comparison(), value);
+        tuples.add(new TupleRestriction(columns.get(0), restriction));
         filters.add(scope -> isSatisfied(
                 relation.comparison(),
                 order.compare(valuesOf(columns, scope), value.compute(scope).bytes())));
@@ -405,29 +427,24 @@ final class WhereClause {
         };
     }
 
-    private void isIn(Relation.TupleIn relation) {
+    private void addTupleIn(Relation.TupleIn relation) {
         if (relation.values().terms().size() == 1) {
-            compares(new Relation.TupleComparison(
+            addTupleComparison(new Relation.TupleComparison(
                     relation.columns(),
                     Comparison.EQUAL,
                     relation.values().terms().get(0)));
             return;
         }
-        var columns = columns(relation.columns(), relation);
-        rules.add(new RelationShape(columns, RelationShape.Test.IN, true));
-        var whole = whole(columns);
+        var columns = resolveTupleColumns(relation.columns(), relation);
+        rules.add(new RelationShape(columns, RelationShape.Test.IN, /* isTuple= */ true));
+        var tupleColumn = tupleColumn(columns);
         var values = relation.values();
         var tupleExpressions =
-                values.terms().stream().map(term -> tuple(columns, term)).toList();
+                values.terms().stream().map(term -> compileTuple(columns, term)).toList();
         var restriction = values.marker().isPresent()
-                ? in(whole, values)
-                : Restriction.in(
-                        whole,
-                        scope -> tupleExpressions.stream()
-                                .map(expression -> expression.compute(scope))
-                                .toList());
-        tupleStartColumns.add(columns.get(0));
-        tuples.add(restriction);
+                ? buildInRestriction(tupleColumn, values)
+                : Restriction.in(tupleColumn, scope -> computeAll(tupleExpressions, scope));
+        tuples.add(new TupleRestriction(columns.get(0), restriction));
         filters.add(scope -> restriction.accepts(Value.of(valuesOf(columns, scope)), scope));
     }
 }

@@ -16,6 +16,9 @@ import java.util.List;
 /**
  * Cassandra 5.0's validation rules for a WHERE clause: which relations can be combined, when a secondary index is used,
  * and when ALLOW FILTERING is required. See Cassandra's {@code StatementRestrictions}.
+ *
+ * <p>All relations must be added before the checks and queries are called. A SELECT is checked in two parts,
+ * {@link #checkSelect} and {@link #checkFiltering}, because its other clauses are validated in between.
  */
 final class WhereRules {
     private static final String NEEDS_FILTERING =
@@ -39,7 +42,7 @@ final class WhereRules {
     }
 
     static WhereRules ofWrite(CqlTable table) {
-        return new WhereRules(table, List.of(), false);
+        return new WhereRules(table, List.of(), /* allowsFiltering= */ false);
     }
 
     void addToken() {
@@ -48,35 +51,36 @@ final class WhereRules {
 
     /** Adds a relation, or rejects it if it conflicts with an earlier relation. */
     void add(RelationShape next) {
-        relations.forEach(earlier -> earlier.checkWith(next));
+        relations.forEach(earlier -> earlier.checkCompatibleWith(next));
         if (next.first().kind() == Kind.CLUSTERING && !allowsFiltering && !isIndexed(next)) {
             checkRangeIsLast(next);
         }
         relations.add(next);
     }
 
+    /** Rejects a new clustering relation if, with it, a restricted column would follow a column that has a range. */
     private void checkRangeIsLast(RelationShape next) {
-        var earlier = of(Kind.CLUSTERING);
+        var earlier = relationsOn(Kind.CLUSTERING);
         int position = next.first().position();
         var later = earlier.stream()
                 .filter(relation -> relation.first().position() > position)
                 .findFirst();
         if (later.isPresent() && next.isRange()) {
-            throw afterRange("PRIMARY KEY", later.get(), next);
+            throw precedingRangeError("PRIMARY KEY", later.get(), next);
         }
         var last = earlier.isEmpty() ? next : earlier.get(earlier.size() - 1);
         if (last.isRange() && last.first().position() < position) {
-            throw afterRange("Clustering", next, last);
+            throw precedingRangeError("Clustering", next, last);
         }
     }
 
-    private static CqlError afterRange(String kind, RelationShape later, RelationShape range) {
+    private static CqlError precedingRangeError(String kind, RelationShape later, RelationShape range) {
         return invalid(kind + " column \"" + later.first().name() + "\" cannot be restricted (preceding column \""
                 + range.first().name() + "\" is restricted by a non-EQ relation)");
     }
 
     /** Returns the relations on columns of the given kinds, in the table's column order. */
-    List<RelationShape> of(Kind... kinds) {
+    List<RelationShape> relationsOn(Kind... kinds) {
         return relations.stream()
                 .filter(relation -> List.of(kinds).contains(relation.first().kind()))
                 .sorted(Comparator.comparingInt(relation -> table.columns().indexOf(relation.first())))
@@ -85,7 +89,7 @@ final class WhereRules {
 
     /** Returns the restricted columns of the given kinds, in the table's column order. */
     List<Column> columns(Kind... kinds) {
-        return of(kinds).stream()
+        return relationsOn(kinds).stream()
                 .flatMap(relation -> relation.columns().stream())
                 .distinct()
                 .toList();
@@ -109,36 +113,40 @@ final class WhereRules {
         boolean mustUseKeys = !allowsFiltering && relations.stream().noneMatch(this::isIndexed);
         check(!mustUseKeys || !filtersPartitions(), NEEDS_FILTERING);
         check(
-                !selectsOnlyStatics || of(Kind.CLUSTERING).isEmpty(),
+                !selectsOnlyStatics || relationsOn(Kind.CLUSTERING).isEmpty(),
                 "Cannot restrict clustering columns when selecting only static columns");
         if (mustUseKeys) {
             check(
-                    of(Kind.CLUSTERING).stream().noneMatch(RelationShape::isOnElements),
+                    relationsOn(Kind.CLUSTERING).stream().noneMatch(RelationShape::isOnElements),
                     "Clustering columns can only be restricted with CONTAINS with a secondary index or filtering");
             checkNoGap();
-            check(of(Kind.STATIC, Kind.REGULAR).isEmpty(), NEEDS_FILTERING);
+            check(relationsOn(Kind.STATIC, Kind.REGULAR).isEmpty(), NEEDS_FILTERING);
         }
         check(
                 !usesIndex()
-                        || of(Kind.PARTITION_KEY).stream()
+                        || relationsOn(Kind.PARTITION_KEY).stream()
                                 .noneMatch(relation -> relation.test() == RelationShape.Test.IN),
                 "Select on indexed columns and with IN clause for the PRIMARY KEY are not supported");
     }
 
-    /** An indexed vector can only be searched by ANN OF, and such a search cannot filter without an index. */
+    /**
+     * Checks the rules for vector indexes. Without ANN OF, an indexed vector column must not be restricted. With ANN OF,
+     * every restriction must be served by the primary key or by an index.
+     */
     private void checkVectors() {
-        var regular = columns(Kind.STATIC, Kind.REGULAR);
+        var nonKeyColumns = columns(Kind.STATIC, Kind.REGULAR);
         if (relations.stream().noneMatch(relation -> relation.test() == RelationShape.Test.NEAREST)) {
             check(
-                    regular.stream().noneMatch(column -> column.type() instanceof VectorType && hasIndex(column)),
+                    nonKeyColumns.stream().noneMatch(column -> column.type() instanceof VectorType && hasIndex(column)),
                     "Vector indexes only support ANN queries");
             return;
         }
-        boolean readsSlices = !isScan() && outsideOfSlices().isEmpty();
+        boolean readsSlices = !isScan() && unsliceableRelations().isEmpty();
+        boolean filtersClustering =
+                !readsSlices && !columns(Kind.CLUSTERING).stream().allMatch(this::hasIndex);
+        boolean filtersRows = filtersClustering || !nonKeyColumns.stream().allMatch(this::hasIndex);
         check(
-                !filtersPartitions()
-                        && regular.stream().allMatch(this::hasIndex)
-                        && (readsSlices || columns(Kind.CLUSTERING).stream().allMatch(this::hasIndex)),
+                !filtersPartitions() && !filtersRows,
                 "ANN ordering by vector requires all restricted column(s) to be indexed");
     }
 
@@ -151,25 +159,32 @@ final class WhereRules {
      * FILTERING.
      */
     void checkFiltering() {
-        var filtered = new ArrayList<>(of(Kind.STATIC, Kind.REGULAR));
+        var filteredRelations = new ArrayList<>(relationsOn(Kind.STATIC, Kind.REGULAR));
         if (filtersPartitions()) {
-            filtered.addAll(of(Kind.PARTITION_KEY));
+            filteredRelations.addAll(relationsOn(Kind.PARTITION_KEY));
         }
-        boolean filtersRows = indexesKeys() || !outsideOfSlices().isEmpty();
+        boolean filtersRows = usesIndexForKeys() || !unsliceableRelations().isEmpty();
         if (filtersRows) {
-            filtered.addAll(of(Kind.CLUSTERING));
+            filteredRelations.addAll(relationsOn(Kind.CLUSTERING));
         }
         if (!allowsFiltering && (isScan() || usesIndex())) {
-            check(filtered.isEmpty() ? of(Kind.CLUSTERING).isEmpty() : areServedByIndexes(filtered), NEEDS_FILTERING);
+            check(
+                    filteredRelations.isEmpty()
+                            ? relationsOn(Kind.CLUSTERING).isEmpty()
+                            : areServedByIndexes(filteredRelations),
+                    NEEDS_FILTERING);
         }
-        for (var relation : filtered) {
-            if (relation.isTuple() && (isIndexed(relation) || outsideOfSlices().contains(relation))) {
-                check(!relation.isRange(), "Multi-column slice restrictions cannot be used for filtering.");
-                check(
-                        relation.test() != RelationShape.Test.IN
-                                || relation.columns().size() == 1,
-                        "Multicolumn IN filters are not supported");
-            }
+        filteredRelations.forEach(this::checkTupleFilter);
+    }
+
+    /** Rejects a multi-column range or IN that would have to be evaluated as a filter. */
+    private void checkTupleFilter(RelationShape relation) {
+        if (relation.isTuple() && (isIndexed(relation) || unsliceableRelations().contains(relation))) {
+            check(!relation.isRange(), "Multi-column slice restrictions cannot be used for filtering.");
+            check(
+                    relation.test() != RelationShape.Test.IN
+                            || relation.columns().size() == 1,
+                    "Multicolumn IN filters are not supported");
         }
     }
 
@@ -178,64 +193,76 @@ final class WhereRules {
      * whereas storage-attached indexes can be combined.
      */
     private boolean areServedByIndexes(List<RelationShape> columnRelations) {
-        return columnRelations.stream()
-                .allMatch(relation -> indexes.stream()
-                        .anyMatch(index -> relation.isServedBy(index)
-                                && ((columnRelations.size() == 1
-                                                && relation.columns().size() == 1)
-                                        || index.isStorageAttached())));
+        for (var relation : columnRelations) {
+            boolean allowsLegacyIndex =
+                    columnRelations.size() == 1 && relation.columns().size() == 1;
+            boolean isServed = indexes.stream()
+                    .filter(index -> allowsLegacyIndex || index.isStorageAttached())
+                    .anyMatch(relation::isServedBy);
+            if (!isServed) {
+                return false;
+            }
+        }
+        return true;
     }
 
     /** Returns true if the query scans a token range instead of reading specific partitions. */
     boolean isScan() {
-        return of(Kind.PARTITION_KEY).isEmpty() || filtersPartitions();
+        return relationsOn(Kind.PARTITION_KEY).isEmpty() || filtersPartitions();
     }
 
-    /** Follows {@code RowFilter#isMutableIntersection}, for a query that its indexes alone cannot answer. */
+    /**
+     * Returns true if the query filters on several non-key columns, or several times on static columns, and indexes alone
+     * cannot answer these relations. Follows {@code RowFilter#isMutableIntersection}.
+     */
     boolean filtersSeveralMutableColumns() {
-        return allowsFiltering
-                && (columns(Kind.STATIC, Kind.REGULAR).size() > 1
-                        || of(Kind.STATIC).size() > 1)
-                && !areServedByIndexes(of(Kind.STATIC, Kind.REGULAR));
+        if (!allowsFiltering) {
+            return false;
+        }
+        boolean hasSeveral = columns(Kind.STATIC, Kind.REGULAR).size() > 1
+                || relationsOn(Kind.STATIC).size() > 1;
+        return hasSeveral && !areServedByIndexes(relationsOn(Kind.STATIC, Kind.REGULAR));
     }
 
+    /** Returns true if Cassandra would answer the query from a secondary index. */
     boolean usesIndex() {
-        return indexesKeys()
+        return usesIndexForKeys()
                 || (relations.stream().anyMatch(this::isIndexed)
-                        && !of(Kind.STATIC, Kind.REGULAR).isEmpty());
+                        && !relationsOn(Kind.STATIC, Kind.REGULAR).isEmpty());
     }
 
     /** Returns true if an index is used because the primary key restrictions alone cannot locate the rows. */
-    private boolean indexesKeys() {
-        boolean isOpen = filtersPartitions()
-                || (!hasToken && of(Kind.PARTITION_KEY).isEmpty())
-                || !outsideOfSlices().isEmpty();
-        return (isOpen && relations.stream().anyMatch(this::isIndexed))
-                || (isScan() && of(Kind.CLUSTERING).stream().anyMatch(this::isIndexed));
+    private boolean usesIndexForKeys() {
+        boolean areKeysInsufficient = filtersPartitions()
+                || (!hasToken && relationsOn(Kind.PARTITION_KEY).isEmpty())
+                || !unsliceableRelations().isEmpty();
+        return (areKeysInsufficient && relations.stream().anyMatch(this::isIndexed))
+                || (isScan() && relationsOn(Kind.CLUSTERING).stream().anyMatch(this::isIndexed));
     }
 
     private boolean isIndexed(RelationShape relation) {
         return indexes.stream().anyMatch(relation::isServedBy);
     }
 
+    /** Returns true if the partition key is restricted, but not by EQ or IN on all of its columns. */
     private boolean filtersPartitions() {
-        var keys = of(Kind.PARTITION_KEY);
+        var keys = relationsOn(Kind.PARTITION_KEY);
         return !keys.isEmpty()
                 && keys.stream().filter(RelationShape::isEqOrIn).count()
                         < table.partitionKey().size();
     }
 
     /** Returns the clustering column relations that cannot be turned into slices, and therefore need filtering. */
-    private List<RelationShape> outsideOfSlices() {
-        var outside = new ArrayList<RelationShape>();
-        int next = 0;
-        for (var relation : of(Kind.CLUSTERING)) {
-            if (relation.isOnElements() || relation.first().position() != next) {
-                outside.add(relation);
+    private List<RelationShape> unsliceableRelations() {
+        var unsliceable = new ArrayList<RelationShape>();
+        int nextPosition = 0;
+        for (var relation : relationsOn(Kind.CLUSTERING)) {
+            if (relation.isOnElements() || relation.first().position() != nextPosition) {
+                unsliceable.add(relation);
             } else if (relation.isEqOrIn()) {
-                next += relation.columns().size();
+                nextPosition += relation.columns().size();
             }
         }
-        return outside;
+        return unsliceable;
     }
 }

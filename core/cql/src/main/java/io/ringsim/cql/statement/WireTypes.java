@@ -35,7 +35,7 @@ final class WireTypes {
             user.fields().forEach(field -> fields.put(field.name(), of(field.type())));
             return new RawType.RawUdt(user.keyspace(), user.name(), fields);
         }
-        return new RawType.RawCustom(TypeClassNames.of(type));
+        return new RawType.RawCustom(TypeClassNames.format(type));
     }
 
     private static int code(SimpleType type) {

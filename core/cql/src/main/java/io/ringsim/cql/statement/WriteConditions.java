@@ -25,12 +25,14 @@ import io.ringsim.cql.type.ValueText;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiPredicate;
 
 /**
  * The IF clause of a conditional write. The write is applied only if the current row satisfies these conditions.
  *
  * @param existence true for IF EXISTS, false for IF NOT EXISTS, and empty otherwise
  * @param columns the columns that the conditions refer to
+ * @param tests one filter for each column condition
  */
 record WriteConditions(Optional<Boolean> existence, List<Column> columns, List<Filter> tests) {
     static final WriteConditions NONE = new WriteConditions(Optional.empty(), List.of(), List.of());
@@ -55,35 +57,35 @@ record WriteConditions(Optional<Boolean> existence, List<Column> columns, List<F
         var columns = new ArrayList<Column>();
         var tests = new ArrayList<Filter>();
         for (var relation : condition.tests()) {
-            var name = relation instanceof Relation.ColumnComparison compares
-                    ? compares.column()
+            var name = relation instanceof Relation.ColumnComparison comparison
+                    ? comparison.column()
                     : ((Relation.ColumnIn) relation).column();
             var column = table.column(name);
             check(column.type() != SimpleType.COUNTER, "Conditions on counters are not supported");
             check(!column.isPrimaryKey(), "PRIMARY KEY column '" + name + "' cannot have IF conditions");
             columns.add(column);
             tests.add(
-                    relation instanceof Relation.ColumnComparison compares
-                            ? compares(column, compares, terms)
-                            : isIn(column, (Relation.ColumnIn) relation, terms));
+                    relation instanceof Relation.ColumnComparison comparison
+                            ? compileComparison(column, comparison, terms)
+                            : compileIn(column, (Relation.ColumnIn) relation, terms));
         }
         return new WriteConditions(Optional.empty(), columns, tests);
     }
 
     /** Prepares the left side of a condition: a column, a collection element or a field. */
-    private static Expression subject(Column column, Relation.Part part, TermCompiler terms) {
+    private static Expression compileSubject(Column column, Relation.Part part, TermCompiler terms) {
         if (part.isAll()) {
             return Expression.of(column.type().frozen(), scope -> scope.column(column));
-        } else if (part.field().isPresent() && column.type() instanceof UserType user) {
-            int index = user.indexOf(part.field().get());
+        } else if (part.field().isPresent() && column.type() instanceof UserType userType) {
+            int index = userType.indexOf(part.field().get());
             check(index >= 0, "Unknown field " + part.field().get() + " for column " + column.name());
-            return Expression.of(user.fields().get(index).type(), scope -> {
-                var fields = Elements.ofTuple(scope.column(column).bytes());
+            return Expression.of(userType.fields().get(index).type(), scope -> {
+                var fields = Elements.deserializeTuple(scope.column(column).bytes());
                 return index < fields.size() ? Value.of(fields.get(index)) : Value.NULL;
             });
         } else if (part.key().isPresent() && column.type() instanceof MapType map) {
             var key = requireKey(
-                    terms.of(part.key().get(), new Receiver("key(" + column.name() + ")", map.key())), "map");
+                    terms.compile(part.key().get(), new Receiver("key(" + column.name() + ")", map.key())), "map");
             return Expression.of(
                     map.value(),
                     scope -> Value.of(map.get(
@@ -97,14 +99,14 @@ record WriteConditions(Optional<Boolean> existence, List<Column> columns, List<F
 
     private static Expression listElement(Column column, ListType list, Term indexTerm, TermCompiler terms) {
         var index = requireKey(
-                terms.of(indexTerm, new Receiver("idx(" + column.name() + ")", SimpleType.INT))
+                terms.compile(indexTerm, new Receiver("idx(" + column.name() + ")", SimpleType.INT))
                         .emptyAsNull(),
                 "list");
         return Expression.of(list.element(), scope -> {
-            var elements = Elements.ofCollection(scope.column(column).bytes(), 1);
-            int at = ValueText.intOf(index.compute(scope).bytes());
-            check(at >= 0, "Invalid negative list index " + at);
-            return at < elements.size() ? Value.of(elements.get(at)) : Value.NULL;
+            var elements = Elements.deserializeListOrSet(scope.column(column).bytes());
+            int position = ValueText.intOf(index.compute(scope).bytes());
+            check(position >= 0, "Invalid negative list index " + position);
+            return position < elements.size() ? Value.of(elements.get(position)) : Value.NULL;
         });
     }
 
@@ -121,26 +123,26 @@ record WriteConditions(Optional<Boolean> existence, List<Column> columns, List<F
                         : "Slice conditions are not supported on " + type.describeWithDurations());
     }
 
-    private static Filter compares(Column column, Relation.ColumnComparison relation, TermCompiler terms) {
+    private static Filter compileComparison(Column column, Relation.ColumnComparison relation, TermCompiler terms) {
         if (relation.comparison().isContains()) {
-            return contains(column, relation, terms);
+            return compileContains(column, relation, terms);
         }
-        var subject = subject(column, relation.part(), terms);
+        var subject = compileSubject(column, relation.part(), terms);
         checkOrdered(relation.comparison(), subject.type());
-        var value = terms.of(relation.value(), receiver(column, relation.part(), subject));
+        var value = terms.compile(relation.value(), receiver(column, relation.part(), subject));
         return scope -> {
             var expected = value.compute(scope);
             check(!expected.isUnset(), "Invalid 'unset' value in condition");
             check(
                     !expected.isNull() || !relation.comparison().isBound(),
                     "Invalid comparison with null for operator \"" + relation.comparison() + "\"");
-            var stored = asStored(column, relation.part(), expected);
+            var comparand = emptyCollectionAsNull(column, relation.part(), expected);
             check(
-                    stored.isPresent() || !relation.comparison().isBound(),
+                    comparand.isPresent() || !relation.comparison().isBound(),
                     "Invalid comparison with an empty "
                             + column.type().toString().replaceFirst("<.*", "") + " for operator \""
                             + relation.comparison() + "\"");
-            return isSatisfied(relation.comparison(), subject.type(), subject.compute(scope), stored);
+            return isSatisfied(relation.comparison(), subject.type(), subject.compute(scope), comparand);
         };
     }
 
@@ -152,17 +154,17 @@ record WriteConditions(Optional<Boolean> existence, List<Column> columns, List<F
     }
 
     /** Converts an empty non-frozen collection to null, because such a collection has no cells and reads as null. */
-    private static Value asStored(Column column, Relation.Part part, Value value) {
-        boolean isEmpty = part.isAll()
-                && column.type().isMultiCell()
-                && !(column.type() instanceof UserType)
-                && value.isPresent()
-                && Elements.ofCollection(value.bytes(), column.type() instanceof MapType ? 2 : 1)
-                        .isEmpty();
-        return isEmpty ? Value.NULL : value;
+    private static Value emptyCollectionAsNull(Column column, Relation.Part part, Value value) {
+        boolean isMultiCellCollection =
+                part.isAll() && column.type().isMultiCell() && !(column.type() instanceof UserType);
+        if (!isMultiCellCollection || !value.isPresent()) {
+            return value;
+        }
+        int partsPerElement = Elements.partsPerElement(column.type());
+        return Elements.deserializeCollection(value.bytes(), partsPerElement).isEmpty() ? Value.NULL : value;
     }
 
-    private static Filter contains(Column column, Relation.ColumnComparison relation, TermCompiler terms) {
+    private static Filter compileContains(Column column, Relation.ColumnComparison relation, TermCompiler terms) {
         check(relation.part().isAll(), "IF ... CONTAINS is not supported on a part of column " + column.name());
         var contains = ContainsFilter.of(column, relation, terms);
         return scope -> {
@@ -189,33 +191,32 @@ record WriteConditions(Optional<Boolean> existence, List<Column> columns, List<F
         };
     }
 
-    private static Filter isIn(Column column, Relation.ColumnIn relation, TermCompiler terms) {
-        var subject = subject(column, relation.part(), terms);
+    private static Filter compileIn(Column column, Relation.ColumnIn relation, TermCompiler terms) {
+        var subject = compileSubject(column, relation.part(), terms);
         var receiver = receiver(column, relation.part(), subject);
+        BiPredicate<EvaluationScope, Value> equalsSubject = (scope, candidate) -> isSatisfied(
+                Comparison.EQUAL,
+                subject.type(),
+                subject.compute(scope),
+                emptyCollectionAsNull(column, relation.part(), candidate));
         if (relation.values().marker().isPresent()) {
             Term marker = relation.values().marker().get();
-            var list = terms.of(
-                            marker, new Receiver("in(" + receiver.name() + ")", new ListType(subject.type(), false)))
+            var list = terms.compile(
+                            marker,
+                            new Receiver(
+                                    "in(" + receiver.name() + ")", new ListType(subject.type(), /* isFrozen= */ false)))
                     .rejectUnset("Invalid 'unset' value in condition")
                     .rejectNull("Invalid null list in IN condition");
-            return scope -> Elements.ofCollection(list.compute(scope).bytes(), 1).stream()
-                    .anyMatch(element -> isSatisfied(
-                            Comparison.EQUAL,
-                            subject.type(),
-                            subject.compute(scope),
-                            asStored(column, relation.part(), Value.of(element))));
+            return scope -> Elements.deserializeListOrSet(list.compute(scope).bytes()).stream()
+                    .anyMatch(element -> equalsSubject.test(scope, Value.of(element)));
         }
         var values = relation.values().terms().stream()
-                .map(term -> terms.of(term, receiver))
+                .map(term -> terms.compile(term, receiver))
                 .toList();
         return scope -> values.stream()
                 .map(expression -> expression.compute(scope))
                 .filter(candidate -> !candidate.isUnset())
-                .anyMatch(candidate -> isSatisfied(
-                        Comparison.EQUAL,
-                        subject.type(),
-                        subject.compute(scope),
-                        asStored(column, relation.part(), candidate)));
+                .anyMatch(candidate -> equalsSubject.test(scope, candidate));
     }
 
     boolean areSatisfied(EvaluationScope row, boolean exists) {

@@ -40,16 +40,16 @@ final class WriteExecution {
     private final List<Part> parts;
     private final ExecutionOptions request;
     private final Optional<BatchKind> batch;
-    private final Deque<PartitionQuery> reads = new ArrayDeque<>();
-    private final Map<TableId, SortedMap<Key, Partition>> current = new LinkedHashMap<>();
+    private final Deque<PartitionQuery> pendingReads = new ArrayDeque<>();
+    private final Map<TableId, SortedMap<Key, Partition>> readPartitionsByTable = new LinkedHashMap<>();
+    /** The response for a successful write. Warnings are added to it while the mutations are built and checked. */
     private CqlResponse response = CqlResponse.VOID;
-    private int counterStatementsStarted;
 
     private WriteExecution(List<Part> parts, ExecutionOptions request, Optional<BatchKind> batch) {
         this.parts = parts;
         this.request = request;
         this.batch = batch;
-        parts.forEach(part -> reads.addAll(part.modification().reads(part.request())));
+        parts.forEach(part -> pendingReads.addAll(part.modification().reads(part.request())));
     }
 
     /**
@@ -58,54 +58,53 @@ final class WriteExecution {
      * @param request the options of the request as a whole
      * @param batch the kind of the batch; empty for a single statement
      */
-    static StatementStep of(List<Part> parts, ExecutionOptions request, Optional<BatchKind> batch) {
+    static StatementStep start(List<Part> parts, ExecutionOptions request, Optional<BatchKind> batch) {
         boolean isConditional = parts.stream()
                 .anyMatch(part -> !part.modification().conditions().isNone());
         return isConditional
-                ? ConditionalWriteExecution.of(parts, request, true)
+                ? ConditionalWriteExecution.start(parts, request, /* isBatch= */ true)
                 : new WriteExecution(parts, request, batch).readNext();
     }
 
     private StatementStep readNext() {
-        if (reads.isEmpty()) {
+        if (pendingReads.isEmpty()) {
             return write();
         }
-        var query = reads.remove();
+        var query = pendingReads.remove();
         return new StatementStep.Ask<>(
                 ReadOutcome.class,
-                replyTo -> new ClientCommand.Read(query, ConsistencyCodes.of(request.level()), replyTo),
-                outcome -> {
-                    if (!(outcome instanceof ReadOutcome.Found found)) {
-                        throw ConsistencyCodes.error(outcome, request::addressOf);
-                    }
-                    long rowBytes = found.partition().rows().stream()
-                            .mapToLong(RowScope::heapBytes)
-                            .sum();
-                    request.budget()
-                            .charge(
-                                    rowBytes
-                                            + RowScope.heapBytes(
-                                                    found.partition().staticRow()),
-                                    "the rows that it reads");
-                    current.computeIfAbsent(query.table(), any -> new TreeMap<>())
-                            .merge(
-                                    query.key(),
-                                    found.partition(),
-                                    (merged, other) -> merged.merge(
-                                            other, table(query.table()).metadata()));
-                    return readNext();
-                });
+                replyTo -> new ClientCommand.Read(query, ConsistencyCodes.levelOf(request.level()), replyTo),
+                outcome -> onRead(query, outcome));
     }
 
-    /** Merges the changes into one mutation per keyspace and partition key. */
-    private List<Mutation> mutations() {
+    private StatementStep onRead(PartitionQuery query, ReadOutcome outcome) {
+        if (!(outcome instanceof ReadOutcome.Found found)) {
+            throw ConsistencyCodes.toError(outcome, request::addressOf);
+        }
+        var partition = found.partition();
+        long rowBytes = partition.rows().stream().mapToLong(RowScope::heapBytes).sum();
+        request.budget().charge(rowBytes + RowScope.heapBytes(partition.staticRow()), "the rows that it reads");
+
+        var partitionsByKey = readPartitionsByTable.computeIfAbsent(query.table(), any -> new TreeMap<>());
+        partitionsByKey.merge(
+                query.key(),
+                partition,
+                (merged, other) -> merged.merge(other, table(query.table()).metadata()));
+        return readNext();
+    }
+
+    /**
+     * Merges the changes into one mutation per keyspace and partition key. Also validates each change against the
+     * table's storage-attached indexes, and adds their warnings to {@link #response}.
+     */
+    private List<Mutation> buildMutations() {
         record MutationKey(String keyspace, Key key) {}
         long timestamp = request.timestampOrNow();
         var updates = new LinkedHashMap<MutationKey, Map<TableId, Partition>>();
         for (var part : parts) {
             var table = part.modification().table();
-            var currentPartitions = current.getOrDefault(table.id(), new TreeMap<>());
-            for (var change : part.modification().changes(part.request(), timestamp, currentPartitions)) {
+            var currentPartitions = readPartitionsByTable.getOrDefault(table.id(), new TreeMap<>());
+            for (var change : part.modification().computeUpdates(part.request(), timestamp, currentPartitions)) {
                 response = response.withWarnings(SaiTerms.validate(table, change, request.login()));
                 updates.computeIfAbsent(
                                 new MutationKey(table.id().keyspace(), change.key()), any -> new LinkedHashMap<>())
@@ -122,18 +121,21 @@ final class WriteExecution {
     }
 
     private StatementStep write() {
-        var mutations = mutations();
+        var mutations = buildMutations();
         mutations.forEach(mutation -> WriteLimits.checkSize(mutation, this::table));
-        batch.ifPresent(kind -> response = response.withWarnings(WriteLimits.checkBatch(mutations, kind, this::table)));
+        if (batch.isPresent()) {
+            response = response.withWarnings(WriteLimits.checkBatch(mutations, batch.get(), this::table));
+        }
         request.budget().charge(MUTATION_BYTES * mutations.size(), "the partitions that it writes");
         if (parts.stream().anyMatch(part -> part.modification().table().isCounter())) {
-            return countNext();
+            // The merged mutations were needed only for the checks above.
+            return executeCounterStatement(/* partIndex= */ 0);
         }
 
         if (mutations.isEmpty()) {
             return new StatementStep.Done(response);
         }
-        var level = ConsistencyCodes.of(request.level());
+        var level = ConsistencyCodes.levelOf(request.level());
         return new StatementStep.Ask<>(
                 WriteOutcome.class,
                 replyTo -> mutations.size() == 1
@@ -156,46 +158,47 @@ final class WriteExecution {
 
     private void checkWritten(WriteOutcome outcome) {
         if (!(outcome instanceof WriteOutcome.Written)) {
-            throw ConsistencyCodes.error(outcome, request::addressOf);
+            throw ConsistencyCodes.toError(outcome, request::addressOf);
         }
     }
 
     /**
-     * Executes the next counter statement. Counter updates are sent one at a time, because merging two deltas for the
-     * same counter would lose one of them.
+     * Executes the counter statement at {@code partIndex}, and then the following ones. Counter updates are sent one at
+     * a time, because merging two deltas for the same counter would lose one of them.
      */
-    private StatementStep countNext() {
-        if (counterStatementsStarted == parts.size()) {
+    private StatementStep executeCounterStatement(int partIndex) {
+        if (partIndex == parts.size()) {
             return new StatementStep.Done(response);
         }
-        var part = parts.get(counterStatementsStarted++);
+        var part = parts.get(partIndex);
         var table = part.modification().table().id();
-        var deltas = part.modification().changes(part.request(), request.timestampOrNow(), new TreeMap<>()).stream()
-                .map(partition -> Mutation.of(table, partition))
-                .toList();
-        return count(deltas, 0);
+        var deltas =
+                part.modification().computeUpdates(part.request(), request.timestampOrNow(), new TreeMap<>()).stream()
+                        .map(partition -> Mutation.of(table, partition))
+                        .toList();
+        return sendCounterUpdate(partIndex, deltas, /* deltaIndex= */ 0);
     }
 
-    private StatementStep count(List<Mutation> deltas, int next) {
-        if (next == deltas.size()) {
-            return countNext();
+    private StatementStep sendCounterUpdate(int partIndex, List<Mutation> deltas, int deltaIndex) {
+        if (deltaIndex == deltas.size()) {
+            return executeCounterStatement(partIndex + 1);
         }
-        boolean isDelete =
-                parts.get(counterStatementsStarted - 1).modification().verb() == Modification.Verb.DELETE;
-        var level = ConsistencyCodes.of(request.level());
+        boolean isDelete = parts.get(partIndex).modification().verb() == Modification.Verb.DELETE;
+        var level = ConsistencyCodes.levelOf(request.level());
         return new StatementStep.Ask<>(
                 WriteOutcome.class,
                 replyTo -> isDelete
-                        ? new ClientCommand.Write(deltas.get(next), level, replyTo)
-                        : new ClientCommand.Count(deltas.get(next), level, replyTo),
+                        ? new ClientCommand.Write(deltas.get(deltaIndex), level, replyTo)
+                        : new ClientCommand.Count(deltas.get(deltaIndex), level, replyTo),
                 outcome -> {
-                    if (outcome instanceof NotCoordinated rejected && (next > 0 || counterStatementsStarted > 1)) {
-                        // Another node must not repeat the updates that are applied already.
+                    boolean isPartlyApplied = deltaIndex > 0 || partIndex > 0;
+                    if (isPartlyApplied && outcome instanceof NotCoordinated rejected) {
+                        // The usual error could make the driver retry on another node, and repeat the applied updates.
                         throw new CqlError(new Error(
                                 ErrorCode.SERVER_ERROR, "only some counters were updated: " + rejected.reason()));
                     }
                     checkWritten(outcome);
-                    return count(deltas, next + 1);
+                    return sendCounterUpdate(partIndex, deltas, deltaIndex + 1);
                 });
     }
 }

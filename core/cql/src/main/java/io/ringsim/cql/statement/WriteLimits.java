@@ -25,7 +25,10 @@ final class WriteLimits {
     private static final int FAIL_THRESHOLD_BYTES = 50 * 1024;
     private static final int MAX_MUTATION_BYTES = 16 << 20;
 
-    /** A replica stores the last commit and the next proposal in one mutation. Cassandra stores them separately. */
+    /**
+     * The size limit of a conditional write. It is less than half of {@link #MAX_MUTATION_BYTES}, because a replica stores
+     * the last Paxos commit and the next proposal in one mutation, whereas Cassandra stores them separately.
+     */
     private static final int MAX_CONDITIONAL_BYTES = 7 << 20;
 
     private static final int UNLOGGED_PARTITIONS_WARN_THRESHOLD = 10;
@@ -46,13 +49,13 @@ final class WriteLimits {
         checkSize(mutation, any -> table, MAX_CONDITIONAL_BYTES);
     }
 
-    private static void checkSize(Mutation mutation, Function<TableId, CqlTable> tables, int limit) {
+    private static void checkSize(Mutation mutation, Function<TableId, CqlTable> tables, int limitBytes) {
         long size = mutation.dataSize();
-        if (size > limit) {
+        if (size > limitBytes) {
             var keys = mutation.updates().stream()
                     .map(update -> keyText(mutation, tables.apply(update.table())))
                     .collect(Collectors.joining(", "));
-            throw CqlError.invalid("Rejected an oversized mutation (" + size + "/" + limit + ") for keyspace: "
+            throw CqlError.invalid("Rejected an oversized mutation (" + size + "/" + limitBytes + ") for keyspace: "
                     + mutation.keyspace() + ". Top keys are: " + keys);
         }
     }
@@ -60,7 +63,7 @@ final class WriteLimits {
     private static String keyText(Mutation mutation, CqlTable table) {
         var values = KeyTokens.partsOf(mutation.key().bytes(), table);
         return table.partitionKey().stream()
-                .map(column -> KeyTokens.text(column, values.get(column.position())))
+                .map(column -> KeyTokens.formatValue(column, values.get(column.position())))
                 .collect(Collectors.joining(":", table.id().table() + ".", ""));
     }
 
@@ -70,52 +73,54 @@ final class WriteLimits {
      * @throws io.ringsim.cql.response.CqlError if the batch exceeds the failure threshold
      */
     static List<String> checkBatch(List<Mutation> batch, BatchKind kind, Function<TableId, CqlTable> tables) {
-        var written = batch.stream()
+        var writtenTables = batch.stream()
                 .flatMap(mutation -> mutation.updates().stream())
                 .map(Mutation.Update::table)
                 .distinct()
                 .sorted()
                 .map(tables)
                 .toList();
-        var withoutGrace = written.stream()
+        var zeroGcGraceTables = writtenTables.stream()
                 .filter(table -> table.metadata().gcGrace().isZero())
                 .toList();
-        long partitions = batch.stream().map(Mutation::key).distinct().count();
+        long partitionCount = batch.stream().map(Mutation::key).distinct().count();
         var warnings = new ArrayList<String>();
-        if (kind == BatchKind.LOGGED && !withoutGrace.isEmpty()) {
-            warnings.add("Executing a LOGGED BATCH on " + named(withoutGrace)
+        if (kind == BatchKind.LOGGED && !zeroGcGraceTables.isEmpty()) {
+            warnings.add("Executing a LOGGED BATCH on " + describeTables(zeroGcGraceTables)
                     + ", configured with a gc_grace_seconds of 0. The gc_grace_seconds is used to TTL batchlog entries,"
                     + " so setting gc_grace_seconds too low on tables involved in an atomic batch might cause batchlog"
                     + " entries to expire before being replayed.");
         }
-        warnings.addAll(sizeWarnings(batch, tables));
-        if (kind != BatchKind.LOGGED && partitions > UNLOGGED_PARTITIONS_WARN_THRESHOLD) {
-            warnings.add("Unlogged batch covering " + partitions + " partitions detected against " + named(written)
+        warnings.addAll(checkBatchSize(batch, tables));
+        if (kind != BatchKind.LOGGED && partitionCount > UNLOGGED_PARTITIONS_WARN_THRESHOLD) {
+            warnings.add("Unlogged batch covering " + partitionCount + " partitions detected against "
+                    + describeTables(writtenTables)
                     + ". You should use a logged batch for atomicity, or asynchronous writes for performance.");
         }
         return warnings;
     }
 
-    private static String named(List<CqlTable> tables) {
+    private static String describeTables(List<CqlTable> tables) {
         return (tables.size() == 1 ? "table " : "tables ") + tables;
     }
 
-    private static List<String> sizeWarnings(List<Mutation> batch, Function<TableId, CqlTable> tables) {
+    /** Rejects a batch above the failure threshold, and returns the warning for one above the warning threshold. */
+    private static List<String> checkBatchSize(List<Mutation> batch, Function<TableId, CqlTable> tables) {
         if (batch.size() < 2) {
             return List.of();
         }
         long size = 0;
-        var names = new TreeSet<TableId>();
+        var tableIds = new TreeSet<TableId>();
         for (var mutation : batch) {
             for (var update : mutation.updates()) {
                 size += sizeOf(update.partition(), tables.apply(update.table()));
-                names.add(update.table());
+                tableIds.add(update.table());
             }
         }
         check(size <= FAIL_THRESHOLD_BYTES, "Batch too large");
         return size <= WARN_THRESHOLD_BYTES
                 ? List.of()
-                : List.of("Batch for " + names + " is of size " + size + ", exceeding specified threshold of "
+                : List.of("Batch for " + tableIds + " is of size " + size + ", exceeding specified threshold of "
                         + WARN_THRESHOLD_BYTES + " by " + (size - WARN_THRESHOLD_BYTES) + ".");
     }
 
@@ -123,7 +128,7 @@ final class WriteLimits {
         long size = PARTITION_OVERHEAD + sizeOf(partition.staticRow(), table);
         for (var row : partition.rows()) {
             size += sizeOf(row, table)
-                    + KeyTokens.length(table.clusteringCodec().split(row.clustering()));
+                    + KeyTokens.length(table.clusteringCodec().decode(row.clustering()));
         }
         return size + (long) DELETION_OVERHEAD * partition.rangeTombstones().size();
     }

@@ -13,8 +13,9 @@ import java.util.Set;
  * @param name the table or role name; empty for other kinds
  */
 public record AuthResource(Kind kind, String keyspace, String name) {
-    public static final AuthResource ALL_KEYSPACES = new AuthResource(Kind.ALL_KEYSPACES, "", "");
-    public static final AuthResource ALL_ROLES = new AuthResource(Kind.ALL_ROLES, "", "");
+    public static final AuthResource ALL_KEYSPACES =
+            new AuthResource(Kind.ALL_KEYSPACES, /* keyspace= */ "", /* name= */ "");
+    public static final AuthResource ALL_ROLES = new AuthResource(Kind.ALL_ROLES, /* keyspace= */ "", /* name= */ "");
 
     public enum Kind {
         ALL_KEYSPACES,
@@ -26,11 +27,11 @@ public record AuthResource(Kind kind, String keyspace, String name) {
     }
 
     public static AuthResource ofKeyspace(String keyspace) {
-        return new AuthResource(Kind.KEYSPACE, keyspace, "");
+        return new AuthResource(Kind.KEYSPACE, keyspace, /* name= */ "");
     }
 
     public static AuthResource ofAllTables(String keyspace) {
-        return new AuthResource(Kind.ALL_TABLES, keyspace, "");
+        return new AuthResource(Kind.ALL_TABLES, keyspace, /* name= */ "");
     }
 
     public static AuthResource ofTable(String keyspace, String table) {
@@ -38,7 +39,7 @@ public record AuthResource(Kind kind, String keyspace, String name) {
     }
 
     public static AuthResource ofRole(String role) {
-        return new AuthResource(Kind.ROLE, "", role);
+        return new AuthResource(Kind.ROLE, /* keyspace= */ "", role);
     }
 
     /** Returns this resource, followed by its parents up to the root. A permission on any of them applies to it. */

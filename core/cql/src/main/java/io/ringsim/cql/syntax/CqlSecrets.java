@@ -20,21 +20,21 @@ public final class CqlSecrets {
     private CqlSecrets() {}
 
     /** Returns the index from which the text may contain a password, or empty if it contains none. */
-    static OptionalInt start(String text) {
-        var before = BEFORE_SECRET.matcher(text);
-        return before.find() && !text.substring(before.end()).isBlank()
-                ? OptionalInt.of(before.end())
+    static OptionalInt secretStart(String text) {
+        var prefix = BEFORE_SECRET.matcher(text);
+        return prefix.find() && !text.substring(prefix.end()).isBlank()
+                ? OptionalInt.of(prefix.end())
                 : OptionalInt.empty();
     }
 
     /** Returns true if the text may contain a password. */
-    public static boolean occurIn(String text) {
-        return start(text).isPresent();
+    public static boolean mayContainPassword(String text) {
+        return secretStart(text).isPresent();
     }
 
     /** Returns the text with asterisks in place of everything that may belong to a password. */
-    public static String masked(String text) {
-        var start = start(text);
+    public static String mask(String text) {
+        var start = secretStart(text);
         return start.isPresent() ? text.substring(0, start.getAsInt()) + " " + MASK : text;
     }
 }

@@ -51,7 +51,7 @@ public final class CqlStatementParser {
         } catch (StackOverflowError e) {
             throw new SyntaxError(TOO_DEEP, e);
         }
-        checkDepth(root, 0);
+        checkDepth(root, /* depth= */ 0);
         return new StatementReader().read(root.statement());
     }
 
@@ -68,7 +68,7 @@ public final class CqlStatementParser {
     public static TypeName parseType(String text) {
         var parser = new CqlParser(new CommonTokenStream(new CqlLexer(CharStreams.fromString(text))));
         parser.setErrorHandler(new BailErrorStrategy());
-        return NameReader.of(parser.type());
+        return NameReader.read(parser.type());
     }
 
     /**

@@ -30,26 +30,27 @@ final class FailFastErrorListener extends BaseErrorListener {
         if (!(offending instanceof Token token)) {
             throw new SyntaxError("line " + line + ":" + column + " " + message);
         }
-        boolean isEnd = token.getType() == Token.EOF;
-        if (!isEnd && isSecret(token)) {
+        boolean isEndOfInput = token.getType() == Token.EOF;
+        if (!isEndOfInput && isSecret(token)) {
             throw new SyntaxError(
                     "line " + line + ":" + column + " " + describeError(recognizer, cause, CqlSecrets.MASK)
                             + " (the text is hidden because it may contain a password)");
         }
-        var offendingText = isEnd ? "<EOF>" : token.getText();
+        var offendingText = isEndOfInput ? "<EOF>" : token.getText();
         throw new SyntaxError("line " + line + ":" + column + " " + describeError(recognizer, cause, offendingText)
-                + (isEnd ? "" : " (" + snippet(token) + ")"));
+                + (isEndOfInput ? "" : " (" + snippet(token) + ")"));
     }
 
     private boolean isSecret(Token token) {
         return text.offsetByCodePoints(0, token.getStopIndex())
-                >= CqlSecrets.start(text).orElse(text.length());
+                >= CqlSecrets.secretStart(text).orElse(text.length());
     }
 
     private static String describeError(
             Recognizer<?, ?> recognizer, @Nullable RecognitionException cause, String offendingText) {
-        boolean mayName = recognizer instanceof Parser && (cause == null || cause instanceof InputMismatchException);
-        var expected = mayName ? ((Parser) recognizer).getExpectedTokens() : new IntervalSet();
+        boolean hasExpectedTokens =
+                recognizer instanceof Parser && (cause == null || cause instanceof InputMismatchException);
+        var expected = hasExpectedTokens ? ((Parser) recognizer).getExpectedTokens() : new IntervalSet();
         return expected.size() == 1
                 ? "mismatched input '" + offendingText + "' expecting " + expected.toString(recognizer.getVocabulary())
                 : "no viable alternative at input '" + offendingText + "'";

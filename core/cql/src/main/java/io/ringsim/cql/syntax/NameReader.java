@@ -19,32 +19,34 @@ import org.jspecify.annotations.Nullable;
 
 /** Converts identifiers, types and properties from the parse tree. Unquoted identifiers are converted to lower case. */
 final class NameReader {
+    /** Names are limited because they are sent as protocol strings and stored as clustering values in system_schema. */
+    private static final int MAX_NAME_BYTES = 0xFFFF;
+
     private NameReader() {}
 
-    static String of(NameContext name) {
+    static String read(NameContext name) {
         var quoted = name.QUOTED_NAME();
-        var text = quoted == null ? lower(name) : unquoted(quoted.getText());
-        // Names are limited to 65,535 bytes because they are sent as protocol strings and stored as clustering values
-        // in system_schema.
-        CqlError.check(text.getBytes(StandardCharsets.UTF_8).length <= 0xFFFF, "A name is longer than 65535 bytes");
+        var text = quoted == null ? lowerCaseText(name) : unquote(quoted.getText());
+        CqlError.check(
+                text.getBytes(StandardCharsets.UTF_8).length <= MAX_NAME_BYTES, "A name is longer than 65535 bytes");
         return text;
     }
 
-    static String lower(ParseTree tree) {
+    static String lowerCaseText(ParseTree tree) {
         return tree.getText().toLowerCase(Locale.ROOT);
     }
 
-    static List<String> of(NamesContext names) {
-        return names.name().stream().map(NameReader::of).toList();
+    static List<String> read(NamesContext names) {
+        return names.name().stream().map(NameReader::read).toList();
     }
 
-    static QualifiedName of(QualifiedNameContext name) {
+    static QualifiedName read(QualifiedNameContext name) {
         return new QualifiedName(
-                Optional.ofNullable((@Nullable NameContext) name.keyspace).map(NameReader::of), of(name.own));
+                Optional.ofNullable((@Nullable NameContext) name.keyspace).map(NameReader::read), read(name.own));
     }
 
     /** Removes the enclosing quotes, and unescapes doubled quotes. */
-    static String unquoted(String text) {
+    static String unquote(String text) {
         if (text.startsWith("$$")) {
             return text.substring(2, text.length() - 2);
         }
@@ -52,24 +54,24 @@ final class NameReader {
         return text.substring(1, text.length() - 1).replace(quote + quote, quote);
     }
 
-    static TypeName of(TypeContext type) {
+    static TypeName read(TypeContext type) {
         if (type.STRING() != null) {
-            return new TypeName(Optional.empty(), type.getText(), List.of(), 0);
+            return new TypeName(Optional.empty(), type.getText(), List.of(), /* dimension= */ 0);
         }
         if (type.qualifiedName() != null) {
-            var name = of(type.qualifiedName());
-            return new TypeName(name.keyspace(), name.name(), List.of(), 0);
+            var name = read(type.qualifiedName());
+            return new TypeName(name.keyspace(), name.name(), List.of(), /* dimension= */ 0);
         }
         var parts = type.typeArgument().stream()
                 .filter(argument -> argument.type() != null)
-                .map(argument -> of(argument.type()))
+                .map(argument -> read(argument.type()))
                 .toList();
         int dimension = type.typeArgument().stream()
                 .filter(argument -> argument.INTEGER() != null)
                 .mapToInt(NameReader::dimension)
                 .findFirst()
                 .orElse(0);
-        return new TypeName(Optional.empty(), type.SET() == null ? of(type.name()) : "set", parts, dimension);
+        return new TypeName(Optional.empty(), type.SET() == null ? read(type.name()) : "set", parts, dimension);
     }
 
     private static int dimension(TypeArgumentContext argument) {
@@ -80,22 +82,22 @@ final class NameReader {
         }
     }
 
-    static Statement.Properties of(List<PropertyContext> properties) {
-        var read = new Statement.Properties(new TreeMap<>(), new TreeMap<>());
+    static Statement.Properties read(List<PropertyContext> properties) {
+        var result = new Statement.Properties(new TreeMap<>(), new TreeMap<>());
         for (var property : properties) {
-            var name = of(property.name(0));
-            if (read.texts().containsKey(name) || read.maps().containsKey(name)) {
+            var name = read(property.name(0));
+            if (result.texts().containsKey(name) || result.maps().containsKey(name)) {
                 throw new SyntaxError("Multiple definition for property '" + name + "'");
             }
             if (property.literal() != null) {
-                read.texts().put(name, text(property.literal()));
+                result.texts().put(name, text(property.literal()));
             } else if (property.name().size() > 1) {
-                read.texts().put(name, of(property.name(1)));
+                result.texts().put(name, read(property.name(1)));
             } else {
-                read.maps().put(name, mapOf(property));
+                result.maps().put(name, mapOf(property));
             }
         }
-        return read;
+        return result;
     }
 
     private static SortedMap<String, String> mapOf(PropertyContext property) {
@@ -114,6 +116,6 @@ final class NameReader {
 
     private static String text(ParseTree literal) {
         var text = literal.getText();
-        return text.startsWith("'") || text.startsWith("$$") ? unquoted(text) : text;
+        return text.startsWith("'") || text.startsWith("$$") ? unquote(text) : text;
     }
 }

@@ -7,6 +7,8 @@ import java.util.Optional;
 public record QualifiedName(Optional<String> keyspace, String name) {
     @Override
     public String toString() {
-        return keyspace.map(keyspaceName -> CqlName.quoted(keyspaceName) + ".").orElse("") + CqlName.quoted(name);
+        return keyspace.map(keyspaceName -> CqlName.quoteIfNeeded(keyspaceName) + ".")
+                        .orElse("")
+                + CqlName.quoteIfNeeded(name);
     }
 }

@@ -40,10 +40,10 @@ public sealed interface Relation {
 
         /** Returns true for the range operators {@code <}, {@code <=}, {@code >} and {@code >=}. */
         public boolean isBound() {
-            return this == LESS || this == AT_MOST || isLower();
+            return this == LESS || this == AT_MOST || isLowerBound();
         }
 
-        public boolean isLower() {
+        public boolean isLowerBound() {
             return this == GREATER || this == AT_LEAST;
         }
 
@@ -82,21 +82,22 @@ public sealed interface Relation {
         @Override
         public String toString() {
             return key.map(keyTerm -> "[" + keyTerm + "]").orElse("")
-                    + field.map(fieldName -> "." + CqlName.quoted(fieldName)).orElse("");
+                    + field.map(fieldName -> "." + CqlName.quoteIfNeeded(fieldName))
+                            .orElse("");
         }
     }
 
     record ColumnComparison(String column, Part part, Comparison comparison, Term value) implements Relation {
         @Override
         public String toString() {
-            return CqlName.quoted(column) + part + " " + comparison + " " + value;
+            return CqlName.quoteIfNeeded(column) + part + " " + comparison + " " + value;
         }
     }
 
     record ColumnIn(String column, Part part, Values values) implements Relation {
         @Override
         public String toString() {
-            return CqlName.quoted(column) + part + " IN " + values;
+            return CqlName.quoteIfNeeded(column) + part + " IN " + values;
         }
     }
 
@@ -123,6 +124,6 @@ public sealed interface Relation {
     }
 
     private static String inParentheses(List<String> columns) {
-        return columns.stream().map(CqlName::quoted).collect(Collectors.joining(", ", "(", ")"));
+        return columns.stream().map(CqlName::quoteIfNeeded).collect(Collectors.joining(", ", "(", ")"));
     }
 }

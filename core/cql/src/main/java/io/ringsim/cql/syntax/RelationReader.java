@@ -12,6 +12,7 @@ import io.ringsim.cql.syntax.Relation.Part;
 import java.util.List;
 import java.util.Optional;
 import org.antlr.v4.runtime.ParserRuleContext;
+import org.antlr.v4.runtime.tree.TerminalNode;
 import org.jspecify.annotations.Nullable;
 
 /** Converts WHERE and IF clauses from the parse tree. */
@@ -38,67 +39,67 @@ final class RelationReader extends CqlBaseVisitor<Relation> {
 
     @Override
     public Relation visitTest(TestContext test) {
-        var column = NameReader.of(test.name(0));
+        var column = NameReader.read(test.name(0));
         if (test.CONTAINS() != null) {
             return new Relation.ColumnComparison(
-                    column, Part.ALL, contains(test.KEY() != null), terms.value(last(test.term())));
+                    column, Part.ALL, containsOperator(test.KEY()), terms.readValue(last(test.term())));
         }
-        var part = part(test.key, test.field);
+        var part = readPart(test.key, test.field);
         return test.inValues() != null
                 ? new Relation.ColumnIn(column, part, values(test.inValues()))
                 : new Relation.ColumnComparison(
-                        column, part, Comparison.of(test.comparison().getText()), terms.value(last(test.term())));
+                        column, part, Comparison.of(test.comparison().getText()), terms.readValue(last(test.term())));
     }
 
     private static TermContext last(List<TermContext> terms) {
         return terms.get(terms.size() - 1);
     }
 
-    Part part(@Nullable TermContext key, CqlParser.@Nullable NameContext field) {
+    Part readPart(@Nullable TermContext key, CqlParser.@Nullable NameContext field) {
         return new Part(
-                Optional.ofNullable(key).map(terms::value),
-                Optional.ofNullable(field).map(NameReader::of));
+                Optional.ofNullable(key).map(terms::readValue),
+                Optional.ofNullable(field).map(NameReader::read));
     }
 
-    private static Comparison contains(boolean key) {
-        return key ? Comparison.CONTAINS_KEY : Comparison.CONTAINS;
+    private static Comparison containsOperator(@Nullable TerminalNode keyKeyword) {
+        return keyKeyword != null ? Comparison.CONTAINS_KEY : Comparison.CONTAINS;
     }
 
     private Relation.Values values(InValuesContext values) {
         return new Relation.Values(
-                terms.values(values.term()),
+                terms.readValues(values.term()),
                 Optional.ofNullable((CqlParser.@Nullable MarkerContext) values.marker())
-                        .map(TermReader::marker));
+                        .map(TermReader::readMarker));
     }
 
     @Override
     public Relation visitCompares(CqlParser.ComparesContext relation) {
         return new Relation.ColumnComparison(
-                NameReader.of(relation.name()),
+                NameReader.read(relation.name()),
                 Part.ALL,
                 Comparison.of(relation.comparison().getText()),
-                terms.value(relation.term()));
+                terms.readValue(relation.term()));
     }
 
     @Override
     public Relation visitIsIn(CqlParser.IsInContext relation) {
         rejectIf(relation, relation.NOT() != null, "NOT IN");
-        return new Relation.ColumnIn(NameReader.of(relation.name()), Part.ALL, values(relation.inValues()));
+        return new Relation.ColumnIn(NameReader.read(relation.name()), Part.ALL, values(relation.inValues()));
     }
 
     @Override
     public Relation visitContains(CqlParser.ContainsContext relation) {
         rejectIf(relation, relation.NOT() != null, "NOT CONTAINS");
         return new Relation.ColumnComparison(
-                NameReader.of(relation.name()),
+                NameReader.read(relation.name()),
                 Part.ALL,
-                contains(relation.KEY() != null),
-                terms.value(relation.term()));
+                containsOperator(relation.KEY()),
+                terms.readValue(relation.term()));
     }
 
-    private static void rejectIf(ParserRuleContext at, boolean isPresent, String keywords) {
+    private static void rejectIf(ParserRuleContext context, boolean isPresent, String keywords) {
         if (isPresent) {
-            var start = at.getStart();
+            var start = context.getStart();
             throw new SyntaxError("line " + start.getLine() + ":" + start.getCharPositionInLine() + " " + keywords
                     + " is not supported");
         }
@@ -107,13 +108,13 @@ final class RelationReader extends CqlBaseVisitor<Relation> {
     @Override
     public Relation visitIsLike(CqlParser.IsLikeContext relation) {
         return new Relation.ColumnComparison(
-                NameReader.of(relation.name()), Part.ALL, Comparison.LIKE, terms.value(relation.term()));
+                NameReader.read(relation.name()), Part.ALL, Comparison.LIKE, terms.readValue(relation.term()));
     }
 
     @Override
     public Relation visitIsNotNull(CqlParser.IsNotNullContext relation) {
         return new Relation.ColumnComparison(
-                NameReader.of(relation.name()),
+                NameReader.read(relation.name()),
                 Part.ALL,
                 Comparison.NOT_EQUAL,
                 new Term.Literal(Term.Kind.NULL, "null"));
@@ -122,31 +123,31 @@ final class RelationReader extends CqlBaseVisitor<Relation> {
     @Override
     public Relation visitComparesEntry(CqlParser.ComparesEntryContext relation) {
         return new Relation.ColumnComparison(
-                NameReader.of(relation.name()),
-                part(relation.key, null),
+                NameReader.read(relation.name()),
+                readPart(relation.key, /* field= */ null),
                 Comparison.of(relation.comparison().getText()),
-                terms.value(relation.value));
+                terms.readValue(relation.value));
     }
 
     @Override
     public Relation visitComparesToken(CqlParser.ComparesTokenContext relation) {
         return new Relation.TokenComparison(
-                NameReader.of(relation.names()),
+                NameReader.read(relation.names()),
                 Comparison.of(relation.comparison().getText()),
-                terms.value(relation.term()));
+                terms.readValue(relation.term()));
     }
 
     @Override
     public Relation visitComparesTuple(CqlParser.ComparesTupleContext relation) {
         return new Relation.TupleComparison(
-                NameReader.of(relation.names()),
+                NameReader.read(relation.names()),
                 Comparison.of(relation.comparison().getText()),
-                terms.value(relation.term()));
+                terms.readValue(relation.term()));
     }
 
     @Override
     public Relation visitTupleIsIn(CqlParser.TupleIsInContext relation) {
-        return new Relation.TupleIn(NameReader.of(relation.names()), values(relation.inValues()));
+        return new Relation.TupleIn(NameReader.read(relation.names()), values(relation.inValues()));
     }
 
     @Override

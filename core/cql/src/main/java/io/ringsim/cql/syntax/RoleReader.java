@@ -17,39 +17,43 @@ final class RoleReader extends CqlBaseVisitor<Statement> {
     @Override
     public Statement visitCreateRole(CqlParser.CreateRoleContext create) {
         return new Statement.CreateRole(
-                role(create.roleName()), create.ifNotExists() != null, options(create.roleOption()));
+                readRoleName(create.roleName()), create.ifNotExists() != null, options(create.roleOption()));
     }
 
     @Override
     public Statement visitAlterRole(CqlParser.AlterRoleContext alter) {
-        return new Statement.AlterRole(role(alter.roleName()), alter.ifExists() != null, options(alter.roleOption()));
+        return new Statement.AlterRole(
+                readRoleName(alter.roleName()), alter.ifExists() != null, options(alter.roleOption()));
     }
 
     @Override
     public Statement visitCreateUser(CqlParser.CreateUserContext create) {
         return new Statement.CreateRole(
-                user(create.roleName()),
+                readUserName(create.roleName()),
                 create.ifNotExists() != null,
-                options(create.userOptions(), Optional.of(true)));
+                options(create.userOptions(), /* canLogIn= */ Optional.of(true)));
     }
 
     @Override
     public Statement visitAlterUser(CqlParser.AlterUserContext alter) {
         return new Statement.AlterRole(
-                user(alter.roleName()), alter.ifExists() != null, options(alter.userOptions(), Optional.empty()));
+                readUserName(alter.roleName()),
+                alter.ifExists() != null,
+                options(alter.userOptions(), /* canLogIn= */ Optional.empty()));
     }
 
     @Override
     public Statement visitDropRole(CqlParser.DropRoleContext drop) {
         return new Statement.DropRole(
-                drop.USER() != null ? user(drop.roleName()) : role(drop.roleName()), drop.ifExists() != null);
+                drop.USER() != null ? readUserName(drop.roleName()) : readRoleName(drop.roleName()),
+                drop.ifExists() != null);
     }
 
     @Override
     public Statement visitListRoles(CqlParser.ListRolesContext list) {
         return new Statement.ListRoles(
                 Optional.ofNullable((CqlParser.@Nullable RoleNameContext) list.roleName())
-                        .map(RoleReader::role),
+                        .map(RoleReader::readRoleName),
                 list.NORECURSIVE() == null,
                 list.USERS() != null);
     }
@@ -57,7 +61,7 @@ final class RoleReader extends CqlBaseVisitor<Statement> {
     @Override
     public Statement visitChangeMembership(CqlParser.ChangeMembershipContext change) {
         return new Statement.ChangeMembership(
-                change.GRANT() != null, role(change.roleName(0)), role(change.roleName(1)));
+                change.GRANT() != null, readRoleName(change.roleName(0)), readRoleName(change.roleName(1)));
     }
 
     @Override
@@ -68,7 +72,8 @@ final class RoleReader extends CqlBaseVisitor<Statement> {
             throw new SyntaxError("Resource type " + (resource.isData() ? "DataResource" : "RoleResource")
                     + " does not support any of the requested permissions");
         }
-        return new Statement.ChangePermissions(change.GRANT() != null, permissions, resource, role(change.roleName()));
+        return new Statement.ChangePermissions(
+                change.GRANT() != null, permissions, resource, readRoleName(change.roleName()));
     }
 
     @Override
@@ -78,7 +83,7 @@ final class RoleReader extends CqlBaseVisitor<Statement> {
                 Optional.ofNullable((CqlParser.@Nullable ResourceContext) list.resource())
                         .map(RoleReader::resource),
                 Optional.ofNullable((CqlParser.@Nullable RoleNameContext) list.roleName())
-                        .map(RoleReader::role),
+                        .map(RoleReader::readRoleName),
                 list.NORECURSIVE() == null);
     }
 
@@ -91,66 +96,69 @@ final class RoleReader extends CqlBaseVisitor<Statement> {
     private static AuthResource resource(CqlParser.ResourceContext resource) {
         if (resource instanceof CqlParser.OnAllKeyspacesContext) {
             return AuthResource.ALL_KEYSPACES;
-        } else if (resource instanceof CqlParser.OnKeyspaceContext on) {
-            return AuthResource.ofKeyspace(NameReader.of(on.name()));
-        } else if (resource instanceof CqlParser.OnAllTablesContext on) {
-            return AuthResource.ofAllTables(NameReader.of(on.name()));
-        } else if (resource instanceof CqlParser.OnTableContext on) {
-            var table = NameReader.of(on.qualifiedName());
+        } else if (resource instanceof CqlParser.OnKeyspaceContext target) {
+            return AuthResource.ofKeyspace(NameReader.read(target.name()));
+        } else if (resource instanceof CqlParser.OnAllTablesContext target) {
+            return AuthResource.ofAllTables(NameReader.read(target.name()));
+        } else if (resource instanceof CqlParser.OnTableContext target) {
+            var table = NameReader.read(target.qualifiedName());
             return AuthResource.ofTable(table.keyspace().orElse(""), table.name());
         } else if (resource instanceof CqlParser.OnAllRolesContext) {
             return AuthResource.ALL_ROLES;
-        } else if (resource instanceof CqlParser.OnRoleContext on) {
-            return AuthResource.ofRole(role(on.roleName()));
+        } else if (resource instanceof CqlParser.OnRoleContext target) {
+            return AuthResource.ofRole(readRoleName(target.roleName()));
         }
         throw CqlError.unsupported(
                 "A permission on " + (resource instanceof CqlParser.OnFunctionsContext ? "functions" : "MBeans"));
     }
 
-    private static String role(CqlParser.RoleNameContext name) {
-        return name.STRING() != null ? NameReader.unquoted(name.getText()) : NameReader.of(name.name());
+    private static String readRoleName(CqlParser.RoleNameContext name) {
+        return name.STRING() != null ? NameReader.unquote(name.getText()) : NameReader.read(name.name());
     }
 
     /** Returns a user name. Unlike a role name, an unquoted user name keeps its case. */
-    private static String user(CqlParser.RoleNameContext name) {
+    private static String readUserName(CqlParser.RoleNameContext name) {
         if (name.getText().startsWith("\"")) {
             throw new SyntaxError(
                     "Quoted strings are are not supported for user names and USER is deprecated, please use ROLE");
         }
-        return name.STRING() != null ? role(name) : name.getText();
+        return name.STRING() != null ? readRoleName(name) : name.getText();
     }
 
     private static RoleOptions options(CqlParser.UserOptionsContext options, Optional<Boolean> canLogIn) {
-        return new RoleOptions(
-                options.PASSWORD() == null
-                        ? Optional.empty()
-                        : Optional.of(new Password(
-                                NameReader.unquoted(options.STRING().getText()), options.HASHED() != null)),
-                canLogIn,
-                options.SUPERUSER() == null && options.NOSUPERUSER() == null
-                        ? Optional.empty()
-                        : Optional.of(options.SUPERUSER() != null));
+        Optional<Password> password = options.PASSWORD() == null
+                ? Optional.empty()
+                : Optional.of(new Password(NameReader.unquote(options.STRING().getText()), options.HASHED() != null));
+        boolean setsSuperuser = options.SUPERUSER() != null || options.NOSUPERUSER() != null;
+        Optional<Boolean> isSuperuser = setsSuperuser ? Optional.of(options.SUPERUSER() != null) : Optional.empty();
+        return new RoleOptions(password, canLogIn, isSuperuser);
     }
 
     private static RoleOptions options(List<CqlParser.RoleOptionContext> options) {
         for (var option : options) {
             if (option.other != null) {
-                // Any other word is not quoted, because it may be a part of a password with an unescaped quote.
+                // The error repeats only two known keywords. Any other word may be part of a password that has an
+                // unescaped quote.
                 var name = option.other.getText().toUpperCase(Locale.ROOT);
                 throw new SyntaxError(
                         (name.equals("OPTIONS") || name.equals("ACCESS") ? name : "This option")
                                 + " is not supported for a role; the supported options are PASSWORD, HASHED PASSWORD, LOGIN and SUPERUSER");
             }
         }
-        return new RoleOptions(
-                only(options, "PASSWORD", option -> option.PASSWORD() != null)
-                        .map(option ->
-                                new Password(NameReader.unquoted(option.STRING().getText()), option.HASHED() != null)),
-                only(options, "LOGIN", option -> option.LOGIN() != null).map(RoleReader::isTrue),
-                only(options, "SUPERUSER", option -> option.SUPERUSER() != null).map(RoleReader::isTrue));
+        var password = findSingleOption(options, "PASSWORD", option -> option.PASSWORD() != null)
+                .map(RoleReader::readPassword);
+        var canLogIn = findSingleOption(options, "LOGIN", option -> option.LOGIN() != null)
+                .map(RoleReader::isTrue);
+        var isSuperuser = findSingleOption(options, "SUPERUSER", option -> option.SUPERUSER() != null)
+                .map(RoleReader::isTrue);
+        return new RoleOptions(password, canLogIn, isSuperuser);
     }
 
-    private static Optional<CqlParser.RoleOptionContext> only(
+    private static Password readPassword(CqlParser.RoleOptionContext option) {
+        return new Password(NameReader.unquote(option.STRING().getText()), option.HASHED() != null);
+    }
+
+    private static Optional<CqlParser.RoleOptionContext> findSingleOption(
             List<CqlParser.RoleOptionContext> options, String name, Predicate<CqlParser.RoleOptionContext> matches) {
         var matching = options.stream().filter(matches).toList();
         if (matching.size() > 1) {

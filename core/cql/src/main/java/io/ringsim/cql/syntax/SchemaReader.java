@@ -27,18 +27,18 @@ final class SchemaReader extends CqlBaseVisitor<Statement> {
     @Override
     public Statement visitCreateKeyspace(CqlParser.CreateKeyspaceContext create) {
         return new Statement.CreateKeyspace(
-                NameReader.of(create.name()), isPresent(create.ifNotExists()), NameReader.of(create.property()));
+                NameReader.read(create.name()), isPresent(create.ifNotExists()), NameReader.read(create.property()));
     }
 
     @Override
     public Statement visitAlterKeyspace(CqlParser.AlterKeyspaceContext alter) {
         return new Statement.AlterKeyspace(
-                NameReader.of(alter.name()), isPresent(alter.ifExists()), NameReader.of(alter.property()));
+                NameReader.read(alter.name()), isPresent(alter.ifExists()), NameReader.read(alter.property()));
     }
 
     @Override
     public Statement visitDropKeyspace(CqlParser.DropKeyspaceContext drop) {
-        return new Statement.DropKeyspace(NameReader.of(drop.name()), isPresent(drop.ifExists()));
+        return new Statement.DropKeyspace(NameReader.read(drop.name()), isPresent(drop.ifExists()));
     }
 
     @Override
@@ -57,27 +57,36 @@ final class SchemaReader extends CqlBaseVisitor<Statement> {
             }
         }
         return new Statement.CreateTable(
-                NameReader.of(create.qualifiedName()),
+                NameReader.read(create.qualifiedName()),
                 isPresent(create.ifNotExists()),
                 columns,
                 keys,
-                create.tableProperty().stream()
-                        .flatMap(property -> property.clusteringOrder().stream())
-                        .map(order -> new Statement.Ordering(
-                                NameReader.of(order.name()), order.DESC() != null, Optional.empty()))
-                        .toList(),
+                readClusteringOrder(create),
                 create.tableProperty().stream().anyMatch(property -> property.COMPACT() != null),
-                NameReader.of(create.tableProperty().stream()
-                        .map(property -> (CqlParser.@Nullable PropertyContext) property.property())
-                        .filter(Objects::nonNull)
-                        .toList()));
+                readTableProperties(create));
+    }
+
+    private static List<Statement.Ordering> readClusteringOrder(CqlParser.CreateTableContext create) {
+        return create.tableProperty().stream()
+                .flatMap(property -> property.clusteringOrder().stream())
+                .map(order ->
+                        new Statement.Ordering(NameReader.read(order.name()), order.DESC() != null, Optional.empty()))
+                .toList();
+    }
+
+    private static Statement.Properties readTableProperties(CqlParser.CreateTableContext create) {
+        return NameReader.read(create.tableProperty().stream()
+                .map(property -> (CqlParser.@Nullable PropertyContext) property.property())
+                .filter(Objects::nonNull)
+                .toList());
     }
 
     private static Statement.PrimaryKey primaryKey(CqlParser.PrimaryKeyContext key) {
-        var names = key.name().stream().map(NameReader::of).toList();
+        var names = key.name().stream().map(NameReader::read).toList();
+        // Without a partition key in parentheses, the first name is the partition key.
         return key.partitionKey == null
                 ? new Statement.PrimaryKey(names.subList(0, 1), names.subList(1, names.size()))
-                : new Statement.PrimaryKey(NameReader.of(key.partitionKey), names);
+                : new Statement.PrimaryKey(NameReader.read(key.partitionKey), names);
     }
 
     private static Statement.ColumnSpec column(ColumnContext column) {
@@ -85,13 +94,13 @@ final class SchemaReader extends CqlBaseVisitor<Statement> {
             throw UnsupportedFeature.MASKS.error();
         }
         return new Statement.ColumnSpec(
-                NameReader.of(column.name()), NameReader.of(column.type()), column.STATIC() != null);
+                NameReader.read(column.name()), NameReader.read(column.type()), column.STATIC() != null);
     }
 
     @Override
     public Statement visitAlterTable(CqlParser.AlterTableContext alter) {
         return new Statement.AlterTable(
-                NameReader.of(alter.qualifiedName()), isPresent(alter.ifExists()), alteration(alter.alteration()));
+                NameReader.read(alter.qualifiedName()), isPresent(alter.ifExists()), alteration(alter.alteration()));
     }
 
     private static Statement.Alteration alteration(CqlParser.AlterationContext alteration) {
@@ -102,13 +111,13 @@ final class SchemaReader extends CqlBaseVisitor<Statement> {
         } else if (alteration instanceof CqlParser.DropsColumnsContext drops) {
             return new Statement.DropColumns(
                     isPresent(drops.ifExists()),
-                    drops.names() == null ? List.of(NameReader.of(drops.name())) : NameReader.of(drops.names()),
+                    drops.names() == null ? List.of(NameReader.read(drops.name())) : NameReader.read(drops.names()),
                     Optional.ofNullable((@Nullable TerminalNode) drops.INTEGER())
                             .map(SchemaReader::timestamp));
         } else if (alteration instanceof CqlParser.RenamesColumnsContext renames) {
             return new Statement.RenameColumns(isPresent(renames.ifExists()), renamings(renames.renaming()));
         } else if (alteration instanceof CqlParser.ChangesPropertiesContext changes) {
-            return new Statement.ChangeProperties(NameReader.of(changes.property()));
+            return new Statement.ChangeProperties(NameReader.read(changes.property()));
         } else if (alteration instanceof CqlParser.AltersColumnContext alters && alters.TYPE() != null) {
             return new Statement.ChangeType();
         }
@@ -127,33 +136,35 @@ final class SchemaReader extends CqlBaseVisitor<Statement> {
 
     private static List<Statement.Renaming> renamings(List<CqlParser.RenamingContext> renamings) {
         return renamings.stream()
-                .map(renaming -> new Statement.Renaming(NameReader.of(renaming.name(0)), NameReader.of(renaming.to)))
+                .map(renaming ->
+                        new Statement.Renaming(NameReader.read(renaming.name(0)), NameReader.read(renaming.to)))
                 .toList();
     }
 
     @Override
     public Statement visitDropTable(CqlParser.DropTableContext drop) {
-        return new Statement.DropTable(NameReader.of(drop.qualifiedName()), isPresent(drop.ifExists()));
+        return new Statement.DropTable(NameReader.read(drop.qualifiedName()), isPresent(drop.ifExists()));
     }
 
     @Override
     public Statement visitCreateType(CqlParser.CreateTypeContext create) {
         return new Statement.CreateType(
-                NameReader.of(create.qualifiedName()),
+                NameReader.read(create.qualifiedName()),
                 isPresent(create.ifNotExists()),
                 create.typeField().stream().map(SchemaReader::field).toList());
     }
 
     private static Statement.ColumnSpec field(CqlParser.TypeFieldContext field) {
-        return new Statement.ColumnSpec(NameReader.of(field.name()), NameReader.of(field.type()), false);
+        return new Statement.ColumnSpec(
+                NameReader.read(field.name()), NameReader.read(field.type()), /* isStatic= */ false);
     }
 
     @Override
     public Statement visitAlterType(CqlParser.AlterTypeContext alter) {
         var alteration = typeAlteration(alter);
         return new Statement.AlterType(
-                NameReader.of(alter.qualifiedName()),
-                isAfter(alter.ifExists(), alter.qualifiedName(), false),
+                NameReader.read(alter.qualifiedName()),
+                alter.ifExists().stream().anyMatch(clause -> !followsTypeName(clause, alter)),
                 alteration);
     }
 
@@ -161,54 +172,51 @@ final class SchemaReader extends CqlBaseVisitor<Statement> {
         if (alter.typeField() != null) {
             return new Statement.AddColumns(isPresent(alter.ifNotExists()), List.of(field(alter.typeField())));
         } else if (alter.RENAME() != null) {
-            return new Statement.RenameColumns(
-                    isAfter(alter.ifExists(), alter.qualifiedName(), true), renamings(alter.renaming()));
+            boolean ifFieldExists = alter.ifExists().stream().anyMatch(clause -> followsTypeName(clause, alter));
+            return new Statement.RenameColumns(ifFieldExists, renamings(alter.renaming()));
         }
         return new Statement.ChangeType();
     }
 
-    /**
-     * Returns true if an IF EXISTS clause appears on the given side of the type name: after it if {@code isAfter},
-     * otherwise before it.
-     */
-    private static boolean isAfter(
-            List<CqlParser.IfExistsContext> clauses, CqlParser.QualifiedNameContext name, boolean isAfter) {
-        return clauses.stream()
-                .anyMatch(clause ->
-                        clause.getStart().getStartIndex() > name.getStart().getStartIndex() == isAfter);
+    /** An IF EXISTS before the type name refers to the type, and one after it refers to the renamed fields. */
+    private static boolean followsTypeName(IfExistsContext clause, CqlParser.AlterTypeContext alter) {
+        return clause.getStart().getStartIndex()
+                > alter.qualifiedName().getStart().getStartIndex();
     }
 
     @Override
     public Statement visitDropType(CqlParser.DropTypeContext drop) {
-        return new Statement.DropType(NameReader.of(drop.qualifiedName()), isPresent(drop.ifExists()));
+        return new Statement.DropType(NameReader.read(drop.qualifiedName()), isPresent(drop.ifExists()));
     }
 
     @Override
     public Statement visitCreateIndex(CqlParser.CreateIndexContext create) {
         var using = create.STRING() == null
                 ? ""
-                : NameReader.unquoted(create.STRING().getText());
+                : NameReader.unquote(create.STRING().getText());
         if (using.matches("(?i)sasi|.*SASIIndex")) {
             throw UnsupportedFeature.SASI.error();
         } else if (create.indexTarget().size() != 1) {
             throw new SyntaxError("An index on multiple columns is not supported");
         }
         var target = create.indexTarget(0);
+        // A target such as keys(tags) has several children, of which the first is the function name.
+        var part = target.getChildCount() > 1 ? NameReader.lowerCaseText(target.getChild(0)) : "";
         return new Statement.CreateIndex(
                 Optional.ofNullable((CqlParser.@Nullable QualifiedNameContext) create.index)
-                        .map(NameReader::of),
+                        .map(NameReader::read),
                 isPresent(create.ifNotExists()),
-                NameReader.of(create.table),
-                NameReader.of(target.name()),
-                target.getChildCount() > 1 ? NameReader.lower(target.getChild(0)) : "",
+                NameReader.read(create.table),
+                NameReader.read(target.name()),
+                part,
                 create.CUSTOM() != null,
                 using,
-                NameReader.of(create.property()));
+                NameReader.read(create.property()));
     }
 
     @Override
     public Statement visitDropIndex(CqlParser.DropIndexContext drop) {
-        return new Statement.DropIndex(NameReader.of(drop.qualifiedName()), isPresent(drop.ifExists()));
+        return new Statement.DropIndex(NameReader.read(drop.qualifiedName()), isPresent(drop.ifExists()));
     }
 
     @Override
@@ -216,43 +224,43 @@ final class SchemaReader extends CqlBaseVisitor<Statement> {
         var signature = drop.signature() == null
                 ? ""
                 : drop.signature().type().stream()
-                        .map(type -> NameReader.of(type).toString())
+                        .map(type -> NameReader.read(type).toString())
                         .collect(Collectors.joining(", ", "(", ")"));
         return new Statement.DropFunction(
-                NameReader.of(drop.qualifiedName()), signature, drop.AGGREGATE() != null, isPresent(drop.ifExists()));
+                NameReader.read(drop.qualifiedName()), signature, drop.AGGREGATE() != null, isPresent(drop.ifExists()));
     }
 
     @Override
     public Statement visitDropView(CqlParser.DropViewContext drop) {
-        return new Statement.DropView(NameReader.of(drop.qualifiedName()), isPresent(drop.ifExists()));
+        return new Statement.DropView(NameReader.read(drop.qualifiedName()), isPresent(drop.ifExists()));
     }
 
     @Override
     public Statement visitDescribe(CqlParser.DescribeContext describe) {
         var described = describe.described();
-        boolean internals = describe.INTERNALS() != null;
-        if (described instanceof CqlParser.DescribesOneContext describesOne) {
-            var kind = describesOne.tableWord() != null ? "table" : NameReader.lower(describesOne.getChild(0));
-            return new Statement.Describe(
-                    kind, Optional.of(NameReader.of(describesOne.qualifiedName())), false, internals);
-        } else if (described instanceof CqlParser.DescribesSchemaContext schema && schema.FULL() != null) {
-            return new Statement.Describe("full schema", Optional.empty(), false, internals);
-        } else if (described instanceof CqlParser.DescribesAnyContext describesAny) {
-            return new Statement.Describe(
-                    "any", Optional.of(NameReader.of(describesAny.qualifiedName())), false, internals);
-        } else if (described instanceof CqlParser.DescribesKeyspaceContext keyspace) {
-            return new Statement.Describe(
-                    "keyspace",
-                    Optional.ofNullable((CqlParser.@Nullable NameContext) keyspace.name())
-                            .map(name -> new QualifiedName(Optional.empty(), NameReader.of(name))),
-                    keyspace.ONLY() != null,
-                    internals);
+        boolean withInternals = describe.INTERNALS() != null;
+        if (described instanceof CqlParser.DescribesKeyspaceContext keyspace) {
+            var name = Optional.ofNullable((CqlParser.@Nullable NameContext) keyspace.name())
+                    .map(keyspaceName -> new QualifiedName(Optional.empty(), NameReader.read(keyspaceName)));
+            return new Statement.Describe("keyspace", name, keyspace.ONLY() != null, withInternals);
         }
-        return new Statement.Describe(
-                NameReader.lower(described.getChild(described.getChildCount() - 1)),
-                Optional.empty(),
-                false,
-                internals);
+
+        String target;
+        Optional<QualifiedName> name = Optional.empty();
+        if (described instanceof CqlParser.DescribesOneContext describesObject) {
+            target = describesObject.tableWord() != null
+                    ? "table"
+                    : NameReader.lowerCaseText(describesObject.getChild(0));
+            name = Optional.of(NameReader.read(describesObject.qualifiedName()));
+        } else if (described instanceof CqlParser.DescribesSchemaContext schema && schema.FULL() != null) {
+            target = "full schema";
+        } else if (described instanceof CqlParser.DescribesAnyContext describesAny) {
+            target = "any";
+            name = Optional.of(NameReader.read(describesAny.qualifiedName()));
+        } else {
+            target = NameReader.lowerCaseText(described.getChild(described.getChildCount() - 1));
+        }
+        return new Statement.Describe(target, name, /* isOnly= */ false, withInternals);
     }
 
     @Override

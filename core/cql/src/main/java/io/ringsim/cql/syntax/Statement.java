@@ -217,7 +217,7 @@ public sealed interface Statement {
     record DropRole(String name, boolean ifExists) implements RoleStatement {}
 
     /** A LIST ROLES or LIST USERS statement. LIST USERS shows only the roles that can log in. */
-    record ListRoles(Optional<String> of, boolean isRecursive, boolean usersOnly) implements RoleStatement {}
+    record ListRoles(Optional<String> role, boolean isRecursive, boolean usersOnly) implements RoleStatement {}
 
     /** A GRANT or REVOKE of one role to another. */
     record ChangeMembership(boolean isGrant, String role, String grantee) implements RoleStatement {}
@@ -237,7 +237,7 @@ public sealed interface Statement {
      * @param isRecursive whether permissions on the parents of the resource are included
      */
     record ListPermissions(
-            List<Permission> permissions, Optional<AuthResource> resource, Optional<String> of, boolean isRecursive)
+            List<Permission> permissions, Optional<AuthResource> resource, Optional<String> role, boolean isRecursive)
             implements RoleStatement {}
 
     /** The options of a CREATE ROLE or ALTER ROLE statement. An option that the statement does not set is empty. */

@@ -4,7 +4,6 @@ import io.ringsim.cql.grammar.CqlBaseVisitor;
 import io.ringsim.cql.grammar.CqlParser;
 import io.ringsim.cql.grammar.CqlParser.StatementContext;
 import io.ringsim.cql.syntax.Statement.Change;
-import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -21,44 +20,47 @@ final class StatementReader extends CqlBaseVisitor<Statement> {
         if (statement.role() != null) {
             return new RoleReader().visit(statement.role());
         }
-        var only = statement.getChild(0);
-        var read = (@Nullable Statement) visit(only);
-        return read == null ? schema.visit(only) : read;
+        // This visitor returns null for the statements that it has no method for.
+        var child = statement.getChild(0);
+        var dataStatement = (@Nullable Statement) visit(child);
+        return dataStatement == null ? schema.visit(child) : dataStatement;
     }
 
     @Override
     public Statement visitSelect(CqlParser.SelectContext select) {
         return new Statement.Select(
-                NameReader.of(select.table),
+                NameReader.read(select.table),
                 select.JSON() != null,
                 select.DISTINCT() != null,
-                select.selection().selector().stream()
-                        .map(selector -> new Statement.Selector(
-                                terms.read(selector.term()),
-                                Optional.ofNullable((CqlParser.@Nullable NameContext) selector.name())
-                                        .map(NameReader::of)))
-                        .toList(),
+                select.selection().selector().stream().map(this::selector).toList(),
                 relations.read(select.where()),
                 select.term().stream().map(terms::read).toList(),
                 select.ordering().stream().map(this::ordering).toList(),
-                terms.optional(select.perPartition),
-                terms.optional(select.limit),
+                terms.readCount(select.perPartition),
+                terms.readCount(select.limit),
                 select.ALLOW() != null);
+    }
+
+    private Statement.Selector selector(CqlParser.SelectorContext selector) {
+        return new Statement.Selector(
+                terms.read(selector.term()),
+                Optional.ofNullable((CqlParser.@Nullable NameContext) selector.name())
+                        .map(NameReader::read));
     }
 
     private Statement.Ordering ordering(CqlParser.OrderingContext ordering) {
         return new Statement.Ordering(
-                NameReader.of(ordering.name()),
+                NameReader.read(ordering.name()),
                 ordering.DESC() != null,
-                ordering.ANN() == null ? Optional.empty() : Optional.of(terms.value(ordering.term())));
+                ordering.ANN() == null ? Optional.empty() : Optional.of(terms.readValue(ordering.term())));
     }
 
     @Override
     public Statement visitInsert(CqlParser.InsertContext insert) {
         return new Statement.Insert(
-                NameReader.of(insert.table),
-                NameReader.of(insert.names()),
-                terms.values(insert.term()),
+                NameReader.read(insert.table),
+                NameReader.read(insert.names()),
+                terms.readValues(insert.term()),
                 insert.IF() != null,
                 using(insert.using()));
     }
@@ -67,30 +69,35 @@ final class StatementReader extends CqlBaseVisitor<Statement> {
     public Statement visitInsertJson(CqlParser.InsertJsonContext insert) {
         var json = insert.json();
         return new Statement.InsertJson(
-                NameReader.of(insert.table),
+                NameReader.read(insert.table),
                 json.marker() != null
-                        ? TermReader.marker(json.marker())
-                        : new Term.Literal(Term.Kind.STRING, NameReader.unquoted(json.getText())),
+                        ? TermReader.readMarker(json.marker())
+                        : new Term.Literal(Term.Kind.STRING, NameReader.unquote(json.getText())),
                 insert.UNSET() != null,
                 insert.IF() != null,
                 using(insert.using()));
     }
 
     private Statement.Using using(CqlParser.@Nullable UsingContext using) {
-        var read = Statement.Using.NONE;
-        for (var attribute : using == null ? List.<CqlParser.AttributeContext>of() : using.attribute()) {
-            var value = terms.optional(attribute.count());
-            read = attribute.TTL() != null
-                    ? new Statement.Using(read.timestamp(), value)
-                    : new Statement.Using(value, read.ttl());
+        if (using == null) {
+            return Statement.Using.NONE;
         }
-        return read;
+        Optional<Term> timestamp = Optional.empty();
+        Optional<Term> ttl = Optional.empty();
+        for (var attribute : using.attribute()) {
+            if (attribute.TTL() != null) {
+                ttl = terms.readCount(attribute.count());
+            } else {
+                timestamp = terms.readCount(attribute.count());
+            }
+        }
+        return new Statement.Using(timestamp, ttl);
     }
 
     @Override
     public Statement visitUpdate(CqlParser.UpdateContext update) {
         return new Statement.Update(
-                NameReader.of(update.table),
+                NameReader.read(update.table),
                 using(update.using()),
                 update.assignment().stream().map(this::assignment).toList(),
                 relations.read(update.where()),
@@ -98,45 +105,47 @@ final class StatementReader extends CqlBaseVisitor<Statement> {
     }
 
     private Statement.Assignment assignment(CqlParser.AssignmentContext assignment) {
-
         if (assignment instanceof CqlParser.AssignsContext assigns) {
-            return assignment(NameReader.of(assigns.name()), assigns.term());
+            return classifyAssignment(NameReader.read(assigns.name()), assigns.term());
         } else if (assignment instanceof CqlParser.AddsNegativeContext adds) {
             checkSameColumn(adds.name(0), adds.name(1));
-            return whole(
+            return assignWholeColumn(
                     adds.name(0),
                     Change.ADD,
                     new Term.Literal(Term.Kind.INTEGER, adds.INTEGER().getText()));
         } else if (assignment instanceof CqlParser.AddsContext adds) {
             var change = adds.getChild(1).getText().equals("+=") ? Change.ADD : Change.SUBTRACT;
-            return whole(adds.name(), change, terms.value(adds.term()));
+            return assignWholeColumn(adds.name(), change, terms.readValue(adds.term()));
         } else if (assignment instanceof CqlParser.AssignsElementContext element) {
             return new Statement.Assignment(
-                    NameReader.of(element.name()),
-                    relations.part(element.key, null),
+                    NameReader.read(element.name()),
+                    relations.readPart(element.key, /* field= */ null),
                     Change.SET,
-                    terms.value(element.value));
+                    terms.readValue(element.value));
         }
         var field = (CqlParser.AssignsFieldContext) assignment;
         return new Statement.Assignment(
-                NameReader.of(field.name(0)), relations.part(null, field.field), Change.SET, terms.value(field.term()));
+                NameReader.read(field.name(0)),
+                relations.readPart(/* key= */ null, field.field),
+                Change.SET,
+                terms.readValue(field.term()));
     }
 
     private static void checkSameColumn(CqlParser.NameContext column, CqlParser.NameContext other) {
-        if (!NameReader.of(column).equals(NameReader.of(other))) {
+        if (!NameReader.read(column).equals(NameReader.read(other))) {
             throw new SyntaxError("Only expressions of the form X = X - <value> are supported.");
         }
     }
 
-    private static Statement.Assignment whole(CqlParser.NameContext column, Change change, Term value) {
-        return new Statement.Assignment(NameReader.of(column), Relation.Part.ALL, change, value);
+    private static Statement.Assignment assignWholeColumn(CqlParser.NameContext column, Change change, Term value) {
+        return new Statement.Assignment(NameReader.read(column), Relation.Part.ALL, change, value);
     }
 
     /**
      * Classifies an assignment: {@code c = c + x} adds, {@code c = c - x} subtracts, {@code c = x + c} prepends, and
      * any other form sets the column.
      */
-    private Statement.Assignment assignment(String column, CqlParser.TermContext value) {
+    private Statement.Assignment classifyAssignment(String column, CqlParser.TermContext value) {
         var term = terms.read(value);
         if (term instanceof Term.Operation operation && operation.left() instanceof Term.ColumnRef left) {
             if (left.name().equals(column) && "+-".indexOf(operation.operator()) >= 0) {
@@ -152,17 +161,17 @@ final class StatementReader extends CqlBaseVisitor<Statement> {
             }
             throw new SyntaxError("Only expressions of the form X = <value> + X are supported.");
         }
-        return new Statement.Assignment(column, Relation.Part.ALL, Change.SET, terms.value(value));
+        return new Statement.Assignment(column, Relation.Part.ALL, Change.SET, terms.readValue(value));
     }
 
     @Override
     public Statement visitDelete(CqlParser.DeleteContext delete) {
         return new Statement.Delete(
-                NameReader.of(delete.table),
+                NameReader.read(delete.table),
                 using(delete.using()),
                 delete.deletion().stream()
                         .map(deletion -> new Statement.Deletion(
-                                NameReader.of(deletion.name(0)), relations.part(deletion.term(), deletion.field)))
+                                NameReader.read(deletion.name(0)), relations.readPart(deletion.term(), deletion.field)))
                         .toList(),
                 relations.read(delete.where()),
                 relations.read(delete.condition()));
@@ -187,11 +196,11 @@ final class StatementReader extends CqlBaseVisitor<Statement> {
 
     @Override
     public Statement visitTruncate(CqlParser.TruncateContext truncate) {
-        return new Statement.Truncate(NameReader.of(truncate.qualifiedName()));
+        return new Statement.Truncate(NameReader.read(truncate.qualifiedName()));
     }
 
     @Override
     public Statement visitUse(CqlParser.UseContext use) {
-        return new Statement.Use(NameReader.of(use.name()));
+        return new Statement.Use(NameReader.read(use.name()));
     }
 }

@@ -6,10 +6,10 @@ package io.ringsim.cql.syntax;
  */
 public final class SyntaxError extends RuntimeException {
     SyntaxError(String message) {
-        super(message, null, false, false);
+        super(message, /* cause= */ null, /* enableSuppression= */ false, /* writableStackTrace= */ false);
     }
 
     SyntaxError(String message, Throwable cause) {
-        super(message, cause, false, false);
+        super(message, cause, /* enableSuppression= */ false, /* writableStackTrace= */ false);
     }
 }

@@ -69,7 +69,7 @@ public sealed interface Term {
 
         @Override
         public String toString() {
-            return joined("[", elements, "]");
+            return join("[", elements, "]");
         }
     }
 
@@ -81,7 +81,7 @@ public sealed interface Term {
 
         @Override
         public String toString() {
-            return joined("{", elements, "}");
+            return join("{", elements, "}");
         }
     }
 
@@ -99,7 +99,7 @@ public sealed interface Term {
 
         @Override
         public String toString() {
-            return joined("{", entries, "}");
+            return join("{", entries, "}");
         }
     }
 
@@ -118,7 +118,7 @@ public sealed interface Term {
 
         @Override
         public String toString() {
-            return joined("(", fields, ")");
+            return join("(", fields, ")");
         }
     }
 
@@ -131,8 +131,8 @@ public sealed interface Term {
 
         @Override
         public String toString() {
-            boolean isTime = List.of("writetime", "maxwritetime", "ttl").contains(function);
-            return (isTime ? "" : keyspace.orElse("system") + ".") + function + joined("(", arguments, ")");
+            boolean isCellMetadata = List.of("writetime", "maxwritetime", "ttl").contains(function);
+            return (isCellMetadata ? "" : keyspace.orElse("system") + ".") + function + join("(", arguments, ")");
         }
     }
 
@@ -199,41 +199,44 @@ public sealed interface Term {
         }
     }
 
-    record Field(Term of, String name) implements Term {
+    /** A field of a user-defined type, such as {@code address.city}. */
+    record Field(Term target, String name) implements Term {
         @Override
         public List<Term> parts() {
-            return List.of(of);
+            return List.of(target);
         }
 
         @Override
         public String toString() {
-            return of + "." + CqlName.quoted(name);
+            return target + "." + CqlName.quoteIfNeeded(name);
         }
     }
 
-    record Element(Term of, Term key) implements Term {
+    /** An element of a collection, such as {@code scores['a']}. */
+    record Element(Term collection, Term key) implements Term {
         @Override
         public List<Term> parts() {
-            return List.of(of, key);
+            return List.of(collection, key);
         }
 
         @Override
         public String toString() {
-            return of + "[" + key + "]";
+            return collection + "[" + key + "]";
         }
     }
 
-    record Slice(Term of, Optional<Term> from, Optional<Term> to) implements Term {
+    /** A range of a collection, such as {@code scores['a'..'c']}. An empty bound is open. */
+    record Slice(Term collection, Optional<Term> from, Optional<Term> to) implements Term {
         @Override
         public List<Term> parts() {
-            return Stream.of(Optional.of(of), from, to)
+            return Stream.of(Optional.of(collection), from, to)
                     .flatMap(Optional::stream)
                     .toList();
         }
 
         @Override
         public String toString() {
-            return of + "[" + from.map(Term::toString).orElse("") + ".."
+            return collection + "[" + from.map(Term::toString).orElse("") + ".."
                     + to.map(Term::toString).orElse("") + "]";
         }
     }
@@ -249,7 +252,7 @@ public sealed interface Term {
         term.parts().forEach(part -> collectColumns(part, names));
     }
 
-    private static String joined(String open, List<?> parts, String close) {
+    private static String join(String open, List<?> parts, String close) {
         return parts.stream().map(Object::toString).collect(Collectors.joining(", ", open, close));
     }
 }

@@ -18,49 +18,49 @@ final class TermReader extends CqlBaseVisitor<Term> {
     }
 
     /** Converts a term in a position where column references are not allowed. */
-    Term value(TermContext term) {
+    Term readValue(TermContext term) {
         var value = visit(term);
         rejectColumns(value, term.getStart());
         return value;
     }
 
-    private static void rejectColumns(Term term, Token at) {
+    private static void rejectColumns(Term term, Token start) {
         if (term instanceof Term.ColumnRef || term instanceof Term.CountRows) {
-            throw new SyntaxError("line " + at.getLine() + ":" + at.getCharPositionInLine()
+            throw new SyntaxError("line " + start.getLine() + ":" + start.getCharPositionInLine()
                     + " no viable alternative at input '" + term + "'");
         }
-        term.parts().forEach(part -> rejectColumns(part, at));
+        term.parts().forEach(part -> rejectColumns(part, start));
     }
 
-    Optional<Term> optional(@Nullable CountContext count) {
+    Optional<Term> readCount(@Nullable CountContext count) {
         return Optional.ofNullable(count).map(this::visit);
     }
 
-    List<Term> values(List<TermContext> terms) {
-        return terms.stream().map(this::value).toList();
+    List<Term> readValues(List<TermContext> terms) {
+        return terms.stream().map(this::readValue).toList();
     }
 
-    private List<Term> all(List<TermContext> terms) {
+    private List<Term> readAll(List<TermContext> terms) {
         return terms.stream().map(this::visit).toList();
     }
 
     @Override
     public Term visitCount(CountContext count) {
         return count.marker() != null
-                ? marker(count.marker())
+                ? readMarker(count.marker())
                 : new Term.Literal(Term.Kind.INTEGER, count.INTEGER().getText());
     }
 
-    static Term.Marker marker(MarkerContext marker) {
+    static Term.Marker readMarker(MarkerContext marker) {
         return new Term.Marker(
                 marker.getStart().getTokenIndex(),
                 Optional.ofNullable((CqlParser.@Nullable NameContext) marker.name())
-                        .map(NameReader::of));
+                        .map(NameReader::read));
     }
 
     @Override
     public Term visitBound(CqlParser.BoundContext bound) {
-        return marker(bound.marker());
+        return readMarker(bound.marker());
     }
 
     @Override
@@ -68,7 +68,7 @@ final class TermReader extends CqlBaseVisitor<Term> {
         var token = constant.getStart();
         var text = token.getText();
         return switch (token.getType()) {
-            case CqlParser.STRING -> new Term.Literal(Term.Kind.STRING, NameReader.unquoted(text));
+            case CqlParser.STRING -> new Term.Literal(Term.Kind.STRING, NameReader.unquote(text));
             case CqlParser.INTEGER -> new Term.Literal(Term.Kind.INTEGER, text);
             case CqlParser.FLOAT -> new Term.Literal(Term.Kind.FLOAT, text);
             case CqlParser.BOOLEAN -> new Term.Literal(Term.Kind.BOOLEAN, text);
@@ -84,7 +84,7 @@ final class TermReader extends CqlBaseVisitor<Term> {
 
     @Override
     public Term visitColumnOf(CqlParser.ColumnOfContext column) {
-        return new Term.ColumnRef(NameReader.of(column.name()));
+        return new Term.ColumnRef(NameReader.read(column.name()));
     }
 
     @Override
@@ -97,9 +97,9 @@ final class TermReader extends CqlBaseVisitor<Term> {
         var function = call.function();
         return new Term.Call(
                 Optional.ofNullable((CqlParser.@Nullable NameContext) call.keyspace)
-                        .map(NameReader::of),
-                function.name() == null ? NameReader.lower(function) : NameReader.of(function.name()),
-                all(call.term()));
+                        .map(NameReader::read),
+                function.name() == null ? NameReader.lowerCaseText(function) : NameReader.read(function.name()),
+                readAll(call.term()));
     }
 
     @Override
@@ -115,17 +115,17 @@ final class TermReader extends CqlBaseVisitor<Term> {
 
     @Override
     public Term visitTyped(CqlParser.TypedContext typed) {
-        return new Term.Typed(NameReader.of(typed.type()), visit(typed.term()));
+        return new Term.Typed(NameReader.read(typed.type()), visit(typed.term()));
     }
 
     @Override
     public Term visitCast(CqlParser.CastContext cast) {
-        return new Term.Cast(visit(cast.term()), NameReader.of(cast.type()));
+        return new Term.Cast(visit(cast.term()), NameReader.read(cast.type()));
     }
 
     @Override
     public Term visitField(CqlParser.FieldContext field) {
-        return new Term.Field(visit(field.term()), NameReader.of(field.name()));
+        return new Term.Field(visit(field.term()), NameReader.read(field.name()));
     }
 
     @Override
@@ -144,12 +144,12 @@ final class TermReader extends CqlBaseVisitor<Term> {
 
     @Override
     public Term visitList(CqlParser.ListContext list) {
-        return new Term.ListLiteral(all(list.term()));
+        return new Term.ListLiteral(readAll(list.term()));
     }
 
     @Override
     public Term visitSet(CqlParser.SetContext set) {
-        return new Term.SetLiteral(all(set.term()));
+        return new Term.SetLiteral(readAll(set.term()));
     }
 
     @Override
@@ -163,6 +163,6 @@ final class TermReader extends CqlBaseVisitor<Term> {
 
     @Override
     public Term visitTuple(CqlParser.TupleContext tuple) {
-        return new Term.TupleLiteral(all(tuple.term()));
+        return new Term.TupleLiteral(readAll(tuple.term()));
     }
 }

@@ -11,7 +11,7 @@ import java.util.TreeMap;
 record AuthTables(Roles roles) {
     void fill(String table, VirtualTableBuilder rows) {
         switch (table) {
-            case "roles" -> roles.all().forEach(role -> rows.add(role(role)));
+            case "roles" -> roles.all().forEach(role -> rows.add(roleRow(role)));
             case "role_members" ->
                 roles.memberships().forEach(membership -> rows.addValues(membership.role(), membership.member()));
             case "role_permissions" ->
@@ -25,7 +25,7 @@ record AuthTables(Roles roles) {
         }
     }
 
-    private Map<String, Object> role(Role role) {
+    private Map<String, Object> roleRow(Role role) {
         var row = new TreeMap<String, Object>();
         row.put("role", role.name());
         row.put("can_login", role.canLogIn());

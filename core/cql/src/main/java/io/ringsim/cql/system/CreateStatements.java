@@ -13,6 +13,7 @@ import io.ringsim.schema.IndexDefinition;
 import io.ringsim.schema.KeyspaceDefinition;
 import io.ringsim.schema.Schema;
 import io.ringsim.schema.TableDefinition;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.SortedMap;
@@ -23,7 +24,7 @@ import java.util.stream.Collectors;
 final class CreateStatements {
     /**
      * The table options in Cassandra's output order, each with the default that is printed if the table does not set
-     * it.
+     * the option. A quoted default marks a string option, and an entry without a default is a map-valued option.
      */
     private static final List<String> PROPERTIES = List.of(
             "additional_write_policy='99p'",
@@ -48,92 +49,94 @@ final class CreateStatements {
 
     private CreateStatements() {}
 
-    static String of(KeyspaceDefinition keyspace) {
-        return keyspace(keyspace.keyspace().name(), keyspace.replication(), keyspace.durableWrites());
+    static String format(KeyspaceDefinition keyspace) {
+        return formatKeyspace(keyspace.keyspace().name(), keyspace.replication(), keyspace.durableWrites());
     }
 
-    static String ofSystemKeyspace(Schema schema, String name) {
+    static String formatSystemKeyspace(Schema schema, String name) {
         if (SystemKeyspaceNames.isVirtual(name)) {
-            return virtual("Keyspace " + name + " is a virtual keyspace", "KEYSPACE " + name);
+            return formatVirtual("Keyspace " + name + " is a virtual keyspace", "KEYSPACE " + name);
         }
         var keyspace = SystemKeyspace.of(schema, name);
-        return keyspace(name, keyspace.replication(), keyspace.durableWrites());
+        return formatKeyspace(name, keyspace.replication(), keyspace.durableWrites());
     }
 
-    static String ofSystemTable(CqlTable table) {
-        var create = of(table, TableProperties.defaults());
+    static String formatSystemTable(CqlTable table) {
+        var create = format(table, TableProperties.defaults());
         return SystemKeyspaceNames.isVirtual(table.id().keyspace())
-                ? virtual(
+                ? formatVirtual(
                         "Table " + table + " is a virtual table",
                         create.substring("CREATE ".length(), create.indexOf(" WITH ")))
                 : create;
     }
 
-    private static String virtual(String warning, String structure) {
+    private static String formatVirtual(String warning, String structure) {
         return "/*\nWarning: " + warning + " and cannot be recreated with CQL.\nStructure, for reference:\nVIRTUAL "
                 + structure + ";\n*/";
     }
 
-    private static String keyspace(String keyspace, SortedMap<String, String> options, boolean isDurable) {
+    private static String formatKeyspace(String keyspace, SortedMap<String, String> options, boolean isDurable) {
         var replication = new TreeMap<>(options);
         replication.computeIfPresent("class", (key, name) -> name.substring(name.lastIndexOf('.') + 1));
-        return "CREATE KEYSPACE " + CqlName.quoted(keyspace) + " WITH replication = " + map(replication)
+        return "CREATE KEYSPACE " + CqlName.quoteIfNeeded(keyspace) + " WITH replication = " + formatMap(replication)
                 + "  AND durable_writes = " + isDurable + ";";
     }
 
-    private static String text(String value) {
+    private static String quoteString(String value) {
         return "'" + value.replace("'", "''") + "'";
     }
 
-    private static String map(SortedMap<String, String> map) {
+    private static String formatMap(SortedMap<String, String> map) {
         return map.entrySet().stream()
-                .map(entry -> text(entry.getKey()) + ": " + text(entry.getValue()))
+                .map(entry -> quoteString(entry.getKey()) + ": " + quoteString(entry.getValue()))
                 .collect(Collectors.joining(", ", "{", "}"));
     }
 
-    static String of(UserType type) {
-        return "CREATE TYPE " + CqlName.quoted(type.keyspace()) + "." + CqlName.quoted(type.name())
+    static String format(UserType type) {
+        return "CREATE TYPE " + CqlName.quoteIfNeeded(type.keyspace()) + "." + CqlName.quoteIfNeeded(type.name())
                 + type.fields().stream()
-                        .map(field -> "    " + CqlName.quoted(field.name()) + " " + field.type())
+                        .map(field -> "    " + CqlName.quoteIfNeeded(field.name()) + " " + field.type())
                         .collect(Collectors.joining(",\n", " (\n", "\n);"));
     }
 
-    static String of(TableDefinition table, IndexDefinition index) {
+    static String format(TableDefinition table, IndexDefinition index) {
         var id = table.metadata().id();
         var options = new TreeMap<>(index.options());
-        var using = options.remove("class_name");
+        var indexClass = options.remove("class_name");
         var target = options.remove("target");
-        return "CREATE " + (using == null ? "" : "CUSTOM ") + "INDEX " + CqlName.quoted(index.name()) + " ON "
-                + CqlName.quoted(id.keyspace()) + "." + CqlName.quoted(id.table()) + " ("
-                + target + ")" + (using == null ? "" : " USING " + text(using))
-                + (options.isEmpty() ? "" : " WITH OPTIONS = " + map(options)) + ";";
+        return "CREATE " + (indexClass == null ? "" : "CUSTOM ") + "INDEX " + CqlName.quoteIfNeeded(index.name())
+                + " ON "
+                + CqlName.quoteIfNeeded(id.keyspace()) + "." + CqlName.quoteIfNeeded(id.table()) + " ("
+                + target + ")" + (indexClass == null ? "" : " USING " + quoteString(indexClass))
+                + (options.isEmpty() ? "" : " WITH OPTIONS = " + formatMap(options)) + ";";
     }
 
-    static String of(CqlTable table, SortedMap<String, String> properties) {
-        return of(table, properties, List.of(), "");
+    static String format(CqlTable table, SortedMap<String, String> properties) {
+        return format(table, properties, /* droppedColumns= */ List.of(), /* leadingOptions= */ "");
     }
 
     /**
      * Returns the output of DESCRIBE WITH INTERNALS: a CREATE TABLE that includes the table id, and ALTER TABLE
      * statements that reproduce its dropped columns.
      */
-    static String withInternals(CqlTable table, TableDefinition definition) {
+    static String formatWithInternals(CqlTable table, TableDefinition definition) {
         var properties = definition.properties();
-        var dropped = DroppedColumn.of(properties);
+        var droppedColumns = DroppedColumn.readAll(properties);
         var id = properties.getOrDefault("id", definition.id().toString());
-        var text = new StringBuilder(of(table, properties, dropped, "ID = " + id + "\n    AND "));
-        for (var column : dropped) {
+        var script = new StringBuilder(format(table, properties, droppedColumns, "ID = " + id + "\n    AND "));
+        for (var column : droppedColumns) {
             var alter = "\nALTER TABLE " + table;
-            text.append(alter + " DROP " + CqlName.quoted(column.name()) + " USING TIMESTAMP " + column.micros() + ";");
+            script.append(alter + " DROP " + CqlName.quoteIfNeeded(column.name()) + " USING TIMESTAMP "
+                    + column.micros() + ";");
             table.find(column.name())
-                    .ifPresent(readded -> text.append(alter + " ADD "
-                            + declared(readded.name(), readded.type().toString(), readded.kind()) + ";"));
+                    .ifPresent(readded -> script.append(alter + " ADD "
+                            + formatColumn(readded.name(), readded.type().toString(), readded.kind()) + ";"));
         }
-        return text.toString();
+        return script.toString();
     }
 
-    private static String declared(String name, String type, Kind kind) {
-        return CqlName.quoted(name) + " " + type + (kind == Kind.STATIC ? " static" : "");
+    private static String formatColumn(String name, String type, Kind kind) {
+        return CqlName.quoteIfNeeded(name) + " " + type + (kind == Kind.STATIC ? " static" : "");
     }
 
     /**
@@ -142,68 +145,79 @@ final class CreateStatements {
      * @param droppedColumns the dropped columns, which are listed last even if they were added again
      * @param leadingOptions the text to insert before the other table options
      */
-    private static String of(
+    private static String format(
             CqlTable table,
             SortedMap<String, String> properties,
             List<DroppedColumn> droppedColumns,
             String leadingOptions) {
-        boolean isSimple = table.clustering().isEmpty() && table.partitionKey().size() == 1;
-        var lines = new StringBuilder("CREATE TABLE " + table + " (\n");
-        var columns = table.columns().stream()
-                .filter(column -> droppedColumns.stream()
-                        .noneMatch(dropped -> dropped.name().equals(column.name())))
-                .sorted(Comparator.comparing(column ->
-                        column.isPrimaryKey() ? 0 : rank(column))) // single-cell columns precede multi-cell columns
-                .toList();
-        for (var column : columns) {
-            lines.append("    ").append(declared(column.name(), column.type().toString(), column.kind()));
-            lines.append(isSimple && column.kind() == Kind.PARTITION_KEY ? " PRIMARY KEY" : "")
-                    .append(",\n");
-        }
-        droppedColumns.forEach(
-                column -> lines.append("    " + declared(column.name(), column.type(), column.kind()) + ",\n"));
-        lines.setLength(lines.length() - 2);
-        if (!isSimple) {
-            lines.append(",\n    ").append(primaryKeyClause(table));
-        }
+        var lines = new StringBuilder("CREATE TABLE " + table + " (\n    ");
+        lines.append(String.join(",\n    ", formatTableElements(table, droppedColumns)));
         lines.append("\n) WITH ").append(leadingOptions);
         if (!table.clustering().isEmpty()) {
             lines.append(clusteringOrderClause(table)).append("\n    AND ");
         }
         return lines.append(PROPERTIES.stream()
-                        .map(property -> property(property, properties))
+                        .map(property -> formatProperty(property, properties))
                         .collect(Collectors.joining("\n    AND ", "", ";")))
                 .toString();
     }
 
+    /** Returns the column definitions, followed by the PRIMARY KEY clause unless the key is a single column. */
+    private static List<String> formatTableElements(CqlTable table, List<DroppedColumn> droppedColumns) {
+        boolean hasSingleKeyColumn =
+                table.clustering().isEmpty() && table.partitionKey().size() == 1;
+        var droppedNames = droppedColumns.stream().map(DroppedColumn::name).toList();
+        var columns = table.columns().stream()
+                .filter(column -> !droppedNames.contains(column.name()))
+                .sorted(Comparator.comparing(CreateStatements::displayRank))
+                .toList();
+
+        var elements = new ArrayList<String>();
+        for (var column : columns) {
+            var suffix = hasSingleKeyColumn && column.kind() == Kind.PARTITION_KEY ? " PRIMARY KEY" : "";
+            elements.add(formatColumn(column.name(), column.type().toString(), column.kind()) + suffix);
+        }
+        for (var column : droppedColumns) {
+            elements.add(formatColumn(column.name(), column.type(), column.kind()));
+        }
+        if (!hasSingleKeyColumn) {
+            elements.add(primaryKeyClause(table));
+        }
+        return elements;
+    }
+
     private static String primaryKeyClause(CqlTable table) {
-        var partition = CqlTable.names(table.partitionKey(), Column::toString);
-        var clustering = CqlTable.names(table.clustering(), Column::toString);
+        var partition = CqlTable.joinNames(table.partitionKey(), Column::toString);
+        var clustering = CqlTable.joinNames(table.clustering(), Column::toString);
         return "PRIMARY KEY (" + (table.partitionKey().size() > 1 ? "(" + partition + ")" : partition)
                 + (clustering.isEmpty() ? "" : ", " + clustering) + ")";
     }
 
     private static String clusteringOrderClause(CqlTable table) {
         var orderings =
-                CqlTable.names(table.clustering(), column -> column + (column.isDescending() ? " DESC" : " ASC"));
+                CqlTable.joinNames(table.clustering(), column -> column + (column.isDescending() ? " DESC" : " ASC"));
         return "CLUSTERING ORDER BY (" + orderings + ")";
     }
 
-    private static int rank(Column column) {
+    /** Orders the primary key first, then static and regular columns, each with single-cell before multi-cell ones. */
+    private static int displayRank(Column column) {
+        if (column.isPrimaryKey()) {
+            return 0;
+        }
         return (column.kind() == Kind.STATIC ? 1 : 3) + (column.type().isMultiCell() ? 1 : 0);
     }
 
-    private static String property(String template, SortedMap<String, String> properties) {
-        int equal = template.indexOf('=');
-        if (equal < 0) {
-            return template + " = " + map(TableProperties.map(properties, template));
+    private static String formatProperty(String template, SortedMap<String, String> properties) {
+        int separator = template.indexOf('=');
+        if (separator < 0) {
+            return template + " = " + formatMap(TableProperties.subOptions(properties, template));
         }
-        var name = template.substring(0, equal);
-        var defaultValue = template.substring(equal + 1);
+        var name = template.substring(0, separator);
+        var defaultValue = template.substring(separator + 1);
         var value = properties.get(name);
         if (value == null) {
             return name + " = " + defaultValue;
         }
-        return name + " = " + (defaultValue.startsWith("'") ? text(value) : value);
+        return name + " = " + (defaultValue.startsWith("'") ? quoteString(value) : value);
     }
 }

@@ -9,6 +9,7 @@ import io.ringsim.cql.statement.ExecutionOptions;
 import io.ringsim.cql.statement.ResultColumn;
 import io.ringsim.cql.statement.RowsResponse;
 import io.ringsim.cql.syntax.CqlStatementParser;
+import io.ringsim.cql.syntax.QualifiedName;
 import io.ringsim.cql.syntax.Statement;
 import io.ringsim.cql.term.Value;
 import io.ringsim.cql.type.CqlName;
@@ -32,10 +33,16 @@ import java.util.SortedMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-/** Executes a DESCRIBE statement, which returns either CREATE statements or a list of schema object names. */
+/**
+ * One execution of a DESCRIBE statement, which returns either CREATE statements or a list of schema object names. The
+ * methods that list or describe objects append to {@link #rows}, so an instance can be executed only once.
+ */
 public final class DescribeExecution {
-    private static final TableId TABLE = new TableId("system", "describe");
+    private static final TableId RESULT_TABLE = new TableId("system", "describe");
     private static final int PAGING_STATE_BYTES = Integer.BYTES + Long.BYTES;
+
+    /** The name that selects all types of a keyspace, or all indexes of a table. */
+    private static final String ALL_NAMES = "";
 
     private final Statement.Describe describe;
     private final SchemaCatalog catalog;
@@ -52,7 +59,7 @@ public final class DescribeExecution {
     public static String script(Schema schema, Partitioner partitioner) {
         var statement = (Statement.Describe) CqlStatementParser.parse("DESCRIBE SCHEMA WITH INTERNALS");
         var execution = new DescribeExecution(statement, new SchemaCatalog(schema, partitioner), Optional.empty());
-        execution.describe();
+        execution.describeTarget();
         return execution.rows.stream()
                 .map(row -> row.get(row.size() - 1).bytes().toUtf8() + "\n\n")
                 .collect(Collectors.joining());
@@ -65,23 +72,27 @@ public final class DescribeExecution {
      */
     public CqlResponse execute(ExecutionOptions request, String clusterName, SortedMap<String, String> owners) {
         if (describe.target().equals("cluster")) {
-            return cluster(clusterName, owners);
+            return describeCluster(clusterName, owners);
         }
-        boolean isList = describe.target().endsWith("s");
-        if (isList) {
-            list(describe.target());
+        var columnNames = new ArrayList<>(List.of("keyspace_name", "type", "name"));
+        // A plural target, such as DESCRIBE TABLES, lists only names.
+        boolean isPlural = describe.target().endsWith("s");
+        if (isPlural) {
+            listNames(describe.target());
         } else {
-            describe();
+            describeTarget();
+            columnNames.add("create_statement");
         }
-        var columns = new ArrayList<ResultColumn>();
-        for (var name :
-                List.of("keyspace_name", "type", "name", "create_statement").subList(0, isList ? 3 : 4)) {
-            columns.add(new ResultColumn(TABLE, name, SimpleType.TEXT));
-        }
+        var columns = columnNames.stream()
+                .map(name -> new ResultColumn(RESULT_TABLE, name, SimpleType.TEXT))
+                .toList();
         return page(columns, request);
     }
 
-    /** The paging state is a row offset, and is valid for one schema version ({@code DescribeStatement#getOffset}). */
+    /**
+     * Returns the requested page of {@link #rows}. The paging state holds a row offset and the schema version for which
+     * the offset is valid ({@code DescribeStatement#getOffset}).
+     */
     private CqlResponse page(List<ResultColumn> columns, ExecutionOptions request) {
         long version = Schema.uuid(catalog.schema().version()).getLeastSignificantBits();
         int offset = request.pagingState()
@@ -110,30 +121,39 @@ public final class DescribeExecution {
         return Value.of(Bytes.utf8(text));
     }
 
-    private CqlResponse cluster(String clusterName, SortedMap<String, String> owners) {
-        CqlType ownership = new MapType(SimpleType.TEXT, new ListType(SimpleType.TEXT, true), true);
+    private CqlResponse describeCluster(String clusterName, SortedMap<String, String> owners) {
+        CqlType ownership =
+                new MapType(SimpleType.TEXT, new ListType(SimpleType.TEXT, /* isFrozen= */ true), /* isFrozen= */ true);
         var columns = List.of(
-                new ResultColumn(TABLE, "cluster", SimpleType.TEXT),
-                new ResultColumn(TABLE, "partitioner", SimpleType.TEXT),
-                new ResultColumn(TABLE, "snitch", SimpleType.TEXT),
-                new ResultColumn(TABLE, "range_ownership", ownership));
+                new ResultColumn(RESULT_TABLE, "cluster", SimpleType.TEXT),
+                new ResultColumn(RESULT_TABLE, "partitioner", SimpleType.TEXT),
+                new ResultColumn(RESULT_TABLE, "snitch", SimpleType.TEXT),
+                new ResultColumn(RESULT_TABLE, "range_ownership", ownership));
         var parts = new ArrayList<Bytes>();
-        owners.forEach((token, owner) ->
-                parts.addAll(List.of(Bytes.utf8(token), Elements.toCollection(List.of(Bytes.utf8(owner)), 1))));
+        owners.forEach((token, owner) -> parts.addAll(List.of(
+                Bytes.utf8(token),
+                Elements.serializeCollection(List.of(Bytes.utf8(owner)), /* partsPerElement= */ 1))));
         var row = List.of(
                 text(clusterName),
                 text(catalog.partitioner().name()),
                 text("DynamicEndpointSnitch"),
-                Value.of(Elements.toCollection(parts, 2)));
+                Value.of(Elements.serializeCollection(parts, /* partsPerElement= */ 2)));
         return RowsResponse.of(columns, List.of(row), Optional.empty(), List.of());
     }
 
-    private void add(String keyspace, String type, String name, String statement) {
-        var row = new ArrayList<>(List.of(text(CqlName.quoted(keyspace)), text(type), text(CqlName.quoted(name))));
-        if (!statement.isEmpty()) {
-            row.add(text(statement));
-        }
+    /** Adds a row to a list of names, which has no column for the CREATE statement. */
+    private void addNameRow(String keyspace, String type, String name) {
+        rows.add(nameValues(keyspace, type, name));
+    }
+
+    private void addRow(String keyspace, String type, String name, String statement) {
+        var row = new ArrayList<>(nameValues(keyspace, type, name));
+        row.add(text(statement));
         rows.add(row);
+    }
+
+    private static List<Value> nameValues(String keyspace, String type, String name) {
+        return List.of(text(CqlName.quoteIfNeeded(keyspace)), text(type), text(CqlName.quoteIfNeeded(name)));
     }
 
     private NavigableSet<String> keyspaces() {
@@ -144,22 +164,22 @@ public final class DescribeExecution {
         return keyspaces;
     }
 
-    private void list(String target) {
+    private void listNames(String target) {
         var keyspaces = keyspaces();
         if (target.equals("keyspaces")) {
-
-            keyspaces.forEach(name -> add(name, "keyspace", name, ""));
+            keyspaces.forEach(name -> addNameRow(name, "keyspace", name));
             return;
         }
         for (var keyspace : currentKeyspace.map(List::of).orElseGet(() -> List.copyOf(keyspaces))) {
             if (target.equals("tables")) {
-                SystemTables.of(keyspace)
-                        .forEach(table -> add(keyspace, "table", table.id().table(), ""));
-                tables(keyspace)
+                SystemTables.tablesOf(keyspace)
                         .forEach(table ->
-                                add(keyspace, "table", table.metadata().id().table(), ""));
+                                addNameRow(keyspace, "table", table.id().table()));
+                tables(keyspace)
+                        .forEach(table -> addNameRow(
+                                keyspace, "table", table.metadata().id().table()));
             } else if (target.equals("types")) {
-                catalog.userTypes(keyspace).forEach(type -> add(keyspace, "type", type.name(), ""));
+                catalog.userTypes(keyspace).forEach(type -> addNameRow(keyspace, "type", type.name()));
             }
         }
     }
@@ -168,88 +188,106 @@ public final class DescribeExecution {
         return catalog.definitions(keyspace);
     }
 
-    private void describe() {
-        if (describe.target().endsWith("schema")) {
-            keyspaces().stream()
-                    .filter(name -> describe.target().equals("full schema") || !SystemTables.isSystemKeyspace(name))
-                    .forEach(name -> keyspace(name, false));
-            return;
-        } else if (describe.target().equals("keyspace")) {
-            keyspace(
-                    describe.name()
-                            .map(name -> name.name())
-                            .or(() -> currentKeyspace)
-                            .orElse(""),
-                    describe.isOnly());
+    private void describeTarget() {
+        String target = describe.target();
+        if (target.endsWith("schema")) {
+            for (var keyspace : keyspaces()) {
+                if (target.equals("full schema") || !SystemTables.isSystemKeyspace(keyspace)) {
+                    describeKeyspaceWithContent(keyspace);
+                }
+            }
+        } else if (target.equals("keyspace")) {
+            var keyspace = describe.name()
+                    .map(QualifiedName::name)
+                    .or(() -> currentKeyspace)
+                    .orElse("");
+            if (describe.isOnly()) {
+                describeKeyspace(keyspace);
+            } else {
+                describeKeyspaceWithContent(keyspace);
+            }
+        } else {
+            describeByName(target, describe.name().orElseThrow());
+        }
+    }
+
+    /**
+     * Describes the tables, indexes or types that have the given name. If the statement does not say which kind of
+     * object it means, a keyspace with that name takes precedence.
+     */
+    private void describeByName(String target, QualifiedName qualifiedName) {
+        String name = qualifiedName.name();
+        boolean isAny = target.equals("any");
+        boolean mayBeKeyspace = isAny && qualifiedName.keyspace().isEmpty();
+        if (mayBeKeyspace && keyspaces().contains(name)) {
+            describeKeyspaceWithContent(name);
             return;
         }
-        var name = describe.name().orElseThrow();
-        if (describe.target().equals("any")
-                && name.keyspace().isEmpty()
-                && keyspaces().contains(name.name())) {
-            keyspace(name.name(), false);
-            return;
-        }
-        var keyspace = name.keyspace()
+
+        var keyspace = qualifiedName
+                .keyspace()
                 .or(() -> currentKeyspace)
                 .orElseThrow(() -> CqlError.invalid("No keyspace specified and no current keyspace"));
-        boolean isAny = describe.target().equals("any");
-        if (isAny || describe.target().equals("table")) {
-            SystemTables.of(keyspace).stream()
-                    .filter(table -> table.id().table().equals(name.name()))
-                    .forEach(this::systemTable);
+        if (isAny || target.equals("table")) {
+            SystemTables.tablesOf(keyspace).stream()
+                    .filter(table -> table.id().table().equals(name))
+                    .forEach(this::describeSystemTable);
             tables(keyspace).stream()
-                    .filter(table -> table.metadata().id().table().equals(name.name()))
-                    .forEach(this::table);
+                    .filter(table -> table.metadata().id().table().equals(name))
+                    .forEach(this::describeTable);
         }
-        if (isAny || describe.target().equals("index")) {
-            tables(keyspace).forEach(table -> indexes(table, name.name()));
+        if (isAny || target.equals("index")) {
+            tables(keyspace).forEach(table -> describeIndexes(table, name));
         }
-        if (isAny || describe.target().equals("type")) {
-            types(keyspace, name.name());
+        if (isAny || target.equals("type")) {
+            describeTypes(keyspace, name);
         }
-        var missing = "'" + name.name() + "' not found in ";
-        CqlError.check(
-                !rows.isEmpty(),
-                switch (describe.target()) {
-                    case "any" -> missing + "keyspace '" + keyspace + "'";
-                    case "table" -> "Table " + missing + "keyspace '" + keyspace + "'";
-                    case "index" -> "Table for existing index " + missing + "'" + keyspace + "'";
-                    case "materialized" -> "Materialized view " + missing + "'" + keyspace + "'";
-                    default -> "User defined " + describe.target() + " " + missing + "'" + keyspace + "'";
-                });
+        CqlError.check(!rows.isEmpty(), notFoundMessage(target, keyspace, name));
     }
 
-    private void systemTable(CqlTable table) {
-        add(table.id().keyspace(), "table", table.id().table(), CreateStatements.ofSystemTable(table));
+    private static String notFoundMessage(String target, String keyspace, String name) {
+        var missing = "'" + name + "' not found in ";
+        return switch (target) {
+            case "any" -> missing + "keyspace '" + keyspace + "'";
+            case "table" -> "Table " + missing + "keyspace '" + keyspace + "'";
+            case "index" -> "Table for existing index " + missing + "'" + keyspace + "'";
+            case "materialized" -> "Materialized view " + missing + "'" + keyspace + "'";
+            default -> "User defined " + target + " " + missing + "'" + keyspace + "'";
+        };
     }
 
-    private void keyspace(String name, boolean isOnly) {
+    private void describeSystemTable(CqlTable table) {
+        addRow(table.id().keyspace(), "table", table.id().table(), CreateStatements.formatSystemTable(table));
+    }
+
+    private void describeKeyspace(String name) {
         var statement = SystemTables.isSystemKeyspace(name)
-                ? CreateStatements.ofSystemKeyspace(catalog.schema(), name)
+                ? CreateStatements.formatSystemKeyspace(catalog.schema(), name)
                 : catalog.schema()
                         .keyspace(name)
-                        .map(CreateStatements::of)
+                        .map(CreateStatements::format)
                         .orElseThrow(() -> CqlError.invalid("'" + name + "' not found in keyspaces"));
-        add(name, "keyspace", name, statement);
-        if (!isOnly) {
-            SystemTables.of(name).forEach(this::systemTable);
-            types(name, "");
-            tables(name).forEach(this::table);
-        }
+        addRow(name, "keyspace", name, statement);
+    }
+
+    private void describeKeyspaceWithContent(String name) {
+        describeKeyspace(name);
+        SystemTables.tablesOf(name).forEach(this::describeSystemTable);
+        describeTypes(name, ALL_NAMES);
+        tables(name).forEach(this::describeTable);
     }
 
     /** Describes user-defined types in dependency order, so that each type follows the types it uses. */
-    private void types(String keyspace, String name) {
+    private void describeTypes(String keyspace, String name) {
         var remaining = new ArrayList<>(catalog.userTypes(keyspace));
-        remaining.removeIf(type -> !name.isEmpty() && !type.name().equals(name));
+        remaining.removeIf(type -> !name.equals(ALL_NAMES) && !type.name().equals(name));
         while (!remaining.isEmpty()) {
             var next = remaining.stream()
                     .filter(type -> remaining.stream().noneMatch(other -> uses(type, other)))
                     .findFirst()
                     .orElse(remaining.get(0));
             remaining.remove(next);
-            add(keyspace, "type", next.name(), CreateStatements.of(next));
+            addRow(keyspace, "type", next.name(), CreateStatements.format(next));
         }
     }
 
@@ -259,23 +297,23 @@ public final class DescribeExecution {
                         (part instanceof UserType user && user.name().equals(other.name())) || uses(part, other));
     }
 
-    private void table(TableDefinition table) {
+    private void describeTable(TableDefinition table) {
         var id = table.metadata().id();
         var resolved = catalog.table(id).orElseThrow();
-        add(
+        addRow(
                 id.keyspace(),
                 "table",
                 id.table(),
                 describe.withInternals()
-                        ? CreateStatements.withInternals(resolved, table)
-                        : CreateStatements.of(resolved, table.properties()));
-        indexes(table, "");
+                        ? CreateStatements.formatWithInternals(resolved, table)
+                        : CreateStatements.format(resolved, table.properties()));
+        describeIndexes(table, ALL_NAMES);
     }
 
-    private void indexes(TableDefinition table, String name) {
+    private void describeIndexes(TableDefinition table, String name) {
         for (var index : table.indexes()) {
-            if (name.isEmpty() || index.name().equals(name)) {
-                add(table.metadata().id().keyspace(), "index", index.name(), CreateStatements.of(table, index));
+            if (name.equals(ALL_NAMES) || index.name().equals(name)) {
+                addRow(table.metadata().id().keyspace(), "index", index.name(), CreateStatements.format(table, index));
             }
         }
     }

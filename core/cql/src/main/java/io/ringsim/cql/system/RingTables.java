@@ -15,7 +15,7 @@ import java.util.UUID;
  * the ring.
  */
 final class RingTables {
-    private static final String RELEASE = "5.0.5";
+    private static final String RELEASE_VERSION = "5.0.5";
     static final int STORAGE_PORT = 7000;
 
     private final CqlClusterInfo clusterInfo;
@@ -31,13 +31,15 @@ final class RingTables {
     void fill(String table, VirtualTableBuilder rows) {
         for (var member : node.knowledge().view().members()) {
             boolean isLocal = member.node().equals(node.node());
-            clusterInfo.addresses().apply(member.node()).ifPresent(address -> {
-                if (table.equals("local") && isLocal) {
-                    rows.add(local(member, address));
-                } else if (table.startsWith("peers") && !isLocal) {
-                    rows.add(peer(member, address, table.equals("peers_v2")));
-                }
-            });
+            var address = clusterInfo.addresses().apply(member.node());
+            if (address.isEmpty()) {
+                continue;
+            }
+            if (table.equals("local") && isLocal) {
+                rows.add(localRow(member, address.get()));
+            } else if (table.startsWith("peers") && !isLocal) {
+                rows.add(peerRow(member, address.get(), table));
+            }
         }
     }
 
@@ -51,14 +53,14 @@ final class RingTables {
         row.put("data_center", member.location().datacenter());
         row.put("rack", member.location().rack());
         row.put("host_id", hostId(member.node()));
-        row.put("release_version", RELEASE);
+        row.put("release_version", RELEASE_VERSION);
         var version = node.knowledge().otherSchema().getOrDefault(member.node(), schema.version());
         row.put("schema_version", Schema.uuid(version));
         row.put("tokens", member.tokens());
         return row;
     }
 
-    private Map<String, Object> local(Endpoint member, InetSocketAddress address) {
+    private Map<String, Object> localRow(Endpoint member, InetSocketAddress address) {
         var row = commonColumns(member);
         var host = address.getAddress().getHostAddress();
         row.put("key", "local");
@@ -80,7 +82,10 @@ final class RingTables {
         return row;
     }
 
-    /** Returns the port that identifies a node together with its IP address: the native port, if nodes share that address. */
+    /**
+     * Returns the storage port to report for a node. A node is identified by its IP address and storage port, so if
+     * several nodes share the IP address, the node's native port is reported instead of the default storage port.
+     */
     private int storagePort(InetSocketAddress address) {
         boolean isShared = node.knowledge().view().members().stream()
                 .flatMap(member -> clusterInfo.addresses().apply(member.node()).stream())
@@ -88,11 +93,11 @@ final class RingTables {
         return isShared ? address.getPort() : STORAGE_PORT;
     }
 
-    private Map<String, Object> peer(Endpoint member, InetSocketAddress address, boolean hasPorts) {
+    private Map<String, Object> peerRow(Endpoint member, InetSocketAddress address, String table) {
         var row = commonColumns(member);
         var host = address.getAddress().getHostAddress();
         row.put("peer", host);
-        if (hasPorts) {
+        if (table.equals("peers_v2")) {
             row.put("peer_port", storagePort(address));
             row.put("native_address", host);
             row.put("native_port", address.getPort());

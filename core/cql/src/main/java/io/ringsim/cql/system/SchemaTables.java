@@ -9,6 +9,7 @@ import io.ringsim.cql.schema.TableProperties;
 import io.ringsim.cql.type.CqlType;
 import io.ringsim.cql.type.UserType;
 import io.ringsim.data.TableId;
+import io.ringsim.schema.IndexDefinition;
 import io.ringsim.schema.TableDefinition;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -30,14 +31,14 @@ final class SchemaTables {
      * Adds the rows that describe the system tables themselves. Drivers know only the tables listed here, and cqlsh
      * cannot select from any other.
      */
-    static void fill(String table, List<CqlTable> systemTables, VirtualTableBuilder rows) {
+    static void fillForSystemTables(String table, List<CqlTable> systemTables, VirtualTableBuilder rows) {
         for (var systemTable : systemTables) {
             var id = systemTable.id();
             if (table.equals("tables")) {
                 var tableUuid = UUID.nameUUIDFromBytes((id.keyspace() + id.table()).getBytes(StandardCharsets.UTF_8));
-                rows.add(table(id, tableUuid, TableProperties.defaults()));
+                rows.add(tableRow(id, tableUuid, TableProperties.defaults()));
             } else if (table.equals("columns")) {
-                systemTable.columns().forEach(column -> rows.add(column(id, column)));
+                systemTable.columns().forEach(column -> rows.add(columnRow(id, column)));
             }
         }
     }
@@ -51,14 +52,14 @@ final class SchemaTables {
         for (var keyspace : catalog.schema().keyspaces()) {
             var name = keyspace.keyspace().name();
             if (table.equals("keyspaces")) {
-                var row = row(name);
+                var row = newRow(name);
                 row.put("durable_writes", keyspace.durableWrites());
                 row.put("replication", keyspace.replication());
                 rows.add(row);
             } else if (table.equals("types")) {
-                catalog.userTypes(name).forEach(type -> rows.add(type(type)));
+                catalog.userTypes(name).forEach(type -> rows.add(typeRow(type)));
             } else {
-                catalog.definitions(name).forEach(definition -> fill(table, definition, rows));
+                catalog.definitions(name).forEach(definition -> fillForTable(table, definition, rows));
             }
         }
     }
@@ -70,68 +71,72 @@ final class SchemaTables {
     void fillBuiltIndexes(VirtualTableBuilder rows) {
         for (var keyspace : catalog.schema().keyspaces()) {
             var name = keyspace.keyspace().name();
-            catalog.definitions(name).stream()
-                    .flatMap(table -> table.indexes().stream())
-                    .forEach(index -> {
-                        var row = new TreeMap<String, String>();
-                        row.put("table_name", name);
-                        row.put("index_name", index.name());
-                        rows.add(row);
-                    });
+            for (var table : catalog.definitions(name)) {
+                for (var index : table.indexes()) {
+                    var row = new TreeMap<String, String>();
+                    row.put("table_name", name);
+                    row.put("index_name", index.name());
+                    rows.add(row);
+                }
+            }
         }
     }
 
-    private static Map<String, Object> row(String keyspace) {
+    private static Map<String, Object> newRow(String keyspace) {
         var row = new TreeMap<String, Object>();
         row.put("keyspace_name", keyspace);
         return row;
     }
 
-    private static Map<String, Object> type(UserType type) {
-        var row = row(type.keyspace());
+    private static Map<String, Object> typeRow(UserType type) {
+        var row = newRow(type.keyspace());
         row.put("type_name", type.name());
         row.put("field_names", type.fields().stream().map(UserType.Field::name).toList());
         row.put("field_types", type.types().stream().map(CqlType::toString).toList());
         return row;
     }
 
-    private void fill(String table, TableDefinition definition, VirtualTableBuilder rows) {
+    private void fillForTable(String table, TableDefinition definition, VirtualTableBuilder rows) {
         var id = definition.metadata().id();
         switch (table) {
-            case "tables" -> rows.add(table(id, definition.id(), definition.properties()));
-            case "columns" -> catalog.table(id).orElseThrow().columns().forEach(column -> rows.add(column(id, column)));
+            case "tables" -> rows.add(tableRow(id, definition.id(), definition.properties()));
+            case "columns" ->
+                catalog.table(id).orElseThrow().columns().forEach(column -> rows.add(columnRow(id, column)));
             case "dropped_columns" ->
-                DroppedColumn.of(definition.properties()).forEach(column -> {
-                    var row = row(id);
-                    row.put("column_name", column.name());
-                    row.put("dropped_time", column.micros() / 1_000);
-                    row.put("kind", column.kind().name().toLowerCase(Locale.ROOT));
-                    row.put("type", column.type());
-                    rows.add(row);
-                });
-            case "indexes" -> {
-                for (var index : definition.indexes()) {
-                    var row = row(id);
-                    row.put("index_name", index.name());
-                    row.put("kind", index.kind());
-                    row.put("options", index.options());
-                    rows.add(row);
-                }
-            }
+                DroppedColumn.readAll(definition.properties())
+                        .forEach(column -> rows.add(droppedColumnRow(id, column)));
+            case "indexes" -> definition.indexes().forEach(index -> rows.add(indexRow(id, index)));
             default -> {
                 // The tables for views, masks, triggers, functions and aggregates are always empty.
             }
         }
     }
 
-    private static Map<String, Object> row(TableId id) {
-        var row = row(id.keyspace());
+    private static Map<String, Object> newRow(TableId id) {
+        var row = newRow(id.keyspace());
         row.put("table_name", id.table());
         return row;
     }
 
-    private static Map<String, Object> column(TableId table, Column column) {
-        var row = row(table);
+    private static Map<String, Object> droppedColumnRow(TableId table, DroppedColumn column) {
+        var row = newRow(table);
+        row.put("column_name", column.name());
+        row.put("dropped_time", column.micros() / 1_000);
+        row.put("kind", column.kind().name().toLowerCase(Locale.ROOT));
+        row.put("type", column.type());
+        return row;
+    }
+
+    private static Map<String, Object> indexRow(TableId table, IndexDefinition index) {
+        var row = newRow(table);
+        row.put("index_name", index.name());
+        row.put("kind", index.kind());
+        row.put("options", index.options());
+        return row;
+    }
+
+    private static Map<String, Object> columnRow(TableId table, Column column) {
+        var row = newRow(table);
         row.put("column_name", column.name());
         row.put("column_name_bytes", column.id());
         var direction = column.isDescending() ? "desc" : "asc";
@@ -142,15 +147,16 @@ final class SchemaTables {
         return row;
     }
 
-    private static Map<String, Object> table(TableId table, UUID id, SortedMap<String, String> properties) {
-        var row = row(table);
+    private static Map<String, Object> tableRow(TableId table, UUID id, SortedMap<String, String> properties) {
+        var row = newRow(table);
+        // A key with a slash is an entry of a map-valued option. These are added as maps below.
         properties.forEach((name, value) -> {
             if (!name.contains("/")) {
                 row.put(name, value);
             }
         });
         for (var map : List.of("caching", "compaction", "compression", "extensions")) {
-            row.put(map, TableProperties.map(properties, map));
+            row.put(map, TableProperties.subOptions(properties, map));
         }
         row.put("id", properties.getOrDefault("id", id.toString()));
         row.put("flags", List.of("compound"));

@@ -33,7 +33,7 @@ public final class SystemTables {
     private static final String CREATE = "CREATE TABLE ";
 
     /** The CREATE TABLE statement of each table, which is parsed on first use. */
-    private static final SortedMap<TableId, String> DEFINITIONS = texts();
+    private static final SortedMap<TableId, String> DEFINITIONS = loadDefinitions();
 
     private static final ConcurrentSkipListMap<TableId, CqlTable> TABLES = new ConcurrentSkipListMap<>();
 
@@ -45,18 +45,18 @@ public final class SystemTables {
         this.clusterInfo = clusterInfo;
     }
 
-    private static SortedMap<TableId, String> texts() {
-        var texts = new TreeMap<TableId, String>();
-        for (var line : text().lines()
-                .filter(scriptLine -> scriptLine.startsWith(CREATE))
-                .toList()) {
+    private static SortedMap<TableId, String> loadDefinitions() {
+        var definitions = new TreeMap<TableId, String>();
+        var createStatements =
+                readScript().lines().filter(line -> line.startsWith(CREATE)).toList();
+        for (var line : createStatements) {
             var name = line.substring(CREATE.length(), line.indexOf(" (")).split("\\.", 2);
-            texts.put(new TableId(name[0], name[1].replace("\"", "")), line);
+            definitions.put(new TableId(name[0], name[1].replace("\"", "")), line);
         }
-        return Collections.unmodifiableSortedMap(texts);
+        return Collections.unmodifiableSortedMap(definitions);
     }
 
-    private static CqlTable read(TableId id, String text) {
+    private static CqlTable parseTable(TableId id, String text) {
         var create = (Statement.CreateTable) CqlStatementParser.parse(text);
         var columns = TableColumns.of(create, new CqlTypeResolver(id.keyspace(), name -> Optional.empty()));
         return new CqlTable(
@@ -64,10 +64,10 @@ public final class SystemTables {
                 columns,
                 List.of(),
                 SystemKeyspaceNames.isVirtual(id.keyspace()) ? Partitioner.BYTE_ORDERED : Partitioner.MURMUR3,
-                false);
+                /* hasDroppedColumns= */ false);
     }
 
-    private static String text() {
+    private static String readScript() {
         try (var file = SystemTables.class.getResourceAsStream("system.cql")) {
             if (file == null) {
                 throw new IllegalStateException("the resource system.cql is missing from the class path");
@@ -83,27 +83,27 @@ public final class SystemTables {
     }
 
     public Optional<CqlTable> table(TableId id) {
-        return Optional.ofNullable(DEFINITIONS.get(id)).map(text -> cached(id, text));
+        return Optional.ofNullable(DEFINITIONS.get(id)).map(text -> getOrParse(id, text));
     }
 
     /** Returns the system tables that Cassandra stores on disk, as opposed to its virtual tables. */
-    public static List<CqlTable> stored() {
+    public static List<CqlTable> storedTables() {
         return SystemKeyspaceNames.ALL.stream()
                 .filter(keyspace -> !SystemKeyspaceNames.isVirtual(keyspace))
-                .flatMap(keyspace -> of(keyspace).stream())
+                .flatMap(keyspace -> tablesOf(keyspace).stream())
                 .toList();
     }
 
     /** Returns the tables of a system keyspace, sorted by name, or an empty list for any other keyspace. */
-    static List<CqlTable> of(String keyspace) {
+    static List<CqlTable> tablesOf(String keyspace) {
         return DEFINITIONS.entrySet().stream()
-                .filter(text -> text.getKey().keyspace().equals(keyspace))
-                .map(text -> cached(text.getKey(), text.getValue()))
+                .filter(entry -> entry.getKey().keyspace().equals(keyspace))
+                .map(entry -> getOrParse(entry.getKey(), entry.getValue()))
                 .toList();
     }
 
-    private static CqlTable cached(TableId id, String text) {
-        return TABLES.computeIfAbsent(id, any -> read(id, text));
+    private static CqlTable getOrParse(TableId id, String text) {
+        return TABLES.computeIfAbsent(id, any -> parseTable(id, text));
     }
 
     /** Returns the address of each token range's primary replica, keyed by the range's start token. */
@@ -119,12 +119,14 @@ public final class SystemTables {
         }
         var owners = new TreeMap<String, String>();
         if (!byToken.isEmpty()) {
-            var from = byToken.firstKey().minimum();
+            // The ranges of a single owner are merged into one.
+            boolean hasSeveralOwners = byToken.values().stream().distinct().count() > 1;
+            var startToken = byToken.firstKey().minimum();
             for (var range : byToken.entrySet()) {
-                if (owners.isEmpty() || byToken.values().stream().distinct().count() > 1) {
-                    owners.put(from.toString(), range.getValue());
+                if (owners.isEmpty() || hasSeveralOwners) {
+                    owners.put(startToken.toString(), range.getValue());
                 }
-                from = range.getKey();
+                startToken = range.getKey();
             }
         }
         return owners;
@@ -147,43 +149,42 @@ public final class SystemTables {
      *
      * @param traces the recorded traces; used only for the {@code system_traces} tables
      */
-    public List<Partition> rows(CqlTable table, Node.State node, SchemaCatalog schema, List<TracedRequest> traces) {
+    public List<Partition> rows(CqlTable table, Node.State node, SchemaCatalog catalog, List<TracedRequest> traces) {
         var builder = new VirtualTableBuilder(table);
+        String name = table.id().table();
         switch (table.id().keyspace()) {
             case "system" -> {
-                if (table.id().table().equals("IndexInfo")) {
-                    new SchemaTables(schema).fillBuiltIndexes(builder);
+                if (name.equals("IndexInfo")) {
+                    new SchemaTables(catalog).fillBuiltIndexes(builder);
                 } else {
-                    new RingTables(clusterInfo, node, schema.schema())
-                            .fill(table.id().table(), builder);
+                    new RingTables(clusterInfo, node, catalog.schema()).fill(name, builder);
                 }
             }
             case "system_schema" -> {
-                SchemaTables.fill(table.id().table(), stored(), builder);
-                new SchemaTables(schema).fill(table.id().table(), builder);
+                SchemaTables.fillForSystemTables(name, storedTables(), builder);
+                new SchemaTables(catalog).fill(name, builder);
             }
-            case "system_traces" ->
-                new TraceTables(clusterInfo, traces).fill(table.id().table(), builder);
-            case "system_auth" ->
-                new AuthTables(new Roles(schema.schema(), server.superusers()))
-                        .fill(table.id().table(), builder);
-            case "system_views" ->
-                new ViewTables(clusterInfo, server, node, schema)
-                        .fill(table.id().table(), builder);
-            case "system_virtual_schema" ->
-                SystemKeyspaceNames.ALL.stream()
-                        .filter(SystemKeyspaceNames::isVirtual)
-                        .forEach(name -> {
-                            if (table.id().table().equals("keyspaces")) {
-                                builder.addValues(name);
-                            } else {
-                                SchemaTables.fill(table.id().table(), of(name), builder);
-                            }
-                        });
+            case "system_traces" -> new TraceTables(clusterInfo, traces).fill(name, builder);
+            case "system_auth" -> new AuthTables(new Roles(catalog.schema(), server.superusers())).fill(name, builder);
+            case "system_views" -> new ViewTables(clusterInfo, server, node, catalog).fill(name, builder);
+            case "system_virtual_schema" -> fillVirtualSchema(name, builder);
             default -> {
                 // All other system tables exist but are empty.
             }
         }
         return builder.partitions();
+    }
+
+    private static void fillVirtualSchema(String table, VirtualTableBuilder builder) {
+        for (var keyspace : SystemKeyspaceNames.ALL) {
+            if (!SystemKeyspaceNames.isVirtual(keyspace)) {
+                continue;
+            }
+            if (table.equals("keyspaces")) {
+                builder.addValues(keyspace);
+            } else {
+                SchemaTables.fillForSystemTables(table, tablesOf(keyspace), builder);
+            }
+        }
     }
 }

@@ -12,6 +12,8 @@ import java.util.TreeMap;
  * Generates the rows of {@code system_traces.sessions} and {@code system_traces.events} from recently traced requests.
  */
 final class TraceTables {
+    private static final int UUID_TICKS_PER_MICRO = 10;
+
     private final CqlClusterInfo clusterInfo;
     private final List<TracedRequest> requests;
 
@@ -23,19 +25,19 @@ final class TraceTables {
     void fill(String table, VirtualTableBuilder rows) {
         for (var request : requests) {
             if (table.equals("sessions")) {
-                rows.add(session(request));
+                rows.add(sessionRow(request));
             } else {
                 addEvents(request, rows);
             }
         }
     }
 
-    private Map<String, Object> session(TracedRequest request) {
+    private Map<String, Object> sessionRow(TracedRequest request) {
         var row = new TreeMap<String, Object>();
         row.put("session_id", request.session());
         row.put("client", request.client());
         row.put("command", "QUERY");
-        address(row, "coordinator", "coordinator_port", request.coordinator());
+        putAddress(row, "coordinator", "coordinator_port", request.coordinator());
         row.put("duration", request.duration());
         var parameters = new TreeMap<String, String>();
         request.parameters().forEach(parameter -> parameters.put(parameter.name(), parameter.value()));
@@ -50,14 +52,14 @@ final class TraceTables {
      * the ids unique.
      */
     private void addEvents(TracedRequest request, VirtualTableBuilder rows) {
-        long last = 0;
+        long lastTicks = 0;
         for (var step : request.steps()) {
-            last = Math.max(last + 1, step.micros() * 10);
+            lastTicks = Math.max(lastTicks + 1, step.micros() * UUID_TICKS_PER_MICRO);
             var row = new TreeMap<String, Object>();
             row.put("session_id", request.session());
-            row.put("event_id", ValueText.ofTime(last, Long.MIN_VALUE));
+            row.put("event_id", ValueText.ofTimeUuid(lastTicks, Long.MIN_VALUE));
             row.put("activity", step.activity());
-            address(row, "source", "source_port", step.node());
+            putAddress(row, "source", "source_port", step.node());
             row.put("source_elapsed", step.elapsed());
             row.put("thread", step.thread());
             rows.add(row);
@@ -68,10 +70,10 @@ final class TraceTables {
      * Sets the address and port columns for a node. Nodes may share an IP address, so the native port is used to
      * distinguish them.
      */
-    private void address(Map<String, Object> row, String address, String port, NodeId node) {
+    private void putAddress(Map<String, Object> row, String addressColumn, String portColumn, NodeId node) {
         clusterInfo.addresses().apply(node).ifPresent(socket -> {
-            row.put(address, socket.getAddress().getHostAddress());
-            row.put(port, socket.getPort());
+            row.put(addressColumn, socket.getAddress().getHostAddress());
+            row.put(portColumn, socket.getPort());
         });
     }
 }

@@ -2,7 +2,6 @@ package io.ringsim.cql.system;
 
 import io.ringsim.cql.ddl.SchemaCatalog;
 import io.ringsim.cql.schema.CqlTable;
-import io.ringsim.cql.schema.IndexedColumn;
 import io.ringsim.cql.schema.SaiOptions;
 import io.ringsim.cql.type.SimpleType;
 import io.ringsim.node.Node;
@@ -39,19 +38,14 @@ record ViewTables(CqlClusterInfo cluster, CqlServerInfo server, Node.State node,
 
     void fill(String table, VirtualTableBuilder rows) {
         switch (table) {
-            case "settings" -> settings(rows);
+            case "settings" -> addSettings(rows);
             case "clients" -> server.clients().get().forEach(rows::add);
-            case "sai_column_indexes" ->
-                catalog.schema().tables().stream()
-                        .filter(definition -> !definition.indexes().isEmpty())
-                        .flatMap(definition ->
-                                catalog.table(definition.metadata().id()).stream())
-                        .forEach(indexedTable -> indexes(indexedTable, rows));
+            case "sai_column_indexes" -> addSaiIndexes(rows);
             default -> throw new IllegalStateException("no rows are defined for system_views." + table);
         }
     }
 
-    private void settings(VirtualTableBuilder rows) {
+    private void addSettings(VirtualTableBuilder rows) {
         FIXED_SETTINGS.lines().map(line -> line.split("=", 2)).forEach(parts -> rows.addValues(parts[0], parts[1]));
         server.settings().forEach(rows::addValues);
         rows.addValues("cluster_name", cluster.clusterName());
@@ -67,8 +61,19 @@ record ViewTables(CqlClusterInfo cluster, CqlServerInfo server, Node.State node,
                 .forEach(member -> rows.addValues("num_tokens", member.tokens().size()));
     }
 
-    private static void indexes(CqlTable table, VirtualTableBuilder rows) {
-        table.indexes().stream().filter(IndexedColumn::isStorageAttached).forEach(index -> {
+    private void addSaiIndexes(VirtualTableBuilder rows) {
+        for (var definition : catalog.schema().tables()) {
+            if (!definition.indexes().isEmpty()) {
+                catalog.table(definition.metadata().id()).ifPresent(table -> addSaiIndexes(table, rows));
+            }
+        }
+    }
+
+    private static void addSaiIndexes(CqlTable table, VirtualTableBuilder rows) {
+        for (var index : table.indexes()) {
+            if (!index.isStorageAttached()) {
+                continue;
+            }
             var types = index.target().types(table.column(index.column()).type());
             var row = new TreeMap<String, Object>();
             row.put("keyspace_name", table.id().keyspace());
@@ -77,11 +82,11 @@ record ViewTables(CqlClusterInfo cluster, CqlServerInfo server, Node.State node,
             row.put("column_name", index.column());
             row.put("analyzer", analyzer(index.options()));
             row.put("is_string", types.equals(List.of(SimpleType.TEXT)) || types.equals(List.of(SimpleType.ASCII)));
-            // Clients never have to wait for a build, because a replica scans the table until then.
+            // Clients never have to wait for a build, because a replica scans the table until the index is built.
             row.put("is_building", false);
             row.put("is_queryable", true);
             rows.add(row);
-        });
+        }
     }
 
     private static String analyzer(SaiOptions options) {

@@ -29,7 +29,7 @@ import java.util.TreeMap;
 /** Builds the rows of a virtual system table from Java strings, numbers and collections. */
 final class VirtualTableBuilder {
     private final CqlTable table;
-    private final SortedMap<Bytes, List<Row>> rows = new TreeMap<>();
+    private final SortedMap<Bytes, List<Row>> rowsByKey = new TreeMap<>();
 
     VirtualTableBuilder(CqlTable table) {
         this.table = table;
@@ -52,7 +52,7 @@ final class VirtualTableBuilder {
         for (var column : table.columns()) {
             var value = values.get(column.name());
             if (value != null) {
-                var bytes = of(column.type(), value);
+                var bytes = serialize(column.type(), value);
                 if (column.kind() == Kind.PARTITION_KEY) {
                     key.add(bytes);
                 } else if (column.kind() == Kind.CLUSTERING) {
@@ -63,7 +63,8 @@ final class VirtualTableBuilder {
             }
         }
         var name = clustering.isEmpty() ? Bytes.EMPTY : CompositeType.of(clustering);
-        rows.computeIfAbsent(key.size() == 1 ? key.get(0) : CompositeType.of(key), any -> new ArrayList<>())
+        rowsByKey
+                .computeIfAbsent(key.size() == 1 ? key.get(0) : CompositeType.of(key), any -> new ArrayList<>())
                 .add(Row.ofUnsorted(name, Liveness.of(0), Deletion.LIVE, cells));
     }
 
@@ -73,18 +74,20 @@ final class VirtualTableBuilder {
      */
     private static List<Cell> cells(Column column, Bytes value) {
         if (!column.type().isMultiCell()) {
-            return List.of(Cell.live(column.id(), 0, value));
+            return List.of(Cell.live(column.id(), /* timestamp= */ 0, value));
         }
-        int perEntry = column.type() instanceof MapType ? 2 : 1;
-        var parts = Elements.ofCollection(value, perEntry);
+        int partsPerEntry = column.type() instanceof MapType ? 2 : 1;
+        var parts = Elements.deserializeCollection(value, partsPerEntry);
         var cells = new ArrayList<Cell>();
-        for (int i = 0; i < parts.size(); i += perEntry) {
-            cells.add(Cell.element(column.id(), parts.get(i), 0, 0, 0, perEntry == 2 ? parts.get(i + 1) : Bytes.EMPTY));
+        for (int i = 0; i < parts.size(); i += partsPerEntry) {
+            Bytes cellValue = partsPerEntry == 2 ? parts.get(i + 1) : Bytes.EMPTY;
+            cells.add(Cell.element(
+                    column.id(), parts.get(i), /* timestamp= */ 0, /* ttl= */ 0, /* nowSeconds= */ 0, cellValue));
         }
         return cells;
     }
 
-    private static Bytes of(CqlType type, Object value) {
+    private static Bytes serialize(CqlType type, Object value) {
         if (value instanceof Bytes bytes) {
             return bytes;
         } else if (type instanceof SimpleType simple) {
@@ -93,19 +96,21 @@ final class VirtualTableBuilder {
             var parts = new ArrayList<Bytes>();
             ((Map<?, ?>) value)
                     .forEach((key, entryValue) ->
-                            parts.addAll(List.of(of(map.key(), key), of(map.value(), entryValue))));
-            return map.of(parts);
+                            parts.addAll(List.of(serialize(map.key(), key), serialize(map.value(), entryValue))));
+            return map.serialize(parts);
         }
         var element = type instanceof SetType set ? set.element() : ((ListType) type).element();
         var parts = ((Collection<?>) value)
-                .stream().map(member -> of(element, member)).toList();
-        return type instanceof SetType set ? set.of(parts) : Elements.toCollection(parts, 1);
+                .stream().map(member -> serialize(element, member)).toList();
+        return type instanceof SetType set
+                ? set.serialize(parts)
+                : Elements.serializeCollection(parts, /* partsPerElement= */ 1);
     }
 
     /** Returns all partitions, sorted by token. */
     List<Partition> partitions() {
         var partitions = new ArrayList<Partition>();
-        rows.forEach((bytes, partitionRows) -> {
+        rowsByKey.forEach((bytes, partitionRows) -> {
             partitionRows.sort((row, other) -> table.order().compare(row.clustering(), other.clustering()));
             partitions.add(Partition.of(Key.of(table.partitioner(), bytes), partitionRows));
         });

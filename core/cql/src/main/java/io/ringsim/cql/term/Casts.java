@@ -11,38 +11,31 @@ final class Casts {
     private Casts() {}
 
     /** Returns the cast functions to the given type, one for each source type. */
-    static List<CqlFunction> to(SimpleType type, NativeFunctions builtins) {
+    static List<CqlFunction> castsTo(SimpleType type, NativeFunctions builtins) {
         var name = "cast_as_" + type;
         var casts = new ArrayList<CqlFunction>();
         if (Numbers.isNumeric(type) && type != SimpleType.COUNTER) {
-            Numbers.TYPES.stream()
-                    .filter(from -> from != type)
-                    .forEach(from -> casts.add(new CqlFunction(
-                            name,
-                            List.of(from),
-                            type,
-                            (arguments, scope) ->
-                                    Value.of(Numbers.cast(from, arguments.get(0).bytes(), type)))));
+            for (var from : Numbers.TYPES) {
+                if (from != type) {
+                    casts.add(CqlFunction.unary(name, from, type, value -> Numbers.cast(from, value, type)));
+                }
+            }
         } else if (type == SimpleType.TEXT || type == SimpleType.ASCII) {
             for (var from : SimpleType.values()) {
                 if (from != type && from != SimpleType.BLOB) {
-                    casts.add(new CqlFunction(
-                            name,
-                            List.of(from),
-                            type,
-                            (arguments, scope) -> Value.of(
-                                    Bytes.utf8(text(from, arguments.get(0).bytes())))));
+                    casts.add(CqlFunction.unary(name, from, type, value -> Bytes.utf8(formatAsText(from, value))));
                 }
             }
         } else if (type == SimpleType.DATE || type == SimpleType.TIMESTAMP) {
-            builtins.named("to_" + type)
-                    .forEach(as -> casts.add(new CqlFunction(name, as.arguments(), type, as.body())));
+            for (var conversion : builtins.overloadsOf("to_" + type)) {
+                casts.add(new CqlFunction(name, conversion.arguments(), type, conversion.body()));
+            }
         }
         return casts;
     }
 
     /** Formats a value for a cast to text. A timestamp uses {@code T} instead of a space between its date and time. */
-    private static String text(SimpleType from, Bytes value) {
+    private static String formatAsText(SimpleType from, Bytes value) {
         var text = ValueText.print(from, value);
         return from == SimpleType.TIMESTAMP ? text.replace(' ', 'T') : text;
     }

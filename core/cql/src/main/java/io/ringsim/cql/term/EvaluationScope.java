@@ -8,9 +8,9 @@ import java.util.UUID;
 /** The context in which an expression is evaluated: the bound values of a request and, optionally, the current row. */
 public interface EvaluationScope {
     /** Returns the value of the bind variable with the given index. */
-    Value bound(int index);
+    Value boundValue(int index);
 
-    TimeSource moment();
+    TimeSource timeSource();
 
     /** Returns the memory budget of the statement. */
     StatementBudget budget();
@@ -44,7 +44,10 @@ public interface EvaluationScope {
             return Math.floorDiv(micros(), 1_000_000);
         }
 
-        /** Returns whether a conditional write gets a later timestamp than the rows that it read. Cassandra uses the ballot. */
+        /**
+         * Returns whether a conditional write must get a later timestamp than the rows that it has read. The default is
+         * false, as in Cassandra, which uses the timestamp of the Paxos ballot.
+         */
         default boolean followsStoredTimestamps() {
             return false;
         }
@@ -56,9 +59,9 @@ public interface EvaluationScope {
     }
 
     /** The scope of a request without a current row. */
-    record RequestScope(List<Value> values, TimeSource moment, StatementBudget budget) implements EvaluationScope {
+    record RequestScope(List<Value> values, TimeSource timeSource, StatementBudget budget) implements EvaluationScope {
         @Override
-        public Value bound(int index) {
+        public Value boundValue(int index) {
             return values.get(index);
         }
 

@@ -52,9 +52,10 @@ public interface Expression {
 
             @Override
             public Value compute(EvaluationScope scope) {
-                // The result replaces the intermediate values in the budget.
+                // The intermediate values are garbage once the result is computed, so only the result stays charged to
+                // the budget.
                 var budget = scope.budget();
-                long mark = budget.used();
+                long mark = budget.usedBytes();
                 var value = computation.evaluate(scope);
                 budget.resetTo(mark);
                 budget.charge((long) StatementBudget.VALUE_BYTES + value.bytes().size(), "computed values");

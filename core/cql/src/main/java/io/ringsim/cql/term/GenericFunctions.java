@@ -54,78 +54,85 @@ final class GenericFunctions {
             "floor");
 
     private final String name;
-    private final Term argument;
-    private final CqlType type;
+    private final Term firstArgument;
+    /** The type of the first argument, which decides the signature. */
+    private final CqlType argumentType;
 
-    private GenericFunctions(String name, Term argument, CqlType type) {
+    private GenericFunctions(String name, Term firstArgument, CqlType argumentType) {
         this.name = name;
-        this.argument = argument;
-        this.type = type;
+        this.firstArgument = firstArgument;
+        this.argumentType = argumentType;
     }
 
-    static boolean has(Term.Call call) {
-        return NAMES.contains(TermCompiler.lower(call.function()))
+    static boolean isGeneric(Term.Call call) {
+        return NAMES.contains(TermCompiler.normalizeName(call.function()))
                 && !call.arguments().isEmpty();
     }
 
-    /** Returns the argument whose type decides the signature. A vector literal or marker takes the other vector's type. */
-    static int typedArgument(Term.Call call) {
+    /**
+     * Returns the index of the argument whose type decides the signature. That is the first argument, except in a
+     * similarity function whose first vector is a literal or a marker, which has no type of its own.
+     */
+    static int typedArgumentIndex(Term.Call call) {
         var first = call.arguments().get(0);
         boolean isUntyped =
                 first instanceof Term.Marker || first instanceof Term.ListLiteral || first instanceof Term.Literal;
-        return isUntyped
-                        && call.arguments().size() == 2
-                        && TermCompiler.lower(call.function()).startsWith("similarity_")
-                ? 1
-                : 0;
+        boolean comparesVectors = call.arguments().size() == 2
+                && TermCompiler.normalizeName(call.function()).startsWith("similarity_");
+        return isUntyped && comparesVectors ? 1 : 0;
     }
 
-    /** Returns the argument types of a function, given the type of its {@link #typedArgument}. */
-    static List<CqlType> arguments(String function, CqlType first, int count) {
+    /** Returns the argument types of a function, given the type of its {@link #typedArgumentIndex}. */
+    static List<CqlType> argumentTypes(String function, CqlType first, int count) {
         var types = new ArrayList<CqlType>(List.of(first));
         for (int i = 1; i < count; i++) {
-            types.add(argumentType(function, first, i));
+            types.add(typeOfArgument(function, first, i));
         }
         return types;
     }
 
-    private static CqlType argumentType(String function, CqlType first, int position) {
+    private static CqlType typeOfArgument(String function, CqlType first, int position) {
         if (function.startsWith("mask_replace") || function.startsWith("similarity_")) {
             return first;
         } else if (function.equals("floor")) {
             return position == 1 ? SimpleType.DURATION : first;
         }
+        // mask_inner and mask_outer take (value, begin, end, padding).
         return position == 3 ? SimpleType.TEXT : SimpleType.INT;
     }
 
-    static Expression of(Term.Call call, List<Expression> arguments) {
-        var name = TermCompiler.lower(call.function());
-        var self = new GenericFunctions(
+    static Expression compile(Term.Call call, List<Expression> arguments) {
+        var name = TermCompiler.normalizeName(call.function());
+        var function = new GenericFunctions(
                 name, call.arguments().get(0), arguments.get(0).type());
         if (name.startsWith("mask_")) {
-            return self.mask(arguments);
+            return function.compileMask(arguments);
         } else if (name.startsWith("similarity_")) {
-            return self.similarity(arguments);
+            return function.compileSimilarity(arguments);
         } else if (name.equals("floor")) {
-            return self.floor(arguments);
+            return function.compileFloor(arguments);
         } else if (name.equals("tojson") || name.equals("to_json")) {
-            return Expression.of(SimpleType.TEXT, scope -> {
-                var value = arguments.get(0).compute(scope);
-                return Value.of(Bytes.utf8(
-                        value.isPresent() ? JsonValues.print(self.type, value.bytes(), scope.budget()) : "null"));
-            });
+            return function.compileToJson(arguments.get(0));
         }
-        return self.ofCollection(arguments.get(0));
+        return function.compileCollectionFunction(arguments.get(0));
+    }
+
+    private Expression compileToJson(Expression input) {
+        return Expression.of(SimpleType.TEXT, scope -> {
+            var value = input.compute(scope);
+            var json = value.isPresent() ? JsonValues.print(argumentType, value.bytes(), scope.budget()) : "null";
+            return Value.of(Bytes.utf8(json));
+        });
     }
 
     private void require(boolean condition, String expectedKind) {
         check(
                 condition,
-                "Function system." + name + " requires a " + expectedKind + " argument, but found argument " + argument
-                        + " of type " + type);
+                "Function system." + name + " requires a " + expectedKind + " argument, but found argument "
+                        + firstArgument + " of type " + argumentType);
     }
 
-    private Expression ofCollection(Expression collection) {
+    private Expression compileCollectionFunction(Expression collection) {
         if (name.startsWith("map_")) {
             return mapKeysOrValues(collection);
         } else if (name.equals("collection_count")) {
@@ -133,77 +140,81 @@ final class GenericFunctions {
         }
         var element = elementType();
         if (name.equals("collection_min") || name.equals("collection_max")) {
-            require(type instanceof ListType || type instanceof SetType, "set or list");
+            require(argumentType instanceof ListType || argumentType instanceof SetType, "set or list");
             Comparator<Bytes> order = name.equals("collection_min") ? element.reversed() : element;
-            return of(
+            return applyIfPresent(
                     collection,
                     element,
-                    value -> Elements.ofCollection(value, 1).stream()
+                    value -> Elements.deserializeListOrSet(value).stream()
                             .max(order)
                             .map(Value::of)
                             .orElse(Value.NULL));
         }
         require(element instanceof SimpleType simple && Numbers.isNumeric(simple), "numeric set/list");
         var number = (SimpleType) element;
-        return of(collection, number, value -> {
+        return applyIfPresent(collection, number, value -> {
             var sum = new RunningSum(number);
-            Elements.ofCollection(value, 1).forEach(sum::add);
+            Elements.deserializeListOrSet(value).forEach(sum::add);
             return Value.of(name.equals("collection_sum") ? sum.total() : sum.average());
         });
     }
 
     private Expression mapKeysOrValues(Expression collection) {
-        require(type instanceof MapType, "map");
-        var map = (MapType) type;
+        require(argumentType instanceof MapType, "map");
+        var map = (MapType) argumentType;
         boolean isMapKeys = name.equals("map_keys");
-        return of(collection, isMapKeys ? new SetType(map.key(), false) : new ListType(map.value(), false), value -> {
-            var parts = Elements.ofCollection(value, 2);
-            var half = new ArrayList<Bytes>();
+        CqlType resultType = isMapKeys
+                ? new SetType(map.key(), /* isFrozen= */ false)
+                : new ListType(map.value(), /* isFrozen= */ false);
+        return applyIfPresent(collection, resultType, value -> {
+            var parts = Elements.deserializeMap(value);
+            var selected = new ArrayList<Bytes>();
             for (int i = isMapKeys ? 0 : 1; i < parts.size(); i += 2) {
-                half.add(parts.get(i));
+                selected.add(parts.get(i));
             }
-            return Value.of(Elements.toCollection(half, 1));
+            return Value.of(Elements.serializeListOrSet(selected));
         });
     }
 
     private Expression elementCount(Expression collection) {
-        boolean isMap = type instanceof MapType;
-        require(isMap || type instanceof ListType || type instanceof SetType, "collection");
-        int partsPerElement = isMap ? 2 : 1;
-        return of(
+        boolean isMap = argumentType instanceof MapType;
+        require(isMap || argumentType instanceof ListType || argumentType instanceof SetType, "collection");
+        int partsPerElement = Elements.partsPerElement(argumentType);
+        return applyIfPresent(
                 collection,
                 SimpleType.INT,
                 value -> Value.of(ValueText.ofInt(
-                        Elements.ofCollection(value, partsPerElement).size() / partsPerElement)));
+                        Elements.deserializeCollection(value, partsPerElement).size() / partsPerElement)));
     }
 
     /** Returns the element type of a list or set, or {@code blob} for any other type. */
     private CqlType elementType() {
-        if (type instanceof ListType list) {
+        if (argumentType instanceof ListType list) {
             return list.element();
         }
-        return type instanceof SetType set ? set.element() : SimpleType.BLOB;
+        return argumentType instanceof SetType set ? set.element() : SimpleType.BLOB;
     }
 
-    private static Expression of(Expression argument, CqlType result, Function<Bytes, Value> body) {
+    private static Expression applyIfPresent(Expression argument, CqlType result, Function<Bytes, Value> body) {
         return Expression.of(result, scope -> {
             var value = argument.computeArgument(scope);
             return value.isPresent() ? body.apply(value.bytes()) : Value.NULL;
         });
     }
 
-    private Expression mask(List<Expression> arguments) {
+    private Expression compileMask(List<Expression> arguments) {
         return switch (name) {
-            case "mask_null" -> Expression.of(type, scope -> Value.NULL);
+            case "mask_null" -> Expression.of(argumentType, scope -> Value.NULL);
             case "mask_replace" -> {
                 check(arguments.size() > 1, "Invalid number of arguments for function system." + name);
-                yield Expression.of(type, arguments.get(1)::compute);
+                yield Expression.of(argumentType, arguments.get(1)::compute);
             }
-            case "mask_default" -> Expression.of(type, scope -> Value.of(defaultMask(type, scope.budget())));
+            case "mask_default" ->
+                Expression.of(argumentType, scope -> Value.of(defaultMask(argumentType, scope.budget())));
             default -> {
-                require(type == SimpleType.TEXT || type == SimpleType.ASCII, "text");
+                require(argumentType == SimpleType.TEXT || argumentType == SimpleType.ASCII, "text");
                 check(arguments.size() > 2, "Invalid number of arguments for function system." + name);
-                yield Expression.of(type, scope -> maskText(arguments, scope));
+                yield Expression.of(argumentType, scope -> maskText(arguments, scope));
             }
         };
     }
@@ -214,21 +225,22 @@ final class GenericFunctions {
             return Value.NULL;
         }
         var text = value.bytes().toUtf8();
-        int begin = count(arguments.get(1), scope);
-        int end = text.length() - count(arguments.get(2), scope);
-        var sign =
+        int begin = maskOffset(arguments.get(1), scope);
+        int end = text.length() - maskOffset(arguments.get(2), scope);
+        var padding =
                 arguments.size() > 3 ? arguments.get(3).compute(scope).bytes().toUtf8() : "*";
-        scope.budget().charge(4L * text.length() * Math.max(1, sign.length()), "masked text");
-        var shown = new StringBuilder();
+        scope.budget().charge(4L * text.length() * Math.max(1, padding.length()), "masked text");
+        var masked = new StringBuilder();
         for (int i = 0; i < text.length(); i++) {
             boolean isInner = i >= begin && i < end;
-            shown.append(isInner == name.equals("mask_inner") ? sign : text.substring(i, i + 1));
+            boolean isMasked = isInner == name.equals("mask_inner");
+            masked.append(isMasked ? padding : text.substring(i, i + 1));
         }
-        return Value.of(Bytes.utf8(shown.toString()));
+        return Value.of(Bytes.utf8(masked.toString()));
     }
 
-    private static int count(Expression of, EvaluationScope scope) {
-        var value = of.emptyAsNull().compute(scope);
+    private static int maskOffset(Expression offset, EvaluationScope scope) {
+        var value = offset.emptyAsNull().compute(scope);
         return value.isPresent() ? ValueText.intOf(value.bytes()) : 0;
     }
 
@@ -237,18 +249,18 @@ final class GenericFunctions {
         if (type instanceof VectorType vector) {
             var element = defaultMask(vector.element(), budget);
             budget.charge((StatementBudget.VALUE_BYTES + 2L * element.size()) * vector.dimension(), "a default mask");
-            return vector.toValue(Collections.nCopies(vector.dimension(), element));
+            return vector.serialize(Collections.nCopies(vector.dimension(), element));
         }
         if (type instanceof TupleType || type instanceof UserType) {
-            return Elements.toTuple(type.parts().stream()
+            return Elements.serializeTuple(type.parts().stream()
                     .map(field -> Optional.of(defaultMask(field, budget)))
                     .toList());
         }
-        if (!(CustomType.represented(type) instanceof SimpleType simple)) {
-            return Elements.toCollection(List.of(), 1);
+        if (!(CustomType.representationOf(type) instanceof SimpleType simple)) {
+            return Elements.serializeListOrSet(List.of());
         }
         return Numbers.isNumeric(simple)
-                ? Numbers.of(simple, BigDecimal.ZERO)
+                ? Numbers.serialize(simple, BigDecimal.ZERO)
                 : switch (simple) {
                     case TEXT, ASCII -> Bytes.utf8("****");
                     case BLOB -> Bytes.EMPTY;
@@ -262,8 +274,8 @@ final class GenericFunctions {
                 };
     }
 
-    private Expression similarity(List<Expression> vectors) {
-        require(type instanceof VectorType vector && vector.element() == SimpleType.FLOAT, "float vector");
+    private Expression compileSimilarity(List<Expression> vectors) {
+        require(argumentType instanceof VectorType vector && vector.element() == SimpleType.FLOAT, "float vector");
         check(
                 vectors.size() == 2,
                 "Invalid number of arguments for function system." + name + "(vector<float, n>, vector<float, n>)");
@@ -278,15 +290,16 @@ final class GenericFunctions {
             check(
                     similarity.isDefinedFor(left.bytes()) && similarity.isDefinedFor(right.bytes()),
                     "Function system.similarity_cosine doesn't support all-zero vectors.");
-            return Value.of(Numbers.of(SimpleType.FLOAT, (double) similarity.score(left.bytes(), right.bytes())));
+            return Value.of(
+                    Numbers.serialize(SimpleType.FLOAT, (double) similarity.score(left.bytes(), right.bytes())));
         });
     }
 
-    private Expression floor(List<Expression> arguments) {
+    private Expression compileFloor(List<Expression> arguments) {
         check(arguments.size() == 2 || arguments.size() == 3, "Invalid number of arguments for function system.floor");
-        boolean isDate = type == SimpleType.DATE || type == SimpleType.INT;
+        boolean isDate = argumentType == SimpleType.DATE || argumentType == SimpleType.INT;
         check(
-                isDate || type == SimpleType.TIMESTAMP || type == SimpleType.TIMEUUID,
+                isDate || argumentType == SimpleType.TIMESTAMP || argumentType == SimpleType.TIMEUUID,
                 "Invalid call to function floor, none of its type signatures match");
         return Expression.of(isDate ? SimpleType.DATE : SimpleType.TIMESTAMP, scope -> {
             var values = new ArrayList<Bytes>();
@@ -297,7 +310,7 @@ final class GenericFunctions {
                 }
                 values.add(value.bytes());
             }
-            return Value.of(TimeFloor.of(type, values));
+            return Value.of(TimeFloor.compute(argumentType, values));
         });
     }
 }

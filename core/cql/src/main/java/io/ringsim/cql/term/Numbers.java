@@ -44,8 +44,8 @@ final class Numbers {
     /** The most digits that a division may produce. Its time grows with their square. */
     private static final int MAX_QUOTIENT_DIGITS = 20_000;
 
-    private static final int DIGITS = 32;
-    private static final int MAX_SCALE = 1_000;
+    private static final int MIN_QUOTIENT_DIGITS = 32;
+    private static final int MAX_QUOTIENT_SCALE = 1_000;
 
     private Numbers() {}
 
@@ -62,7 +62,7 @@ final class Numbers {
     }
 
     /** Returns the result type of an arithmetic operation on the two numeric types. */
-    static SimpleType common(SimpleType left, SimpleType right) {
+    static SimpleType commonType(SimpleType left, SimpleType right) {
         if (isArbitraryPrecision(left) || isArbitraryPrecision(right)) {
             boolean isInteger = left != SimpleType.DECIMAL
                     && right != SimpleType.DECIMAL
@@ -89,7 +89,7 @@ final class Numbers {
     static Bytes calculate(
             char operator, SimpleType type, SimpleType leftType, Bytes left, SimpleType rightType, Bytes right) {
         return isFloating(type)
-                ? of(type, floating(operator, doubleOf(leftType, left), doubleOf(rightType, right)))
+                ? serialize(type, calculateFloating(operator, doubleOf(leftType, left), doubleOf(rightType, right)))
                 : calculate(operator, type, operand(type, leftType, left), operand(type, rightType, right));
     }
 
@@ -98,7 +98,9 @@ final class Numbers {
         if (isFloating(from) && to == SimpleType.DECIMAL) {
             checkFinite(doubleOf(from, value));
         }
-        return isFloating(from) && to != SimpleType.DECIMAL ? of(to, doubleOf(from, value)) : of(to, of(from, value));
+        return isFloating(from) && to != SimpleType.DECIMAL
+                ? serialize(to, doubleOf(from, value))
+                : serialize(to, deserialize(from, value));
     }
 
     private static Bytes calculate(char operator, SimpleType type, BigDecimal left, BigDecimal right) {
@@ -114,23 +116,25 @@ final class Numbers {
         }
         var precision = isDecimal ? PRECISION : MathContext.UNLIMITED;
         return switch (operator) {
-            case '+' -> of(type, left.add(right, precision));
-            case '-' -> of(type, left.subtract(right, precision));
-            case '*' -> of(type, left.multiply(right, precision));
-            case '%' -> of(type, left.remainder(right));
-            default -> of(type, isDecimal ? quotient(left, right) : left.divideToIntegralValue(right));
+            case '+' -> serialize(type, left.add(right, precision));
+            case '-' -> serialize(type, left.subtract(right, precision));
+            case '*' -> serialize(type, left.multiply(right, precision));
+            case '%' -> serialize(type, left.remainder(right));
+            default -> serialize(type, isDecimal ? quotient(left, right) : left.divideToIntegralValue(right));
         };
     }
 
     /** Divides two decimals, keeping at least 32 significant digits. */
     private static BigDecimal quotient(BigDecimal left, BigDecimal right) {
-        int first = left.precision() - left.scale() - right.precision() + right.scale();
-        int scale = Math.max(Math.max(DIGITS, DIGITS - first), Math.max(left.scale(), right.scale()));
-        return left.divide(right, Math.min(scale, MAX_SCALE), RoundingMode.HALF_UP)
+        int firstDigitPosition = left.precision() - left.scale() - right.precision() + right.scale();
+        int scale = Math.max(
+                Math.max(MIN_QUOTIENT_DIGITS, MIN_QUOTIENT_DIGITS - firstDigitPosition),
+                Math.max(left.scale(), right.scale()));
+        return left.divide(right, Math.min(scale, MAX_QUOTIENT_SCALE), RoundingMode.HALF_UP)
                 .stripTrailingZeros();
     }
 
-    private static double floating(char operator, double left, double right) {
+    private static double calculateFloating(char operator, double left, double right) {
         return switch (operator) {
             case '+' -> left + right;
             case '-' -> left - right;
@@ -141,9 +145,9 @@ final class Numbers {
     }
 
     /** Deserializes a numeric value. */
-    static BigDecimal of(SimpleType type, Bytes value) {
+    static BigDecimal deserialize(SimpleType type, Bytes value) {
         return switch (type) {
-            case DECIMAL -> bounded(ValueText.decimalOf(value));
+            case DECIMAL -> checkExponent(ValueText.decimalOf(value));
             case FLOAT -> new BigDecimal(Float.toString(Float.intBitsToFloat(ValueText.intOf(value))));
             case DOUBLE -> BigDecimal.valueOf(Double.longBitsToDouble(value.longAt(0)));
             default -> new BigDecimal(new BigInteger(value.toArray()));
@@ -157,7 +161,7 @@ final class Numbers {
     private static BigDecimal operand(SimpleType result, SimpleType type, Bytes value) {
         return result == SimpleType.DECIMAL && !isArbitraryPrecision(type)
                 ? decimalOf(doubleOf(type, value))
-                : of(type, value);
+                : deserialize(type, value);
     }
 
     private static BigDecimal decimalOf(double number) {
@@ -177,31 +181,31 @@ final class Numbers {
         return (Double.isNaN(number) ? "A NaN" : "An infinite number") + " cannot be converted into a decimal";
     }
 
-    private static BigDecimal bounded(BigDecimal number) {
+    private static BigDecimal checkExponent(BigDecimal number) {
         if (Math.abs((long) number.scale()) > MAX_EXPONENT) {
             throw CqlError.unsupported("Arithmetic on a decimal with an exponent beyond " + MAX_EXPONENT);
         }
         return number;
     }
 
-    static Bytes negative(SimpleType type, Bytes value) {
+    static Bytes negate(SimpleType type, Bytes value) {
         return isFloating(type)
-                ? of(type, -doubleOf(type, value))
-                : of(type, of(type, value).negate());
+                ? serialize(type, -doubleOf(type, value))
+                : serialize(type, deserialize(type, value).negate());
     }
 
     static Bytes absolute(SimpleType type, Bytes value) {
         return isFloating(type)
-                ? of(type, Math.abs(doubleOf(type, value)))
-                : of(type, of(type, value).abs());
+                ? serialize(type, Math.abs(doubleOf(type, value)))
+                : serialize(type, deserialize(type, value).abs());
     }
 
     /** Rounds to the nearest integer. Floating-point values are rounded with {@code Math.round}. */
-    static Bytes rounded(SimpleType type, Bytes value) {
+    static Bytes round(SimpleType type, Bytes value) {
         return switch (type) {
-            case FLOAT -> of(type, (double) Math.round((float) doubleOf(type, value)));
-            case DOUBLE -> of(type, (double) Math.round(doubleOf(type, value)));
-            default -> of(type, of(type, value).setScale(0, RoundingMode.HALF_UP));
+            case FLOAT -> serialize(type, (double) Math.round((float) doubleOf(type, value)));
+            case DOUBLE -> serialize(type, (double) Math.round(doubleOf(type, value)));
+            default -> serialize(type, deserialize(type, value).setScale(0, RoundingMode.HALF_UP));
         };
     }
 
@@ -209,16 +213,16 @@ final class Numbers {
         return switch (type) {
             case FLOAT -> Float.intBitsToFloat(ValueText.intOf(value));
             case DOUBLE -> Double.longBitsToDouble(value.longAt(0));
-            default -> of(type, value).doubleValue();
+            default -> deserialize(type, value).doubleValue();
         };
     }
 
     /** Serializes a number as the given type. An integer that is too large for the type loses its high-order bits. */
-    static Bytes of(SimpleType type, BigDecimal number) {
+    static Bytes serialize(SimpleType type, BigDecimal number) {
         return switch (type) {
             case DECIMAL -> ValueText.ofDecimal(number);
             case VARINT -> Bytes.wrap(number.toBigInteger().toByteArray());
-            case FLOAT, DOUBLE -> of(type, number.doubleValue());
+            case FLOAT, DOUBLE -> serialize(type, number.doubleValue());
             case TINYINT -> Bytes.of(number.toBigInteger().byteValue());
             case SMALLINT ->
                 Bytes.of(
@@ -229,21 +233,21 @@ final class Numbers {
         };
     }
 
-    static Bytes of(SimpleType type, double number) {
+    static Bytes serialize(SimpleType type, double number) {
         return switch (type) {
             case FLOAT -> ValueText.ofInt(Float.floatToIntBits((float) number));
             case DOUBLE -> Bytes.ofLong(Double.doubleToLongBits(number));
             case DECIMAL -> {
                 checkFinite(number);
-                yield of(type, BigDecimal.valueOf(number));
+                yield serialize(type, BigDecimal.valueOf(number));
             }
-            case TINYINT, SMALLINT, INT -> of(type, BigDecimal.valueOf((int) number));
-            default -> of(type, BigDecimal.valueOf((long) number));
+            case TINYINT, SMALLINT, INT -> serialize(type, BigDecimal.valueOf((int) number));
+            default -> serialize(type, BigDecimal.valueOf((long) number));
         };
     }
 
     /** Adds a duration to a date or timestamp. */
-    static Bytes plus(SimpleType type, Bytes time, DurationValue duration) {
+    static Bytes addDuration(SimpleType type, Bytes time, DurationValue duration) {
         var start = type == SimpleType.DATE
                 ? LocalDate.ofEpochDay(TimeText.epochDay(ValueText.intOf(time))).atStartOfDay(ZoneOffset.UTC)
                 : Instant.ofEpochMilli(time.longAt(0)).atZone(ZoneOffset.UTC);

@@ -22,16 +22,14 @@ final class Operators {
 
     /** The overloads of unary minus. */
     static final List<CqlFunction> NEGATIONS = Numbers.TYPES.stream()
-            .map(type -> new CqlFunction(
-                    "_negate",
-                    List.of(type),
-                    Numbers.common(type, type),
-                    (arguments, scope) ->
-                            Value.of(Numbers.negative(type, arguments.get(0).bytes()))))
+            .map(type -> CqlFunction.unary(
+                    "_negate", type, Numbers.commonType(type, type), value -> Numbers.negate(type, value)))
             .toList();
 
     static {
-        "+-*/%".chars().forEach(operator -> BY_OPERATOR.put((char) operator, define((char) operator)));
+        for (char operator : "+-*/%".toCharArray()) {
+            BY_OPERATOR.put(operator, defineOverloads(operator));
+        }
     }
 
     private Operators() {}
@@ -41,11 +39,11 @@ final class Operators {
         return BY_OPERATOR.getOrDefault(operator, List.of());
     }
 
-    private static List<CqlFunction> define(char operator) {
+    private static List<CqlFunction> defineOverloads(char operator) {
         var overloads = new ArrayList<CqlFunction>();
         for (var left : Numbers.TYPES) {
             for (var right : Numbers.TYPES) {
-                var result = Numbers.common(left, right);
+                var result = Numbers.commonType(left, right);
                 overloads.add(define(
                         operator,
                         left,
@@ -57,7 +55,7 @@ final class Operators {
         if (operator == '+' || operator == '-') {
             for (var time : List.of(SimpleType.TIMESTAMP, SimpleType.DATE)) {
                 overloads.add(
-                        define(operator, time, SimpleType.DURATION, time, (a, b) -> shifted(operator, time, a, b)));
+                        define(operator, time, SimpleType.DURATION, time, (a, b) -> shiftTime(operator, time, a, b)));
             }
         }
         if (operator == '+') {
@@ -78,14 +76,14 @@ final class Operators {
         return overloads;
     }
 
-    private static Bytes shifted(char operator, SimpleType type, Bytes time, Bytes by) {
-        var duration = DurationValue.of(by);
+    private static Bytes shiftTime(char operator, SimpleType type, Bytes time, Bytes serializedDuration) {
+        var duration = DurationValue.of(serializedDuration);
         if (type == SimpleType.DATE && duration.nanos() != 0) {
             throw new ArithmeticException("The duration must have a day precision. Was: " + duration);
         } else if (duration.nanos() % TimeUnit.MILLISECONDS.toNanos(1) != 0) {
             throw new ArithmeticException("The duration must have a millisecond precision. Was: " + duration);
         }
-        return Numbers.plus(
+        return Numbers.addDuration(
                 type,
                 time,
                 operator == '+'

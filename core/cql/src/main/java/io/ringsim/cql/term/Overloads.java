@@ -25,7 +25,7 @@ record Overloads(String name, Term term, List<CqlFunction> candidates) {
      */
     CqlFunction choose(TermCompiler terms, Optional<CqlType> expectedType) {
         if (candidates.size() == 1) {
-            return checked(candidates.get(0), terms);
+            return checkArguments(candidates.get(0), terms);
         }
         var compatible = new ArrayList<CqlFunction>();
         for (var candidate : candidates) {
@@ -44,23 +44,23 @@ record Overloads(String name, Term term, List<CqlFunction> candidates) {
         }
         return compatible.size() == 1
                 ? compatible.get(0)
-                : breakTie(compatible, expectedType).orElseThrow(() -> invalid(ambiguous(compatible)));
+                : breakTie(compatible, expectedType).orElseThrow(() -> invalid(ambiguityMessage(compatible)));
     }
 
-    private CqlFunction checked(CqlFunction only, TermCompiler terms) {
+    private CqlFunction checkArguments(CqlFunction function, TermCompiler terms) {
         var argumentTerms = term.parts();
-        var types = only.arguments();
+        var types = function.arguments();
         check(
                 argumentTerms.size() == types.size(),
-                "Invalid number of arguments in call to function system." + only.name() + ": " + types.size()
+                "Invalid number of arguments in call to function system." + function.name() + ": " + types.size()
                         + " required but " + argumentTerms.size() + " provided");
         for (int i = 0; i < argumentTerms.size(); i++) {
             check(
                     terms.isAssignable(argumentTerms.get(i), types.get(i)),
                     "Type error: " + argumentTerms.get(i) + " cannot be passed as argument " + i
-                            + " of function system." + only.name() + " of type " + types.get(i));
+                            + " of function system." + function.name() + " of type " + types.get(i));
         }
-        return only;
+        return function;
     }
 
     private Assignability match(CqlFunction candidate, TermCompiler terms) {
@@ -78,13 +78,14 @@ record Overloads(String name, Term term, List<CqlFunction> candidates) {
      * the expected result type.
      */
     private Optional<CqlFunction> breakTie(List<CqlFunction> compatible, Optional<CqlType> expectedType) {
-        boolean isPlain =
+        boolean isOperationWithoutMarkers =
                 term instanceof Term.Operation && term.parts().stream().noneMatch(Term.Marker.class::isInstance);
-        return expectedType
-                .filter(type -> isPlain)
-                .flatMap(type -> compatible.stream()
-                        .filter(candidate -> candidate.arguments().stream().allMatch(type::equals))
-                        .findFirst());
+        if (!isOperationWithoutMarkers || expectedType.isEmpty()) {
+            return Optional.empty();
+        }
+        return compatible.stream()
+                .filter(candidate -> candidate.arguments().stream().allMatch(expectedType.get()::equals))
+                .findFirst();
     }
 
     private String noMatchMessage() {
@@ -94,7 +95,7 @@ record Overloads(String name, Term term, List<CqlFunction> candidates) {
                         + signatures(candidates) + ")";
     }
 
-    private String ambiguous(List<CqlFunction> compatible) {
+    private String ambiguityMessage(List<CqlFunction> compatible) {
         if (term instanceof Term.Operation operation) {
             return "Ambiguous '" + operation.operator() + "' operation with args " + operands(operation)
                     + ": use type hint to disambiguate, example '(int) ?'";

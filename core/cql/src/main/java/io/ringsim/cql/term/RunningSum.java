@@ -11,13 +11,13 @@ import java.math.RoundingMode;
  */
 public final class RunningSum {
     private final SimpleType type;
-    private BigDecimal exact = BigDecimal.ZERO;
+    private BigDecimal exactSum = BigDecimal.ZERO;
 
     /** The running mean of decimals, which is rounded at each step as in Cassandra. */
     private BigDecimal mean = BigDecimal.ZERO;
 
     /** The sum of all NaN and infinite inputs, or 0 if there were none. */
-    private double notFinite;
+    private double nonFiniteSum;
 
     private long count;
 
@@ -32,21 +32,24 @@ public final class RunningSum {
         }
         count++;
         if (!Numbers.isFloating(type)) {
-            exact = exact.add(Numbers.of(type, value));
+            exactSum = exactSum.add(Numbers.deserialize(type, value));
         } else if (Double.isFinite(Numbers.doubleOf(type, value))) {
-            exact = exact.add(new BigDecimal(Numbers.doubleOf(type, value)));
+            exactSum = exactSum.add(new BigDecimal(Numbers.doubleOf(type, value)));
         } else {
-            notFinite += Numbers.doubleOf(type, value);
+            nonFiniteSum += Numbers.doubleOf(type, value);
         }
         if (type == SimpleType.DECIMAL) {
-            mean = mean.add(
-                    Numbers.of(type, value).subtract(mean).divide(BigDecimal.valueOf(count), RoundingMode.HALF_EVEN));
+            mean = mean.add(Numbers.deserialize(type, value)
+                    .subtract(mean)
+                    .divide(BigDecimal.valueOf(count), RoundingMode.HALF_EVEN));
         }
     }
 
     /** Returns the sum. A sum that is too large for its type overflows. */
     public Bytes total() {
-        return Numbers.isFloating(type) ? Numbers.of(type, exact.doubleValue() + notFinite) : Numbers.of(type, exact);
+        return Numbers.isFloating(type)
+                ? Numbers.serialize(type, exactSum.doubleValue() + nonFiniteSum)
+                : Numbers.serialize(type, exactSum);
     }
 
     /**
@@ -54,16 +57,16 @@ public final class RunningSum {
      * values is 0.
      */
     public Bytes average() {
-        long parts = Math.max(1, count);
+        long divisor = Math.max(1, count);
         if (Numbers.isFloating(type)) {
-            return Numbers.of(type, (exact.doubleValue() + notFinite) / parts);
+            return Numbers.serialize(type, (exactSum.doubleValue() + nonFiniteSum) / divisor);
         }
-        return Numbers.of(
-                type, type == SimpleType.DECIMAL ? mean : exact.divideToIntegralValue(BigDecimal.valueOf(parts)));
+        return Numbers.serialize(
+                type, type == SimpleType.DECIMAL ? mean : exactSum.divideToIntegralValue(BigDecimal.valueOf(divisor)));
     }
 
     /** Returns the estimated heap of the sum and the mean, in bytes. */
     public long heapBytes() {
-        return 2L * exact.unscaledValue().bitLength() / Byte.SIZE;
+        return 2L * exactSum.unscaledValue().bitLength() / Byte.SIZE;
     }
 }

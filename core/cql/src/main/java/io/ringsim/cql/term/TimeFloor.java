@@ -21,12 +21,18 @@ import java.util.List;
  * start time.
  */
 final class TimeFloor {
-    private static final long NANOS_OF_DAY = 86_400_000_000_000L;
-    private static final long NANOS_OF_MILLI = 1_000_000L;
+    private static final long NANOS_PER_DAY = 86_400_000_000_000L;
+    private static final long NANOS_PER_MILLI = 1_000_000L;
 
     private TimeFloor() {}
 
-    static Bytes of(CqlType type, List<Bytes> values) {
+    /**
+     * Returns the floor as a date if the time is a date, and otherwise as a timestamp.
+     *
+     * @param type the type of the time
+     * @param values the time, the duration, and optionally the start time
+     */
+    static Bytes compute(CqlType type, List<Bytes> values) {
         var duration = DurationValue.of(values.get(1));
         boolean isDate = type == SimpleType.DATE || type == SimpleType.INT;
         check(
@@ -34,11 +40,12 @@ final class TimeFloor {
                 "The floor on date values cannot be computed for the " + duration + " duration as precision is below 1"
                         + " day");
         check(
-                duration.nanos() % NANOS_OF_MILLI == 0,
+                duration.nanos() % NANOS_PER_MILLI == 0,
                 "The floor cannot be computed for the " + duration + " duration as precision is below 1 millisecond");
         check(
                 duration.months() >= 0 && duration.days() >= 0 && duration.nanos() >= 0,
                 "Negative durations are not supported by the floor function");
+
         var time = timeOf(type, values.get(0));
         var start = values.size() > 2 ? timeOf(type, values.get(2)) : Instant.EPOCH.atZone(ZoneOffset.UTC);
         check(!start.isAfter(time), "The floor function starting time is greater than the provided time");
@@ -65,19 +72,21 @@ final class TimeFloor {
 
     private static ZonedDateTime floor(ZonedDateTime time, ZonedDateTime start, DurationValue duration) {
         if (duration.months() == 0) {
-            long millis = (duration.days() * NANOS_OF_DAY + duration.nanos()) / NANOS_OF_MILLI;
+            long millis = (duration.days() * NANOS_PER_DAY + duration.nanos()) / NANOS_PER_MILLI;
             return millis == 0 ? time : time.minus(ChronoUnit.MILLIS.between(start, time) % millis, ChronoUnit.MILLIS);
         }
-        long times = ChronoUnit.MONTHS.between(start, time) / duration.months();
-        while (plus(start, duration, times).isAfter(time)) {
-            times--;
+        // Months have no fixed length. This estimate ignores the duration's days and nanoseconds, so it may be too
+        // high.
+        long multiple = ChronoUnit.MONTHS.between(start, time) / duration.months();
+        while (addMultiple(start, duration, multiple).isAfter(time)) {
+            multiple--;
         }
-        return plus(start, duration, times);
+        return addMultiple(start, duration, multiple);
     }
 
-    private static ZonedDateTime plus(ZonedDateTime start, DurationValue duration, long times) {
-        return start.plusMonths(duration.months() * times)
-                .plusDays(duration.days() * times)
-                .plusNanos(duration.nanos() * times);
+    private static ZonedDateTime addMultiple(ZonedDateTime start, DurationValue duration, long multiple) {
+        return start.plusMonths(duration.months() * multiple)
+                .plusDays(duration.days() * multiple)
+                .plusNanos(duration.nanos() * multiple);
     }
 }

@@ -22,7 +22,10 @@ public final class Variables {
     private final SortedMap<Integer, Variable> byPosition = new TreeMap<>();
     private final StatementBudget planBudget = new StatementBudget();
 
-    /** Charges a compiled term to the statement's plan. All compilers of a statement share this object. */
+    /**
+     * Charges the memory of a compiled term to the budget of the statement's plan. The budget is kept here because all
+     * compilers of a statement share one {@code Variables} instance.
+     */
     void chargePlan(String name, CqlType type) {
         planBudget.charge(name.length() + type.heapBytes(), "its terms and their types");
     }
@@ -30,19 +33,19 @@ public final class Variables {
     /** Declares a bind variable and returns an expression for its value. The value is validated when it is bound. */
     Expression declare(Term.Marker marker, String name, CqlType type) {
         byPosition.put(marker.index(), new Variable(marker.name().orElse(name), type));
-        return new Bound(marker.index(), type);
+        return new BoundVariable(marker.index(), type);
     }
 
     /**
      * An expression for the value of a bind variable. The variable's index is known only after all markers are
      * declared, so it is computed on first use.
      */
-    private final class Bound implements Expression {
+    private final class BoundVariable implements Expression {
         private final int position;
         private final CqlType type;
         private int index = -1;
 
-        private Bound(int position, CqlType type) {
+        private BoundVariable(int position, CqlType type) {
             this.position = position;
             this.type = type;
         }
@@ -57,7 +60,7 @@ public final class Variables {
             if (index < 0) {
                 index = indexOf(position);
             }
-            return scope.bound(index);
+            return scope.boundValue(index);
         }
     }
 
@@ -75,19 +78,22 @@ public final class Variables {
     }
 
     /** Validates the values that a client sent for the variables, and sorts any sets and maps in them. */
-    public static List<Value> bound(List<Variable> variables, List<Value> values) {
+    public static List<Value> bind(List<Variable> variables, List<Value> values) {
         CqlError.check(values.size() == variables.size(), "Invalid amount of bind variables");
-        var bound = new ArrayList<Value>(values.size());
+        var boundValues = new ArrayList<Value>(values.size());
         for (var value : values) {
-            bound.add(value.isPresent() ? checked(variables.get(bound.size()).type(), value.bytes()) : value);
+            boundValues.add(
+                    value.isPresent()
+                            ? validateAndSort(variables.get(boundValues.size()).type(), value.bytes())
+                            : value);
         }
-        return bound;
+        return boundValues;
     }
 
-    private static Value checked(CqlType type, Bytes value) {
+    private static Value validateAndSort(CqlType type, Bytes value) {
         try {
             type.validate(value);
-            return Value.of(type.sorted(value));
+            return Value.of(type.sortCollections(value));
         } catch (InvalidValueException e) {
             throw CqlError.invalid(String.valueOf(e.getMessage()), e);
         }

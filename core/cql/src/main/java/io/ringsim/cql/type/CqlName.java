@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
 
 /** Quotes and unquotes CQL identifiers: the names of keyspaces, tables, types and columns. */
 public final class CqlName {
-    private static final Pattern PLAIN = Pattern.compile("[a-z][a-z0-9_]*");
+    private static final Pattern UNQUOTED_IDENTIFIER = Pattern.compile("[a-z][a-z0-9_]*");
 
     /** The reserved keywords, which are valid identifiers only when quoted. */
     public static final NavigableSet<String> RESERVED =
@@ -27,14 +27,14 @@ public final class CqlName {
      * Returns the name as a CQL identifier, quoted if it is a reserved keyword or would not be parsed unchanged without
      * quotes.
      */
-    public static String quoted(String name) {
-        return PLAIN.matcher(name).matches() && !RESERVED.contains(name)
+    public static String quoteIfNeeded(String name) {
+        return UNQUOTED_IDENTIFIER.matcher(name).matches() && !RESERVED.contains(name)
                 ? name
                 : '"' + name.replace("\"", "\"\"") + '"';
     }
 
-    /** Reverses {@link #quoted}. */
-    public static String unquoted(String text) {
+    /** Reverses {@link #quoteIfNeeded}. */
+    public static String unquote(String text) {
         return text.startsWith("\"") ? text.substring(1, text.length() - 1).replace("\"\"", "\"") : text;
     }
 }

@@ -33,7 +33,7 @@ public sealed interface CqlType extends Comparator<Bytes>
      * Returns the value with all sets and maps in it sorted. Clients may send them in any order, but equal values must
      * have identical bytes.
      */
-    default Bytes sorted(Bytes value) {
+    default Bytes sortCollections(Bytes value) {
         return value;
     }
 
@@ -68,8 +68,12 @@ public sealed interface CqlType extends Comparator<Bytes>
      * arbitrary-precision numbers create many copies.
      */
     default long workingBytes(Bytes value) {
-        boolean isLongNumber = (this == SimpleType.VARINT || this == SimpleType.DECIMAL) && value.size() > 1 << 10;
-        return (isLongNumber ? 512L : 2L) * value.size();
+        int longNumberBytes = 1024;
+        int longNumberCopies = 512;
+        boolean isArbitraryPrecision = this == SimpleType.VARINT || this == SimpleType.DECIMAL;
+        boolean isLongNumber = isArbitraryPrecision && value.size() > longNumberBytes;
+        long copies = isLongNumber ? longNumberCopies : 2; // usually just the input and the result
+        return copies * value.size();
     }
 
     /** Returns the estimated heap of this type in a plan or in result metadata, in bytes. */

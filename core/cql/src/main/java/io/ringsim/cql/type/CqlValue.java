@@ -84,7 +84,7 @@ public sealed interface CqlValue {
                 case DECIMAL -> ValueText.decimalOf(bytes);
                 case UUID, TIMEUUID -> new UUID(buffer.getLong(), buffer.getLong());
                 case TIMESTAMP -> Instant.ofEpochMilli(buffer.getLong());
-                case DATE -> LocalDate.ofEpochDay(buffer.getInt() ^ Integer.MIN_VALUE);
+                case DATE -> LocalDate.ofEpochDay(TimeText.epochDay(buffer.getInt()));
                 case TIME -> LocalTime.ofNanoOfDay(buffer.getLong());
                 case DURATION -> DurationValue.of(bytes).toString();
                 case INET -> address();
@@ -101,9 +101,9 @@ public sealed interface CqlValue {
 
         @Override
         public Optional<Bytes> serialize(CqlType target) {
-            if (CustomType.represented(target) == type
-                    || type == SimpleType.BLOB
-                    || (type == SimpleType.UUID && target == SimpleType.TIMEUUID)) {
+            boolean isSameType = CustomType.representationOf(target) == type;
+            boolean isUuidAsTimeUuid = type == SimpleType.UUID && target == SimpleType.TIMEUUID;
+            if (isSameType || isUuidAsTimeUuid || type == SimpleType.BLOB) {
                 return Optional.of(bytes);
             } else if (target instanceof SimpleType simple && isConvertibleTo(simple)) {
                 return Optional.of(ValueText.parse(simple, ValueText.print(type, bytes)));
@@ -130,13 +130,14 @@ public sealed interface CqlValue {
         public Optional<Bytes> serialize(CqlType target) {
             if (target instanceof TupleType tuple && tuple.fields().size() == elements.size()) {
                 var fields = new ArrayList<Optional<Bytes>>();
-                tuple.fields()
-                        .forEach(field -> fields.add(elements.get(fields.size()).serialize(field)));
-                return Optional.of(Elements.toTuple(fields));
+                for (int i = 0; i < elements.size(); i++) {
+                    fields.add(elements.get(i).serialize(tuple.fields().get(i)));
+                }
+                return Optional.of(Elements.serializeTuple(fields));
             } else if (target instanceof VectorType vector && vector.dimension() == elements.size()) {
-                return Optional.of(vector.toValue(serializeAll(elements, target)));
+                return Optional.of(vector.serialize(serializeAll(elements, target)));
             } else if (target instanceof ListType || target instanceof SetType) {
-                return Optional.of(target.sorted(Elements.toCollection(serializeAll(elements, target), 1)));
+                return Optional.of(target.sortCollections(Elements.serializeListOrSet(serializeAll(elements, target))));
             }
             throw mismatch(target, "a collection of " + elements.size() + " elements");
         }
@@ -156,7 +157,7 @@ public sealed interface CqlValue {
         @Override
         public Optional<Bytes> serialize(CqlType target) {
             if (target instanceof MapType map) {
-                return Optional.of(map.of(serializeAll(entries, target)));
+                return Optional.of(map.serialize(serializeAll(entries, target)));
             } else if (target instanceof UserType user) {
                 var fields = new ArrayList<>(Collections.nCopies(user.fields().size(), Optional.<Bytes>empty()));
                 for (int i = 0; i < entries.size(); i += 2) {
@@ -168,7 +169,7 @@ public sealed interface CqlValue {
                             entries.get(i + 1)
                                     .serialize(user.fields().get(index).type()));
                 }
-                return Optional.of(Elements.toTuple(fields));
+                return Optional.of(Elements.serializeTuple(fields));
             }
             throw mismatch(target, "a map");
         }
@@ -178,6 +179,7 @@ public sealed interface CqlValue {
         return new InvalidValueException("expected " + expected + ", but got " + actual);
     }
 
+    /** Serializes the elements of a collection or vector. For a map, the key type and the value type alternate. */
     private static List<Bytes> serializeAll(List<CqlValue> parts, CqlType collection) {
         var types = collection.parts();
         return IntStream.range(0, parts.size())
@@ -198,17 +200,22 @@ public sealed interface CqlValue {
     static CqlValue deserialize(CqlType type, Optional<Bytes> cell) {
         var bytes = cell.orElse(Bytes.EMPTY);
         if (type instanceof ListType || type instanceof SetType) {
-            return new Sequence(type instanceof SetType, deserializeAll(Elements.ofCollection(bytes, 1), type));
+            return new Sequence(type instanceof SetType, deserializeAll(Elements.deserializeListOrSet(bytes), type));
         } else if (type instanceof MapType) {
-            return new Mapping(deserializeAll(Elements.ofCollection(bytes, 2), type));
+            return new Mapping(deserializeAll(Elements.deserializeMap(bytes), type));
         } else if (cell.isEmpty()) {
             return new Null();
-        } else if (CustomType.represented(type) instanceof SimpleType simple) {
+        } else if (CustomType.representationOf(type) instanceof SimpleType simple) {
             return new Scalar(simple, bytes);
         } else if (type instanceof VectorType vector) {
-            return new Sequence(false, deserializeAll(vector.elementsOf(bytes), type));
+            return new Sequence(/* isSet= */ false, deserializeAll(vector.elementsOf(bytes), type));
         }
-        var stored = Elements.ofTuple(bytes);
+        return deserializeFields(type, bytes);
+    }
+
+    /** Deserializes a tuple or a value of a user-defined type. Missing trailing fields are null. */
+    private static CqlValue deserializeFields(CqlType type, Bytes bytes) {
+        var stored = Elements.deserializeTuple(bytes);
         var parts = new ArrayList<CqlValue>();
         for (int i = 0; i < type.parts().size(); i++) {
             if (type instanceof UserType user) {
@@ -216,7 +223,7 @@ public sealed interface CqlValue {
             }
             parts.add(deserialize(type.parts().get(i), i < stored.size() ? stored.get(i) : Optional.empty()));
         }
-        return type instanceof UserType ? new Mapping(parts) : new Sequence(false, parts);
+        return type instanceof UserType ? new Mapping(parts) : new Sequence(/* isSet= */ false, parts);
     }
 
     /**
@@ -264,7 +271,8 @@ public sealed interface CqlValue {
         } else if (value instanceof Instant time) {
             return new Scalar(SimpleType.TIMESTAMP, Bytes.ofLong(time.toEpochMilli()));
         } else if (value instanceof LocalDate date) {
-            return new Scalar(SimpleType.DATE, ValueText.ofInt(Math.toIntExact(date.toEpochDay()) ^ Integer.MIN_VALUE));
+            int epochDay = Math.toIntExact(date.toEpochDay());
+            return new Scalar(SimpleType.DATE, ValueText.ofInt(TimeText.dateOf(epochDay)));
         } else if (value instanceof LocalTime time) {
             return new Scalar(SimpleType.TIME, Bytes.ofLong(time.toNanoOfDay()));
         } else if (value instanceof InetAddress address) {

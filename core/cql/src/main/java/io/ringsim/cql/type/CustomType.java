@@ -8,11 +8,11 @@ import java.util.List;
  * A type that has no CQL name, and is declared by the name of its Cassandra class.
  *
  * @param className the class name with its package and parameters
- * @param representation the native type whose literals, JSON and validation the values have
+ * @param representation the native type that defines how values are parsed, converted to JSON and validated
  */
 public record CustomType(String className, SimpleType representation, ComparatorType order) implements CqlType {
     /** Returns the representation of a custom type, and any other type unchanged. */
-    public static CqlType represented(CqlType type) {
+    public static CqlType representationOf(CqlType type) {
         return type instanceof CustomType custom ? custom.representation : type;
     }
 

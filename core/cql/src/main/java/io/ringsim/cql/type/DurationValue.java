@@ -12,8 +12,10 @@ import java.util.regex.Pattern;
  */
 public record DurationValue(int months, int days, long nanos) {
     private static final Pattern PART = Pattern.compile("(\\d+)(y|mo|w|d|h|ms|us|\u00B5s|ns|m|s)");
+    /** The unit symbols from largest to smallest, which is the order that a literal must follow. */
     private static final List<String> UNITS = List.of("y", "mo", "w", "d", "h", "m", "s", "ms", "us", "ns");
-    private static final List<String> NAMES = List.of(
+
+    private static final List<String> UNIT_NAMES = List.of(
             "years",
             "months",
             "weeks",
@@ -27,7 +29,7 @@ public record DurationValue(int months, int days, long nanos) {
     private static final Pattern ISO_PART = Pattern.compile("(\\d+)([YMWDHS])");
     private static final Pattern ISO_ALTERNATIVE =
             Pattern.compile("(\\d{4})-(\\d{2})-(\\d{2})T(\\d{2}):(\\d{2}):(\\d{2})");
-    private static final long SECOND = 1_000_000_000L;
+    private static final long NANOS_PER_SECOND = 1_000_000_000L;
 
     /**
      * Parses a duration in one of the formats {@code 1y2mo3d4h}, {@code P1Y2M3DT4H} or {@code P0001-02-03T04:00:00}.
@@ -36,10 +38,11 @@ public record DurationValue(int months, int days, long nanos) {
      */
     public static DurationValue parse(String text) {
         boolean isNegative = text.startsWith("-");
-        var rest = isNegative ? text.substring(1) : text;
+        var unsigned = isNegative ? text.substring(1) : text;
         try {
-            var read = rest.startsWith("P") ? iso(rest.substring(1), text) : units(rest, text);
-            return isNegative ? new DurationValue(-read.months, -read.days, -read.nanos) : read;
+            var magnitude =
+                    unsigned.startsWith("P") ? parseIso(unsigned.substring(1), text) : parseUnits(unsigned, text);
+            return isNegative ? new DurationValue(-magnitude.months, -magnitude.days, -magnitude.nanos) : magnitude;
         } catch (ArithmeticException e) {
             throw new InvalidValueException(invalidDurationMessage(text), e);
         } catch (NumberFormatException e) {
@@ -55,21 +58,21 @@ public record DurationValue(int months, int days, long nanos) {
         return "Unable to convert '" + text + "' to a duration";
     }
 
-    private static DurationValue units(String text, String literal) {
+    private static DurationValue parseUnits(String text, String literal) {
         var parts = PART.matcher(text.toLowerCase(Locale.ROOT));
         var sum = new DurationValue(0, 0, 0);
         int end = 0;
-        int last = -1;
+        int previousUnit = -1;
         while (parts.find() && parts.start() == end) {
             int unit = UNITS.indexOf(parts.group(2).replace('\u00B5', 'u'));
-            if (unit == last) {
+            if (unit == previousUnit) {
                 throw new InvalidValueException(
-                        "Invalid duration. The " + NAMES.get(unit) + " are specified multiple times");
-            } else if (unit < last) {
-                throw new InvalidValueException(
-                        "Invalid duration. The " + NAMES.get(last) + " should be after " + NAMES.get(unit));
+                        "Invalid duration. The " + UNIT_NAMES.get(unit) + " are specified multiple times");
+            } else if (unit < previousUnit) {
+                throw new InvalidValueException("Invalid duration. The " + UNIT_NAMES.get(previousUnit)
+                        + " should be after " + UNIT_NAMES.get(unit));
             }
-            last = unit;
+            previousUnit = unit;
             sum = sum.plus(Long.parseLong(parts.group(1)), parts.group(2));
             end = parts.end();
         }
@@ -79,7 +82,7 @@ public record DurationValue(int months, int days, long nanos) {
         return sum;
     }
 
-    private static DurationValue iso(String text, String literal) {
+    private static DurationValue parseIso(String text, String literal) {
         var alternative = ISO_ALTERNATIVE.matcher(text);
         if (alternative.matches()) {
             var sum = new DurationValue(0, 0, 0);
@@ -89,12 +92,12 @@ public record DurationValue(int months, int days, long nanos) {
             }
             return sum;
         }
-        int time = text.indexOf('T');
+        int timeStart = text.indexOf('T');
         var parts = ISO_PART.matcher(text);
         var sum = new DurationValue(0, 0, 0);
         while (parts.find()) {
             var unit = parts.group(2).toLowerCase(Locale.ROOT);
-            boolean isMonths = unit.equals("m") && (time < 0 || parts.start() < time);
+            boolean isMonths = unit.equals("m") && (timeStart < 0 || parts.start() < timeStart);
             sum = sum.plus(Long.parseLong(parts.group(1)), isMonths ? "mo" : unit);
         }
         if (text.isEmpty()) {
@@ -109,24 +112,24 @@ public record DurationValue(int months, int days, long nanos) {
             case "mo" -> plusMonths(count, 1);
             case "w" -> plusDays(count, 7);
             case "d" -> plusDays(count, 1);
-            case "h" -> plusNanos(count, 3600 * SECOND);
-            case "m" -> plusNanos(count, 60 * SECOND);
-            case "s" -> plusNanos(count, SECOND);
+            case "h" -> plusNanos(count, 3600 * NANOS_PER_SECOND);
+            case "m" -> plusNanos(count, 60 * NANOS_PER_SECOND);
+            case "s" -> plusNanos(count, NANOS_PER_SECOND);
             case "ms" -> plusNanos(count, 1_000_000);
             case "ns" -> plusNanos(count, 1);
-            default -> plusNanos(count, 1_000);
+            default -> plusNanos(count, 1_000); // microseconds, which have two spellings
         };
     }
 
     private DurationValue plusMonths(long count, int monthsPerUnit) {
-        return new DurationValue(sum(months, count, monthsPerUnit, "months"), days, nanos);
+        return new DurationValue(checkedSum(months, count, monthsPerUnit, "months"), days, nanos);
     }
 
     private DurationValue plusDays(long count, int daysPerUnit) {
-        return new DurationValue(months, sum(days, count, daysPerUnit, "days"), nanos);
+        return new DurationValue(months, checkedSum(days, count, daysPerUnit, "days"), nanos);
     }
 
-    private static int sum(int before, long count, int unitSize, String unit) {
+    private static int checkedSum(int before, long count, int unitSize, String unit) {
         ValueChecks.check(
                 count <= (Integer.MAX_VALUE - before) / unitSize,
                 "Invalid duration. The total number of " + unit + " must be less or equal to " + Integer.MAX_VALUE);
@@ -138,31 +141,32 @@ public record DurationValue(int months, int days, long nanos) {
     }
 
     public Bytes toBytes() {
-        var buffer = ByteBuffer.allocate(27);
-        write(buffer, months);
-        write(buffer, days);
-        write(buffer, nanos);
+        var buffer = ByteBuffer.allocate(3 * VariableInts.MAX_SIZE);
+        writeZigZag(buffer, months);
+        writeZigZag(buffer, days);
+        writeZigZag(buffer, nanos);
         return Bytes.read(buffer.flip(), buffer.limit());
     }
 
     public static DurationValue of(Bytes value) {
         var buffer = ByteBuffer.wrap(value.toArray());
-        return new DurationValue(readInt(buffer, "months"), readInt(buffer, "days"), read(buffer));
+        return new DurationValue(readInt(buffer, "months"), readInt(buffer, "days"), readZigZag(buffer));
     }
 
     private static int readInt(ByteBuffer buffer, String unit) {
-        long value = read(buffer);
+        long value = readZigZag(buffer);
         if (value != (int) value) {
             throw new InvalidValueException("The duration " + unit + " must be a 32 bits integer but was: " + value);
         }
         return (int) value;
     }
 
-    private static void write(ByteBuffer buffer, long signed) {
+    /** Writes a signed vint. Zig-zag encoding keeps small negative numbers short. */
+    private static void writeZigZag(ByteBuffer buffer, long signed) {
         VariableInts.write(buffer, signed << 1 ^ signed >> 63);
     }
 
-    private static long read(ByteBuffer buffer) {
+    private static long readZigZag(ByteBuffer buffer) {
         long value = VariableInts.read(buffer);
         return value >>> 1 ^ -(value & 1);
     }
@@ -170,19 +174,20 @@ public record DurationValue(int months, int days, long nanos) {
     @Override
     public String toString() {
         var text = new StringBuilder(months < 0 || days < 0 || nanos < 0 ? "-" : "");
-        long left = append(text, Math.abs((long) months), 12, "y");
-        append(text, left, 1, "mo");
-        append(text, Math.abs((long) days), 1, "d");
-        left = append(text, Math.abs(nanos), 3600 * SECOND, "h");
-        left = append(text, left, 60 * SECOND, "m");
-        left = append(text, left, SECOND, "s");
-        left = append(text, left, 1_000_000, "ms");
-        left = append(text, left, 1_000, "us");
-        append(text, left, 1, "ns");
+        long remainder = appendUnit(text, Math.abs((long) months), 12, "y");
+        appendUnit(text, remainder, 1, "mo");
+        appendUnit(text, Math.abs((long) days), 1, "d");
+        remainder = appendUnit(text, Math.abs(nanos), 3600 * NANOS_PER_SECOND, "h");
+        remainder = appendUnit(text, remainder, 60 * NANOS_PER_SECOND, "m");
+        remainder = appendUnit(text, remainder, NANOS_PER_SECOND, "s");
+        remainder = appendUnit(text, remainder, 1_000_000, "ms");
+        remainder = appendUnit(text, remainder, 1_000, "us");
+        appendUnit(text, remainder, 1, "ns");
         return text.toString();
     }
 
-    private static long append(StringBuilder text, long amount, long unitSize, String unit) {
+    /** Appends the whole units in an amount, if there are any, and returns the remainder. */
+    private static long appendUnit(StringBuilder text, long amount, long unitSize, String unit) {
         if (amount >= unitSize) {
             text.append(amount / unitSize).append(unit);
         }

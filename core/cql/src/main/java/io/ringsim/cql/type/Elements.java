@@ -15,29 +15,50 @@ import java.util.Optional;
  * tuple is just its fields. Each element or field is prefixed with its length, and a length of -1 means null.
  */
 public final class Elements {
-    private static final int NULL = -1;
+    static final int LIST_OR_SET_PARTS = 1;
+    static final int MAP_PARTS = 2;
+
+    private static final int NULL_LENGTH = -1;
 
     private Elements() {}
+
+    /** Returns the number of serialized values per element of a collection: a key and a value for a map, otherwise one. */
+    public static int partsPerElement(CqlType type) {
+        return type instanceof MapType ? MAP_PARTS : LIST_OR_SET_PARTS;
+    }
+
+    public static List<Bytes> deserializeListOrSet(Bytes value) {
+        return deserializeCollection(value, LIST_OR_SET_PARTS);
+    }
+
+    /** Returns the alternating keys and values of a map. */
+    public static List<Bytes> deserializeMap(Bytes value) {
+        return deserializeCollection(value, MAP_PARTS);
+    }
+
+    public static Bytes serializeListOrSet(Collection<Bytes> elements) {
+        return serializeCollection(elements, LIST_OR_SET_PARTS);
+    }
 
     /**
      * Deserializes the elements of a list or set, or the alternating keys and values of a map.
      *
-     * @param perEntry 2 for a map, otherwise 1
+     * @param partsPerElement 2 for a map, otherwise 1
      * @throws InvalidValueException if the bytes are not a valid collection
      */
-    public static List<Bytes> ofCollection(Bytes value, int perEntry) {
-        return value.isEmpty() ? new ArrayList<>() : ofCollection(value, perEntry, "collection");
+    public static List<Bytes> deserializeCollection(Bytes value, int partsPerElement) {
+        return value.isEmpty() ? new ArrayList<>() : deserializeCollection(value, partsPerElement, "collection");
     }
 
     /**
      * Deserializes a collection that a client sent, which must not be zero-length. {@code kind} names the collection
      * type in error messages.
      */
-    static List<Bytes> ofCollection(Bytes value, int perEntry, String kind) {
+    static List<Bytes> deserializeCollection(Bytes value, int partsPerElement, String kind) {
         var buffer = ByteBuffer.wrap(value.toArray());
         var elements = new ArrayList<Bytes>();
         try {
-            long count = (long) buffer.getInt() * perEntry;
+            long count = (long) buffer.getInt() * partsPerElement;
             if (count < 0) {
                 throw new InvalidValueException("The data cannot be deserialized as a " + kind);
             } else if (count * Integer.BYTES > buffer.remaining()) {
@@ -47,8 +68,8 @@ public final class Elements {
             while (elements.size() < count) {
                 // A null element is always a client error: the client either sent it, or passed a list built by toList
                 // to a function.
-                elements.add(
-                        next(buffer).orElseThrow(() -> CqlError.invalid("null is not supported inside collections")));
+                elements.add(readElement(buffer)
+                        .orElseThrow(() -> CqlError.invalid("null is not supported inside collections")));
             }
         } catch (BufferUnderflowException e) {
             throw new InvalidValueException("Not enough bytes to read a " + kind, e);
@@ -60,12 +81,12 @@ public final class Elements {
     }
 
     /** Serializes a collection from its elements, or from alternating keys and values. */
-    public static Bytes toCollection(Collection<Bytes> elements, int perEntry) {
+    public static Bytes serializeCollection(Collection<Bytes> elements, int partsPerElement) {
         int size = Integer.BYTES * (1 + elements.size());
         for (var element : elements) {
             size += element.size();
         }
-        var buffer = ByteBuffer.allocate(size).putInt(elements.size() / perEntry);
+        var buffer = ByteBuffer.allocate(size).putInt(elements.size() / partsPerElement);
         for (var element : elements) {
             element.writeTo(buffer.putInt(element.size()));
         }
@@ -77,12 +98,12 @@ public final class Elements {
      *
      * @throws InvalidValueException if the bytes are not a valid tuple
      */
-    public static List<Optional<Bytes>> ofTuple(Bytes value) {
+    public static List<Optional<Bytes>> deserializeTuple(Bytes value) {
         var buffer = ByteBuffer.wrap(value.toArray());
         var fields = new ArrayList<Optional<Bytes>>();
         try {
             while (buffer.hasRemaining()) {
-                fields.add(next(buffer));
+                fields.add(readElement(buffer));
             }
         } catch (BufferUnderflowException e) {
             throw new InvalidValueException("Not enough bytes to read " + (fields.size() + 1) + "th field", e);
@@ -91,8 +112,8 @@ public final class Elements {
     }
 
     /** Serializes a list that may contain nulls. Such lists occur only in query results. */
-    public static Bytes toList(List<Optional<Bytes>> elements) {
-        var parts = toTuple(elements);
+    public static Bytes serializeNullableList(List<Optional<Bytes>> elements) {
+        var parts = serializeTuple(elements);
         return Bytes.wrap(ByteBuffer.allocate(Integer.BYTES + parts.size())
                 .putInt(elements.size())
                 .put(parts.toBuffer())
@@ -103,8 +124,8 @@ public final class Elements {
      * Returns the index in {@code parts} of a map key or set element, or -1 if it is absent. Uses the type's
      * comparator, because equal values can have different bytes, such as 1.0 and 1.00.
      */
-    public static int indexOf(List<Bytes> parts, int perEntry, CqlType type, Bytes key) {
-        for (int i = 0; i < parts.size(); i += perEntry) {
+    public static int indexOf(List<Bytes> parts, int partsPerElement, CqlType type, Bytes key) {
+        for (int i = 0; i < parts.size(); i += partsPerElement) {
             if (type.compare(parts.get(i), key) == 0) {
                 return i;
             }
@@ -112,20 +133,20 @@ public final class Elements {
         return -1;
     }
 
-    public static Bytes toTuple(List<Optional<Bytes>> fields) {
+    public static Bytes serializeTuple(List<Optional<Bytes>> fields) {
         int size = Integer.BYTES * fields.size();
         for (var field : fields) {
             size += field.map(Bytes::size).orElse(0);
         }
         var buffer = ByteBuffer.allocate(size);
         for (var field : fields) {
-            buffer.putInt(field.map(Bytes::size).orElse(NULL));
+            buffer.putInt(field.map(Bytes::size).orElse(NULL_LENGTH));
             field.ifPresent(bytes -> bytes.writeTo(buffer));
         }
         return Bytes.wrap(buffer.array());
     }
 
-    private static Optional<Bytes> next(ByteBuffer buffer) {
+    private static Optional<Bytes> readElement(ByteBuffer buffer) {
         int length = buffer.getInt();
         if (length > buffer.remaining()) {
             throw new BufferUnderflowException();

@@ -19,11 +19,13 @@ import java.util.Optional;
  */
 final class JsonReader {
     private static final int MAX_DEPTH = 500;
+    /** Jackson 2.17 is the first version that reports the column at which an unexpected character starts. */
+    private static final int START_COLUMN_MINOR_VERSION = 17;
+
     private static final JsonFactory JSON = JsonFactory.builder()
             .enable(StreamReadFeature.INCLUDE_SOURCE_IN_LOCATION)
-            .disable(
-                    JsonFactory.Feature
-                            .CANONICALIZE_FIELD_NAMES) // keep client-chosen names out of the shared symbol table
+            // Keeps client-chosen names out of the shared symbol table.
+            .disable(JsonFactory.Feature.CANONICALIZE_FIELD_NAMES)
             .build();
 
     /** Represents a JSON null inside an object or array. */
@@ -48,9 +50,9 @@ final class JsonReader {
         try (var parser = JSON.createParser(text)) {
             try {
                 if (parser.nextToken() == null) {
-                    throw mismatch("No content to map due to end-of-input", text, 0);
+                    throw mismatch("No content to map due to end-of-input", text, /* column= */ 0);
                 }
-                return optional(value(parser, 0));
+                return toOptional(readValue(parser, /* depth= */ 0));
             } catch (JsonProcessingException malformed) {
                 throw new InvalidValueException(describe(malformed, parser, text), malformed);
             }
@@ -59,11 +61,11 @@ final class JsonReader {
         }
     }
 
-    static Optional<Object> optional(Object value) {
+    static Optional<Object> toOptional(Object value) {
         return value == Null.INSTANCE ? Optional.empty() : Optional.of(value);
     }
 
-    private static Object value(JsonParser parser, int depth) throws IOException {
+    private static Object readValue(JsonParser parser, int depth) throws IOException {
         var token = parser.currentToken();
         if (token.isStructStart() && depth == MAX_DEPTH) {
             throw new InvalidValueException("The JSON is nested more than " + MAX_DEPTH + " levels deep");
@@ -74,14 +76,14 @@ final class JsonReader {
                 while (parser.nextToken() != JsonToken.END_OBJECT) {
                     var name = parser.getText();
                     parser.nextToken();
-                    map.put(name, value(parser, depth + 1));
+                    map.put(name, readValue(parser, depth + 1));
                 }
                 yield map;
             }
             case START_ARRAY -> {
                 var list = new ArrayList<Object>();
                 while (parser.nextToken() != JsonToken.END_ARRAY) {
-                    list.add(value(parser, depth + 1));
+                    list.add(readValue(parser, depth + 1));
                 }
                 yield list;
             }
@@ -94,8 +96,8 @@ final class JsonReader {
 
     /** Returns the error that Cassandra gets from jackson-databind for JSON of the wrong shape. */
     static InvalidValueException mismatch(String problem, String text, int column) {
-        return new InvalidValueException(
-                "com.fasterxml.jackson.databind.exc.MismatchedInputException: " + problem + at(text, 1, column));
+        return new InvalidValueException("com.fasterxml.jackson.databind.exc.MismatchedInputException: " + problem
+                + formatLocation(text, /* line= */ 1, column));
     }
 
     /**
@@ -111,12 +113,14 @@ final class JsonReader {
         var location = error.getLocation() == null || problem.startsWith("Unrecognized token")
                 ? parser.getCurrentLocation()
                 : error.getLocation();
-        int shift = problem.startsWith("Unexpected c") && JSON.version().getMinorVersion() >= 17 ? 1 : 0;
+        boolean reportsStartColumn =
+                problem.startsWith("Unexpected c") && JSON.version().getMinorVersion() >= START_COLUMN_MINOR_VERSION;
+        int shift = reportsStartColumn ? 1 : 0;
         return error.getClass().getName() + ": " + problem
-                + at(text, location.getLineNr(), location.getColumnNr() + shift);
+                + formatLocation(text, location.getLineNr(), location.getColumnNr() + shift);
     }
 
-    private static String at(String text, int line, int column) {
+    private static String formatLocation(String text, int line, int column) {
         return "\n at [Source: (String)\"" + text + "\"; line: " + line + ", column: " + column + "]";
     }
 }

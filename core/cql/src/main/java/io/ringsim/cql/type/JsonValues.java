@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
 
 /** Converts CQL values to and from JSON. */
 public final class JsonValues {
-    /** The copies of JSON text that exist while it is joined and encoded. */
+    /** The number of copies of a JSON text that are on the heap while the text is joined and encoded. */
     private static final long TEXT_COPIES = 3;
 
     private final StatementBudget budget;
@@ -29,20 +29,20 @@ public final class JsonValues {
      *
      * @throws InvalidValueException if the text is not a JSON object
      */
-    public static Map<String, Optional<Object>> columns(String json) {
+    public static Map<String, Optional<Object>> parseColumns(String json) {
         var map = readMap(json).orElseThrow(() -> new InvalidValueException("Got null for INSERT JSON values"));
         var columns = new TreeMap<String, Optional<Object>>();
-        map.forEach((name, value) -> columns.put(nameOf(String.valueOf(name)), JsonReader.optional(value)));
+        map.forEach((name, value) -> columns.put(nameOf(String.valueOf(name)), JsonReader.toOptional(value)));
         return columns;
     }
 
     private static Optional<Map<?, ?>> readMap(String json) {
         try {
-            return JsonReader.read(json).map(read -> {
-                if (read instanceof Map<?, ?> map) {
+            return JsonReader.read(json).map(parsed -> {
+                if (parsed instanceof Map<?, ?> map) {
                     return map;
                 }
-                throw JsonReader.mismatch(notAMapMessage(read), json, 1);
+                throw JsonReader.mismatch(notAMapMessage(parsed), json, /* column= */ 1);
             });
         } catch (InvalidValueException e) {
             throw new InvalidValueException(
@@ -50,21 +50,21 @@ public final class JsonValues {
         }
     }
 
-    private static String notAMapMessage(Object read) {
-        if (read instanceof String text) {
+    private static String notAMapMessage(Object parsed) {
+        if (parsed instanceof String text) {
             return "Cannot construct instance of `java.util.LinkedHashMap` (although at least one Creator exists): no"
                     + " String-argument constructor/factory method to deserialize from String value ('" + text + "')";
         }
         return "Cannot deserialize value of type `java.util.LinkedHashMap<java.lang.Object,java.lang.Object>` from "
-                + describeToken(read);
+                + describeToken(parsed);
     }
 
-    private static String describeToken(Object read) {
-        if (read instanceof List<?>) {
+    private static String describeToken(Object parsed) {
+        if (parsed instanceof List<?>) {
             return "Array value (token `JsonToken.START_ARRAY`)";
-        } else if (read instanceof Boolean) {
-            return "Boolean value (token `JsonToken.VALUE_" + read.toString().toUpperCase(Locale.ROOT) + "`)";
-        } else if (read instanceof Double) {
+        } else if (parsed instanceof Boolean) {
+            return "Boolean value (token `JsonToken.VALUE_" + parsed.toString().toUpperCase(Locale.ROOT) + "`)";
+        } else if (parsed instanceof Double) {
             return "Floating-point value (token `JsonToken.VALUE_NUMBER_FLOAT`)";
         }
         return "Integer value (token `JsonToken.VALUE_NUMBER_INT`)";
@@ -87,9 +87,9 @@ public final class JsonValues {
 
     /** Like {@link #read(CqlType, String)}, within the budget of a statement. */
     public static Optional<Bytes> read(CqlType type, String json, StatementBudget budget) {
-        Optional<Object> read;
+        Optional<Object> document;
         try {
-            read = JsonReader.read(json);
+            document = JsonReader.read(json);
         } catch (InvalidValueException e) {
             throw new InvalidValueException(
                     "execution of 'system.fromjson[text]' failed: Could not decode JSON string '" + json + "': "
@@ -97,7 +97,7 @@ public final class JsonValues {
                     e);
         }
         try {
-            return read.map(parsed -> of(type, parsed, budget));
+            return document.map(parsed -> convert(type, parsed, budget));
         } catch (InvalidValueException e) {
             throw new InvalidValueException("org.apache.cassandra.serializers.MarshalException: " + e.getMessage(), e);
         }
@@ -108,44 +108,40 @@ public final class JsonValues {
      *
      * @throws InvalidValueException if the JSON is not a valid value of the type
      */
-    public static Bytes of(CqlType type, Object json, StatementBudget budget) {
-        return new JsonValues(budget).of(type, json);
+    public static Bytes convert(CqlType type, Object json, StatementBudget budget) {
+        return new JsonValues(budget).convert(type, json);
     }
 
-    private Bytes of(CqlType type, Object json) {
+    private Bytes convert(CqlType type, Object json) {
         budget.charge((1L + type.parts().size()) * StatementBudget.VALUE_BYTES, "JSON values");
-        if (CustomType.represented(type) instanceof SimpleType simple) {
-            return simple(simple, json);
+        if (CustomType.representationOf(type) instanceof SimpleType simple) {
+            return convertSimple(simple, json);
         }
-        var parsed = json instanceof String text ? inner(text) : json;
+        var parsed = json instanceof String text ? parseEmbedded(text) : json;
         if (type instanceof ListType list) {
-            return Elements.toCollection(all(list.element(), elements(parsed, "a list"), "list"), 1);
+            return Elements.serializeListOrSet(convertElements(list.element(), requireList(parsed, "a list"), "list"));
         } else if (type instanceof SetType set) {
-            return set.of(all(set.element(), elements(parsed, "a list (representing a set)"), "set"));
+            return set.serialize(
+                    convertElements(set.element(), requireList(parsed, "a list (representing a set)"), "set"));
         } else if (type instanceof VectorType vector) {
-            var elements = elements(parsed, "a list");
+            var elements = requireList(parsed, "a list");
             check(
                     elements.size() == vector.dimension(),
                     "List had incorrect size: expected " + vector.dimension() + " but given " + elements.size() + ": "
                             + elements);
-            return vector.toValue(all(vector.element(), elements, "list"));
+            return vector.serialize(convertElements(vector.element(), elements, "list"));
         } else if (type instanceof MapType map) {
-            var parts = new ArrayList<Bytes>();
-            entries(parsed).forEach((key, value) -> {
-                check(value != JsonReader.Null.INSTANCE, "Invalid null value in map");
-                parts.addAll(List.of(of(map.key(), key), of(map.value(), value)));
-            });
-            return map.of(parts);
+            return convertMap(map, requireMap(parsed));
         } else if (type instanceof UserType user) {
-            return user(user, entries(parsed));
+            return convertUserType(user, requireMap(parsed));
         }
-        return tuple((TupleType) type, elements(parsed, "a list representation of a tuple"));
+        return convertTuple((TupleType) type, requireList(parsed, "a list representation of a tuple"));
     }
 
     /**
      * Parses JSON that is embedded in a string. Collections, tuples and user-defined types may be given in this form.
      */
-    private static Object inner(String text) {
+    private static Object parseEmbedded(String text) {
         try {
             return JsonReader.read(text).orElse(JsonReader.Null.INSTANCE);
         } catch (InvalidValueException e) {
@@ -160,7 +156,7 @@ public final class JsonValues {
      * Converts JSON to a simple type. A JSON string is parsed like a CQL literal; JSON numbers and booleans are
      * accepted only for matching types.
      */
-    private static Bytes simple(SimpleType type, Object json) {
+    private static Bytes convertSimple(SimpleType type, Object json) {
         if (json instanceof String text) {
             check(
                     type != SimpleType.BLOB || text.startsWith("0x"),
@@ -172,7 +168,7 @@ public final class JsonValues {
         check(
                 type != SimpleType.VARINT || !(json instanceof Double),
                 "Value '" + json + "' is not a valid representation of a varint value");
-        boolean fits = switch (type) {
+        boolean matchesType = switch (type) {
             case BOOLEAN -> json instanceof Boolean;
             case TINYINT, SMALLINT, INT -> json instanceof Integer;
             case BIGINT, COUNTER -> json instanceof Integer || json instanceof Long;
@@ -180,11 +176,11 @@ public final class JsonValues {
             case FLOAT, DOUBLE, DECIMAL, VARINT -> json instanceof Number;
             default -> false;
         };
-        check(fits, "Expected " + expected(type) + ", but got a " + described(json));
+        check(matchesType, "Expected " + describeExpected(type) + ", but got a " + describeActual(json));
         return ValueText.parse(type, json.toString());
     }
 
-    private static String expected(SimpleType type) {
+    private static String describeExpected(SimpleType type) {
         return switch (type) {
             case ASCII -> "an ascii string";
             case TEXT -> "a UTF-8 string";
@@ -200,7 +196,7 @@ public final class JsonValues {
         };
     }
 
-    private static String described(Object json) {
+    private static String describeActual(Object json) {
         return json.getClass().getSimpleName() + ": " + json;
     }
 
@@ -208,50 +204,60 @@ public final class JsonValues {
         ValueChecks.check(condition, message);
     }
 
-    private static List<?> elements(Object json, String expected) {
+    private static List<?> requireList(Object json, String expected) {
         if (json instanceof List<?> list) {
             return list;
         }
-        throw new InvalidValueException("Expected " + expected + ", but got a " + described(json));
+        throw new InvalidValueException("Expected " + expected + ", but got a " + describeActual(json));
     }
 
-    private static Map<?, ?> entries(Object json) {
+    private static Map<?, ?> requireMap(Object json) {
         if (json instanceof Map<?, ?> map) {
             return map;
         }
-        throw new InvalidValueException("Expected a map, but got a " + described(json));
+        throw new InvalidValueException("Expected a map, but got a " + describeActual(json));
     }
 
-    private List<Bytes> all(CqlType type, List<?> elements, String where) {
-        return elements.stream()
-                .map(element -> {
-                    check(element != JsonReader.Null.INSTANCE, "Invalid null element in " + where);
-                    return of(type, element);
-                })
-                .toList();
+    private List<Bytes> convertElements(CqlType type, List<?> elements, String collectionKind) {
+        var values = new ArrayList<Bytes>();
+        for (var element : elements) {
+            check(element != JsonReader.Null.INSTANCE, "Invalid null element in " + collectionKind);
+            values.add(convert(type, element));
+        }
+        return values;
     }
 
-    private Bytes tuple(TupleType type, List<?> jsonFields) {
+    private Bytes convertMap(MapType type, Map<?, ?> entries) {
+        var parts = new ArrayList<Bytes>();
+        for (var entry : entries.entrySet()) {
+            check(entry.getValue() != JsonReader.Null.INSTANCE, "Invalid null value in map");
+            parts.add(convert(type.key(), entry.getKey()));
+            parts.add(convert(type.value(), entry.getValue()));
+        }
+        return type.serialize(parts);
+    }
+
+    private Bytes convertTuple(TupleType type, List<?> jsonFields) {
         int size = type.fields().size();
         check(jsonFields.size() <= size, "Tuple contains extra items (expected " + size + "): " + jsonFields);
         check(jsonFields.size() >= size, "Tuple is missing items (expected " + size + "): " + jsonFields);
         var parts = new ArrayList<Optional<Bytes>>();
         for (int i = 0; i < size; i++) {
             var field = type.fields().get(i);
-            parts.add(JsonReader.optional(jsonFields.get(i)).map(value -> of(field, value)));
+            parts.add(JsonReader.toOptional(jsonFields.get(i)).map(value -> convert(field, value)));
         }
-        return Elements.toTuple(parts);
+        return Elements.serializeTuple(parts);
     }
 
-    private Bytes user(UserType type, Map<?, ?> jsonFields) {
+    private Bytes convertUserType(UserType type, Map<?, ?> jsonFields) {
         var fields = new TreeMap<String, Object>();
         jsonFields.forEach((name, value) -> fields.put(nameOf(String.valueOf(name)), value));
         for (var name : fields.keySet()) {
             check(type.indexOf(name) >= 0, "Unknown field '" + name + "' in value of user defined type " + type.name());
         }
-        return Elements.toTuple(type.fields().stream()
-                .map(field -> JsonReader.optional(fields.getOrDefault(field.name(), JsonReader.Null.INSTANCE))
-                        .map(value -> of(field.type(), value)))
+        return Elements.serializeTuple(type.fields().stream()
+                .map(field -> JsonReader.toOptional(fields.getOrDefault(field.name(), JsonReader.Null.INSTANCE))
+                        .map(value -> convert(field.type(), value)))
                 .toList());
     }
 
@@ -262,11 +268,12 @@ public final class JsonValues {
 
     /** Formats a value as JSON, and charges the text to the budget of a statement. */
     public static String print(CqlType type, Bytes value, StatementBudget budget) {
-        return new JsonValues(budget).text(type, value);
+        return new JsonValues(budget).formatAndCharge(type, value);
     }
 
-    private String text(CqlType type, Bytes value) {
-        long mark = budget.used();
+    private String formatAndCharge(CqlType type, Bytes value) {
+        long mark = budget.usedBytes();
+        // Fails before the formatting starts if its temporary copies would exceed the budget.
         budget.charge(type.workingBytes(value), "JSON text");
         budget.resetTo(mark);
         var text = format(type, value);
@@ -276,7 +283,7 @@ public final class JsonValues {
     }
 
     private String format(CqlType type, Bytes value) {
-        if (CustomType.represented(type) instanceof SimpleType simple) {
+        if (CustomType.representationOf(type) instanceof SimpleType simple) {
             return formatSimple(simple, value);
         } else if (type instanceof MapType map) {
             return formatMap(map, value);
@@ -288,80 +295,90 @@ public final class JsonValues {
             return formatArray(vector.element(), vector.elementsOf(value));
         }
         var element = type instanceof ListType list ? list.element() : ((SetType) type).element();
-        return formatArray(element, Elements.ofCollection(value, 1));
+        return formatArray(element, Elements.deserializeListOrSet(value));
     }
 
     private String formatSimple(SimpleType type, Bytes value) {
         var text = ValueText.print(type, value);
         return switch (type) {
-            case BIGINT, BOOLEAN, COUNTER, DECIMAL, INT, SMALLINT, TINYINT, VARINT -> quotedIfEmpty(text);
-            case DOUBLE, FLOAT -> text.equals("NaN") || text.endsWith("Infinity") ? "null" : quotedIfEmpty(text);
-            case BLOB -> escaped(text.isEmpty() ? "0x" : text);
-            default -> escaped(text);
+            case BIGINT, BOOLEAN, COUNTER, DECIMAL, INT, SMALLINT, TINYINT, VARINT -> quoteIfEmpty(text);
+            case DOUBLE, FLOAT -> text.equals("NaN") || text.endsWith("Infinity") ? "null" : quoteIfEmpty(text);
+            case BLOB -> quoteAndCharge(text.isEmpty() ? "0x" : text);
+            default -> quoteAndCharge(text);
         };
     }
 
-    private static String quotedIfEmpty(String text) {
-        return text.isEmpty() ? quoted("") : text;
+    private static String quoteIfEmpty(String text) {
+        return text.isEmpty() ? quote("") : text;
     }
 
     private String formatMap(MapType map, Bytes value) {
-        var parts = Elements.ofCollection(value, 2);
+        var parts = Elements.deserializeMap(value);
         var entries = new ArrayList<String>();
         for (int i = 0; i < parts.size(); i += 2) {
-            var key = text(map.key(), parts.get(i));
-            entries.add((key.startsWith("\"") ? key : escaped(key)) + ": " + text(map.value(), parts.get(i + 1)));
+            var key = formatAndCharge(map.key(), parts.get(i));
+            entries.add((key.startsWith("\"") ? key : quoteAndCharge(key)) + ": "
+                    + formatAndCharge(map.value(), parts.get(i + 1)));
         }
         return "{" + String.join(", ", entries) + "}";
     }
 
     private String formatUserType(UserType user, Bytes value) {
-        var fields = Elements.ofTuple(value);
+        var fields = Elements.deserializeTuple(value);
         var entries = new ArrayList<String>();
         for (int i = 0; i < user.fields().size(); i++) {
             var field = user.fields().get(i);
             var fieldValue = i < fields.size() ? fields.get(i) : Optional.<Bytes>empty();
-            entries.add(name(field.name()) + ": "
-                    + fieldValue.map(bytes -> text(field.type(), bytes)).orElse("null"));
+            entries.add(formatKey(field.name()) + ": "
+                    + fieldValue
+                            .map(bytes -> formatAndCharge(field.type(), bytes))
+                            .orElse("null"));
         }
         return "{" + String.join(", ", entries) + "}";
     }
 
     private String formatTuple(TupleType tuple, Bytes value) {
-        var fields = Elements.ofTuple(value);
+        var fields = Elements.deserializeTuple(value);
         var texts = new ArrayList<String>();
         for (int i = 0; i < fields.size(); i++) {
             var field = tuple.fields().get(i);
-            texts.add(fields.get(i).map(bytes -> text(field, bytes)).orElse("null"));
+            texts.add(fields.get(i).map(bytes -> formatAndCharge(field, bytes)).orElse("null"));
         }
         return "[" + String.join(", ", texts) + "]";
     }
 
     private String formatArray(CqlType element, List<Bytes> elements) {
-        return elements.stream().map(bytes -> text(element, bytes)).collect(Collectors.joining(", ", "[", "]"));
+        return elements.stream()
+                .map(bytes -> formatAndCharge(element, bytes))
+                .collect(Collectors.joining(", ", "[", "]"));
     }
 
     /**
      * Formats a column or field name as a JSON key. A name with upper-case letters gets inner double quotes, so that it
      * keeps its case when parsed again.
      */
-    public static String name(String name) {
-        return quoted(name.equals(name.toLowerCase(Locale.ROOT)) ? name : '"' + name + '"');
+    public static String formatKey(String name) {
+        return quote(name.equals(name.toLowerCase(Locale.ROOT)) ? name : '"' + name + '"');
     }
 
-    /** Like {@link #quoted}, but first charges the result. An escape has up to six characters. */
-    private String escaped(String text) {
+    /**
+     * Like {@link #quote}, but first charges the result to the budget. Escaping a character adds up to five characters.
+     */
+    private String quoteAndCharge(String text) {
         long escapes = 0;
         for (int i = 0; i < text.length(); i++) {
-            char sign = text.charAt(i);
-            escapes += sign < ' ' || sign == '"' || sign == '\\' ? 1 : 0;
+            char character = text.charAt(i);
+            boolean needsEscape = character < ' ' || character == '"' || character == '\\';
+            if (needsEscape) {
+                escapes++;
+            }
         }
         budget.charge(TEXT_COPIES * (text.length() + 5 * escapes), "JSON text");
-        return escapes == 0 ? '"' + text + '"' : quoted(text);
+        return escapes == 0 ? '"' + text + '"' : quote(text);
     }
 
     /** Formats text as a JSON string. */
-    private static String quoted(String text) {
+    private static String quote(String text) {
         return '"' + new String(JsonStringEncoder.getInstance().quoteAsString(text)) + '"';
     }
 }

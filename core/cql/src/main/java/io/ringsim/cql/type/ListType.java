@@ -17,18 +17,19 @@ public record ListType(CqlType element, boolean isFrozen) implements CqlType {
 
     @Override
     public void validate(Bytes value) {
-        Elements.ofCollection(value, 1, "list").forEach(element::validate);
+        Elements.deserializeCollection(value, Elements.LIST_OR_SET_PARTS, "list")
+                .forEach(element::validate);
     }
 
     @Override
-    public Bytes sorted(Bytes value) {
-        return element.parts().isEmpty()
-                ? value
-                : Elements.toCollection(
-                        Elements.ofCollection(value, 1).stream()
-                                .map(element::sorted)
-                                .toList(),
-                        1);
+    public Bytes sortCollections(Bytes value) {
+        if (element.parts().isEmpty()) {
+            return value;
+        }
+        var elements = Elements.deserializeListOrSet(value).stream()
+                .map(element::sortCollections)
+                .toList();
+        return Elements.serializeListOrSet(elements);
     }
 
     @Override
@@ -38,7 +39,7 @@ public record ListType(CqlType element, boolean isFrozen) implements CqlType {
 
     @Override
     public CqlType frozen() {
-        return new ListType(element.frozen(), true);
+        return new ListType(element.frozen(), /* isFrozen= */ true);
     }
 
     @Override

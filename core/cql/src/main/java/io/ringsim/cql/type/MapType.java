@@ -20,39 +20,39 @@ public record MapType(CqlType key, CqlType value, boolean isFrozen) implements C
 
     @Override
     public void validate(Bytes map) {
-        var parts = Elements.ofCollection(map, 2, "map");
+        var parts = Elements.deserializeCollection(map, Elements.MAP_PARTS, "map");
         for (int i = 0; i < parts.size(); i++) {
             (i % 2 == 0 ? key : value).validate(parts.get(i));
         }
     }
 
     @Override
-    public Bytes sorted(Bytes map) {
-        var parts = Elements.ofCollection(map, 2);
+    public Bytes sortCollections(Bytes map) {
+        var parts = Elements.deserializeMap(map);
         for (int i = 0; i < parts.size(); i++) {
-            parts.set(i, (i % 2 == 0 ? key : value).sorted(parts.get(i)));
+            parts.set(i, (i % 2 == 0 ? key : value).sortCollections(parts.get(i)));
         }
-        return of(parts);
+        return serialize(parts);
     }
 
     /**
      * Serializes a map from alternating keys and values, which need not be sorted. For duplicate keys, the last value
      * wins.
      */
-    public Bytes of(List<Bytes> keysAndValues) {
+    public Bytes serialize(List<Bytes> keysAndValues) {
         var sorted = new TreeMap<Bytes, Bytes>(key);
         for (int i = 0; i < keysAndValues.size(); i += 2) {
             sorted.put(keysAndValues.get(i), keysAndValues.get(i + 1));
         }
         var parts = new ArrayList<Bytes>();
         sorted.forEach((entryKey, entryValue) -> parts.addAll(List.of(entryKey, entryValue)));
-        return Elements.toCollection(parts, 2);
+        return Elements.serializeCollection(parts, Elements.MAP_PARTS);
     }
 
     /** Looks up a key in a serialized map. */
     public Optional<Bytes> get(Bytes map, Bytes lookupKey) {
-        var parts = Elements.ofCollection(map, 2);
-        int index = Elements.indexOf(parts, 2, key, lookupKey);
+        var parts = Elements.deserializeMap(map);
+        int index = Elements.indexOf(parts, Elements.MAP_PARTS, key, lookupKey);
         return index < 0 ? Optional.empty() : Optional.of(parts.get(index + 1));
     }
 
@@ -63,7 +63,7 @@ public record MapType(CqlType key, CqlType value, boolean isFrozen) implements C
 
     @Override
     public CqlType frozen() {
-        return new MapType(key.frozen(), value.frozen(), true);
+        return new MapType(key.frozen(), value.frozen(), /* isFrozen= */ true);
     }
 
     @Override

@@ -18,19 +18,21 @@ public record SetType(CqlType element, boolean isFrozen) implements CqlType {
 
     @Override
     public void validate(Bytes value) {
-        Elements.ofCollection(value, 1, "set").forEach(element::validate);
+        Elements.deserializeCollection(value, Elements.LIST_OR_SET_PARTS, "set").forEach(element::validate);
     }
 
     @Override
-    public Bytes sorted(Bytes value) {
-        return of(Elements.ofCollection(value, 1).stream().map(element::sorted).toList());
+    public Bytes sortCollections(Bytes value) {
+        return serialize(Elements.deserializeListOrSet(value).stream()
+                .map(element::sortCollections)
+                .toList());
     }
 
     /** Serializes a set from elements that need not be sorted. */
-    public Bytes of(List<Bytes> elements) {
+    public Bytes serialize(List<Bytes> elements) {
         var sorted = new TreeSet<>(element);
         sorted.addAll(elements);
-        return Elements.toCollection(sorted, 1);
+        return Elements.serializeListOrSet(sorted);
     }
 
     @Override
@@ -40,7 +42,7 @@ public record SetType(CqlType element, boolean isFrozen) implements CqlType {
 
     @Override
     public CqlType frozen() {
-        return new SetType(element.frozen(), true);
+        return new SetType(element.frozen(), /* isFrozen= */ true);
     }
 
     @Override

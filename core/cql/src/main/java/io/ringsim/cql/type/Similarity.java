@@ -16,23 +16,23 @@ public enum Similarity {
     public float score(Bytes left, Bytes right) {
         var leftFloats = left.toBuffer().asFloatBuffer();
         var rightFloats = right.toBuffer().asFloatBuffer();
-        double dot = 0;
-        double squares = 0;
+        double dotProduct = 0;
+        double distanceSquared = 0;
         double leftNormSquared = 0;
         double rightNormSquared = 0;
         while (leftFloats.hasRemaining()) {
             double a = leftFloats.get();
             double b = rightFloats.get();
-            dot += a * b;
-            squares += (a - b) * (a - b);
+            dotProduct += a * b;
+            distanceSquared += (a - b) * (a - b);
             leftNormSquared += a * a;
             rightNormSquared += b * b;
         }
         return (float)
                 switch (this) {
-                    case EUCLIDEAN -> 1 / (1 + squares);
-                    case DOT_PRODUCT -> (1 + dot) / 2;
-                    case COSINE -> (1 + dot / Math.sqrt(leftNormSquared * rightNormSquared)) / 2;
+                    case EUCLIDEAN -> 1 / (1 + distanceSquared);
+                    case DOT_PRODUCT -> (1 + dotProduct) / 2;
+                    case COSINE -> (1 + dotProduct / Math.sqrt(leftNormSquared * rightNormSquared)) / 2;
                 };
     }
 
@@ -42,8 +42,11 @@ public enum Similarity {
         return this != COSINE || IntStream.range(0, components.limit()).anyMatch(i -> components.get(i) != 0);
     }
 
-    /** Returns why an index cannot store or search for a vector, if so ({@code OnHeapGraph#validateIndexable}). */
-    public Optional<String> rejection(Bytes vector) {
+    /**
+     * Returns the reason why an index cannot store or search for a vector, or empty if the vector is valid. See
+     * Cassandra's {@code OnHeapGraph#validateIndexable}.
+     */
+    public Optional<String> rejectionReason(Bytes vector) {
         var components = vector.toBuffer().asFloatBuffer();
         for (int i = 0; i < components.limit(); i++) {
             float value = components.get(i);

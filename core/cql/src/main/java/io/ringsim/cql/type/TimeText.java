@@ -19,15 +19,21 @@ public final class TimeText {
     /** The stored {@code date} value of 1970-01-01: 2^31 as an unsigned integer. */
     private static final int EPOCH_DAY = Integer.MIN_VALUE;
 
+    private static final long MAX_UNSIGNED_INT = 0xFFFF_FFFFL;
+    private static final int MAX_UNSIGNED_INT_DIGITS = 10;
+
     private static final Pattern INTEGER = Pattern.compile("-?\\d+");
+
+    /** The groups are year, month, day, and the optional time and zone. */
     private static final Pattern TIMESTAMP =
             Pattern.compile("(\\d{4,})-(\\d{2})-(\\d{2})(?:[ T](\\d{1,2}:\\d{2}(?::\\d{2}(?:\\.\\d{1,9})?)?))?"
                     + "\\s*([Zz]|[+-]\\d{2}(?::?\\d{2})?|[A-Za-z]{3,}\\S*)?");
-    private static final DateTimeFormatter PRINTED = DateTimeFormatter.ofPattern(
+
+    private static final DateTimeFormatter TIMESTAMP_FORMAT = DateTimeFormatter.ofPattern(
                     "uuuu-MM-dd HH:mm:ss.SSS'Z'", Locale.ROOT)
             .withZone(ZoneOffset.UTC);
 
-    private static final Pattern HOURS = Pattern.compile("(\\d{1,2}):(\\d{1,2}):(\\d{1,2})(?:\\.(\\d{1,9}))?");
+    private static final Pattern TIME_OF_DAY = Pattern.compile("(\\d{1,2}):(\\d{1,2}):(\\d{1,2})(?:\\.(\\d{1,9}))?");
 
     private TimeText() {}
 
@@ -35,17 +41,17 @@ public final class TimeText {
      * Parses a timestamp literal to milliseconds since the Unix epoch. The literal is either that number, or a date
      * with an optional time and zone.
      */
-    static long timestamp(String text) {
+    static long parseTimestamp(String text) {
         try {
             var parts = TIMESTAMP.matcher(text);
             if (INTEGER.matcher(text).matches()) {
                 return Long.parseLong(text);
             } else if (parts.matches()) {
-                var time = parts.group(4) == null ? LocalTime.MIDNIGHT : localTime(parts.group(4));
+                var time = parts.group(4) == null ? LocalTime.MIDNIGHT : parseLocalTime(parts.group(4));
                 var zone = parts.group(5) == null || parts.group(5).equals("z")
                         ? ZoneOffset.UTC
                         : ZoneId.of(parts.group(5), ZoneId.SHORT_IDS);
-                return LocalDateTime.of(day(parts), time)
+                return LocalDateTime.of(parseDay(parts), time)
                         .atZone(zone)
                         .toInstant()
                         .toEpochMilli();
@@ -59,24 +65,24 @@ public final class TimeText {
     /**
      * Parses the date part. A day from 29 to 31 that does not exist in the month is clamped to the month's last day.
      */
-    private static LocalDate day(Matcher parts) {
+    private static LocalDate parseDay(Matcher parts) {
         var month = YearMonth.of(Integer.parseInt(parts.group(1)), Integer.parseInt(parts.group(2)));
         int day = ChronoField.DAY_OF_MONTH.checkValidIntValue(Integer.parseInt(parts.group(3)));
         return month.atDay(Math.min(day, month.lengthOfMonth()));
     }
 
-    private static LocalTime localTime(String text) {
+    private static LocalTime parseLocalTime(String text) {
         return LocalTime.parse(text.indexOf(':') == 1 ? "0" + text : text);
     }
 
-    public static String ofTimestamp(long millis) {
-        return PRINTED.format(Instant.ofEpochMilli(millis));
+    public static String formatTimestamp(long millis) {
+        return TIMESTAMP_FORMAT.format(Instant.ofEpochMilli(millis));
     }
 
     /** Parses a {@code date} literal, which is either a date or the stored unsigned day number. */
-    static int date(String text) {
+    static int parseDate(String text) {
         if (INTEGER.matcher(text).matches()) {
-            if (text.length() > 10 || Long.parseLong(text) < 0 || Long.parseLong(text) > 0xFFFF_FFFFL) {
+            if (!isUnsignedInt(text)) {
                 throw new InvalidValueException("Unable to make unsigned int (for date) from: '" + text + "'");
             }
             return (int) Long.parseLong(text);
@@ -88,21 +94,31 @@ public final class TimeText {
         }
     }
 
+    private static boolean isUnsignedInt(String digits) {
+        if (digits.length() > MAX_UNSIGNED_INT_DIGITS) {
+            return false;
+        }
+        long value = Long.parseLong(digits);
+        return value >= 0 && value <= MAX_UNSIGNED_INT;
+    }
+
+    /** Converts days since 1970-01-01 to the stored {@code date} value. */
     public static int dateOf(long epochDay) {
         return (int) (epochDay - EPOCH_DAY);
     }
 
+    /** Converts a stored {@code date} value to days since 1970-01-01. */
     public static long epochDay(int date) {
-        return (date & 0xFFFF_FFFFL) + EPOCH_DAY;
+        return Integer.toUnsignedLong(date) + EPOCH_DAY;
     }
 
     /**
      * Parses a {@code time} literal to nanoseconds since midnight. The literal is either that number or a time of day.
      */
-    static long time(String text) {
+    static long parseTime(String text) {
         boolean isNumber = INTEGER.matcher(text).matches();
         try {
-            return LocalTime.ofNanoOfDay(isNumber ? Long.parseLong(text) : nanos(text))
+            return LocalTime.ofNanoOfDay(isNumber ? Long.parseLong(text) : parseNanoOfDay(text))
                     .toNanoOfDay();
         } catch (DateTimeException | NumberFormatException e) {
             throw new InvalidValueException(
@@ -113,8 +129,8 @@ public final class TimeText {
         }
     }
 
-    private static long nanos(String text) {
-        var parts = HOURS.matcher(text);
+    private static long parseNanoOfDay(String text) {
+        var parts = TIME_OF_DAY.matcher(text);
         if (!parts.matches()) {
             throw new DateTimeException("not a time of day: " + text);
         }
@@ -131,7 +147,7 @@ public final class TimeText {
      * Formats a {@code time} value. Out-of-range values are formatted too, because a bound value is validated only for
      * its size. See Cassandra's {@code TimeSerializer.toString}.
      */
-    static String ofTime(long nanos) {
+    static String formatTime(long nanos) {
         long seconds = nanos / 1_000_000_000;
         return String.format(
                 Locale.ROOT,

@@ -22,7 +22,7 @@ public record TupleType(List<CqlType> fields) implements CqlType {
     }
 
     static void validate(Bytes value, List<CqlType> types, String kind) {
-        var parts = Elements.ofTuple(value);
+        var parts = Elements.deserializeTuple(value);
         ValueChecks.check(
                 parts.size() <= types.size(),
                 "Expected " + types.size() + " fields for " + kind + ", got " + parts.size());

@@ -29,53 +29,55 @@ public final class TypeClassNames {
         if (parameters.isEmpty()) {
             return name.equals("LexicalUUIDType")
                     ? new CustomType(PACKAGE + name, SimpleType.UUID, ComparatorType.LEXICAL_UUID)
-                    : SimpleType.ofClass(name).orElseThrow(() -> unknown(text));
+                    : SimpleType.ofClass(name).orElseThrow(() -> unknownClassError(text));
         }
         return switch (name) {
-            case "FrozenType" -> types(parameters, 1, text).get(0);
-            case "ListType" -> new ListType(types(parameters, 1, text).get(0), false);
-            case "SetType" -> new SetType(types(parameters, 1, text).get(0), false);
+            case "FrozenType" -> parseParameters(parameters, 1, text).get(0);
+            case "ListType" -> new ListType(parseParameters(parameters, 1, text).get(0), /* isFrozen= */ false);
+            case "SetType" -> new SetType(parseParameters(parameters, 1, text).get(0), /* isFrozen= */ false);
             case "MapType" -> {
-                var parts = types(parameters, 2, text);
-                yield new MapType(parts.get(0), parts.get(1), false);
+                var parts = parseParameters(parameters, 2, text);
+                yield new MapType(parts.get(0), parts.get(1), /* isFrozen= */ false);
             }
-            case "TupleType" -> new TupleType(types(parameters, parameters.size(), text));
+            case "TupleType" -> new TupleType(parseParameters(parameters, parameters.size(), text));
             case "VectorType" -> {
                 if (parameters.size() != 2 || !parameters.get(1).matches("\\d{1,9}")) {
-                    throw error(text, "expected an element type and a dimension");
+                    throw syntaxError(text, "expected an element type and a dimension");
                 }
                 yield new VectorType(parse(parameters.get(0)), Integer.parseInt(parameters.get(1)));
             }
-            case "CompositeType" -> opaque(name, parameters.stream().map(TypeClassNames::component));
-            case "DynamicCompositeType" -> opaque(name, parameters.stream().map(TypeClassNames::alias));
-            default -> throw unknown(text);
+            case "CompositeType" -> opaqueType(name, parameters.stream().map(TypeClassNames::normalizeComponent));
+            case "DynamicCompositeType" -> opaqueType(name, parameters.stream().map(TypeClassNames::normalizeAlias));
+            default -> throw unknownClassError(text);
         };
     }
 
-    private static List<CqlType> types(List<String> parameters, int count, String text) {
+    private static List<CqlType> parseParameters(List<String> parameters, int count, String text) {
         if (parameters.size() != count) {
-            throw error(text, "expected " + count + " type parameters");
+            throw syntaxError(text, "expected " + count + " type parameters");
         }
         return parameters.stream().map(parameter -> parse(parameter).frozen()).toList();
     }
 
-    private static CqlType opaque(String name, Stream<String> parameters) {
-        return new CustomType(applied(name, parameters), SimpleType.BLOB, ComparatorType.BYTES);
+    private static CqlType opaqueType(String name, Stream<String> parameters) {
+        return new CustomType(formatClassName(name, parameters), SimpleType.BLOB, ComparatorType.BYTES);
     }
 
-    private static String component(String text) {
+    private static String normalizeComponent(String text) {
         var parsed = split(text);
         return parsed.name().equals("ReversedType") && parsed.parameters().size() == 1
-                ? applied("ReversedType", Stream.of(of(parse(parsed.parameters().get(0)))))
-                : of(parse(text));
+                ? formatClassName(
+                        "ReversedType",
+                        Stream.of(format(parse(parsed.parameters().get(0)))))
+                : format(parse(text));
     }
 
-    private static String alias(String text) {
+    private static String normalizeAlias(String text) {
         var parts = text.split("\\s*=>", 2);
         if (parts.length != 2 || !parts[0].matches("\\w")) {
-            throw error(text, "expected an alias such as s => UTF8Type");
+            throw syntaxError(text, "expected an alias such as s => UTF8Type");
         }
-        return parts[0] + "=>" + component(parts[1]);
+        return parts[0] + "=>" + normalizeComponent(parts[1]);
     }
 
     /** Splits a name into its class and parameters, and reports a failure as Cassandra's syntax error. */
@@ -87,11 +89,11 @@ public final class TypeClassNames {
         }
     }
 
-    private static CqlError unknown(String text) {
-        return error(text, "RingSim does not support this type class; use a CQL type");
+    private static CqlError unknownClassError(String text) {
+        return syntaxError(text, "RingSim does not support this type class; use a CQL type");
     }
 
-    private static CqlError error(String text, String reason) {
+    private static CqlError syntaxError(String text, String reason) {
         return CqlError.syntax(errorMessage(text, reason));
     }
 
@@ -100,28 +102,30 @@ public final class TypeClassNames {
     }
 
     /** Returns the class name of a type, as Cassandra's {@code AbstractType#toString} does. */
-    public static String of(CqlType type) {
-        return of(type, false);
+    public static String format(CqlType type) {
+        return format(type, /* isInFrozen= */ false);
     }
 
-    private static String of(CqlType type, boolean isInFrozen) {
+    private static String format(CqlType type, boolean isInFrozen) {
         if (type instanceof CustomType custom) {
             return custom.className();
         } else if (type instanceof SimpleType) {
             return PACKAGE + simpleName(type);
         } else if (type instanceof VectorType vector) {
-            return PACKAGE + "VectorType(" + of(vector.element(), isInFrozen) + " , " + vector.dimension() + ")";
+            return PACKAGE + "VectorType(" + format(vector.element(), isInFrozen) + " , " + vector.dimension() + ")";
         } else if (!isInFrozen && !type.isMultiCell()) {
-            return type instanceof TupleType ? of(type, true) : applied("FrozenType", Stream.of(of(type, true)));
+            // Only the outermost frozen type is marked. A tuple is always frozen, so it needs no mark.
+            var name = format(type, /* isInFrozen= */ true);
+            return type instanceof TupleType ? name : formatClassName("FrozenType", Stream.of(name));
         } else if (type instanceof UserType user) {
             var fields = user.fields().stream()
-                    .map(field -> Bytes.utf8(field.name()).toHex() + ":" + of(field.type(), isInFrozen));
-            return applied(
+                    .map(field -> Bytes.utf8(field.name()).toHex() + ":" + format(field.type(), isInFrozen));
+            return formatClassName(
                     "UserType",
                     Stream.concat(
                             Stream.of(user.keyspace(), Bytes.utf8(user.name()).toHex()), fields));
         }
-        return applied(containerName(type), type.parts().stream().map(part -> of(part, isInFrozen)));
+        return formatClassName(containerName(type), type.parts().stream().map(part -> format(part, isInFrozen)));
     }
 
     private static String simpleName(CqlType type) {
@@ -137,7 +141,7 @@ public final class TypeClassNames {
         return type instanceof MapType ? "MapType" : "TupleType";
     }
 
-    private static String applied(String name, Stream<String> parameters) {
+    private static String formatClassName(String name, Stream<String> parameters) {
         return parameters.collect(Collectors.joining(",", PACKAGE + name + "(", ")"));
     }
 }

@@ -51,17 +51,17 @@ public record UserType(String keyspace, String name, List<Field> fields, boolean
                 fields.stream()
                         .map(field -> new Field(field.name(), field.type().frozen()))
                         .toList(),
-                true);
+                /* isFrozen= */ true);
     }
 
     @Override
     public String toString() {
-        return isFrozen ? "frozen<" + CqlName.quoted(name) + ">" : CqlName.quoted(name);
+        return isFrozen ? "frozen<" + CqlName.quoteIfNeeded(name) + ">" : CqlName.quoteIfNeeded(name);
     }
 
     @Override
     public List<CqlType> parts() {
-        return fields.stream().map(Field::type).toList();
+        return types();
     }
 
     @Override

@@ -14,7 +14,7 @@ final class ValueChecks {
      * Returns a validator that accepts only the given sizes, in bytes. {@code message} is a format string that receives
      * the actual size.
      */
-    static Consumer<Bytes> sizes(String message, int... allowed) {
+    static Consumer<Bytes> sizeValidator(String message, int... allowed) {
         return value -> {
             for (int size : allowed) {
                 if (size == value.size()) {
@@ -25,7 +25,7 @@ final class ValueChecks {
         };
     }
 
-    static void ascii(Bytes value) {
+    static void checkAscii(Bytes value) {
         for (int i = 0; i < value.size(); i++) {
             if (value.at(i) < 0) {
                 throw new InvalidValueException("Invalid byte for ascii: " + value.at(i));
@@ -33,12 +33,12 @@ final class ValueChecks {
         }
     }
 
-    static void utf8(Bytes value) {
-        boolean isPlain = true;
-        for (int i = 0; i < value.size() && isPlain; i++) {
-            isPlain = value.at(i) >= 0;
+    static void checkUtf8(Bytes value) {
+        boolean isAscii = true;
+        for (int i = 0; i < value.size() && isAscii; i++) {
+            isAscii = value.at(i) >= 0;
         }
-        check(isPlain || isUtf8(value), "String didn't validate.");
+        check(isAscii || isUtf8(value), "String didn't validate.");
     }
 
     private static boolean isUtf8(Bytes value) {
@@ -50,14 +50,14 @@ final class ValueChecks {
         }
     }
 
-    static void decimal(Bytes value) {
+    static void checkDecimal(Bytes value) {
         check(
                 value.isEmpty() || value.size() >= Integer.BYTES,
                 "Expected 0 or at least 4 bytes (" + value.size() + ")");
         check(value.size() != Integer.BYTES, "Expected the digits of a decimal after its scale");
     }
 
-    static void duration(Bytes value) {
+    static void checkDuration(Bytes value) {
         check(value.size() >= 3, "Expected at least 3 bytes for a duration (" + value.size() + ")");
         try {
             var duration = DurationValue.of(value);
@@ -72,14 +72,15 @@ final class ValueChecks {
         }
     }
 
-    static void inet(Bytes value) {
+    static void checkInet(Bytes value) {
         check(
                 value.isEmpty() || value.size() == 4 || value.size() == 16,
                 "Expected 4 or 16 byte inetaddress; got " + value);
     }
 
-    static void timeUuid(Bytes value) {
-        sizes("UUID should be 16 or 0 bytes (%d)", 16, 0).accept(value);
+    static void checkTimeUuid(Bytes value) {
+        sizeValidator("UUID should be 16 or 0 bytes (%d)", 16, 0).accept(value);
+        // The high four bits of byte 6 hold the UUID version.
         check(value.isEmpty() || (value.at(6) & 0xF0) == 0x10, "Invalid version for TimeUUID type.");
     }
 

@@ -15,8 +15,9 @@ import java.util.UUID;
  */
 public final class ValueText {
     /** The offset between the UUID epoch (1582-10-15) and the Unix epoch, in units of 100 ns. */
-    public static final long GREGORIAN = 0x01B21DD213814000L;
+    public static final long UUID_EPOCH_OFFSET = 0x01B21DD213814000L;
 
+    /** The types for which an empty text is an error instead of a zero-length value. */
     private static final List<SimpleType> NEVER_EMPTY = List.of(
             SimpleType.DATE,
             SimpleType.TIME,
@@ -51,11 +52,11 @@ public final class ValueText {
             case FLOAT, DOUBLE -> parse(type.order(), text, "Unable to make " + type);
             case BOOLEAN -> parse(type.order(), text, "Unable to make boolean");
             case INET -> parse(type.order(), text, "Unable to make inet address");
-            case UUID, TIMEUUID -> uuid(type, text);
-            case BLOB -> blob(text);
-            case DATE -> ofInt(TimeText.date(text));
-            case TIME -> Bytes.ofLong(TimeText.time(text));
-            case TIMESTAMP -> Bytes.ofLong(TimeText.timestamp(text));
+            case UUID, TIMEUUID -> parseUuid(type, text);
+            case BLOB -> parseBlob(text);
+            case DATE -> ofInt(TimeText.parseDate(text));
+            case TIME -> Bytes.ofLong(TimeText.parseTime(text));
+            case TIMESTAMP -> Bytes.ofLong(TimeText.parseTimestamp(text));
             case DURATION -> DurationValue.parse(text).toBytes();
         };
     }
@@ -72,7 +73,7 @@ public final class ValueText {
         }
     }
 
-    private static Bytes blob(String text) {
+    private static Bytes parseBlob(String text) {
         var digits = text.toLowerCase(Locale.ROOT).startsWith("0x") ? text.substring(2) : text;
         try {
             return Bytes.hex(digits);
@@ -81,7 +82,7 @@ public final class ValueText {
         }
     }
 
-    private static Bytes uuid(SimpleType type, String text) {
+    private static Bytes parseUuid(SimpleType type, String text) {
         var value = parse(ComparatorType.UUID, text, "Unable to make UUID");
         if (type == SimpleType.TIMEUUID && new UUID(value.longAt(0), 0).version() != 1) {
             throw new InvalidValueException("TimeUUID supports only version 1 UUIDs");
@@ -94,8 +95,9 @@ public final class ValueText {
      *
      * @param low the least significant 64 bits: the clock sequence and node id
      */
-    public static Bytes ofTime(long sinceEpoch, long low) {
-        long time = sinceEpoch + GREGORIAN;
+    public static Bytes ofTimeUuid(long sinceEpoch, long low) {
+        long time = sinceEpoch + UUID_EPOCH_OFFSET;
+        // The layout of RFC 4122: time_low, time_mid, the version 1, and time_hi.
         long high = time << 32 | (time & 0xFFFF_0000_0000L) >>> 16 | 0x1000 | (time >>> 48 & 0x0FFF);
         return ofUuid(new UUID(high, low));
     }
@@ -135,8 +137,8 @@ public final class ValueText {
         }
         return switch (type) {
             case BLOB -> "0x" + value.toHex();
-            case TIME -> TimeText.ofTime(value.longAt(0));
-            case TIMESTAMP -> TimeText.ofTimestamp(value.longAt(0));
+            case TIME -> TimeText.formatTime(value.longAt(0));
+            case TIMESTAMP -> TimeText.formatTimestamp(value.longAt(0));
             case DURATION -> DurationValue.of(value).toString();
             default -> type.order().print(value);
         };

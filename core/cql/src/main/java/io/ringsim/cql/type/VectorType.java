@@ -19,18 +19,19 @@ public record VectorType(CqlType element, int dimension) implements CqlType {
      * @throws InvalidValueException if the value has too few or too many bytes
      */
     public List<Bytes> elementsOf(Bytes value) {
-        long size = sizeOf(element);
+        long fixedSize = sizeOf(element);
         ValueChecks.check(
-                size == 0 || value.size() == size * dimension,
-                "Invalid vector: expected " + size * dimension + " bytes, got " + value.size());
+                fixedSize == 0 || value.size() == fixedSize * dimension,
+                "Invalid vector: expected " + fixedSize * dimension + " bytes, got " + value.size());
         StatementBudget.checkValueCount(Math.min(dimension, value.size()));
         var buffer = ByteBuffer.wrap(value.toArray());
         var elements = new ArrayList<Bytes>();
         try {
             for (int i = 0; i < dimension; i++) {
-                long next = size > 0 ? size : VariableInts.read(buffer);
-                ValueChecks.check(next >= 0 && next <= buffer.remaining(), "Not enough bytes to read a vector");
-                elements.add(Bytes.read(buffer, (int) next));
+                long elementSize = fixedSize > 0 ? fixedSize : VariableInts.read(buffer);
+                ValueChecks.check(
+                        elementSize >= 0 && elementSize <= buffer.remaining(), "Not enough bytes to read a vector");
+                elements.add(Bytes.read(buffer, (int) elementSize));
             }
         } catch (BufferUnderflowException e) {
             throw new InvalidValueException("Not enough bytes to read a vector", e);
@@ -40,7 +41,7 @@ public record VectorType(CqlType element, int dimension) implements CqlType {
         return elements;
     }
 
-    public Bytes toValue(List<Bytes> elements) {
+    public Bytes serialize(List<Bytes> elements) {
         boolean hasLengths = sizeOf(element) == 0;
         CqlError.check(
                 hasLengths || elements.stream().noneMatch(Bytes::isEmpty),
@@ -48,12 +49,12 @@ public record VectorType(CqlType element, int dimension) implements CqlType {
         var buffer = ByteBuffer.allocate(elements.stream()
                 .mapToInt(serialized -> serialized.size() + (hasLengths ? VariableInts.MAX_SIZE : 0))
                 .sum());
-        elements.forEach(serialized -> {
+        for (var serialized : elements) {
             if (hasLengths) {
                 VariableInts.write(buffer, serialized.size());
             }
             serialized.writeTo(buffer);
-        });
+        }
         return Bytes.read(buffer.flip(), buffer.limit());
     }
 
@@ -62,7 +63,7 @@ public record VectorType(CqlType element, int dimension) implements CqlType {
         if (type instanceof VectorType vector) {
             return sizeOf(vector.element) * vector.dimension;
         }
-        if (!(CustomType.represented(type) instanceof SimpleType simple)) {
+        if (!(CustomType.representationOf(type) instanceof SimpleType simple)) {
             return 0;
         }
         return switch (simple) {
@@ -85,10 +86,11 @@ public record VectorType(CqlType element, int dimension) implements CqlType {
     }
 
     @Override
-    public Bytes sorted(Bytes value) {
+    public Bytes sortCollections(Bytes value) {
         return element.parts().isEmpty()
                 ? value
-                : toValue(elementsOf(value).stream().map(element::sorted).toList());
+                : serialize(
+                        elementsOf(value).stream().map(element::sortCollections).toList());
     }
 
     @Override

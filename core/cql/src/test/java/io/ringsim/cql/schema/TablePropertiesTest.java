@@ -13,7 +13,7 @@ class TablePropertiesTest {
     private static SortedMap<String, String> stored(String options) {
         var create =
                 (Statement.CreateTable) CqlStatementParser.parse("CREATE TABLE t (k int PRIMARY KEY) WITH " + options);
-        return TableProperties.with(TableProperties.defaults(), create.properties());
+        return TableProperties.merge(TableProperties.defaults(), create.properties());
     }
 
     private static void assertRejected(String options, String message) {

@@ -82,7 +82,7 @@ class CqlServerLimitsTest {
         return new Node.State(
                 NODE,
                 Mode.NORMAL,
-                RingKnowledge.alone(RingView.of(TokenRing.of(Partitioner.MURMUR3, List.of(member)))),
+                RingKnowledge.initial(RingView.of(TokenRing.of(Partitioner.MURMUR3, List.of(member)))),
                 NodeRecord.NEW,
                 Schema.configured("", List.of(), List.of()));
     }
@@ -189,7 +189,7 @@ class CqlServerLimitsTest {
     }
 
     private static byte[] header(int opcode, int length) {
-        return ByteBuffer.allocate(FrameSplitter.HEADER)
+        return ByteBuffer.allocate(FrameSplitter.HEADER_BYTES)
                 .put(new byte[] {4, 0, 0, 1, (byte) opcode})
                 .putInt(length)
                 .array();

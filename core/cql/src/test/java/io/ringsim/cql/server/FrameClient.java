@@ -73,8 +73,8 @@ public final class FrameClient implements AutoCloseable {
 
     /** Blocks until the next frame arrives. */
     public Frame read() throws IOException {
-        var header = in.readNBytes(FrameSplitter.HEADER);
-        int length = ByteBuffer.wrap(header).getInt(FrameSplitter.HEADER - Integer.BYTES);
+        var header = in.readNBytes(FrameSplitter.HEADER_BYTES);
+        int length = ByteBuffer.wrap(header).getInt(FrameSplitter.HEADER_BYTES - Integer.BYTES);
         var all = ByteBuffer.allocate(header.length + length).put(header).put(in.readNBytes(length));
         return CODEC.decode(WireBuffer.of(all.array()));
     }

@@ -163,7 +163,7 @@ class MutatedRequestsTest {
                 var frame = SimulatedConnection.encode(request);
                 int place = random.nextInt(4) == 0
                         ? pick(List.of(1, 4))
-                        : random.nextInt(FrameSplitter.HEADER, frame.length);
+                        : random.nextInt(FrameSplitter.HEADER_BYTES, frame.length);
                 frame[place] = (byte) (random.nextBoolean() ? random.nextInt(-2, 16) : random.nextInt());
                 count(Bytes.wrap(frame).toHex(), client.ask(frame));
             }
@@ -246,11 +246,11 @@ class MutatedRequestsTest {
         if (random.nextInt(25) == 0) {
             return Bytes.hex(pick(VALUES));
         } else if (type instanceof RawType.RawList list) {
-            return Elements.toCollection(List.of(value(list.elementType), value(list.elementType)), 1);
+            return Elements.serializeCollection(List.of(value(list.elementType), value(list.elementType)), 1);
         } else if (type instanceof RawType.RawSet set) {
-            return Elements.toCollection(List.of(value(set.elementType), value(set.elementType)), 1);
+            return Elements.serializeCollection(List.of(value(set.elementType), value(set.elementType)), 1);
         } else if (type instanceof RawType.RawMap map) {
-            return Elements.toCollection(List.of(value(map.keyType), value(map.valueType)), 2);
+            return Elements.serializeCollection(List.of(value(map.keyType), value(map.valueType)), 2);
         } else if (type instanceof RawType.RawTuple tuple) {
             return fields(tuple.fieldTypes);
         } else if (type instanceof RawType.RawUdt user) {
@@ -274,7 +274,7 @@ class MutatedRequestsTest {
     }
 
     private Bytes fields(List<RawType> types) {
-        return Elements.toTuple(types.subList(0, random.nextInt(types.size() + 1)).stream()
+        return Elements.serializeTuple(types.subList(0, random.nextInt(types.size() + 1)).stream()
                 .map(type -> random.nextInt(8) == 0 ? Optional.<Bytes>empty() : Optional.of(value(type)))
                 .toList());
     }

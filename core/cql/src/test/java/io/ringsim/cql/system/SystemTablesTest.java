@@ -84,7 +84,7 @@ class SystemTablesTest {
             var schema = SystemKeyspaceNames.isVirtual(keyspace) ? "system_virtual_schema" : "system_schema";
             var tables = client.texts(
                     "SELECT table_name FROM " + schema + ".tables WHERE keyspace_name = '" + keyspace + "'");
-            tables.forEach(table -> client.execute("SELECT * FROM " + keyspace + "." + CqlName.quoted(table)));
+            tables.forEach(table -> client.execute("SELECT * FROM " + keyspace + "." + CqlName.quoteIfNeeded(table)));
             assertThat(tables)
                     .isNotEmpty()
                     .hasSize(client.texts("DESCRIBE " + keyspace).size() - 1);

@@ -75,8 +75,9 @@ class ValueCodecsTest {
         var one = ValueText.ofInt(1);
         var negative = ValueText.ofInt(-1);
 
-        var sorted = new SetType(SimpleType.INT, true).sorted(Elements.toCollection(List.of(one, negative, one), 1));
+        var sorted = new SetType(SimpleType.INT, true)
+                .sortCollections(Elements.serializeCollection(List.of(one, negative, one), 1));
 
-        assertThat(Elements.ofCollection(sorted, 1)).containsExactly(negative, one);
+        assertThat(Elements.deserializeCollection(sorted, 1)).containsExactly(negative, one);
     }
 }

@@ -24,7 +24,7 @@ public final class ByteQueue {
     /** Appends a copy of the bytes. */
     public void add(ByteString received) {
         if (received.size() > bytes.length - end) {
-            moveTo(size() + Math.max(received.size(), size() / 2));
+            reallocate(size() + Math.max(received.size(), size() / 2));
         }
         received.copyToBuffer(ByteBuffer.wrap(bytes, end, received.size()));
         end += received.size();
@@ -37,18 +37,18 @@ public final class ByteQueue {
 
     /** Removes and returns the first {@code count} bytes. There must be that many. */
     public ByteString take(int count) {
-        var taken = peek(count);
+        var head = peek(count);
         start += count;
         if (size() < bytes.length / 4 || size() == 0) {
-            moveTo(size());
+            reallocate(size());
         }
-        return taken;
+        return head;
     }
 
-    private void moveTo(int capacity) {
-        var moved = capacity == 0 ? EMPTY : new byte[capacity];
-        System.arraycopy(bytes, start, moved, 0, size());
-        bytes = moved;
+    private void reallocate(int capacity) {
+        var newBytes = capacity == 0 ? EMPTY : new byte[capacity];
+        System.arraycopy(bytes, start, newBytes, 0, size());
+        bytes = newBytes;
         end = size();
         start = 0;
     }

@@ -68,18 +68,21 @@ public final class ConnectionSlots {
         return connections;
     }
 
+    /** Adds a slot. Returns the slot that it evicts, which the caller closes outside the lock. */
     private synchronized Optional<Slot> insert(Slot slot) {
-        var evicted = size < limit
-                ? Optional.<Slot>empty()
-                : byAddress.values().stream()
-                        .max(Comparator.comparingInt(LinkedHashSet::size))
-                        .map(slots -> slots.iterator().next());
+        Optional<Slot> evicted = size < limit ? Optional.empty() : oldestOfBusiestAddress();
         evicted.ifPresent(this::remove);
         byAddress
                 .computeIfAbsent(slot.address, address -> new LinkedHashSet<>())
                 .add(slot);
         size++;
         return evicted;
+    }
+
+    private Optional<Slot> oldestOfBusiestAddress() {
+        return byAddress.values().stream()
+                .max(Comparator.comparingInt(LinkedHashSet::size))
+                .map(slots -> slots.iterator().next());
     }
 
     private synchronized boolean remove(Slot slot) {

@@ -8,7 +8,8 @@ import io.ringsim.runtime.RealWorld;
 import java.lang.management.ManagementFactory;
 
 /**
- * The resources of a process, and the numbers of connections that leave enough of them to storage and peers.
+ * The resource limits of a process. The connection limits are derived from them, so that clients cannot use up the file
+ * descriptors and memory that storage and internode traffic need.
  *
  * @param fileDescriptors the limit on open files and sockets
  * @param memoryBytes the smaller of the maximum heap and the maximum direct memory
@@ -38,20 +39,23 @@ public record ProcessLimits(long fileDescriptors, long memoryBytes) {
                 descriptors = unix.getMaxFileDescriptorCount();
             }
             var options = ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class);
-            long direct =
+            long directMemory =
                     Long.parseLong(options.getVMOption("MaxDirectMemorySize").getValue());
-            return new ProcessLimits(descriptors, direct == 0 ? heap : Math.min(heap, direct));
+            return new ProcessLimits(descriptors, directMemory == 0 ? heap : Math.min(heap, directMemory));
         } catch (LinkageError | RuntimeException unsupported) { // not HotSpot, or without the module jdk.management
             return new ProcessLimits(descriptors, heap);
         }
     }
 
-    /** Returns the maximum number of CQL connections of all nodes in the process. */
+    /** Returns the maximum number of CQL connections of all nodes in the process. They get at most half of the descriptors. */
     public long clientConnections() {
         return Math.min(fileDescriptors / 2, memoryBytes / CONNECTION_BYTES);
     }
 
-    /** Returns the maximum size of each {@link ConnectionSlots}. */
+    /**
+     * Returns the maximum size of each {@link ConnectionSlots}: a sixteenth of the descriptors, and at most half of the
+     * {@link #clientConnections}.
+     */
     public long pendingConnections() {
         return Math.max(1, Math.min(fileDescriptors / 16, clientConnections() / 2));
     }

@@ -13,8 +13,8 @@ public final class ThrottledLog {
 
     private final Consumer<String> log;
     private final LongSupplier clock;
-    private long nextNanos;
-    private long suppressed;
+    private long quietUntilNanos;
+    private long suppressedCount;
 
     /** Creates a throttle that passes its lines to {@code log}. */
     public ThrottledLog(Consumer<String> log) {
@@ -25,7 +25,7 @@ public final class ThrottledLog {
     public ThrottledLog(Consumer<String> log, LongSupplier clock) {
         this.log = log;
         this.clock = clock;
-        this.nextNanos = clock.getAsLong();
+        this.quietUntilNanos = clock.getAsLong();
     }
 
     /** Logs the message as one line of limited length, or only counts it if the last line is less than a minute old. */
@@ -36,14 +36,14 @@ public final class ThrottledLog {
     /** Like {@link #warn(String)}, but passes the line to {@code target}, which can add a stack trace. */
     public synchronized void warn(String message, Consumer<String> target) {
         long now = clock.getAsLong();
-        if (now - nextNanos < 0) {
-            suppressed++;
+        if (now - quietUntilNanos < 0) {
+            suppressedCount++;
             return;
         }
         var line = message.length() > MAX_CHARACTERS ? message.substring(0, MAX_CHARACTERS) + "..." : message;
         target.accept(line.replaceAll("\\p{Cntrl}", "?") + " (logged at most once a minute"
-                + (suppressed == 0 ? ")" : "; " + suppressed + " similar warnings were suppressed)"));
-        nextNanos = now + QUIET_NANOS;
-        suppressed = 0;
+                + (suppressedCount == 0 ? ")" : "; " + suppressedCount + " similar warnings were suppressed)"));
+        quietUntilNanos = now + QUIET_NANOS;
+        suppressedCount = 0;
     }
 }

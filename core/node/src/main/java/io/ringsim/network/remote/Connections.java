@@ -6,12 +6,16 @@ import io.ringsim.ring.NodeId;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 
-/** The inboxes of the nodes on this host, and their connections to nodes on other hosts. */
+/**
+ * The inboxes of the nodes on this host, and their connections to nodes on other hosts. Many such node connections share
+ * one {@link HostConnection}. Delivers received messages in order, and resets a node connection if one is missing. Used
+ * only by the {@link MessagingService} actor.
+ */
 final class Connections {
     private record PortName(NodeId node, String channel) {}
 
+    /** Identifies the connection between two nodes on one channel. */
     private record Name(NodeId local, NodeId remote, String channel) {}
 
     private final ThrottledLog log;
@@ -32,28 +36,28 @@ final class Connections {
         ports.keySet().removeIf(name -> name.node().equals(node));
         for (var connection : List.copyOf(connections.values())) {
             if (connection.local.equals(node) && connection.isOpen()) {
-                lose(connection, "connection reset by " + node);
+                resetConnection(connection, "connection reset by " + node);
             }
         }
     }
 
     void send(HostConnection hostConnection, MessagingService.Dispatch message) {
-        var connection = connection(message.from(), message.to(), message.channel(), hostConnection);
-        hostConnection.offer(connection.next(message));
+        var connection = getOrCreate(message.from(), message.to(), message.channel(), hostConnection);
+        hostConnection.offer(connection.nextEnvelope(message));
     }
 
     /** Drops a message that cannot be sent. For a reliable message, also reports the connection as lost. */
-    void reject(MessagingService.Dispatch message, String reason) {
+    void dropUnsendable(MessagingService.Dispatch message, String reason) {
         if (!message.isReliable()) {
             return;
         }
         var connection = connections.get(new Name(message.from(), message.to(), message.channel()));
         if (connection != null && connection.isOpen()) {
-            lose(connection, reason);
+            resetConnection(connection, reason);
         } else {
             var port = ports.get(new PortName(message.from(), message.channel()));
             if (port != null) {
-                port.inbox().connectionLost(message.to(), reason);
+                port.inbox().onConnectionLost(message.to(), reason);
             }
         }
     }
@@ -63,19 +67,23 @@ final class Connections {
             receiveDatagram(hostConnection, message);
             return;
         }
-        var connection = connection(message.to(), message.from(), message.channel(), hostConnection);
+        var connection = getOrCreate(message.to(), message.from(), message.channel(), hostConnection);
         if (connection.isNew(message.connection())) {
             switchTo(connection, message.connection());
-        } else if (!connection.isIn(message.connection())) {
-            hostConnection.received(message, 0);
+        } else if (!connection.isCurrent(message.connection())) {
+            // A late message of a closed connection is not delivered. It must still be counted, because the sender has
+            // counted it and compares the counts in each heartbeat.
+            hostConnection.countReceived(message, /* missing= */ 0);
             return;
         }
-        long missing = connection.missingBefore(message.sequence());
-        hostConnection.received(message, missing);
-        if (missing != 0) {
-            lose(connection, missing + " messages from " + message.from() + " to " + message.to() + " were lost");
+        long missingCount = connection.missingBefore(message.sequence());
+        hostConnection.countReceived(message, missingCount);
+        if (missingCount != 0) {
+            resetConnection(
+                    connection,
+                    missingCount + " messages from " + message.from() + " to " + message.to() + " were lost");
         } else {
-            connection.arrived(message.sequence());
+            connection.markReceived(message.sequence());
             deliver(connection, message);
         }
     }
@@ -83,14 +91,14 @@ final class Connections {
     private void deliver(PeerConnection connection, Frame.Envelope message) {
         var port = ports.get(new PortName(message.to(), message.channel()));
         if (port == null) {
-            lose(connection, "connection reset by " + message.to());
+            resetConnection(connection, "connection reset by " + message.to());
             return;
         }
         try {
             port.deliver(message);
         } catch (UnreadableException e) {
             log.warn("rejected a message from " + message.from() + " to " + message.to() + ": " + e.getMessage());
-            lose(connection, message.to() + " rejected a message: " + e.getMessage());
+            resetConnection(connection, message.to() + " rejected a message: " + e.getMessage());
         }
     }
 
@@ -109,26 +117,31 @@ final class Connections {
     /** Switches to a new connection that the peer opened, and reports the previous one as lost if it was still open. */
     private void switchTo(PeerConnection connection, long number) {
         boolean wasOpen = connection.isOpen();
-        connection.enter(number);
+        connection.open(number);
         if (wasOpen) {
             notifyConnectionLost(connection, connection.remote + " opened a new connection");
         }
     }
 
-    void reset(HostConnection hostConnection, Frame.Reset reset) {
+    /** Closes the connection that the peer has reset, unless a newer one has replaced it. */
+    void onReset(HostConnection hostConnection, Frame.Reset reset) {
         var connection = connections.get(new Name(reset.to(), reset.from(), reset.channel()));
-        if (connection != null && connection.hostConnection == hostConnection && connection.isIn(reset.connection())) {
+        if (connection == null || connection.hostConnection != hostConnection) {
+            return;
+        }
+        if (connection.isCurrent(reset.connection())) {
             connection.close();
             notifyConnectionLost(connection, reset.reason());
         }
     }
 
-    void broken(HostConnection hostConnection, String reason) {
-        var lost = connections.values().stream()
+    /** Removes the node connections of a closed host connection, and reports the open ones as lost. */
+    void closeAll(HostConnection hostConnection, String reason) {
+        var removed = connections.values().stream()
                 .filter(connection -> connection.hostConnection == hostConnection)
                 .toList();
         connections.values().removeIf(connection -> connection.hostConnection == hostConnection);
-        for (var connection : lost) {
+        for (var connection : removed) {
             if (connection.isOpen()) {
                 connection.close();
                 notifyConnectionLost(connection, reason);
@@ -136,26 +149,24 @@ final class Connections {
         }
     }
 
-    private PeerConnection connection(NodeId local, NodeId remote, String channel, HostConnection hostConnection) {
+    /** Returns the connection between two nodes. Replaces one that runs over another host connection. */
+    private PeerConnection getOrCreate(NodeId local, NodeId remote, String channel, HostConnection hostConnection) {
         var name = new Name(local, remote, channel);
         var existing = connections.get(name);
         if (existing != null && existing.hostConnection == hostConnection) {
             return existing;
         }
-        leave(existing);
+        if (existing != null && existing.isOpen()) {
+            resetConnection(existing, existing.remote + " has moved to another host");
+        }
         var created = new PeerConnection(local, remote, channel, hostConnection);
         connections.put(name, created);
         return created;
     }
 
-    private void leave(@Nullable PeerConnection elsewhere) {
-        if (elsewhere != null && elsewhere.isOpen()) {
-            lose(elsewhere, elsewhere.remote + " has moved to another host");
-        }
-    }
-
-    private void lose(PeerConnection connection, String reason) {
-        var reset = connection.reset(reason);
+    /** Closes a connection and notifies both of its ends. */
+    private void resetConnection(PeerConnection connection, String reason) {
+        var reset = connection.resetFrame(reason);
         connection.close();
         connection.hostConnection.offer(reset);
         notifyConnectionLost(connection, reason);
@@ -164,7 +175,7 @@ final class Connections {
     private void notifyConnectionLost(PeerConnection connection, String reason) {
         var port = ports.get(new PortName(connection.local, connection.channel));
         if (port != null) {
-            port.connectionLost(connection, reason);
+            port.notifyConnectionLost(connection, reason);
         }
     }
 }

@@ -60,12 +60,12 @@ sealed interface Frame extends MessagingService.Command {
             return connection != DATAGRAM;
         }
 
-        Envelope on(long number) {
+        Envelope withConnectionId(long number) {
             return new Envelope(number, connection, sequence, from, to, channel, kind, body);
         }
 
-        Envelope with(Bytes other) {
-            return new Envelope(connectionId, connection, sequence, from, to, channel, kind, other);
+        Envelope withBody(Bytes newBody) {
+            return new Envelope(connectionId, connection, sequence, from, to, channel, kind, newBody);
         }
     }
 
@@ -87,7 +87,7 @@ sealed interface Frame extends MessagingService.Command {
     /** Notifies the receiver that node {@code from} has closed its end of the connection. */
     record Reset(long connectionId, long connection, NodeId from, NodeId to, String channel, String reason)
             implements Frame {
-        Reset on(long number) {
+        Reset withConnectionId(long number) {
             return new Reset(number, connection, from, to, channel, reason);
         }
     }

@@ -26,6 +26,15 @@ final class FrameSerializer extends SerializerWithStringManifest implements Byte
     private static final int IDENTIFIER = 0x52_50_4F; // "RPO"; Akka reserves 0 to 40
     private static final int INITIAL_BUFFER_BYTES = 512;
 
+    // The manifests of the frame types.
+    private static final String ENVELOPE = "E";
+    private static final String FRAGMENT = "T";
+    private static final String HEARTBEAT = "P";
+    private static final String RESET = "R";
+    private static final String HELLO = "H";
+    private static final String WELCOME = "W";
+    private static final String GOODBYE = "G";
+
     private final ExtendedActorSystem system;
 
     FrameSerializer(ExtendedActorSystem system) {
@@ -40,26 +49,26 @@ final class FrameSerializer extends SerializerWithStringManifest implements Byte
     @Override
     public String manifest(Object frame) {
         if (frame instanceof Frame.Envelope) {
-            return "E";
+            return ENVELOPE;
         } else if (frame instanceof Frame.Fragment) {
-            return "T";
+            return FRAGMENT;
         } else if (frame instanceof Frame.Heartbeat) {
-            return "P";
+            return HEARTBEAT;
         } else if (frame instanceof Frame.Reset) {
-            return "R";
+            return RESET;
         } else if (frame instanceof Frame.Hello) {
-            return "H";
+            return HELLO;
         } else if (frame instanceof Frame.Welcome) {
-            return "W";
+            return WELCOME;
         } else if (frame instanceof Frame.Goodbye) {
-            return "G";
+            return GOODBYE;
         }
         throw new IllegalArgumentException("frame type cannot be serialized: " + frame);
     }
 
     @Override
     public byte[] toBinary(Object frame) {
-        var message = frame instanceof Frame.Fragment part ? part.piece() : frame;
+        var message = frame instanceof Frame.Fragment fragment ? fragment.piece() : frame;
         int capacity = INITIAL_BUFFER_BYTES
                 + (message instanceof Frame.Envelope envelope ? envelope.body().size() : 0);
         while (true) {
@@ -67,7 +76,7 @@ final class FrameSerializer extends SerializerWithStringManifest implements Byte
             try {
                 toBinary(frame, buffer);
                 return Arrays.copyOf(buffer.array(), buffer.position());
-            } catch (BufferOverflowException larger) {
+            } catch (BufferOverflowException tooSmall) {
                 capacity *= 2;
             }
         }
@@ -80,15 +89,15 @@ final class FrameSerializer extends SerializerWithStringManifest implements Byte
         Varint.put(out, frame.connectionId());
         if (frame instanceof Frame.Envelope envelope) {
             putEnvelope(out, envelope);
-        } else if (frame instanceof Frame.Fragment part) {
-            Varint.put(out, part.message());
-            Varint.put(out, part.offset());
-            Varint.put(out, part.total());
-            putEnvelope(out, part.piece());
-        } else if (frame instanceof Frame.Heartbeat pulse) {
-            Varint.put(out, pulse.sent());
-            Varint.put(out, pulse.received());
-            out.putLong(pulse.clockMillis());
+        } else if (frame instanceof Frame.Fragment fragment) {
+            Varint.put(out, fragment.message());
+            Varint.put(out, fragment.offset());
+            Varint.put(out, fragment.total());
+            putEnvelope(out, fragment.piece());
+        } else if (frame instanceof Frame.Heartbeat heartbeat) {
+            Varint.put(out, heartbeat.sent());
+            Varint.put(out, heartbeat.received());
+            out.putLong(heartbeat.clockMillis());
         } else if (frame instanceof Frame.Reset reset) {
             Varint.put(out, reset.connection());
             putText(out, reset.from().value());
@@ -116,7 +125,7 @@ final class FrameSerializer extends SerializerWithStringManifest implements Byte
         envelope.body().writeTo(out);
     }
 
-    private static Frame.Envelope envelope(long connectionId, ByteBuffer in) throws MalformedException {
+    private static Frame.Envelope getEnvelope(long connectionId, ByteBuffer in) throws MalformedException {
         return new Frame.Envelope(
                 connectionId,
                 Varint.get(in),
@@ -145,8 +154,7 @@ final class FrameSerializer extends SerializerWithStringManifest implements Byte
         try {
             int version = in.get();
             connectionId = Varint.get(in);
-            boolean isVersionIndependent = manifest.equals("H") || manifest.equals("W") || manifest.equals("G");
-            if (version != Frame.VERSION && !isVersionIndependent) {
+            if (version != Frame.VERSION && !isVersionIndependent(manifest)) {
                 return new Frame.Unreadable(
                         connectionId, "a frame has version " + version + ", expected " + Frame.VERSION);
             }
@@ -158,12 +166,17 @@ final class FrameSerializer extends SerializerWithStringManifest implements Byte
         }
     }
 
+    private static boolean isVersionIndependent(String manifest) {
+        return manifest.equals(HELLO) || manifest.equals(WELCOME) || manifest.equals(GOODBYE);
+    }
+
     private Frame read(long connectionId, ByteBuffer in, String manifest) throws MalformedException {
         return switch (manifest) {
-            case "E" -> envelope(connectionId, in);
-            case "T" -> new Frame.Fragment(Varint.get(in), Varint.get(in), Varint.get(in), envelope(connectionId, in));
-            case "P" -> new Frame.Heartbeat(connectionId, Varint.get(in), Varint.get(in), in.getLong());
-            case "R" ->
+            case ENVELOPE -> getEnvelope(connectionId, in);
+            case FRAGMENT ->
+                new Frame.Fragment(Varint.get(in), Varint.get(in), Varint.get(in), getEnvelope(connectionId, in));
+            case HEARTBEAT -> new Frame.Heartbeat(connectionId, Varint.get(in), Varint.get(in), in.getLong());
+            case RESET ->
                 new Frame.Reset(
                         connectionId,
                         Varint.get(in),
@@ -171,14 +184,15 @@ final class FrameSerializer extends SerializerWithStringManifest implements Byte
                         new NodeId(getText(in)),
                         getText(in),
                         getText(in));
-            case "H" -> new Frame.Hello((int) Varint.get(in), Varint.get(in), service(getText(in)));
-            case "W" -> new Frame.Welcome(connectionId, (int) Varint.get(in), Varint.get(in), service(getText(in)));
-            case "G" -> new Frame.Goodbye(connectionId, getText(in));
+            case HELLO -> new Frame.Hello((int) Varint.get(in), Varint.get(in), resolveService(getText(in)));
+            case WELCOME ->
+                new Frame.Welcome(connectionId, (int) Varint.get(in), Varint.get(in), resolveService(getText(in)));
+            case GOODBYE -> new Frame.Goodbye(connectionId, getText(in));
             default -> new Frame.Unreadable(connectionId, "unknown frame type '" + manifest + "'");
         };
     }
 
-    private ActorRef<Frame> service(String path) {
+    private ActorRef<Frame> resolveService(String path) {
         var protocol = system.provider().getDefaultAddress().protocol();
         if (!path.startsWith(protocol + "://")) {
             throw new IllegalArgumentException("'" + path + "' is not an actor path");

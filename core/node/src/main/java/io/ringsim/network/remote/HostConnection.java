@@ -16,10 +16,13 @@ import org.jspecify.annotations.Nullable;
  * it counts, so a mismatch means that a message was lost.
  */
 final class HostConnection {
-    private static final long FRAME_BYTES = 100;
+    private static final long FRAME_OVERHEAD_BYTES = 100;
     private static final int CLOCK_SAMPLES = 8;
 
-    /** The size of the unacknowledged reliable messages at which sending pauses, because Artery's queue counts only frames. */
+    /**
+     * Sending pauses when the unacknowledged reliable messages reach this size. The window needs a limit in bytes as well
+     * as in messages, because Artery's queue limits only the number of frames.
+     */
     private static final long WINDOW_BYTES = 8 << 20;
 
     final Address host;
@@ -33,21 +36,30 @@ final class HostConnection {
     private final Clock clock;
 
     /** By how many milliseconds the time in each of the latest heartbeats was ahead of the local clock at its arrival. */
-    private final Queue<Long> clockSamples = new ArrayDeque<>();
+    private final Queue<Long> clockSkewSamples = new ArrayDeque<>();
 
-    private final Queue<Frame> waiting = new ArrayDeque<>();
+    private final Queue<Frame> waitingFrames = new ArrayDeque<>();
     private long waitingBytes;
+    /** The messaging service of the remote host, or null until the handshake has completed. */
     private @Nullable ActorRef<Frame> remoteService;
+
+    /** The id that this host puts in the frames that it sends. The remote host assigned it in the handshake. */
     private long remoteNumber;
-    private long sent;
+
+    private long sentCount;
     /** The sizes of the reliable messages that are sent and not acknowledged, oldest first. */
-    private final Queue<Long> unacknowledged = new ArrayDeque<>();
+    private final Queue<Long> unacknowledgedSizes = new ArrayDeque<>();
 
     private long unacknowledgedBytes;
+    /** The size of the reliable messages received since the last heartbeat was sent. */
     private long unreportedBytes;
-    private long received;
-    private long reported;
-    private int missed;
+
+    private long receivedCount;
+
+    /** The value of {@link #receivedCount} in the last heartbeat that was sent. */
+    private long reportedCount;
+
+    private int missedHeartbeats;
     private boolean isOverloaded;
 
     HostConnection(Address host, long number, HostNetworkSettings settings, MessageFragmenter fragmenter, Clock clock) {
@@ -58,18 +70,19 @@ final class HostConnection {
         this.settings = settings;
     }
 
-    void open(ActorRef<Frame> with, long peerNumber) {
-        remoteService = with;
+    /** Completes the handshake, and sends the frames that have waited for it. */
+    void open(ActorRef<Frame> service, long peerNumber) {
+        remoteService = service;
         remoteNumber = peerNumber;
-        missed = 0;
-        drain();
+        missedHeartbeats = 0;
+        sendWaitingFrames();
     }
 
     boolean isOpen() {
         return remoteService != null;
     }
 
-    boolean isWith(ActorRef<Frame> other, long peerNumber) {
+    boolean isConnectedTo(ActorRef<Frame> other, long peerNumber) {
         return other.equals(remoteService) && peerNumber == remoteNumber;
     }
 
@@ -80,11 +93,12 @@ final class HostConnection {
 
     /** Sends the frame, or queues it until the connection is open and the flow control window has room. */
     void offer(Frame frame) {
-        if (remoteService != null && waiting.isEmpty() && canSend(frame)) {
+        boolean canBypassQueue = waitingFrames.isEmpty() && canSend(frame);
+        if (remoteService != null && canBypassQueue) {
             transmit(remoteService, frame);
         } else {
-            waiting.add(frame);
-            waitingBytes += bytes(frame);
+            waitingFrames.add(frame);
+            waitingBytes += sizeOf(frame);
         }
     }
 
@@ -105,80 +119,99 @@ final class HostConnection {
 
     /** Resets the count of missed heartbeats when any frame arrives. */
     void onFrameReceived() {
-        missed = 0;
+        missedHeartbeats = 0;
     }
 
-    /** Counts a received reliable message, plus the missing messages before it. */
-    void received(Frame.Envelope message, long missing) {
-        unreportedBytes += bytes(message);
-        received += 1 + Math.max(0, missing);
-        if (received - reported >= Math.max(1, settings.window() / 4) || unreportedBytes >= WINDOW_BYTES / 4) {
-            heartbeat();
+    /**
+     * Counts a received reliable message, plus the missing messages before it. Acknowledges each quarter of the window with
+     * an early heartbeat, so that the sender does not stall.
+     */
+    void countReceived(Frame.Envelope message, long missing) {
+        unreportedBytes += sizeOf(message);
+        receivedCount += 1 + Math.max(0, missing);
+        boolean hasManyUnreported = receivedCount - reportedCount >= Math.max(1, settings.window() / 4);
+        if (hasManyUnreported || unreportedBytes >= WINDOW_BYTES / 4) {
+            sendHeartbeat();
         }
     }
 
     /** Processes a heartbeat. Returns false if its counts show that a message was lost. */
-    boolean accept(Frame.Heartbeat heartbeat) {
-        clockSamples.add(heartbeat.clockMillis() - clock.instant().toEpochMilli());
-        if (clockSamples.size() > CLOCK_SAMPLES) {
-            clockSamples.remove();
+    boolean processHeartbeat(Frame.Heartbeat heartbeat) {
+        clockSkewSamples.add(heartbeat.clockMillis() - clock.instant().toEpochMilli());
+        if (clockSkewSamples.size() > CLOCK_SAMPLES) {
+            clockSkewSamples.remove();
         }
-        while (!unacknowledged.isEmpty() && sent - unacknowledged.size() < heartbeat.received()) {
-            unacknowledgedBytes -= unacknowledged.remove();
+        while (!unacknowledgedSizes.isEmpty() && acknowledgedCount() < heartbeat.received()) {
+            unacknowledgedBytes -= unacknowledgedSizes.remove();
         }
-        drain();
-        return heartbeat.sent() == received;
+        sendWaitingFrames();
+        return heartbeat.sent() == receivedCount;
     }
 
-    /** Describes the remote host. A delay only lowers a clock sample, so the largest sample is the most accurate. */
+    private long acknowledgedCount() {
+        return sentCount - unacknowledgedSizes.size();
+    }
+
+    /** Describes the remote host. Network delay can only lower a skew sample, so the largest is the most accurate. */
     HostNetwork.Peer peer() {
         return new HostNetwork.Peer(
-                host, clockSamples.stream().max(Long::compare).map(Duration::ofMillis));
+                host, clockSkewSamples.stream().max(Long::compare).map(Duration::ofMillis));
     }
 
-    void heartbeat() {
+    void sendHeartbeat() {
         if (remoteService != null) {
-            reported = received;
+            reportedCount = receivedCount;
             unreportedBytes = 0;
             remoteService.tell(new Frame.Heartbeat(
-                    remoteNumber, sent, received, clock.instant().toEpochMilli()));
+                    remoteNumber, sentCount, receivedCount, clock.instant().toEpochMilli()));
         }
     }
 
-    void goodbye(String reason) {
+    void sendGoodbye(String reason) {
         if (remoteService != null) {
             remoteService.tell(new Frame.Goodbye(remoteNumber, reason));
         }
     }
 
     /** Counts a heartbeat interval and returns whether the peer has timed out. Call once per {@code keepAlive}. */
-    boolean checkTimeout() {
-        return ++missed > settings.maxMissedHeartbeats();
+    boolean tickAndCheckTimeout() {
+        missedHeartbeats++;
+        return missedHeartbeats > settings.maxMissedHeartbeats();
     }
 
-    private void drain() {
-        for (var next = waiting.peek(); remoteService != null && next != null && canSend(next); next = waiting.peek()) {
-            waiting.remove();
-            waitingBytes -= bytes(next);
-            isOverloaded &= !waiting.isEmpty();
-            transmit(remoteService, next);
+    private void sendWaitingFrames() {
+        var service = remoteService;
+        if (service == null) {
+            return;
+        }
+        while (!waitingFrames.isEmpty() && canSend(waitingFrames.element())) {
+            Frame frame = waitingFrames.remove();
+            waitingBytes -= sizeOf(frame);
+            if (waitingFrames.isEmpty()) {
+                isOverloaded = false;
+            }
+            transmit(service, frame);
         }
     }
 
     private boolean canSend(Frame frame) {
-        return !isReliable(frame) || (unacknowledged.size() < settings.window() && unacknowledgedBytes < WINDOW_BYTES);
+        return !isReliable(frame) || windowHasRoom();
+    }
+
+    private boolean windowHasRoom() {
+        return unacknowledgedSizes.size() < settings.window() && unacknowledgedBytes < WINDOW_BYTES;
     }
 
     private void transmit(ActorRef<Frame> to, Frame frame) {
         if (isReliable(frame)) {
-            sent++;
-            unacknowledged.add(bytes(frame));
-            unacknowledgedBytes += bytes(frame);
+            sentCount++;
+            unacknowledgedSizes.add(sizeOf(frame));
+            unacknowledgedBytes += sizeOf(frame);
         }
         if (frame instanceof Frame.Envelope envelope) {
-            fragmenter.split(envelope.on(remoteNumber)).forEach(to::tell);
+            fragmenter.split(envelope.withConnectionId(remoteNumber)).forEach(to::tell);
         } else if (frame instanceof Frame.Reset reset) {
-            to.tell(reset.on(remoteNumber));
+            to.tell(reset.withConnectionId(remoteNumber));
         } else {
             throw new IllegalArgumentException("frame type cannot be queued: " + frame);
         }
@@ -188,8 +221,8 @@ final class HostConnection {
         return frame instanceof Frame.Envelope envelope && envelope.isReliable();
     }
 
-    private static long bytes(Frame frame) {
-        return FRAME_BYTES
+    private static long sizeOf(Frame frame) {
+        return FRAME_OVERHEAD_BYTES
                 + (frame instanceof Frame.Envelope envelope ? envelope.body().size() : 0);
     }
 

@@ -27,8 +27,7 @@ import java.util.concurrent.atomic.AtomicReference;
  * in {@link DirectNetwork}; messages to other hosts go over Artery. Thread-safe.
  *
  * <p>Each host runs one instance per network name in the user's ActorSystem. Hosts find each other by address, so
- * routing only needs the host of each node: see {@link Hosts}.
- * A node with a local inbox is always treated as local.
+ * routing only needs the host of each node: see {@link Hosts}. A node with a local inbox is always treated as local.
  *
  * <p>Reliable channels deliver in order, and both ends are notified of any loss. A connection between two nodes breaks
  * when either node is detached, when its host stops, restarts or is silent for longer than
@@ -39,7 +38,7 @@ public final class HostNetwork implements Network, AutoCloseable {
     /** Space reserved for Artery's header, the sender and recipient actor paths, and the envelope fields. */
     private static final int FRAME_HEADER_BYTES = 2048;
 
-    private static final String FRAME_MAX = "akka.remote.artery.advanced.maximum-frame-size";
+    private static final String MAX_FRAME_SIZE_KEY = "akka.remote.artery.advanced.maximum-frame-size";
 
     /**
      * A host to which this host has an open connection.
@@ -48,29 +47,26 @@ public final class HostNetwork implements Network, AutoCloseable {
      */
     public record Peer(Address host, Optional<Duration> clockSkew) {}
 
-    private final DirectNetwork direct = new DirectNetwork();
+    private final DirectNetwork localNetwork = new DirectNetwork();
     private final Address localAddress;
     private final Hosts hosts;
 
     private final WireCodec codec;
     private final ActorRef<MessagingService.Command> service;
-    private final ServiceNames names;
-    private final AtomicReference<List<Peer>> peers;
+    private final ServiceNames serviceNames;
+    /** The connected hosts. The messaging service replaces the list at each heartbeat. */
+    private final AtomicReference<List<Peer>> peers = new AtomicReference<>(List.of());
 
-    private HostNetwork(
-            Address localAddress,
-            Hosts hosts,
-            int messageBytesMax,
-            ActorRef<MessagingService.Command> service,
-            ServiceNames names,
-            AtomicReference<List<Peer>> peers) {
-        this.localAddress = localAddress;
+    private HostNetwork(ActorSystem<?> system, String name, Hosts hosts, HostNetworkSettings settings) {
+        this.localAddress = system.address();
         this.hosts = hosts;
+        this.codec = new WireCodec(settings.messageBytesMax());
 
-        this.codec = new WireCodec(messageBytesMax);
-        this.service = service;
-        this.names = names;
-        this.peers = peers;
+        Config config = system.settings().config();
+        var behavior =
+                MessagingService.create(name, settings, canWatchRemote(config), bodyBytesMax(config), peers::set);
+        this.serviceNames = ServiceNames.ID.apply(system);
+        this.service = system.systemActorOf(behavior, serviceNames.acquire(name), Props.empty());
     }
 
     /** Creates this host's end of the network named {@code ring}. */
@@ -86,28 +82,33 @@ public final class HostNetwork implements Network, AutoCloseable {
      * @throws IllegalStateException if a network of this name is open in the ActorSystem
      */
     public static HostNetwork create(ActorSystem<?> system, String name, Hosts hosts, HostNetworkSettings settings) {
-        var config = system.settings().config();
-        var localAddress = system.address();
-        if (localAddress.hasLocalScope() || !config.getBoolean("akka.remote.artery.enabled")) {
+        if (!isArteryEnabled(system)) {
             throw new IllegalArgumentException(
                     system.name() + " does not have Artery enabled: set akka.actor.provider to cluster (or remote)");
         }
-        boolean watches = config.getString("akka.actor.provider").contains("luster")
-                || config.getBoolean("akka.remote.use-unsafe-remote-features-outside-cluster");
-        int bodyBytesMax = (int) Math.min(Integer.MAX_VALUE, config.getBytes(FRAME_MAX)) - FRAME_HEADER_BYTES;
-        var names = ServiceNames.ID.apply(system);
-        var peers = new AtomicReference<>(List.<Peer>of());
-        var service = system.systemActorOf(
-                MessagingService.create(name, settings, watches, bodyBytesMax, peers::set),
-                names.acquire(name),
-                Props.empty());
-        return new HostNetwork(localAddress, hosts, settings.messageBytesMax(), service, names, peers);
+        return new HostNetwork(system, name, hosts, settings);
+    }
+
+    private static boolean isArteryEnabled(ActorSystem<?> system) {
+        return !system.address().hasLocalScope() && system.settings().config().getBoolean("akka.remote.artery.enabled");
+    }
+
+    /** Returns whether Akka allows remote death watch, which it does in a cluster or if the application opts in. */
+    private static boolean canWatchRemote(Config config) {
+        // The provider is either the alias "cluster" or the class name ClusterActorRefProvider.
+        boolean isCluster = config.getString("akka.actor.provider").contains("luster");
+        return isCluster || config.getBoolean("akka.remote.use-unsafe-remote-features-outside-cluster");
+    }
+
+    /** Returns the number of message bytes that fit in one Artery frame. */
+    private static int bodyBytesMax(Config config) {
+        return (int) Math.min(Integer.MAX_VALUE, config.getBytes(MAX_FRAME_SIZE_KEY)) - FRAME_HEADER_BYTES;
     }
 
     /**
      * Returns the recommended Akka settings for this network. Give them priority over your own fallback configuration.
      */
-    public static Config recommended() {
+    public static Config recommendedConfig() {
         return ConfigFactory.parseResources(HostNetwork.class, "host.conf");
     }
 
@@ -120,13 +121,13 @@ public final class HostNetwork implements Network, AutoCloseable {
     @Override
     public <M extends WireMessage> void attach(NodeId node, Channel<M> channel, Inbox<M> inbox) {
         var port = new Port<>(channel, Kinds.of(channel.type()), inbox, codec);
-        direct.attach(node, channel, inbox);
+        localNetwork.attach(node, channel, inbox);
         service.tell(new MessagingService.Attach(node, port));
     }
 
     @Override
     public void detach(NodeId node) {
-        direct.detach(node);
+        localNetwork.detach(node);
         service.tell(new MessagingService.Detach(node));
     }
 
@@ -149,28 +150,25 @@ public final class HostNetwork implements Network, AutoCloseable {
      */
     @Override
     public <M extends WireMessage> void send(NodeId from, NodeId to, Channel<M> channel, M message) {
-        if (from.equals(to) || direct.isAttached(to)) {
-            direct.send(from, to, channel, message);
+        if (from.equals(to) || localNetwork.isAttached(to)) {
+            localNetwork.send(from, to, channel, message);
             return;
         }
-        var host = hosts.hostOf(to).orElse(null);
+        Address host = hosts.hostOf(to).orElse(null);
         boolean isDown = hosts.isDown(to);
         boolean isLocal = localAddress.equals(host);
         if (isLocal && !isDown) {
-            direct.send(from, to, channel, message);
+            localNetwork.send(from, to, channel, message);
             return;
         }
+
+        // A local node that is down may have restarted on another host, so its host counts as unknown.
+        Address remoteHost = isLocal ? null : host;
         boolean isReliable = channel.guarantee() == Channel.Guarantee.RELIABLE;
-        var kind = Kinds.nameOf(message.getClass());
-        service.tell(new MessagingService.Dispatch(
-                from,
-                to,
-                channel.name(),
-                isReliable,
-                kind,
-                Bytes.wrap(codec.write(message)),
-                isLocal ? null : host,
-                isDown));
+        String kind = Kinds.nameOf(message.getClass());
+        var body = Bytes.wrap(codec.write(message));
+        service.tell(
+                new MessagingService.Dispatch(from, to, channel.name(), isReliable, kind, body, remoteHost, isDown));
     }
 
     /**
@@ -180,6 +178,6 @@ public final class HostNetwork implements Network, AutoCloseable {
     @Override
     public void close() {
         service.tell(MessagingService.Close.INSTANCE);
-        names.release(service.path().name());
+        serviceNames.release(service.path().name());
     }
 }

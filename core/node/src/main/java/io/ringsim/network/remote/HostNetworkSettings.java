@@ -16,7 +16,8 @@ import java.time.Duration;
  */
 public record HostNetworkSettings(Duration keepAlive, Duration timeout, int window, long queueBytesMax) {
     public HostNetworkSettings {
-        if (keepAlive.isNegative() || keepAlive.isZero() || timeout.compareTo(keepAlive.multipliedBy(2)) < 0) {
+        boolean isKeepAlivePositive = !keepAlive.isNegative() && !keepAlive.isZero();
+        if (!isKeepAlivePositive || timeout.compareTo(keepAlive.multipliedBy(2)) < 0) {
             throw new IllegalArgumentException("timeout " + Amounts.duration(timeout)
                     + " must be at least twice keepAlive " + Amounts.duration(keepAlive) + ", which must be positive");
         }
@@ -34,7 +35,7 @@ public record HostNetworkSettings(Duration keepAlive, Duration timeout, int wind
         return new HostNetworkSettings(Duration.ofSeconds(1), Duration.ofSeconds(10), 1024, 256L << 20);
     }
 
-    /** Returns the maximum message size, which is half the queue limit. */
+    /** Returns the maximum message size, which is half the queue limit and at most 1 GiB. */
     int messageBytesMax() {
         return (int) Math.min(queueBytesMax / 2, 1 << 30);
     }

@@ -12,9 +12,13 @@ import java.util.Optional;
  */
 final class MessageFragmenter {
     private final int bodyBytesMax;
-    private long sent;
-    private long arriving;
-    private ByteArrayOutputStream arrived = new ByteArrayOutputStream();
+    /** The number of the last message that was split. */
+    private long lastSplitMessage;
+
+    /** The number of the message that is being reassembled. */
+    private long incomingMessage;
+
+    private ByteArrayOutputStream incomingBody = new ByteArrayOutputStream();
 
     /** Creates a fragmenter for frames that hold at most the given number of body bytes. */
     MessageFragmenter(int bodyBytesMax) {
@@ -27,30 +31,30 @@ final class MessageFragmenter {
         if (body.size() <= bodyBytesMax) {
             return List.of(message);
         }
-        sent++;
-        var parts = new ArrayList<Frame>();
+        lastSplitMessage++;
+        var fragments = new ArrayList<Frame>();
         for (int offset = 0; offset < body.size(); offset += bodyBytesMax) {
             var piece = body.slice(offset, Math.min(bodyBytesMax, body.size() - offset));
-            parts.add(new Frame.Fragment(sent, offset, body.size(), message.with(piece)));
+            fragments.add(new Frame.Fragment(lastSplitMessage, offset, body.size(), message.withBody(piece)));
         }
-        return parts;
+        return fragments;
     }
 
     /** Adds a fragment, and returns the message if it is now complete. */
-    Optional<Frame.Envelope> reassemble(Frame.Fragment part) {
-        if (part.message() != arriving) {
-            arriving = part.message();
-            arrived = new ByteArrayOutputStream();
+    Optional<Frame.Envelope> reassemble(Frame.Fragment fragment) {
+        if (fragment.message() != incomingMessage) {
+            incomingMessage = fragment.message();
+            incomingBody = new ByteArrayOutputStream();
         }
-        if (part.offset() != arrived.size()) {
+        if (fragment.offset() != incomingBody.size()) {
+            return Optional.empty(); // an earlier fragment was lost
+        }
+        incomingBody.writeBytes(fragment.piece().body().toArray());
+        if (incomingBody.size() < fragment.total()) {
             return Optional.empty();
         }
-        arrived.writeBytes(part.piece().body().toArray());
-        if (arrived.size() < part.total()) {
-            return Optional.empty();
-        }
-        var body = Bytes.wrap(arrived.toByteArray());
-        arrived = new ByteArrayOutputStream();
-        return Optional.of(part.piece().with(body));
+        var body = Bytes.wrap(incomingBody.toByteArray());
+        incomingBody = new ByteArrayOutputStream();
+        return Optional.of(fragment.piece().withBody(body));
     }
 }

@@ -63,6 +63,7 @@ final class MessagingService extends AbstractBehavior<MessagingService.Command> 
             boolean mayHaveMoved)
             implements Command {}
 
+    /** The messaging service at the other end of the host connection with the number {@code line} has stopped. */
     private record RemoteTerminated(long line) implements Command {}
 
     private enum Tick implements Command {
@@ -76,17 +77,17 @@ final class MessagingService extends AbstractBehavior<MessagingService.Command> 
     /** The bytes that may always be queued for a host, like Cassandra's {@code internode_application_send_queue_capacity}. */
     private static final long GUARANTEED_QUEUE_BYTES = 4 << 20;
 
-    /** The size of the queues of all hosts together, above which they take no more than their guaranteed bytes. */
+    /** The limit for the queues of all hosts together. Above it, a queue accepts messages only up to its guaranteed size. */
     private final long sharedQueueBytes;
 
-    private final ThrottledLog rejections;
+    private final ThrottledLog rejectionLog;
 
-    private final String network;
+    private final String networkName;
     private final HostNetworkSettings settings;
     private final boolean canWatchRemote;
     private final int bodyBytesMax;
-    private final Connections connections;
-    private final Consumer<List<HostNetwork.Peer>> peers;
+    private final Connections nodeConnections;
+    private final Consumer<List<HostNetwork.Peer>> peersListener;
     private final Map<Address, HostConnection> byHost = new LinkedHashMap<>();
     private final Map<Long, HostConnection> byNumber = new LinkedHashMap<>();
     /**
@@ -100,40 +101,40 @@ final class MessagingService extends AbstractBehavior<MessagingService.Command> 
     /**
      * Creates the behavior.
      *
-     * @param network the name of the network, which is the same on all hosts
+     * @param networkName the name of the network, which is the same on all hosts
      * @param canWatchRemote whether the Akka configuration allows remote death watch
      * @param bodyBytesMax the maximum number of message bytes in one frame
-     * @param peers receives the connected hosts, once per heartbeat interval
+     * @param peersListener receives the connected hosts, once per heartbeat interval
      */
     static Behavior<Command> create(
-            String network,
+            String networkName,
             HostNetworkSettings settings,
             boolean canWatchRemote,
             int bodyBytesMax,
-            Consumer<List<HostNetwork.Peer>> peers) {
+            Consumer<List<HostNetwork.Peer>> peersListener) {
         return Behaviors.setup(context -> Behaviors.withTimers(timers -> {
             timers.startTimerWithFixedDelay(Tick.INSTANCE, settings.keepAlive());
-            return new MessagingService(context, network, settings, canWatchRemote, bodyBytesMax, peers);
+            return new MessagingService(context, networkName, settings, canWatchRemote, bodyBytesMax, peersListener);
         }));
     }
 
     private MessagingService(
             ActorContext<Command> context,
-            String network,
+            String networkName,
             HostNetworkSettings settings,
             boolean canWatchRemote,
             int bodyBytesMax,
-            Consumer<List<HostNetwork.Peer>> peers) {
+            Consumer<List<HostNetwork.Peer>> peersListener) {
         super(context);
-        this.network = network;
-        this.peers = peers;
+        this.networkName = networkName;
+        this.peersListener = peersListener;
         this.sharedQueueBytes = MemoryBudget.share(context.getSystem());
         this.bodyBytesMax = bodyBytesMax;
         this.settings = settings;
         this.canWatchRemote = canWatchRemote;
-        this.rejections =
-                new ThrottledLog(line -> context.getLog().warn("{}", line), Clock.of(context.getSystem())::nanos);
-        this.connections = new Connections(rejections);
+        this.rejectionLog =
+                new ThrottledLog(warning -> context.getLog().warn("{}", warning), Clock.of(context.getSystem())::nanos);
+        this.nodeConnections = new Connections(rejectionLog);
     }
 
     @Override
@@ -159,17 +160,17 @@ final class MessagingService extends AbstractBehavior<MessagingService.Command> 
     }
 
     private Behavior<Command> onAttach(Attach attach) {
-        connections.attach(attach.node(), attach.port());
+        nodeConnections.attach(attach.node(), attach.port());
         return this;
     }
 
     private Behavior<Command> onDetach(Detach detach) {
-        connections.detach(detach.node());
+        nodeConnections.detach(detach.node());
         return this;
     }
 
     private Behavior<Command> onConnect(Connect connect) {
-        connectionTo(connect.host());
+        getOrConnect(connect.host());
         return this;
     }
 
@@ -178,86 +179,104 @@ final class MessagingService extends AbstractBehavior<MessagingService.Command> 
             var reason = message.kind() + " is " + message.body().size()
                     + " bytes, but the limit for a message between hosts is " + settings.messageBytesMax()
                     + ": request fewer rows per page";
-            rejections.warn("dropped a message from " + message.from() + " to " + message.to() + ": " + reason);
-            connections.reject(message, reason);
+            rejectionLog.warn("dropped a message from " + message.from() + " to " + message.to() + ": " + reason);
+            nodeConnections.dropUnsendable(message, reason);
             return this;
         }
-        var line = routeOf(message);
-        if (line == null) {
-            connections.reject(message, "no host is known to run " + message.to());
+        var connection = getOrConnectToReceiver(message);
+        if (connection == null) {
+            nodeConnections.dropUnsendable(message, "no host is known to run " + message.to());
             return this;
         }
-        if (line.waitingBytes() > GUARANTEED_QUEUE_BYTES
-                && byHost.values().stream()
-                                .mapToLong(HostConnection::waitingBytes)
-                                .sum()
-                        > sharedQueueBytes) {
-            var reason = line.waitingBytes() + " bytes are queued for " + line + ", which is not keeping up";
-            if (line.markOverloaded()) {
+        if (exceedsSharedQueueLimit(connection)) {
+            var reason = describeBacklog(connection);
+            if (connection.markOverloaded()) {
                 getContext().getLog().warn("dropping messages: {}", reason);
             }
-            connections.reject(message, reason);
+            nodeConnections.dropUnsendable(message, reason);
             return this;
         }
+
         if (message.isReliable()) {
-            connections.send(line, message);
+            nodeConnections.send(connection, message);
         } else {
-            line.offer(new Frame.Envelope(
-                    Frame.NO_CONNECTION_ID,
-                    Frame.Envelope.DATAGRAM,
-                    0,
-                    message.from(),
-                    message.to(),
-                    message.channel(),
-                    message.kind(),
-                    message.body()));
+            connection.offer(toDatagram(message));
         }
-        if (line.isQueueOverLimit()) {
-            end(line, line.waitingBytes() + " bytes are queued for " + line + ", which is not keeping up");
+        if (connection.isQueueOverLimit()) {
+            disconnect(connection, describeBacklog(connection));
         }
         return this;
     }
 
-    /** A node that is up keeps its messages, even if a second process uses its name. */
-    private @Nullable HostConnection routeOf(Dispatch message) {
+    /** Returns whether a host has used up its guaranteed queue, and the queues of all hosts together are full. */
+    private boolean exceedsSharedQueueLimit(HostConnection connection) {
+        return connection.waitingBytes() > GUARANTEED_QUEUE_BYTES && totalWaitingBytes() > sharedQueueBytes;
+    }
+
+    private long totalWaitingBytes() {
+        return byHost.values().stream().mapToLong(HostConnection::waitingBytes).sum();
+    }
+
+    private static String describeBacklog(HostConnection connection) {
+        return connection.waitingBytes() + " bytes are queued for " + connection + ", which is not keeping up";
+    }
+
+    private static Frame.Envelope toDatagram(Dispatch message) {
+        return new Frame.Envelope(
+                Frame.NO_CONNECTION_ID,
+                Frame.Envelope.DATAGRAM,
+                /* sequence= */ 0,
+                message.from(),
+                message.to(),
+                message.channel(),
+                message.kind(),
+                message.body());
+    }
+
+    /**
+     * Returns the connection to the receiver's host, opening it if necessary, or null if no host is known. The messages for a
+     * node that is up go to its announced host, even if a second process uses its name.
+     */
+    private @Nullable HostConnection getOrConnectToReceiver(Dispatch message) {
         var lastSeen = lastSeenOn.get(message.to());
-        if (message.host() == null || (message.mayHaveMoved() && lastSeen != null)) {
+        boolean prefersLastSeen = message.mayHaveMoved() && lastSeen != null;
+        if (message.host() == null || prefersLastSeen) {
             return lastSeen;
         }
-        return connectionTo(message.host());
+        return getOrConnect(message.host());
     }
 
     private Behavior<Command> onEnvelope(Frame.Envelope envelope) {
-        var line = onFrame(envelope);
-        if (line != null) {
-            lastSeenOn.put(envelope.from(), line);
-            connections.receive(line, envelope);
+        var connection = recordArrival(envelope);
+        if (connection != null) {
+            lastSeenOn.put(envelope.from(), connection);
+            nodeConnections.receive(connection, envelope);
         }
         return this;
     }
 
     private Behavior<Command> onFragment(Frame.Fragment fragment) {
-        var line = onFrame(fragment);
-        if (line != null && fragment.total() > settings.messageBytesMax()) {
-            end(line, localAddress() + " rejected a message of " + fragment.total() + " bytes");
-        } else if (line != null) {
-            line.fragmenter.reassemble(fragment).ifPresent(this::onEnvelope);
+        var connection = recordArrival(fragment);
+        if (connection != null && fragment.total() > settings.messageBytesMax()) {
+            disconnect(connection, localAddress() + " rejected a message of " + fragment.total() + " bytes");
+        } else if (connection != null) {
+            connection.fragmenter.reassemble(fragment).ifPresent(this::onEnvelope);
         }
         return this;
     }
 
     private Behavior<Command> onReset(Frame.Reset reset) {
-        var line = onFrame(reset);
-        if (line != null) {
-            connections.reset(line, reset);
+        var connection = recordArrival(reset);
+        if (connection != null) {
+            nodeConnections.onReset(connection, reset);
         }
         return this;
     }
 
     private Behavior<Command> onHeartbeat(Frame.Heartbeat heartbeat) {
-        var line = onFrame(heartbeat);
-        if (line != null && !line.accept(heartbeat)) {
-            end(line, "messages from " + line + " were lost");
+        var connection = recordArrival(heartbeat);
+        if (connection != null && !connection.processHeartbeat(heartbeat)) {
+            disconnect(connection, "messages from " + connection + " were lost");
         }
         return this;
     }
@@ -265,77 +284,82 @@ final class MessagingService extends AbstractBehavior<MessagingService.Command> 
     private Behavior<Command> onHello(Frame.Hello hello) {
         if (hello.version() != Frame.VERSION) {
             var reason = versionMismatch(hello.version());
-            rejections.warn(
+            rejectionLog.warn(
                     "rejected the connection from " + hello.service().path().address() + ": " + reason);
             hello.service().tell(new Frame.Goodbye(hello.number(), reason));
             return this;
         }
         var host = hello.service().path().address();
-        var line = byHost.get(host);
-        if (line != null && line.isOpen() && !line.isWith(hello.service(), hello.number())) {
-            end(line, host + " reconnected or restarted");
-            line = null;
+        var connection = byHost.get(host);
+        if (connection != null && isSupersededBy(connection, hello)) {
+            disconnect(connection, host + " reconnected or restarted");
+            connection = null;
         }
-        if (line == null) {
-            line = begin(host);
+        if (connection == null) {
+            connection = addConnection(host);
         }
-        if (!line.isOpen()) {
-            open(line, hello.service(), hello.number());
+        if (!connection.isOpen()) {
+            open(connection, hello.service(), hello.number());
         }
-        hello.service().tell(new Frame.Welcome(hello.number(), Frame.VERSION, line.number, self()));
+        hello.service().tell(new Frame.Welcome(hello.number(), Frame.VERSION, connection.number, self()));
         return this;
     }
 
+    private static boolean isSupersededBy(HostConnection connection, Frame.Hello hello) {
+        return connection.isOpen() && !connection.isConnectedTo(hello.service(), hello.number());
+    }
+
     private Behavior<Command> onWelcome(Frame.Welcome welcome) {
-        var line = onFrame(welcome);
-        if (line == null) {
+        var connection = recordArrival(welcome);
+        if (connection == null) {
             welcome.service().tell(new Frame.Goodbye(welcome.number(), "the connection is already closed"));
         } else if (welcome.version() != Frame.VERSION) {
-            end(line, versionMismatch(welcome.version()));
-        } else if (!line.isOpen()) {
-            open(line, welcome.service(), welcome.number());
-        } else if (!line.isWith(welcome.service(), welcome.number())) {
-            end(line, line + " reconnected or restarted");
+            disconnect(connection, versionMismatch(welcome.version()));
+        } else if (!connection.isOpen()) {
+            open(connection, welcome.service(), welcome.number());
+        } else if (!connection.isConnectedTo(welcome.service(), welcome.number())) {
+            disconnect(connection, connection + " reconnected or restarted");
         }
         return this;
     }
 
     private Behavior<Command> onGoodbye(Frame.Goodbye goodbye) {
-        var line = byNumber.get(goodbye.connectionId());
-        if (line != null) {
-            forget(line, goodbye.reason());
+        var connection = byNumber.get(goodbye.connectionId());
+        if (connection != null) {
+            removeConnection(connection, goodbye.reason());
         }
         return this;
     }
 
     private Behavior<Command> onUnreadable(Frame.Unreadable frame) {
-        var line = byNumber.get(frame.connectionId());
-        rejections.warn("rejected a frame from " + (line == null ? "an unknown host" : line) + ": " + frame.reason());
-        if (line != null) {
-            end(line, localAddress() + " rejected a frame: " + frame.reason());
+        var connection = byNumber.get(frame.connectionId());
+        rejectionLog.warn("rejected a frame from " + (connection == null ? "an unknown host" : connection) + ": "
+                + frame.reason());
+        if (connection != null) {
+            disconnect(connection, localAddress() + " rejected a frame: " + frame.reason());
         }
         return this;
     }
 
     private Behavior<Command> onRemoteTerminated(RemoteTerminated terminated) {
-        var line = byNumber.get(terminated.line());
-        if (line != null) {
-            end(line, line + " has terminated");
+        var connection = byNumber.get(terminated.line());
+        if (connection != null) {
+            disconnect(connection, connection + " has terminated");
         }
         return this;
     }
 
     private Behavior<Command> onTick() {
-        for (var line : List.copyOf(byHost.values())) {
-            if (line.checkTimeout()) {
-                end(line, line + " sent no heartbeat for " + Amounts.duration(settings.timeout()));
-            } else if (line.isOpen()) {
-                line.heartbeat();
+        for (var connection : List.copyOf(byHost.values())) {
+            if (connection.tickAndCheckTimeout()) {
+                disconnect(connection, connection + " sent no heartbeat for " + Amounts.duration(settings.timeout()));
+            } else if (connection.isOpen()) {
+                connection.sendHeartbeat();
             } else {
-                hello(line);
+                sendHello(connection);
             }
         }
-        peers.accept(byHost.values().stream()
+        peersListener.accept(byHost.values().stream()
                 .filter(HostConnection::isOpen)
                 .map(HostConnection::peer)
                 .toList());
@@ -343,72 +367,76 @@ final class MessagingService extends AbstractBehavior<MessagingService.Command> 
     }
 
     private Behavior<Command> onStop() {
-        for (var line : List.copyOf(byHost.values())) {
-            end(line, "the messaging service of " + localAddress() + " stopped");
+        for (var connection : List.copyOf(byHost.values())) {
+            disconnect(connection, "the messaging service of " + localAddress() + " stopped");
         }
         return this;
     }
 
-    private @Nullable HostConnection onFrame(Frame frame) {
-        var line = byNumber.get(frame.connectionId());
-        if (line != null) {
-            line.onFrameReceived();
+    /** Resets the timeout of a frame's host connection. Returns the connection, or null if it is closed. */
+    private @Nullable HostConnection recordArrival(Frame frame) {
+        var connection = byNumber.get(frame.connectionId());
+        if (connection != null) {
+            connection.onFrameReceived();
         }
-        return line;
+        return connection;
     }
 
-    private HostConnection connectionTo(Address host) {
+    /** Returns the connection to a host, and starts the handshake if there is none. */
+    private HostConnection getOrConnect(Address host) {
         var existing = byHost.get(host);
         if (existing != null) {
             return existing;
         }
-        var line = begin(host);
-        hello(line);
-        return line;
+        var connection = addConnection(host);
+        sendHello(connection);
+        return connection;
     }
 
-    private HostConnection begin(Address host) {
-        var line = new HostConnection(
+    private HostConnection addConnection(Address host) {
+        lastConnectionId++;
+        var connection = new HostConnection(
                 host,
-                ++lastConnectionId,
+                lastConnectionId,
                 settings,
                 new MessageFragmenter(bodyBytesMax),
                 Clock.of(getContext().getSystem()));
-        byHost.put(host, line);
-        byNumber.put(line.number, line);
-        return line;
+        byHost.put(host, connection);
+        byNumber.put(connection.number, connection);
+        return connection;
     }
 
     /** Sends the handshake by actor selection, the only way to reach a restarted host after Artery has seen it stop. */
-    private void hello(HostConnection line) {
+    private void sendHello(HostConnection connection) {
         Adapter.toClassic(getContext())
-                .actorSelection(line.host + ServiceNames.pattern(network))
-                .tell(new Frame.Hello(Frame.VERSION, line.number, self()), akka.actor.ActorRef.noSender());
+                .actorSelection(connection.host + ServiceNames.pattern(networkName))
+                .tell(new Frame.Hello(Frame.VERSION, connection.number, self()), akka.actor.ActorRef.noSender());
     }
 
-    private void open(HostConnection line, ActorRef<Frame> remoteService, long number) {
-        line.open(remoteService, number);
+    private void open(HostConnection connection, ActorRef<Frame> remoteService, long number) {
+        connection.open(remoteService, number);
         if (canWatchRemote) {
-            getContext().watchWith(remoteService, new RemoteTerminated(line.number));
+            getContext().watchWith(remoteService, new RemoteTerminated(connection.number));
         }
     }
 
     /** Closes a host connection and notifies the remote host. */
-    private void end(HostConnection line, String reason) {
-        line.goodbye(reason);
-        forget(line, reason);
+    private void disconnect(HostConnection connection, String reason) {
+        connection.sendGoodbye(reason);
+        removeConnection(connection, reason);
     }
 
-    private void forget(HostConnection line, String reason) {
-        getContext().getLog().info("closed the connection to {}: {}", line, reason);
-        byHost.remove(line.host);
-        byNumber.remove(line.number);
-        lastSeenOn.values().removeIf(candidate -> candidate.number == line.number);
-        var remoteService = line.remoteService();
+    /** Closes a host connection and its node connections, without notifying the remote host. */
+    private void removeConnection(HostConnection connection, String reason) {
+        getContext().getLog().info("closed the connection to {}: {}", connection, reason);
+        byHost.remove(connection.host);
+        byNumber.remove(connection.number);
+        lastSeenOn.values().removeIf(candidate -> candidate.number == connection.number);
+        var remoteService = connection.remoteService();
         if (canWatchRemote && remoteService != null) {
             getContext().unwatch(remoteService);
         }
-        connections.broken(line, reason);
+        nodeConnections.closeAll(connection, reason);
     }
 
     private ActorRef<Frame> self() {

@@ -13,10 +13,14 @@ final class PeerConnection {
     final NodeId remote;
     final String channel;
     final HostConnection hostConnection;
-    private long current = NONE;
-    private long newest = NONE;
+    /** The number of the open connection, or {@link #NONE}. */
+    private long currentNumber = NONE;
+
+    /** The highest connection number that this end has used. */
+    private long highestNumber = NONE;
+
     private long nextSequence;
-    private long expected;
+    private long expectedSequence;
 
     PeerConnection(NodeId local, NodeId remote, String channel, HostConnection hostConnection) {
         this.local = local;
@@ -26,36 +30,36 @@ final class PeerConnection {
     }
 
     boolean isOpen() {
-        return current != NONE;
+        return currentNumber != NONE;
     }
 
-    boolean isIn(long number) {
-        return isOpen() && current == number;
+    boolean isCurrent(long number) {
+        return isOpen() && currentNumber == number;
     }
 
     boolean isNew(long number) {
-        return number > newest;
+        return number > highestNumber;
     }
 
-    void enter(long number) {
-        current = number;
-        newest = number;
+    void open(long number) {
+        currentNumber = number;
+        highestNumber = number;
         nextSequence = 0;
-        expected = 0;
+        expectedSequence = 0;
     }
 
     void close() {
-        current = NONE;
+        currentNumber = NONE;
     }
 
     /** Wraps the next outgoing message, opening a new connection if none is open. */
-    Frame.Envelope next(MessagingService.Dispatch message) {
+    Frame.Envelope nextEnvelope(MessagingService.Dispatch message) {
         if (!isOpen()) {
-            enter(newest + 1);
+            open(highestNumber + 1);
         }
         return new Frame.Envelope(
                 Frame.NO_CONNECTION_ID,
-                current,
+                currentNumber,
                 nextSequence++,
                 local,
                 remote,
@@ -66,14 +70,14 @@ final class PeerConnection {
 
     /** Returns the number of messages missing before the given sequence number. */
     long missingBefore(long sequence) {
-        return sequence - expected;
+        return sequence - expectedSequence;
     }
 
-    void arrived(long sequence) {
-        expected = sequence + 1;
+    void markReceived(long sequence) {
+        expectedSequence = sequence + 1;
     }
 
-    Frame.Reset reset(String reason) {
-        return new Frame.Reset(Frame.NO_CONNECTION_ID, current, local, remote, channel, reason);
+    Frame.Reset resetFrame(String reason) {
+        return new Frame.Reset(Frame.NO_CONNECTION_ID, currentNumber, local, remote, channel, reason);
     }
 }

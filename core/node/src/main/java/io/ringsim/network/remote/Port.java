@@ -18,19 +18,19 @@ record Port<M extends WireMessage>(Channel<M> channel, Kinds kinds, Inbox<M> inb
         if (envelope.isReliable() != (channel.guarantee() == Channel.Guarantee.RELIABLE)) {
             throw new UnreadableException("channel " + channel.name() + " is " + channel.guarantee() + " on this host");
         }
-        var kind = kinds.named(envelope.kind());
+        var kind = kinds.findByName(envelope.kind());
         if (kind.isEmpty()) {
             throw new UnreadableException(
                     "channel " + channel.name() + " has no message type '" + envelope.kind() + "' on this host");
         }
         var message = codec.read(
                 kind.get().asSubclass(channel.type()), envelope.body().toArray());
-        inbox.received(envelope.from(), message);
+        inbox.onMessage(envelope.from(), message);
     }
 
-    void connectionLost(PeerConnection connection, String reason) {
+    void notifyConnectionLost(PeerConnection connection, String reason) {
         if (channel.guarantee() == Channel.Guarantee.RELIABLE) {
-            inbox.connectionLost(connection.remote, reason);
+            inbox.onConnectionLost(connection.remote, reason);
         }
     }
 }

@@ -36,7 +36,8 @@ final class ServiceNames implements Extension {
 
     /** Returns a new actor name for a network that is not open. */
     synchronized String acquire(String network) {
-        var name = prefix(network) + ++incarnations;
+        incarnations++;
+        var name = prefix(network) + incarnations;
         if (byNetwork.putIfAbsent(network, name) != null) {
             throw new IllegalStateException(
                     "network '" + network + "' is already open in this ActorSystem: close it first");

@@ -6,6 +6,7 @@ import io.ringsim.runtime.EventQueue;
 import java.util.ArrayDeque;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.OptionalDouble;
 import java.util.function.BiPredicate;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
@@ -26,11 +27,11 @@ final class Bottleneck {
     /** The transfers of one connection, and the bytes of the first that have passed. */
     private static final class Backlog {
         private final ArrayDeque<Transfer> transfers = new ArrayDeque<>();
-        private double passed;
+        private double passedBytes;
 
         private double bytesUntilNext() {
             var first = transfers.element();
-            return first.isOpen().getAsBoolean() ? Math.max(0, first.bytes() - passed) : 0;
+            return first.isOpen().getAsBoolean() ? Math.max(0, first.bytes() - passedBytes) : 0;
         }
     }
 
@@ -44,10 +45,10 @@ final class Bottleneck {
     private final Bandwidth bandwidth;
     private final Map<Object, Backlog> backlogs = new LinkedHashMap<>();
     private final Capacity capacity = new Capacity(now -> 1);
-    private long updatedAt;
-    private EventQueue.@Nullable Event next;
+    private long updatedAtNanos;
+    private EventQueue.@Nullable Event nextCompletion;
 
-    /** The time per byte of the queued transfers, which share the link with paced ones. */
+    /** The current time per byte of the queued transfers. It rises when paced transfers take part of the bandwidth. */
     private double nanosPerByte;
 
     Bottleneck(Wire wire, BiPredicate<NodeId, NodeId> covers, Bandwidth bandwidth) {
@@ -57,12 +58,13 @@ final class Bottleneck {
         this.nanosPerByte = bandwidth.nanosPerByte();
     }
 
-    /** Returns the time that a small message on a connection of its own takes now. */
+    /** Returns how long a small message would take to pass now, if its connection had no other data queued. */
     long nanosFor(long bytes) {
         return (long) (bandwidth.nanosFor(bytes) * (backlogs.size() + 1) * capacity.slowdown(wire.now()));
     }
 
-    Capacity.Use use() {
+    /** Returns what one byte costs here in a paced transfer, which models bulk data as a rate rather than as messages. */
+    Capacity.Use pacedCost() {
         return new Capacity.Use(capacity, bandwidth.nanosPerByte());
     }
 
@@ -79,7 +81,7 @@ final class Bottleneck {
                 .add(transfer);
         scheduleNext();
         if (isCongested()) {
-            wire.routesChanged();
+            wire.notifyRoutesChanged();
         }
     }
 
@@ -89,32 +91,38 @@ final class Bottleneck {
         backlogs.clear();
         scheduleNext();
         wire.bottlenecks.remove(this);
-        capacity.changed(0);
+        capacity.requestReallocation(0);
     }
 
+    /** Divides the bytes that have passed since the last update equally among the connections. */
     private void shareElapsedTime() {
-        double bytes = (wire.now() - updatedAt) / nanosPerByte;
-        backlogs.values().forEach(backlog -> backlog.passed += bytes / backlogs.size());
-        updatedAt = wire.now();
+        double bytes = (wire.now() - updatedAtNanos) / nanosPerByte;
+        for (var backlog : backlogs.values()) {
+            backlog.passedBytes += bytes / backlogs.size();
+        }
+        updatedAtNanos = wire.now();
     }
 
+    /** Updates the rate, and reschedules the event for the transfer that will complete first at that rate. */
     private void scheduleNext() {
         nanosPerByte = bandwidth.nanosPerByte() * capacity.slowdown(wire.now());
-        if (next != null) {
-            next.cancel();
-            next = null;
+        if (nextCompletion != null) {
+            nextCompletion.cancel();
+            nextCompletion = null;
         }
-        backlogs.values().stream().mapToDouble(Backlog::bytesUntilNext).min().ifPresent(bytes -> {
-            long nanos = (long) Math.ceil(bytes * backlogs.size() * nanosPerByte);
-            next = wire.schedule(wire.now() + nanos, this::forwardCompleted);
-        });
+        OptionalDouble fewestBytes =
+                backlogs.values().stream().mapToDouble(Backlog::bytesUntilNext).min();
+        if (fewestBytes.isPresent()) {
+            long nanos = (long) Math.ceil(fewestBytes.getAsDouble() * backlogs.size() * nanosPerByte);
+            nextCompletion = wire.schedule(wire.now() + nanos, this::forwardCompleted);
+        }
     }
 
     private void forwardCompleted() {
         shareElapsedTime();
         for (var backlog : backlogs.values()) {
             if (backlog.bytesUntilNext() == 0) {
-                backlog.passed = 0;
+                backlog.passedBytes = 0;
                 forward(backlog.transfers.remove());
             }
         }
@@ -123,6 +131,6 @@ final class Bottleneck {
     }
 
     private void forward(Transfer transfer) {
-        wire.limit(transfer, wire.bottlenecks.indexOf(this) + 1);
+        wire.passBottlenecks(transfer, wire.bottlenecks.indexOf(this) + 1);
     }
 }

@@ -21,24 +21,35 @@ final class ConnectionEnd {
     private final Wire wire;
     private @Nullable ConnectionEnd peer;
 
-    /** The number of the current connection; {@code newest} is the highest number that this end has used. */
+    /** The number of the current connection, or {@link #NONE}. */
     private int connection = NONE;
 
-    private int newest = NONE;
-    private long lastReceivedAt;
+    /** The highest connection number that this end has used. */
+    private int highestConnection = NONE;
+
+    private long lastReceivedAtNanos;
 
     private long nextSequence;
-    private long expected;
+    private long expectedSequence;
     private final PriorityQueue<Packet> outOfOrder = bySequence();
 
     /** Packets known to be unacknowledged. No new packets are sent until all of them have been retransmitted. */
     private final PriorityQueue<Packet> unacknowledged = bySequence();
 
     private final FlowQueue retransmissions = new FlowQueue();
-    private boolean recovering;
+    /** Whether lost packets are being retransmitted, one at a time. */
+    private boolean isRecovering;
+
+    /** The packet whose retransmission is in flight. */
     private @Nullable Packet retransmission;
-    private int backoff;
-    private long deadline;
+
+    /** The number of consecutive lost retransmissions. Each doubles the retransmission timeout. */
+    private int backoffExponent;
+
+    /** The time at which the TCP user timeout closes the connection, unless a retransmission is acknowledged. */
+    private long deadlineNanos;
+
+    /** The pending retransmission timeout, if any. */
     private EventQueue.@Nullable Event retry;
 
     ConnectionEnd(Flow flow) {
@@ -52,7 +63,7 @@ final class ConnectionEnd {
 
     ConnectionEnd peer() {
         if (peer == null) {
-            peer = wire.end(flow.to, flow.from, flow.channel);
+            peer = wire.connectionEnd(flow.to, flow.from, flow.channel);
         }
         return peer;
     }
@@ -61,8 +72,8 @@ final class ConnectionEnd {
         return connection != NONE;
     }
 
-    boolean isIn(int id) {
-        return connection == id;
+    boolean isCurrent(int connectionNumber) {
+        return connection == connectionNumber;
     }
 
     Flow flow() {
@@ -71,8 +82,13 @@ final class ConnectionEnd {
 
     void send(Packet packet) {
         if (!isOpen()) {
+            // Joins a connection that the peer has just opened, or else opens one with a number that neither end has
+            // used.
             int peerConnection = peer().connection;
-            enter(peerConnection > newest ? peerConnection : Math.max(newest, peer().newest) + 1);
+            open(
+                    peerConnection > highestConnection
+                            ? peerConnection
+                            : Math.max(highestConnection, peer().highestConnection) + 1);
         }
         packet.connection = connection;
         packet.sequence = nextSequence++;
@@ -81,38 +97,38 @@ final class ConnectionEnd {
 
     /** Accepts a packet from the peer, or replies with a reset if the packet belongs to an old connection. */
     void receive(Packet packet) {
-        if (packet.connection > newest) {
+        if (packet.connection > highestConnection) {
             switchTo(packet.connection);
         } else if (packet.connection != connection) {
             reject(packet);
             return;
         }
-        lastReceivedAt = wire.now();
-        peer().arrived(packet);
-        if (packet.sequence == expected) {
-            expected++;
+        lastReceivedAtNanos = wire.now();
+        peer().onDelivered(packet);
+        if (packet.sequence == expectedSequence) {
+            expectedSequence++;
             wire.deliver(packet);
             deliverBuffered();
-        } else if (packet.sequence > expected) {
+        } else if (packet.sequence > expectedSequence) {
             outOfOrder.add(packet);
         }
     }
 
     private void deliverBuffered() {
-        for (var first = outOfOrder.peek(); first != null && first.sequence <= expected; first = outOfOrder.peek()) {
-            outOfOrder.poll();
-            if (first.sequence == expected) {
-                expected++;
+        while (!outOfOrder.isEmpty() && outOfOrder.element().sequence <= expectedSequence) {
+            Packet first = outOfOrder.remove();
+            if (first.sequence == expectedSequence) {
+                expectedSequence++;
                 wire.deliver(first);
             }
         }
     }
 
     /** Switches to a new connection that the peer opened, and reports the previous one as lost if it was still open. */
-    private void switchTo(int id) {
+    private void switchTo(int connectionNumber) {
         boolean wasOpen = isOpen();
         close();
-        enter(id);
+        open(connectionNumber);
         if (wasOpen) {
             wire.notifyConnectionLost(flow, flow.to + " opened a new connection");
         }
@@ -128,7 +144,7 @@ final class ConnectionEnd {
     }
 
     /** Called when a packet from this end reaches the peer. The acknowledgement can still be lost. */
-    private void arrived(Packet packet) {
+    private void onDelivered(Packet packet) {
         if (packet.connection != connection) {
             return;
         }
@@ -147,40 +163,40 @@ final class ConnectionEnd {
         unacknowledged.add(packet);
         if (packet == retransmission) {
             retransmission = null;
-            backoff++;
-            retryAfter(packet);
-        } else if (!recovering) {
-            recovering = true;
-            backoff = 0;
-            deadline = packet.sentAt + wire.userTimeout(flow.channel);
+            backoffExponent++;
+            scheduleRetry(packet);
+        } else if (!isRecovering) {
+            isRecovering = true;
+            backoffExponent = 0;
+            deadlineNanos = packet.sentAt + wire.userTimeoutNanos(flow.channel);
             flow.from.egress.block(flow.egress);
-            retryAfter(packet);
+            scheduleRetry(packet);
         }
     }
 
-    private void retryAfter(Packet packet) {
-        long due = packet.sentAt + wire.retransmissionTimeout(flow, backoff);
-        retry = wire.schedule(Math.min(due, deadline), this::retry);
+    private void scheduleRetry(Packet packet) {
+        long retryAt = packet.sentAt + wire.retransmissionTimeout(flow, backoffExponent);
+        retry = wire.schedule(Math.min(retryAt, deadlineNanos), this::retry);
     }
 
     private void retry() {
         retry = null;
-        if (wire.now() >= deadline) {
-            lose(flow.to + " acknowledged nothing for "
-                    + DurationText.of(Duration.ofNanos(wire.userTimeout(flow.channel))));
+        if (wire.now() >= deadlineNanos) {
+            closeAndNotify(flow.to + " acknowledged nothing for "
+                    + DurationText.of(Duration.ofNanos(wire.userTimeoutNanos(flow.channel))));
         } else {
             retransmit(unacknowledged.poll());
         }
     }
 
     private void retransmitNext() {
-        backoff = 0;
+        backoffExponent = 0;
         retransmission = null;
         if (unacknowledged.isEmpty()) {
-            recovering = false;
+            isRecovering = false;
             flow.from.egress.unblock(flow.egress);
         } else {
-            deadline = wire.now() + wire.userTimeout(flow.channel);
+            deadlineNanos = wire.now() + wire.userTimeoutNanos(flow.channel);
             retransmit(unacknowledged.poll());
         }
     }
@@ -192,37 +208,38 @@ final class ConnectionEnd {
         }
     }
 
-    private void sendReset(int id) {
-        wire.schedule(wire.arrivalOfReset(flow), () -> {
+    private void sendReset(int connectionNumber) {
+        wire.schedule(wire.drawArrivalOfReset(flow), () -> {
             if (wire.isCut(flow.from, flow.to)) {
-                scheduleKeepAliveTimeout(peer(), id);
+                scheduleKeepAliveTimeout(peer(), connectionNumber);
             } else {
-                peer().reset(id);
+                peer().onReset(connectionNumber);
             }
         });
     }
 
     /** Handles a TCP reset from the peer. */
-    private void reset(int id) {
-        if (isOpen() && connection == id) {
-            lose("connection reset by " + flow.to);
+    private void onReset(int connectionNumber) {
+        if (isOpen() && connection == connectionNumber) {
+            closeAndNotify("connection reset by " + flow.to);
         }
     }
 
     /** Closes this end if the connection is idle and nothing has arrived for the keep-alive timeout. */
-    void checkKeepAlive() {
-        if (isOpen() && !recovering && wire.now() - lastReceivedAt >= wire.keepAlive()) {
-            lose(flow.to + " did not answer keep-alive");
+    void closeIfKeepAliveExpired() {
+        boolean isIdle = isOpen() && !isRecovering;
+        if (isIdle && wire.now() - lastReceivedAtNanos >= wire.keepAliveNanos()) {
+            closeAndNotify(flow.to + " did not answer keep-alive");
         }
     }
 
     /** Closes this end because the node's process ended. The peer receives a reset unless the link is partitioned. */
     void abandon() {
         if (isOpen()) {
-            int abandoned = connection;
+            int abandonedConnection = connection;
             close();
-            if (peer().connection == abandoned) {
-                sendReset(abandoned);
+            if (peer().connection == abandonedConnection) {
+                sendReset(abandonedConnection);
             }
         }
     }
@@ -230,41 +247,42 @@ final class ConnectionEnd {
     /** Closes this end as if it had received a reset. The peer rejects what this end has in flight. */
     void abort() {
         if (isOpen()) {
-            peer().newest = Math.max(peer().newest, connection);
+            peer().highestConnection = Math.max(peer().highestConnection, connection);
             close();
             wire.notifyConnectionLost(flow, "connection reset");
         }
     }
 
-    private void lose(String reason) {
-        int lost = connection;
+    /** Closes this end and notifies its node. The peer's end stays half-open until its keep-alive times out. */
+    private void closeAndNotify(String reason) {
+        int lostConnection = connection;
         close();
-        if (peer().connection == lost) {
-            scheduleKeepAliveTimeout(peer(), lost);
+        if (peer().connection == lostConnection) {
+            scheduleKeepAliveTimeout(peer(), lostConnection);
         }
         wire.notifyConnectionLost(flow, reason);
     }
 
     /** Schedules the keep-alive timeout that closes a half-open connection. */
-    private void scheduleKeepAliveTimeout(ConnectionEnd halfOpen, int id) {
-        wire.schedule(wire.now() + wire.keepAlive(), () -> {
-            if (halfOpen.connection == id) {
-                halfOpen.lose(halfOpen.flow.to + " did not answer keep-alive");
+    private void scheduleKeepAliveTimeout(ConnectionEnd halfOpen, int connectionNumber) {
+        wire.schedule(wire.now() + wire.keepAliveNanos(), () -> {
+            if (halfOpen.connection == connectionNumber) {
+                halfOpen.closeAndNotify(halfOpen.flow.to + " did not answer keep-alive");
             }
         });
     }
 
-    private void enter(int id) {
-        connection = id;
-        newest = id;
+    private void open(int connectionNumber) {
+        connection = connectionNumber;
+        highestConnection = connectionNumber;
         nextSequence = 0;
-        expected = 0;
-        lastReceivedAt = wire.now();
+        expectedSequence = 0;
+        lastReceivedAtNanos = wire.now();
     }
 
     private void close() {
         connection = NONE;
-        recovering = false;
+        isRecovering = false;
         retransmission = null;
         unacknowledged.clear();
         outOfOrder.clear();

@@ -7,14 +7,14 @@ import java.util.function.Consumer;
 /** A network partition: a set of links that drop all messages until the partition is healed. */
 public final class CutLinks {
     private final LinkSet links;
-    private final Consumer<CutLinks> healing;
-    private final BiConsumer<Duration, Runnable> after;
-    private boolean healed;
+    private final Consumer<CutLinks> onHeal;
+    private final BiConsumer<Duration, Runnable> scheduler;
+    private boolean isHealed;
 
-    CutLinks(LinkSet links, Consumer<CutLinks> healing, BiConsumer<Duration, Runnable> after) {
+    CutLinks(LinkSet links, Consumer<CutLinks> onHeal, BiConsumer<Duration, Runnable> scheduler) {
         this.links = links;
-        this.healing = healing;
-        this.after = after;
+        this.onHeal = onHeal;
+        this.scheduler = scheduler;
     }
 
     public LinkSet links() {
@@ -23,20 +23,20 @@ public final class CutLinks {
 
     /** Heals the partition. Messages queued on reliable channels resume at the sender's next retransmission. */
     public void heal() {
-        if (!healed) {
-            healed = true;
-            healing.accept(this);
+        if (!isHealed) {
+            isHealed = true;
+            onHeal.accept(this);
         }
     }
 
     /** Schedules the partition to heal after {@code duration}. */
-    public CutLinks during(Duration duration) {
-        after.accept(duration, this::heal);
+    public CutLinks healAfter(Duration duration) {
+        scheduler.accept(duration, this::heal);
         return this;
     }
 
     public boolean isHealed() {
-        return healed;
+        return isHealed;
     }
 
     @Override

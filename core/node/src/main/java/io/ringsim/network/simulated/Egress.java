@@ -5,33 +5,44 @@ final class Egress implements Runnable {
     private final Wire wire;
     private final FairQueue queue = new FairQueue();
     final InterfaceLoad load;
-    private long busyUntil;
-    private boolean waking;
+    private long busyUntilNanos;
+    private boolean isWakeUpScheduled;
 
     Egress(Wire wire, InterfaceLoad load) {
         this.wire = wire;
         this.load = load;
     }
 
-    long busyFor() {
-        return Math.max(0, busyUntil - wire.now());
+    /** Returns the nanoseconds until the current transmission ends. */
+    long remainingBusyNanos() {
+        return Math.max(0, busyUntilNanos - wire.now());
     }
 
+    /**
+     * Transmits a packet as soon as the interface allows. A small packet can be sent between two segments of the large
+     * message that is being transmitted. Any other packet goes through the fair queue.
+     */
     void offer(FlowQueue flow, Packet packet) {
-        long end =
-                flow.isEmpty() && !flow.blocked ? load.interleave(wire.now(), packet, busyUntil) : InterfaceLoad.NEVER;
-        if (end != InterfaceLoad.NEVER) {
+        boolean isNextOfFlow = flow.isEmpty() && !flow.isBlocked;
+        long interleavedEnd =
+                isNextOfFlow ? load.tryInterleave(wire.now(), packet, busyUntilNanos) : InterfaceLoad.NOT_INTERLEAVED;
+        if (interleavedEnd != InterfaceLoad.NOT_INTERLEAVED) {
             packet.transmissionNanos = load.nanosFor(wire.now(), packet);
-            packet.sentAt = end;
-            busyUntil += packet.transmissionNanos;
+            packet.sentAt = interleavedEnd;
+            busyUntilNanos += packet.transmissionNanos;
             wire.transmit(packet);
             return;
         }
-        if (queue.isEmpty() && !waking && busyUntil <= wire.now()) {
-            queue.idle();
+
+        if (isIdle()) {
+            queue.endBusyPeriod();
         }
         queue.add(flow, packet);
-        wake();
+        transmitWhenIdle();
+    }
+
+    private boolean isIdle() {
+        return queue.isEmpty() && !isWakeUpScheduled && busyUntilNanos <= wire.now();
     }
 
     void block(FlowQueue flow) {
@@ -40,46 +51,47 @@ final class Egress implements Runnable {
 
     void unblock(FlowQueue flow) {
         queue.unblock(flow);
-        wake();
+        transmitWhenIdle();
     }
 
     int clear(FlowQueue flow) {
         return queue.clear(flow);
     }
 
+    /** Runs as the scheduled wake-up at the end of a transmission. */
     @Override
     public void run() {
-        waking = false;
-        wake();
+        isWakeUpScheduled = false;
+        transmitWhenIdle();
     }
 
-    private void wake() {
-        if (waking) {
+    private void transmitWhenIdle() {
+        if (isWakeUpScheduled) {
             return;
         }
-        if (busyUntil > wire.now()) {
-            wakeLater();
+        if (busyUntilNanos > wire.now()) {
+            scheduleWakeUp();
         } else {
-            serve();
+            transmitNext();
         }
     }
 
-    private void wakeLater() {
-        waking = true;
-        wire.schedule(busyUntil, this);
+    private void scheduleWakeUp() {
+        isWakeUpScheduled = true;
+        wire.schedule(busyUntilNanos, this);
     }
 
-    private void serve() {
+    private void transmitNext() {
         var packet = queue.poll();
         if (packet == null) {
             return;
         }
         packet.transmissionNanos = load.nanosFor(wire.now(), packet);
-        busyUntil = wire.now() + packet.transmissionNanos;
-        load.serve(wire.now(), packet, wire.now(), busyUntil);
-        packet.sentAt = busyUntil;
+        busyUntilNanos = wire.now() + packet.transmissionNanos;
+        load.recordTransfer(wire.now(), packet, wire.now(), busyUntilNanos);
+        packet.sentAt = busyUntilNanos;
         if (!queue.isEmpty()) {
-            wakeLater();
+            scheduleWakeUp();
         }
         wire.transmit(packet);
     }

@@ -10,11 +10,15 @@ import org.jspecify.annotations.Nullable;
  * the message in service, so its first message waits only for that message. Busy flows receive equal shares of bytes.
  */
 final class FairQueue {
-    private FlowQueue[] heap = new FlowQueue[8];
+    private static final int INITIAL_CAPACITY = 8;
+
+    /** A binary min-heap of the flows that can be served. Each flow stores its index, so that it can be removed quickly. */
+    private FlowQueue[] heap = new FlowQueue[INITIAL_CAPACITY];
+
     private int size;
     private long virtualTime;
     private long latestFinish;
-    private long entered;
+    private long nextOrder;
 
     boolean isEmpty() {
         return size == 0;
@@ -22,7 +26,7 @@ final class FairQueue {
 
     void add(FlowQueue flow, Packet packet) {
         flow.add(packet);
-        admit(flow);
+        scheduleIfReady(flow);
     }
 
     /** Removes and returns the next message, or null if the queue is empty. */
@@ -39,32 +43,32 @@ final class FairQueue {
         if (flow.isEmpty()) {
             remove(flow);
         } else {
-            await(flow);
+            assignVirtualTimes(flow);
             siftDown(flow, 0);
         }
         return packet;
     }
 
     /** Ends a busy period, so that all flows start the next period on equal terms. */
-    void idle() {
+    void endBusyPeriod() {
         virtualTime = latestFinish;
     }
 
     /** Accounts for a message that bypassed the queue because the interface was idle. */
-    void pass(FlowQueue flow, long bytes) {
-        idle();
+    void recordBypass(FlowQueue flow, long bytes) {
+        endBusyPeriod();
         flow.finish = virtualTime + bytes;
         latestFinish = flow.finish;
     }
 
     void block(FlowQueue flow) {
-        flow.blocked = true;
+        flow.isBlocked = true;
         remove(flow);
     }
 
     void unblock(FlowQueue flow) {
-        flow.blocked = false;
-        admit(flow);
+        flow.isBlocked = false;
+        scheduleIfReady(flow);
     }
 
     /** Discards the flow's queued messages and returns their number. */
@@ -74,14 +78,15 @@ final class FairQueue {
             dropped++;
         }
         remove(flow);
-        flow.blocked = false;
+        flow.isBlocked = false;
         return dropped;
     }
 
-    private void admit(FlowQueue flow) {
-        if (flow.position < 0 && !flow.blocked && !flow.isEmpty()) {
+    private void scheduleIfReady(FlowQueue flow) {
+        boolean isReady = !flow.isBlocked && !flow.isEmpty();
+        if (isReady && flow.position < 0) {
             flow.finish = Math.max(flow.finish, virtualTime);
-            await(flow);
+            assignVirtualTimes(flow);
             if (size == heap.length) {
                 heap = Arrays.copyOf(heap, size * 2);
             }
@@ -89,10 +94,10 @@ final class FairQueue {
         }
     }
 
-    private void await(FlowQueue flow) {
+    private void assignVirtualTimes(FlowQueue flow) {
         flow.start = flow.finish;
         flow.headFinish = flow.start + flow.headBytes();
-        flow.order = entered++;
+        flow.order = nextOrder++;
     }
 
     private void remove(FlowQueue flow) {
@@ -101,7 +106,8 @@ final class FairQueue {
             return;
         }
         flow.position = -1;
-        var last = heap[--size];
+        size--;
+        var last = heap[size];
         if (last != flow) {
             siftUp(last, hole);
             siftDown(last, last.position);

@@ -17,6 +17,7 @@ final class Flow {
     /** The sender's end of the connection; null for datagram flows. */
     final @Nullable ConnectionEnd end;
 
+    /** The number of datagrams that are queued or in flight; 0 for reliable flows. */
     int inFlight;
 
     /** The time at which the flow's latest message reaches the receiver's network interface. */

@@ -11,11 +11,12 @@ final class FlowQueue {
     private @Nullable Packet tail;
 
     /** A blocked flow keeps its messages but is not scheduled. */
-    boolean blocked;
+    boolean isBlocked;
 
-    /** The virtual start time of the first queued message; {@code headFinish} is its virtual finish time. */
+    /** The virtual start time of the first queued message. */
     long start;
 
+    /** The virtual finish time of the first queued message. */
     long headFinish;
 
     /** The virtual finish time of the last message served. */

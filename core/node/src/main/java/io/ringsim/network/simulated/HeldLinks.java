@@ -7,12 +7,12 @@ import java.util.function.Consumer;
 /** A set of links that hold back all messages, including those in flight, and deliver them in order when released. */
 public final class HeldLinks {
     private final LinkSet links;
-    private final Consumer<HeldLinks> releasing;
-    private final List<Packet> held = new ArrayList<>();
+    private final Consumer<HeldLinks> onRelease;
+    private final List<Packet> heldPackets = new ArrayList<>();
 
-    HeldLinks(LinkSet links, Consumer<HeldLinks> releasing) {
+    HeldLinks(LinkSet links, Consumer<HeldLinks> onRelease) {
         this.links = links;
-        this.releasing = releasing;
+        this.onRelease = onRelease;
     }
 
     public LinkSet links() {
@@ -21,13 +21,13 @@ public final class HeldLinks {
 
     /** Removes the hold and delivers the held messages. */
     public void release() {
-        releasing.accept(this);
-        var released = List.copyOf(held);
-        held.clear();
+        onRelease.accept(this);
+        var released = List.copyOf(heldPackets);
+        heldPackets.clear();
         released.forEach(packet -> packet.flow.wire.arrive(packet));
     }
 
-    void take(Packet packet) {
-        held.add(packet);
+    void hold(Packet packet) {
+        heldPackets.add(packet);
     }
 }

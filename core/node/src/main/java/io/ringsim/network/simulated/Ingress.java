@@ -10,7 +10,7 @@ final class Ingress implements Runnable {
     private final Wire wire;
     private final FairQueue queue = new FairQueue();
     final InterfaceLoad load;
-    private long busyUntil;
+    private long busyUntilNanos;
     private @Nullable Packet inService;
 
     Ingress(Wire wire, InterfaceLoad load) {
@@ -18,50 +18,62 @@ final class Ingress implements Runnable {
         this.load = load;
     }
 
-    long busyFor() {
-        return Math.max(0, busyUntil - wire.now());
+    /** Returns the nanoseconds until the current packet is received. */
+    long remainingBusyNanos() {
+        return Math.max(0, busyUntilNanos - wire.now());
     }
 
     void offer(FlowQueue flow, Packet packet) {
-        if (inService != null) {
-            long end = flow.isEmpty() ? load.interleave(wire.now(), packet, busyUntil) : InterfaceLoad.NEVER;
-            if (end == InterfaceLoad.NEVER) {
-                queue.add(flow, packet);
-            } else {
-                busyUntil += load.nanosFor(wire.now(), packet);
-                wire.schedule(end, () -> wire.receive(packet));
-            }
-            return;
+        if (inService == null) {
+            startReceiving(flow, packet);
+        } else {
+            interleaveOrQueue(flow, packet);
         }
-        queue.pass(flow, packet.bytes);
-        long began = Math.max(busyUntil, wire.now() - packet.transmissionNanos);
-        busyUntil = Math.max(wire.now(), began + load.nanosFor(wire.now(), packet));
-        load.serve(wire.now(), packet, began, busyUntil);
-        if (busyUntil > wire.now()) {
+    }
+
+    private void interleaveOrQueue(FlowQueue flow, Packet packet) {
+        long interleavedEnd =
+                flow.isEmpty() ? load.tryInterleave(wire.now(), packet, busyUntilNanos) : InterfaceLoad.NOT_INTERLEAVED;
+        if (interleavedEnd == InterfaceLoad.NOT_INTERLEAVED) {
+            queue.add(flow, packet);
+        } else {
+            busyUntilNanos += load.nanosFor(wire.now(), packet);
+            wire.schedule(interleavedEnd, () -> wire.receive(packet));
+        }
+    }
+
+    /** Receives a packet on the idle interface. The reception is backdated to the arrival of the packet's first byte. */
+    private void startReceiving(FlowQueue flow, Packet packet) {
+        queue.recordBypass(flow, packet.bytes);
+        long begin = Math.max(busyUntilNanos, wire.now() - packet.transmissionNanos);
+        busyUntilNanos = Math.max(wire.now(), begin + load.nanosFor(wire.now(), packet));
+        load.recordTransfer(wire.now(), packet, begin, busyUntilNanos);
+        if (busyUntilNanos > wire.now()) {
             inService = packet;
-            wire.schedule(busyUntil, this);
+            wire.schedule(busyUntilNanos, this);
         } else {
             wire.receive(packet);
         }
     }
 
+    /** Runs as the scheduled end of a reception. Starts the next packet, then passes on the completed one. */
     @Override
     public void run() {
-        if (busyUntil > wire.now()) {
-            wire.schedule(busyUntil, this); // small packets were interleaved
+        if (busyUntilNanos > wire.now()) {
+            wire.schedule(busyUntilNanos, this); // small packets were interleaved
             return;
         }
-        var received = inService;
+        var completedPacket = inService;
         inService = queue.poll();
         if (inService == null) {
-            queue.idle();
+            queue.endBusyPeriod();
         } else {
-            busyUntil = wire.now() + load.nanosFor(wire.now(), inService);
-            load.serve(wire.now(), inService, wire.now(), busyUntil);
-            wire.schedule(busyUntil, this);
+            busyUntilNanos = wire.now() + load.nanosFor(wire.now(), inService);
+            load.recordTransfer(wire.now(), inService, wire.now(), busyUntilNanos);
+            wire.schedule(busyUntilNanos, this);
         }
-        if (received != null) {
-            wire.receive(received);
+        if (completedPacket != null) {
+            wire.receive(completedPacket);
         }
     }
 }

@@ -9,87 +9,114 @@ import io.ringsim.runtime.Randomness;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** One direction of a network interface: its bandwidth, the large message in service, and its background traffic. */
+/**
+ * The load on one direction of a network interface, from which the transfer times of packets follow. All times are in
+ * nanoseconds. Three kinds of traffic share the bandwidth:
+ *
+ * <ul>
+ *   <li><em>Packets</em> are the messages that are simulated individually. A packet that is larger than a segment is a
+ *       <em>large message</em>, and small packets of other flows can pass between its segments.
+ *   <li><em>Background traffic</em> consists of messages of which only the rates are known.
+ *   <li><em>Paced transfers</em> are bulk data, such as streams, that is modelled as a rate of bytes.
+ * </ul>
+ */
 final class InterfaceLoad {
-    /** The most that one connection sends without interruption: Linux's default {@code gso_max_size}. */
+    /** The most bytes that one connection sends without interruption: Linux's default {@code gso_max_size}. */
     private static final int SEGMENT_BYTES = 64 << 10;
 
-    static final long NEVER = -1;
+    /** The result of {@link #tryInterleave} for a packet that has to be queued. */
+    static final long NOT_INTERLEAVED = -1;
 
-    private final BusyTime busy = new BusyTime();
+    private final BusyTime busyTime = new BusyTime();
     private final ResourceQueue background;
     private final Randomness random;
     Bandwidth bandwidth;
-    private @Nullable OpenChannel loaded;
-    private double share = 1;
-    private final Capacity capacity = new Capacity(now -> share);
-    private long countedBusy;
-    private double used;
+    /** The channel that carries the background traffic, or null if there is none. */
+    private @Nullable OpenChannel backgroundChannel;
 
-    private @Nullable Flow large;
-    private long largeEnd;
+    /** The share of the bandwidth that background traffic leaves. */
+    private double spareShare = 1;
+
+    private final Capacity capacity = new Capacity(now -> spareShare);
+
+    /** The part of the busy time that {@link #usedNanos} already reflects. */
+    private long countedBusyNanos;
+
+    /** The total transfer time of packets, as if each had had the whole bandwidth. */
+    private double usedNanos;
+
+    /** The flow of the latest packet, if that packet is larger than a segment. */
+    private @Nullable Flow largeMessageFlow;
+
+    private long largeMessageEnd;
+
+    /** The time at which the large message began or last resumed. Its segment boundaries are counted from here. */
     private long interleavedUntil;
 
     InterfaceLoad(Bandwidth bandwidth, Randomness random) {
         this.bandwidth = bandwidth;
         this.random = random;
-        this.background = new ResourceQueue(1, 0, random);
+        this.background = new ResourceQueue(/* serverCount= */ 1, /* sliceCost= */ 0, random);
     }
 
     void setBackground(long now, OpenChannel channel, List<SimulatedNetwork.MessageRate> rates) {
         countBusyTime(now);
-        loaded = rates.isEmpty() ? null : channel;
-        background.setBackground(
-                now,
-                rates.stream()
-                        .map(rate -> Arrivals.of(rate.perSecond(), bandwidth.nanosFor(rate.bytes())))
-                        .toList(),
-                0);
-        share = background.spare(now);
+        backgroundChannel = rates.isEmpty() ? null : channel;
+        List<Arrivals> arrivals = rates.stream()
+                .map(rate -> Arrivals.of(rate.perSecond(), bandwidth.nanosFor(rate.bytes())))
+                .toList();
+        background.setBackground(now, arrivals, /* bulk= */ 0);
+        spareShare = background.spareShare(now);
     }
 
     /** Returns the time that a packet waits for background messages, which share its channel's connections. */
-    long backgroundWait(long now, Packet packet) {
-        return loaded != null && loaded.index() == packet.flow.channel.index() ? background.request(now, 0) - now : 0;
+    long drawBackgroundWait(long now, Packet packet) {
+        boolean sharesChannel = backgroundChannel != null && backgroundChannel.index() == packet.flow.channel.index();
+        return sharesChannel ? background.request(now, /* cost= */ 0) - now : 0;
     }
 
+    /** Returns the queueing delay of a background message. */
     QueueDelay delay(long now) {
-        return background.delay(now, capacity.load(), (double) bandwidth.nanosFor(SEGMENT_BYTES), 1);
+        return background.delay(now, capacity.load(), (double) bandwidth.nanosFor(SEGMENT_BYTES), /* slices= */ 1);
     }
 
-    Capacity.Use use() {
+    /** Returns what one byte of a paced transfer costs on this interface. */
+    Capacity.Use pacedCost() {
         return new Capacity.Use(capacity, bandwidth.nanosPerByte());
     }
 
-    /** Returns the random wait of an outgoing packet for the rest of a segment of a paced transfer. */
-    long pacedWaitToSend() {
-        return segmentWait(capacity.load() / share);
+    /** Draws how long an outgoing packet waits for a paced transfer to finish its current segment. */
+    long drawPacedWaitToSend() {
+        return drawSegmentWait(capacity.load() / spareShare);
     }
 
-    /** Returns that wait for an incoming packet. It is rarer, because an idle {@link Ingress} receives a message during its transmission. */
-    long pacedWaitToReceive() {
-        double utilization = capacity.load() / share;
-        return segmentWait(utilization * utilization);
+    /**
+     * Draws how long an incoming packet waits for a paced transfer to finish its current segment. Such a wait is rarer
+     * than on the sending side, because an idle {@link Ingress} receives a message while it is still being transmitted.
+     */
+    long drawPacedWaitToReceive() {
+        double utilization = capacity.load() / spareShare;
+        return drawSegmentWait(utilization * utilization);
     }
 
-    private long segmentWait(double probability) {
+    private long drawSegmentWait(double probability) {
         return probability > 0 && random.nextDouble() < probability
                 ? (long) (random.nextDouble() * bandwidth.nanosFor(SEGMENT_BYTES))
                 : 0;
     }
 
-    /** Returns the time to transfer a packet. A packet of whole segments shares the bandwidth with background traffic and paced transfers. */
+    /** Returns the time to transfer a packet. Only a packet of at least one segment is slowed down by other traffic. */
     long nanosFor(long now, Packet packet) {
         long nanos = bandwidth.nanosFor(packet.bytes);
-        return packet.bytes < SEGMENT_BYTES ? nanos : (long) (nanos / share * capacity.slowdown(now));
+        return packet.bytes < SEGMENT_BYTES ? nanos : (long) (nanos / spareShare * capacity.slowdown(now));
     }
 
-    /** Records the transfer of a packet. */
-    void serve(long now, Packet packet, long begin, long end) {
-        busy.add(begin, end);
+    /** Accounts for the transfer of a packet, and remembers whether it is a large message that others can interleave. */
+    void recordTransfer(long now, Packet packet, long begin, long end) {
+        busyTime.add(begin, end);
         capacity.serve(now, bandwidth.nanosFor(packet.bytes));
-        large = packet.bytes > SEGMENT_BYTES ? packet.flow : null;
-        largeEnd = end;
+        largeMessageFlow = packet.bytes > SEGMENT_BYTES ? packet.flow : null;
+        largeMessageEnd = end;
         interleavedUntil = begin;
     }
 
@@ -97,20 +124,23 @@ final class InterfaceLoad {
      * Transfers a small packet between two segments of another flow's large message. The caller must extend its busy
      * period, which ends at {@code busyUntil}, by the packet's transfer time.
      *
-     * @return the time at which the transfer ends, or {@link #NEVER} if the packet has to be queued
+     * @return the time at which the transfer ends, or {@link #NOT_INTERLEAVED} if the packet has to be queued
      */
-    long interleave(long now, Packet packet, long busyUntil) {
-        if (large == null || large == packet.flow || packet.bytes >= SEGMENT_BYTES || now >= largeEnd) {
-            return NEVER;
+    long tryInterleave(long now, Packet packet, long busyUntil) {
+        boolean isLargeInService = largeMessageFlow != null && now < largeMessageEnd;
+        boolean canOvertake = largeMessageFlow != packet.flow && packet.bytes < SEGMENT_BYTES;
+        if (!isLargeInService || !canOvertake) {
+            return NOT_INTERLEAVED;
         }
+        // The packet starts at the next segment boundary.
         long begin = now <= interleavedUntil
                 ? interleavedUntil
                 : now + Math.floorMod(interleavedUntil - now, Math.max(1, bandwidth.nanosFor(SEGMENT_BYTES)));
         long nanos = nanosFor(now, packet);
-        if (begin + nanos >= largeEnd) {
-            return NEVER;
+        if (begin + nanos >= largeMessageEnd) {
+            return NOT_INTERLEAVED;
         }
-        busy.add(busyUntil, busyUntil + nanos);
+        busyTime.add(busyUntil, busyUntil + nanos);
         interleavedUntil = begin + nanos;
         return interleavedUntil;
     }
@@ -118,12 +148,12 @@ final class InterfaceLoad {
     /** Returns the cumulative transfer time of all messages, including background traffic. */
     long demandNanos(long now) {
         countBusyTime(now);
-        return (long) (used + capacity.pacedNanos(now)) + background.demandNanos(now);
+        return (long) (usedNanos + capacity.pacedNanos(now)) + background.demandNanos(now);
     }
 
     private void countBusyTime(long now) {
-        long total = busy.totalAt(now);
-        used += (total - countedBusy) * share / capacity.slowdown(now);
-        countedBusy = total;
+        long total = busyTime.totalAt(now);
+        usedNanos += (total - countedBusyNanos) * spareShare / capacity.slowdown(now);
+        countedBusyNanos = total;
     }
 }

@@ -119,10 +119,10 @@ public sealed interface Latency {
         }
     }
 
-    private static void requireAtLeast(Duration least, Duration value, String name) {
-        if (value.compareTo(least) < 0) {
+    private static void requireAtLeast(Duration minimum, Duration value, String name) {
+        if (value.compareTo(minimum) < 0) {
             throw new IllegalArgumentException(
-                    name + " must be at least " + DurationText.of(least) + ", not " + DurationText.of(value));
+                    name + " must be at least " + DurationText.of(minimum) + ", not " + DurationText.of(value));
         }
     }
 }

@@ -1,5 +1,6 @@
 package io.ringsim.network.simulated;
 
+import java.util.function.DoubleUnaryOperator;
 import org.apiguardian.api.API;
 
 /**
@@ -8,15 +9,52 @@ import org.apiguardian.api.API;
  */
 @API(status = API.Status.INTERNAL)
 public final class LatencySampler {
-    private static final int BINS = 1024;
+    private static final int BIN_BITS = 10;
+    private static final int BINS = 1 << BIN_BITS;
+
+    /** The 99th percentile of the standard normal distribution. */
     private static final double Z99 = 2.3263478740408408;
 
-    /** The quantiles from 0/1024 to 1024/1024. {@code tail} subdivides the last bin in the same way. */
+    // The polynomials of Acklam's approximation, highest power first.
+    private static final double[] CENTRAL_NUMERATOR = {
+        -3.969683028665376e+01,
+        2.209460984245205e+02,
+        -2.759285104469687e+02,
+        1.383577518672690e+02,
+        -3.066479806614716e+01,
+        2.506628277459239e+00
+    };
+    private static final double[] CENTRAL_DENOMINATOR = {
+        -5.447609879822406e+01,
+        1.615858368580409e+02,
+        -1.556989798598866e+02,
+        6.680131188771972e+01,
+        -1.328068155288572e+01,
+        1
+    };
+    private static final double[] TAIL_NUMERATOR = {
+        -7.784894002430293e-03,
+        -3.223964580411365e-01,
+        -2.400758277161838e+00,
+        -2.549732539343734e+00,
+        4.374664141464968e+00,
+        2.938163982698783e+00
+    };
+    private static final double[] TAIL_DENOMINATOR = {
+        7.784695709041462e-03, 3.224671290700398e-01, 2.445134137142996e+00, 3.754408661907416e+00, 1
+    };
+
+    /** The probability of each tail in Acklam's approximation. */
+    private static final double TAIL_PROBABILITY = 0.02425;
+
+    /** The quantiles from 0/1024 to 1024/1024. */
     private final double[] body = new double[BINS + 1];
 
+    /** The quantiles that subdivide the last bin of {@link #body} in the same way. */
     private final double[] tail = new double[BINS + 1];
 
-    private LatencySampler(java.util.function.DoubleUnaryOperator quantile) {
+    private LatencySampler(DoubleUnaryOperator quantile) {
+        // The quantiles at 0 and 1 can be infinite, so the probabilities stay half of the smallest bin away from them.
         double edge = 0.5 / (BINS * (double) BINS);
         for (int i = 0; i <= BINS; i++) {
             body[i] = quantile.applyAsDouble(clamp(i / (double) BINS, edge));
@@ -46,11 +84,8 @@ public final class LatencySampler {
 
     /** Maps 64 random bits to a latency in nanoseconds. */
     public long sample(long bits) {
-        int bin = (int) (bits >>> 54);
-        if (bin < BINS - 1) {
-            return between(body, bin, (bits >>> 22) & 0xFFFF_FFFFL);
-        }
-        return between(tail, (int) (bits >>> 44) & (BINS - 1), (bits >>> 12) & 0xFFFF_FFFFL);
+        boolean isInLastBin = binOf(bits) == BINS - 1;
+        return isInLastBin ? interpolate(tail, bits << BIN_BITS) : interpolate(body, bits);
     }
 
     /** Returns the largest possible sample, in nanoseconds. */
@@ -67,14 +102,23 @@ public final class LatencySampler {
     public double mean() {
         double sum = 0;
         for (int i = 0; i < BINS; i++) {
-            sum += (i < BINS - 1 ? body[i] + body[i + 1] : 0) + (tail[i] + tail[i + 1]) / BINS;
+            // The trapezoidal rule, with the tail in place of the body's last bin.
+            double bodyEdges = i < BINS - 1 ? body[i] + body[i + 1] : 0;
+            sum += bodyEdges + (tail[i] + tail[i + 1]) / BINS;
         }
         return sum / (2 * BINS);
     }
 
-    private static long between(double[] quantiles, int bin, long part) {
-        double from = quantiles[bin];
-        return (long) (from + (quantiles[bin + 1] - from) * (part * 0x1p-32));
+    private static int binOf(long bits) {
+        return (int) (bits >>> (Long.SIZE - BIN_BITS));
+    }
+
+    /** Returns the value that random bits select: the highest bits choose the bin, and the next 32 the position within it. */
+    private static long interpolate(double[] quantiles, long bits) {
+        int bin = binOf(bits);
+        double fraction = ((bits << BIN_BITS) >>> Integer.SIZE) * 0x1p-32;
+        double lower = quantiles[bin];
+        return (long) (lower + (quantiles[bin + 1] - lower) * fraction);
     }
 
     private static double clamp(double probability, double edge) {
@@ -83,41 +127,27 @@ public final class LatencySampler {
 
     /** The inverse of the normal distribution function (Acklam's approximation, relative error below 1.2e-9). */
     private static double normalQuantile(double p) {
-        double low = 0.02425;
-        if (p < low) {
-            return tail(StrictMath.sqrt(-2 * StrictMath.log(p)));
+        if (p < TAIL_PROBABILITY) {
+            return lowerTailQuantile(p);
         }
-        if (p > 1 - low) {
-            return -tail(StrictMath.sqrt(-2 * StrictMath.log(1 - p)));
+        if (p > 1 - TAIL_PROBABILITY) {
+            return -lowerTailQuantile(1 - p);
         }
         double q = p - 0.5;
-        double r = q * q;
-        double above = ((((-3.969683028665376e+01 * r + 2.209460984245205e+02) * r - 2.759285104469687e+02) * r
-                                                + 1.383577518672690e+02)
-                                        * r
-                                - 3.066479806614716e+01)
-                        * r
-                + 2.506628277459239e+00;
-        double below = ((((-5.447609879822406e+01 * r + 1.615858368580409e+02) * r - 1.556989798598866e+02) * r
-                                                + 6.680131188771972e+01)
-                                        * r
-                                - 1.328068155288572e+01)
-                        * r
-                + 1;
-        return q * above / below;
+        return q * evaluatePolynomial(CENTRAL_NUMERATOR, q * q) / evaluatePolynomial(CENTRAL_DENOMINATOR, q * q);
     }
 
-    private static double tail(double q) {
-        double above = ((((-7.784894002430293e-03 * q - 3.223964580411365e-01) * q - 2.400758277161838e+00) * q
-                                                - 2.549732539343734e+00)
-                                        * q
-                                + 4.374664141464968e+00)
-                        * q
-                + 2.938163982698783e+00;
-        double below = (((7.784695709041462e-03 * q + 3.224671290700398e-01) * q + 2.445134137142996e+00) * q
-                                + 3.754408661907416e+00)
-                        * q
-                + 1;
-        return above / below;
+    private static double lowerTailQuantile(double p) {
+        double q = StrictMath.sqrt(-2 * StrictMath.log(p));
+        return evaluatePolynomial(TAIL_NUMERATOR, q) / evaluatePolynomial(TAIL_DENOMINATOR, q);
+    }
+
+    /** Evaluates a polynomial by Horner's method. */
+    private static double evaluatePolynomial(double[] coefficients, double x) {
+        double value = coefficients[0];
+        for (int i = 1; i < coefficients.length; i++) {
+            value = value * x + coefficients[i];
+        }
+        return value;
     }
 }

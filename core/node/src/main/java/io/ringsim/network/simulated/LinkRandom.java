@@ -6,22 +6,28 @@ package io.ringsim.network.simulated;
  * generator of their own.
  */
 final class LinkRandom {
-    private static final long GOLDEN = 0x9E3779B97F4A7C15L;
+    private static final long GOLDEN_GAMMA = 0x9E3779B97F4A7C15L;
 
     private long state;
 
+    /** Starts the sequence of one message. {@code number} distinguishes the sequences of a link at the same instant. */
     void reseed(NetworkNode from, NetworkNode to, int channel, long instant, int number) {
-        state = mix(from.salt + mix(to.salt + mix(instant + mix(channel * GOLDEN + number))));
+        state = mix(from.salt + mix(to.salt + mix(instant + mix(channel * GOLDEN_GAMMA + number))));
     }
 
-    long bits() {
-        state += GOLDEN;
+    long nextLong() {
+        state += GOLDEN_GAMMA;
         return mix(state);
     }
 
+    /** Returns a uniformly distributed number from 0, inclusive, to 1, exclusive. */
+    double nextDouble() {
+        return (nextLong() >>> 11) * 0x1p-53;
+    }
+
     /** Returns true with the given probability. Consumes no random number if the probability is 0. */
-    boolean happens(double probability) {
-        return probability > 0 && (bits() >>> 11) * 0x1p-53 < probability;
+    boolean withProbability(double probability) {
+        return probability > 0 && nextDouble() < probability;
     }
 
     private static long mix(long value) {

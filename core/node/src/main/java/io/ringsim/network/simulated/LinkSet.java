@@ -18,12 +18,12 @@ public interface LinkSet {
 
     /** Returns the links from any node in {@code from} to any node in {@code to}. */
     static LinkSet oneWay(Collection<NodeId> from, Collection<NodeId> to) {
-        return new Between(new HashSet<>(from), new HashSet<>(to), false);
+        return new Between(new HashSet<>(from), new HashSet<>(to), /* bothWays= */ false);
     }
 
     /** Returns the links between the two groups of nodes, in both directions. */
-    static LinkSet between(Collection<NodeId> some, Collection<NodeId> others) {
-        return new Between(new HashSet<>(some), new HashSet<>(others), true);
+    static LinkSet between(Collection<NodeId> firstGroup, Collection<NodeId> secondGroup) {
+        return new Between(new HashSet<>(firstGroup), new HashSet<>(secondGroup), /* bothWays= */ true);
     }
 
     /** Returns the links between the given nodes and all other nodes, in both directions. */
@@ -39,8 +39,11 @@ public interface LinkSet {
     record Between(Set<NodeId> from, Set<NodeId> to, boolean bothWays) implements LinkSet {
         @Override
         public boolean contains(NodeId sender, NodeId receiver) {
-            return (from.contains(sender) && to.contains(receiver))
-                    || (bothWays && from.contains(receiver) && to.contains(sender));
+            return containsForward(sender, receiver) || (bothWays && containsForward(receiver, sender));
+        }
+
+        private boolean containsForward(NodeId source, NodeId target) {
+            return from.contains(source) && to.contains(target);
         }
 
         @Override

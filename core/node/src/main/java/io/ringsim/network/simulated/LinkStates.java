@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The quality of all links and the faults injected into them. Stores nothing for a link with default settings. */
 final class LinkStates {
-    /** A link quality with its precomputed latency sampler. */
+    /** A link quality with its precomputed latency sampler, and its median latency in nanoseconds. */
     record Link(LinkQuality quality, LatencySampler sampler, long median) {
         static Link of(LinkQuality quality) {
             return new Link(
@@ -22,6 +22,7 @@ final class LinkStates {
                     quality.latency().median().toNanos());
         }
 
+        /** Returns whether the link loses nothing, and its latency and jitter are within the limits. */
         boolean isSteady(long maxNanos, long jitterNanos) {
             return quality.loss() == 0 && sampler.max() <= maxNanos && sampler.p99() - median <= jitterNanos;
         }
@@ -44,14 +45,18 @@ final class LinkStates {
 
     private final Link sameDatacenter;
     private final Link betweenDatacenters;
-    private final Map<LinkQuality, Link> overridden = new LinkedHashMap<>();
+    /** The links that override a default. Links of the same quality share one sampler. */
+    private final Map<LinkQuality, Link> linksByQuality = new LinkedHashMap<>();
 
     final List<CutLinks> partitions = new ArrayList<>();
     final List<HeldLinks> holds = new ArrayList<>();
     final List<LinkRule> rules = new ArrayList<>();
     final List<MessageFilter> filters = new ArrayList<>();
 
-    /** The time at which the last delayed message that keeps its order is delivered, by sender and receiver. */
+    /**
+     * The delivery time of the latest message that a filter has delayed and that must not be overtaken. The key is the
+     * list of sender and receiver.
+     */
     private final Map<List<NodeId>, Long> orderedUntil = new HashMap<>();
 
     final List<Impairment> impairments = new ArrayList<>();
@@ -72,27 +77,31 @@ final class LinkStates {
         return !rules.isEmpty() || !filters.isEmpty();
     }
 
-    Link between(NetworkNode from, NetworkNode to) {
+    Link linkBetween(NetworkNode from, NetworkNode to) {
         var defaults = defaultLink(from.location, to.location);
-        return overridden.isEmpty()
-                ? defaults
-                : from.links
-                        .getOrDefault(to.location.datacenter(), defaults)
-                        .worst(to.links.getOrDefault(from.location.datacenter(), defaults));
+        if (linksByQuality.isEmpty()) {
+            return defaults;
+        }
+        Link atSender = from.links.getOrDefault(to.location.datacenter(), defaults);
+        Link atReceiver = to.links.getOrDefault(from.location.datacenter(), defaults);
+        return atSender.worst(atReceiver);
     }
 
-    /** Returns whether no fault can lose, hold, change or select a message from one node to another. */
+    /** Returns whether the receiver is up, and no fault, rule or filter can affect a message from the sender. */
     boolean isClear(NetworkNode from, NetworkNode to) {
-        return !mayDisturb(from, to)
-                && to.up
-                && !isCut(from, to)
-                && holdOn(from, to) == null
-                && corruptions.stream()
-                        .noneMatch(corruption -> corruption.links().contains(from.node, to.node));
+        return !mayDisturb(from, to) && isReachable(from, to) && !mayCorrupt(from, to);
+    }
+
+    private boolean isReachable(NetworkNode from, NetworkNode to) {
+        return to.isUp && !isCut(from, to) && findHold(from, to) == null;
+    }
+
+    private boolean mayCorrupt(NetworkNode from, NetworkNode to) {
+        return corruptions.stream().anyMatch(corruption -> corruption.links().contains(from.node, to.node));
     }
 
     void override(NetworkNode node, String datacenter, LinkQuality quality) {
-        node.links.put(datacenter, overridden.computeIfAbsent(quality, Link::of));
+        node.links.put(datacenter, linksByQuality.computeIfAbsent(quality, Link::of));
     }
 
     private Link defaultLink(Location from, Location to) {
@@ -109,7 +118,7 @@ final class LinkStates {
     }
 
     @Nullable
-    HeldLinks holdOn(NetworkNode from, NetworkNode to) {
+    HeldLinks findHold(NetworkNode from, NetworkNode to) {
         for (int i = 0; i < holds.size(); i++) {
             if (holds.get(i).links().contains(from.node, to.node)) {
                 return holds.get(i);
@@ -128,8 +137,14 @@ final class LinkStates {
         return Verdict.PASS;
     }
 
-    /** Returns the deliveries of a message that reaches its receiver at the given time, in nanoseconds. */
-    List<Duration> evaluateFilters(NetworkNode from, NetworkNode to, WireMessage message, long now) {
+    /**
+     * Applies the filters to a message that reaches its receiver now. If the message is delayed and must keep its order,
+     * its delivery time is recorded, so that later messages on the link wait for it.
+     *
+     * @param now the current time in nanoseconds
+     * @return the delay of each delivery; empty if the message is dropped
+     */
+    List<Duration> applyFilters(NetworkNode from, NetworkNode to, WireMessage message, long now) {
         var deliveries = MessageFilter.PASS;
         boolean keepsOrder = false;
         for (int i = 0; i < filters.size(); i++) {
@@ -141,51 +156,58 @@ final class LinkStates {
         if (!keepsOrder || deliveries.size() != 1) {
             return deliveries;
         }
+        // Delivers the message at least a nanosecond after the previous delayed one.
         var link = List.of(from.node, to.node);
-        long due = Math.max(now + deliveries.get(0).toNanos(), orderedUntil.getOrDefault(link, -1L) + 1);
-        if (due > now) {
-            orderedUntil.put(link, due);
+        long deliveryTime = Math.max(now + deliveries.get(0).toNanos(), orderedUntil.getOrDefault(link, -1L) + 1);
+        if (deliveryTime > now) {
+            orderedUntil.put(link, deliveryTime);
         }
-        return List.of(Duration.ofNanos(due - now));
+        return List.of(Duration.ofNanos(deliveryTime - now));
     }
 
-    boolean loses(NetworkNode from, NetworkNode to, Link link, LinkRandom random) {
-        boolean lost = random.happens(link.quality().loss());
+    /**
+     * Draws whether a message is lost. The draws deliberately do not short-circuit, so that the count of random numbers
+     * consumed does not depend on their values.
+     */
+    boolean drawLoss(NetworkNode from, NetworkNode to, Link link, LinkRandom random) {
+        boolean isLost = random.withProbability(link.quality().loss());
         for (var impairment : impairments) {
-            lost |= impairment.links().contains(from.node, to.node) && random.happens(impairment.loss());
+            isLost |= impairment.links().contains(from.node, to.node) && random.withProbability(impairment.loss());
         }
-        return lost;
+        return isLost;
     }
 
     double lossProbability(NetworkNode from, NetworkNode to) {
-        double delivered = 1 - between(from, to).quality().loss();
+        double deliveryProbability = 1 - linkBetween(from, to).quality().loss();
         for (var impairment : impairments) {
-            delivered *= impairment.links().contains(from.node, to.node) ? 1 - impairment.loss() : 1;
+            deliveryProbability *= impairment.links().contains(from.node, to.node) ? 1 - impairment.loss() : 1;
         }
-        return 1 - delivered;
+        return 1 - deliveryProbability;
     }
 
-    boolean corrupts(NetworkNode from, NetworkNode to, LinkRandom random) {
-        boolean corrupted = false;
+    boolean drawCorruption(NetworkNode from, NetworkNode to, LinkRandom random) {
+        boolean isCorrupted = false;
         for (var corruption : corruptions) {
-            corrupted |= corruption.links().contains(from.node, to.node) && random.happens(corruption.rate());
+            isCorrupted |= corruption.links().contains(from.node, to.node) && random.withProbability(corruption.rate());
         }
-        return corrupted;
+        return isCorrupted;
     }
 
-    boolean duplicates(NetworkNode from, NetworkNode to, Link link, LinkRandom random) {
-        boolean twice = random.happens(link.quality().duplication());
+    boolean drawDuplication(NetworkNode from, NetworkNode to, Link link, LinkRandom random) {
+        boolean isDuplicated = random.withProbability(link.quality().duplication());
         for (var impairment : impairments) {
-            twice |= impairment.links().contains(from.node, to.node) && random.happens(impairment.duplication());
+            isDuplicated |=
+                    impairment.links().contains(from.node, to.node) && random.withProbability(impairment.duplication());
         }
-        return twice;
+        return isDuplicated;
     }
 
-    boolean reorders(NetworkNode from, NetworkNode to, Link link, LinkRandom random) {
-        boolean late = random.happens(link.quality().reordering());
+    boolean drawReordering(NetworkNode from, NetworkNode to, Link link, LinkRandom random) {
+        boolean isReordered = random.withProbability(link.quality().reordering());
         for (var impairment : impairments) {
-            late |= impairment.links().contains(from.node, to.node) && random.happens(impairment.reordering());
+            isReordered |=
+                    impairment.links().contains(from.node, to.node) && random.withProbability(impairment.reordering());
         }
-        return late;
+        return isReordered;
     }
 }

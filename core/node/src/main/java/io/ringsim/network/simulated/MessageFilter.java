@@ -18,7 +18,7 @@ public interface MessageFilter {
     /** Returns the delay of each delivery of the message, in ascending order. An empty list drops the message. */
     List<Duration> deliveries(NodeId from, NodeId to, WireMessage message);
 
-    /** Returns whether the message must wait for the delayed messages on its link for which this is true too. */
+    /** Returns whether the message keeps its order. Among such messages on a link, none overtakes a delayed one. */
     default boolean keepsOrder(WireMessage message) {
         return false;
     }

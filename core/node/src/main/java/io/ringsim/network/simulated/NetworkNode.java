@@ -25,12 +25,15 @@ final class NetworkNode {
     final Map<String, LinkStates.Link> links = new HashMap<>();
 
     /** Whether the node's process is running. A stopped node neither sends nor receives. */
-    boolean up = true;
+    boolean isUp = true;
 
     /** The time of the last stop. A packet that was being transmitted at that time is lost. */
-    private long diedAt = -1;
+    private long stoppedAt = -1;
 
+    /** The inboxes by channel index. */
     private final List<@Nullable Inbox<?>> inboxes = new ArrayList<>();
+
+    /** The outgoing flows by channel index and receiver. */
     private final List<Map<NetworkNode, Flow>> flows = new ArrayList<>();
 
     /** The node's ends of reliable flows, in creation order. */
@@ -50,24 +53,25 @@ final class NetworkNode {
             inboxes.add(null);
         }
         inboxes.set(channel.index(), inbox);
-        up = true;
+        isUp = true;
     }
 
     /** Handles the end of the node's process by discarding its inboxes and unsent messages. */
     void detach(long now) {
         inboxes.clear();
-        diedAt = now;
-        up = false;
+        stoppedAt = now;
+        isUp = false;
         ends.forEach(ConnectionEnd::abandon);
         for (var byReceiver : flows) {
             byReceiver.values().removeIf(this::discardQueued);
         }
     }
 
-    boolean diedSending(Packet packet) {
-        return packet.sentAt > diedAt && packet.sentAt - packet.transmissionNanos <= diedAt;
+    boolean stoppedWhileSending(Packet packet) {
+        return packet.sentAt > stoppedAt && packet.sentAt - packet.transmissionNanos <= stoppedAt;
     }
 
+    /** Discards the unsent messages of a flow. Returns true for a datagram flow that has nothing in flight any more. */
     private boolean discardQueued(Flow flow) {
         flow.inFlight -= egress.clear(flow.egress);
         return flow.end == null && flow.inFlight == 0;
@@ -78,15 +82,15 @@ final class NetworkNode {
         return channel.index() < inboxes.size() ? inboxes.get(channel.index()) : null;
     }
 
-    Flow flow(Wire wire, NetworkNode to, OpenChannel channel) {
+    Flow getOrCreateFlow(Wire wire, NetworkNode to, OpenChannel channel) {
         while (flows.size() <= channel.index()) {
             flows.add(new HashMap<>());
         }
         var flow = flows.get(channel.index()).get(to);
-        return flow != null ? flow : begin(new Flow(wire, this, to, channel));
+        return flow != null ? flow : register(new Flow(wire, this, to, channel));
     }
 
-    private Flow begin(Flow flow) {
+    private Flow register(Flow flow) {
         flows.get(flow.channel.index()).put(flow.to, flow);
         if (flow.end != null) {
             ends.add(flow.end);
@@ -94,10 +98,11 @@ final class NetworkNode {
         return flow;
     }
 
-    void forget(Flow flow) {
+    void removeFlow(Flow flow) {
         flows.get(flow.channel.index()).remove(flow.to);
     }
 
+    /** Returns the index, because the identity hash would make the order of the flows differ between runs. */
     @Override
     public int hashCode() {
         return index;

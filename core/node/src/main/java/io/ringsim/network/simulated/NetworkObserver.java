@@ -8,27 +8,27 @@ import io.ringsim.ring.NodeId;
 /** A listener for the messages and faults on the simulated network, used for reports. */
 public interface NetworkObserver {
     /** Called when a running node sends a message to another node. */
-    default void sent(NodeId from, NodeId to, Channel<?> channel, WireMessage message) {}
+    default void onSent(NodeId from, NodeId to, Channel<?> channel, WireMessage message) {}
 
-    /** Called directly after {@link #sent} with the bytes of the message, if the network has a {@link MessageCodec}. */
-    default void encoded(WireMessage message, Bytes bytes) {}
+    /** Called directly after {@link #onSent} with the bytes of the message, if the network has a {@link MessageCodec}. */
+    default void onEncoded(WireMessage message, Bytes bytes) {}
 
-    default void partitioned(CutLinks partition) {}
+    default void onPartitioned(CutLinks partition) {}
 
-    default void healed(CutLinks partition) {}
+    default void onHealed(CutLinks partition) {}
 
     /** Called when links no longer hold back messages. */
-    default void released() {}
+    default void onReleased() {}
 
     /** Called when the connections on some links are reset. */
-    default void reset(LinkSet links) {}
+    default void onReset(LinkSet links) {}
 
     /** Called when {@code node} detects that its connection to {@code peer} is broken. */
-    default void connectionLost(NodeId node, NodeId peer, Channel<?> channel, String reason) {}
+    default void onConnectionLost(NodeId node, NodeId peer, Channel<?> channel, String reason) {}
 
     /** Called when a datagram, or one transmission of a reliable message, is lost. */
-    default void dropped(NodeId from, NodeId to, Channel<?> channel, WireMessage message, String reason) {}
+    default void onDropped(NodeId from, NodeId to, Channel<?> channel, WireMessage message, String reason) {}
 
     /** Called when a message is delivered to the receiver. */
-    default void delivered(NodeId from, NodeId to, Channel<?> channel, WireMessage message) {}
+    default void onDelivered(NodeId from, NodeId to, Channel<?> channel, WireMessage message) {}
 }

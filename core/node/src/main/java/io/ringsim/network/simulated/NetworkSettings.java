@@ -21,6 +21,8 @@ public record NetworkSettings(
     /** The bandwidth value that means no limit. */
     public static final long UNLIMITED = Long.MAX_VALUE;
 
+    private static final long TEN_GBIT_PER_SECOND = 10_000_000_000L / Byte.SIZE;
+
     /**
      * Validates the bandwidths.
      *
@@ -38,9 +40,10 @@ public record NetworkSettings(
      * and 30 ms (p99 60 ms) between datacenters. No messages are lost.
      */
     public static NetworkSettings defaults() {
-        var near = LinkQuality.of(new Latency.LogNormal(Duration.ofNanos(300_000), Duration.ofMillis(4)));
-        var far = LinkQuality.of(new Latency.LogNormal(Duration.ofMillis(30), Duration.ofMillis(60)));
-        return new NetworkSettings(near, far, 1_250_000_000, 1_250_000_000, Tcp.defaults());
+        var sameDatacenter = LinkQuality.of(new Latency.LogNormal(Duration.ofNanos(300_000), Duration.ofMillis(4)));
+        var betweenDatacenters = LinkQuality.of(new Latency.LogNormal(Duration.ofMillis(30), Duration.ofMillis(60)));
+        return new NetworkSettings(
+                sameDatacenter, betweenDatacenters, TEN_GBIT_PER_SECOND, TEN_GBIT_PER_SECOND, Tcp.defaults());
     }
 
     /** {@return a copy with the given quality for links within a datacenter} */
@@ -63,8 +66,8 @@ public record NetworkSettings(
     }
 
     /** {@return a copy with the given TCP settings} */
-    public NetworkSettings with(Tcp other) {
-        return new NetworkSettings(sameDatacenter, betweenDatacenters, egress, ingress, other);
+    public NetworkSettings with(Tcp newTcp) {
+        return new NetworkSettings(sameDatacenter, betweenDatacenters, egress, ingress, newTcp);
     }
 
     /**

@@ -5,9 +5,11 @@ import io.ringsim.network.Inbox;
 import io.ringsim.network.Network;
 import io.ringsim.network.WireMessage;
 import io.ringsim.ring.NodeId;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
 
@@ -19,7 +21,7 @@ public final class NetworkTap {
     private record Link(NodeId from, NodeId to, String channel) {}
 
     private final SimulatedNetwork network;
-    private final Predicate<Channel<?>> hasSimulated;
+    private final Predicate<Channel<?>> hasSimulatedMessages;
     private final Predicate<WireMessage> isSimulated;
 
     /** The messages that were sent and have not arrived. Observers expect the same instance at both ends. */
@@ -28,53 +30,63 @@ public final class NetworkTap {
     /**
      * Creates the tap of one simulation.
      *
-     * @param hasSimulated selects the channels that have messages for the simulated network
+     * @param hasSimulatedMessages selects the channels that have messages for the simulated network
      * @param isSimulated selects the messages that the simulated network carries instead of the transports
      */
     public NetworkTap(
-            SimulatedNetwork network, Predicate<Channel<?>> hasSimulated, Predicate<WireMessage> isSimulated) {
-        this.hasSimulated = hasSimulated;
+            SimulatedNetwork network, Predicate<Channel<?>> hasSimulatedMessages, Predicate<WireMessage> isSimulated) {
+        this.hasSimulatedMessages = hasSimulatedMessages;
         this.network = network;
         this.isSimulated = isSimulated;
     }
 
     /** Returns a network that sends through the given transport. */
-    public Network around(Network transport) {
-        return new Network() {
-            @Override
-            public <M extends WireMessage> void attach(NodeId node, Channel<M> channel, Inbox<M> inbox) {
-                if (hasSimulated.test(channel)) {
-                    network.attach(node, channel, inbox);
-                }
-                transport.attach(node, channel, new TappedInbox<>(node, channel, inbox));
-            }
-
-            @Override
-            public void detach(NodeId node) {
-                network.detach(node);
-                transport.detach(node);
-            }
-
-            @Override
-            public <M extends WireMessage> void send(NodeId from, NodeId to, Channel<M> channel, M message) {
-                if (isSimulated.test(message)) {
-                    network.send(from, to, channel, message);
-                    return;
-                }
-                if (!from.equals(to)) {
-                    inFlight(from, to, channel).add(message);
-                    network.traffic().count(message.kind(), 1, message.wireBytes());
-                    network.wire.observers.forEach(observer -> observer.sent(from, to, channel, message));
-                }
-                transport.send(from, to, channel, message);
-            }
-        };
+    public Network wrap(Network transport) {
+        return new TappedNetwork(transport);
     }
 
     private Deque<WireMessage> inFlight(NodeId from, NodeId to, Channel<?> channel) {
         return inFlight.computeIfAbsent(new Link(from, to, channel.name()), any -> new ArrayDeque<>());
     }
 
+    /** Sends each message through either the simulated network or the transport. */
+    private final class TappedNetwork implements Network {
+        private final Network transport;
+
+        private TappedNetwork(Network transport) {
+            this.transport = transport;
+        }
+
+        @Override
+        public <M extends WireMessage> void attach(NodeId node, Channel<M> channel, Inbox<M> inbox) {
+            if (hasSimulatedMessages.test(channel)) {
+                network.attach(node, channel, inbox);
+            }
+            transport.attach(node, channel, new TappedInbox<>(node, channel, inbox));
+        }
+
+        @Override
+        public void detach(NodeId node) {
+            network.detach(node);
+            transport.detach(node);
+        }
+
+        @Override
+        public <M extends WireMessage> void send(NodeId from, NodeId to, Channel<M> channel, M message) {
+            if (isSimulated.test(message)) {
+                network.send(from, to, channel, message);
+                return;
+            }
+            if (!from.equals(to)) {
+                inFlight(from, to, channel).add(message);
+                network.traffic().count(message.kind(), 1, message.wireBytes());
+                network.wire.observers.forEach(observer -> observer.onSent(from, to, channel, message));
+            }
+            transport.send(from, to, channel, message);
+        }
+    }
+
+    /** Applies the filters to the messages that a transport delivers, and notifies the observers. */
     private final class TappedInbox<M extends WireMessage> implements Inbox<M> {
         private final NodeId node;
         private final Channel<M> channel;
@@ -87,22 +99,19 @@ public final class NetworkTap {
         }
 
         @Override
-        public void received(NodeId from, M message) {
+        public void onMessage(NodeId from, M message) {
             if (from.equals(node)) {
-                inbox.received(from, message);
+                inbox.onMessage(from, message);
                 return;
             }
             var wire = network.wire;
-            var sent = original(from, message);
-            var deliveries =
-                    wire.links.evaluateFilters(network.networkNode(from), network.networkNode(node), sent, wire.now());
+            WireMessage original = takeOriginal(from, message);
+            List<Duration> deliveries =
+                    wire.links.applyFilters(network.networkNode(from), network.networkNode(node), original, wire.now());
             if (deliveries.isEmpty()) {
-                dropped(from, sent, "loss at the receiver");
+                notifyDropped(from, original, "loss at the receiver");
             }
-            Runnable deliver = () -> {
-                wire.observers.forEach(observer -> observer.delivered(from, node, channel, sent));
-                inbox.received(from, message);
-            };
+            Runnable deliver = () -> deliver(from, original, message);
             for (var delay : deliveries) {
                 if (delay.isZero()) {
                     deliver.run();
@@ -112,29 +121,37 @@ public final class NetworkTap {
             }
         }
 
-        /** Returns the instance that was sent. A transport keeps the order, so the earlier messages were lost. */
-        private WireMessage original(NodeId from, M received) {
-            var sent = inFlight(from, node, channel);
-            if (received.equals(sent.peek())) { // the usual case needs only one comparison
-                return sent.remove();
-            }
-            if (!sent.contains(received)) {
-                return received;
-            }
-            while (!sent.element().equals(received)) {
-                dropped(from, sent.remove(), "connection lost");
-            }
-            return sent.remove();
+        private void deliver(NodeId from, WireMessage original, M received) {
+            network.wire.observers.forEach(observer -> observer.onDelivered(from, node, channel, original));
+            inbox.onMessage(from, received);
         }
 
-        private void dropped(NodeId from, WireMessage message, String reason) {
-            network.wire.observers.forEach(observer -> observer.dropped(from, node, channel, message, reason));
+        /**
+         * Removes and returns the sent instance that equals the received message, or returns the received message if
+         * there is none. A transport preserves order, so any earlier messages still in flight are reported as dropped.
+         */
+        private WireMessage takeOriginal(NodeId from, M received) {
+            var pending = inFlight(from, node, channel);
+            if (received.equals(pending.peek())) { // the usual case needs only one comparison
+                return pending.remove();
+            }
+            if (!pending.contains(received)) {
+                return received;
+            }
+            while (!pending.element().equals(received)) {
+                notifyDropped(from, pending.remove(), "connection lost");
+            }
+            return pending.remove();
+        }
+
+        private void notifyDropped(NodeId from, WireMessage message, String reason) {
+            network.wire.observers.forEach(observer -> observer.onDropped(from, node, channel, message, reason));
         }
 
         @Override
-        public void connectionLost(NodeId peer, String reason) {
-            network.wire.observers.forEach(observer -> observer.connectionLost(node, peer, channel, reason));
-            inbox.connectionLost(peer, reason);
+        public void onConnectionLost(NodeId peer, String reason) {
+            network.wire.observers.forEach(observer -> observer.onConnectionLost(node, peer, channel, reason));
+            inbox.onConnectionLost(peer, reason);
         }
     }
 }

@@ -14,14 +14,16 @@ final class Packet implements Runnable {
     @Nullable
     Bytes encoded;
 
-    /** The connection number; with {@code sequence}, used only on reliable flows. */
+    /** The connection number, on reliable flows only. */
     int connection;
 
+    /** The sequence number within the connection, on reliable flows only. */
     long sequence;
 
-    /** The time at which the last byte left the sender. {@code transmissionNanos} is the duration of the transmission. */
+    /** The time at which the last byte left the sender. */
     long sentAt;
 
+    /** The duration of the transmission that ended at {@link #sentAt}. */
     long transmissionNanos;
 
     /** The next packet in the same {@link FlowQueue}. */
@@ -36,6 +38,6 @@ final class Packet implements Runnable {
 
     @Override
     public void run() {
-        flow.wire.limit(this);
+        flow.wire.passBottlenecks(this);
     }
 }

@@ -15,6 +15,7 @@ public final class Route<M extends WireMessage> {
     /** The result of {@link #steadyLatency} if each datagram has to be probed. */
     public static final long VARIABLE = -2;
 
+    /** The number of consecutive losses after which a segment gets through, so that its latency is finite. */
     static final int MAX_LOSSES = 10;
 
     private final Wire wire;
@@ -36,7 +37,7 @@ public final class Route<M extends WireMessage> {
      * but is not queued.
      */
     public long probe(M datagram) {
-        if (!from.up) {
+        if (!from.isUp) {
             return LOST;
         }
         count(1, datagram);
@@ -52,10 +53,11 @@ public final class Route<M extends WireMessage> {
      * @param jitterNanos the limit of the difference between the 99th percentile and the median
      */
     public long steadyLatency(long maxNanos, long jitterNanos) {
-        if (!from.up || !isReceiverListening() || isCut() || isHeld()) {
+        boolean areBothEndsUp = from.isUp && isReceiverListening();
+        if (!areBothEndsUp || isCut() || isHeld()) {
             return LOST;
         }
-        var link = wire.links.between(from, to);
+        var link = wire.links.linkBetween(from, to);
         boolean isSteady = link.isSteady(maxNanos, jitterNanos) && !isCongested() && !wire.links.mayDisturb(from, to);
         return isSteady ? link.median() : VARIABLE;
     }
@@ -68,9 +70,10 @@ public final class Route<M extends WireMessage> {
      * @param maxLoss the limit of the probability that a datagram is lost
      */
     public boolean isClear(long maxNanos, double maxLoss) {
-        var link = wire.links.between(from, to);
-        boolean isGood = link.sampler().p99() <= maxNanos && link.quality().loss() <= maxLoss;
-        return isGood && !isCongested() && wire.links.isClear(from, to);
+        var link = wire.links.linkBetween(from, to);
+        boolean isWithinLimits =
+                link.sampler().p99() <= maxNanos && link.quality().loss() <= maxLoss;
+        return isWithinLimits && !isCongested() && wire.links.isClear(from, to);
     }
 
     private boolean isCongested() {
@@ -86,22 +89,23 @@ public final class Route<M extends WireMessage> {
      * Returns the latency in nanoseconds of a TCP segment sent now, including retransmissions after loss. Ignores
      * partitions. Each transmission counts as traffic.
      */
-    public long transit(M segment) {
-        long waited = 0;
+    public long sampleTransit(M segment) {
+        long waitedNanos = 0;
         for (int losses = 0; ; losses++) {
             count(1, segment);
-            if (losses == MAX_LOSSES || !wire.loses(from, to, channel, losses)) {
-                return waited + wire.latency(from, to, channel, segment);
+            // The latency is drawn from the random sequence that drawLoss has seeded.
+            if (losses == MAX_LOSSES || !wire.drawLoss(from, to, channel, losses)) {
+                return waitedNanos + wire.sampleLatency(from, to, channel, segment);
             }
-            waited += wire.retransmissionTimeout(from, to, losses);
+            waitedNanos += wire.retransmissionTimeout(from, to, losses);
         }
     }
 
     /** Runs {@code arrival} when a segment for the given socket has passed the link's bandwidth limits, if any. */
     public void limit(SocketChannel receiver, M segment, Runnable arrival) {
-        wire.limit(
-                new Bottleneck.Transfer(from.node, to.node, receiver, receiver::isOpen, segment.wireBytes(), arrival),
-                0);
+        var transfer =
+                new Bottleneck.Transfer(from.node, to.node, receiver, receiver::isOpen, segment.wireBytes(), arrival);
+        wire.passBottlenecks(transfer, /* index= */ 0);
     }
 
     /** Returns whether the link is partitioned. */
@@ -111,12 +115,12 @@ public final class Route<M extends WireMessage> {
 
     /** Returns whether the link holds back all messages. */
     public boolean isHeld() {
-        return wire.links.holdOn(from, to) != null;
+        return wire.links.findHold(from, to) != null;
     }
 
     /** Decides whether a segment that is sent now is corrupted. */
-    public boolean corrupts() {
-        return wire.corrupts(from, to, channel);
+    public boolean drawCorruption() {
+        return wire.drawCorruption(from, to, channel);
     }
 
     private boolean isReceiverListening() {

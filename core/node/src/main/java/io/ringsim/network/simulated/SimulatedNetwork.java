@@ -43,8 +43,8 @@ public final class SimulatedNetwork implements Network {
 
     final Wire wire;
     private final Randomness randomness;
-    private final Bandwidth egress;
-    private final Bandwidth ingress;
+    private final Bandwidth defaultEgress;
+    private final Bandwidth defaultIngress;
     private final Traffic traffic = new Traffic();
     private final Map<NodeId, NetworkNode> byNode = new HashMap<>();
     private final List<NetworkNode> nodes = new ArrayList<>();
@@ -53,14 +53,14 @@ public final class SimulatedNetwork implements Network {
     public SimulatedNetwork(VirtualClock clock, EventQueue events, Randomness randomness, NetworkSettings settings) {
         this.wire = new Wire(clock, events, settings, traffic);
         this.randomness = randomness.fork("network");
-        this.egress = Bandwidth.of(settings.egress());
-        this.ingress = Bandwidth.of(settings.ingress());
+        this.defaultEgress = Bandwidth.of(settings.egress());
+        this.defaultIngress = Bandwidth.of(settings.ingress());
     }
 
     /** Sets the location of a node. The default is {@code datacenter1:rack1}. */
     public void place(NodeId node, Location location) {
         networkNode(node).location = location;
-        wire.routesChanged();
+        wire.notifyRoutesChanged();
     }
 
     /** Sets the bandwidth of a node's interface in each direction, in bytes per second. */
@@ -72,17 +72,14 @@ public final class SimulatedNetwork implements Network {
     /** Sets a node's end of its links to a datacenter. A link has the higher latency and loss of its two ends. */
     public void setQuality(NodeId node, String datacenter, LinkQuality quality) {
         wire.links.override(networkNode(node), datacenter, quality);
-        wire.routesChanged();
+        wire.notifyRoutesChanged();
     }
 
-    /** Limits all messages from one datacenter to another together, in bytes per second. */
+    /** Limits the total bandwidth of all messages from one datacenter to another, in bytes per second. */
     public void shareBandwidth(String from, String to, long bytesPerSecond) {
-        wire.bottlenecks.add(new Bottleneck(
-                wire,
-                (sender, receiver) -> networkNode(sender).location.datacenter().equals(from)
-                        && networkNode(receiver).location.datacenter().equals(to),
-                Bandwidth.of(bytesPerSecond)));
-        wire.routesChanged();
+        LinkSet links = (sender, receiver) -> isInDatacenter(sender, from) && isInDatacenter(receiver, to);
+        wire.bottlenecks.add(new Bottleneck(wire, links::contains, Bandwidth.of(bytesPerSecond)));
+        wire.notifyRoutesChanged();
     }
 
     /**
@@ -100,47 +97,52 @@ public final class SimulatedNetwork implements Network {
 
     @Override
     public <M extends WireMessage> void attach(NodeId node, Channel<M> channel, Inbox<M> inbox) {
-        networkNode(node).attach(open(channel), inbox);
-        wire.routesChanged();
+        networkNode(node).attach(openChannel(channel), inbox);
+        wire.notifyRoutesChanged();
     }
 
     @Override
     public void detach(NodeId node) {
         networkNode(node).detach(wire.now());
-        wire.routesChanged();
+        wire.notifyRoutesChanged();
     }
 
     @Override
     public <M extends WireMessage> void send(NodeId from, NodeId to, Channel<M> channel, M message) {
         var sender = networkNode(from);
-        if (!sender.up) {
+        if (!sender.isUp) {
             return;
         }
         var receiver = networkNode(to);
-        var open = open(channel);
+        var openChannel = openChannel(channel);
         if (sender.equals(receiver)) {
-            wire.schedule(wire.now(), () -> wire.deliver(from, receiver, open, message));
+            wire.schedule(wire.now(), () -> wire.deliver(from, receiver, openChannel, message));
             return;
         }
         for (int i = 0; i < wire.observers.size(); i++) {
-            wire.observers.get(i).sent(from, to, channel, message);
+            wire.observers.get(i).onSent(from, to, channel, message);
         }
+        // A message that a paced transfer has already carried skips the queues, unless a fault could affect it.
         if (message.hasArrived() && wire.links.isClear(sender, receiver)) {
             traffic.count(message.kind(), 1, message.wireBytes());
-            wire.observers.forEach(observer -> observer.delivered(from, to, channel, message));
-            wire.schedule(wire.now(), () -> wire.deliver(from, receiver, open, message));
+            wire.observers.forEach(observer -> observer.onDelivered(from, to, channel, message));
+            wire.schedule(wire.now(), () -> wire.deliver(from, receiver, openChannel, message));
             return;
         }
-        var flow = sender.flow(wire, receiver, open);
+        enqueue(sender.getOrCreateFlow(wire, receiver, openChannel), message);
+    }
+
+    /** Passes a message to the sender's network interface, through the connection if the flow is reliable. */
+    private void enqueue(Flow flow, WireMessage message) {
         var packet = new Packet(flow, message);
         if (wire.codec != null) {
-            var bytes = wire.codec.encode(from, message);
+            var bytes = wire.codec.encode(flow.from.node, message);
             packet.encoded = bytes;
-            wire.observers.forEach(observer -> observer.encoded(message, bytes));
+            wire.observers.forEach(observer -> observer.onEncoded(message, bytes));
         }
         if (flow.end == null) {
             flow.inFlight++;
-            sender.egress.offer(flow.egress, packet);
+            flow.from.egress.offer(flow.egress, packet);
         } else {
             flow.end.send(packet);
         }
@@ -148,19 +150,19 @@ public final class SimulatedNetwork implements Network {
 
     /** Returns a route for a model that simulates many small datagrams without sending them. */
     public <M extends WireMessage> Route<M> route(NodeId from, NodeId to, Channel<M> channel) {
-        return new Route<>(wire, traffic, networkNode(from), networkNode(to), open(channel));
+        return new Route<>(wire, traffic, networkNode(from), networkNode(to), openChannel(channel));
     }
 
     /** Like {@link Route#probe}, for datagrams between so many pairs of nodes that the caller keeps no routes. */
     public <M extends WireMessage> long probe(NodeId from, NodeId to, Channel<M> channel, M datagram) {
         var sender = networkNode(from);
-        if (!sender.up) {
+        if (!sender.isUp) {
             return Route.LOST;
         }
         var receiver = networkNode(to);
-        var open = open(channel);
+        var openChannel = openChannel(channel);
         traffic.count(datagram.kind(), 1, datagram.wireBytes());
-        return receiver.inbox(open) == null ? Route.LOST : wire.probe(sender, receiver, open, datagram);
+        return receiver.inbox(openChannel) == null ? Route.LOST : wire.probe(sender, receiver, openChannel, datagram);
     }
 
     /** Registers a task that runs whenever a {@linkplain Route#steadyLatency steady route} may have changed. */
@@ -170,23 +172,19 @@ public final class SimulatedNetwork implements Network {
 
     /** Drops all messages on the given links, including those already in flight. */
     public CutLinks partition(LinkSet links) {
-        var partition = new CutLinks(links, this::heal, this::after);
+        var partition = new CutLinks(links, this::removePartition, this::scheduleAfter);
         wire.links.partitions.add(partition);
-        wire.routesChanged();
-        wire.observers.forEach(observer -> observer.partitioned(partition));
-        breakIdleConnections(partition);
+        wire.notifyRoutesChanged();
+        wire.observers.forEach(observer -> observer.onPartitioned(partition));
+        scheduleKeepAliveChecks(partition);
         return partition;
     }
 
     /** Holds back all messages on the given links until they are released. Senders do not time out. */
     public HeldLinks hold(LinkSet links) {
-        var hold = new HeldLinks(links, released -> {
-            wire.links.holds.remove(released);
-            wire.routesChanged();
-            wire.observers.forEach(NetworkObserver::released);
-        });
+        var hold = new HeldLinks(links, this::removeHold);
         wire.links.holds.add(hold);
-        wire.routesChanged();
+        wire.notifyRoutesChanged();
         return hold;
     }
 
@@ -196,7 +194,7 @@ public final class SimulatedNetwork implements Network {
     public Installed impair(LinkSet links, double loss, double duplication, double reordering) {
         var impairment = new LinkStates.Impairment(links, loss, duplication, reordering);
         wire.links.impairments.add(impairment);
-        wire.routesChanged();
+        wire.notifyRoutesChanged();
         return () -> wire.links.impairments.remove(impairment);
     }
 
@@ -211,31 +209,31 @@ public final class SimulatedNetwork implements Network {
     public Installed limit(LinkSet links, long bytesPerSecond) {
         var bottleneck = new Bottleneck(wire, links::contains, Bandwidth.of(bytesPerSecond));
         wire.bottlenecks.add(bottleneck);
-        wire.routesChanged();
+        wire.notifyRoutesChanged();
         return bottleneck::remove;
     }
 
     /** Resets the connections on the given links. Both ends are notified now, and the messages in flight are lost. */
     public void reset(LinkSet links) {
-        nodes.stream()
+        List<ConnectionEnd> ends = nodes.stream()
                 .flatMap(node -> node.ends.stream())
                 .filter(end -> crosses(links, end.flow()))
-                .toList()
-                .forEach(ConnectionEnd::abort);
-        wire.observers.forEach(observer -> observer.reset(links));
+                .toList();
+        ends.forEach(ConnectionEnd::abort);
+        wire.observers.forEach(observer -> observer.onReset(links));
     }
 
     /** Appends a rule to the existing rules. */
     public Installed install(LinkRule rule) {
         wire.links.rules.add(rule);
-        wire.routesChanged();
+        wire.notifyRoutesChanged();
         return () -> wire.links.rules.remove(rule);
     }
 
     /** Appends a filter to the existing filters. */
     public Installed filter(MessageFilter filter) {
         wire.links.filters.add(filter);
-        wire.routesChanged();
+        wire.notifyRoutesChanged();
         return () -> wire.links.filters.remove(filter);
     }
 
@@ -261,22 +259,26 @@ public final class SimulatedNetwork implements Network {
     public record Delays(long roundTrip, double retransmission) {}
 
     /** Returns the delays between two nodes, or empty if a fault or a rule can affect their messages. */
-    public Optional<Delays> delaysIfClear(NodeId one, NodeId other) {
-        var from = networkNode(one);
-        var to = networkNode(other);
+    public Optional<Delays> delaysIfClear(NodeId first, NodeId second) {
+        var from = networkNode(first);
+        var to = networkNode(second);
         if (!wire.links.isClear(from, to) || !wire.links.isClear(to, from)) {
             return Optional.empty();
         }
-        var link = wire.links.between(from, to);
-        return Optional.of(new Delays(
-                link.sampler().p99() + link.median(), link.quality().loss() * wire.retransmissionTimeout(from, to, 0)));
+        var link = wire.links.linkBetween(from, to);
+        long roundTrip = link.sampler().p99() + link.median();
+        double retransmission = link.quality().loss() * wire.retransmissionTimeout(from, to, /* backoff= */ 0);
+        return Optional.of(new Delays(roundTrip, retransmission));
     }
 
-    /** Returns the costs of a paced transfer: on both network interfaces, and the bandwidth limits of the link. */
-    public List<Capacity.Use> uses(NodeId from, NodeId to) {
+    /**
+     * Returns what one byte of a paced transfer costs on both network interfaces, and on the bandwidth limits of the
+     * link. A paced transfer models bulk data as a rate of bytes rather than as individual messages.
+     */
+    public List<Capacity.Use> transferCosts(NodeId from, NodeId to) {
         var uses = new ArrayList<>(List.of(
-                networkNode(from).egress.load.use(),
-                networkNode(to).ingress.load.use()));
+                networkNode(from).egress.load.pacedCost(),
+                networkNode(to).ingress.load.pacedCost()));
         uses.addAll(limitsOn(from, to));
         return uses;
     }
@@ -286,17 +288,20 @@ public final class SimulatedNetwork implements Network {
         var uses = new ArrayList<Capacity.Use>();
         for (var bottleneck : wire.bottlenecks) {
             if (bottleneck.covers.test(from, to)) {
-                uses.add(bottleneck.use());
+                uses.add(bottleneck.pacedCost());
             }
         }
         return uses;
     }
 
-    /** Returns a random time in nanoseconds that a message needs on an open link, with retransmissions but without queues. Sends nothing. */
+    /**
+     * Draws the time in nanoseconds that a message would take, without sending it. The time includes retransmissions, but
+     * ignores partitions and queueing.
+     */
     public long sampleTransit(NodeId sender, NodeId receiver, long bytes, Randomness random) {
         var from = networkNode(sender);
         var to = networkNode(receiver);
-        long nanos = wire.links.between(from, to).sampler().sample(random.nextLong())
+        long nanos = wire.links.linkBetween(from, to).sampler().sample(random.nextLong())
                 + Math.max(from.egress.load.bandwidth.nanosFor(bytes), to.ingress.load.bandwidth.nanosFor(bytes));
         double loss = wire.links.lossProbability(from, to);
         for (int losses = 0; losses < Route.MAX_LOSSES && random.withProbability(loss); losses++) {
@@ -305,7 +310,11 @@ public final class SimulatedNetwork implements Network {
         return nanos;
     }
 
-    /** Returns the wait of a background message at the transmit side or the receive side of a node's network interface. */
+    /**
+     * Returns the queueing delay of a {@linkplain #setBackground background message} at a node's network interface.
+     *
+     * @param sending true for the transmit side, false for the receive side
+     */
     public QueueDelay delay(NodeId node, boolean sending) {
         var networkNode = networkNode(node);
         return (sending ? networkNode.egress.load : networkNode.ingress.load).delay(wire.now());
@@ -324,10 +333,13 @@ public final class SimulatedNetwork implements Network {
     /** Background messages of one size, in bytes. */
     public record MessageRate(double perSecond, long bytes) {}
 
-    /** Replaces the background traffic of a node. It takes bandwidth from all channels, and delays the given channel's messages. */
+    /**
+     * Replaces the background traffic of a node: messages that are given only by their rates, and are not simulated
+     * individually. They take bandwidth from all channels, and the messages of the given channel also queue behind them.
+     */
     public void setBackground(NodeId node, Channel<?> channel, List<MessageRate> sent, List<MessageRate> received) {
-        networkNode(node).egress.load.setBackground(wire.now(), open(channel), sent);
-        networkNode(node).ingress.load.setBackground(wire.now(), open(channel), received);
+        networkNode(node).egress.load.setBackground(wire.now(), openChannel(channel), sent);
+        networkNode(node).ingress.load.setBackground(wire.now(), openChannel(channel), received);
     }
 
     public void observe(NetworkObserver observer) {
@@ -338,28 +350,34 @@ public final class SimulatedNetwork implements Network {
         return traffic;
     }
 
-    private void heal(CutLinks partition) {
+    private void removeHold(HeldLinks hold) {
+        wire.links.holds.remove(hold);
+        wire.notifyRoutesChanged();
+        wire.observers.forEach(NetworkObserver::onReleased);
+    }
+
+    private void removePartition(CutLinks partition) {
         wire.links.partitions.remove(partition);
-        wire.routesChanged();
-        wire.observers.forEach(observer -> observer.healed(partition));
+        wire.notifyRoutesChanged();
+        wire.observers.forEach(observer -> observer.onHealed(partition));
     }
 
     /** Schedules the keep-alive checks that close idle connections across a partition. */
-    private void breakIdleConnections(CutLinks partition) {
-        after(Duration.ofNanos(wire.keepAlive()), () -> {
-            if (!partition.isHealed() && checkKeepAlive(partition.links())) {
-                breakIdleConnections(partition);
+    private void scheduleKeepAliveChecks(CutLinks partition) {
+        scheduleAfter(Duration.ofNanos(wire.keepAliveNanos()), () -> {
+            if (!partition.isHealed() && closeTimedOutConnections(partition.links())) {
+                scheduleKeepAliveChecks(partition);
             }
         });
     }
 
     /** Runs the keep-alive check, and returns whether any connection on these links is still open. */
-    private boolean checkKeepAlive(LinkSet links) {
+    private boolean closeTimedOutConnections(LinkSet links) {
         boolean isAnyOpen = false;
         for (var networkNode : nodes) {
             for (var end : List.copyOf(networkNode.ends)) {
                 if (end.isOpen() && crosses(links, end.flow())) {
-                    end.checkKeepAlive();
+                    end.closeIfKeepAliveExpired();
                     isAnyOpen |= end.isOpen();
                 }
             }
@@ -367,14 +385,20 @@ public final class SimulatedNetwork implements Network {
         return isAnyOpen;
     }
 
+    private boolean isInDatacenter(NodeId node, String datacenter) {
+        return networkNode(node).location.datacenter().equals(datacenter);
+    }
+
+    /** Returns whether the links include either direction of a flow. */
     private static boolean crosses(LinkSet links, Flow flow) {
         return links.contains(flow.from.node, flow.to.node) || links.contains(flow.to.node, flow.from.node);
     }
 
-    private void after(Duration delay, Runnable task) {
+    private void scheduleAfter(Duration delay, Runnable task) {
         wire.schedule(wire.now() + delay.toNanos(), task);
     }
 
+    /** Returns the network's state for a node. Nodes need no registration: the state is created on first use. */
     NetworkNode networkNode(NodeId node) {
         var existing = byNode.get(node);
         return existing != null ? existing : register(node);
@@ -388,17 +412,18 @@ public final class SimulatedNetwork implements Network {
                 node,
                 salt,
                 DEFAULT_LOCATION,
-                new Egress(wire, new InterfaceLoad(egress, random)),
-                new Ingress(wire, new InterfaceLoad(ingress, random)));
+                new Egress(wire, new InterfaceLoad(defaultEgress, random)),
+                new Ingress(wire, new InterfaceLoad(defaultIngress, random)));
         byNode.put(node, networkNode);
         nodes.add(networkNode);
         return networkNode;
     }
 
-    private OpenChannel open(Channel<?> channel) {
+    /** Returns a channel with its index, which is assigned at the first use. */
+    private OpenChannel openChannel(Channel<?> channel) {
         for (int i = 0; i < channels.size(); i++) {
             if (channels.get(i).channel().name().equals(channel.name())) {
-                return sameAs(channels.get(i), channel);
+                return requireSameChannel(channels.get(i), channel);
             }
         }
         var opened = new OpenChannel(channel, channels.size());
@@ -406,11 +431,11 @@ public final class SimulatedNetwork implements Network {
         return opened;
     }
 
-    private static OpenChannel sameAs(OpenChannel open, Channel<?> channel) {
-        if (!open.channel().equals(channel)) {
+    private static OpenChannel requireSameChannel(OpenChannel openChannel, Channel<?> channel) {
+        if (!openChannel.channel().equals(channel)) {
             throw new IllegalArgumentException(
-                    "two different channels have the same name: " + open.channel() + ", " + channel);
+                    "two different channels have the same name: " + openChannel.channel() + ", " + channel);
         }
-        return open;
+        return openChannel;
     }
 }

@@ -11,8 +11,25 @@ import java.util.List;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** Carries packets between network interfaces. Decides whether each packet is lost, and when it arrives. */
+/**
+ * Carries packets between network interfaces. Decides whether each packet is lost, and when it arrives. All times are in
+ * nanoseconds.
+ *
+ * <p>A packet passes through these methods in order: {@link #transmit} when the sender's interface starts to send it,
+ * {@link #passBottlenecks(Packet)} after the link's latency, {@link #arrive} at the receiver's interface, {@link #receive}
+ * when that interface has finished with it, and {@link #deliver(Packet)} once it is next in its flow. A flow without a
+ * {@link Flow#end} carries datagrams.
+ *
+ * <p>All links share one {@link LinkRandom}. It is reseeded for each message, and the draws for that message follow.
+ */
 final class Wire {
+    // The arguments of LinkRandom.reseed for draws that belong to no packet. Packets use non-negative numbers.
+    private static final int RESET_DRAW = -1;
+    private static final int CORRUPTION_DRAW = -2;
+
+    /** Keeps the doubled retransmission timeout from overflowing. */
+    private static final int MAX_BACKOFF = 20;
+
     private final VirtualClock clock;
     private final EventQueue events;
     private final NetworkSettings.Tcp tcp;
@@ -38,11 +55,11 @@ final class Wire {
         return clock.nanos();
     }
 
-    EventQueue.Event schedule(long at, Runnable task) {
-        return events.schedule(at - clock.nanos(), task);
+    EventQueue.Event schedule(long time, Runnable task) {
+        return events.schedule(time - clock.nanos(), task);
     }
 
-    void routesChanged() {
+    void notifyRoutesChanged() {
         routeListeners.forEach(Runnable::run);
     }
 
@@ -60,15 +77,15 @@ final class Wire {
             return;
         }
         random.reseed(flow.from, flow.to, flow.channel.index(), clock.nanos(), flow.inFlight);
-        var link = links.between(flow.from, flow.to);
-        if (links.corrupts(flow.from, flow.to, random)) {
+        var link = links.linkBetween(flow.from, flow.to);
+        if (links.drawCorruption(flow.from, flow.to, random)) {
             packet.message = packet.message.garbled();
             packet.encoded = codec == null ? null : codec.encode(flow.from.node, packet.message);
         }
-        if (links.loses(flow.from, flow.to, link, random)) {
+        if (links.drawLoss(flow.from, flow.to, link, random)) {
             drop(packet, "loss");
-        } else if (verdict instanceof Verdict.DeliverAfter after) {
-            arriveAfter(packet, after.delay().toNanos(), flow.end == null);
+        } else if (verdict instanceof Verdict.DeliverAfter delayed) {
+            scheduleArrival(packet, delayed.delay().toNanos(), /* mayBeOvertaken= */ flow.end == null);
         } else {
             propagate(packet, link);
         }
@@ -76,85 +93,94 @@ final class Wire {
 
     /** Returns the latency in nanoseconds of a small datagram sent now, or {@link Route#LOST}. */
     long probe(NetworkNode from, NetworkNode to, OpenChannel channel, WireMessage datagram) {
-        if (links.isCut(from, to) || links.holdOn(from, to) != null) {
+        if (links.isCut(from, to) || links.findHold(from, to) != null) {
             return Route.LOST;
         }
         var verdict = links.evaluateRules(from, to, channel, datagram);
         if (verdict instanceof Verdict.Drop) {
             return Route.LOST;
         }
-        random.reseed(from, to, channel.index(), clock.nanos(), 0);
-        var link = links.between(from, to);
-        if (links.loses(from, to, link, random)) {
+        random.reseed(from, to, channel.index(), clock.nanos(), /* number= */ 0);
+        var link = links.linkBetween(from, to);
+        if (links.drawLoss(from, to, link, random)) {
             return Route.LOST;
         }
-        long latency = verdict instanceof Verdict.DeliverAfter after
-                ? after.delay().toNanos()
-                : link.sampler().sample(random.bits());
+        long latency = verdict instanceof Verdict.DeliverAfter delayed
+                ? delayed.delay().toNanos()
+                : link.sampler().sample(random.nextLong());
         for (var bottleneck : bottlenecks) {
             latency += bottleneck.covers.test(from.node, to.node) ? bottleneck.nanosFor(datagram.wireBytes()) : 0;
         }
-        var deliveries = links.evaluateFilters(from, to, datagram, now());
+        var deliveries = links.applyFilters(from, to, datagram, now());
         return deliveries.isEmpty()
                 ? Route.LOST
-                : latency + deliveries.get(0).toNanos() + from.egress.busyFor() + to.ingress.busyFor();
+                : latency
+                        + deliveries.get(0).toNanos()
+                        + from.egress.remainingBusyNanos()
+                        + to.ingress.remainingBusyNanos();
     }
 
     /** Returns whether a TCP segment sent now is lost, given the number of its earlier lost transmissions. */
-    boolean loses(NetworkNode from, NetworkNode to, OpenChannel channel, int before) {
-        random.reseed(from, to, channel.index(), clock.nanos(), before);
-        return links.loses(from, to, links.between(from, to), random);
+    boolean drawLoss(NetworkNode from, NetworkNode to, OpenChannel channel, int earlierLosses) {
+        random.reseed(from, to, channel.index(), clock.nanos(), earlierLosses);
+        return links.drawLoss(from, to, links.linkBetween(from, to), random);
     }
 
-    /** Returns the latency of the segment that {@link #loses} has just let pass, in nanoseconds. */
-    long latency(NetworkNode from, NetworkNode to, OpenChannel channel, WireMessage segment) {
-
-        if (links.evaluateRules(from, to, channel, segment) instanceof Verdict.DeliverAfter after) {
-            return after.delay().toNanos();
+    /**
+     * Draws the latency of a TCP segment, in nanoseconds. Must directly follow the {@link #drawLoss} for that segment,
+     * because it continues the random sequence that {@code drawLoss} has seeded.
+     */
+    long sampleLatency(NetworkNode from, NetworkNode to, OpenChannel channel, WireMessage segment) {
+        if (links.evaluateRules(from, to, channel, segment) instanceof Verdict.DeliverAfter delayed) {
+            return delayed.delay().toNanos();
         }
-        var link = links.between(from, to);
-        long latency = link.sampler().sample(random.bits()) + from.egress.busyFor() + to.ingress.busyFor();
-        return links.reorders(from, to, link, random) ? latency + lateness(link) : latency;
+        var link = links.linkBetween(from, to);
+        long latency = link.sampler().sample(random.nextLong())
+                + from.egress.remainingBusyNanos()
+                + to.ingress.remainingBusyNanos();
+        return links.drawReordering(from, to, link, random) ? latency + sampleReorderingDelay(link) : latency;
     }
 
-    /** Returns the additional delay of a reordered message, in nanoseconds. */
-    private long lateness(LinkStates.Link link) {
-        return link.median() + (long) (3 * link.median() * ((random.bits() >>> 11) * 0x1p-53));
+    /** Returns the additional delay of a reordered message in nanoseconds: one to four times the median latency. */
+    private long sampleReorderingDelay(LinkStates.Link link) {
+        return link.median() + (long) (3 * link.median() * random.nextDouble());
     }
 
-    boolean corrupts(NetworkNode from, NetworkNode to, OpenChannel channel) {
-        random.reseed(from, to, channel.index(), clock.nanos(), -2);
-        return links.corrupts(from, to, random);
+    boolean drawCorruption(NetworkNode from, NetworkNode to, OpenChannel channel) {
+        random.reseed(from, to, channel.index(), clock.nanos(), CORRUPTION_DRAW);
+        return links.drawCorruption(from, to, random);
     }
 
+    /** Schedules the arrival of a packet after the link's latency, and possibly that of a duplicate of a datagram. */
     private void propagate(Packet packet, LinkStates.Link link) {
         var flow = packet.flow;
-        long latency = link.sampler().sample(random.bits());
-        boolean late = links.reorders(flow.from, flow.to, link, random);
-        if (late) {
-            latency += lateness(link);
+        long latency = link.sampler().sample(random.nextLong());
+        boolean isReordered = links.drawReordering(flow.from, flow.to, link, random);
+        if (isReordered) {
+            latency += sampleReorderingDelay(link);
         }
-        boolean overtakable = late && flow.end == null;
-        arriveAfter(packet, latency, overtakable);
-        if (flow.end == null && links.duplicates(flow.from, flow.to, link, random)) {
+        boolean mayBeOvertaken = isReordered && flow.end == null;
+        scheduleArrival(packet, latency, mayBeOvertaken);
+
+        if (flow.end == null && links.drawDuplication(flow.from, flow.to, link, random)) {
             var copy = new Packet(flow, packet.message);
             copy.encoded = packet.encoded;
             copy.sentAt = packet.sentAt;
             copy.transmissionNanos = packet.transmissionNanos;
             flow.inFlight++;
-            arriveAfter(copy, link.sampler().sample(random.bits()), true);
+            scheduleArrival(copy, link.sampler().sample(random.nextLong()), /* mayBeOvertaken= */ true);
         }
     }
 
-    /** Schedules the packet's arrival. Preserves the order of the flow unless {@code overtakable} is set. */
-    private void arriveAfter(Packet packet, long latency, boolean overtakable) {
+    /** Schedules the packet's arrival. Preserves the order of the flow unless {@code mayBeOvertaken} is set. */
+    private void scheduleArrival(Packet packet, long latency, boolean mayBeOvertaken) {
         long arrival = packet.sentAt
                 + latency
-                + packet.flow.from.egress.load.backgroundWait(now(), packet)
-                + packet.flow.to.ingress.load.backgroundWait(now(), packet)
-                + packet.flow.from.egress.load.pacedWaitToSend()
-                + packet.flow.to.ingress.load.pacedWaitToReceive();
-        if (!overtakable) {
+                + packet.flow.from.egress.load.drawBackgroundWait(now(), packet)
+                + packet.flow.to.ingress.load.drawBackgroundWait(now(), packet)
+                + packet.flow.from.egress.load.drawPacedWaitToSend()
+                + packet.flow.to.ingress.load.drawPacedWaitToReceive();
+        if (!mayBeOvertaken) {
             arrival = Math.max(arrival, packet.flow.lastArrival);
             packet.flow.lastArrival = arrival;
         }
@@ -162,20 +188,20 @@ final class Wire {
     }
 
     /** Called when a packet has travelled its link, apart from any bandwidth limits. */
-    void limit(Packet packet) {
+    void passBottlenecks(Packet packet) {
         if (bottlenecks.isEmpty()) {
             arrive(packet);
             return;
         }
         var flow = packet.flow;
-        BooleanSupplier isOpen = () -> flow.end == null || flow.end.isIn(packet.connection);
-        limit(
-                new Bottleneck.Transfer(flow.from.node, flow.to.node, flow, isOpen, packet.bytes, () -> arrive(packet)),
-                0);
+        BooleanSupplier isOpen = () -> flow.end == null || flow.end.isCurrent(packet.connection);
+        var transfer =
+                new Bottleneck.Transfer(flow.from.node, flow.to.node, flow, isOpen, packet.bytes, () -> arrive(packet));
+        passBottlenecks(transfer, /* index= */ 0);
     }
 
     /** Passes a transfer through the bottlenecks on its link, in their order, starting at the given index. */
-    void limit(Bottleneck.Transfer transfer, int index) {
+    void passBottlenecks(Bottleneck.Transfer transfer, int index) {
         for (var bottleneck : bottlenecks.subList(index, bottlenecks.size())) {
             if (bottleneck.covers.test(transfer.from(), transfer.to())) {
                 bottleneck.offer(transfer);
@@ -188,12 +214,12 @@ final class Wire {
     /** Called when the last byte of a packet reaches the receiver's network interface. */
     void arrive(Packet packet) {
         var flow = packet.flow;
-        var hold = links.holdOn(flow.from, flow.to);
+        var hold = links.findHold(flow.from, flow.to);
         if (hold != null) {
-            hold.take(packet);
+            hold.hold(packet);
         } else if (links.isCut(flow.from, flow.to)) {
             drop(packet, "partition");
-        } else if (flow.from.diedSending(packet)) {
+        } else if (flow.from.stoppedWhileSending(packet)) {
             drop(packet, "crash");
         } else {
             flow.to.ingress.offer(flow.ingress, packet);
@@ -205,7 +231,7 @@ final class Wire {
         var flow = packet.flow;
         boolean isListening = flow.to.inbox(flow.channel) != null;
         if (flow.end == null) {
-            ended(flow);
+            releaseDatagram(flow);
             if (isListening) {
                 deliver(packet);
             } else {
@@ -219,10 +245,9 @@ final class Wire {
     }
 
     /** Passes a received packet through the filters. A delayed message is lost if the receiver's process ends. */
-    @SuppressWarnings("ReferenceEquality")
     void deliver(Packet packet) {
         var flow = packet.flow;
-        var deliveries = links.evaluateFilters(flow.from, flow.to, packet.message, now());
+        var deliveries = links.applyFilters(flow.from, flow.to, packet.message, now());
         if (deliveries.isEmpty()) {
             notifyDropped(packet, "loss at the receiver");
         }
@@ -231,21 +256,26 @@ final class Wire {
                 handOver(packet);
             } else {
                 var inbox = flow.to.inbox(flow.channel);
-                schedule(now() + deliveries.get(i).toNanos(), () -> {
-                    if (flow.to.inbox(flow.channel) == inbox) {
-                        handOver(packet);
-                    } else {
-                        notifyDropped(packet, "crash");
-                    }
-                });
+                schedule(now() + deliveries.get(i).toNanos(), () -> handOverDelayed(packet, inbox));
             }
         }
     }
 
+    /** Delivers a delayed packet, unless the receiver has stopped or restarted, and so no longer has the same inbox. */
+    @SuppressWarnings("ReferenceEquality")
+    private void handOverDelayed(Packet packet, @Nullable Inbox<?> originalInbox) {
+        if (packet.flow.to.inbox(packet.flow.channel) == originalInbox) {
+            handOver(packet);
+        } else {
+            notifyDropped(packet, "crash");
+        }
+    }
+
+    /** Notifies the observers, and passes the packet's message to the inbox, decoding it first if it was serialized. */
     private void handOver(Packet packet) {
         var flow = packet.flow;
         for (int i = 0; i < observers.size(); i++) {
-            observers.get(i).delivered(flow.from.node, flow.to.node, flow.channel.channel(), packet.message);
+            observers.get(i).onDelivered(flow.from.node, flow.to.node, flow.channel.channel(), packet.message);
         }
         if (codec == null || packet.encoded == null) {
             deliver(flow.from.node, flow.to, flow.channel, packet.message);
@@ -259,7 +289,7 @@ final class Wire {
     void deliver(NodeId from, NetworkNode to, OpenChannel channel, WireMessage message) {
         var inbox = (@Nullable Inbox<WireMessage>) to.inbox(channel);
         if (inbox != null) {
-            inbox.received(from, message);
+            inbox.onMessage(from, message);
         }
     }
 
@@ -267,37 +297,39 @@ final class Wire {
         var flow = packet.flow;
         notifyDropped(packet, reason);
         if (flow.end == null) {
-            ended(flow);
+            releaseDatagram(flow);
         } else {
             flow.end.onLoss(packet);
         }
     }
 
-    private static void ended(Flow flow) {
-        if (--flow.inFlight == 0) {
-            flow.from.forget(flow);
+    /** Counts a datagram as no longer in flight, and removes its flow if it was the last one. */
+    private static void releaseDatagram(Flow flow) {
+        flow.inFlight--;
+        if (flow.inFlight == 0) {
+            flow.from.removeFlow(flow);
         }
     }
 
     private void notifyDropped(Packet packet, String reason) {
         var flow = packet.flow;
         for (var observer : observers) {
-            observer.dropped(flow.from.node, flow.to.node, flow.channel.channel(), packet.message, reason);
+            observer.onDropped(flow.from.node, flow.to.node, flow.channel.channel(), packet.message, reason);
         }
     }
 
     void notifyConnectionLost(Flow flow, String reason) {
         for (var observer : observers) {
-            observer.connectionLost(flow.from.node, flow.to.node, flow.channel.channel(), reason);
+            observer.onConnectionLost(flow.from.node, flow.to.node, flow.channel.channel(), reason);
         }
         var inbox = flow.from.inbox(flow.channel);
         if (inbox != null) {
-            inbox.connectionLost(flow.to.node, reason);
+            inbox.onConnectionLost(flow.to.node, reason);
         }
     }
 
-    ConnectionEnd end(NetworkNode from, NetworkNode to, OpenChannel channel) {
-        var end = from.flow(this, to, channel).end;
+    ConnectionEnd connectionEnd(NetworkNode from, NetworkNode to, OpenChannel channel) {
+        var end = from.getOrCreateFlow(this, to, channel).end;
         if (end == null) {
             throw new IllegalStateException(channel.channel().name() + " has no connections");
         }
@@ -309,9 +341,9 @@ final class Wire {
     }
 
     /** Returns the arrival time of a reset sent now. A reset does not overtake earlier packets of the flow. */
-    long arrivalOfReset(Flow flow) {
-        random.reseed(flow.from, flow.to, flow.channel.index(), clock.nanos(), -1);
-        long latency = links.between(flow.from, flow.to).sampler().sample(random.bits());
+    long drawArrivalOfReset(Flow flow) {
+        random.reseed(flow.from, flow.to, flow.channel.index(), clock.nanos(), RESET_DRAW);
+        long latency = links.linkBetween(flow.from, flow.to).sampler().sample(random.nextLong());
         return Math.max(clock.nanos() + latency, flow.lastArrival);
     }
 
@@ -320,18 +352,19 @@ final class Wire {
     }
 
     long retransmissionTimeout(NetworkNode from, NetworkNode to, int backoff) {
-        long roundTrip =
-                links.between(from, to).median() + links.between(to, from).median();
-        long first = roundTrip + tcp.retransmissionTimeout().toNanos();
+        long roundTrip = links.linkBetween(from, to).median()
+                + links.linkBetween(to, from).median();
+        long initialTimeout = roundTrip + tcp.retransmissionTimeout().toNanos();
         return Math.min(
-                first << Math.min(backoff, 20), tcp.retransmissionTimeoutMax().toNanos());
+                initialTimeout << Math.min(backoff, MAX_BACKOFF),
+                tcp.retransmissionTimeoutMax().toNanos());
     }
 
-    long userTimeout(OpenChannel channel) {
+    long userTimeoutNanos(OpenChannel channel) {
         return tcp.userTimeout(channel.channel()).toNanos();
     }
 
-    long keepAlive() {
+    long keepAliveNanos() {
         return tcp.keepAlive().toNanos();
     }
 }

@@ -25,8 +25,8 @@ public final class Kinds {
 
     /** Returns the {@link WireName} of a class, or its simple name if it has none. */
     public static String nameOf(Class<?> type) {
-        var explicit = type.getAnnotation(WireName.class);
-        return explicit == null ? type.getSimpleName() : explicit.value();
+        var wireName = type.getAnnotation(WireName.class);
+        return wireName == null ? type.getSimpleName() : wireName.value();
     }
 
     private void add(Class<?> type) {
@@ -35,9 +35,9 @@ public final class Kinds {
                 add(permitted);
             }
         } else if (RecordShape.isFinal(type)) {
-            var other = byName.put(nameOf(type), type);
-            if (other != null && other != type) {
-                throw new IllegalArgumentException("two subtypes have the same name: " + other + ", " + type);
+            var previous = byName.put(nameOf(type), type);
+            if (previous != null && previous != type) {
+                throw new IllegalArgumentException("two subtypes have the same name: " + previous + ", " + type);
             }
         } else {
             throw new IllegalArgumentException(
@@ -45,7 +45,7 @@ public final class Kinds {
         }
     }
 
-    public Optional<Class<?>> named(String name) {
+    public Optional<Class<?>> findByName(String name) {
         return Optional.ofNullable(byName.get(name));
     }
 

@@ -6,6 +6,7 @@ import java.lang.reflect.Constructor;
 import java.lang.reflect.Field;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Modifier;
+import java.lang.reflect.Parameter;
 import java.lang.reflect.RecordComponent;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -21,27 +22,34 @@ record RecordShape(Constructor<?> constructor, List<Field> parts) {
             var types = Arrays.stream(components).map(RecordComponent::getType).toArray(Class<?>[]::new);
             var names = Arrays.stream(components).map(RecordComponent::getName).toList();
             try {
-                return shape(type, type.getDeclaredConstructor(types), names);
+                return matchFields(type, type.getDeclaredConstructor(types), names);
             } catch (NoSuchMethodException impossible) {
                 throw new IllegalStateException(type + " is a record without its canonical constructor", impossible);
             }
         }
         var constructors = type.getDeclaredConstructors();
-        boolean isCandidate = isFinal(type) && !type.isEnum() && !type.isArray() && !type.isPrimitive();
-        if (!isCandidate || constructors.length != 1 || type.getName().startsWith("java.")) {
+        if (!canBeValueClass(type) || constructors.length != 1) {
             return Optional.empty();
         }
         var names = Arrays.stream(constructors[0].getParameters())
-                .map(parameter -> parameter.getName())
+                .map(Parameter::getName)
                 .toList();
-        return shape(type, constructors[0], names);
+        return matchFields(type, constructors[0], names);
     }
 
+    private static boolean canBeValueClass(Class<?> type) {
+        boolean isPlainClass = !type.isEnum() && !type.isArray() && !type.isPrimitive();
+        boolean isJdkClass = type.getName().startsWith("java.");
+        return isPlainClass && isFinal(type) && !isJdkClass;
+    }
+
+    /** Returns whether a type has no subtypes, apart from the bodies of enum constants. */
     static boolean isFinal(Class<?> type) {
         return Modifier.isFinal(type.getModifiers()) || type.isEnum();
     }
 
-    private static Optional<RecordShape> shape(Class<?> type, Constructor<?> constructor, List<String> names) {
+    /** Returns the shape if the constructor's parameters and the instance fields correspond by name and type. */
+    private static Optional<RecordShape> matchFields(Class<?> type, Constructor<?> constructor, List<String> names) {
         var fields = Arrays.stream(type.getDeclaredFields())
                 .filter(field -> !Modifier.isStatic(field.getModifiers()))
                 .toList();
@@ -63,13 +71,13 @@ record RecordShape(Constructor<?> constructor, List<Field> parts) {
     }
 
     /** Returns the shape that the type had with this number of fields, or empty if it has no such constructor. */
-    Optional<RecordShape> earlier(int count) {
-        var first = parts.subList(0, count);
-        var types = first.stream().map(Field::getGenericType).toArray();
-        for (var other : constructor.getDeclaringClass().getDeclaredConstructors()) {
-            if (Arrays.equals(other.getGenericParameterTypes(), types)) {
-                other.setAccessible(true);
-                return Optional.of(new RecordShape(other, first));
+    Optional<RecordShape> findEarlierVersion(int fieldCount) {
+        var leadingFields = parts.subList(0, fieldCount);
+        var types = leadingFields.stream().map(Field::getGenericType).toArray();
+        for (var candidate : constructor.getDeclaringClass().getDeclaredConstructors()) {
+            if (Arrays.equals(candidate.getGenericParameterTypes(), types)) {
+                candidate.setAccessible(true);
+                return Optional.of(new RecordShape(candidate, leadingFields));
             }
         }
         return Optional.empty();

@@ -29,7 +29,7 @@ final class SealedDeserializer extends JsonDeserializer<Object> {
                     in, family.getSimpleName() + " is not an array that starts with a subtype name");
         }
         var name = in.getText();
-        var kind = kinds.named(name)
+        var kind = kinds.findByName(name)
                 .orElseThrow(() -> JsonMappingException.from(
                         in, family.getSimpleName() + " has no subtype '" + name + "' in this version"));
         in.nextToken();

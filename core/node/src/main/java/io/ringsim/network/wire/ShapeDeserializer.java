@@ -14,7 +14,7 @@ import java.util.List;
 
 /**
  * Deserializes a record or value class from an array of its fields, in order. Skips the fields that a later release has
- * appended, and leaves those that an earlier release lacks to an earlier constructor.
+ * appended. If an earlier release wrote fewer fields, calls the constructor that takes only those.
  */
 final class ShapeDeserializer extends JsonDeserializer<Object> implements ResolvableDeserializer {
     private static final int NESTING_MAX = 64;
@@ -44,18 +44,18 @@ final class ShapeDeserializer extends JsonDeserializer<Object> implements Resolv
     public Object deserialize(JsonParser in, DeserializationContext context) throws IOException {
         checkNesting(in);
         if (!in.isExpectedStartArrayToken()) {
-            throw JsonMappingException.from(in, name() + " is not an array of fields");
+            throw JsonMappingException.from(in, typeName() + " is not an array of fields");
         }
         var values = new Object[shape.parts().size()];
         for (int i = 0; i < values.length; i++) {
             if (in.nextToken() == JsonToken.END_ARRAY) {
-                var earlier = shape.earlier(i);
+                var earlier = shape.findEarlierVersion(i);
                 if (earlier.isEmpty()) {
-                    throw missing(i, in);
+                    throw missingFieldError(i, in);
                 }
                 return newInstance(earlier.get(), Arrays.copyOf(values, i), in);
             }
-            values[i] = read(i, in, context);
+            values[i] = readField(i, in, context);
         }
         skipAddedFields(in);
         return newInstance(shape, values, in);
@@ -70,48 +70,55 @@ final class ShapeDeserializer extends JsonDeserializer<Object> implements Resolv
                 throw JsonMappingException.from(in, "the input ends within a record");
             } else if (token.isStructEnd()) {
                 depth--;
-            } else if (token.isStructStart() && ++depth > NESTING_MAX) {
+            } else if (token.isStructStart()) {
+                depth++;
+            }
+            if (depth > NESTING_MAX) {
                 throw JsonMappingException.from(
                         in, "an unknown field is nested more than " + NESTING_MAX + " levels deep");
             }
         }
     }
 
-    /** Every recursive type contains a record, so this check protects the stack from deeply nested input. */
+    /**
+     * Rejects deeply nested input, which could overflow the stack. Checking only records is enough, because every
+     * recursive type contains one.
+     */
     private void checkNesting(JsonParser in) throws JsonMappingException {
         int depth = 0;
         for (var level = in.getParsingContext(); !level.inRoot(); level = level.getParent()) {
             depth++;
         }
         if (depth > NESTING_MAX) {
-            throw JsonMappingException.from(in, name() + " is nested more than " + NESTING_MAX + " levels deep");
+            throw JsonMappingException.from(in, typeName() + " is nested more than " + NESTING_MAX + " levels deep");
         }
     }
 
-    private Object read(int index, JsonParser in, DeserializationContext context) throws IOException {
+    private Object readField(int index, JsonParser in, DeserializationContext context) throws IOException {
         var token = in.currentToken();
         boolean isMissing = token == null || token == JsonToken.VALUE_NULL;
         var value = isMissing ? null : deserializers.get(index).deserialize(in, context);
         if (value == null) {
-            throw missing(index, in);
+            throw missingFieldError(index, in);
         }
         return value;
     }
 
-    private JsonMappingException missing(int index, JsonParser in) {
+    private JsonMappingException missingFieldError(int index, JsonParser in) {
         return JsonMappingException.from(
-                in, name() + " is missing the field " + shape.parts().get(index).getName());
+                in,
+                typeName() + " is missing the field " + shape.parts().get(index).getName());
     }
 
-    private Object newInstance(RecordShape written, Object[] values, JsonParser in) throws IOException {
+    private Object newInstance(RecordShape writtenShape, Object[] values, JsonParser in) throws IOException {
         try {
-            return written.newInstance(values);
+            return writtenShape.newInstance(values);
         } catch (UnreadableException e) {
-            throw JsonMappingException.from(in, name() + ": " + e.getMessage(), e);
+            throw JsonMappingException.from(in, typeName() + ": " + e.getMessage(), e);
         }
     }
 
-    private String name() {
+    private String typeName() {
         return type.getRawClass().getSimpleName();
     }
 }

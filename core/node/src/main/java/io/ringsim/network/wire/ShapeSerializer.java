@@ -34,12 +34,13 @@ final class ShapeSerializer extends JsonSerializer<Object> implements Resolvable
 
         out.writeStartArray(value, count);
         for (int i = 0; i < count; i++) {
-            write(value, i, out, provider);
+            writeField(value, i, out, provider);
         }
         out.writeEndArray();
     }
 
-    private void write(Object value, int index, JsonGenerator out, SerializerProvider provider) throws IOException {
+    private void writeField(Object value, int index, JsonGenerator out, SerializerProvider provider)
+            throws IOException {
         var part = shape.part(value, index);
         if (part == null) {
             provider.reportMappingProblem(

@@ -13,12 +13,15 @@ import java.io.IOException;
 
 /** The serialized form of a table id: an array of the two names and, unless it is initial, the incarnation. */
 final class TableIdForm {
+    private static final int NAME_FIELDS = 2;
+    private static final int INCARNATION_FIELDS = 3;
+
     private TableIdForm() {}
 
     static final class Serializer extends JsonSerializer<TableId> {
         @Override
         public void serialize(TableId id, JsonGenerator out, SerializerProvider provider) throws IOException {
-            out.writeStartArray(id, id.isInitial() ? 2 : 5);
+            out.writeStartArray(id, id.isInitial() ? NAME_FIELDS : NAME_FIELDS + INCARNATION_FIELDS);
             out.writeString(id.keyspace());
             out.writeString(id.table());
             if (!id.isInitial()) {
@@ -39,25 +42,25 @@ final class TableIdForm {
         @Override
         public TableId deserialize(JsonParser in, DeserializationContext context) throws IOException {
             check(in, in.isExpectedStartArrayToken());
-            var name = new TableId(text(in), text(in));
+            var initialId = new TableId(readNextName(in), readNextName(in));
             if (in.nextToken() == JsonToken.END_ARRAY) {
-                return name;
+                return initialId;
             }
-            int created = number(in);
+            int created = readCurrentInt(in);
             in.nextToken();
-            int truncations = number(in);
+            int truncations = readCurrentInt(in);
             in.nextToken();
-            int tag = number(in);
+            int tag = readCurrentInt(in);
             ShapeDeserializer.skipAddedFields(in);
-            return name.with(new TableId.Incarnation(created, truncations, tag));
+            return initialId.withIncarnation(new TableId.Incarnation(created, truncations, tag));
         }
 
-        private static String text(JsonParser in) throws IOException {
+        private static String readNextName(JsonParser in) throws IOException {
             check(in, in.nextToken() == JsonToken.VALUE_STRING && !in.getText().isBlank());
             return in.getText();
         }
 
-        private static int number(JsonParser in) throws IOException {
+        private static int readCurrentInt(JsonParser in) throws IOException {
             check(in, in.currentToken() == JsonToken.VALUE_NUMBER_INT);
             return in.getIntValue();
         }

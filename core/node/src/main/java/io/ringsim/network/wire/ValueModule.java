@@ -45,65 +45,67 @@ final class ValueModule extends Module {
         context.addDeserializers(new Reading());
     }
 
+    /** Selects the serializer of a type. Null leaves the type to Jackson. */
     private static final class Writing extends Serializers.Base {
         @Override
         public @Nullable JsonSerializer<?> findSerializer(
                 SerializationConfig config, JavaType type, BeanDescription bean) {
-            var raw = type.getRawClass();
-            if (Token.class.isAssignableFrom(raw)) {
+            var rawClass = type.getRawClass();
+            if (Token.class.isAssignableFrom(rawClass)) {
                 return new TokenSerializer();
             }
-            if (raw == Bytes.class) {
+            if (rawClass == Bytes.class) {
                 return new BytesSerializer();
             }
-            if (raw == Partition.class) {
+            if (rawClass == Partition.class) {
                 return new PartitionForm.Serializer();
             }
-            if (raw == TableId.class) {
+            if (rawClass == TableId.class) {
                 return new TableIdForm.Serializer();
             }
-            if (raw == Duration.class) {
+            if (rawClass == Duration.class) {
                 return new DurationSerializer();
             }
-            if (raw == Optional.class) {
+            if (rawClass == Optional.class) {
                 return new OptionalSerializer(type.containedTypeOrUnknown(0));
             }
-            if (raw.isSealed() && !raw.isEnum()) {
+            if (rawClass.isSealed() && !rawClass.isEnum()) {
                 return new SealedSerializer();
             }
-            return RecordShape.of(raw)
+            return RecordShape.of(rawClass)
                     .map(shape -> new ShapeSerializer(type, shape))
                     .orElse(null);
         }
     }
 
+    /** Selects the deserializer of a type. Null leaves the type to Jackson. */
     private static final class Reading extends Deserializers.Base {
         @Override
         public @Nullable JsonDeserializer<?> findBeanDeserializer(
                 JavaType type, DeserializationConfig config, BeanDescription bean) {
-            var raw = type.getRawClass();
-            if (Token.class.isAssignableFrom(raw)) {
+            var rawClass = type.getRawClass();
+            if (Token.class.isAssignableFrom(rawClass)) {
                 return new TokenDeserializer();
             }
-            if (raw == Bytes.class) {
+            if (rawClass == Bytes.class) {
                 return new BytesDeserializer();
             }
-            if (raw == Partition.class) {
+            if (rawClass == Partition.class) {
                 return new PartitionForm.Deserializer();
             }
-            if (raw == TableId.class) {
+            if (rawClass == TableId.class) {
                 return new TableIdForm.Deserializer();
             }
-            if (raw == Duration.class) {
+            if (rawClass == Duration.class) {
                 return new DurationDeserializer();
             }
-            if (raw == Optional.class) {
+            if (rawClass == Optional.class) {
                 return new OptionalDeserializer(type.containedTypeOrUnknown(0));
             }
-            if (raw.isSealed()) {
-                return new SealedDeserializer(raw);
+            if (rawClass.isSealed()) {
+                return new SealedDeserializer(rawClass);
             }
-            return RecordShape.of(raw)
+            return RecordShape.of(rawClass)
                     .map(shape -> new ShapeDeserializer(type, shape))
                     .orElse(null);
         }
@@ -187,28 +189,29 @@ final class ValueModule extends Module {
         }
     }
 
+    /** Writes an optional as an array of at most one element. */
     private static final class OptionalSerializer extends JsonSerializer<Optional<?>> {
-        private final JavaType content;
+        private final JavaType contentType;
 
-        OptionalSerializer(JavaType content) {
-            this.content = content;
+        OptionalSerializer(JavaType contentType) {
+            this.contentType = contentType;
         }
 
         @Override
         public void serialize(Optional<?> optional, JsonGenerator out, SerializerProvider provider) throws IOException {
             out.writeStartArray(optional, optional.isPresent() ? 1 : 0);
             if (optional.isPresent()) {
-                provider.findValueSerializer(content).serialize(optional.get(), out, provider);
+                provider.findValueSerializer(contentType).serialize(optional.get(), out, provider);
             }
             out.writeEndArray();
         }
     }
 
     private static final class OptionalDeserializer extends JsonDeserializer<Optional<?>> {
-        private final JavaType content;
+        private final JavaType contentType;
 
-        OptionalDeserializer(JavaType content) {
-            this.content = content;
+        OptionalDeserializer(JavaType contentType) {
+            this.contentType = contentType;
         }
 
         @Override
@@ -224,7 +227,7 @@ final class ValueModule extends Module {
             if (in.nextToken() == JsonToken.END_ARRAY) {
                 return Optional.empty();
             }
-            var value = context.findRootValueDeserializer(content).deserialize(in, context);
+            var value = context.findRootValueDeserializer(contentType).deserialize(in, context);
             if (in.nextToken() != JsonToken.END_ARRAY) {
                 throw JsonMappingException.from(in, "an optional value has more than one element");
             }

@@ -8,51 +8,54 @@ import java.nio.ByteBuffer;
  * follow.
  */
 public final class Varint {
-    private static final int MORE = 0x80;
-    private static final int BITS = 7;
+    private static final int CONTINUATION_BIT = 0x80;
+    private static final int VALUE_MASK = 0x7F;
+    private static final int BITS_PER_BYTE = 7;
 
     private Varint() {}
 
     /** Returns the encoded size in bytes. A negative value takes ten bytes. */
     public static int size(long value) {
-        int significant = 64 - Long.numberOfLeadingZeros(value | 1);
-        return (significant + BITS - 1) / BITS;
+        int significantBits = Long.SIZE - Long.numberOfLeadingZeros(value | 1);
+        return (significantBits + BITS_PER_BYTE - 1) / BITS_PER_BYTE;
     }
 
     public static void put(ByteBuffer to, long value) {
         long rest = value;
-        while ((rest & -MORE) != 0) {
-            to.put((byte) (rest | MORE));
-            rest >>>= BITS;
+        while ((rest >>> BITS_PER_BYTE) != 0) {
+            to.put((byte) (rest | CONTINUATION_BIT));
+            rest >>>= BITS_PER_BYTE;
         }
         to.put((byte) rest);
     }
 
+    /** Reads a varint. */
     public static long get(ByteBuffer from) throws MalformedException {
+        // A fast path for values of one or two bytes. A byte is negative if its continuation bit is set.
         if (from.remaining() >= 2) {
-            int at = from.position();
-            int first = from.get(at);
+            int position = from.position();
+            int first = from.get(position);
             if (first >= 0) {
-                from.position(at + 1);
+                from.position(position + 1);
                 return first;
             }
-            int second = from.get(at + 1);
+            int second = from.get(position + 1);
             if (second >= 0) {
-                from.position(at + 2);
-                return (first & ~MORE & 0xFF) | (second << BITS);
+                from.position(position + 2);
+                return (first & VALUE_MASK) | (second << BITS_PER_BYTE);
             }
         }
-        return getLonger(from);
+        return getAnyLength(from);
     }
 
-    private static long getLonger(ByteBuffer from) throws MalformedException {
+    private static long getAnyLength(ByteBuffer from) throws MalformedException {
         long value = 0;
-        for (int shift = 0; shift < Long.SIZE; shift += BITS) {
+        for (int shift = 0; shift < Long.SIZE; shift += BITS_PER_BYTE) {
             if (!from.hasRemaining()) {
                 throw new MalformedException("truncated number");
             }
             byte next = from.get();
-            value |= (long) (next & ~MORE & 0xFF) << shift;
+            value |= (long) (next & VALUE_MASK) << shift;
             if (next >= 0) {
                 return value;
             }
@@ -73,6 +76,7 @@ public final class Varint {
         return size(bytes.size()) + bytes.size();
     }
 
+    /** Writes the bytes after their length. */
     public static void put(ByteBuffer to, Bytes bytes) {
         put(to, bytes.size());
         bytes.writeTo(to);
@@ -99,6 +103,7 @@ public final class Varint {
         return from.getLong();
     }
 
+    /** Reads one unsigned byte. */
     public static int getByte(ByteBuffer from) throws MalformedException {
         if (!from.hasRemaining()) {
             throw new MalformedException("unexpected end of data");

@@ -84,13 +84,12 @@ public final class WireCodec {
         }
         T value;
         try {
-            value = READERS.computeIfAbsent(type, missing -> MAPPER.readerFor(missing))
+            value = READERS.computeIfAbsent(type, valueType -> MAPPER.readerFor(valueType))
                     .readValue(bytes);
         } catch (JsonProcessingException e) {
             throw new UnreadableException(type.getSimpleName() + " is unreadable: " + e.getOriginalMessage(), e);
-        } catch (IOException
-                | RuntimeException
-                        e) { // the input is untrusted, so any parser exception means bad input rather than a bug
+        } catch (IOException | RuntimeException e) {
+            // The input is untrusted, so any parser exception means bad input rather than a bug.
             throw new UnreadableException(type.getSimpleName() + " is unreadable: " + e, e);
         }
         if (value == null) {

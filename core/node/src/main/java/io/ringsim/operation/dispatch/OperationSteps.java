@@ -44,14 +44,14 @@ public final class OperationSteps {
 
     /** Creates the behavior of the actor that runs the request. Must be called on the node's actor. */
     public static Behavior<Command> create(OperationContext operation, Request request, RingKnowledge knowledge) {
-        BiFunction<Steps, TopologyOperations, Behavior<Command>> first = switch (request.kind()) {
+        BiFunction<Steps, TopologyOperations, Behavior<Command>> firstStep = switch (request.kind()) {
             case BOOTSTRAP -> (steps, topology) -> topology.bootstrap((Bootstrap) request, knowledge);
             case JOIN -> (steps, topology) -> topology.join((Join) request, knowledge);
             case REPLACE -> (steps, topology) -> topology.replace((Replace) request, knowledge);
             case DECOMMISSION -> (steps, topology) -> topology.decommission((Decommission) request, knowledge);
             case MOVE -> (steps, topology) -> topology.move((Move) request, knowledge);
             case REMOVE -> {
-                var removals = operation.removals().get();
+                var removals = operation.actors().removals().get();
                 yield (steps, topology) -> topology.refresh(
                         knowledge,
                         new RemoveNodeSteps(operation, steps, topology, removals, (RemoveNode) request)::begin);
@@ -82,7 +82,7 @@ public final class OperationSteps {
                 (steps, topology) -> new MetadataSteps(operation, steps).recover((UnsafeRecover) request, knowledge);
             case RESTART, RESUME -> throw new IllegalArgumentException("no request has the kind " + request.kind());
         };
-        return Steps.begin(operation, steps -> first.apply(steps, topologyOperations(operation, steps)));
+        return Steps.begin(operation, steps -> firstStep.apply(steps, topologyOperations(operation, steps)));
     }
 
     private static TopologyOperations topologyOperations(OperationContext operation, Steps steps) {

@@ -42,13 +42,11 @@ record GossipedBootstrap(GossipedOperations gossip, OperationContext operation, 
                 : steps.discoverRing(knowledge, this::checkForCollision);
     }
 
+    /** Checks for a member of the same name both before and after the wait for ring information, then obtains the tokens. */
     private Behavior<Command> checkForCollision(RingKnowledge knowledge) {
-        return steps.checkForCollision(
-                knowledge,
-                free -> steps.awaitRing(
-                        free,
-                        discovered -> steps.checkForCollision(
-                                discovered, request.tokens().isEmpty() ? this::chooseTokens : this::announce)));
+        Steps.Next obtainTokens = request.tokens().isEmpty() ? this::chooseTokens : this::announce;
+        Steps.Next checkAgain = settled -> steps.checkForCollision(settled, obtainTokens);
+        return steps.checkForCollision(knowledge, later -> steps.awaitRing(later, checkAgain));
     }
 
     private Behavior<Command> chooseTokens(RingKnowledge knowledge) {
@@ -56,24 +54,24 @@ record GossipedBootstrap(GossipedOperations gossip, OperationContext operation, 
             return new TokenByLoad(
                             operation,
                             steps,
-                            (later, token) -> with(List.of(token)).announce(later))
+                            (later, token) -> withTokens(List.of(token)).announce(later))
                     .awaitLoads(knowledge);
         }
         // Cassandra looks for concurrent changes only once, so it misses those that begin while it allocates.
-        var sources = steps.sources(operation.settings().consistentRangeMovement(), node -> true);
+        var sources = steps.sourceChoice(operation.settings().consistentRangeMovement(), node -> true);
         var refusal = RangeMovement.refusalOfConcurrentJoin(knowledge.view(), request.node(), sources);
         if (refusal.isPresent()) {
-            return steps.refused(refusal.get());
+            return steps.refuse(refusal.get());
         }
         return gossip.allocate(
                 request.allocation().get(),
                 request.location(),
                 knowledge,
-                (later, tokens) -> with(tokens).announce(later, false));
+                (later, tokens) -> withTokens(tokens).announce(later, /* isStrict= */ false));
     }
 
-    private GossipedBootstrap with(List<Token> tokens) {
-        return new GossipedBootstrap(gossip, operation, steps, request.with(tokens));
+    private GossipedBootstrap withTokens(List<Token> tokens) {
+        return new GossipedBootstrap(gossip, operation, steps, request.withTokens(tokens));
     }
 
     private Behavior<Command> announce(RingKnowledge knowledge) {
@@ -82,12 +80,12 @@ record GossipedBootstrap(GossipedOperations gossip, OperationContext operation, 
 
     private Behavior<Command> announce(RingKnowledge knowledge, boolean isStrict) {
         // Validate as if all nodes were up: only an invalid request is rejected here, not a source that is down.
-        if (request.movement(knowledge.view(), knowledge.keyspaces(), steps.sources(isStrict, node -> true))
+        if (request.movement(knowledge.view(), knowledge.keyspaces(), steps.sourceChoice(isStrict, node -> true))
                 instanceof Refusal refusal) {
-            return steps.refused(refusal);
+            return steps.refuse(refusal);
         }
         steps.persistJoining(request.tokens());
-        operation.membership().tell(new Announce(Status.BOOT, request.tokens(), List.of()));
+        operation.actors().membership().tell(new Announce(Status.BOOT, request.tokens(), List.of()));
         return gossip.awaitPendingRanges(knowledge, this::stream);
     }
 
@@ -106,7 +104,7 @@ record GossipedBootstrap(GossipedOperations gossip, OperationContext operation, 
     }
 
     private MovementPlan movement(RingKnowledge knowledge, Predicate<NodeId> alive) {
-        var sources = steps.sources(operation.settings().consistentRangeMovement(), alive);
+        var sources = steps.sourceChoice(operation.settings().consistentRangeMovement(), alive);
         return request.movement(knowledge.view(), knowledge.keyspaces(), sources);
     }
 }

@@ -38,10 +38,10 @@ record GossipedDecommission(OperationContext operation, Steps steps, Decommissio
     Behavior<Command> announce(RingKnowledge knowledge) {
         var plan = movement(knowledge);
         if (plan instanceof Refusal refusal) {
-            return steps.refused(refusal);
+            return steps.refuse(refusal);
         }
         ((RangeMovement) plan).warnings().forEach(steps::report);
-        operation.membership().tell(new Announce(Status.LEAVING, tokens(), List.of()));
+        operation.actors().membership().tell(new Announce(Status.LEAVING, tokens(), List.of()));
         var delay = operation.settings().leavingDelay();
         steps.report("LEAVING: sleeping " + Amounts.duration(delay) + " for batch processing and pending range setup");
         return steps.sleep(delay, knowledge, this::stream);
@@ -50,7 +50,7 @@ record GossipedDecommission(OperationContext operation, Steps steps, Decommissio
     private Behavior<Command> stream(RingKnowledge knowledge) {
         var plan = movement(knowledge);
         if (plan instanceof Refusal refusal) {
-            return steps.failed(refusal.reason());
+            return steps.fail(refusal.reason());
         }
 
         steps.report(TopologyOperations.DECOMMISSION_STREAMING);
@@ -60,13 +60,12 @@ record GossipedDecommission(OperationContext operation, Steps steps, Decommissio
                 Stage.COMPLETED,
                 tokens(),
                 TopologyOperations.DECOMMISSION_REMEDY,
-                outcome -> new HandoffStep(
-                                operation,
-                                steps,
-                                true,
-                                outcome.sessions(),
-                                later -> persistDecommissioned(later, outcome))
-                        .begin(knowledge));
+                outcome -> handOff(knowledge, outcome));
+    }
+
+    private Behavior<Command> handOff(RingKnowledge knowledge, Completed outcome) {
+        Steps.Next next = later -> persistDecommissioned(later, outcome);
+        return new HandoffStep(operation, steps, /* isMember= */ true, outcome.sessions(), next).begin(knowledge);
     }
 
     /**
@@ -78,19 +77,19 @@ record GossipedDecommission(OperationContext operation, Steps steps, Decommissio
                 Stage.DECOMMISSIONED,
                 reason -> {
                     steps.persistCompleted();
-                    return steps.failed(reason);
+                    return steps.fail(reason);
                 },
                 () -> leave(knowledge, outcome));
     }
 
     private Behavior<Command> leave(RingKnowledge knowledge, Completed outcome) {
-        operation.membership().tell(new Announce(Status.LEFT, tokens(), List.of()));
-        return steps.left(knowledge, outcome);
+        operation.actors().membership().tell(new Announce(Status.LEFT, tokens(), List.of()));
+        return steps.completeDecommission(knowledge, outcome);
     }
 
     private MovementPlan movement(RingKnowledge knowledge) {
         return request.movement(
-                knowledge.view(), knowledge.keyspaces(), steps.sources(false, knowledge.alive(operation.node())));
+                knowledge.view(), knowledge.keyspaces(), steps.anyLiveSource(knowledge.alive(operation.node())));
     }
 
     private List<Token> tokens() {

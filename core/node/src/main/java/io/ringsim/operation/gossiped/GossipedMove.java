@@ -39,19 +39,19 @@ record GossipedMove(OperationContext operation, Steps steps, Move request) {
     Behavior<Command> announce(RingKnowledge knowledge) {
         // Validate as if all nodes were up: only an invalid move is rejected here, not a source that is down.
         if (movement(knowledge, node -> true) instanceof Refusal refusal) {
-            return steps.refused(refusal);
+            return steps.refuse(refusal);
         }
         var delay = operation.settings().ringDelay();
         steps.report("MOVING: from " + tokens() + " to " + request.token() + ", sleeping " + Amounts.duration(delay)
                 + " before streaming");
-        operation.membership().tell(new Announce(Status.MOVING, tokens(), List.of(request.token())));
+        operation.actors().membership().tell(new Announce(Status.MOVING, tokens(), List.of(request.token())));
         return steps.sleep(delay, knowledge, later -> steps.awaitSchema(later, this::stream));
     }
 
     private Behavior<Command> stream(RingKnowledge knowledge) {
         var plan = movement(knowledge, knowledge.alive(operation.node()));
         if (plan instanceof Refusal refusal) {
-            return steps.failed(refusal.reason());
+            return steps.fail(refusal.reason());
         }
         var movement = (RangeMovement) plan;
         movement.warnings().forEach(steps::report);
@@ -62,11 +62,11 @@ record GossipedMove(OperationContext operation, Steps steps, Move request) {
                 Stage.COMPLETED,
                 tokens(),
                 REMEDY,
-                outcome -> steps.joined(List.of(request.token()), outcome, request.doneMessage()));
+                outcome -> steps.completeJoin(List.of(request.token()), outcome, request.doneMessage()));
     }
 
     private MovementPlan movement(RingKnowledge knowledge, Predicate<NodeId> alive) {
-        var sources = steps.sources(operation.settings().consistentRangeMovement(), alive);
+        var sources = steps.sourceChoice(operation.settings().consistentRangeMovement(), alive);
         return request.movement(knowledge.view(), knowledge.keyspaces(), sources);
     }
 

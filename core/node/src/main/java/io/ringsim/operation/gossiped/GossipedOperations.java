@@ -46,22 +46,21 @@ public record GossipedOperations(OperationContext operation, Steps steps) implem
 
     @Override
     public Behavior<Command> bootstrap(Bootstrap request, RingKnowledge knowledge) {
-        var saved = operation.record().tokens();
+        var savedTokens = operation.record().tokens();
         // Cassandra allocates again at every start (StorageService#prepareForBootstrap).
         boolean allocatesAgain = request.allocation().isPresent() && !operation.isJoining();
-        return new GossipedBootstrap(
-                        this, operation, steps, saved.isEmpty() || allocatesAgain ? request : request.with(saved))
-                .begin(knowledge);
+        var effectiveRequest = savedTokens.isEmpty() || allocatesAgain ? request : request.withTokens(savedTokens);
+        return new GossipedBootstrap(this, operation, steps, effectiveRequest).begin(knowledge);
     }
 
     @Override
     public Behavior<Command> join(Join request, RingKnowledge knowledge) {
         BiFunction<RingKnowledge, List<Token>, Behavior<Command>> announce =
-                (later, tokens) -> steps.joined(tokens, new Completed(List.of()), Join.DONE);
+                (later, tokens) -> steps.completeJoin(tokens, new Completed(List.of()), Join.DONE);
         Next chooseTokens =
-                free -> request.tokens().isEmpty() && request.allocation().isPresent()
-                        ? allocate(request.allocation().get(), request.location(), free, announce)
-                        : announce.apply(free, request.tokens());
+                checked -> request.tokens().isEmpty() && request.allocation().isPresent()
+                        ? allocate(request.allocation().get(), request.location(), checked, announce)
+                        : announce.apply(checked, request.tokens());
         return steps.discoverRing(knowledge, discovered -> steps.checkForCollision(discovered, chooseTokens));
     }
 
@@ -73,11 +72,11 @@ public record GossipedOperations(OperationContext operation, Steps steps) implem
             BiFunction<RingKnowledge, List<Token>, Behavior<Command>> next) {
         steps.report("JOINING: getting bootstrap token");
         var random = Randomness.of(steps.context().getSystem(), "tokens " + operation.node());
-        return steps.settle(operation.settings().allocationDelay(), knowledge, settled -> {
+        return steps.sleepIfPositive(operation.settings().allocationDelay(), knowledge, settled -> {
             try {
                 return next.apply(settled, choice.allocateAmongMembers(settled, location, random));
             } catch (CassandraTokenAllocator.Rejected rejected) {
-                return steps.invalid(String.valueOf(rejected.getMessage()));
+                return steps.refuseAsInvalid(String.valueOf(rejected.getMessage()));
             }
         });
     }
@@ -114,7 +113,7 @@ public record GossipedOperations(OperationContext operation, Steps steps) implem
         return next.apply(knowledge);
     }
 
-    /** Gossip cannot confirm a view. */
+    /** Continues at once, because gossip has no way to confirm that a view is current. */
     @Override
     public Behavior<Command> confirmView(RingKnowledge knowledge, Next next) {
         return next.apply(knowledge);
@@ -135,9 +134,10 @@ public record GossipedOperations(OperationContext operation, Steps steps) implem
     /** Continues the failed join of a node that is still running, like {@code BootstrapResume#execute}. */
     Behavior<Command> resumeJoin(Supplier<Behavior<Command>> next) {
         var settings = operation.settings();
-        return settings.rules() == TopologyRules.V5_0
-                        && settings.resetBootstrapProgress().orElse(true)
-                ? steps.ended(new Refused(
+        boolean isDisabled = settings.rules() == TopologyRules.V5_0
+                && settings.resetBootstrapProgress().orElse(true);
+        return isDisabled
+                ? steps.end(new Refused(
                         Operation.Cause.RESUME_DISABLED, "'nodetool bootstrap resume' is disabled. " + RESET_REMEDY))
                 : next.get();
     }
@@ -146,7 +146,7 @@ public record GossipedOperations(OperationContext operation, Steps steps) implem
      * Streams the ranges of a joining node that earlier attempts did not receive, then announces NORMAL.
      *
      * @param resumeAction the action that resumes a failed attempt, such as {@code bootstrap it}
-     * @param done the message to report once the node is a member
+     * @param doneMessage the message to report once the node is a member
      */
     Behavior<Command> fetch(
             Request request,
@@ -154,16 +154,16 @@ public record GossipedOperations(OperationContext operation, Steps steps) implem
             MovementPlan plan,
             List<Token> tokens,
             String resumeAction,
-            String done) {
+            String doneMessage) {
         if (knowledge.up().isEmpty()) {
-            return steps.failed("Unable to contact any seeds! No peer of " + operation.node() + " is up");
+            return steps.fail("Unable to contact any seeds! No peer of " + operation.node() + " is up");
         }
         if (plan instanceof Refusal refusal) {
-            return steps.failed(refusal.reason());
+            return steps.fail(refusal.reason());
         }
         var movement = (RangeMovement) plan;
         if (operation.abortsFetchOf(movement.transfers())) {
-            return steps.abortedFetch(RESET_REMEDY);
+            return steps.abortFetch(RESET_REMEDY);
         }
         movement.warnings().forEach(steps::report);
         steps.report("JOINING: Starting to bootstrap...");
@@ -175,6 +175,6 @@ public record GossipedOperations(OperationContext operation, Steps steps) implem
                 operation.settings().isResumeDisabled()
                         ? "The node stays JOINING. " + RESET_REMEDY
                         : "The node stays JOINING; " + resumeAction + Steps.RESUME_HINT,
-                outcome -> steps.joined(tokens, outcome, done));
+                outcome -> steps.completeJoin(tokens, outcome, doneMessage));
     }
 }

@@ -38,27 +38,27 @@ record GossipedReplace(GossipedOperations gossip, OperationContext operation, St
     }
 
     private Behavior<Command> resume(RingKnowledge knowledge) {
-        var dead = replace.dead();
+        var dead = replace.deadNode();
         boolean isSameReplacement = replace.isSameName()
                 ? knowledge.view().ring().isMember(dead)
                 : dead.equals(knowledge.view().replacing().get(operation.node()));
         return isSameReplacement
                 ? stream(knowledge)
-                : steps.invalid(operation.node() + " is already joining, but not as a replacement for " + dead);
+                : steps.refuseAsInvalid(operation.node() + " is already joining, but not as a replacement for " + dead);
     }
 
     private Behavior<Command> sleepBeforeStreaming(RingKnowledge knowledge) {
         var delay = operation.settings().ringDelay();
         steps.report("JOINING: sleeping " + Amounts.duration(delay) + " before streaming");
         return steps.sleep(delay, knowledge, later -> {
-            steps.report(ReplaceSteps.replacing(replace.tokens(later)));
+            steps.report(ReplaceSteps.replacingMessage(replace.tokens(later)));
             return stream(later);
         });
     }
 
     private Behavior<Command> announce(RingKnowledge knowledge) {
         return replace.takeTokens(knowledge, tokens -> {
-            operation.membership().tell(Announce.replacing(replace.dead(), tokens));
+            operation.actors().membership().tell(Announce.replacing(replace.deadNode(), tokens));
             return gossip.awaitPendingRanges(knowledge, this::stream);
         });
     }
@@ -68,9 +68,9 @@ record GossipedReplace(GossipedOperations gossip, OperationContext operation, St
     }
 
     private Behavior<Command> fetch(RingKnowledge knowledge) {
-        var dead = replace.dead();
+        var dead = replace.deadNode();
         Predicate<NodeId> alive = peer -> knowledge.up().contains(peer);
-        var plan = replace.movement(knowledge, false, alive);
+        var plan = replace.movement(knowledge, /* strict= */ false, alive);
         if (operation.settings().quorumSources()) {
             plan = new QuorumSources(knowledge.view().ring(), knowledge.keyspaces(), dead, alive).addTo(plan);
         }

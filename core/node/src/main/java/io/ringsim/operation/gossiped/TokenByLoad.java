@@ -27,7 +27,7 @@ record TokenByLoad(OperationContext operation, Steps steps, BiFunction<RingKnowl
     Behavior<Command> awaitLoads(RingKnowledge knowledge) {
         var legacyDelays = operation.settings().legacyDelays();
         if (legacyDelays.isEmpty()) {
-            return steps.invalid(Bootstrap.TOKENS_REQUIRED);
+            return steps.refuseAsInvalid(Bootstrap.TOKENS_REQUIRED);
         }
         var delay = legacyDelays.get().loads();
         steps.report("JOINING: sleeping " + Amounts.duration(delay) + " to wait for load information");
@@ -39,14 +39,15 @@ record TokenByLoad(OperationContext operation, Steps steps, BiFunction<RingKnowl
      * reply arrives within the ring delay.
      */
     private Behavior<Command> requestBootstrapToken(RingKnowledge knowledge) {
-        var loaded = LoadedMember.of(knowledge);
-        if (loaded.isEmpty()) {
-            return steps.failed("No other nodes seen! Unable to bootstrap");
+        var mostLoaded = LoadedMember.of(knowledge);
+        if (mostLoaded.isEmpty()) {
+            return steps.fail("No other nodes seen! Unable to bootstrap");
         }
-        var member = loaded.get();
+        var member = mostLoaded.get();
         steps.report(
                 "JOINING: getting bootstrap token from " + member.node() + ", which holds " + member.load() + " bytes");
         operation
+                .actors()
                 .tokenService()
                 .orElseThrow()
                 .tell(new BootstrapTokenService.RequestToken(member.node(), member.range(), steps.self()));
@@ -61,9 +62,8 @@ record TokenByLoad(OperationContext operation, Steps steps, BiFunction<RingKnowl
                     steps.cancelWakeUp();
                     return next.apply(knowledge, chosen.token());
                 })
-                .onMessageEquals(
-                        DelayElapsed.INSTANCE, () -> steps.failed(member + " did not return a bootstrap token"))
-                .onMessage(Cancel.class, cancel -> steps.failed(cancel.reason()))
+                .onMessageEquals(DelayElapsed.INSTANCE, () -> steps.fail(member + " did not return a bootstrap token"))
+                .onMessage(Cancel.class, cancel -> steps.fail(cancel.reason()))
                 .onAnyMessage(unexpected -> Behaviors.unhandled())
                 .build();
     }

@@ -23,21 +23,21 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Decides what a {@link LoggedChange} streams, and whom its barriers wait for. Immutable. */
+/** Decides what a {@link LoggedChange} streams, and which nodes must confirm its barriers. Immutable. */
 record ChangePlanner(OperationSettings settings, Request request) {
     /** Plans the change as if no other were in progress. */
     MovementPlan plan(RingKnowledge knowledge, Predicate<NodeId> isUp) {
         var ring = knowledge.view().ring();
-        var alive = isUp.and(peer -> request.dead().filter(peer::equals).isEmpty());
+        var alive = isUp.and(peer -> request.deadNode().filter(peer::equals).isEmpty());
         var plan = request.movement(RingView.of(ring), knowledge.keyspaces(), settings.sourceChoice(isStrict(), alive));
-        if (request instanceof Bootstrap
-                && plan instanceof RangeMovement movement
-                && settings.quorumSources()
-                && hasLostMember(knowledge)) {
-            return fillingVacancies(movement, knowledge, alive);
+        if (!settings.quorumSources()) {
+            return plan;
         }
-        return request.dead()
-                .filter(any -> settings.quorumSources())
+        boolean mayFillVacancy = request instanceof Bootstrap && hasLostMember(knowledge);
+        if (mayFillVacancy && plan instanceof RangeMovement movement) {
+            return withVacanciesFilled(movement, knowledge, alive);
+        }
+        return request.deadNode()
                 .map(dead -> new QuorumSources(ring, knowledge.keyspaces(), dead, alive).addTo(plan))
                 .orElse(plan);
     }
@@ -49,20 +49,21 @@ record ChangePlanner(OperationSettings settings, Request request) {
     }
 
     /**
-     * Streams each range that no replica loses from all live replicas. The node may take the place of a removed replica,
-     * whose writes need be on only one of the others.
+     * Adds transfers from all live replicas for each range that has fewer replicas than its replication factor. The joining node
+     * may take the place of a removed replica, and a write that the removed replica acknowledged may be on only one other replica.
      */
-    private RangeMovement fillingVacancies(RangeMovement movement, RingKnowledge knowledge, Predicate<NodeId> alive) {
+    private RangeMovement withVacanciesFilled(
+            RangeMovement movement, RingKnowledge knowledge, Predicate<NodeId> alive) {
         var ring = knowledge.view().ring();
         var transfers = new LinkedHashSet<>(movement.transfers());
         for (var keyspace : knowledge.keyspaces()) {
-            for (var change : ReplicaChange.between(ring, request.after(ring), keyspace.replication())) {
-                if (change.losing().isEmpty()
-                        && change.before().size() < keyspace.replication().replicationFactor(ring)) {
-                    change.before().stream()
-                            .filter(alive)
-                            .forEach(source -> transfers.add(
-                                    new Transfer(keyspace.name(), change.range(), source, request.node())));
+            for (var change : ReplicaChange.between(ring, request.ringAfter(ring), keyspace.replication())) {
+                boolean isVacancy = change.losing().isEmpty()
+                        && change.before().size() < keyspace.replication().replicationFactor(ring);
+                if (isVacancy) {
+                    for (var source : change.before().stream().filter(alive).toList()) {
+                        transfers.add(new Transfer(keyspace.name(), change.range(), source, request.node()));
+                    }
                 }
             }
         }
@@ -71,22 +72,29 @@ record ChangePlanner(OperationSettings settings, Request request) {
 
     /** Returns whether each range is streamed from the replica that loses it. */
     private boolean isStrict() {
-        return request.dead().isEmpty() && (settings.consistentRangeMovement() || request instanceof Decommission);
+        return request.deadNode().isEmpty() && (settings.consistentRangeMovement() || request instanceof Decommission);
     }
 
-    ProgressBarrier liveReplicas(TokenRing before, RingKnowledge knowledge) {
+    /** Returns whether a range counts as streamed regardless of the replica from which it was received. */
+    private boolean acceptsAnySource() {
+        return !isStrict() && request.deadNode().isEmpty();
+    }
+
+    /** Returns the barrier of the live replicas of the changing node's ranges, before and after the change. */
+    ProgressBarrier liveReplicasBarrier(TokenRing before, RingKnowledge knowledge) {
         return ProgressBarrier.ofLiveReplicas(
-                List.of(request.node(), request.dead().orElse(request.node())),
-                List.of(before, request.after(before)),
+                List.of(request.node(), request.deadNode().orElse(request.node())),
+                List.of(before, request.ringAfter(before)),
                 knowledge.keyspaces());
     }
 
-    /** Returns the parts of the transfers that have not been streamed. Any source will do if the movement is not consistent. */
-    List<Transfer> remaining(List<Transfer> transfers, List<Transfer> done) {
-        boolean isAnySource = !isStrict() && request.dead().isEmpty();
-        Function<Transfer, List<Object>> route =
-                transfer -> List.of(transfer.keyspace(), transfer.to(), isAnySource ? transfer.to() : transfer.from());
-        var streamed = done.stream()
+    /** Returns the parts of the transfers that the completed transfers do not cover. See also {@link #acceptsAnySource}. */
+    List<Transfer> remainingTransfers(List<Transfer> transfers, List<Transfer> completed) {
+        boolean acceptsAnySource = acceptsAnySource();
+        Function<Transfer, List<Object>> route = transfer -> acceptsAnySource
+                ? List.of(transfer.keyspace(), transfer.to())
+                : List.of(transfer.keyspace(), transfer.to(), transfer.from());
+        var streamed = completed.stream()
                 .collect(Collectors.groupingBy(route, Collectors.mapping(Transfer::range, Collectors.toList())));
         return transfers.stream()
                 .flatMap(transfer -> transfer.without(streamed.getOrDefault(route.apply(transfer), List.of())).stream())
@@ -96,37 +104,44 @@ record ChangePlanner(OperationSettings settings, Request request) {
     /** Returns the barrier of the change on the ring for which it was planned. */
     ProgressBarrier barrier(TokenRing before, RingKnowledge knowledge) {
         return isStrict()
-                ? ProgressBarrier.of(before, request.after(before), knowledge.keyspaces())
-                : liveReplicas(before, knowledge);
+                ? ProgressBarrier.of(before, request.ringAfter(before), knowledge.keyspaces())
+                : liveReplicasBarrier(before, knowledge);
     }
 
     /**
-     * Returns the parts of the completed transfers that need not be repeated. A write had its level only in the rings of its
-     * time, so a range is streamed again if another change has altered its old or its new replicas. All are if the rings do
-     * not show each change, because one was undone or changed the replication.
+     * Returns the parts of the completed transfers that need not be repeated. A write has met its consistency level only among
+     * the replicas that it had at the time, so a range is streamed again if another change has altered its old or its new
+     * replicas. All ranges are streamed again if a comparison of the two rings cannot reveal every change since planning. That
+     * is the case if the replication was altered, or if one change has reverted another.
+     *
+     * @param planned the ring state for which the completed transfers were planned
      */
-    List<Transfer> unaltered(List<Transfer> done, RingKnowledge planned, RingKnowledge knowledge) {
-        var then = planned.view().ring();
+    List<Transfer> reusableTransfers(List<Transfer> completed, RingKnowledge planned, RingKnowledge knowledge) {
+        var plannedRing = planned.view().ring();
         var ring = knowledge.view().ring();
-        int changes = knowledge.ringVersion() - planned.ringVersion();
-        if (!knowledge.keyspaces().containsAll(planned.keyspaces())
-                || ReplicaChange.differingNodes(then, ring).size() < changes) {
+        int ringChangeCount = knowledge.ringVersion() - planned.ringVersion();
+        boolean hasHiddenChanges = !knowledge.keyspaces().containsAll(planned.keyspaces())
+                || ReplicaChange.differingNodes(plannedRing, ring).size() < ringChangeCount;
+        if (hasHiddenChanges) {
             return List.of();
         }
-        if (changes == 0 || (!isStrict() && request.dead().isEmpty())) {
-            return done;
+        if (ringChangeCount == 0 || acceptsAnySource()) {
+            return completed;
         }
         var valid = new ArrayList<Transfer>();
         for (var keyspace : planned.keyspaces()) {
             var altered = Stream.concat(
-                            ReplicaChange.between(then, ring, keyspace.replication()).stream(),
-                            ReplicaChange.between(request.after(then), request.after(ring), keyspace.replication())
+                            ReplicaChange.between(plannedRing, ring, keyspace.replication()).stream(),
+                            ReplicaChange.between(
+                                    request.ringAfter(plannedRing), request.ringAfter(ring), keyspace.replication())
                                     .stream())
                     .map(ReplicaChange::range)
                     .toList();
-            done.stream()
-                    .filter(transfer -> transfer.keyspace().equals(keyspace.name()))
-                    .forEach(transfer -> valid.addAll(transfer.without(altered)));
+            for (var transfer : completed) {
+                if (transfer.keyspace().equals(keyspace.name())) {
+                    valid.addAll(transfer.without(altered));
+                }
+            }
         }
         return valid;
     }

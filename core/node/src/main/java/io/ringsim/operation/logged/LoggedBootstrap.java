@@ -22,14 +22,15 @@ import java.util.List;
 record LoggedBootstrap(LoggedOperations log, OperationContext operation, Steps steps, Bootstrap request) {
     /** Starts at the first step, or resumes the change if this process has started it. */
     Behavior<Command> begin(RingKnowledge knowledge) {
-        if (log.change(request).isStarted(knowledge)) {
+        if (log.newChange(request).isStarted(knowledge)) {
             var tokens =
                     knowledge.placementOf(request.node()).orElseThrow().state().tokens();
-            return log.change(request.with(tokens)).resume(knowledge, streams(tokens));
+            return log.newChange(request.withTokens(tokens)).resume(knowledge, streams(tokens));
         }
         Next confirm = later -> log.confirmNoCollision(later, current -> start(current, later.view()));
         return steps.discoverRing(
-                knowledge, discovered -> steps.checkForCollision(discovered, free -> steps.awaitRing(free, confirm)));
+                knowledge,
+                discovered -> steps.checkForCollision(discovered, checked -> steps.awaitRing(checked, confirm)));
     }
 
     /**
@@ -40,51 +41,60 @@ record LoggedBootstrap(LoggedOperations log, OperationContext operation, Steps s
     private Behavior<Command> start(RingKnowledge knowledge, RingView initialView) {
         var tokens = chooseTokens(knowledge.view());
         if (tokens.isEmpty()) {
-            return steps.invalid(Bootstrap.TOKENS_REQUIRED);
+            return steps.refuseAsInvalid(Bootstrap.TOKENS_REQUIRED);
         }
-        var chosen = request.with(tokens);
-        boolean mustWait = operation.settings().consistentRangeMovement()
-                && isChanging(initialView)
-                && isChanging(knowledge.view());
-        var sources = steps.sources(mustWait, node -> true);
-        var change = log.change(chosen);
+        var requestWithTokens = request.withTokens(tokens);
+        boolean isBlockedByOtherChange = operation.settings().consistentRangeMovement()
+                && hasChangeOfOtherNode(initialView)
+                && hasChangeOfOtherNode(knowledge.view());
+        var sources = steps.sourceChoice(isBlockedByOtherChange, node -> true);
+        var change = log.newChange(requestWithTokens);
+        // The first plan validates the request against the pending changes of other nodes. The second plan validates
+        // the
+        // transfers, which ignore those changes. Both assume that all nodes are up.
         for (var plan : List.of(
-                chosen.movement(knowledge.view().without(request.node()), knowledge.keyspaces(), sources),
+                requestWithTokens.movement(knowledge.view().without(request.node()), knowledge.keyspaces(), sources),
                 change.planner().plan(knowledge, node -> true))) {
             if (plan instanceof Refusal refusal) {
-                return mustWait
-                        ? steps.refused(Operation.Cause.RANGES_MOVING, refusal.reason())
-                        : steps.refused(refusal);
+                return isBlockedByOtherChange
+                        ? steps.refuse(Operation.Cause.RANGES_MOVING, refusal.reason())
+                        : steps.refuse(refusal);
             }
         }
         steps.persistJoining(tokens);
         var boot = new Announce(Status.BOOT, tokens, List.of());
-        Next revalidate = later -> steps.checkForCollision(later, free -> start(free, initialView));
+        Next revalidate = later -> steps.checkForCollision(later, checked -> start(checked, initialView));
         return change.run(knowledge, request.location(), boot, streams(tokens), revalidate);
     }
 
-    private boolean isChanging(RingView view) {
+    private boolean hasChangeOfOtherNode(RingView view) {
         return view.futureRings().keySet().stream().anyMatch(other -> !other.equals(request.node()));
     }
 
-    /** Keeps the tokens of an earlier attempt, unless another node has them now. */
+    /** Returns the tokens of an earlier attempt if they are still free, and otherwise the requested or newly allocated tokens. */
     private List<Token> chooseTokens(RingView view) {
-        var saved = operation.record().tokens();
-        boolean areTaken = saved.stream()
-                .anyMatch(token -> view.futureRings().entrySet().stream()
-                                .anyMatch(other -> !other.getKey().equals(request.node())
-                                        && other.getValue().holder(token) != null)
-                        || view.ring().holder(token) != null);
-        if (!saved.isEmpty() && !areTaken) {
-            return saved;
+        var savedTokens = operation.record().tokens();
+        if (!savedTokens.isEmpty() && savedTokens.stream().noneMatch(token -> isTaken(token, view))) {
+            return savedTokens;
         }
-        return request.allocation()
-                .filter(any -> request.tokens().isEmpty())
-                .map(choice -> choice.allocate(view, request.node(), request.location()))
-                .orElse(request.tokens());
+        if (request.tokens().isEmpty() && request.allocation().isPresent()) {
+            return request.allocation().get().allocate(view, request.node(), request.location());
+        }
+        return request.tokens();
+    }
+
+    /** Returns whether the token is in the ring, or will be after the pending change of another node. */
+    private boolean isTaken(Token token, RingView view) {
+        for (var futureRing : view.futureRings().entrySet()) {
+            if (!futureRing.getKey().equals(request.node())
+                    && futureRing.getValue().holder(token) != null) {
+                return true;
+            }
+        }
+        return view.ring().holder(token) != null;
     }
 
     private LoggedChange.Streams streams(List<Token> tokens) {
-        return LoggedChange.Streams.joining(steps, tokens, "bootstrap it", Bootstrap.DONE);
+        return LoggedChange.Streams.forJoin(steps, tokens, "bootstrap it", Bootstrap.DONE);
     }
 }

@@ -48,36 +48,44 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
- * A topology change in the metadata log. Each state of {@code docs/design/topology.md} is one method, in this order:
+ * Runs a topology change that is recorded in the metadata log. A change consists of three log entries, which are separated by
+ * <em>barriers</em>: waits until enough replicas have confirmed that they know the newest entry. Each state of
+ * {@code docs/design/topology.md} is one method, in this order:
  * <ol>
- *   <li>{@link #preparing}: the new replicas set their old copies aside.
- *   <li>{@link #starting}: an entry makes the new replicas pending. Writes need their level among the old and the new replicas.
- *   <li>{@link #planning} chooses the transfers, and {@link #fencingWrites} ensures that no write succeeds on an older ring.
- *   <li>{@link #streaming}: the data moves, and in {@link #handingOff} the hints of a leaving node.
- *   <li>{@link #switching}: an entry makes reads need their level among the old and the new replicas too.
- *   <li>{@link #fencingReads}: a second barrier ensures that no read succeeds on the old replicas alone.
- *   <li>{@link #finishing}: an entry changes the ring.
+ *   <li>{@link #preparing}: the new replicas set aside any old data that they have in the ranges that they will gain.
+ *   <li>{@link #starting}: the first entry makes the new replicas pending. From then on, a write must meet its consistency
+ *       level among both the old and the new replicas.
+ *   <li>{@link #planning} chooses the transfers. The barrier of {@link #fencingWrites} then ensures that no write succeeds on an
+ *       older ring.
+ *   <li>{@link #streaming} moves the data, and {@link #handingOff} moves the hints of a leaving node.
+ *   <li>{@link #switching}: after the second entry, a read must also meet its consistency level among both sets of replicas.
+ *   <li>{@link #fencingReads}: a barrier ensures that no read succeeds on the old replicas alone.
+ *   <li>{@link #finishing}: the last entry changes the ring.
  * </ol>
  *
- * <p>Changes may run concurrently. Each is planned as if it were the only one, and can finish only on the ring for which it
- * was planned. If another one finishes first, it returns to planning, and streams the ranges whose replicas have changed.
- * Until it finishes, a change can be undone by {@link #aborting}.
+ * <p>Changes may run concurrently. Each change is planned as if it were the only one, and can finish only on the ring for which
+ * it was planned. If another change finishes first, this change returns to planning, and streams the ranges whose replicas have
+ * changed. Until its last entry is chosen, a change can be undone by {@link #aborting}.
+ *
+ * <p>{@link #joinAtOnce} and {@link #removeAtOnce} stream no data, so they change the ring with a single entry.
  */
 public final class LoggedChange {
     private static final Duration RETRY_DELAY = Duration.ofSeconds(5);
     private static final Duration VOLUNTEER_DELAY = Duration.ofSeconds(1);
     private static final Duration MARK_UP_TIMEOUT = Duration.ofSeconds(5);
     private static final int ATTEMPTS_MAX = 12;
-    /** An operation whose entry may have been chosen tries longer, to tell the operator what happened. */
+    /** The higher limit for a proposal that has timed out. Its entry may have been chosen, so the operation tries longer to learn the outcome. */
     private static final int UNDECIDED_ATTEMPTS_MAX = 60;
 
-    /** Computes the next entry from the newest one. Returns its argument if the step is no longer possible. */
+    /** Computes the next entry from the newest entry and this node's identity. Returns the same entry if the step is impossible. */
     private interface Edit extends BiFunction<ClusterMetadata, Voter, ClusterMetadata> {}
 
     /**
      * An entry to propose.
      *
-     * @param isFirst whether nothing has changed yet, so that the operation can be rejected
+     * @param isChosen tests whether the node's view shows the effect of the entry
+     * @param onImpossible the next step if the log has processed the proposal, but the edit no longer applied
+     * @param isFirst whether the operation has not changed anything yet, so that a failure can still be reported as a rejection
      */
     private record Proposal(
             Edit edit, Predicate<RingKnowledge> isChosen, Next onChosen, Next onImpossible, boolean isFirst) {}
@@ -100,25 +108,25 @@ public final class LoggedChange {
          * Describes the streams of a joining node.
          *
          * @param resumeAction the action that resumes a failed attempt, such as {@code bootstrap it}
-         * @param done the message to report once the node is a member
+         * @param doneMessage the message to report once the node is a member
          */
-        static Streams joining(Steps steps, List<Token> tokens, String resumeAction, String done) {
+        static Streams forJoin(Steps steps, List<Token> tokens, String resumeAction, String doneMessage) {
             return new Streams(
                     "Bootstrap",
                     Stage.IN_PROGRESS,
                     tokens,
                     "JOINING: Starting to bootstrap...",
                     "The node stays JOINING; " + resumeAction + Steps.RESUME_HINT,
-                    outcome -> steps.completed(outcome, done));
+                    outcome -> steps.complete(outcome, doneMessage));
         }
     }
 
     /**
      * One attempt to end the change, after its data has been streamed.
      *
-     * @param planned the state for which the transfers were planned
-     * @param replan continues if the ring has changed since
-     * @param complete continues once the last entry is chosen
+     * @param planned the ring state for which the transfers were planned
+     * @param replan the next step if the ring has changed since the transfers were planned
+     * @param complete the next step once the last entry is chosen
      */
     record Round(RingKnowledge planned, Next replan, Next complete) {}
 
@@ -128,7 +136,7 @@ public final class LoggedChange {
     private final NodeId node;
     private final ChangePlanner planner;
     private final List<SessionResult> sessions = new ArrayList<>();
-    private int streamPlans;
+    private int streamPlanCount;
 
     LoggedChange(OperationContext operation, Steps steps, Request request) {
         this.operation = operation;
@@ -148,38 +156,50 @@ public final class LoggedChange {
                 + " was down or the replaced node was removed; run it again";
     }
 
-    /** Returns the node's placement if this process has started the change. Any node may continue a removal. */
-    private Optional<NodePlacement> own(Optional<NodePlacement> placement) {
-        return placement
-                .filter(recorded -> request.isRunByAnotherNode()
-                        ? recorded.status() == Status.REMOVING
-                        : recorded.status() != Status.NORMAL
-                                && recorded.state().generation()
-                                        == operation.record().generation())
-                .filter(recorded -> request.dead().filter(dead -> !dead.equals(node)).stream()
-                        .toList()
-                        .equals(recorded.state().replaces()));
+    /**
+     * Returns whether the placement in the log belongs to this change. The change must have been started in the node's current
+     * generation, unless it is a removal, which any node may continue.
+     */
+    private boolean isOwnChange(NodePlacement placement) {
+        boolean hasMatchingStatus = request.isRunByAnotherNode()
+                ? placement.status() == Status.REMOVING
+                : placement.status() != Status.NORMAL && isOfCurrentGeneration(placement);
+        var replacedNodes =
+                request.deadNode().filter(dead -> !dead.equals(node)).stream().toList();
+        return hasMatchingStatus && replacedNodes.equals(placement.state().replaces());
+    }
+
+    private boolean isOfCurrentGeneration(NodePlacement placement) {
+        return placement.state().generation() == operation.record().generation();
     }
 
     boolean isStarted(RingKnowledge knowledge) {
-        return own(knowledge.placementOf(node)).isPresent();
+        return knowledge.placementOf(node).filter(this::isOwnChange).isPresent();
     }
 
-    /** Returns the node's state for an announcement. */
-    Endpoint state(Location location, Announce announce) {
+    /** Returns the state that the log records for the changing node, with the status and tokens of the announcement. */
+    Endpoint endpointFor(Location location, Announce announce) {
         var blank = new Endpoint(
-                node, location, operation.record().generation(), 0, Status.NORMAL, List.of(), List.of(), "", 0);
-        return announce.after(blank, 0);
+                node,
+                location,
+                operation.record().generation(),
+                /* version= */ 0,
+                Status.NORMAL,
+                List.of(),
+                List.of(),
+                /* schema= */ "",
+                /* load= */ 0);
+        return announce.applyTo(blank, /* version= */ 0);
     }
 
     /**
      * Takes a change whose data this node streams through all states.
      *
-     * @param revalidate continues if the topology changes before the start
+     * @param revalidate the next step if the topology changes before the first entry is chosen; must validate the request again
      */
     Behavior<Command> run(
             RingKnowledge knowledge, Location location, Announce announce, Streams streams, Next revalidate) {
-        return preparing(knowledge, state(location, announce), revalidate, started -> {
+        return preparing(knowledge, endpointFor(location, announce), revalidate, started -> {
             Probe.CHANGE_RECORDED.reach();
             operation.progress().set(new ChangeProgress(started, List.of()));
             return awaitingLiveness(started, later -> planning(later, streams, List.of()));
@@ -192,49 +212,60 @@ public final class LoggedChange {
         var saved = operation.progress().get();
         var earlier = saved != null && operation.isResumable() ? saved : new ChangeProgress(knowledge, List.of());
         return awaitingLiveness(
-                knowledge, later -> planning(later, streams, stillValid(earlier.done(), earlier.planned(), later)));
+                knowledge,
+                later -> planning(later, streams, reusableTransfers(earlier.done(), earlier.planned(), later)));
     }
 
-    /** Waits for the new replicas to set their old copies aside, while no write needs them. Then starts the change. */
+    /**
+     * Waits for the new replicas to set aside their old data of the ranges that they will gain, then starts the change. This
+     * step comes first because the new replicas receive no writes for these ranges yet.
+     */
     Behavior<Command> preparing(RingKnowledge knowledge, Endpoint state, Next revalidate, Next onStarted) {
         var ring = knowledge.view().ring();
-        var gaining = ProgressBarrier.ofGaining(ring, request.after(ring), knowledge.keyspaces());
+        var gaining = ProgressBarrier.ofGaining(ring, request.ringAfter(ring), knowledge.keyspaces());
         steps.report("Waiting for the new replicas to set aside old copies of their ranges");
         return steps.askMetadata(
                 replyTo -> new MetadataRequest.PassBarrier(gaining, Optional.of(state), replyTo),
                 knowledge,
                 (later, outcome) -> outcome instanceof SchemaOutcome.Failure failure
-                        ? steps.refused(Operation.Cause.METADATA_REJECTED, failure.reason())
+                        ? steps.refuse(Operation.Cause.METADATA_REJECTED, failure.reason())
                         : starting(later, knowledge, state, revalidate, onStarted));
     }
 
-    /** Waits for the first entry, which is impossible if the topology has changed since the request was validated. */
+    /** Proposes the first entry. Continues with {@code revalidate} if the topology has changed since the request was validated. */
     private Behavior<Command> starting(
             RingKnowledge knowledge, RingKnowledge validated, Endpoint state, Next revalidate, Next onStarted) {
-        Edit start =
-                (entry, self) -> entry.with(entry.topology().with(new NodePlacement(state, self.incarnation(), false)));
+        Edit start = (entry, self) -> entry.with(
+                entry.topology().with(new NodePlacement(state, self.incarnation(), /* isSwitching= */ false)));
         return propose(
-                new Proposal(ifUnchanged(validated, start), this::isStarted, onStarted, revalidate, true), knowledge);
+                new Proposal(
+                        ifUnchanged(validated, start), this::isStarted, onStarted, revalidate, /* isFirst= */ true),
+                knowledge);
     }
 
-    /** This node or a replica may just have started, so the failure detector gets a moment before sources are chosen. */
+    /**
+     * Waits briefly for the affected replicas to be marked up, and continues even if some are not. This node or a replica may
+     * just have started, so the failure detector needs a moment before stream sources are chosen.
+     */
     private Behavior<Command> awaitingLiveness(RingKnowledge knowledge, Next next) {
-        var replicas = planner.liveReplicas(knowledge.view().ring(), knowledge).nodes();
-        request.dead().ifPresent(dead -> replicas.remove(dead));
+        var replicas =
+                planner.liveReplicasBarrier(knowledge.view().ring(), knowledge).nodes();
+        request.deadNode().ifPresent(dead -> replicas.remove(dead));
         return steps.await(
                 latest -> replicas.stream().allMatch(latest.alive(operation.node())),
                 MARK_UP_TIMEOUT,
                 knowledge,
                 next,
-                next);
+                /* onTimeout= */ next);
     }
 
     /**
-     * Plans the change for the newest ring. Then come the first barrier and streaming.
+     * Plans the change for the newest ring, then continues with the first barrier. Aborts the change if it would be impossible
+     * even with all nodes up.
      *
-     * @param done the transfers that need not be repeated
+     * @param completed the transfers that need not be repeated
      */
-    private Behavior<Command> planning(RingKnowledge knowledge, Streams streams, List<Transfer> done) {
+    private Behavior<Command> planning(RingKnowledge knowledge, Streams streams, List<Transfer> completed) {
         if (!isStarted(knowledge)) {
             // The last entry of an earlier attempt may have been chosen after all.
             return isInEffect(knowledge) ? complete(knowledge, streams, List.of()) : fail(abortedMessage(node));
@@ -249,149 +280,169 @@ public final class LoggedChange {
             return failOrUndo(knowledge, refusal.reason());
         }
         var change = new PlannedChange(request, (RangeMovement) plan, knowledge);
-        var missing = planner.remaining(change.movement().transfers(), done);
+        var remaining = planner.remainingTransfers(change.movement().transfers(), completed);
         change.movement().warnings().forEach(steps::report);
         steps.reportMissing(change.movement().missing());
         return fencingWrites(
                 knowledge,
-                missing,
-                later -> planning(later, streams, stillValid(done, knowledge, later)),
-                fenced -> streaming(fenced, change, streams, missing, done));
+                remaining,
+                later -> planning(later, streams, reusableTransfers(completed, knowledge, later)),
+                fenced -> streaming(fenced, change, streams, remaining, completed));
     }
 
-    /** Waits for the first barrier, which both ends of the transfers must pass too. */
+    /** Waits for the first barrier. The source and the receiver of each transfer must be among the nodes that confirm it. */
     Behavior<Command> fencingWrites(RingKnowledge knowledge, List<Transfer> transfers, Next replan, Next stream) {
         return awaitBarrier(knowledge, knowledge, transfers, replan, stream);
     }
 
-    /** Waits for the missing transfers. Then switches, or fails and leaves the change pending. */
+    /** Streams the remaining transfers. If streaming fails, the change stays pending in the log, except that a move is undone. */
     private Behavior<Command> streaming(
             RingKnowledge knowledge,
             PlannedChange change,
             Streams streams,
-            List<Transfer> missing,
-            List<Transfer> done) {
+            List<Transfer> remaining,
+            List<Transfer> completed) {
         steps.report(streams.step());
-        if (missing.isEmpty()) {
-            return handingOff(knowledge, round(change, streams, done));
+        if (remaining.isEmpty()) {
+            return handingOff(knowledge, newRound(change, streams, completed));
         }
+        streamPlanCount++;
+        var planId = operation.planId() + (streamPlanCount == 1 ? "" : "-" + streamPlanCount);
         return StreamingStep.begin(
                 steps.context(),
                 operation,
                 knowledge,
-                operation.plan() + (streamPlans++ == 0 ? "" : "-" + streamPlans),
-                streams.name(),
-                missing,
-                done,
+                events -> new RangeStreamer.Stream(planId, streams.name(), remaining, events),
+                completed,
                 streams.stage(),
                 streams.tokens(),
-                (outcome, later) -> onStreamed(later, change, streams, done, outcome));
+                (outcome, later) -> onStreamed(later, change, streams, completed, outcome));
     }
 
     private Behavior<Command> onStreamed(
             RingKnowledge knowledge,
             PlannedChange change,
             Streams streams,
-            List<Transfer> before,
+            List<Transfer> completedBefore,
             RangeStreamer.Finished outcome) {
-        var done = new ArrayList<>(before);
-        outcome.sessions().forEach(session -> done.addAll(session.done()));
-        operation.progress().set(new ChangeProgress(change.plannedFrom(), done));
+        var completed = new ArrayList<>(completedBefore);
+        outcome.sessions().forEach(session -> completed.addAll(session.done()));
+        operation.progress().set(new ChangeProgress(change.plannedFrom(), completed));
         boolean isCancelled =
                 outcome.sessions().stream().anyMatch(session -> session.cause() == FailureCause.CANCELLED);
-        if (outcome.succeeded() || (hasRingChanged(change.plannedFrom(), knowledge) && !isCancelled)) {
-            outcome.sessions().stream().filter(SessionResult::completed).forEach(sessions::add);
+        // A changed ring can make sessions fail. The switch then finds the plan outdated, and plans again.
+        boolean willReplan = !outcome.succeeded() && hasRingChanged(change.plannedFrom(), knowledge) && !isCancelled;
+        if (outcome.succeeded() || willReplan) {
+            sessions.addAll(
+                    outcome.sessions().stream().filter(SessionResult::completed).toList());
             Probe.CHANGE_STREAMED.reachIf(outcome.succeeded());
-            return handingOff(knowledge, round(change, streams, done));
+            return handingOff(knowledge, newRound(change, streams, completed));
         }
         sessions.addAll(outcome.sessions());
         steps.report("Some data streaming failed. " + streams.remedy());
         return failOrUndo(knowledge, Failed.describe(outcome.sessions()));
     }
 
-    /** Waits for the hints and batchlog entries of a leaving node, while a failure can still be resumed. */
+    /** Waits until a leaving node has handed over its hints and batchlog entries. Other changes skip this step. */
     private Behavior<Command> handingOff(RingKnowledge knowledge, Round round) {
         Next next = later -> switching(later, round);
         return request instanceof Decommission
-                ? new HandoffStep(operation, steps, true, sessions, next).begin(knowledge)
+                ? new HandoffStep(operation, steps, /* isMember= */ true, sessions, next).begin(knowledge)
                 : next.apply(knowledge);
     }
 
-    private Round round(PlannedChange change, Streams streams, List<Transfer> done) {
+    private Round newRound(PlannedChange change, Streams streams, List<Transfer> completed) {
         var planned = change.plannedFrom();
         return new Round(
                 planned,
-                later -> planning(later, streams, stillValid(done, planned, later)),
+                later -> planning(later, streams, reusableTransfers(completed, planned, later)),
                 later -> complete(later, streams, change.movement().missing()));
     }
 
-    /** Waits for the second entry, after which reads need the new replicas too. */
+    /** Proposes the second entry, after which reads need the new replicas too. */
     Behavior<Command> switching(RingKnowledge knowledge, Round round) {
         Predicate<RingKnowledge> isSwitched = later -> !hasRingChanged(round.planned(), later)
-                && own(later.placementOf(node))
+                && later.placementOf(node)
+                        .filter(this::isOwnChange)
                         .filter(NodePlacement::isSwitching)
                         .isPresent();
         var edit = ifPlannedFor(round.planned(), (entry, self) -> withSwitch(entry));
         return propose(
-                new Proposal(edit, isSwitched, later -> fencingReads(later, round), round.replan(), false), knowledge);
+                new Proposal(
+                        edit, isSwitched, later -> fencingReads(later, round), round.replan(), /* isFirst= */ false),
+                knowledge);
     }
 
     /** Waits for the second barrier. */
     private Behavior<Command> fencingReads(RingKnowledge knowledge, Round round) {
         return awaitBarrier(
-                knowledge, round.planned(), List.of(), round.replan(), fenced -> finishing(fenced, round, 1));
+                knowledge,
+                round.planned(),
+                List.of(),
+                round.replan(),
+                fenced -> finishing(fenced, round, /* attempt= */ 1));
     }
 
-    /** Waits for the last entry, which changes the ring. */
+    /** Proposes the last entry, which changes the ring. */
     private Behavior<Command> finishing(RingKnowledge knowledge, Round round, int attempt) {
         Probe.READS_SWITCHED.reach();
         Next onImpossible = later -> hasRingChanged(round.planned(), later) || !isStarted(later)
                 ? round.replan().apply(later)
                 : awaitingVolunteer(later, round, attempt);
         var edit = ifPlannedFor(round.planned(), this::withNewRing);
-        return propose(new Proposal(edit, this::isInEffect, round.complete(), onImpossible, false), knowledge);
+        return propose(
+                new Proposal(edit, this::isInEffect, round.complete(), onImpossible, /* isFirst= */ false), knowledge);
     }
 
-    /** The only voter cannot leave until another member has volunteered. */
+    /** Retries the last entry after a delay. The only voter of the log cannot leave until another member has become a voter. */
     private Behavior<Command> awaitingVolunteer(RingKnowledge knowledge, Round round, int attempt) {
         return attempt < ATTEMPTS_MAX
                 ? steps.sleep(VOLUNTEER_DELAY, knowledge, later -> finishing(later, round, attempt + 1))
                 : fail(node + " is the only voter of the cluster metadata; start another member, and run it again");
     }
 
-    /** Waits for the entry that undoes the change. Then fails the operation. */
+    /** Proposes an entry that undoes the change, then fails the operation. */
     private Behavior<Command> aborting(RingKnowledge knowledge, String reason) {
         Probe.CHANGE_ABORTED.reach();
         Edit abort = (entry, self) -> entry.with(entry.topology().withAborted(node));
         Next end = later -> fail(reason);
-        return propose(new Proposal(abort, later -> !isStarted(later), end, end, false), knowledge);
+        return propose(new Proposal(abort, later -> !isStarted(later), end, end, /* isFirst= */ false), knowledge);
     }
 
-    // Changes of one entry
+    // Changes that consist of a single entry
 
     /** Makes the node a member without streaming. */
     Behavior<Command> joinAtOnce(RingKnowledge knowledge, Endpoint state, Next revalidate, Next next) {
-        Edit join = (entry, self) -> entry.with(
-                        entry.topology().withArrival(new NodePlacement(state, self.incarnation(), false)))
+        Edit join = (entry, self) -> entry.with(entry.topology()
+                        .withArrival(new NodePlacement(state, self.incarnation(), /* isSwitching= */ false)))
                 .withCandidate(self, List.of());
-        return propose(new Proposal(ifUnchanged(knowledge, join), this::isInEffect, next, revalidate, true), knowledge);
+        return propose(
+                new Proposal(ifUnchanged(knowledge, join), this::isInEffect, next, revalidate, /* isFirst= */ true),
+                knowledge);
     }
 
     /** Removes the node without streaming. */
     Behavior<Command> removeAtOnce(RingKnowledge knowledge, Next revalidate, Next next) {
         var edit = ifUnchanged(knowledge, (entry, self) -> entry.withDeparture(node, Departure.Reason.REMOVED));
-        return propose(new Proposal(edit, later -> !later.view().knows(node), next, revalidate, false), knowledge);
+        return propose(
+                new Proposal(edit, later -> !later.view().knows(node), next, revalidate, /* isFirst= */ false),
+                knowledge);
     }
 
     // Entries
 
+    /** Restricts an edit to the topology against which the request was validated. */
     private static Edit ifUnchanged(RingKnowledge validated, Edit edit) {
         return (entry, self) -> entry.topology().epoch() == validated.topologyEpoch() ? edit.apply(entry, self) : entry;
     }
 
+    /** Restricts an edit to entries that have the ring for which this change was planned, and still contain this change. */
     private Edit ifPlannedFor(RingKnowledge planned, Edit edit) {
         return (entry, self) -> entry.topology().version() == planned.ringVersion()
-                        && own(entry.topology().placementOf(node)).isPresent()
+                        && entry.topology()
+                                .placementOf(node)
+                                .filter(this::isOwnChange)
+                                .isPresent()
                 ? edit.apply(entry, self)
                 : entry;
     }
@@ -400,11 +451,14 @@ public final class LoggedChange {
         var placement = entry.topology().placementOf(node).orElseThrow();
         return placement.isSwitching()
                 ? entry
-                : entry.with(
-                        entry.topology().with(new NodePlacement(placement.state(), placement.incarnation(), true)));
+                : entry.with(entry.topology()
+                        .with(new NodePlacement(placement.state(), placement.incarnation(), /* isSwitching= */ true)));
     }
 
-    /** A new member takes a vacant seat in the same entry, so that the voters survive a loss as soon as the data does. */
+    /**
+     * Returns the last entry of the change, or the given entry if the only voter would leave. A new member fills a vacancy among
+     * the voters in the same entry, so that the log tolerates the loss of a node as soon as the data does.
+     */
     private ClusterMetadata withNewRing(ClusterMetadata entry, Voter self) {
         var placement = entry.topology().placementOf(node).orElseThrow();
         return switch (placement.status()) {
@@ -423,15 +477,14 @@ public final class LoggedChange {
 
     /** Returns whether the ring has the result of the change. */
     private boolean isInEffect(RingKnowledge knowledge) {
-        var last = request.statuses().get(request.statuses().size() - 1);
-        return last.hasLeft()
-                ? !knowledge.view().knows(node)
-                : knowledge
-                        .placementOf(node)
-                        .filter(placement -> placement.status() == Status.NORMAL
-                                && placement.state().generation()
-                                        == operation.record().generation())
-                        .isPresent();
+        var finalStatus = request.statuses().get(request.statuses().size() - 1);
+        if (finalStatus.hasLeft()) {
+            return !knowledge.view().knows(node);
+        }
+        return knowledge
+                .placementOf(node)
+                .filter(placement -> placement.status() == Status.NORMAL && isOfCurrentGeneration(placement))
+                .isPresent();
     }
 
     private static boolean hasRingChanged(RingKnowledge planned, RingKnowledge knowledge) {
@@ -439,40 +492,47 @@ public final class LoggedChange {
     }
 
     /** Returns the parts of the completed transfers that need not be repeated on the newest ring. */
-    List<Transfer> stillValid(List<Transfer> done, RingKnowledge planned, RingKnowledge knowledge) {
+    List<Transfer> reusableTransfers(List<Transfer> completed, RingKnowledge planned, RingKnowledge knowledge) {
         Probe.CHANGE_REPLANNED.reachIf(hasRingChanged(planned, knowledge));
-        return isStarted(knowledge) ? planner.unaltered(done, planned, knowledge) : List.of();
+        return isStarted(knowledge) ? planner.reusableTransfers(completed, planned, knowledge) : List.of();
     }
 
     // Requests to the log
 
     private Behavior<Command> propose(Proposal proposal, RingKnowledge knowledge) {
-        return propose(proposal, knowledge, 1, false);
+        return propose(proposal, knowledge, /* attempt= */ 1, /* wasUndecided= */ false);
     }
 
     private Behavior<Command> propose(Proposal proposal, RingKnowledge knowledge, int attempt, boolean wasUndecided) {
         return steps.askMetadata(
                 replyTo -> new MetadataRequest.ChangeTopology(proposal.edit(), replyTo),
                 knowledge,
-                (later, outcome) -> {
-                    if (proposal.isChosen().test(later)) {
-                        return proposal.onChosen().apply(later);
-                    }
-                    if (!(outcome instanceof SchemaOutcome.Failure failure)) {
-                        return proposal.onImpossible().apply(later);
-                    }
-                    boolean isUndecided = wasUndecided || failure instanceof SchemaOutcome.TimedOut;
-                    if (proposal.isFirst() && !isUndecided) {
-                        return steps.refused(Operation.Cause.METADATA_REJECTED, failure.reason());
-                    }
-                    if (attempt >= (isUndecided ? UNDECIDED_ATTEMPTS_MAX : ATTEMPTS_MAX)) {
-                        return fail(giveUpMessage(isUndecided, failure.reason()));
-                    }
-                    Probe.CHANGE_RETRIED.reach();
-                    steps.report("Waiting for a majority to record the change of " + node);
-                    return steps.sleep(
-                            RETRY_DELAY, later, latest -> propose(proposal, latest, attempt + 1, isUndecided));
-                });
+                (later, outcome) -> onProposalOutcome(proposal, later, outcome, attempt, wasUndecided));
+    }
+
+    /**
+     * Continues with the proposal's next step, or retries the proposal if the log has failed. A proposal is <em>undecided</em>
+     * once any attempt has timed out, because its entry may still be chosen.
+     */
+    private Behavior<Command> onProposalOutcome(
+            Proposal proposal, RingKnowledge knowledge, SchemaOutcome outcome, int attempt, boolean wasUndecided) {
+        if (proposal.isChosen().test(knowledge)) {
+            return proposal.onChosen().apply(knowledge);
+        }
+        if (!(outcome instanceof SchemaOutcome.Failure failure)) {
+            return proposal.onImpossible().apply(knowledge);
+        }
+
+        boolean isUndecided = wasUndecided || failure instanceof SchemaOutcome.TimedOut;
+        if (proposal.isFirst() && !isUndecided) {
+            return steps.refuse(Operation.Cause.METADATA_REJECTED, failure.reason());
+        }
+        if (attempt >= (isUndecided ? UNDECIDED_ATTEMPTS_MAX : ATTEMPTS_MAX)) {
+            return fail(giveUpMessage(isUndecided, failure.reason()));
+        }
+        Probe.CHANGE_RETRIED.reach();
+        steps.report("Waiting for a majority to record the change of " + node);
+        return steps.sleep(RETRY_DELAY, knowledge, later -> propose(proposal, later, attempt + 1, isUndecided));
     }
 
     private String giveUpMessage(boolean isUndecided, String reason) {
@@ -484,7 +544,7 @@ public final class LoggedChange {
     /** Waits until enough replicas have confirmed the newest topology. */
     private Behavior<Command> awaitBarrier(
             RingKnowledge knowledge, RingKnowledge planned, List<Transfer> transfers, Next replan, Next next) {
-        var barrier = planner.barrier(planned.view().ring(), knowledge).requiring(transfers);
+        var barrier = planner.barrier(planned.view().ring(), knowledge).withRequiredEnds(transfers);
         steps.report("Waiting for the replicas to confirm epoch " + knowledge.topologyEpoch());
         return steps.askMetadata(
                 replyTo -> new MetadataRequest.PassBarrier(barrier, Optional.empty(), replyTo),
@@ -501,6 +561,7 @@ public final class LoggedChange {
 
     // Outcomes
 
+    /** Persists the node's new tokens, unless the node has left the ring, and completes the operation. */
     private Behavior<Command> complete(RingKnowledge knowledge, Streams streams, List<MissingData> missing) {
         if (knowledge.view().knows(node)) {
             operation
@@ -517,6 +578,6 @@ public final class LoggedChange {
     }
 
     private Behavior<Command> fail(String reason) {
-        return steps.ended(new Failed(reason, sessions));
+        return steps.end(new Failed(reason, sessions));
     }
 }

@@ -32,7 +32,7 @@ import java.util.Optional;
 
 /** The operations of {@link TopologyProtocol#LOG}. Each validates its request, and runs a {@link LoggedChange}. */
 public record LoggedOperations(OperationContext operation, Steps steps) implements TopologyOperations {
-    LoggedChange change(Request request) {
+    LoggedChange newChange(Request request) {
         return new LoggedChange(operation, steps, request);
     }
 
@@ -47,31 +47,33 @@ public record LoggedOperations(OperationContext operation, Steps steps) implemen
                 knowledge,
                 discovered -> discovered.view().ring().nodes().isEmpty()
                         ? recordJoin(request, discovered)
-                        : confirmNoCollision(discovered, free -> recordJoin(request, free)));
+                        : confirmNoCollision(discovered, checked -> recordJoin(request, checked)));
     }
 
     private Behavior<Command> recordJoin(Join request, RingKnowledge knowledge) {
         var tokens = request.tokensIn(knowledge.view());
         if (knowledge.topology().isEmpty()) { // the node has found no ring, so there is no log yet
-            return steps.joined(tokens, new Completed(List.of()), Join.DONE);
+            return steps.completeJoin(tokens, new Completed(List.of()), Join.DONE);
         }
+        // A join is validated like a bootstrap that has no keyspaces to stream.
         var bootstrap = new Bootstrap(request.node(), request.location(), tokens);
-        if (bootstrap.movement(knowledge.view().without(request.node()), List.of(), steps.sources(false, any -> true))
-                instanceof Refusal refusal) {
-            return steps.refused(refusal);
+        var sources = steps.anyLiveSource(any -> true);
+        var plan = bootstrap.movement(knowledge.view().without(request.node()), List.of(), sources);
+        if (plan instanceof Refusal refusal) {
+            return steps.refuse(refusal);
         }
-        var change = change(bootstrap);
+        var change = newChange(bootstrap);
         return change.joinAtOnce(
                 knowledge,
-                change.state(request.location(), new Announce(Status.NORMAL, tokens, List.of())),
-                later -> steps.checkForCollision(later, free -> recordJoin(request, free)),
-                later -> steps.completed(new Completed(List.of()), Join.DONE));
+                change.endpointFor(request.location(), new Announce(Status.NORMAL, tokens, List.of())),
+                later -> steps.checkForCollision(later, checked -> recordJoin(request, checked)),
+                later -> steps.complete(new Completed(List.of()), Join.DONE));
     }
 
     @Override
     public Behavior<Command> replace(Replace request, RingKnowledge knowledge) {
         var replace = new ReplaceSteps(operation, steps, request);
-        var change = change(request);
+        var change = newChange(request);
         return change.isStarted(knowledge)
                 ? change.resume(knowledge, streams(replace, knowledge))
                 : replace.verify(knowledge, verified -> refresh(verified, newest -> startReplace(replace, newest)));
@@ -82,15 +84,16 @@ public record LoggedOperations(OperationContext operation, Steps steps) implemen
         return replace.takeTokens(knowledge, tokens -> {
             var announcement = replace.isSameName()
                     ? new Announce(Status.HIBERNATE, tokens, List.of())
-                    : Announce.replacing(replace.dead(), tokens);
+                    : Announce.replacing(replace.deadNode(), tokens);
             Next revalidate = later -> startReplace(replace, later);
-            return change(request)
+            return newChange(request)
                     .run(knowledge, request.location(), announcement, streams(replace, knowledge), revalidate);
         });
     }
 
     private Streams streams(ReplaceSteps replace, RingKnowledge knowledge) {
-        return Streams.joining(steps, replace.tokens(knowledge), "replace " + replace.dead(), replace.doneMessage());
+        return Streams.forJoin(
+                steps, replace.tokens(knowledge), "replace " + replace.deadNode(), replace.doneMessage());
     }
 
     @Override
@@ -99,9 +102,9 @@ public record LoggedOperations(OperationContext operation, Steps steps) implemen
     }
 
     private Behavior<Command> startDecommission(Decommission request, RingKnowledge knowledge) {
-        var sources = steps.sources(false, knowledge.alive(operation.node()));
+        var sources = steps.anyLiveSource(knowledge.alive(operation.node()));
         if (request.movement(knowledge.view(), knowledge.keyspaces(), sources) instanceof Refusal refusal) {
-            return steps.refused(refusal);
+            return steps.refuse(refusal);
         }
         var tokens = operation.record().tokens();
         var streams = new Streams(
@@ -110,8 +113,8 @@ public record LoggedOperations(OperationContext operation, Steps steps) implemen
                 tokens,
                 DECOMMISSION_STREAMING,
                 DECOMMISSION_REMEDY,
-                outcome -> steps.left(knowledge, outcome));
-        var change = change(request);
+                outcome -> steps.completeDecommission(knowledge, outcome));
+        var change = newChange(request);
         if (change.isStarted(knowledge)) {
             return change.resume(knowledge, streams);
         }
@@ -127,9 +130,9 @@ public record LoggedOperations(OperationContext operation, Steps steps) implemen
 
     private Behavior<Command> startMove(Move request, RingKnowledge knowledge) {
         // Validate as if all nodes were up: only an invalid move is rejected here, not a source that is down.
-        var sources = steps.sources(operation.settings().consistentRangeMovement(), node -> true);
+        var sources = steps.sourceChoice(operation.settings().consistentRangeMovement(), node -> true);
         if (request.movement(knowledge.view(), knowledge.keyspaces(), sources) instanceof Refusal refusal) {
-            return steps.refused(refusal);
+            return steps.refuse(refusal);
         }
         var tokens = operation.record().tokens();
         var streams = new Streams(
@@ -138,20 +141,20 @@ public record LoggedOperations(OperationContext operation, Steps steps) implemen
                 tokens,
                 MOVE_STREAMING,
                 "The node returns to its old token.",
-                outcome -> steps.completed(outcome, request.doneMessage()));
+                outcome -> steps.complete(outcome, request.doneMessage()));
         var moving = new Announce(Status.MOVING, tokens, List.of(request.token()));
         var location = knowledge.view().location(operation.node());
-        return change(request).run(knowledge, location, moving, streams, later -> startMove(request, later));
+        return newChange(request).run(knowledge, location, moving, streams, later -> startMove(request, later));
     }
 
     @Override
     public RemoveNodeSteps.Protocol removal(RemoveNodeSteps removal, RemoveNode request) {
-        return new LoggedRemoval(removal, change(request), steps, operation.node(), request);
+        return new LoggedRemoval(removal, newChange(request), steps, operation.node(), request);
     }
 
     @Override
     public Behavior<Command> evict(Request request, RingKnowledge knowledge, Next revalidate, Next next) {
-        return change(request).removeAtOnce(knowledge, revalidate, next);
+        return newChange(request).removeAtOnce(knowledge, revalidate, next);
     }
 
     /** Rejects the operation unless a majority of the voters responds. */
@@ -161,7 +164,7 @@ public record LoggedOperations(OperationContext operation, Steps steps) implemen
                 MetadataRequest.Confirm::new,
                 knowledge,
                 (later, outcome) -> outcome instanceof SchemaOutcome.Failure failure
-                        ? steps.refused(Operation.Cause.METADATA_REJECTED, failure.reason())
+                        ? steps.refuse(Operation.Cause.METADATA_REJECTED, failure.reason())
                         : next.apply(later));
     }
 
@@ -172,20 +175,22 @@ public record LoggedOperations(OperationContext operation, Steps steps) implemen
 
     /** Like {@link Steps#checkForCollision}, on a view that a majority has confirmed. */
     Behavior<Command> confirmNoCollision(RingKnowledge knowledge, Next next) {
-        // A collision is the better reason: the lost node of this name may be the voter that is missing.
+        // If no majority responds, a name collision is reported in preference, because the lost member of the same name
+        // may be
+        // the voter that is missing.
         return steps.askMetadata(
                 MetadataRequest.Confirm::new,
                 knowledge,
                 (later, outcome) -> steps.checkForCollision(
                         later,
-                        free -> outcome instanceof SchemaOutcome.Failure failure
-                                ? steps.refused(Operation.Cause.METADATA_REJECTED, failure.reason())
-                                : next.apply(free)));
+                        checked -> outcome instanceof SchemaOutcome.Failure failure
+                                ? steps.refuse(Operation.Cause.METADATA_REJECTED, failure.reason())
+                                : next.apply(checked)));
     }
 
     /**
-     * Waits until this node and the live replicas of its ranges have the same topology. Writes that were planned before a change
-     * of replication then cannot miss both the new replicas and the data that is streamed to them next.
+     * Waits until this node and the live replicas of its ranges have the same topology. Otherwise a write that a
+     * coordinator planned before a change of replication could reach neither the new replicas nor the data streamed to them.
      */
     @Override
     public Behavior<Command> awaitReplicas(RingKnowledge knowledge, Next next) {
@@ -198,7 +203,7 @@ public record LoggedOperations(OperationContext operation, Steps steps) implemen
                 replyTo -> new MetadataRequest.PassBarrier(barrier, Optional.empty(), replyTo),
                 knowledge,
                 (later, outcome) -> outcome instanceof SchemaOutcome.Failure failure
-                        ? steps.failed(failure.reason())
+                        ? steps.fail(failure.reason())
                         : next.apply(later));
     }
 }

@@ -21,54 +21,61 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * The log's part of a removal: a {@link LoggedChange} whose data the new replicas stream, while this node waits for their
- * confirmations. Missing data fails the removal, unless its plan had no source for that data.
+ * The steps of a removal that are specific to the metadata log. The removal is a {@link LoggedChange} whose data the new
+ * replicas fetch, while this node waits for their confirmations. The removal fails if a replica could not fetch data for
+ * which the plan had a source.
  */
 record LoggedRemoval(RemoveNodeSteps removal, LoggedChange change, Steps steps, NodeId self, RemoveNode request)
         implements RemoveNodeSteps.Protocol {
     @Override
-    public Behavior<Command> start(RingKnowledge knowledge, int generation, RemovalProgress restoring) {
+    public Behavior<Command> start(RingKnowledge knowledge, int generation, RemovalProgress progress) {
         return knowledge.view().knows(request.node())
-                ? removal.ifStillDead(knowledge, generation, verified -> recordStart(verified, generation, restoring))
-                : removal.removedByAnother();
+                ? removal.ifStillDead(knowledge, generation, verified -> recordStart(verified, generation, progress))
+                : removal.completeAsRemovedByPeer();
     }
 
-    private Behavior<Command> recordStart(RingKnowledge knowledge, int generation, RemovalProgress restoring) {
+    private Behavior<Command> recordStart(RingKnowledge knowledge, int generation, RemovalProgress progress) {
         if (change.isStarted(knowledge)) {
-            return planning(knowledge, restoring, List.of());
+            return planning(knowledge, progress, List.of());
         }
         var dead = request.node();
         var normal = new Announce(Status.NORMAL, knowledge.view().ring().tokensOf(dead), List.of());
         return change.preparing(
                 knowledge,
-                change.state(knowledge.view().location(dead), normal).removedBy(generation, Status.REMOVING, self),
-                later -> start(later, generation, restoring),
-                started -> planning(started, restoring, List.of()));
+                change.endpointFor(knowledge.view().location(dead), normal)
+                        .removedBy(generation, Status.REMOVING, self),
+                later -> start(later, generation, progress),
+                started -> planning(started, progress, List.of()));
     }
 
     /**
-     * Plans the removal for the newest ring, and has the replicas restored unless that plan needs no further transfer.
+     * Plans the removal for the newest ring. Finishes the removal if the confirmed transfers cover the new plan. Otherwise
+     * announces the removal, upon which the new replicas fetch their data.
      *
-     * @param done the transfers that the replicas have confirmed for an earlier plan
+     * @param confirmedTransfers the transfers that the replicas have confirmed for an earlier plan
      */
-    private Behavior<Command> planning(RingKnowledge knowledge, RemovalProgress earlier, List<Transfer> done) {
+    private Behavior<Command> planning(
+            RingKnowledge knowledge, RemovalProgress earlierProgress, List<Transfer> confirmedTransfers) {
         var dead = request.node();
         if (!knowledge.view().knows(dead)) {
-            return removal.removedByAnother();
+            return removal.completeAsRemovedByPeer();
         }
         if (!change.isStarted(knowledge)) {
-            return steps.failed(dead + " is being replaced by a node of the same name");
+            return steps.fail(dead + " is being replaced by a node of the same name");
         }
         var plan = change.planner().plan(knowledge, knowledge.alive(self));
         if (plan instanceof Refusal refusal) {
-            return steps.failed(refusal.reason());
+            return steps.fail(refusal.reason());
         }
         var movement = (RangeMovement) plan;
         var planned = new PlannedChange(request, movement, knowledge);
         steps.reportMissing(movement.missing());
-        if (!done.isEmpty()
-                && change.planner().remaining(movement.transfers(), done).isEmpty()) {
-            var missing = Stream.concat(earlier.missing().stream(), movement.missing().stream())
+        boolean isAlreadyStreamed = !confirmedTransfers.isEmpty()
+                && change.planner()
+                        .remainingTransfers(movement.transfers(), confirmedTransfers)
+                        .isEmpty();
+        if (isAlreadyStreamed) {
+            var missing = Stream.concat(earlierProgress.missing().stream(), movement.missing().stream())
                     .distinct()
                     .toList();
             return finish(
@@ -79,40 +86,41 @@ record LoggedRemoval(RemoveNodeSteps removal, LoggedChange change, Steps steps, 
         return change.fencingWrites(
                 knowledge,
                 List.of(),
-                later -> planning(later, earlier, List.of()),
+                later -> planning(later, earlierProgress, List.of()),
                 later -> removal.advertise(later, RemovalProgress.of(planned)));
     }
 
     /** Plans again if a replica has left the ring before it confirmed. */
     @Override
-    public Behavior<Command> onRingChanged(RingKnowledge knowledge, int generation, RemovalProgress restoring) {
-        return restoring.unconfirmed().keySet().stream().allMatch(knowledge.view()::knows)
-                ? removal.awaitingConfirmations(knowledge, generation, restoring)
-                : planning(knowledge, restoring, List.of());
+    public Behavior<Command> onRingChanged(RingKnowledge knowledge, int generation, RemovalProgress progress) {
+        return progress.unconfirmed().keySet().stream().allMatch(knowledge.view()::knows)
+                ? removal.awaitingConfirmations(knowledge, generation, progress)
+                : planning(knowledge, progress, List.of());
     }
 
     @Override
-    public Behavior<Command> finish(RingKnowledge knowledge, int generation, RemovalProgress restoring) {
-        var movement = restoring.change().movement();
-        var unplanned = new ArrayList<>(restoring.missing());
-        unplanned.removeAll(movement.missing());
-        if (!unplanned.isEmpty()) {
-            return steps.failed(unplanned.get(0) + ". " + request.node()
+    public Behavior<Command> finish(RingKnowledge knowledge, int generation, RemovalProgress progress) {
+        var movement = progress.change().movement();
+        var unexpectedlyMissing = new ArrayList<>(progress.missing());
+        unexpectedlyMissing.removeAll(movement.missing());
+        if (!unexpectedlyMissing.isEmpty()) {
+            return steps.fail(unexpectedlyMissing.get(0) + ". " + request.node()
                     + " stays REMOVING; run the removal again. If it keeps failing, force it while it runs");
         }
-        removal.forceWith(generation, restoring);
-        var planned = restoring.change().plannedFrom();
-        Next replan = later -> planning(later, restoring, change.stillValid(movement.transfers(), planned, later));
-        Next announce = later -> removal.announceRemoved(later, generation, restoring);
+        removal.setForcedState(generation, progress);
+        var planned = progress.change().plannedFrom();
+        Next replan =
+                later -> planning(later, progress, change.reusableTransfers(movement.transfers(), planned, later));
+        Next announce = later -> removal.announceRemoved(later, generation, progress);
         return change.switching(knowledge, new LoggedChange.Round(planned, replan, announce));
     }
 
     @Override
-    public Behavior<Command> force(RingKnowledge knowledge, int generation, RemovalProgress restoring) {
-        steps.reportMissing(restoring.missing(knowledge));
+    public Behavior<Command> force(RingKnowledge knowledge, int generation, RemovalProgress progress) {
+        steps.reportMissing(progress.missingIfCompletedNow(knowledge));
         return change.removeAtOnce(
                 knowledge,
-                later -> force(later, generation, restoring),
-                later -> removal.announceRemoved(later, generation, restoring));
+                later -> force(later, generation, progress),
+                later -> removal.announceRemoved(later, generation, progress));
     }
 }

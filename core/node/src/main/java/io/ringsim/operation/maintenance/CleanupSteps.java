@@ -32,14 +32,14 @@ public record CleanupSteps(OperationContext operation, Steps steps, TopologyOper
             return clean(knowledge);
         }
         return unsafeReason(knowledge)
-                .map(reason -> steps.refused(Operation.Cause.CONCURRENT_CHANGE, reason))
+                .map(reason -> steps.refuse(Operation.Cause.CONCURRENT_CHANGE, reason))
                 .orElseGet(() -> topology.confirmView(knowledge, this::clean));
     }
 
     private Behavior<Command> clean(RingKnowledge knowledge) {
         var refusal = unsafeReason(knowledge);
         if (refusal.isPresent()) {
-            return steps.refused(Operation.Cause.CONCURRENT_CHANGE, refusal.get());
+            return steps.refuse(Operation.Cause.CONCURRENT_CHANGE, refusal.get());
         }
         boolean gainsNothing = knowledge.keyspaces().stream()
                 .allMatch(keyspace -> knowledge
@@ -49,28 +49,23 @@ public record CleanupSteps(OperationContext operation, Steps steps, TopologyOper
         if (operation.settings().rules().checksPendingRangesForCleanup()
                 && !Assertion.CLEANUP_KEEPS_GAINED_RANGES.check(
                         gainsNothing, "%s would delete streamed rows", operation.node())) {
-            return steps.failed("the node is about to gain ranges. Run cleanup again afterwards.");
+            return steps.fail("the node is about to gain ranges. Run cleanup again afterwards.");
         }
-        var owned = owned(knowledge);
+        var ownedRanges = ownedRanges(knowledge);
         return Behaviors.setup(context -> {
             var replyTo = context.messageAdapter(Maintenance.Result.class, StoreReplied::new);
-            operation.store().tell(new Maintenance.Cleanup(owned, replyTo));
-            return cleaning(owned);
+            operation.actors().store().tell(new Maintenance.Cleanup(ownedRanges, replyTo));
+            return cleaning(ownedRanges);
         });
     }
 
     /** Waits for the store to finish the cleanup, and aborts if the node's ranges change. */
-    private Behavior<Command> cleaning(List<KeyspaceRanges> owned) {
+    private Behavior<Command> cleaning(List<KeyspaceRanges> ownedRanges) {
         return Behaviors.receive(Command.class)
-                .onMessage(
-                        StoreReplied.class,
-                        result -> result.outcome() instanceof Maintenance.Done done
-                                ? steps.completed(new Completed(List.of()), "cleanup freed " + done.bytes() + " bytes")
-                                : steps.failed(((Maintenance.Failed) result.outcome()).reason()))
+                .onMessage(StoreReplied.class, reply -> onCleanupEnded(reply.outcome()))
                 .onMessage(
                         RingChanged.class,
-                        change -> unsafeReason(change.knowledge()).isPresent()
-                                || !owned(change.knowledge()).containsAll(owned),
+                        change -> mustStop(change.knowledge(), ownedRanges),
                         change -> stop(
                                 "The ranges of " + operation.node() + " are changing. Run cleanup again afterwards."))
                 .onMessage(Cancel.class, cancel -> stop(cancel.reason()))
@@ -78,18 +73,29 @@ public record CleanupSteps(OperationContext operation, Steps steps, TopologyOper
                 .build();
     }
 
+    private Behavior<Command> onCleanupEnded(Maintenance.Result result) {
+        return result instanceof Maintenance.Done done
+                ? steps.complete(new Completed(List.of()), "cleanup freed " + done.bytes() + " bytes")
+                : steps.fail(((Maintenance.Failed) result).reason());
+    }
+
+    private boolean mustStop(RingKnowledge knowledge, List<KeyspaceRanges> rangesAtStart) {
+        return unsafeReason(knowledge).isPresent() || !ownedRanges(knowledge).containsAll(rangesAtStart);
+    }
+
     private Behavior<Command> stop(String reason) {
-        operation.store().tell(Maintenance.StopCleanup.INSTANCE);
-        return steps.failed(reason);
+        operation.actors().store().tell(Maintenance.StopCleanup.INSTANCE);
+        return steps.fail(reason);
     }
 
     private Optional<String> unsafeReason(RingKnowledge knowledge) {
         var plan = request.movement(
-                knowledge.view(), knowledge.keyspaces(), steps.sources(false, knowledge.alive(operation.node())));
+                knowledge.view(), knowledge.keyspaces(), steps.anyLiveSource(knowledge.alive(operation.node())));
         return plan instanceof Refusal refusal ? Optional.of(refusal.reason()) : Optional.empty();
     }
 
-    private List<KeyspaceRanges> owned(RingKnowledge knowledge) {
-        return KeyspaceRanges.owned(knowledge.keyspaces(), knowledge.view().ring(), operation.node());
+    private List<KeyspaceRanges> ownedRanges(RingKnowledge knowledge) {
+        return KeyspaceRanges.replicatedBy(
+                knowledge.keyspaces(), knowledge.view().ring(), operation.node());
     }
 }

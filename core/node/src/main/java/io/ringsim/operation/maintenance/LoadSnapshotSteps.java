@@ -32,16 +32,16 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 
 /**
- * The steps of a load: find the snapshots, add their schema, verify their files, and send each snapshot to each replica.
+ * The steps of a {@link LoadSnapshot}: find the snapshots, add their schema, verify their files, and send each snapshot to each replica.
  * One session runs at a time, because each holds the Bloom filters of a whole snapshot in memory. Loading the same rows again
  * changes nothing, so a failed load is simply repeated.
  *
  * <p>The files are verified first, because a receiver cannot tell a damaged backup from a damaged transfer. Only the
- * ranges that the snapshot's node replicated are sent, because it may have held outdated copies of others. The load
+ * ranges that the snapshot's node replicated are sent, because that node may have held outdated data of other ranges. The load
  * fails if the topology has changed by its end, because a joining node may have streamed before the rows arrived.
  */
 public final class LoadSnapshotSteps {
-    private static final String REPEAT = "; load the snapshot again";
+    private static final String RETRY_HINT = "; load the snapshot again";
 
     /** The ranges of one snapshot for one replica. */
     private record Delivery(Snapshots.Stored snapshot, NodeId replica, List<KeyspaceRanges> ranges) {}
@@ -50,7 +50,7 @@ public final class LoadSnapshotSteps {
     private final LoadSnapshot request;
     private final Steps steps;
     private final TopologyOperations topology;
-    private final RingKnowledge start;
+    private final RingKnowledge initialKnowledge;
     private final List<SessionResult> sessions = new ArrayList<>();
 
     private LoadSnapshotSteps(
@@ -58,12 +58,12 @@ public final class LoadSnapshotSteps {
             LoadSnapshot request,
             Steps steps,
             TopologyOperations topology,
-            RingKnowledge start) {
+            RingKnowledge initialKnowledge) {
         this.operation = operation;
         this.request = request;
         this.steps = steps;
         this.topology = topology;
-        this.start = start;
+        this.initialKnowledge = initialKnowledge;
     }
 
     public static Behavior<Command> begin(
@@ -73,130 +73,148 @@ public final class LoadSnapshotSteps {
             LoadSnapshot request,
             RingKnowledge knowledge) {
         return topology.refresh(
-                knowledge, confirmed -> new LoadSnapshotSteps(operation, request, steps, topology, confirmed).find());
+                knowledge,
+                confirmed -> new LoadSnapshotSteps(operation, request, steps, topology, confirmed).findSnapshots());
     }
 
-    private Behavior<Command> find() {
-        if (!start.view().futureRings().isEmpty()) {
-            return steps.refused(
+    private Behavior<Command> findSnapshots() {
+        if (!initialKnowledge.view().futureRings().isEmpty()) {
+            return steps.refuse(
                     Operation.Cause.CONCURRENT_CHANGE,
                     "nodes are joining, leaving or moving; load the snapshot when they have finished");
         }
         var replyTo = steps.context().messageAdapter(Snapshots.SearchOutcome.class, Operation.SnapshotsFound::new);
-        operation.store().tell(new Snapshots.Find(request.directory(), replyTo));
+        operation.actors().store().tell(new Snapshots.Find(request.directory(), replyTo));
         return awaiting(
                 Operation.SnapshotsFound.class,
-                start,
+                initialKnowledge,
                 (knowledge, reply) -> reply.outcome() instanceof Snapshots.Found found
-                        ? check(found, knowledge)
-                        : steps.failed(((Maintenance.Failed) reply.outcome()).reason()));
+                        ? validateSnapshots(found, knowledge)
+                        : steps.fail(((Maintenance.Failed) reply.outcome()).reason()));
     }
 
-    /** Waits for a message of one type, and follows the ring meanwhile. */
+    /** Waits for a message of the given type, and passes it to the next step with the latest ring state. */
     private <M extends Command> Behavior<Command> awaiting(
             Class<M> type, RingKnowledge knowledge, BiFunction<RingKnowledge, M, Behavior<Command>> next) {
         return Behaviors.receive(Command.class)
                 .onMessage(type, message -> next.apply(knowledge, message))
                 .onMessage(Operation.RingChanged.class, change -> awaiting(type, change.knowledge(), next))
                 .onMessage(Operation.Cancel.class, cancel -> {
-                    operation.streamer().tell(new RangeStreamer.Cancel(plan(), cancel.reason()));
-                    return steps.failed(cancel.reason());
+                    operation.actors().streamer().tell(new RangeStreamer.Cancel(currentPlanId(), cancel.reason()));
+                    return steps.fail(cancel.reason());
                 })
                 .onAnyMessage(ignored -> Behaviors.same())
                 .build();
     }
 
-    private String plan() {
-        return operation.plan() + "-" + sessions.size();
+    private String currentPlanId() {
+        return operation.planId() + "-" + sessions.size();
     }
 
-    /** Runs a command of the store. If it fails, so does the load, with the remedy after the store's reason. */
+    /** Sends a command to the local store. If the command fails, the load fails with the store's reason, followed by the remedy. */
     private Behavior<Command> askStore(
             Function<ActorRef<Maintenance.Result>, Snapshots.Command> command,
             String remedy,
             RingKnowledge knowledge,
             Next next) {
         var replyTo = steps.context().messageAdapter(Maintenance.Result.class, Operation.StoreReplied::new);
-        operation.store().tell(command.apply(replyTo));
+        operation.actors().store().tell(command.apply(replyTo));
         return awaiting(
                 Operation.StoreReplied.class,
                 knowledge,
                 (later, reply) -> reply.outcome() instanceof Maintenance.Failed failed
-                        ? steps.failed(failed.reason() + remedy)
+                        ? steps.fail(failed.reason() + remedy)
                         : next.apply(later));
     }
 
-    private Behavior<Command> check(Snapshots.Found found, RingKnowledge knowledge) {
+    private Behavior<Command> validateSnapshots(Snapshots.Found found, RingKnowledge knowledge) {
         var scope = request.scope();
-        var set = SnapshotSet.of(found.snapshots(), scope);
-        var partitioner = start.view().ring().partitioner();
-        // A node has at most one snapshot of a name, but any unreadable part of a backup can belong to this load.
-        if (!found.problems().isEmpty()
-                && (request.directory().isPresent() || set.snapshots().isEmpty())) {
-            return steps.invalid(String.join(". ", found.problems()));
-        } else if (set.snapshots().isEmpty()) {
+        var snapshotSet = SnapshotSet.of(found.snapshots(), scope);
+        var partitioner = initialKnowledge.view().ring().partitioner();
+        // A node has at most one snapshot of each name, so unreadable snapshots are irrelevant once the requested one
+        // is found. In a
+        // backup directory, however, any unreadable snapshot could belong to this load.
+        boolean mayHaveMissedSnapshot =
+                request.directory().isPresent() || snapshotSet.snapshots().isEmpty();
+        if (!found.problems().isEmpty() && mayHaveMissedSnapshot) {
+            return steps.refuseAsInvalid(String.join(". ", found.problems()));
+        } else if (snapshotSet.snapshots().isEmpty()) {
             var place = request.directory().map(Path::toString).orElse("the node");
             var names =
                     found.snapshots().stream().map(snapshot -> snapshot.spec().name());
-            return steps.invalid(place + " has no snapshot " + scope.name() + "; it has "
+            return steps.refuseAsInvalid(place + " has no snapshot " + scope.name() + "; it has "
                     + names.distinct().toList());
-        } else if (set.schema().tables().isEmpty()) {
-            return steps.invalid("the snapshot " + scope.name() + " has no table " + scope.tables());
-        } else if (!set.snapshots().stream()
+        } else if (snapshotSet.schema().tables().isEmpty()) {
+            return steps.refuseAsInvalid("the snapshot " + scope.name() + " has no table " + scope.tables());
+        } else if (!snapshotSet.snapshots().stream()
                 .allMatch(snapshot -> snapshot.spec().partitioner().equals(partitioner.name()))) {
-            return steps.invalid("the snapshot is not from a ring with " + partitioner.name()
+            return steps.refuseAsInvalid("the snapshot is not from a ring with " + partitioner.name()
                     + "; load it into a ring with its own partitioner");
         }
-        set.superseded()
+        snapshotSet
+                .supersededTables()
                 .forEach(table -> steps.report("Warning: skipping the rows of " + table
                         + " from before a TRUNCATE or DROP between the snapshots"));
-        return addSchema(set, operation.schema(), knowledge);
+        return addSchema(snapshotSet, operation.schema(), knowledge);
     }
 
-    private Behavior<Command> addSchema(SnapshotSet set, Schema live, RingKnowledge knowledge) {
-        var wanted = set.addedTo(live);
-        var keyspaces = set.schema().keyspaces().stream()
-                .map(definition -> wanted.keyspace(definition.keyspace().name())
+    /**
+     * Checks that the ring can take the snapshots, adds their missing definitions to the schema, and continues with the
+     * verification of the files. Starts again if the schema has changed concurrently.
+     */
+    private Behavior<Command> addSchema(SnapshotSet snapshotSet, Schema liveSchema, RingKnowledge knowledge) {
+        var newSchema = snapshotSet.addedTo(liveSchema);
+        var keyspaces = snapshotSet.schema().keyspaces().stream()
+                .map(definition -> newSchema
+                        .keyspace(definition.keyspace().name())
                         .orElseThrow()
                         .keyspace())
                 .toList();
-        var deliveries = deliveries(set, keyspaces);
-        var refusal = set.conflictWith(live).or(() -> unavailable(keyspaces, deliveries, knowledge));
+        var deliveries = deliveries(snapshotSet, keyspaces);
+        var refusal =
+                snapshotSet.conflictWith(liveSchema).or(() -> unavailabilityReason(keyspaces, deliveries, knowledge));
         if (refusal.isPresent()) {
-            return steps.invalid(refusal.get());
+            return steps.refuseAsInvalid(refusal.get());
         }
+        Next finalStep = confirmed -> finish(snapshotSet, keyspaces, confirmed);
         return steps.askMetadata(
-                replyTo -> new MetadataRequest.ChangeSchema(Optional.of(live), any -> wanted, replyTo),
+                replyTo -> new MetadataRequest.ChangeSchema(Optional.of(liveSchema), any -> newSchema, replyTo),
                 knowledge,
                 (later, outcome) -> {
                     if (outcome instanceof SchemaOutcome.Outdated outdated) {
-                        return addSchema(set, outdated.current(), later);
+                        return addSchema(snapshotSet, outdated.current(), later);
                     } else if (outcome instanceof SchemaOutcome.Failure failure) {
-                        return steps.failed(failure.reason());
+                        return steps.fail(failure.reason());
                     }
-                    wanted.metadata().stream()
-                            .filter(table -> live.table(table.id()).isEmpty())
-                            .forEach(table -> steps.report("Created the table " + table.id()));
-                    steps.report("Verifying the files");
-                    Next last = confirmed -> finish(set, keyspaces, confirmed);
-                    return askStore(
-                            replyTo -> new Snapshots.Verify(set.snapshots(), replyTo),
-                            "",
-                            later,
-                            verified -> deliver(deliveries, verified, last));
+                    reportCreatedTables(liveSchema, newSchema);
+                    return verifyFiles(snapshotSet, later, verified -> deliver(deliveries, verified, finalStep));
                 });
     }
 
-    private List<Delivery> deliveries(SnapshotSet set, List<Keyspace> keyspaces) {
-        var ring = start.view().ring();
+    private void reportCreatedTables(Schema oldSchema, Schema newSchema) {
+        for (var table : newSchema.metadata()) {
+            if (oldSchema.table(table.id()).isEmpty()) {
+                steps.report("Created the table " + table.id());
+            }
+        }
+    }
+
+    private Behavior<Command> verifyFiles(SnapshotSet snapshotSet, RingKnowledge knowledge, Next next) {
+        steps.report("Verifying the files");
+        return askStore(
+                replyTo -> new Snapshots.Verify(snapshotSet.snapshots(), replyTo), /* remedy= */ "", knowledge, next);
+    }
+
+    private List<Delivery> deliveries(SnapshotSet snapshotSet, List<Keyspace> keyspaces) {
+        var ring = initialKnowledge.view().ring();
         var deliveries = new ArrayList<Delivery>();
         for (var replica : ring.nodes().stream().sorted().toList()) {
-            var owned = KeyspaceRanges.owned(keyspaces, ring, replica);
-            for (var snapshot : set.snapshots()) {
+            var owned = KeyspaceRanges.replicatedBy(keyspaces, ring, replica);
+            for (var snapshot : snapshotSet.snapshots()) {
                 var ranges = owned.stream()
                         .map(ownedRanges -> new KeyspaceRanges(
                                 ownedRanges.keyspace(),
-                                snapshot.spec().covered(ownedRanges.keyspace(), ownedRanges.ranges())))
+                                snapshot.spec().coveredRanges(ownedRanges.keyspace(), ownedRanges.ranges())))
                         .filter(common -> !common.ranges().isEmpty())
                         .toList();
                 if (!ranges.isEmpty()) {
@@ -207,78 +225,97 @@ public final class LoadSnapshotSteps {
         return deliveries;
     }
 
-    private Optional<String> unavailable(List<Keyspace> keyspaces, List<Delivery> deliveries, RingKnowledge knowledge) {
-        var ring = start.view().ring();
-        return keyspaces.stream()
-                .filter(keyspace -> keyspace.replication()
-                        .replicas(ring, ring.tokens().get(0))
-                        .isEmpty())
-                .findFirst()
-                .map(keyspace -> "the keyspace " + keyspace.name() + " has no replicas in this ring with "
-                        + keyspace.replication().options() + "; create or alter it first")
-                .or(() -> deliveries.stream()
-                        .map(Delivery::replica)
-                        .filter(knowledge.alive(operation.node()).negate())
-                        .findFirst()
-                        .map(replica -> "the replica " + replica + " is down; start, replace or remove it first"));
+    private Optional<String> unavailabilityReason(
+            List<Keyspace> keyspaces, List<Delivery> deliveries, RingKnowledge knowledge) {
+        var ring = initialKnowledge.view().ring();
+        for (var keyspace : keyspaces) {
+            if (keyspace.replication().replicas(ring, ring.tokens().get(0)).isEmpty()) {
+                return Optional.of("the keyspace " + keyspace.name() + " has no replicas in this ring with "
+                        + keyspace.replication().options() + "; create or alter it first");
+            }
+        }
+        var isAlive = knowledge.alive(operation.node());
+        for (var delivery : deliveries) {
+            if (!isAlive.test(delivery.replica())) {
+                return Optional.of("the replica " + delivery.replica() + " is down; start, replace or remove it first");
+            }
+        }
+        return Optional.empty();
     }
 
-    private Behavior<Command> deliver(List<Delivery> remaining, RingKnowledge knowledge, Next last) {
+    /** Runs the deliveries one at a time. A delivery to this node is imported by the local store, and any other is streamed. */
+    private Behavior<Command> deliver(List<Delivery> remaining, RingKnowledge knowledge, Next finalStep) {
         if (remaining.isEmpty()) {
-            return topology.refresh(knowledge, last);
+            return topology.refresh(knowledge, finalStep);
         }
-        var next = remaining.get(0);
+        var delivery = remaining.get(0);
         var self = operation.node();
-        steps.report("Loading the snapshot of " + next.snapshot().spec().node() + " into " + next.replica() + "; "
-                + (remaining.size() - 1) + " more to go");
-        Next rest = later -> deliver(remaining.subList(1, remaining.size()), later, last);
-        if (next.replica().equals(self)) {
+        steps.report("Loading the snapshot of " + delivery.snapshot().spec().node() + " into " + delivery.replica()
+                + "; " + (remaining.size() - 1) + " more to go");
+        Next deliverRest = later -> deliver(remaining.subList(1, remaining.size()), later, finalStep);
+        if (delivery.replica().equals(self)) {
             return askStore(
-                    replyTo -> new Snapshots.Import(operation.plan(), self, next.snapshot(), next.ranges(), replyTo),
-                    REPEAT,
+                    replyTo -> new Snapshots.Import(
+                            operation.planId(), self, delivery.snapshot(), delivery.ranges(), replyTo),
+                    RETRY_HINT,
                     knowledge,
-                    rest);
+                    deliverRest);
         }
-        var transfers = next.ranges().stream()
-                .flatMap(keyspaceRanges -> keyspaceRanges.ranges().stream()
-                        .map(range -> new Transfer(keyspaceRanges.keyspace(), range, self, next.replica())))
-                .toList();
+
+        var transfers = new ArrayList<Transfer>();
+        for (var keyspaceRanges : delivery.ranges()) {
+            for (var range : keyspaceRanges.ranges()) {
+                transfers.add(new Transfer(keyspaceRanges.keyspace(), range, self, delivery.replica()));
+            }
+        }
         var events = steps.context().messageAdapter(RangeStreamer.Event.class, Operation.Streamed::new);
         operation
+                .actors()
                 .streamer()
                 .tell(new RangeStreamer.Stream(
-                        plan(), "Bulk Load", transfers, Optional.of(next.snapshot()), List.of(), events));
-        return streaming(knowledge, rest);
+                        currentPlanId(),
+                        "Bulk Load",
+                        List.copyOf(transfers),
+                        Optional.of(delivery.snapshot()),
+                        List.of(),
+                        events));
+        return streaming(knowledge, deliverRest);
     }
 
     private Behavior<Command> streaming(RingKnowledge knowledge, Next next) {
-        return awaiting(Operation.Streamed.class, knowledge, (later, streamed) -> {
-            operation.owner().tell(new Operation.Streaming(streamed.event()));
-            if (!(streamed.event() instanceof RangeStreamer.Finished finished)) {
-                return streaming(later, next);
-            }
-            sessions.addAll(finished.sessions());
-            return finished.succeeded()
-                    ? next.apply(later)
-                    : steps.ended(
-                            new Operation.Failed(Operation.Failed.describe(finished.sessions()) + REPEAT, sessions));
-        });
+        return awaiting(
+                Operation.Streamed.class, knowledge, (later, streamed) -> onStreamEvent(streamed.event(), later, next));
     }
 
-    /** A node that has begun to gain ranges may have streamed them before the rows arrived. */
-    private Behavior<Command> finish(SnapshotSet set, List<Keyspace> keyspaces, RingKnowledge knowledge) {
-        // Without a directory, other nodes load their own ranges, and the caller checks the sum with
-        // LoadSnapshot#missing.
+    private Behavior<Command> onStreamEvent(RangeStreamer.Event event, RingKnowledge knowledge, Next next) {
+        operation.owner().tell(new Operation.Streaming(event));
+        if (!(event instanceof RangeStreamer.Finished finished)) {
+            return streaming(knowledge, next);
+        }
+        sessions.addAll(finished.sessions());
+        return finished.succeeded()
+                ? next.apply(knowledge)
+                : steps.end(
+                        new Operation.Failed(Operation.Failed.describe(finished.sessions()) + RETRY_HINT, sessions));
+    }
+
+    /**
+     * Completes the load, or fails it if the ring or the replication has changed. A node that has begun to gain ranges may have
+     * streamed them before the loaded rows arrived.
+     */
+    private Behavior<Command> finish(SnapshotSet snapshotSet, List<Keyspace> keyspaces, RingKnowledge knowledge) {
+        // Without a directory, other nodes load their own ranges, and the caller checks what all loads have left out.
         List<MissingData> missing = request.directory().isPresent()
-                ? SnapshotSet.missing(set.specs(), keyspaces, start.view().ring())
+                ? SnapshotSet.findMissingData(
+                        snapshotSet.specs(), keyspaces, initialKnowledge.view().ring())
                 : List.of();
         boolean isUnchanged = knowledge.view().futureRings().isEmpty()
-                && knowledge.view().ring().equals(start.view().ring())
+                && knowledge.view().ring().equals(initialKnowledge.view().ring())
                 && knowledge.keyspaces().containsAll(keyspaces);
         return isUnchanged
-                ? steps.completed(
+                ? steps.complete(
                         new Operation.Completed(sessions, missing),
                         "Loaded the snapshot " + request.scope().name())
-                : steps.ended(new Operation.Failed("the replicas changed during the load" + REPEAT, sessions));
+                : steps.end(new Operation.Failed("the replicas changed during the load" + RETRY_HINT, sessions));
     }
 }

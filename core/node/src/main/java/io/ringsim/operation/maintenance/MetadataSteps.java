@@ -20,10 +20,10 @@ import java.util.Optional;
 /** The steps of the operations that only change the metadata log. */
 public record MetadataSteps(OperationContext operation, Steps steps) {
     public Behavior<Command> alter(Alter request, RingKnowledge knowledge) {
-        var sources = steps.sources(false, knowledge.alive(request.node()));
+        var sources = steps.anyLiveSource(knowledge.alive(request.node()));
         var plan = request.movement(knowledge.view(), knowledge.keyspaces(), sources);
         if (plan instanceof Refusal refusal) {
-            return steps.refused(refusal);
+            return steps.refuse(refusal);
         }
         ((RangeMovement) plan).warnings().forEach(steps::report);
         return steps.askMetadata(
@@ -32,43 +32,50 @@ public record MetadataSteps(OperationContext operation, Steps steps) {
                         schema -> request.applyTo(schema, operation.settings().rules()),
                         replyTo),
                 knowledge,
-                (later, outcome) -> altered(request, outcome));
+                (later, outcome) -> onAltered(request, outcome));
     }
 
-    private Behavior<Command> altered(Alter request, SchemaOutcome outcome) {
+    private Behavior<Command> onAltered(Alter request, SchemaOutcome outcome) {
         if (outcome instanceof SchemaOutcome.Failure failure) {
             return failure instanceof SchemaOutcome.TimedOut
-                    ? steps.failed(failure.reason())
-                    : steps.refused(Operation.Cause.METADATA_REJECTED, failure.reason());
+                    ? steps.fail(failure.reason())
+                    : steps.refuse(Operation.Cause.METADATA_REJECTED, failure.reason());
         }
         var late = ((SchemaOutcome.Changed) outcome).late();
-        return steps.completedAfter(
+        return steps.completeAfter(
                 request.fixedDelay(operation.settings()),
                 new Completed(List.of()),
                 "replication altered" + (late.isEmpty() ? "" : "; not yet applied on " + late));
     }
 
     public Behavior<Command> recover(UnsafeRecover request, RingKnowledge knowledge) {
-        var node = request.node();
-        return steps.askMetadata(MetadataRequest.Confirm::new, knowledge, (later, outcome) -> {
-            if (outcome instanceof SchemaOutcome.Changed) {
-                return steps.invalid("a majority of the voters responds, so there is nothing to recover");
-            }
-            return request.force()
-                    ? steps.askMetadata(MetadataRequest.Recover::new, later, (any, result) -> recovered(node, result))
-                    : steps.invalid("a recovery discards the schema changes and removals that " + node
-                            + " does not know. Make sure that the missing voters are lost for good and not just"
-                            + " partitioned, start all other nodes, and then use --force");
-        });
+        return steps.askMetadata(
+                MetadataRequest.Confirm::new,
+                knowledge,
+                (later, outcome) -> recoverIfMajorityIsLost(request, later, outcome));
     }
 
-    private Behavior<Command> recovered(NodeId node, SchemaOutcome outcome) {
+    private Behavior<Command> recoverIfMajorityIsLost(
+            UnsafeRecover request, RingKnowledge knowledge, SchemaOutcome confirmation) {
+        var node = request.node();
+        if (confirmation instanceof SchemaOutcome.Changed) {
+            return steps.refuseAsInvalid("a majority of the voters responds, so there is nothing to recover");
+        }
+        if (!request.force()) {
+            return steps.refuseAsInvalid("a recovery discards the schema changes and removals that " + node
+                    + " does not know. Make sure that the missing voters are lost for good and not just"
+                    + " partitioned, start all other nodes, and then use --force");
+        }
+        return steps.askMetadata(MetadataRequest.Recover::new, knowledge, (any, outcome) -> onRecovered(node, outcome));
+    }
+
+    private Behavior<Command> onRecovered(NodeId node, SchemaOutcome outcome) {
         if (outcome instanceof SchemaOutcome.Failure failure) {
-            return steps.failed(failure.reason());
+            return steps.fail(failure.reason());
         }
         return ((SchemaOutcome.Changed) outcome).late().contains(node)
-                ? steps.failed(node + " could not save the recovered metadata; check its disk")
-                : steps.completed(
+                ? steps.fail(node + " could not save the recovered metadata; check its disk")
+                : steps.complete(
                         new Completed(List.of()),
                         "the ring accepts metadata changes again; now remove or replace the lost nodes");
     }

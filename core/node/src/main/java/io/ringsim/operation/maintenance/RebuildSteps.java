@@ -42,17 +42,17 @@ public final class RebuildSteps {
     }
 
     private Behavior<Command> stream(Rebuild request, RingKnowledge knowledge) {
-        var sources = steps.sources(false, knowledge.alive(operation.node()));
+        var sources = steps.anyLiveSource(knowledge.alive(operation.node()));
         var plan = request.movement(knowledge.view(), knowledge.keyspaces(), sources);
         if (plan instanceof Refusal refusal) {
-            return steps.refused(refusal);
+            return steps.refuse(refusal);
         }
         var movement = (RangeMovement) plan;
         steps.report("rebuild from " + request.fromDatacenter().orElse("any datacenter") + ", "
                 + request.keyspace().map(name -> "keyspace " + name).orElse("all keyspaces"));
         movement.warnings().forEach(steps::report);
         if (operation.abortsFetchOf(movement.transfers())) {
-            return steps.abortedFetch("Restart the node with cassandra.reset_bootstrap_progress=true, or run repair.");
+            return steps.abortFetch("Restart the node with cassandra.reset_bootstrap_progress=true, or run repair.");
         }
         return steps.stream(
                 "Rebuild",
@@ -60,15 +60,15 @@ public final class RebuildSteps {
                 Stage.COMPLETED,
                 operation.record().tokens(),
                 "Rebuild" + Steps.RESUME_HINT,
-                outcome -> completed(movement, outcome));
+                outcome -> onStreamed(movement, outcome));
     }
 
-    private Behavior<Command> completed(RangeMovement movement, Completed outcome) {
+    private Behavior<Command> onStreamed(RangeMovement movement, Completed outcome) {
         for (var transfer : movement.transfers()) {
             var ranges = new KeyspaceRanges(transfer.keyspace(), List.of(transfer.range()));
             operation.owner().tell(new Operation.Filled(ranges, List.of(transfer.from()), List.of(transfer.to())));
         }
         steps.persistCompleted();
-        return steps.completed(outcome, "rebuild completed");
+        return steps.complete(outcome, "rebuild completed");
     }
 }

@@ -21,20 +21,20 @@ public record StoreSteps(OperationContext operation, Steps steps) {
     public Behavior<Command> flush() {
         return steps.runMaintenance(
                 Maintenance.Flush::new,
-                written -> steps.completed(new Completed(List.of()), "Completed flushing " + Amounts.bytes(written)));
+                written -> steps.complete(new Completed(List.of()), "Completed flushing " + Amounts.bytes(written)));
     }
 
     /** Announces the shutdown, waits for the other nodes to learn of it, and flushes. */
     public Behavior<Command> drain(Drain request, RingKnowledge knowledge) {
         steps.report("DRAINING: starting drain process");
         var tokens = operation.record().tokens();
-        operation.membership().tell(new Announce(Status.SHUTDOWN, tokens, List.of()));
+        operation.actors().membership().tell(new Announce(Status.SHUTDOWN, tokens, List.of()));
         return steps.sleep(
                 request.fixedDelay(operation.settings()),
                 knowledge,
                 later -> steps.runMaintenance(
-                        replyTo -> new Maintenance.Flush(replyTo, true),
-                        written -> steps.completed(new Completed(List.of()), "DRAINED")));
+                        replyTo -> new Maintenance.Flush(replyTo, /* isDrain= */ true),
+                        written -> steps.complete(new Completed(List.of()), "DRAINED")));
     }
 
     public Behavior<Command> takeSnapshot(TakeSnapshot request, RingKnowledge knowledge) {
@@ -43,15 +43,15 @@ public record StoreSteps(OperationContext operation, Steps steps) {
                 scope.name(), request.node(), knowledge.view().ring(), operation.schema(), scope::includes);
         return steps.runMaintenance(
                 replyTo -> new Snapshots.Take(spec, scope::includes, request.ttl(), replyTo),
-                bytes -> steps.ended(new Completed(List.of())),
+                bytes -> steps.end(new Completed(List.of())),
                 failure -> failure.equals(Snapshots.NO_TABLE)
-                        ? steps.invalid("the ring has no table " + scope.tables())
-                        : steps.failed(failure.reason()));
+                        ? steps.refuseAsInvalid("the ring has no table " + scope.tables())
+                        : steps.fail(failure.reason()));
     }
 
     public Behavior<Command> clearSnapshot(ClearSnapshot request) {
         return steps.runMaintenance(
                 replyTo -> new Snapshots.Clear(request.scope().name(), replyTo),
-                bytes -> steps.ended(new Completed(List.of())));
+                bytes -> steps.end(new Completed(List.of())));
     }
 }

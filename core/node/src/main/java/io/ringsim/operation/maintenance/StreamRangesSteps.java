@@ -19,15 +19,16 @@ import java.util.Optional;
 /** The steps of a {@link StreamRanges} request: one stream plan to the target, whose progress is not saved. */
 public record StreamRangesSteps(
         OperationContext operation, Steps steps, TopologyOperations topology, StreamRanges request) {
+    /** Confirms the topology first, because a node with a stale view may no longer be a replica. */
     public Behavior<Command> begin(RingKnowledge knowledge) {
         return topology.refresh(knowledge, newest -> topology.awaitReplicas(newest, this::stream));
     }
 
     private Behavior<Command> stream(RingKnowledge knowledge) {
-        var sources = steps.sources(false, knowledge.alive(request.node()));
+        var sources = steps.anyLiveSource(knowledge.alive(request.node()));
         var plan = request.movement(knowledge.view(), knowledge.keyspaces(), sources);
         if (plan instanceof Refusal refusal) {
-            return steps.refused(refusal);
+            return steps.refuse(refusal);
         }
         var keyspace = request.keyspace();
         var tables = request.tables();
@@ -36,24 +37,25 @@ public record StreamRangesSteps(
                 .toList();
         for (var table : tables) {
             if (!existing.contains(table)) {
-                return steps.invalid("Table " + keyspace + "." + table
+                return steps.refuseAsInvalid("Table " + keyspace + "." + table
                         + " does not exist, or has only sizes; the tables with rows are " + existing);
             }
         }
         var target = request.target();
         steps.report(
                 "Streaming " + (tables.isEmpty() ? existing : tables) + " of keyspace " + keyspace + " to " + target);
-        var named = tables.stream().map(table -> new TableId(keyspace, table)).toList();
+        var tableIds =
+                tables.stream().map(table -> new TableId(keyspace, table)).toList();
         var transfers = ((RangeMovement) plan).transfers();
-        return StreamingStep.unsaved(
+        return StreamingStep.beginUnsaved(
                 steps.context(),
                 operation,
                 knowledge,
                 events -> new RangeStreamer.Stream(
-                        operation.plan(), "Stream Ranges", transfers, Optional.empty(), named, events),
+                        operation.planId(), "Stream Ranges", transfers, Optional.empty(), tableIds, events),
                 (finished, later) -> finished.succeeded()
-                        ? steps.completed(new Completed(finished.sessions()), "Streamed to " + target)
-                        : steps.ended(new Operation.Failed(
+                        ? steps.complete(new Completed(finished.sessions()), "Streamed to " + target)
+                        : steps.end(new Operation.Failed(
                                 Operation.Failed.describe(finished.sessions()), finished.sessions())));
     }
 }

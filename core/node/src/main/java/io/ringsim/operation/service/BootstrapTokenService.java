@@ -32,6 +32,7 @@ public final class BootstrapTokenService extends AbstractBehavior<BootstrapToken
 
     private record FromPeer(NodeId peer, TokenMessage message) implements Command {}
 
+    /** The reply of the store, with the token that splits the keys in half, for the node that requested it. */
     private record Found(NodeId requester, Maintenance.SplitToken half) implements Command {}
 
     private record ConnectionLost(NodeId peer) implements Command {}
@@ -39,7 +40,7 @@ public final class BootstrapTokenService extends AbstractBehavior<BootstrapToken
     private final NodeId node;
     private final Network network;
     private final ActorRef<LocalStore.Command> store;
-    private Optional<RequestToken> pending = Optional.empty();
+    private Optional<RequestToken> pendingRequest = Optional.empty();
 
     private BootstrapTokenService(
             ActorContext<Command> context, NodeId node, Network network, ActorRef<LocalStore.Command> store) {
@@ -63,18 +64,13 @@ public final class BootstrapTokenService extends AbstractBehavior<BootstrapToken
         return newReceiveBuilder()
                 .onMessage(RequestToken.class, this::onRequestToken)
                 .onMessage(FromPeer.class, from -> onMessage(from.peer(), from.message()))
-                .onMessage(Found.class, found -> {
-                    send(
-                            found.requester(),
-                            new TokenMessage.TokenResponse(found.half().token()));
-                    return this;
-                })
+                .onMessage(Found.class, this::onSplitTokenFound)
                 .onMessage(ConnectionLost.class, lost -> this) // the requester has its own timeout
                 .build();
     }
 
     private Behavior<Command> onRequestToken(RequestToken request) {
-        pending = Optional.of(request);
+        pendingRequest = Optional.of(request);
         send(request.member(), new TokenMessage.TokenRequest(request.range()));
         return this;
     }
@@ -82,16 +78,22 @@ public final class BootstrapTokenService extends AbstractBehavior<BootstrapToken
     private Behavior<Command> onMessage(NodeId peer, TokenMessage message) {
         if (message instanceof TokenMessage.TokenRequest request) {
             var self = getContext().getSelf();
-            ActorRef<Maintenance.SplitToken> finding = getContext().spawnAnonymous(Behaviors.receiveMessage(half -> {
+            ActorRef<Maintenance.SplitToken> replyTo = getContext().spawnAnonymous(Behaviors.receiveMessage(half -> {
                 self.tell(new Found(peer, half));
                 return Behaviors.stopped();
             }));
-            store.tell(new Maintenance.GetSplitToken(request.range(), finding));
+            store.tell(new Maintenance.GetSplitToken(request.range(), replyTo));
         } else {
-            var half = (TokenMessage.TokenResponse) message;
-            pending.filter(request -> request.member().equals(peer))
-                    .ifPresent(request -> request.replyTo().tell(new Operation.BootstrapTokenChosen(half.token())));
+            var response = (TokenMessage.TokenResponse) message;
+            pendingRequest
+                    .filter(request -> request.member().equals(peer))
+                    .ifPresent(request -> request.replyTo().tell(new Operation.BootstrapTokenChosen(response.token())));
         }
+        return this;
+    }
+
+    private Behavior<Command> onSplitTokenFound(Found result) {
+        send(result.requester(), new TokenMessage.TokenResponse(result.half().token()));
         return this;
     }
 

@@ -18,28 +18,28 @@ final class MerkleTreeAssembler {
 
     private final Partitioner partitioner;
     private final SortedMap<TableId, List<MerkleTree>> trees = new TreeMap<>();
-    private int expected;
+    private int nextBatchIndex;
 
     MerkleTreeAssembler(Partitioner partitioner) {
         this.partitioner = partitioner;
     }
 
     /** Splits the trees into messages. The last message is flagged as such. */
-    static List<Trees> messages(long id, SortedMap<TableId, List<MerkleTree>> trees) {
+    static List<Trees> splitIntoMessages(long id, SortedMap<TableId, List<MerkleTree>> trees) {
         var messages = new ArrayList<Trees>();
         var parts = new ArrayList<Part>();
-        int leaves = 0;
+        int leavesInMessage = 0;
         for (var table : trees.entrySet()) {
             for (var tree : table.getValue()) {
-                for (int first = 0; first < tree.leaves(); first += MAX_LEAVES) {
-                    int count = Math.min(MAX_LEAVES, tree.leaves() - first);
-                    if (leaves + count > MAX_LEAVES) {
-                        messages.add(new Trees(id, messages.size(), parts, false, List.of()));
+                for (int first = 0; first < tree.leafCount(); first += MAX_LEAVES) {
+                    int count = Math.min(MAX_LEAVES, tree.leafCount() - first);
+                    if (leavesInMessage + count > MAX_LEAVES) {
+                        messages.add(new Trees(id, messages.size(), parts, /* isLast= */ false, List.of()));
                         parts.clear();
-                        leaves = 0;
+                        leavesInMessage = 0;
                     }
                     parts.add(new Part(table.getKey(), tree.range(), tree.depth(), first, tree.hashes(first, count)));
-                    leaves += count;
+                    leavesInMessage += count;
                 }
             }
         }
@@ -47,7 +47,7 @@ final class MerkleTreeAssembler {
                 .filter(table -> table.getValue().isEmpty())
                 .map(Map.Entry::getKey)
                 .toList();
-        messages.add(new Trees(id, messages.size(), parts, true, withheld));
+        messages.add(new Trees(id, messages.size(), parts, /* isLast= */ true, withheld));
         return messages;
     }
 
@@ -55,19 +55,19 @@ final class MerkleTreeAssembler {
      * Adds a batch, and returns whether the trees are complete. Ignores a batch that is out of order. The first batch of
      * a repeated response starts the trees again.
      */
-    boolean add(Trees batch) {
+    boolean addAndCheckComplete(Trees batch) {
         if (batch.index() == 0) {
             trees.clear();
-        } else if (batch.index() != expected) {
+        } else if (batch.index() != nextBatchIndex) {
             return false;
         }
-        expected = batch.index() + 1;
+        nextBatchIndex = batch.index() + 1;
         for (var part : batch.parts()) {
-            var ofTable = trees.computeIfAbsent(part.table(), any -> new ArrayList<>());
+            var tableTrees = trees.computeIfAbsent(part.table(), any -> new ArrayList<>());
             if (part.first() == 0) {
-                ofTable.add(MerkleTree.over(part.range(), partitioner, part.depth()));
+                tableTrees.add(MerkleTree.create(part.range(), partitioner, part.depth()));
             }
-            ofTable.get(ofTable.size() - 1).add(part.first(), part.hashes());
+            tableTrees.get(tableTrees.size() - 1).add(part.first(), part.hashes());
         }
         batch.withheld().forEach(table -> trees.put(table, List.of()));
         return batch.isLast();

@@ -37,7 +37,7 @@ sealed interface RemovalMessage extends WireMessage {
 
         @Override
         public long wireBytes() {
-            return HEADER_BYTES + bytes(dead);
+            return HEADER_BYTES + removalIdBytes(dead);
         }
 
         @Override
@@ -50,7 +50,7 @@ sealed interface RemovalMessage extends WireMessage {
     record ReplicationFailed(NodeId dead, int generation, String reason) implements RemovalMessage {
         @Override
         public long wireBytes() {
-            return HEADER_BYTES + bytes(dead) + reason.length();
+            return HEADER_BYTES + removalIdBytes(dead) + reason.length();
         }
 
         @Override
@@ -64,7 +64,7 @@ sealed interface RemovalMessage extends WireMessage {
     record ReplicationAck(NodeId dead, int generation) implements RemovalMessage {
         @Override
         public long wireBytes() {
-            return HEADER_BYTES + bytes(dead);
+            return HEADER_BYTES + removalIdBytes(dead);
         }
 
         @Override
@@ -73,7 +73,8 @@ sealed interface RemovalMessage extends WireMessage {
         }
     }
 
-    private static long bytes(NodeId dead) {
-        return 2L + dead.value().length() + Integer.BYTES;
+    /** Returns the size of the length-prefixed node name and the generation. */
+    private static long removalIdBytes(NodeId dead) {
+        return (long) Short.BYTES + dead.value().length() + Integer.BYTES;
     }
 }

@@ -31,8 +31,8 @@ import java.util.TreeMap;
  * confirmations that other replicas send to this node.
  */
 public final class Removals extends AbstractBehavior<Removals.Command> {
-    /** How often the failure of a restore is reported, because the coordinator may be unreachable for a while. */
-    private static final int FAILURE_REPORTS = 60;
+    /** The number of times that a failed restore is reported. The report is repeated because the coordinator may be unreachable. */
+    private static final int FAILURE_REPORTS_MAX = 60;
 
     private static final Duration FAILURE_REPORT_INTERVAL = Duration.ofSeconds(10);
 
@@ -70,6 +70,7 @@ public final class Removals extends AbstractBehavior<Removals.Command> {
 
     private record ConnectionLost(NodeId peer) implements Command {}
 
+    /** Signals that the actor that restores replicas has stopped, whether or not it succeeded. */
     private record Restored(Removal removal) implements Command {}
 
     /** Signals that an exception has stopped the actor that restores replicas, or that its report is due again. */
@@ -86,12 +87,15 @@ public final class Removals extends AbstractBehavior<Removals.Command> {
     }
 
     private final Setup setup;
-    private final SortedMap<Removal, ActorRef<RestoreReplicas.Command>> restoring = new TreeMap<>(Removal.ORDER);
-    /** The gossiped removals that have overtaken their entry of the metadata log. */
-    private final SortedMap<NodeId, Endpoint> early = new TreeMap<>();
+    private final SortedMap<Removal, ActorRef<RestoreReplicas.Command>> restoreActors = new TreeMap<>(Removal.ORDER);
+    /**
+     * The gossip states of the REMOVING nodes for which no restore has started yet. Gossip can announce a removal before this node
+     * has learned its entry of the metadata log, and the restore must wait for that entry.
+     */
+    private final SortedMap<NodeId, Endpoint> announcedRemovals = new TreeMap<>();
 
-    private Optional<Await> awaited = Optional.empty();
-    private int plans;
+    private Optional<Await> subscription = Optional.empty();
+    private int planCount;
 
     private Removals(ActorContext<Command> context, Setup setup) {
         super(context);
@@ -114,109 +118,119 @@ public final class Removals extends AbstractBehavior<Removals.Command> {
                 .onMessage(RingChanged.class, this::onRingChanged)
                 .onMessage(Await.class, this::onAwait)
                 .onMessage(FromPeer.class, this::onFromPeer)
-                .onMessage(Restored.class, this::onRestored)
+                .onMessage(Restored.class, this::onRestoreStopped)
                 .onMessage(RestoreFailed.class, this::onRestoreFailed)
                 .onMessage(ConnectionLost.class, lost -> this) // unacknowledged confirmations are resent
                 .build();
     }
 
     private Behavior<Command> onRingChanged(RingChanged change) {
-        restoring.values().forEach(restore -> restore.tell(new RestoreReplicas.RingChanged(change.knowledge())));
+        restoreActors.values().forEach(restore -> restore.tell(new RestoreReplicas.RingChanged(change.knowledge())));
         for (var endpoint : change.updates()) {
-            boolean concernsUs = endpoint.status() == Status.REMOVING
+            boolean isPeerRemoval = endpoint.status() == Status.REMOVING
                     && !endpoint.node().equals(setup.node())
                     && change.knowledge().view().ring().isMember(endpoint.node());
-            if (concernsUs) {
-                early.put(endpoint.node(), endpoint);
+            if (isPeerRemoval) {
+                announcedRemovals.put(endpoint.node(), endpoint);
             }
         }
         var view = change.knowledge().view();
-        early.keySet().removeIf(dead -> !view.ring().isMember(dead));
-        for (var dead : List.copyOf(early.values())) {
+        announcedRemovals.keySet().removeIf(dead -> !view.ring().isMember(dead));
+        for (var dead : List.copyOf(announcedRemovals.values())) {
             if (!change.knowledge().lagsBehindRemovalOf(dead.node())) {
-                early.remove(dead.node());
-                restore(dead, change);
+                announcedRemovals.remove(dead.node());
+                onRemovalAnnounced(dead, change.knowledge());
             }
         }
         return this;
     }
 
-    private void restore(Endpoint dead, RingChanged change) {
+    /**
+     * Starts to restore replicas, unless this node is already doing so. If this node is removing the same dead node but the
+     * announcement names another coordinator, also notifies the local operation.
+     */
+    private void onRemovalAnnounced(Endpoint dead, RingKnowledge knowledge) {
         var removal = new Removal(dead.node(), dead.generation(), dead.remover().get(0));
         if (!removal.coordinator().equals(setup.node())) {
             operationFor(removal.dead(), removal.generation())
                     .ifPresent(operation -> operation.tell(new Operation.Superseded(removal.coordinator())));
         }
-        if (!restoring.containsKey(removal)) {
-            plans++;
-            var plan = setup.node() + "-" + setup.generation() + "-restore-" + plans;
-            var self = getContext().getSelf();
-            var steps = RestoreReplicas.create(
-                    new RestoreReplicas.Setup(
-                            setup.node(),
-                            plan,
-                            dead.node(),
-                            dead.generation(),
-                            removal.coordinator(),
-                            setup.settings(),
-                            setup.network(),
-                            setup.streamer(),
-                            setup.subscriber()),
-                    change.knowledge());
-            var restore = getContext()
-                    .spawnAnonymous(FailureHook.around(RestoreReplicas.Command.class, steps, reason -> {
-                        setup.streamer().tell(new RangeStreamer.Cancel(plan, reason));
-                        self.tell(new RestoreFailed(removal, reason, 1));
-                    }));
-            restoring.put(removal, restore);
-            getContext().watchWith(restore, new Restored(removal));
+        if (!restoreActors.containsKey(removal)) {
+            spawnRestore(removal, knowledge);
         }
     }
 
-    private Behavior<Command> onRestored(Restored restored) {
-        restoring.remove(restored.removal());
+    private void spawnRestore(Removal removal, RingKnowledge knowledge) {
+        planCount++;
+        var plan = setup.node() + "-" + setup.generation() + "-restore-" + planCount;
+        var restoreSetup = new RestoreReplicas.Setup(
+                setup.node(),
+                plan,
+                removal.dead(),
+                removal.generation(),
+                removal.coordinator(),
+                setup.settings(),
+                setup.network(),
+                setup.streamer(),
+                setup.subscriber());
+        var self = getContext().getSelf();
+        var behavior = FailureHook.around(
+                RestoreReplicas.Command.class, RestoreReplicas.create(restoreSetup, knowledge), reason -> {
+                    setup.streamer().tell(new RangeStreamer.Cancel(plan, reason));
+                    self.tell(new RestoreFailed(removal, reason, /* attempt= */ 1));
+                });
+        var restore = getContext().spawnAnonymous(behavior);
+        restoreActors.put(removal, restore);
+        getContext().watchWith(restore, new Restored(removal));
+    }
+
+    private Behavior<Command> onRestoreStopped(Restored stopped) {
+        restoreActors.remove(stopped.removal());
         return this;
     }
 
-    private Behavior<Command> onRestoreFailed(RestoreFailed failed) {
-        var removal = failed.removal();
-        var report = new RemovalMessage.ReplicationFailed(removal.dead(), removal.generation(), failed.reason());
+    private Behavior<Command> onRestoreFailed(RestoreFailed failure) {
+        var removal = failure.removal();
+        var report = new RemovalMessage.ReplicationFailed(removal.dead(), removal.generation(), failure.reason());
         setup.network().send(setup.node(), removal.coordinator(), RemovalMessage.CHANNEL, report);
-        if (failed.attempt() < FAILURE_REPORTS) {
-            var nextAttempt = new RestoreFailed(removal, failed.reason(), failed.attempt() + 1);
+        if (failure.attempt() < FAILURE_REPORTS_MAX) {
+            var nextAttempt = new RestoreFailed(removal, failure.reason(), failure.attempt() + 1);
             getContext().scheduleOnce(FAILURE_REPORT_INTERVAL, getContext().getSelf(), nextAttempt);
         }
         return this;
     }
 
     private Behavior<Command> onAwait(Await await) {
-        awaited = Optional.of(await);
+        subscription = Optional.of(await);
         return this;
     }
 
     /** Returns this node's own operation for the removal, if it has one. */
     private Optional<ActorRef<Operation.Command>> operationFor(NodeId dead, int generation) {
-        return awaited.filter(await -> await.dead().equals(dead) && await.generation() == generation)
+        return subscription
+                .filter(await -> await.dead().equals(dead) && await.generation() == generation)
                 .map(Await::replyTo);
     }
 
     private Behavior<Command> onFromPeer(FromPeer from) {
         var message = from.message();
-        if (message instanceof RemovalMessage.ReplicationDone done) {
+        if (message instanceof RemovalMessage.ReplicationDone confirmation) {
             // Acknowledge even an unexpected confirmation, or the sender would resend it forever.
             setup.network()
                     .send(
                             setup.node(),
                             from.peer(),
                             RemovalMessage.CHANNEL,
-                            new RemovalMessage.ReplicationAck(done.dead(), done.generation()));
-            operationFor(done.dead(), done.generation())
-                    .ifPresent(operation -> operation.tell(new Operation.Confirmed(from.peer(), done.missing())));
-        } else if (message instanceof RemovalMessage.ReplicationFailed failed) {
-            var cancel = new Operation.Cancel(from.peer() + " could not restore replicas: " + failed.reason());
-            operationFor(failed.dead(), failed.generation()).ifPresent(operation -> operation.tell(cancel));
+                            new RemovalMessage.ReplicationAck(confirmation.dead(), confirmation.generation()));
+            operationFor(confirmation.dead(), confirmation.generation())
+                    .ifPresent(
+                            operation -> operation.tell(new Operation.Confirmed(from.peer(), confirmation.missing())));
+        } else if (message instanceof RemovalMessage.ReplicationFailed failure) {
+            var cancel = new Operation.Cancel(from.peer() + " could not restore replicas: " + failure.reason());
+            operationFor(failure.dead(), failure.generation()).ifPresent(operation -> operation.tell(cancel));
         } else {
-            var restore = restoring.get(new Removal(message.dead(), message.generation(), from.peer()));
+            // The message is a ReplicationAck from the coordinator.
+            var restore = restoreActors.get(new Removal(message.dead(), message.generation(), from.peer()));
             if (restore != null) {
                 restore.tell(RestoreReplicas.Acknowledged.INSTANCE);
             }

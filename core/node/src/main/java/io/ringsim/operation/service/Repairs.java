@@ -86,38 +86,40 @@ public final class Repairs extends AbstractBehavior<Repairs.Command> {
 
     private record Resend(long id, Duration waited) implements Command {}
 
+    /** Signals that the local store has built the requested Merkle trees, or has failed to build them. */
     private record Hashed(NodeId requester, long id, Maintenance.Validation outcome) implements Command {}
 
     private record StreamEventReceived(RangeStreamer.Event event) implements Command {}
 
     /** An outstanding request, with the Merkle tree parts received so far. */
-    private record PendingRequest(SendRequest ask, MerkleTreeAssembler parts) {}
+    private record PendingRequest(SendRequest command, MerkleTreeAssembler assembler) {}
 
     /** A sync that this node is running for a repair coordinator. */
     private record Exchange(NodeId requester, long id, Repair repair) {}
 
-    /** A request that this node is running as a replica. */
+    /** Identifies a request that this node is running as a replica. */
     private record Running(NodeId requester, long id) {}
 
     private final Setup setup;
     private final TimerScheduler<Command> timers;
-    private final Set<Running> running = new HashSet<>();
+    private final Set<Running> runningRequests = new HashSet<>();
 
     /** The coordinators for which this process has built a Merkle tree. */
     private final Set<NodeId> validatedFor = new TreeSet<>();
 
     private final SortedMap<Long, PendingRequest> pendingRequests = new TreeMap<>();
-    private final SortedMap<String, Exchange> exchanges = new TreeMap<>();
-    private final ActorRef<RangeStreamer.Event> streamed;
+    private final SortedMap<String, Exchange> exchangesByPlanId = new TreeMap<>();
+    private final ActorRef<RangeStreamer.Event> streamEventAdapter;
     private long nextId;
-    private int plans;
+    private int planCount;
 
     private Repairs(ActorContext<Command> context, TimerScheduler<Command> timers, Setup setup) {
         super(context);
         this.setup = setup;
         this.timers = timers;
+        // The generation in the high bits keeps the request ids unique across restarts.
         this.nextId = (long) setup.generation() << Integer.SIZE;
-        this.streamed = context.messageAdapter(RangeStreamer.Event.class, StreamEventReceived::new);
+        this.streamEventAdapter = context.messageAdapter(RangeStreamer.Event.class, StreamEventReceived::new);
         setup.network()
                 .attach(
                         setup.node(),
@@ -139,7 +141,7 @@ public final class Repairs extends AbstractBehavior<Repairs.Command> {
                 .onMessageEquals(Abandon.INSTANCE, this::onAbandon)
                 .onMessageEquals(Abort.INSTANCE, this::onAbort)
                 .onMessage(Hashed.class, this::onHashed)
-                .onMessage(StreamEventReceived.class, moved -> onStreamEvent(moved.event()))
+                .onMessage(StreamEventReceived.class, received -> onStreamEvent(received.event()))
                 .onMessage(ConnectionLost.class, this::onConnectionLost)
                 .build();
     }
@@ -152,24 +154,24 @@ public final class Repairs extends AbstractBehavior<Repairs.Command> {
     }
 
     private Behavior<Command> onAbort() {
-        pendingRequests.forEach((id, pending) -> send(pending.ask().replica(), new RepairMessage.Abort(id)));
+        pendingRequests.forEach((id, pending) -> send(pending.command().replica(), new RepairMessage.Abort(id)));
         return onAbandon();
     }
 
-    private Behavior<Command> onSendRequest(SendRequest ask) {
+    private Behavior<Command> onSendRequest(SendRequest command) {
         long id = nextId++;
-        pendingRequests.put(id, new PendingRequest(ask, new MerkleTreeAssembler(setup.partitioner())));
-        return request(id, ask, RESEND_DELAY_MIN);
+        pendingRequests.put(id, new PendingRequest(command, new MerkleTreeAssembler(setup.partitioner())));
+        return sendWithRetry(id, command, RESEND_DELAY_MIN);
     }
 
     private Behavior<Command> onResend(Resend resend) {
-        var ask = requireNonNull(pendingRequests.get(resend.id())).ask();
+        var command = requireNonNull(pendingRequests.get(resend.id())).command();
         var delay = resend.waited().multipliedBy(2);
-        return request(resend.id(), ask, delay.compareTo(RESEND_DELAY_MAX) < 0 ? delay : RESEND_DELAY_MAX);
+        return sendWithRetry(resend.id(), command, delay.compareTo(RESEND_DELAY_MAX) < 0 ? delay : RESEND_DELAY_MAX);
     }
 
-    private Behavior<Command> request(long id, SendRequest ask, Duration resendDelay) {
-        send(ask.replica(), ask.request().apply(id));
+    private Behavior<Command> sendWithRetry(long id, SendRequest command, Duration resendDelay) {
+        send(command.replica(), command.request().apply(id));
         timers.startSingleTimer(id, new Resend(id, resendDelay), resendDelay);
         return this;
     }
@@ -183,43 +185,59 @@ public final class Repairs extends AbstractBehavior<Repairs.Command> {
     }
 
     private Behavior<Command> onMessage(NodeId peer, RepairMessage message) {
-        if (message instanceof RepairMessage.Request && !running.add(new Running(peer, message.id()))) {
-            return this;
-        }
-        if (message instanceof RepairMessage.Validate validate) {
-            validatedFor.add(peer);
-            validate(peer, validate);
-        } else if (message instanceof RepairMessage.Sync && !validatedFor.contains(peer)) {
-            // The compared data may be gone. Cassandra no longer knows the parent repair session.
-            running.remove(new Running(peer, message.id()));
-            send(peer, new RepairMessage.Failure(message.id(), "the node has restarted since its validation"));
-        } else if (message instanceof RepairMessage.Sync sync) {
-            exchange(peer, sync);
+        if (message instanceof RepairMessage.Request request) {
+            onRequest(peer, request);
         } else if (message instanceof RepairMessage.Abort) {
-            exchanges.forEach((plan, exchange) -> {
-                if (exchange.requester().equals(peer) && exchange.id() == message.id()) {
-                    setup.streamer().tell(new RangeStreamer.Cancel(plan, peer + " has cancelled its repair"));
-                }
-            });
+            cancelSync(peer, message.id());
         } else {
             onResponse((RepairMessage.Response) message);
         }
         return this;
     }
 
+    private void onRequest(NodeId requester, RepairMessage.Request request) {
+        var key = new Running(requester, request.id());
+        if (runningRequests.contains(key)) {
+            return;
+        }
+        if (request instanceof RepairMessage.Validate validate) {
+            runningRequests.add(key);
+            validatedFor.add(requester);
+            validate(requester, validate);
+        } else if (validatedFor.contains(requester)) {
+            runningRequests.add(key);
+            startSync(requester, (RepairMessage.Sync) request);
+        } else {
+            // This node has restarted since it built its trees, so the compared data may be gone. In Cassandra, a
+            // restarted replica
+            // no longer knows the parent repair session.
+            send(requester, new RepairMessage.Failure(request.id(), "the node has restarted since its validation"));
+        }
+    }
+
+    private void cancelSync(NodeId requester, long id) {
+        for (var entry : exchangesByPlanId.entrySet()) {
+            var exchange = entry.getValue();
+            if (exchange.requester().equals(requester) && exchange.id() == id) {
+                setup.streamer()
+                        .tell(new RangeStreamer.Cancel(entry.getKey(), requester + " has cancelled its repair"));
+            }
+        }
+    }
+
     private void validate(NodeId requester, RepairMessage.Validate validate) {
         var self = getContext().getSelf();
-        ActorRef<Maintenance.Validation> hashing = getContext().spawnAnonymous(Behaviors.receiveMessage(outcome -> {
+        ActorRef<Maintenance.Validation> replyTo = getContext().spawnAnonymous(Behaviors.receiveMessage(outcome -> {
             self.tell(new Hashed(requester, validate.id(), outcome));
             return Behaviors.stopped();
         }));
-        setup.store().tell(new Maintenance.Validate(validate.ranges(), hashing));
+        setup.store().tell(new Maintenance.Validate(validate.ranges(), replyTo));
     }
 
     private Behavior<Command> onHashed(Hashed hashed) {
-        running.remove(new Running(hashed.requester(), hashed.id()));
+        runningRequests.remove(new Running(hashed.requester(), hashed.id()));
         if (hashed.outcome() instanceof Maintenance.Validated validated) {
-            MerkleTreeAssembler.messages(hashed.id(), validated.trees())
+            MerkleTreeAssembler.splitIntoMessages(hashed.id(), validated.trees())
                     .forEach(message -> send(hashed.requester(), message));
         } else {
             var reason = ((Maintenance.Failed) hashed.outcome()).reason();
@@ -228,22 +246,24 @@ public final class Repairs extends AbstractBehavior<Repairs.Command> {
         return this;
     }
 
-    private void exchange(NodeId requester, RepairMessage.Sync sync) {
-        var plan = setup.node() + "-" + setup.generation() + "-repair-" + plans++;
-        exchanges.put(plan, new Exchange(requester, sync.id(), new Repair(requester, sync.options())));
-        setup.streamer().tell(new RangeStreamer.Stream(plan, RangeStreamer.REPAIR, sync.transfers(), streamed));
+    private void startSync(NodeId requester, RepairMessage.Sync sync) {
+        var planId = setup.node() + "-" + setup.generation() + "-repair-" + planCount;
+        planCount++;
+        exchangesByPlanId.put(planId, new Exchange(requester, sync.id(), new Repair(requester, sync.options())));
+        setup.streamer()
+                .tell(new RangeStreamer.Stream(planId, RangeStreamer.REPAIR, sync.transfers(), streamEventAdapter));
     }
 
     private Behavior<Command> onStreamEvent(RangeStreamer.Event event) {
-        var exchange = exchanges.get(event.plan());
+        var exchange = exchangesByPlanId.get(event.plan());
         if (exchange == null) {
             throw new IllegalStateException(setup.node() + " received an event for stream plan " + event.plan()
                     + ", which has already finished");
         }
         setup.subscriber().tell(new Streamed(exchange.repair(), event));
         if (event instanceof RangeStreamer.Finished finished) {
-            exchanges.remove(event.plan());
-            running.remove(new Running(exchange.requester(), exchange.id()));
+            exchangesByPlanId.remove(event.plan());
+            runningRequests.remove(new Running(exchange.requester(), exchange.id()));
             send(
                     exchange.requester(),
                     finished.succeeded()
@@ -259,32 +279,39 @@ public final class Repairs extends AbstractBehavior<Repairs.Command> {
             return; // the request has already been abandoned
         }
         if (response instanceof RepairMessage.Trees trees) {
-            if (pending.parts().add(trees)) {
-                end(response.id(), pending, new Operation.Trees(pending.parts().trees()));
+            if (pending.assembler().addAndCheckComplete(trees)) {
+                completeRequest(
+                        response.id(),
+                        pending,
+                        new Operation.Trees(pending.assembler().trees()));
             }
         } else if (response instanceof RepairMessage.Failure failure) {
-            end(response.id(), pending, new Operation.RepairFailure(failure.reason()));
+            completeRequest(response.id(), pending, new Operation.RepairFailure(failure.reason()));
         } else if (response instanceof RepairMessage.Synced) {
-            end(response.id(), pending, Operation.Synced.INSTANCE);
+            completeRequest(response.id(), pending, Operation.Synced.INSTANCE);
         } else {
             throw new IllegalStateException("unexpected repair response: " + response.kind());
         }
     }
 
-    private void end(long id, PendingRequest pending, Operation.RepairResponse response) {
+    private void completeRequest(long id, PendingRequest pending, Operation.RepairResponse response) {
         pendingRequests.remove(id);
         timers.cancel(id);
-        var ask = pending.ask();
-        ask.replyTo().tell(new Operation.RepairResponded(ask.replica(), ask.sequence(), response));
+        var command = pending.command();
+        command.replyTo().tell(new Operation.RepairResponded(command.replica(), command.sequence(), response));
     }
 
     /** Fails the outstanding requests to the peer, because a request or its response may have been lost. */
     private Behavior<Command> onConnectionLost(ConnectionLost lost) {
-        new TreeMap<>(pendingRequests).forEach((id, pending) -> {
-            if (pending.ask().replica().equals(lost.peer())) {
-                end(id, pending, new Operation.RepairFailure("the connection to " + lost.peer() + " was lost"));
+        for (var entry : new TreeMap<>(pendingRequests).entrySet()) {
+            var pending = entry.getValue();
+            if (pending.command().replica().equals(lost.peer())) {
+                completeRequest(
+                        entry.getKey(),
+                        pending,
+                        new Operation.RepairFailure("the connection to " + lost.peer() + " was lost"));
             }
-        });
+        }
         return this;
     }
 }

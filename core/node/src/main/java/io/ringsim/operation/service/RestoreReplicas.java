@@ -119,10 +119,11 @@ final class RestoreReplicas {
         return setup.coordinator().equals(setup.node()) || knowledge.up().contains(setup.coordinator());
     }
 
+    /** Plans the transfers of the whole removal. The result is empty if the removal cannot be planned on this node's view. */
     private RangeMovement movement(RingKnowledge knowledge) {
         // the REMOVING state may arrive before this node has marked the dead node down
         var alive = knowledge.alive(setup.node()).and(node -> !node.equals(setup.dead()));
-        var sources = setup.settings().sourceChoice(false, alive);
+        var sources = setup.settings().sourceChoice(/* strict= */ false, alive);
         var plan = RangeMovement.remove(knowledge.viewToPlanOn(), knowledge.keyspaces(), setup.dead(), sources);
         if (setup.settings().quorumSources()) {
             plan = new QuorumSources(knowledge.view().ring(), knowledge.keyspaces(), setup.dead(), alive).addTo(plan);
@@ -132,31 +133,32 @@ final class RestoreReplicas {
                 : new RangeMovement(setup.dead(), List.of(), List.of(), List.of());
     }
 
-    /** Waits for the stream plan to finish, then confirms whether or not it succeeded. */
+    /** Waits for the stream plan to finish, then sends the confirmation, even if the plan has failed. */
     private Behavior<Command> streaming(RingKnowledge knowledge, List<Transfer> gained, List<MissingData> missing) {
         return Behaviors.receive(Command.class)
                 .onMessage(RingChanged.class, change -> streaming(change.knowledge(), gained, missing))
                 .onMessage(Streamed.class, streamed -> {
                     setup.subscriber().tell(new Removals.Streamed(new RemoveNode(setup.dead()), streamed.event()));
                     return streamed.event() instanceof RangeStreamer.Finished finished
-                            ? confirm(knowledge, with(missing, gained, finished))
+                            ? confirm(knowledge, withFailedTransfers(missing, gained, finished))
                             : Behaviors.same();
                 })
                 .onAnyMessage(early -> Behaviors.same())
                 .build();
     }
 
-    private static List<MissingData> with(
+    private static List<MissingData> withFailedTransfers(
             List<MissingData> missing, List<Transfer> gained, RangeStreamer.Finished finished) {
         var allMissing = new ArrayList<>(missing);
-        var rest = new ArrayList<>(gained);
-        finished.sessions().forEach(session -> rest.removeAll(session.done())); // a peer can have several sessions
+        var unfinished = new ArrayList<>(gained);
+        finished.sessions()
+                .forEach(session -> unfinished.removeAll(session.done())); // a peer can have several sessions
         for (var session : finished.sessions()) {
             if (!session.failure().isEmpty()) {
-                var lost = rest.stream()
+                var lost = unfinished.stream()
                         .filter(transfer -> transfer.from().equals(session.peer()))
                         .toList();
-                rest.removeAll(lost);
+                unfinished.removeAll(lost);
                 allMissing.addAll(MissingData.of(lost, session.failure()));
             }
         }

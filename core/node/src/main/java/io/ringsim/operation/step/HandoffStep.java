@@ -33,42 +33,58 @@ public record HandoffStep(
     /** Cassandra tries to transfer hints twice, 10 s apart ({@code HintsDispatchExecutor.TransferHintsTask}). */
     private static final Duration CASSANDRA_TIMEOUT = Duration.ofSeconds(15);
 
-    private static final Handoff.Remaining UNKNOWN = new Handoff.Remaining(Integer.MAX_VALUE, 0, 0);
+    /** A placeholder for the remaining work until the first reply. It is so large that any reply counts as progress. */
+    private static final Handoff.Remaining NO_REPLY_YET = new Handoff.Remaining(Integer.MAX_VALUE, 0, 0);
 
     public Behavior<Command> begin(RingKnowledge knowledge) {
-        return poll(knowledge, UNKNOWN, Duration.ZERO);
+        return poll(knowledge, NO_REPLY_YET, Duration.ZERO);
     }
 
-    /** Asks what remains, to compare it with what remained {@code before}, at the last progress. */
-    private Behavior<Command> poll(RingKnowledge knowledge, Handoff.Remaining before, Duration stalled) {
+    /**
+     * Asks the node's coordinator for the work that it has not handed over yet.
+     *
+     * @param atLastProgress the work that remained when the amount last decreased
+     * @param stalledFor the time since the amount last decreased
+     */
+    private Behavior<Command> poll(RingKnowledge knowledge, Handoff.Remaining atLastProgress, Duration stalledFor) {
         var replyTo = steps.context().messageAdapter(Handoff.Remaining.class, Operation.HandoffReplied::new);
-        operation.coordinator().tell(new Handoff(isMember && !before.equals(UNKNOWN), replyTo));
+        boolean ignoresNew = isMember && !atLastProgress.equals(NO_REPLY_YET);
+        operation.actors().coordinator().tell(new Handoff(ignoresNew, replyTo));
         return steps.awaitReply(
                 Operation.HandoffReplied.class,
                 knowledge,
-                (later, reply) -> onReply(later, before, reply.remaining(), stalled));
+                (later, reply) -> onReply(later, atLastProgress, reply.remaining(), stalledFor));
     }
 
     private Behavior<Command> onReply(
-            RingKnowledge knowledge, Handoff.Remaining before, Handoff.Remaining remaining, Duration stalled) {
+            RingKnowledge knowledge,
+            Handoff.Remaining atLastProgress,
+            Handoff.Remaining remaining,
+            Duration stalledFor) {
         if (remaining.total() == 0) {
             return next.apply(knowledge);
         }
-        if (before.equals(UNKNOWN)) {
+        if (atLastProgress.equals(NO_REPLY_YET)) {
             steps.report("Waiting for other nodes to take over " + remaining);
         }
-        boolean hasProgressed = remaining.batches() < before.batches() || remaining.total() < before.total();
-        var waited = hasProgressed ? Duration.ZERO : stalled.plus(POLL_INTERVAL);
-        boolean isLenient = operation.settings().rules().has(Improvement.AWAITS_LAST_HINTS) || remaining.batches() > 0;
-        if (waited.compareTo(isLenient ? TIMEOUT : CASSANDRA_TIMEOUT) < 0) {
+        boolean hasProgressed =
+                remaining.batches() < atLastProgress.batches() || remaining.total() < atLastProgress.total();
+        var waited = hasProgressed ? Duration.ZERO : stalledFor.plus(POLL_INTERVAL);
+        boolean usesLongTimeout =
+                operation.settings().rules().has(Improvement.AWAITS_LAST_HINTS) || remaining.batches() > 0;
+        if (waited.compareTo(usesLongTimeout ? TIMEOUT : CASSANDRA_TIMEOUT) < 0) {
             return steps.sleep(
-                    POLL_INTERVAL, knowledge, later -> poll(later, hasProgressed ? remaining : before, waited));
+                    POLL_INTERVAL, knowledge, later -> poll(later, hasProgressed ? remaining : atLastProgress, waited));
         }
+        return fail(remaining, waited);
+    }
+
+    private Behavior<Command> fail(Handoff.Remaining remaining, Duration waited) {
         var remedy = isMember
                 ? "The node stays LEAVING; check its peers and its connections, and decommission it again"
                 : "The node has left the ring, and keeps trying; stop it only when it has no pending hints, or run repair";
         var reason = "for " + Amounts.duration(waited) + ", no node has taken over the writes that " + operation.node()
                 + " keeps for others (" + remaining + "). " + remedy;
-        return steps.ended(new Operation.Failed(reason, sessions));
+        return steps.end(new Operation.Failed(reason, sessions));
     }
 }

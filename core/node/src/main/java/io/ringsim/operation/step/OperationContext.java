@@ -30,33 +30,37 @@ import org.jspecify.annotations.Nullable;
  * The context of an operation: its node, the settings, and the actors that its steps use.
  *
  * @param isJoining whether the node is already JOINING, so that the operation resumes an earlier attempt
- * @param plan the id of the stream plan, unique per node and generation
+ * @param planId the id of the stream plan, unique per node and generation
  * @param record the node's persisted state when the operation starts
- * @param tokenService the bootstrap token service; present only if tokens are chosen by load
- * @param removals supplies the actor that handles node removals; only the node's actor may call the supplier, while it
- *     creates the steps
- * @param metadata the node's metadata log
  * @param progress the progress of the last logged topology change of this process
  * @param owner receives the operation's events and outcome
  */
 public record OperationContext(
         NodeId node,
         boolean isJoining,
-        String plan,
-
+        String planId,
         OperationSettings settings,
         NodeRecord record,
-        ActorRef<Membership.Command> membership,
-        ActorRef<RangeStreamer.Command> streamer,
-        ActorRef<LocalStore.Command> store,
-        ActorRef<Repairs.Command> repairs,
-
-        Optional<ActorRef<BootstrapTokenService.Command>> tokenService,
-        Supplier<ActorRef<Removals.Command>> removals,
-        ActorRef<MetadataRequest> metadata,
-        ActorRef<Handoff> coordinator,
+        Actors actors,
         AtomicReference<@Nullable ChangeProgress> progress,
         ActorRef<? super Operation.Report> owner) {
+    /**
+     * The actors of the node to which the steps send commands.
+     *
+     * @param tokenService the bootstrap token service; present only if tokens are chosen by load
+     * @param removals supplies the actor that handles node removals; only the node's actor may call the supplier, while it
+     *     creates the steps
+     * @param metadata the node's metadata log
+     */
+    public record Actors(
+            ActorRef<Membership.Command> membership,
+            ActorRef<RangeStreamer.Command> streamer,
+            ActorRef<LocalStore.Command> store,
+            ActorRef<Repairs.Command> repairs,
+            Optional<ActorRef<BootstrapTokenService.Command>> tokenService,
+            Supplier<ActorRef<Removals.Command>> removals,
+            ActorRef<MetadataRequest> metadata,
+            ActorRef<Handoff> coordinator) {}
     /** Returns whether the operation skips the ranges that earlier attempts received. */
     public boolean isResumable() {
         return settings.resumable() && !settings.resetBootstrapProgress().orElse(false);
@@ -71,37 +75,42 @@ public record OperationContext(
      * Returns the transfers that still have to run. Cassandra looks up a range and its receiver, whatever the source
      * was ({@code system.available_ranges}, {@code system.transferred_ranges}).
      */
-    List<Transfer> missing(List<Transfer> planned) {
-        var done = new HashSet<List<?>>();
+    List<Transfer> remainingTransfers(List<Transfer> planned) {
+        var skippedKeys = new HashSet<List<?>>();
         for (var transfer : record.done()) {
-            if (transfer.to().equals(node) ? isResumable() : settings.resumable()) {
-                done.add(identity(transfer));
+            boolean maySkip = transfer.to().equals(node) ? isResumable() : settings.resumable();
+            if (maySkip) {
+                skippedKeys.add(resumeKey(transfer));
             }
         }
         return planned.stream()
-                .filter(transfer -> !done.contains(identity(transfer)))
+                .filter(transfer -> !skippedKeys.contains(resumeKey(transfer)))
                 .toList();
     }
 
-    private List<?> identity(Transfer transfer) {
+    /** Returns the key by which a planned transfer matches a completed one. The source counts only if the node forgets streamed ranges. */
+    private List<?> resumeKey(Transfer transfer) {
         return settings.forgetsStreamedRanges()
                 ? List.of(transfer)
                 : List.of(transfer.keyspace(), transfer.range(), transfer.to());
     }
 
-    /** Returns whether Cassandra 5.0 aborts a fetch, because it has ranges of an earlier one ({@code RangeStreamer#fetchAsync}). */
+    /**
+     * Returns whether the transfers must not be fetched, because resuming is disabled and the node has already received ranges of
+     * the same keyspaces. This is the check in Cassandra 5.0's {@code RangeStreamer#fetchAsync}.
+     */
     public boolean abortsFetchOf(List<Transfer> transfers) {
         var keyspaces = transfers.stream().map(Transfer::keyspace).collect(Collectors.toSet());
         return settings.isResumeDisabled()
                 && record.done().stream()
-                        .anyMatch(done -> done.to().equals(node) && keyspaces.contains(done.keyspace()));
+                        .anyMatch(transfer -> transfer.to().equals(node) && keyspaces.contains(transfer.keyspace()));
     }
 
-    /** Returns the steps of this operation, such that an exception stops its streams and its cleanup, and fails it. */
-    public Behavior<Operation.Command> failingOnException(Behavior<Operation.Command> steps) {
+    /** Wraps the steps, so that an exception cancels the operation's streams, stops a running cleanup, and fails the operation. */
+    public Behavior<Operation.Command> withFailureHandling(Behavior<Operation.Command> steps) {
         return FailureHook.around(Operation.Command.class, steps, reason -> {
-            streamer.tell(new RangeStreamer.Cancel(plan, reason));
-            store.tell(Maintenance.StopCleanup.INSTANCE);
+            actors.streamer().tell(new RangeStreamer.Cancel(planId, reason));
+            actors.store().tell(Maintenance.StopCleanup.INSTANCE);
             owner.tell(new Operation.Ended(new Operation.Failed(reason, List.of())));
         });
     }

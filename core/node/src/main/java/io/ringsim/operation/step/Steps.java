@@ -49,7 +49,9 @@ import java.util.function.Supplier;
 
 /**
  * The building blocks of operations: waiting, streaming, reporting and finishing. Each step takes the next step as an
- * argument, so an operation's code reads from top to bottom.
+ * argument, so an operation's code reads from top to bottom. A step that takes a {@link Next} tracks the ring changes
+ * that arrive while it waits, and passes on the latest {@link RingKnowledge}. An instance serves one operation, on that
+ * operation's actor.
  */
 public final class Steps {
     /**
@@ -69,7 +71,8 @@ public final class Steps {
     private final ActorContext<Command> context;
     private final TimerScheduler<Command> timers;
     private final OperationContext operation;
-    private Next forced = knowledge -> Behaviors.same();
+    /** The step that follows an {@link Operation.Force} message. By default, the message is ignored. */
+    private Next forcedStep = knowledge -> Behaviors.same();
 
     private Steps(ActorContext<Command> context, TimerScheduler<Command> timers, OperationContext operation) {
         this.context = context;
@@ -78,14 +81,14 @@ public final class Steps {
     }
 
     /** Creates an operation's behavior, starting with the given step. */
-    public static Behavior<Command> begin(OperationContext operation, Function<Steps, Behavior<Command>> first) {
+    public static Behavior<Command> begin(OperationContext operation, Function<Steps, Behavior<Command>> firstStep) {
         return Behaviors.setup(
-                context -> Behaviors.withTimers(timers -> first.apply(new Steps(context, timers, operation))));
+                context -> Behaviors.withTimers(timers -> firstStep.apply(new Steps(context, timers, operation))));
     }
 
     /** Sets the step that follows if the operation is forced while it sleeps or waits for the metadata log. */
     public void onForce(Next next) {
-        forced = next;
+        forcedStep = next;
     }
 
     /** Reports the current step to the operator. */
@@ -94,12 +97,13 @@ public final class Steps {
     }
 
     public void report(MovementWarning warning) {
-        operation.owner().tell(new Step(warning.toString(), List.of(), true));
+        operation.owner().tell(new Step(warning.toString(), List.of(), /* isWarning= */ true));
     }
 
     /** Warns that the change will leave data missing, while the operator can still stop it. */
     public void reportMissing(List<MissingData> missing) {
-        missing.forEach(data -> operation.owner().tell(new Step("After this change, " + data, List.of(data), false)));
+        missing.forEach(data ->
+                operation.owner().tell(new Step("After this change, " + data, List.of(data), /* isWarning= */ false)));
     }
 
     public ActorContext<Command> context() {
@@ -122,14 +126,15 @@ public final class Steps {
 
     /**
      * Rejects the operation if the ring already has a member with this node's name, which may be an earlier incarnation
-     * of this node.
+     * of this node. If that member is this node with its current disk, an interrupted join has taken effect, and the operation
+     * completes instead.
      */
     public Behavior<Command> checkForCollision(RingKnowledge knowledge, Next next) {
         if (hasJoined(knowledge)) {
-            return completed(new Completed(List.of()), "NORMAL: the interrupted join had completed");
+            return complete(new Completed(List.of()), "NORMAL: the interrupted join had completed");
         }
         return knowledge.view().ring().isMember(operation.node())
-                ? ended(new Refused(
+                ? end(new Refused(
                         Operation.Cause.NAME_TAKEN,
                         "A node with address " + operation.node()
                                 + " already exists, cancelling join. Use replace"
@@ -148,21 +153,21 @@ public final class Steps {
     }
 
     /**
-     * Waits for gossip to settle, and then for a live peer and for schema agreement. The latter wait fails after the
+     * Waits for gossip to settle, and then for a live peer and for schema agreement. The wait for the peer and the schema fails after the
      * ring delay or 10 s, whichever is longer.
      */
     public Behavior<Command> awaitRing(RingKnowledge knowledge, Next next) {
         report("JOINING: waiting for ring information");
-        Predicate<RingKnowledge> isKnown =
-                latest -> !latest.up().isEmpty() && disagreeing(latest).isEmpty();
+        Predicate<RingKnowledge> isRingKnown =
+                latest -> !latest.up().isEmpty() && peersWithOtherSchema(latest).isEmpty();
         var delay = operation
                 .settings()
                 .schemaDelay(operation.record().metadata().schema().isPresent());
-        return settle(delay, knowledge, settled -> await(isKnown, discoveryTimeout(), settled, next));
+        return sleepIfPositive(delay, knowledge, settled -> await(isRingKnown, discoveryTimeout(), settled, next));
     }
 
     /** Like {@link #sleep}, but continues at once if the delay is zero. */
-    public Behavior<Command> settle(Duration delay, RingKnowledge knowledge, Next next) {
+    public Behavior<Command> sleepIfPositive(Duration delay, RingKnowledge knowledge, Next next) {
         return delay.isZero() ? next.apply(knowledge) : sleep(delay, knowledge, next);
     }
 
@@ -171,36 +176,36 @@ public final class Steps {
      * know (CASSANDRA-10731). Fails after the ring delay or 10 s, whichever is longer.
      */
     public Behavior<Command> awaitSchema(RingKnowledge knowledge, Next next) {
-        return await(latest -> disagreeing(latest).isEmpty(), discoveryTimeout(), knowledge, next);
+        return await(latest -> peersWithOtherSchema(latest).isEmpty(), discoveryTimeout(), knowledge, next);
     }
 
     private Behavior<Command> await(
-            Predicate<RingKnowledge> isKnown, Duration timeout, RingKnowledge knowledge, Next next) {
-        return await(isKnown, timeout, knowledge, next, latest -> failed(discoveryFailure(latest)));
+            Predicate<RingKnowledge> condition, Duration timeout, RingKnowledge knowledge, Next next) {
+        return await(condition, timeout, knowledge, next, latest -> fail(discoveryFailure(latest)));
     }
 
-    /** Continues with {@code next} as soon as the condition holds, or with {@code timedOut} after the timeout. */
+    /** Continues with {@code next} as soon as the condition holds, or with {@code onTimeout} after the timeout. */
     public Behavior<Command> await(
-            Predicate<RingKnowledge> isKnown, Duration timeout, RingKnowledge knowledge, Next next, Next timedOut) {
-        if (isKnown.test(knowledge)) {
+            Predicate<RingKnowledge> condition, Duration timeout, RingKnowledge knowledge, Next next, Next onTimeout) {
+        if (condition.test(knowledge)) {
             return next.apply(knowledge);
         }
         wakeAfter(timeout);
-        return awaiting(isKnown, knowledge, next, timedOut);
+        return awaiting(condition, knowledge, next, onTimeout);
     }
 
     private Behavior<Command> awaiting(
-            Predicate<RingKnowledge> isKnown, RingKnowledge knowledge, Next next, Next timedOut) {
+            Predicate<RingKnowledge> condition, RingKnowledge knowledge, Next next, Next onTimeout) {
         return Behaviors.receive(Command.class)
                 .onMessage(RingChanged.class, change -> {
-                    if (!isKnown.test(change.knowledge())) {
-                        return awaiting(isKnown, change.knowledge(), next, timedOut);
+                    if (!condition.test(change.knowledge())) {
+                        return awaiting(condition, change.knowledge(), next, onTimeout);
                     }
                     cancelWakeUp();
                     return next.apply(change.knowledge());
                 })
-                .onMessageEquals(DelayElapsed.INSTANCE, () -> timedOut.apply(knowledge))
-                .onMessage(Cancel.class, cancel -> failed(cancel.reason()))
+                .onMessageEquals(DelayElapsed.INSTANCE, () -> onTimeout.apply(knowledge))
+                .onMessage(Cancel.class, cancel -> fail(cancel.reason()))
                 .onAnyMessage(unexpected -> Behaviors.unhandled())
                 .build();
     }
@@ -208,11 +213,11 @@ public final class Steps {
     private String discoveryFailure(RingKnowledge knowledge) {
         return knowledge.up().isEmpty() || !knowledge.ringDiscovered()
                 ? "Unable to contact any seeds!"
-                : "no schema agreement with " + disagreeing(knowledge) + " within "
+                : "no schema agreement with " + peersWithOtherSchema(knowledge) + " within "
                         + Amounts.duration(discoveryTimeout());
     }
 
-    private static List<NodeId> disagreeing(RingKnowledge knowledge) {
+    private static List<NodeId> peersWithOtherSchema(RingKnowledge knowledge) {
         return knowledge.otherSchema().keySet().stream()
                 .filter(peer -> knowledge.up().contains(peer))
                 .toList();
@@ -228,8 +233,8 @@ public final class Steps {
         return Behaviors.receive(Command.class)
                 .onMessage(RingChanged.class, change -> sleeping(change.knowledge(), next))
                 .onMessageEquals(DelayElapsed.INSTANCE, () -> next.apply(knowledge))
-                .onMessageEquals(Operation.Force.INSTANCE, () -> forced.apply(knowledge))
-                .onMessage(Cancel.class, cancel -> failed(cancel.reason()))
+                .onMessageEquals(Operation.Force.INSTANCE, () -> forcedStep.apply(knowledge))
+                .onMessage(Cancel.class, cancel -> fail(cancel.reason()))
                 .onAnyMessage(unexpected -> Behaviors.unhandled())
                 .build();
     }
@@ -242,21 +247,24 @@ public final class Steps {
      */
     public Behavior<Command> runMaintenance(
             Function<ActorRef<Maintenance.Result>, LocalStore.Command> command, LongFunction<Behavior<Command>> next) {
-        return runMaintenance(command, next, failure -> failed(failure.reason()));
+        return runMaintenance(command, next, failure -> fail(failure.reason()));
     }
 
     public Behavior<Command> runMaintenance(
             Function<ActorRef<Maintenance.Result>, LocalStore.Command> command,
             LongFunction<Behavior<Command>> next,
             Function<Maintenance.Failed, Behavior<Command>> onFailure) {
-        operation.store().tell(command.apply(context.messageAdapter(Maintenance.Result.class, StoreReplied::new)));
+        operation
+                .actors()
+                .store()
+                .tell(command.apply(context.messageAdapter(Maintenance.Result.class, StoreReplied::new)));
         return Behaviors.receive(Command.class)
                 .onMessage(
                         StoreReplied.class,
-                        reply -> reply.outcome() instanceof Maintenance.Done done
-                                ? next.apply(done.bytes())
+                        reply -> reply.outcome() instanceof Maintenance.Done result
+                                ? next.apply(result.bytes())
                                 : onFailure.apply((Maintenance.Failed) reply.outcome()))
-                .onMessage(Cancel.class, cancel -> failed(cancel.reason()))
+                .onMessage(Cancel.class, cancel -> fail(cancel.reason()))
                 .onAnyMessage(ignored -> Behaviors.same())
                 .build();
     }
@@ -266,7 +274,10 @@ public final class Steps {
             Function<ActorRef<SchemaOutcome>, MetadataRequest> request,
             RingKnowledge knowledge,
             BiFunction<RingKnowledge, SchemaOutcome, Behavior<Command>> next) {
-        operation.metadata().tell(request.apply(context.messageAdapter(SchemaOutcome.class, MetadataReplied::new)));
+        operation
+                .actors()
+                .metadata()
+                .tell(request.apply(context.messageAdapter(SchemaOutcome.class, MetadataReplied::new)));
         return awaitReply(MetadataReplied.class, knowledge, (later, reply) -> next.apply(later, reply.outcome()));
     }
 
@@ -276,8 +287,8 @@ public final class Steps {
         return Behaviors.receive(Command.class)
                 .onMessage(type, reply -> next.apply(knowledge, reply))
                 .onMessage(RingChanged.class, change -> awaitReply(type, change.knowledge(), next))
-                .onMessageEquals(Operation.Force.INSTANCE, () -> forced.apply(knowledge))
-                .onMessage(Cancel.class, cancel -> failed(cancel.reason()))
+                .onMessageEquals(Operation.Force.INSTANCE, () -> forcedStep.apply(knowledge))
+                .onMessage(Cancel.class, cancel -> fail(cancel.reason()))
                 .onAnyMessage(ignored -> Behaviors.same())
                 .build();
     }
@@ -306,67 +317,83 @@ public final class Steps {
             String remedy,
             Function<Completed, Behavior<Command>> next) {
         var movement = change.movement();
-        BiFunction<RangeStreamer.Finished, RingKnowledge, Behavior<Command>> onFinished = (finished, later) -> {
-            if (finished.succeeded()) {
-                return next.apply(new Completed(finished.sessions(), change.withUnplanned(movement.missing(), later)));
-            }
-            report("Some data streaming failed. " + remedy);
-            return ended(new Failed(Failed.describe(finished.sessions()), finished.sessions()));
-        };
+        BiFunction<RangeStreamer.Finished, RingKnowledge, Behavior<Command>> onFinished =
+                (finished, later) -> finished.succeeded()
+                        ? next.apply(
+                                new Completed(finished.sessions(), change.withUnplanned(movement.missing(), later)))
+                        : failStreaming(finished, remedy);
         if (change.request() instanceof Move && !movement.transfers().isEmpty()) {
-            // RangeRelocator neither reads nor writes the streamed ranges.
-            return StreamingStep.unsaved(
+            // A move is not resumable: Cassandra's RangeRelocator neither skips nor records the ranges that were
+            // streamed.
+            return StreamingStep.beginUnsaved(
                     context,
                     operation,
                     change.plannedFrom(),
-                    events -> new RangeStreamer.Stream(operation.plan(), name, movement.transfers(), events),
+                    events -> new RangeStreamer.Stream(operation.planId(), name, movement.transfers(), events),
                     onFinished);
         }
-        var missing = operation.missing(movement.transfers());
-        if (missing.size() < movement.transfers().size()) {
+        return streamRemaining(name, change, stage, tokens, next, onFinished);
+    }
+
+    private Behavior<Command> streamRemaining(
+            String name,
+            PlannedChange change,
+            Stage stage,
+            List<Token> tokens,
+            Function<Completed, Behavior<Command>> onNothingToStream,
+            BiFunction<RangeStreamer.Finished, RingKnowledge, Behavior<Command>> onFinished) {
+        var movement = change.movement();
+        var remaining = operation.remainingTransfers(movement.transfers());
+        int skippedCount = movement.transfers().size() - remaining.size();
+        if (skippedCount > 0) {
             report(
-                    "Skipping " + Amounts.count(movement.transfers().size() - missing.size(), "range")
+                    "Skipping " + Amounts.count(skippedCount, "range")
                             + " that an earlier attempt has streamed. If the receiver was down or no replica since, repair it afterwards");
         }
-        if (missing.isEmpty()) {
-            return next.apply(new Completed(List.of(), movement.missing()));
+        if (remaining.isEmpty()) {
+            return onNothingToStream.apply(new Completed(List.of(), movement.missing()));
         }
         return StreamingStep.begin(
                 context,
                 operation,
                 change.plannedFrom(),
-                operation.plan(),
-                name,
-                missing,
+                events -> new RangeStreamer.Stream(operation.planId(), name, remaining, events),
                 operation.record().done(),
                 stage,
                 tokens,
                 onFinished);
     }
 
+    private Behavior<Command> failStreaming(RangeStreamer.Finished finished, String remedy) {
+        report("Some data streaming failed. " + remedy);
+        return end(new Failed(Failed.describe(finished.sessions()), finished.sessions()));
+    }
+
     /** Fails a bootstrap or rebuild as Cassandra 5.0 does if the node has fetched ranges before (CASSANDRA-17679). */
-    public Behavior<Command> abortedFetch(String remedy) {
+    public Behavior<Command> abortFetch(String remedy) {
         var reason = "Discovered existing bootstrap data and cassandra.reset_bootstrap_progress is not configured;"
                 + " aborting bootstrap. " + remedy;
-        return ended(new Failed(Operation.Cause.RESUME_DISABLED, reason, List.of()));
+        return end(new Failed(Operation.Cause.RESUME_DISABLED, reason, List.of()));
     }
 
     /** Persists the node's tokens, in case it restarts before it becomes a member. */
     public void persistJoining(List<Token> tokens) {
-        var done = operation.record().done();
-        operation.owner().tell(new PersistState(Stage.IN_PROGRESS, tokens, done));
+        operation
+                .owner()
+                .tell(new PersistState(
+                        Stage.IN_PROGRESS, tokens, operation.record().done()));
     }
 
     /** Persists a stage with the node's current tokens, and waits for the write. Cannot be cancelled. */
     public Behavior<Command> persist(
-            Stage stage, Function<String, Behavior<Command>> notWritten, Supplier<Behavior<Command>> next) {
+            Stage stage, Function<String, Behavior<Command>> onFailure, Supplier<Behavior<Command>> next) {
         var replyTo = context.messageAdapter(Maintenance.Result.class, StoreReplied::new);
         operation.owner().tell(new PersistState(stage, operation.record().tokens(), List.of(), Optional.of(replyTo)));
         return Behaviors.receive(Command.class)
                 .onMessage(
                         StoreReplied.class,
                         reply -> reply.outcome() instanceof Maintenance.Failed failed
-                                ? notWritten.apply(failed.reason())
+                                ? onFailure.apply(failed.reason())
                                 : next.get())
                 .onAnyMessage(ignored -> Behaviors.same())
                 .build();
@@ -383,8 +410,7 @@ public final class Steps {
      * Persists the node's membership, so that it survives a restart, then announces NORMAL and completes. Retries while
      * the disk write fails. Cannot be cancelled.
      */
-    public Behavior<Command> joined(List<Token> tokens, Completed outcome, String done) {
-
+    public Behavior<Command> completeJoin(List<Token> tokens, Completed outcome, String doneMessage) {
         var replyTo = context.messageAdapter(Maintenance.Result.class, StoreReplied::new);
         operation.owner().tell(new PersistState(Stage.COMPLETED, tokens, List.of(), Optional.of(replyTo)));
         return Behaviors.receive(Command.class)
@@ -394,36 +420,36 @@ public final class Steps {
                         wakeAfter(WRITE_RETRY_DELAY);
                         return Behaviors.same();
                     }
-                    operation.membership().tell(new Announce(Status.NORMAL, tokens, List.of()));
-                    return becomingNormal(knowledge -> completed(outcome, done));
+                    operation.actors().membership().tell(new Announce(Status.NORMAL, tokens, List.of()));
+                    return completeOnceNormal(outcome, doneMessage);
                 })
-                .onMessageEquals(DelayElapsed.INSTANCE, () -> joined(tokens, outcome, done))
+                .onMessageEquals(DelayElapsed.INSTANCE, () -> completeJoin(tokens, outcome, doneMessage))
                 .onAnyMessage(ignored -> Behaviors.same())
                 .build();
     }
 
-    /** Waits until the node's own ring view shows it as a normal member. Cannot be cancelled. */
-    private Behavior<Command> becomingNormal(Next next) {
+    /** Completes once the node's own ring view shows it as a normal member. Cannot be cancelled. */
+    private Behavior<Command> completeOnceNormal(Completed outcome, String doneMessage) {
         return Behaviors.receive(Command.class)
                 .onMessage(
                         RingChanged.class,
-                        change -> isSettled(change.knowledge().view())
-                                ? next.apply(change.knowledge())
+                        change -> isNormalMember(change.knowledge().view())
+                                ? complete(outcome, doneMessage)
                                 : Behaviors.same())
                 .onAnyMessage(ignored -> Behaviors.same())
                 .build();
     }
 
-    private boolean isSettled(RingView view) {
+    private boolean isNormalMember(RingView view) {
         return view.ring().isMember(operation.node()) && !view.moving().containsKey(operation.node());
     }
 
     /** Waits for an announcement to propagate, then completes with the given message. Cannot be cancelled. */
-    public Behavior<Command> completedAfter(Duration delay, Completed outcome, String done) {
-        return after(delay, () -> completed(outcome, done));
+    public Behavior<Command> completeAfter(Duration delay, Completed outcome, String doneMessage) {
+        return runAfter(delay, () -> complete(outcome, doneMessage));
     }
 
-    private Behavior<Command> after(Duration delay, Supplier<Behavior<Command>> next) {
+    private Behavior<Command> runAfter(Duration delay, Supplier<Behavior<Command>> next) {
         wakeAfter(delay);
         return Behaviors.receive(Command.class)
                 .onMessageEquals(DelayElapsed.INSTANCE, next::get)
@@ -431,44 +457,54 @@ public final class Steps {
                 .build();
     }
 
-    /** Completes a decommission after the node has announced LEFT. */
-    public Behavior<Command> left(RingKnowledge knowledge, Completed outcome) {
+    /** Waits for the announcement of LEFT to propagate and, if the rules require it, for the last hints. Then completes. */
+    public Behavior<Command> completeDecommission(RingKnowledge knowledge, Completed outcome) {
         var delay = operation.settings().leftDelay();
         report("Announcing that I have left the ring for " + Amounts.duration(delay));
-        Next complete = later -> completed(outcome, "DECOMMISSIONED");
-        var lastHints = new HandoffStep(operation, this, false, outcome.sessions(), complete);
-        boolean waits = operation.settings().rules().has(Improvement.AWAITS_LAST_HINTS);
-        return after(delay, () -> waits ? lastHints.begin(knowledge) : complete.apply(knowledge));
+        Next complete = later -> complete(outcome, "DECOMMISSIONED");
+        var lastHints = new HandoffStep(operation, this, /* isMember= */ false, outcome.sessions(), complete);
+        boolean awaitsLastHints = operation.settings().rules().has(Improvement.AWAITS_LAST_HINTS);
+        return runAfter(delay, () -> awaitsLastHints ? lastHints.begin(knowledge) : complete.apply(knowledge));
     }
 
     /** Reports the final message and completes the operation. */
-    public Behavior<Command> completed(Completed outcome, String done) {
-        report(done);
-        return ended(outcome);
+    public Behavior<Command> complete(Completed outcome, String doneMessage) {
+        report(doneMessage);
+        return end(outcome);
     }
 
-    /** Returns the rules for selecting stream sources. */
-    public SourceChoice sources(boolean strict, Predicate<NodeId> alive) {
+    /** Returns the rules for streaming from any live replica. */
+    public SourceChoice anyLiveSource(Predicate<NodeId> alive) {
+        return sourceChoice(/* strict= */ false, alive);
+    }
+
+    /**
+     * Returns the rules for selecting stream sources.
+     *
+     * @param strict whether each range is streamed from the replica that loses it
+     */
+    public SourceChoice sourceChoice(boolean strict, Predicate<NodeId> alive) {
         return operation.settings().sourceChoice(strict, alive);
     }
 
-    public Behavior<Command> invalid(String reason) {
-        return refused(Operation.Cause.INVALID_REQUEST, reason);
+    public Behavior<Command> refuseAsInvalid(String reason) {
+        return refuse(Operation.Cause.INVALID_REQUEST, reason);
     }
 
-    public Behavior<Command> refused(Refusal refusal) {
-        return refused(Operation.Cause.valueOf(refusal.kind().name()), refusal.reason());
+    /** Rejects the operation with the {@link Operation.Cause} that has the same name as the kind of the refusal. */
+    public Behavior<Command> refuse(Refusal refusal) {
+        return refuse(Operation.Cause.valueOf(refusal.kind().name()), refusal.reason());
     }
 
-    public Behavior<Command> refused(Operation.Cause cause, String reason) {
-        return ended(new Refused(cause, reason));
+    public Behavior<Command> refuse(Operation.Cause cause, String reason) {
+        return end(new Refused(cause, reason));
     }
 
-    public Behavior<Command> failed(String reason) {
-        return ended(new Failed(reason, List.of()));
+    public Behavior<Command> fail(String reason) {
+        return end(new Failed(reason, List.of()));
     }
 
-    public Behavior<Command> ended(Outcome outcome) {
+    public Behavior<Command> end(Outcome outcome) {
         operation.owner().tell(new Ended(outcome));
         return Behaviors.stopped();
     }

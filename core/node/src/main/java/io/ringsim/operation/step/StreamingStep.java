@@ -30,42 +30,41 @@ import java.util.function.Function;
 public final class StreamingStep {
     private final OperationContext operation;
     private final String plan;
-    private final Consumer<List<Transfer>> saveDone;
+    private final Consumer<List<Transfer>> saveProgress;
     private final BiFunction<Finished, RingKnowledge, Behavior<Command>> next;
 
     private StreamingStep(
             OperationContext operation,
             String plan,
-            Consumer<List<Transfer>> saveDone,
+            Consumer<List<Transfer>> saveProgress,
             BiFunction<Finished, RingKnowledge, Behavior<Command>> next) {
         this.operation = operation;
         this.plan = plan;
-        this.saveDone = saveDone;
+        this.saveProgress = saveProgress;
         this.next = next;
     }
 
     /**
      * Starts streaming the transfers.
      *
-     * @param name the stream plan's description, such as {@code Bootstrap}
+     * @param command builds the plan from the reply address
+     * @param alreadyStreamed the transfers of earlier attempts, which are persisted together with the new ones
      * @param stage the stage to persist with the tokens while streaming, in case the node restarts
      */
     public static Behavior<Command> begin(
             ActorContext<Command> context,
             OperationContext operation,
             RingKnowledge knowledge,
-            String plan,
-            String name,
-            List<Transfer> transfers,
-            List<Transfer> done,
+            Function<ActorRef<RangeStreamer.Event>, RangeStreamer.Stream> command,
+            List<Transfer> alreadyStreamed,
             Stage stage,
             List<Token> tokens,
             BiFunction<Finished, RingKnowledge, Behavior<Command>> next) {
-        var events = context.messageAdapter(RangeStreamer.Event.class, Streamed::new);
-        operation.streamer().tell(new RangeStreamer.Stream(plan, name, transfers, events));
-        Consumer<List<Transfer>> saveDone =
+        var stream = command.apply(context.messageAdapter(RangeStreamer.Event.class, Streamed::new));
+        operation.actors().streamer().tell(stream);
+        Consumer<List<Transfer>> saveProgress =
                 completed -> operation.owner().tell(new PersistState(stage, tokens, completed));
-        return new StreamingStep(operation, plan, saveDone, next).streaming(done, knowledge);
+        return new StreamingStep(operation, stream.plan(), saveProgress, next).streaming(alreadyStreamed, knowledge);
     }
 
     /**
@@ -73,43 +72,44 @@ public final class StreamingStep {
      *
      * @param command builds the plan from the reply address
      */
-    public static Behavior<Command> unsaved(
+    public static Behavior<Command> beginUnsaved(
             ActorContext<Command> context,
             OperationContext operation,
             RingKnowledge knowledge,
             Function<ActorRef<RangeStreamer.Event>, RangeStreamer.Stream> command,
             BiFunction<Finished, RingKnowledge, Behavior<Command>> next) {
         var stream = command.apply(context.messageAdapter(RangeStreamer.Event.class, Streamed::new));
-        operation.streamer().tell(stream);
-        return new StreamingStep(operation, stream.plan(), done -> {}, next).streaming(List.of(), knowledge);
+        operation.actors().streamer().tell(stream);
+        return new StreamingStep(operation, stream.plan(), any -> {}, next).streaming(List.of(), knowledge);
     }
 
     /** Waits for the stream plan to finish, tracking the completed transfers. */
-    private Behavior<Command> streaming(List<Transfer> done, RingKnowledge knowledge) {
+    private Behavior<Command> streaming(List<Transfer> alreadyStreamed, RingKnowledge knowledge) {
         return Behaviors.receive(Command.class)
-                .onMessage(Streamed.class, streamed -> onStreamed(streamed.event(), done, knowledge))
+                .onMessage(Streamed.class, streamed -> onStreamed(streamed.event(), alreadyStreamed, knowledge))
                 .onMessage(Cancel.class, this::onCancel)
-                .onMessage(Operation.RingChanged.class, change -> streaming(done, change.knowledge()))
+                .onMessage(Operation.RingChanged.class, change -> streaming(alreadyStreamed, change.knowledge()))
                 .onAnyMessage(ignored -> Behaviors.same())
                 .build();
     }
 
-    private Behavior<Command> onStreamed(RangeStreamer.Event event, List<Transfer> done, RingKnowledge knowledge) {
+    private Behavior<Command> onStreamed(
+            RangeStreamer.Event event, List<Transfer> alreadyStreamed, RingKnowledge knowledge) {
         operation.owner().tell(new Streaming(event));
         if (event instanceof Finished finished) {
             return next.apply(finished, knowledge);
         }
         if (event instanceof SessionEnded ended && !ended.result().done().isEmpty()) {
-            var completed = new ArrayList<>(done);
+            var completed = new ArrayList<>(alreadyStreamed);
             completed.addAll(ended.result().done());
-            saveDone.accept(completed);
+            saveProgress.accept(completed);
             return streaming(List.copyOf(completed), knowledge);
         }
         return Behaviors.same();
     }
 
     private Behavior<Command> onCancel(Cancel cancel) {
-        operation.streamer().tell(new RangeStreamer.Cancel(plan, cancel.reason()));
+        operation.actors().streamer().tell(new RangeStreamer.Cancel(plan, cancel.reason()));
         return Behaviors.same();
     }
 }

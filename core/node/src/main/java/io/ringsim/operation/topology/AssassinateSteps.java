@@ -26,7 +26,7 @@ public record AssassinateSteps(
 
     public Behavior<Command> begin(RingKnowledge knowledge) {
         if (plan(knowledge) instanceof Refusal refusal) {
-            return steps.refused(refusal);
+            return steps.refuse(refusal);
         }
         var delay = operation.settings().ringDelay();
         steps.report("Sleeping for " + Amounts.duration(delay) + " to ensure " + request.node() + " does not change");
@@ -37,10 +37,10 @@ public record AssassinateSteps(
     private Behavior<Command> assassinate(RingKnowledge knowledge, int generation) {
         var plan = plan(knowledge);
         if (plan instanceof Refusal refusal) {
-            return steps.failed(refusal.reason());
+            return steps.fail(refusal.reason());
         }
         if (knowledge.view().generation(request.node()) != generation) {
-            return steps.failed(
+            return steps.fail(
                     "Endpoint still alive: " + request.node() + " generation changed while trying to assassinate it");
         }
         steps.reportMissing(((RangeMovement) plan).missing());
@@ -49,16 +49,17 @@ public record AssassinateSteps(
     }
 
     private Behavior<Command> announce(int generation, MovementPlan plan) {
-        // A concurrent removal announces the next generation. In Cassandra, the quarantine keeps it from reviving the
-        // node.
-        operation.membership().tell(new AnnounceRemoval(request.node(), generation + 2, Status.REMOVED));
+        // Skip one generation, because a concurrent removal announces the next one and could otherwise revive the node.
+        // Cassandra
+        // prevents that with its gossip quarantine.
+        operation.actors().membership().tell(new AnnounceRemoval(request.node(), generation + 2, Status.REMOVED));
         steps.report("Assassinating " + request.node() + " via gossip");
         var outcome = new Completed(List.of(), ((RangeMovement) plan).missing());
-        return steps.completedAfter(PROPAGATION_DELAY, outcome, "Finished assassinating " + request.node());
+        return steps.completeAfter(PROPAGATION_DELAY, outcome, "Finished assassinating " + request.node());
     }
 
     private MovementPlan plan(RingKnowledge knowledge) {
-        var sources = steps.sources(false, knowledge.alive(operation.node()));
+        var sources = steps.anyLiveSource(knowledge.alive(operation.node()));
         return request.movement(knowledge.view(), knowledge.keyspaces(), sources);
     }
 }

@@ -28,18 +28,22 @@ public record RemovalProgress(
     public static RemovalProgress of(PlannedChange change) {
         var movement = change.movement();
         var unconfirmed = new TreeMap<NodeId, List<MissingData>>();
-        MissingData.of(movement.transfers(), "the replica did not confirm receiving them")
-                .forEach(data -> unconfirmed
-                        .computeIfAbsent(data.replica(), any -> new ArrayList<>())
-                        .add(data));
+        for (var data : MissingData.of(movement.transfers(), "the replica did not confirm receiving them")) {
+            unconfirmed
+                    .computeIfAbsent(data.replica(), any -> new ArrayList<>())
+                    .add(data);
+        }
+        // A replica that fetches data reports its own missing data when it confirms, so that data is listed with the
+        // replica until
+        // then. The missing data of any other replica is final.
         var missing = new ArrayList<MissingData>();
-        movement.missing()
-                .forEach(data ->
-                        unconfirmed.getOrDefault(data.replica(), missing).add(data));
+        for (var data : movement.missing()) {
+            unconfirmed.getOrDefault(data.replica(), missing).add(data);
+        }
         return new RemovalProgress(change, unconfirmed, missing);
     }
 
-    RemovalProgress confirmed(NodeId replica, List<MissingData> reportedMissing) {
+    RemovalProgress withConfirmation(NodeId replica, List<MissingData> reportedMissing) {
         var rest = new TreeMap<>(unconfirmed);
         rest.remove(replica);
         var allMissing = new ArrayList<>(missing);
@@ -48,7 +52,7 @@ public record RemovalProgress(
     }
 
     /** Returns the data that is missing if the removal completes without further confirmations. */
-    public List<MissingData> missing(RingKnowledge knowledge) {
+    public List<MissingData> missingIfCompletedNow(RingKnowledge knowledge) {
         var allMissing = new ArrayList<>(missing);
         unconfirmed.values().forEach(allMissing::addAll);
         return change.withUnplanned(allMissing, knowledge);

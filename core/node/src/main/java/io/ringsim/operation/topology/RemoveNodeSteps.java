@@ -40,7 +40,7 @@ import java.util.Optional;
  *   <li>Gossip the node as REMOVED.
  * </ol>
  *
- * <p>The {@link Protocol} decides what precedes the third step and the last one.
+ * <p>The {@link Protocol} can insert steps before each of the two announcements, such as entries of the metadata log.
  *
  * <p>If a gaining node dies, the removal waits until it is forced. If the coordinator stops, the dead node stays
  * REMOVING and any member can remove it again. Data for which the plan has no source does not block the removal, and is listed
@@ -51,21 +51,21 @@ import java.util.Optional;
  */
 public final class RemoveNodeSteps {
     /** Ensures that at least one gossip round completes before the outcome is reported. */
-    private static final Duration TWO_ROUNDS = Duration.ofSeconds(2);
+    private static final Duration TWO_GOSSIP_ROUNDS = Duration.ofSeconds(2);
 
-    /** The steps that depend on the {@link TopologyProtocol}. Each takes the generation of the dead node. */
+    /** The steps that depend on the {@link TopologyProtocol}. Each step takes the generation of the dead node, which the announcement of REMOVING increments. */
     public interface Protocol {
         /** Begins the removal after the ring delay. */
-        Behavior<Command> start(RingKnowledge knowledge, int generation, RemovalProgress restoring);
+        Behavior<Command> start(RingKnowledge knowledge, int generation, RemovalProgress progress);
 
         /** Continues after a change of the ring, while confirmations are outstanding. */
-        Behavior<Command> onRingChanged(RingKnowledge knowledge, int generation, RemovalProgress restoring);
+        Behavior<Command> onRingChanged(RingKnowledge knowledge, int generation, RemovalProgress progress);
 
         /** Completes the removal after all confirmations. */
-        Behavior<Command> finish(RingKnowledge knowledge, int generation, RemovalProgress restoring);
+        Behavior<Command> finish(RingKnowledge knowledge, int generation, RemovalProgress progress);
 
         /** Completes the removal without further confirmations. */
-        Behavior<Command> force(RingKnowledge knowledge, int generation, RemovalProgress restoring);
+        Behavior<Command> force(RingKnowledge knowledge, int generation, RemovalProgress progress);
     }
 
     private final OperationContext operation;
@@ -96,14 +96,15 @@ public final class RemoveNodeSteps {
         this.protocol = topology.removal(this, request);
     }
 
+    /** Validates the request, and starts to sleep for the ring delay. */
     public Behavior<Command> begin(RingKnowledge knowledge) {
         if (dead.equals(operation.node())) {
-            return steps.invalid("Cannot remove self");
+            return steps.refuseAsInvalid("Cannot remove self");
         }
-        var sources = steps.sources(false, knowledge.alive(operation.node()));
+        var sources = steps.anyLiveSource(knowledge.alive(operation.node()));
         var plan = request.movement(knowledge.view(), knowledge.keyspaces(), sources);
         if (plan instanceof Refusal refusal) {
-            return steps.refused(refusal);
+            return steps.refuse(refusal);
         }
         var movement = (RangeMovement) plan;
         if (knowledge.view().leaving().contains(dead)) {
@@ -113,24 +114,25 @@ public final class RemoveNodeSteps {
         var delay = operation.settings().ringDelay();
         steps.report("Sleeping for " + Amounts.duration(delay) + " to ensure " + dead + " does not change");
         steps.wakeAfter(delay);
-        var restoring = RemovalProgress.of(new PlannedChange(request, movement, knowledge));
-        forceWith(knowledge.view().generation(dead), restoring);
-        return verifyingDead(knowledge, knowledge.view().generation(dead), restoring);
+        var progress = RemovalProgress.of(new PlannedChange(request, movement, knowledge));
+        setForcedState(knowledge.view().generation(dead), progress);
+        return verifyingDead(knowledge, knowledge.view().generation(dead), progress);
     }
 
-    public void forceWith(int generation, RemovalProgress restoring) {
-        steps.onForce(knowledge -> protocol.force(knowledge, generation, restoring));
+    /** Sets the generation and progress with which the removal completes if it is forced during a later step. */
+    public void setForcedState(int generation, RemovalProgress progress) {
+        steps.onForce(knowledge -> protocol.force(knowledge, generation, progress));
     }
 
     /** Waits for the ring delay to see whether the dead node comes back. */
-    private Behavior<Command> verifyingDead(RingKnowledge knowledge, int generation, RemovalProgress restoring) {
+    private Behavior<Command> verifyingDead(RingKnowledge knowledge, int generation, RemovalProgress progress) {
         return Behaviors.receive(Command.class)
-                .onMessage(RingChanged.class, change -> verifyingDead(change.knowledge(), generation, restoring))
+                .onMessage(RingChanged.class, change -> verifyingDead(change.knowledge(), generation, progress))
                 .onMessageEquals(
                         DelayElapsed.INSTANCE,
-                        () -> topology.refresh(knowledge, later -> protocol.start(later, generation, restoring)))
-                .onMessageEquals(Force.INSTANCE, () -> protocol.force(knowledge, generation, restoring))
-                .onMessage(Cancel.class, cancel -> steps.failed(cancel.reason()))
+                        () -> topology.refresh(knowledge, later -> protocol.start(later, generation, progress)))
+                .onMessageEquals(Force.INSTANCE, () -> protocol.force(knowledge, generation, progress))
+                .onMessage(Cancel.class, cancel -> steps.fail(cancel.reason()))
                 .onAnyMessage(unexpected -> Behaviors.unhandled())
                 .build();
     }
@@ -138,102 +140,118 @@ public final class RemoveNodeSteps {
     /** Continues unless the dead node has come back. */
     public Behavior<Command> ifStillDead(RingKnowledge knowledge, int generation, Steps.Next next) {
         return knowledge.view().generation(dead) != generation || knowledge.up().contains(dead)
-                ? steps.failed("Endpoint " + dead + " generation changed while trying to remove it")
+                ? steps.fail("Endpoint " + dead + " generation changed while trying to remove it")
                 : next.apply(knowledge);
     }
 
-    public Behavior<Command> advertise(RingKnowledge knowledge, RemovalProgress restoring) {
-        int next = knowledge.view().generation(dead) + 1;
-
-        removals.tell(new Removals.Await(dead, next, steps.self()));
-        operation.membership().tell(new AnnounceRemoval(dead, next, Status.REMOVING));
+    /** Gossips the dead node as REMOVING in its next generation, and waits for the new replicas to confirm. */
+    public Behavior<Command> advertise(RingKnowledge knowledge, RemovalProgress progress) {
+        int nextGeneration = knowledge.view().generation(dead) + 1;
+        removals.tell(new Removals.Await(dead, nextGeneration, steps.self()));
+        operation.actors().membership().tell(new AnnounceRemoval(dead, nextGeneration, Status.REMOVING));
         steps.report("Advertising removal for " + dead);
-        return waiting(knowledge, next, restoring);
+        return finishOrAwaitConfirmations(knowledge, nextGeneration, progress);
     }
 
-    private Behavior<Command> waiting(RingKnowledge knowledge, int generation, RemovalProgress restoring) {
-        if (restoring.unconfirmed().isEmpty()) {
-            return protocol.finish(knowledge, generation, restoring);
+    private Behavior<Command> finishOrAwaitConfirmations(
+            RingKnowledge knowledge, int generation, RemovalProgress progress) {
+        if (progress.unconfirmed().isEmpty()) {
+            return protocol.finish(knowledge, generation, progress);
         }
         steps.report("Removing node " + dead + ". Waiting for replication confirmation from "
-                + restoring.unconfirmed().keySet() + ".");
-        return awaitingConfirmations(knowledge, generation, restoring);
+                + progress.unconfirmed().keySet() + ".");
+        return awaitingConfirmations(knowledge, generation, progress);
     }
 
     /** Waits for the replicas' confirmations. */
-    public Behavior<Command> awaitingConfirmations(RingKnowledge knowledge, int generation, RemovalProgress restoring) {
+    public Behavior<Command> awaitingConfirmations(RingKnowledge knowledge, int generation, RemovalProgress progress) {
         return Behaviors.receive(Command.class)
-                .onMessage(
-                        Confirmed.class,
-                        confirmed -> restoring.unconfirmed().containsKey(confirmed.peer())
-                                ? waiting(
-                                        knowledge,
-                                        generation,
-                                        restoring.confirmed(confirmed.peer(), confirmed.missing()))
-                                : Behaviors.same())
+                .onMessage(Confirmed.class, confirmed -> onConfirmed(confirmed, knowledge, generation, progress))
                 .onMessage(
                         RingChanged.class,
-                        change -> outcomeAfter(change.knowledge(), generation)
-                                .orElseGet(() -> protocol.onRingChanged(change.knowledge(), generation, restoring)))
-                .onMessage(Superseded.class, lost -> follow(knowledge, generation, restoring, lost.coordinator()))
-                .onMessageEquals(Force.INSTANCE, () -> protocol.force(knowledge, generation, restoring))
-                .onMessage(Cancel.class, cancel -> steps.failed(cancel.reason()))
+                        change -> maybeEndRemoval(change.knowledge(), generation)
+                                .orElseGet(() -> protocol.onRingChanged(change.knowledge(), generation, progress)))
+                .onMessage(
+                        Superseded.class,
+                        superseded -> deferToCoordinator(knowledge, generation, progress, superseded.coordinator()))
+                .onMessageEquals(Force.INSTANCE, () -> protocol.force(knowledge, generation, progress))
+                .onMessage(Cancel.class, cancel -> steps.fail(cancel.reason()))
                 .onAnyMessage(late -> Behaviors.same())
                 .build();
     }
 
-    private Behavior<Command> follow(RingKnowledge knowledge, int generation, RemovalProgress restoring, NodeId other) {
-        steps.report("Node " + other + " is removing " + dead + " too. Waiting for that removal.");
-        return following(
-                knowledge, generation, restoring, other, knowledge.view().generation(other));
+    private Behavior<Command> onConfirmed(
+            Confirmed confirmed, RingKnowledge knowledge, int generation, RemovalProgress progress) {
+        if (!progress.unconfirmed().containsKey(confirmed.peer())) {
+            return Behaviors.same();
+        }
+        return finishOrAwaitConfirmations(
+                knowledge, generation, progress.withConfirmation(confirmed.peer(), confirmed.missing()));
+    }
+
+    private Behavior<Command> deferToCoordinator(
+            RingKnowledge knowledge, int generation, RemovalProgress progress, NodeId coordinator) {
+        steps.report("Node " + coordinator + " is removing " + dead + " too. Waiting for that removal.");
+        return awaitingOtherCoordinator(
+                knowledge, generation, progress, coordinator, knowledge.view().generation(coordinator));
     }
 
     /** Waits for the other coordinator to finish. Fails if that node goes down or restarts, which ends its removal. */
-    private Behavior<Command> following(
-            RingKnowledge knowledge, int generation, RemovalProgress restoring, NodeId other, int otherGeneration) {
-        if (!knowledge.up().contains(other) || knowledge.view().generation(other) != otherGeneration) {
-            return steps.failed(other + " took over the removal of " + dead + " and is down; run the removal again");
+    private Behavior<Command> awaitingOtherCoordinator(
+            RingKnowledge knowledge,
+            int generation,
+            RemovalProgress progress,
+            NodeId coordinator,
+            int coordinatorGeneration) {
+        if (!knowledge.up().contains(coordinator)
+                || knowledge.view().generation(coordinator) != coordinatorGeneration) {
+            return steps.fail(
+                    coordinator + " took over the removal of " + dead + " and is down; run the removal again");
         }
         return Behaviors.receive(Command.class)
                 .onMessage(
                         RingChanged.class,
-                        change -> outcomeAfter(change.knowledge(), generation)
-                                .orElseGet(() ->
-                                        following(change.knowledge(), generation, restoring, other, otherGeneration)))
-                .onMessage(Superseded.class, lost -> follow(knowledge, generation, restoring, lost.coordinator()))
-                .onMessageEquals(Force.INSTANCE, () -> protocol.force(knowledge, generation, restoring))
-                .onMessage(Cancel.class, cancel -> steps.failed(cancel.reason()))
+                        change -> maybeEndRemoval(change.knowledge(), generation)
+                                .orElseGet(() -> awaitingOtherCoordinator(
+                                        change.knowledge(), generation, progress, coordinator, coordinatorGeneration)))
+                .onMessage(
+                        Superseded.class,
+                        superseded -> deferToCoordinator(knowledge, generation, progress, superseded.coordinator()))
+                .onMessageEquals(Force.INSTANCE, () -> protocol.force(knowledge, generation, progress))
+                .onMessage(Cancel.class, cancel -> steps.fail(cancel.reason()))
                 .onAnyMessage(late -> Behaviors.same())
                 .build();
     }
 
     /** Ends the operation if the dead node is gone or has a newer generation. Returns empty if the removal continues. */
-    private Optional<Behavior<Command>> outcomeAfter(RingKnowledge knowledge, int generation) {
+    private Optional<Behavior<Command>> maybeEndRemoval(RingKnowledge knowledge, int generation) {
         if (!knowledge.view().ring().isMember(dead)) {
-            return Optional.of(removedByAnother());
+            return Optional.of(completeAsRemovedByPeer());
         }
         if (knowledge.view().generation(dead) > generation) {
-            return Optional.of(steps.failed(dead + " came back up, or another node is removing it"));
+            return Optional.of(steps.fail(dead + " came back up, or another node is removing it"));
         }
         return Optional.empty();
     }
 
-    public Behavior<Command> removedByAnother() {
-        return steps.completedAfter(
-                TWO_ROUNDS,
+    public Behavior<Command> completeAsRemovedByPeer() {
+        return steps.completeAfter(
+                TWO_GOSSIP_ROUNDS,
                 new Completed(List.of(), List.of()),
                 "Node " + dead + " was removed by another node, which reports any data that was not restored");
     }
 
     /** Gossips the node as REMOVED, with a generation higher than any gossiped for it so far. */
-    public Behavior<Command> announceRemoved(RingKnowledge knowledge, int generation, RemovalProgress restoring) {
-        if (!restoring.unconfirmed().isEmpty()) {
-            steps.report("Removal not confirmed for " + restoring.unconfirmed().keySet());
+    public Behavior<Command> announceRemoved(RingKnowledge knowledge, int generation, RemovalProgress progress) {
+        if (!progress.unconfirmed().isEmpty()) {
+            steps.report("Removal not confirmed for " + progress.unconfirmed().keySet());
         }
-        var missing = restoring.missing(knowledge);
-        missing.forEach(data -> operation.owner().tell(new Operation.Step(data.toString(), List.of(data), false)));
-        operation.membership().tell(new AnnounceRemoval(dead, generation + 1, Status.REMOVED));
+        var missing = progress.missingIfCompletedNow(knowledge);
+        missing.forEach(data ->
+                operation.owner().tell(new Operation.Step(data.toString(), List.of(data), /* isWarning= */ false)));
+        operation.actors().membership().tell(new AnnounceRemoval(dead, generation + 1, Status.REMOVED));
         steps.report("Completing removal of " + dead);
-        return steps.completedAfter(TWO_ROUNDS, new Completed(List.of(), missing), "Node " + dead + " is removed");
+        return steps.completeAfter(
+                TWO_GOSSIP_ROUNDS, new Completed(List.of(), missing), "Node " + dead + " is removed");
     }
 }

@@ -33,15 +33,15 @@ import java.util.function.Predicate;
  * </ol>
  *
  * <p>A replacement with the same name (the node lost its data directory) is indistinguishable from the dead node. It
- * announces {@code hibernate} instead of the last step. {@code GossipedReplace} or a {@code LoggedChange} continues.
+ * announces HIBERNATE and skips the last step. After these steps, {@code GossipedReplace} or {@code LoggedChange} streams the data.
  */
 public record ReplaceSteps(OperationContext operation, Steps steps, Replace request) {
-    public NodeId dead() {
+    public NodeId deadNode() {
         return request.replaced();
     }
 
     public boolean isSameName() {
-        return dead().equals(operation.node());
+        return deadNode().equals(operation.node());
     }
 
     /** Runs the steps, and continues if the replacement may begin. */
@@ -51,46 +51,53 @@ public record ReplaceSteps(OperationContext operation, Steps steps, Replace requ
                 discovered -> isSameName() ? hibernate(discovered, next) : checkForCollision(discovered, next));
     }
 
-    /** Announcing hibernate supersedes the dead node's gossip state with that of this node, which has no data yet. */
+    /**
+     * Validates a replacement with the same name, and announces HIBERNATE. The announcement supersedes the dead node's gossip state
+     * with that of this node, which has no data yet.
+     */
     private Behavior<Command> hibernate(RingKnowledge knowledge, Next next) {
         if (steps.hasJoined(knowledge)) {
+            // An earlier attempt has already made this node a member, so the collision check completes the operation.
             return steps.checkForCollision(knowledge, next);
         }
-        // Hosts send the metadata only to a name that they have marked down.
-        // In gossip's shadow round, this node has no live peer to ask.
+        // Hosts send the metadata only to a node name that they have marked down. Missing metadata therefore suggests
+        // that another
+        // node of this name is up, unless this node has no live peer to ask, as during gossip's shadow round.
         boolean lacksMetadata = operation.settings().topologyProtocol() == TopologyProtocol.LOG
                 && knowledge.topology().isEmpty();
-        if (lacksMetadata
-                && !knowledge.up().isEmpty()
-                && knowledge.view().ring().isMember(dead())) {
-            return steps.refused(
+        boolean hasLivePeer = !knowledge.up().isEmpty();
+        boolean isMember = knowledge.view().ring().isMember(deadNode());
+        if (lacksMetadata && hasLivePeer && isMember) {
+            return steps.refuse(
                     Operation.Cause.METADATA_REJECTED,
-                    "Cannot replace " + dead()
+                    "Cannot replace " + deadNode()
                             + " yet: no member has sent the ring's metadata. If another node of this name is up, stop it first");
         }
         var refusal = refusal(knowledge);
         if (refusal.isPresent()) {
-            return steps.refused(refusal.get());
+            return steps.refuse(refusal.get());
         }
         var tokens = tokens(knowledge);
         steps.persistJoining(tokens);
-        operation.membership().tell(new Announce(Status.HIBERNATE, tokens, List.of()));
+        operation.actors().membership().tell(new Announce(Status.HIBERNATE, tokens, List.of()));
         return steps.awaitRing(knowledge, next);
     }
 
     private Behavior<Command> checkForCollision(RingKnowledge knowledge, Next next) {
-        return steps.checkForCollision(knowledge, free -> steps.awaitRing(free, later -> verifyDead(later, next)));
+        return steps.checkForCollision(
+                knowledge, later -> steps.awaitRing(later, settled -> verifyDead(settled, next)));
     }
 
     private Behavior<Command> verifyDead(RingKnowledge knowledge, Next next) {
-        if (!knowledge.view().ring().isMember(dead())) {
-            return steps.refused(Operation.Cause.NOT_A_MEMBER, notAMemberMessage());
+        if (!knowledge.view().ring().isMember(deadNode())) {
+            return steps.refuse(Operation.Cause.NOT_A_MEMBER, notAMemberMessage());
         }
-        if (knowledge.endingOf(dead()).isPresent()) {
+        if (knowledge.endingOf(deadNode()).isPresent()) {
             return next.apply(knowledge);
         }
         var delay = operation.settings().replaceDelay();
-        steps.report("JOINING: sleeping " + Amounts.duration(delay) + " to ensure that " + dead() + " is not alive");
+        steps.report(
+                "JOINING: sleeping " + Amounts.duration(delay) + " to ensure that " + deadNode() + " is not alive");
         return steps.sleep(delay, knowledge, next);
     }
 
@@ -98,11 +105,11 @@ public record ReplaceSteps(OperationContext operation, Steps steps, Replace requ
     public Behavior<Command> takeTokens(RingKnowledge knowledge, Function<List<Token>, Behavior<Command>> next) {
         var refusal = refusal(knowledge);
         if (refusal.isPresent()) {
-            return steps.refused(refusal.get());
+            return steps.refuse(refusal.get());
         }
         var tokens = tokens(knowledge);
-        displacement(knowledge).map(MovementWarning.Other::new).ifPresent(steps::report);
-        steps.report(replacing(tokens));
+        displacementWarning(knowledge).map(MovementWarning.Other::new).ifPresent(steps::report);
+        steps.report(replacingMessage(tokens));
         steps.persistJoining(tokens);
         return next.apply(tokens);
     }
@@ -113,25 +120,27 @@ public record ReplaceSteps(OperationContext operation, Steps steps, Replace requ
      */
     private Optional<Refusal> refusal(RingKnowledge knowledge) {
         if (isSameName()) {
-            return knowledge.view().ring().isMember(dead())
-                    ? displacement(knowledge)
-                            .filter(any -> operation.settings().rules().has(Improvement.REPLACEMENT_KEEPS_REPLICAS))
-                            .map(Refusal::invalid)
-                    : Optional.of(new Refusal(Refusal.Kind.NOT_A_MEMBER, notAMemberMessage()));
+            if (!knowledge.view().ring().isMember(deadNode())) {
+                return Optional.of(new Refusal(Refusal.Kind.NOT_A_MEMBER, notAMemberMessage()));
+            }
+            var warning = displacementWarning(knowledge);
+            return operation.settings().rules().has(Improvement.REPLACEMENT_KEEPS_REPLICAS)
+                    ? warning.map(Refusal::invalid)
+                    : Optional.empty();
         }
-        var others = knowledge.view().replacing().entrySet().stream()
+        var rival = knowledge.view().replacing().entrySet().stream()
                 .filter(other ->
-                        other.getValue().equals(dead()) && !other.getKey().equals(operation.node()))
+                        other.getValue().equals(deadNode()) && !other.getKey().equals(operation.node()))
                 .findFirst();
-        if (others.isPresent()) {
+        if (rival.isPresent()) {
             return Optional.of(new Refusal(
-                    Refusal.Kind.CONCURRENT_CHANGE, others.get().getKey() + " is already replacing " + dead()));
+                    Refusal.Kind.CONCURRENT_CHANGE, rival.get().getKey() + " is already replacing " + deadNode()));
         }
         boolean strict = operation.settings().consistentRangeMovement();
         var plan = movement(
                 knowledge,
                 strict,
-                node -> !node.equals(dead()) || knowledge.up().contains(dead()));
+                node -> !node.equals(deadNode()) || knowledge.up().contains(deadNode()));
         return plan instanceof Refusal refusal ? Optional.of(refusal) : Optional.empty();
     }
 
@@ -139,26 +148,28 @@ public record ReplaceSteps(OperationContext operation, Steps steps, Replace requ
      * Plans the transfers. With consistent range movement, the plan is rejected if another ring change is in progress.
      */
     public MovementPlan movement(RingKnowledge knowledge, boolean strict, Predicate<NodeId> alive) {
-        return request.movement(knowledge.view(), knowledge.keyspaces(), steps.sources(strict, alive));
+        return request.movement(knowledge.view(), knowledge.keyspaces(), steps.sourceChoice(strict, alive));
     }
 
-    private Optional<String> displacement(RingKnowledge knowledge) {
-        return RangeMovement.displacement(knowledge.view().ring(), knowledge.keyspaces(), dead(), request.location());
+    /** Returns a warning if the location of the replacement would change the placement of replicas. */
+    private Optional<String> displacementWarning(RingKnowledge knowledge) {
+        return RangeMovement.displacement(
+                knowledge.view().ring(), knowledge.keyspaces(), deadNode(), request.location());
     }
 
     public List<Token> tokens(RingKnowledge knowledge) {
-        return knowledge.view().ring().tokensOf(dead());
+        return knowledge.view().ring().tokensOf(deadNode());
     }
 
-    public static String replacing(List<Token> tokens) {
+    public static String replacingMessage(List<Token> tokens) {
         return "JOINING: Replacing a node with token(s): " + tokens;
     }
 
     private String notAMemberMessage() {
-        return "Cannot replace " + dead() + " because it is not a member of the ring";
+        return "Cannot replace " + deadNode() + " because it is not a member of the ring";
     }
 
     public String doneMessage() {
-        return "NORMAL: replacement of " + dead() + " completed";
+        return "NORMAL: replacement of " + deadNode() + " completed";
     }
 }

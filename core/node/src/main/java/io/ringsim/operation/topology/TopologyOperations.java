@@ -37,16 +37,16 @@ public interface TopologyOperations {
     RemoveNodeSteps.Protocol removal(RemoveNodeSteps removal, RemoveNode request);
 
     /**
-     * Takes a dead node out of the ring without streaming, before that is announced.
+     * Takes a dead node out of the ring without streaming, before the caller announces the removal in gossip.
      *
-     * @param revalidate continues if the topology has changed meanwhile
+     * @param revalidate the next step if the topology has changed since the request was validated
      */
     Behavior<Command> evict(Request request, RingKnowledge knowledge, Next revalidate, Next next);
 
     /** Rejects the operation if the ring cannot be changed now, and otherwise continues with the newest topology. */
     Behavior<Command> refresh(RingKnowledge knowledge, Next next);
 
-    /** Continues once the node's view is recent enough to delete data by it, or rejects the operation. */
+    /** Continues once the node's view is recent enough to decide which data a cleanup may delete, or rejects the operation. */
     Behavior<Command> confirmView(RingKnowledge knowledge, Next next);
 
     /** Continues once the replicas of this node's ranges are ready for a repair or a rebuild. */

@@ -25,7 +25,7 @@ public final class ArteryHost implements AutoCloseable {
                                 + " remote.artery.advanced.shutdown-flush-timeout = 50ms,"
                                 + " remote.artery.canonical { hostname = 127.0.0.1, port = "
                                 + port + " } }"))
-                        .withFallback(HostNetwork.recommended())
+                        .withFallback(HostNetwork.recommendedConfig())
                         .withFallback(ConfigFactory.load()));
     }
 

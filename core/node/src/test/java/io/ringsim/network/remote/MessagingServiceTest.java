@@ -49,12 +49,12 @@ class MessagingServiceTest {
         office = ActorRefResolver.get(played.system()).resolveActorRef(host.address() + "/system/" + SERVICE);
         network.attach(A, Letter.POST, new Inbox<>() {
             @Override
-            public void received(NodeId from, Letter message) {
+            public void onMessage(NodeId from, Letter message) {
                 reported.getRef().tell(message.text());
             }
 
             @Override
-            public void connectionLost(NodeId peer, String reason) {
+            public void onConnectionLost(NodeId peer, String reason) {
                 reported.getRef().tell("lost " + peer + ": " + reason);
             }
         });

@@ -164,12 +164,12 @@ class RestartTest {
         var ref = reported.getRef();
         return new Inbox<>() {
             @Override
-            public void received(NodeId from, Letter message) {
+            public void onMessage(NodeId from, Letter message) {
                 ref.tell(node + "<-" + from + " " + message.text());
             }
 
             @Override
-            public void connectionLost(NodeId peer, String reason) {
+            public void onConnectionLost(NodeId peer, String reason) {
                 ref.tell(node + " lost " + peer + ": " + reason);
             }
         };

@@ -123,7 +123,7 @@ class FairQueueTest {
                 default -> {
                     var packet = queue.poll();
                     if (packet == null) {
-                        assertThat(flows.stream().filter(l -> !l.blocked).allMatch(FlowQueue::isEmpty))
+                        assertThat(flows.stream().filter(l -> !l.isBlocked).allMatch(FlowQueue::isEmpty))
                                 .isTrue();
                     } else {
                         assertThat(waiting.stream()

@@ -213,22 +213,22 @@ class FaultsTest {
         var heard = new ArrayList<String>();
         network.observe(new NetworkObserver() {
             @Override
-            public void partitioned(CutLinks partition) {
+            public void onPartitioned(CutLinks partition) {
                 heard.add("partitioned " + partition.links());
             }
 
             @Override
-            public void healed(CutLinks partition) {
+            public void onHealed(CutLinks partition) {
                 heard.add("healed " + partition.links());
             }
 
             @Override
-            public void connectionLost(NodeId node, NodeId peer, Channel<?> channel, String reason) {
+            public void onConnectionLost(NodeId node, NodeId peer, Channel<?> channel, String reason) {
                 heard.add(node + " lost " + peer + " on " + channel.name() + ": " + reason);
             }
 
             @Override
-            public void dropped(NodeId from, NodeId to, Channel<?> channel, WireMessage message, String reason) {
+            public void onDropped(NodeId from, NodeId to, Channel<?> channel, WireMessage message, String reason) {
                 heard.add(from + "->" + to + " " + message + ": " + reason);
             }
         });

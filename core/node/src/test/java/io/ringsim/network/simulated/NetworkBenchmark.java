@@ -120,13 +120,13 @@ public final class NetworkBenchmark {
     private Inbox<Letter> counting(java.util.function.BiConsumer<NodeId, Letter> then) {
         return new Inbox<>() {
             @Override
-            public void received(NodeId from, Letter message) {
+            public void onMessage(NodeId from, Letter message) {
                 received++;
                 then.accept(from, message);
             }
 
             @Override
-            public void connectionLost(NodeId peer, String reason) {
+            public void onConnectionLost(NodeId peer, String reason) {
                 throw new IllegalStateException(reason);
             }
         };

@@ -52,12 +52,12 @@ final class NetworkWorld {
     Inbox<Letter> inbox(NodeId node) {
         return new Inbox<>() {
             @Override
-            public void received(NodeId from, Letter message) {
+            public void onMessage(NodeId from, Letter message) {
                 calls.add(new InboxCall(node, from, message.text(), clock.now(), message.wireBytes(), false));
             }
 
             @Override
-            public void connectionLost(NodeId peer, String reason) {
+            public void onConnectionLost(NodeId peer, String reason) {
                 calls.add(new InboxCall(node, peer, reason, clock.now(), 0, true));
             }
         };

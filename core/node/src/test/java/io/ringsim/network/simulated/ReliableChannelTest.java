@@ -80,7 +80,7 @@ class ReliableChannelTest {
     void aPartitionAffectsMessagesInFlight() {
         world.sendReliable(N1, N2, "a");
         world.runUntil(Duration.ofNanos(500_000));
-        network.partition(BOTH_WAYS).during(Duration.ofMillis(100));
+        network.partition(BOTH_WAYS).healAfter(Duration.ofMillis(100));
         world.run();
 
         assertThat(world.calls.get(0).at()).isEqualTo(Duration.ofMillis(203));
@@ -292,12 +292,17 @@ class ReliableChannelTest {
                 case 0 ->
                     chaos.at(
                             at,
-                            () -> chaos.network.partition(BOTH_WAYS).during(Duration.ofMillis(random.nextInt(60_000))));
+                            () -> chaos.network
+                                    .partition(BOTH_WAYS)
+                                    .healAfter(Duration.ofMillis(random.nextInt(60_000))));
                 case 1 ->
                     chaos.at(
-                            at, () -> chaos.network.partition(THERE).during(Duration.ofMillis(random.nextInt(60_000))));
+                            at,
+                            () -> chaos.network.partition(THERE).healAfter(Duration.ofMillis(random.nextInt(60_000))));
                 case 2 ->
-                    chaos.at(at, () -> chaos.network.partition(BACK).during(Duration.ofMillis(random.nextInt(60_000))));
+                    chaos.at(
+                            at,
+                            () -> chaos.network.partition(BACK).healAfter(Duration.ofMillis(random.nextInt(60_000))));
                 case 3 -> chaos.at(at, () -> restart(chaos, random));
                 default -> chaos.at(at, () -> chaos.sendReliable(N1, N2, Integer.toString(sent[0]++)));
             }

@@ -222,10 +222,10 @@ class WireCodecTest {
         properties.put("fields", "street text, zip int");
         var schema = Schema.configured(
                         "5ca1ab1e", List.of(Definitions.keyspace("shop", 3).keyspace()), List.of())
-                .with(Definitions.keyspace("other", 1))
-                .with(Definitions.table("shop", "t", "seen"))
-                .with(new Described("type", "shop", "address", properties))
-                .without(Definitions.table("shop", "none", ""));
+                .withDefinition(Definitions.keyspace("other", 1))
+                .withDefinition(Definitions.table("shop", "t", "seen"))
+                .withDefinition(new Described("type", "shop", "address", properties))
+                .drop(Definitions.table("shop", "none", ""));
 
         assertThat(large.read(Schema.class, large.write(schema))).isEqualTo(schema);
     }

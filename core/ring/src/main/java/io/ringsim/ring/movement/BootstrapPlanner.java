@@ -9,6 +9,7 @@ import io.ringsim.ring.RingView;
 import io.ringsim.ring.Token;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeSet;
 
 /** Plans the transfers to a node that bootstraps or replaces a dead member. */
@@ -30,14 +31,14 @@ final class BootstrapPlanner {
                             + " node, remove the old one from the ring first, or replace it.");
         }
         if (choice.strict() && isChanging(view, node)) {
-            return changing(view, node, choice);
+            return refuseConcurrentChange(view, node, choice);
         }
         for (var token : tokens) {
             var owner = ownerOrJoiner(view, token, node);
-            if (!owner.isEmpty()) {
+            if (owner.isPresent()) {
                 return new Refusal(
                         Refusal.Kind.TOKEN_TAKEN,
-                        "Bootstrapping to existing token " + token + " is not allowed: it belongs to " + owner
+                        "Bootstrapping to existing token " + token + " is not allowed: it belongs to " + owner.get()
                                 + " (choose another, or decommission that node first)");
             }
         }
@@ -45,12 +46,13 @@ final class BootstrapPlanner {
             return Refusal.invalid(
                     "the ring has no members to bootstrap from; the first node must start without bootstrapping");
         }
+
         var after = before.with(node, location, tokens);
         var plans = new ArrayList<MovementPlan>();
         for (var keyspace : keyspaces) {
-            boolean mayDisplace = choice.rules().has(Improvement.ALWAYS_STRICT_SOURCES)
-                    || exceedsFactor(view, keyspace.replication(), node, location);
-            boolean strict = choice.strict() && mayDisplace;
+            boolean mayDisplaceReplica = choice.rules().has(Improvement.ALWAYS_STRICT_SOURCES)
+                    || hasMoreNodesThanReplicas(view, keyspace.replication(), node, location);
+            boolean strict = choice.strict() && mayDisplaceReplica;
             var fetch = new FetchPlanner(keyspace, node, before, after, peer -> true, strict, choice);
             plans.add(fetch.plan(keyspace.replication().rangesOf(after, node)));
         }
@@ -70,7 +72,7 @@ final class BootstrapPlanner {
                     "Cannot replace a live node: " + dead + " is alive; decommission it instead");
         }
         if (choice.strict() && isChanging(view, node)) {
-            return changing(view, node, choice);
+            return refuseConcurrentChange(view, node, choice);
         }
         if (!node.equals(dead) && before.isMember(node)) {
             return new Refusal(
@@ -81,12 +83,14 @@ final class BootstrapPlanner {
         if (displacement.isPresent() && choice.rules().has(Improvement.REPLACEMENT_KEEPS_REPLICAS)) {
             return Refusal.invalid(displacement.get());
         }
+
         var after = before.without(dead).with(node, location, before.tokensOf(dead));
-        var plans = keyspaces.stream()
-                .map(keyspace -> new FetchPlanner(
-                                keyspace, node, before, after, peer -> !peer.equals(dead), false, choice)
-                        .plan(keyspace.replication().rangesOf(after, node)))
-                .toList();
+        var plans = new ArrayList<MovementPlan>();
+        for (var keyspace : keyspaces) {
+            var fetch = new FetchPlanner(
+                    keyspace, node, before, after, peer -> !peer.equals(dead), /* strict= */ false, choice);
+            plans.add(fetch.plan(keyspace.replication().rangesOf(after, node)));
+        }
         return RangeMovement.combine(node, plans);
     }
 
@@ -99,53 +103,55 @@ final class BootstrapPlanner {
         return othersJoin || !view.leaving().isEmpty() || !view.moving().isEmpty();
     }
 
-    static Refusal changing(RingView view, NodeId node, SourceChoice choice) {
+    static Refusal refuseConcurrentChange(RingView view, NodeId node, SourceChoice choice) {
         var joining = new TreeSet<>(view.joining().keySet());
         joining.remove(node);
         return Refusal.inconsistent(
                 Refusal.Kind.CONCURRENT_CHANGE,
                 "Other bootstrapping/leaving/moving nodes detected, cannot bootstrap while"
-                        + " their ranges are moving. Nodes detected, bootstrapping: " + joined(joining)
-                        + "; leaving: " + joined(view.leaving()) + "; moving: "
-                        + joined(view.moving().keySet()) + "; wait until they are done",
+                        + " their ranges are moving. Nodes detected, bootstrapping: " + joinNames(joining)
+                        + "; leaving: " + joinNames(view.leaving()) + "; moving: "
+                        + joinNames(view.moving().keySet()) + "; wait until they are done",
                 choice.rules());
     }
 
-    private static String joined(Iterable<NodeId> nodes) {
+    private static String joinNames(Iterable<NodeId> nodes) {
         var names = new ArrayList<String>();
         nodes.forEach(node -> names.add(node.value()));
         return String.join(",", names);
     }
 
-    private static String ownerOrJoiner(RingView view, Token token, NodeId node) {
+    /** Returns the member that holds a token, or else another joining node that claims it. */
+    private static Optional<NodeId> ownerOrJoiner(RingView view, Token token, NodeId node) {
         var owner = view.ring().holder(token);
         if (owner != null) {
-            return owner.value();
+            return Optional.of(owner);
         }
-        return view.joining().entrySet().stream()
-                .filter(joiner -> !joiner.getKey().equals(node))
-                .filter(joiner -> joiner.getValue().contains(token))
-                .map(joiner -> joiner.getKey().value())
-                .findFirst()
-                .orElse("");
+        for (var joiner : view.joining().entrySet()) {
+            if (!joiner.getKey().equals(node) && joiner.getValue().contains(token)) {
+                return Optional.of(joiner.getKey());
+            }
+        }
+        return Optional.empty();
     }
 
     /**
      * Returns whether there are more nodes than replicas, counting joining nodes, and only datacenters that hold
      * replicas. Otherwise Cassandra assumes that no replica loses a range.
      */
-    private static boolean exceedsFactor(RingView view, ReplicationStrategy strategy, NodeId node, Location location) {
-        var places = new ArrayList<Location>();
-        view.ring().nodes().forEach(member -> places.add(view.ring().location(member)));
-        view.joiners().forEach((joiner, place) -> {
-            if (!joiner.equals(node)) {
-                places.add(place);
+    private static boolean hasMoreNodesThanReplicas(
+            RingView view, ReplicationStrategy strategy, NodeId node, Location location) {
+        var locations = new ArrayList<Location>();
+        view.ring().nodes().forEach(member -> locations.add(view.ring().location(member)));
+        for (var joiner : view.joinerLocations().entrySet()) {
+            if (!joiner.getKey().equals(node)) {
+                locations.add(joiner.getValue());
             }
-        });
-        places.add(location);
-        long counted = places.stream()
-                .filter(place -> strategy.replicationFactor(place.datacenter()) > 0)
+        }
+        locations.add(location);
+        long nodeCount = locations.stream()
+                .filter(nodeLocation -> strategy.replicationFactor(nodeLocation.datacenter()) > 0)
                 .count();
-        return counted > strategy.replicationFactor(view.ring());
+        return nodeCount > strategy.replicationFactor(view.ring());
     }
 }

@@ -21,7 +21,7 @@ import java.util.function.Predicate;
 /** Plans the transfers for decommissioning a member or removing a dead one. */
 final class DecommissionPlanner {
     /** A range and the node that gains it when a member leaves. */
-    private record Change(TokenRange range, NodeId gaining) {}
+    private record GainedRange(TokenRange range, NodeId gaining) {}
 
     private DecommissionPlanner() {}
 
@@ -40,9 +40,10 @@ final class DecommissionPlanner {
                 return refusal.get();
             }
         }
+
         var transfers = new ArrayList<Transfer>();
         for (var keyspace : keyspaces) {
-            for (var change : changes(view, keyspace.replication(), node)) {
+            for (var change : gainedRanges(view, keyspace.replication(), node)) {
                 transfers.add(new Transfer(keyspace.name(), change.range(), node, change.gaining()));
             }
         }
@@ -59,7 +60,7 @@ final class DecommissionPlanner {
         for (var keyspace : keyspaces) {
             var strategy = keyspace.replication();
             if (!force && wouldBeUnderReplicated(remaining, strategy, node)) {
-                return Optional.of(tooFew(remaining, keyspace, node));
+                return Optional.of(refuseTooFewNodes(remaining, keyspace, node));
             }
             if (!view.pendingRanges(strategy).rangesOf(node).isEmpty()) {
                 return Optional.of(new Refusal(
@@ -85,42 +86,42 @@ final class DecommissionPlanner {
             return new Refusal(Refusal.Kind.TOO_FEW_NODES, dead + " is the last node of the ring");
         }
         var plans = keyspaces.stream()
-                .map(keyspace -> restore(view, keyspace, dead, choice))
+                .map(keyspace -> planReReplication(view, keyspace, dead, choice))
                 .toList();
         return RangeMovement.combine(dead, plans);
     }
 
-    private static MovementPlan restore(RingView view, Keyspace keyspace, NodeId dead, SourceChoice choice) {
+    /**
+     * Plans how the surviving replicas restore the dead node's ranges of one keyspace. A range is reported as missing
+     * data if its new replica is down, or if none of its old replicas is alive.
+     */
+    private static MovementPlan planReReplication(RingView view, Keyspace keyspace, NodeId dead, SourceChoice choice) {
         var ring = view.ring();
-        var restorable = new ArrayList<Change>();
-        var candidates = new TreeMap<NodeId, Map<TokenRange, List<NodeId>>>();
+        var sourcesByGain = new LinkedHashMap<GainedRange, List<NodeId>>();
         var toDownNodes = new ArrayList<Transfer>();
         var lost = new ArrayList<Transfer>();
-        for (var change : changes(view, keyspace.replication(), dead)) {
+        for (var change : gainedRanges(view, keyspace.replication(), dead)) {
             var gaining = change.gaining();
             var fromDeadNode = new Transfer(keyspace.name(), change.range(), dead, gaining);
             if (!choice.alive().test(gaining)) {
                 toDownNodes.add(fromDeadNode);
                 continue;
             }
-            var alive = keyspace.replication().replicas(ring, change.range().right()).stream()
+            var liveReplicas = keyspace
+                    .replication()
+                    .replicas(ring, change.range().right())
+                    .stream()
                     .filter(source -> !source.equals(gaining) && choice.alive().test(source))
                     .toList();
-            var sources = choice.proximity().sorted(gaining, alive, ring::location);
+            var sources = choice.proximity().sort(gaining, liveReplicas, ring::location);
             if (sources.isEmpty()) {
                 lost.add(fromDeadNode);
             } else {
-                restorable.add(change);
-                candidates
-                        .computeIfAbsent(gaining, any -> new LinkedHashMap<>())
-                        .put(change.range(), sources);
+                sourcesByGain.put(change, sources);
             }
         }
-        var chosen = new LinkedHashMap<Change, Transfer>();
-        candidates.forEach((gaining, ranges) -> choice.choose(ring, gaining, ring.location(gaining), ranges)
-                .forEach((range, source) ->
-                        chosen.put(new Change(range, gaining), new Transfer(keyspace.name(), range, source, gaining))));
-        var transfers = restorable.stream().map(chosen::get).toList();
+        var transfers = chooseTransfers(ring, keyspace, sourcesByGain, choice);
+
         var missing = new ArrayList<>(MissingData.of(toDownNodes, "it was down"));
         var warnings = new ArrayList<MovementWarning>();
         missing.forEach(down -> warnings.add(new MovementWarning.Other(
@@ -134,37 +135,57 @@ final class DecommissionPlanner {
         return new RangeMovement(dead, transfers, missing, warnings);
     }
 
+    /** Asks the source policy once for each receiver, and returns the transfers in the order of the map's keys. */
+    private static List<Transfer> chooseTransfers(
+            TokenRing ring, Keyspace keyspace, Map<GainedRange, List<NodeId>> sourcesByGain, SourceChoice choice) {
+        var candidatesByReceiver = new TreeMap<NodeId, Map<TokenRange, List<NodeId>>>();
+        sourcesByGain.forEach((change, sources) -> candidatesByReceiver
+                .computeIfAbsent(change.gaining(), any -> new LinkedHashMap<>())
+                .put(change.range(), sources));
+
+        var transfers = new LinkedHashMap<GainedRange, Transfer>();
+        for (var entry : candidatesByReceiver.entrySet()) {
+            var receiver = entry.getKey();
+            var sourceByRange = choice.choose(ring, receiver, ring.location(receiver), entry.getValue());
+            sourceByRange.forEach((range, source) -> transfers.put(
+                    new GainedRange(range, receiver), new Transfer(keyspace.name(), range, source, receiver)));
+        }
+        return sourcesByGain.keySet().stream().map(transfers::get).toList();
+    }
+
     /** Returns the nodes that gain each of the leaving node's ranges once all leaving nodes have left. */
-    private static List<Change> changes(RingView view, ReplicationStrategy strategy, NodeId leaver) {
+    private static List<GainedRange> gainedRanges(RingView view, ReplicationStrategy strategy, NodeId leaver) {
         var remaining = view.ringAfterAllLeft().without(leaver);
-        var changes = new ArrayList<Change>();
+        var gainedRanges = new ArrayList<GainedRange>();
         for (var range : strategy.rangesOf(view.ring(), leaver)) {
             var gaining = new ArrayList<>(strategy.replicas(remaining, range.right()));
             gaining.removeAll(strategy.replicas(view.ring(), range.right()));
-            gaining.forEach(node -> changes.add(new Change(range, node)));
+            gaining.forEach(node -> gainedRanges.add(new GainedRange(range, node)));
         }
-        return changes;
+        return gainedRanges;
     }
 
     private static boolean wouldBeUnderReplicated(TokenRing remaining, ReplicationStrategy strategy, NodeId node) {
-        boolean counts = !(strategy instanceof EverywhereStrategy) && !(strategy instanceof LocalStrategy);
-        return counts && nodes(remaining, strategy, node) <= factor(remaining, strategy, node);
+        boolean hasFixedFactor = !(strategy instanceof EverywhereStrategy) && !(strategy instanceof LocalStrategy);
+        return hasFixedFactor
+                && localNodeCount(remaining, strategy, node) <= localReplicationFactor(remaining, strategy, node);
     }
 
-    private static Refusal tooFew(TokenRing remaining, Keyspace keyspace, NodeId node) {
+    private static Refusal refuseTooFewNodes(TokenRing remaining, Keyspace keyspace, NodeId node) {
         return new Refusal(
                 Refusal.Kind.TOO_FEW_NODES,
                 "Not enough live nodes to maintain replication factor in keyspace " + keyspace.name()
-                        + " (RF = " + factor(remaining, keyspace.replication(), node) + ", N = "
-                        + nodes(remaining, keyspace.replication(), node)
+                        + " (RF = " + localReplicationFactor(remaining, keyspace.replication(), node) + ", N = "
+                        + localNodeCount(remaining, keyspace.replication(), node)
                         + "). Perform a forceful decommission to ignore.");
     }
 
-    private static int factor(TokenRing remaining, ReplicationStrategy strategy, NodeId node) {
+    private static int localReplicationFactor(TokenRing remaining, ReplicationStrategy strategy, NodeId node) {
         return strategy.replicationFactor(remaining.location(node).datacenter());
     }
 
-    private static long nodes(TokenRing remaining, ReplicationStrategy strategy, NodeId node) {
+    /** Counts the nodes of the node's datacenter, or all nodes if the strategy has no factor per datacenter. */
+    private static long localNodeCount(TokenRing remaining, ReplicationStrategy strategy, NodeId node) {
         if (!(strategy instanceof NetworkTopologyStrategy) && !(strategy instanceof DatacenterShardStrategy)) {
             return remaining.nodes().size();
         }

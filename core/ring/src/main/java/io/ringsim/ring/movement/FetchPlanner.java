@@ -32,9 +32,10 @@ record FetchPlanner(
         Predicate<NodeId> eligible,
         boolean strict,
         SourceChoice choice) {
+    /** Returns the transfers that fetch the ranges, or the rejection for the first range that cannot be fetched. */
     MovementPlan plan(List<TokenRange> ranges) {
         var candidates = new LinkedHashMap<TokenRange, List<NodeId>>();
-        var without = new ArrayList<TokenRange>();
+        var withoutSource = new ArrayList<TokenRange>();
         for (var range : ranges) {
             var replicas = strategy().replicas(before, range.right());
             if (replicas.isEmpty() || !before.primaryRange(range.right()).contains(range)) {
@@ -43,6 +44,7 @@ record FetchPlanner(
                         "Failed to find endpoints to fetch " + range + " of keyspace " + keyspace.name()
                                 + ": no member of the ring holds it");
             }
+
             var losing = strictSources(range, replicas);
             if (losing.size() > 1) {
                 return multipleLosingReplicas(range, losing);
@@ -50,48 +52,55 @@ record FetchPlanner(
             if (losing.stream().anyMatch(source -> !isSource(source))) {
                 return strictSourceDown(range, losing.get(0));
             }
-            var sources = losing.isEmpty() ? nearestOf(replicas) : losing;
-            if (sources.isEmpty() && (factor() > 1 || strict)) {
+
+            var sources = losing.isEmpty() ? sourcesByProximity(replicas) : losing;
+            if (sources.isEmpty() && requiresSource()) {
                 return noSource(range);
             }
             if (sources.isEmpty()) {
-                without.add(range);
+                withoutSource.add(range);
             } else {
                 candidates.put(range, List.copyOf(sources));
             }
         }
-        return movement(candidates, without);
+        return toMovement(candidates, withoutSource);
+    }
+
+    /** Cassandra only warns about a range without a source if it has one replica and the movement is not consistent. */
+    private boolean requiresSource() {
+        return replicationFactor() > 1 || strict;
     }
 
     /** Returns the replicas that lose the range, or an empty list if consistent range movement does not apply. */
     private List<NodeId> strictSources(TokenRange range, List<NodeId> replicas) {
         var losing = new ArrayList<NodeId>();
-        if (strict && choice.rules().findsDisplacedReplica(replicas.size(), factor())) {
+        if (strict && choice.rules().findsDisplacedReplica(replicas.size(), replicationFactor())) {
             losing.addAll(replicas);
             losing.removeAll(strategy().replicas(after, range.right()));
         }
         return losing;
     }
 
-    private RangeMovement movement(Map<TokenRange, List<NodeId>> candidates, List<TokenRange> without) {
+    private RangeMovement toMovement(Map<TokenRange, List<NodeId>> candidates, List<TokenRange> withoutSource) {
         var transfers = new ArrayList<Transfer>();
         choice.choose(before, node, after.location(node), candidates)
                 .forEach((range, source) -> transfers.add(new Transfer(keyspace.name(), range, source, node)));
-        if (without.isEmpty()) {
+        if (withoutSource.isEmpty()) {
             return new RangeMovement(node, transfers, List.of(), List.of());
         }
         return new RangeMovement(
                 node,
                 transfers,
-                List.of(new MissingData(node, keyspace.name(), without, "no replica was available as a source")),
-                List.of(new MovementWarning.Other("Unable to find sufficient sources for streaming " + without.size()
-                        + " ranges in keyspace " + keyspace.name() + " with RF=1. Keyspace might be missing data.")));
+                List.of(new MissingData(node, keyspace.name(), withoutSource, "no replica was available as a source")),
+                List.of(new MovementWarning.Other("Unable to find sufficient sources for streaming "
+                        + withoutSource.size() + " ranges in keyspace " + keyspace.name()
+                        + " with RF=1. Keyspace might be missing data.")));
     }
 
-    private List<NodeId> nearestOf(List<NodeId> replicas) {
+    private List<NodeId> sourcesByProximity(List<NodeId> replicas) {
         var alive = replicas.stream().filter(this::isSource).toList();
         return choice.proximity()
-                .sorted(node, alive, peer -> peer.equals(node) ? after.location(node) : before.location(peer));
+                .sort(node, alive, peer -> peer.equals(node) ? after.location(node) : before.location(peer));
     }
 
     private boolean isSource(NodeId peer) {
@@ -102,7 +111,7 @@ record FetchPlanner(
         return keyspace.replication();
     }
 
-    private int factor() {
+    private int replicationFactor() {
         return strategy().replicationFactor(before);
     }
 
@@ -132,7 +141,7 @@ record FetchPlanner(
                 Refusal.Kind.NO_SOURCE,
                 "Unable to find sufficient sources for streaming range " + range + " in keyspace "
                         + keyspace.name()
-                        + (factor() == 1
+                        + (replicationFactor() == 1
                                 ? " with RF=1. Ensure this keyspace contains replicas in the source datacenter."
                                 : ": none of its replicas " + strategy().replicas(before, range.right())
                                         + " is available as a source"));

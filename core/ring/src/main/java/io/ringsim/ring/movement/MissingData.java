@@ -16,7 +16,7 @@ import org.apiguardian.api.API;
  */
 @API(status = API.Status.EXPERIMENTAL)
 public record MissingData(NodeId replica, String keyspace, List<TokenRange> ranges, String reason) {
-    private static final int RANGES_NAMED = 3;
+    private static final int MAX_PRINTED_RANGES = 3;
 
     /** Creates the value with an immutable copy of the list. */
     public MissingData {
@@ -26,23 +26,28 @@ public record MissingData(NodeId replica, String keyspace, List<TokenRange> rang
     /** {@return the data that is missing if the given transfers do not happen, grouped by receiver and keyspace} */
     @API(status = API.Status.INTERNAL)
     public static List<MissingData> of(List<Transfer> transfers, String reason) {
-        var places = new TreeMap<NodeId, TreeMap<String, List<TokenRange>>>();
-        transfers.forEach(transfer -> places.computeIfAbsent(transfer.to(), any -> new TreeMap<>())
-                .computeIfAbsent(transfer.keyspace(), any -> new ArrayList<>())
-                .add(transfer.range()));
+        var rangesByReceiver = new TreeMap<NodeId, TreeMap<String, List<TokenRange>>>();
+        for (var transfer : transfers) {
+            var byKeyspace = rangesByReceiver.computeIfAbsent(transfer.to(), any -> new TreeMap<>());
+            byKeyspace
+                    .computeIfAbsent(transfer.keyspace(), any -> new ArrayList<>())
+                    .add(transfer.range());
+        }
         var missing = new ArrayList<MissingData>();
-        places.forEach((replica, keyspaces) -> keyspaces.forEach(
+        rangesByReceiver.forEach((replica, keyspaces) -> keyspaces.forEach(
                 (keyspace, ranges) -> missing.add(new MissingData(replica, keyspace, ranges, reason))));
         return missing;
     }
 
     @Override
     public String toString() {
-        var named =
-                ranges.stream().limit(RANGES_NAMED).map(TokenRange::toString).collect(Collectors.joining(", "));
-        int others = ranges.size() - RANGES_NAMED;
-        var suffix = others == 1 ? " more range" : " more ranges";
-        return replica + " is missing " + named + (others > 0 ? " and " + others + suffix : "") + " of keyspace "
-                + keyspace + ": " + reason;
+        var printedRanges = ranges.stream()
+                .limit(MAX_PRINTED_RANGES)
+                .map(TokenRange::toString)
+                .collect(Collectors.joining(", "));
+        int omittedCount = ranges.size() - MAX_PRINTED_RANGES;
+        var suffix = omittedCount == 1 ? " more range" : " more ranges";
+        return replica + " is missing " + printedRanges + (omittedCount > 0 ? " and " + omittedCount + suffix : "")
+                + " of keyspace " + keyspace + ": " + reason;
     }
 }

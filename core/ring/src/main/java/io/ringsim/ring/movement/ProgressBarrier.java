@@ -3,7 +3,10 @@ package io.ringsim.ring.movement;
 import io.ringsim.ring.Keyspace;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.ReplicaChange;
+import io.ringsim.ring.ReplicationStrategy;
+import io.ringsim.ring.TokenRange;
 import io.ringsim.ring.TokenRing;
+import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -23,17 +26,24 @@ public record ProgressBarrier(SortedSet<NodeId> required, SortedSet<NodeId> ifUp
     /** The current replicas of a range, in all datacenters or in one, and those of them that lose it. */
     public record Group(SortedSet<NodeId> replicas, List<NodeId> losing) {
         /**
-         * Half of the replicas, rounded up, intersect every quorum. If too few are up, those that lose the range suffice:
-         * a quorum without them is a quorum of the new replicas too.
+         * Returns whether enough replicas have confirmed the epoch that no quorum can still act on the old placement.
+         * Half of the replicas, rounded up, are enough, because they intersect every quorum. If all unconfirmed
+         * replicas are down, the confirmations of the replicas that lose the range are enough, because a quorum
+         * without those replicas is also a quorum of the new replicas.
          */
         private boolean isFenced(Predicate<NodeId> confirmed, Predicate<NodeId> alive) {
-            var others = replicas.stream().filter(confirmed.negate()).toList();
-            return others.size() <= replicas.size() / 2
-                    || (others.stream().noneMatch(alive) && losing.stream().allMatch(confirmed));
+            var unconfirmed = replicas.stream().filter(confirmed.negate()).toList();
+            if (unconfirmed.size() <= replicas.size() / 2) {
+                return true;
+            }
+            return unconfirmed.stream().noneMatch(alive) && losing.stream().allMatch(confirmed);
         }
     }
 
-    /** Returns the barrier for a change of the ring, in which the nodes that lose ranges take part. */
+    /**
+     * Returns the barrier that waits for the live nodes that gain or lose ranges. It also waits for enough old replicas
+     * of each changed range to intersect every QUORUM, and every LOCAL_QUORUM in the datacenter of a losing replica.
+     */
     public static ProgressBarrier of(TokenRing before, TokenRing after, List<Keyspace> keyspaces) {
         var ifUp = new TreeSet<NodeId>();
         var groups = new LinkedHashSet<Group>();
@@ -43,11 +53,11 @@ public record ProgressBarrier(SortedSet<NodeId> required, SortedSet<NodeId> ifUp
                 ifUp.addAll(change.gaining());
                 groups.add(new Group(new TreeSet<>(change.before()), change.losing()));
                 for (var loser : change.losing()) {
-                    var local = new TreeSet<>(change.before());
-                    local.removeIf(node -> !before.location(node)
-                            .datacenter()
-                            .equals(before.location(loser).datacenter()));
-                    groups.add(new Group(local, List.of(loser)));
+                    var datacenter = before.location(loser).datacenter();
+                    var localReplicas = new TreeSet<>(change.before());
+                    localReplicas.removeIf(
+                            node -> !before.location(node).datacenter().equals(datacenter));
+                    groups.add(new Group(localReplicas, List.of(loser)));
                 }
             }
         }
@@ -57,8 +67,11 @@ public record ProgressBarrier(SortedSet<NodeId> required, SortedSet<NodeId> ifUp
     /** Returns the barrier that waits for the live nodes that gain ranges. */
     public static ProgressBarrier ofGaining(TokenRing before, TokenRing after, List<Keyspace> keyspaces) {
         var gaining = new TreeSet<NodeId>();
-        keyspaces.forEach(keyspace -> ReplicaChange.between(before, after, keyspace.replication())
-                .forEach(change -> gaining.addAll(change.gaining())));
+        for (var keyspace : keyspaces) {
+            for (var change : ReplicaChange.between(before, after, keyspace.replication())) {
+                gaining.addAll(change.gaining());
+            }
+        }
         return new ProgressBarrier(new TreeSet<>(), gaining, new LinkedHashSet<>());
     }
 
@@ -67,15 +80,23 @@ public record ProgressBarrier(SortedSet<NodeId> required, SortedSet<NodeId> ifUp
         var replicas = new TreeSet<NodeId>();
         for (var keyspace : keyspaces) {
             var strategy = keyspace.replication();
-            rings.stream()
-                    .flatMap(ring -> nodes.stream().flatMap(node -> strategy.rangesOf(ring, node).stream()))
-                    .forEach(range -> rings.forEach(ring -> replicas.addAll(strategy.replicas(ring, range.right()))));
+            for (var range : rangesOf(nodes, rings, strategy)) {
+                rings.forEach(ring -> replicas.addAll(strategy.replicas(ring, range.right())));
+            }
         }
         return new ProgressBarrier(new TreeSet<>(), replicas, new LinkedHashSet<>());
     }
 
+    private static List<TokenRange> rangesOf(List<NodeId> nodes, List<TokenRing> rings, ReplicationStrategy strategy) {
+        var ranges = new ArrayList<TokenRange>();
+        for (var ring : rings) {
+            nodes.forEach(node -> ranges.addAll(strategy.rangesOf(ring, node)));
+        }
+        return ranges;
+    }
+
     /** Returns a copy that also requires both ends of each transfer. */
-    public ProgressBarrier requiring(List<Transfer> transfers) {
+    public ProgressBarrier withRequiredEnds(List<Transfer> transfers) {
         var requiredNodes = new TreeSet<>(required);
         transfers.forEach(transfer -> requiredNodes.addAll(List.of(transfer.from(), transfer.to())));
         return new ProgressBarrier(requiredNodes, ifUp, groups);
@@ -92,10 +113,12 @@ public record ProgressBarrier(SortedSet<NodeId> required, SortedSet<NodeId> ifUp
     /** Returns the nodes that the barrier waits for. It is passed when there are none. */
     public SortedSet<NodeId> waitingFor(Predicate<NodeId> confirmed, Predicate<NodeId> alive) {
         var waiting = new TreeSet<>(required);
-        ifUp.stream().filter(alive).forEach(waiting::add);
-        groups.stream()
-                .filter(group -> !group.isFenced(confirmed, alive))
-                .forEach(group -> waiting.addAll(group.replicas()));
+        waiting.addAll(ifUp.stream().filter(alive).toList());
+        for (var group : groups) {
+            if (!group.isFenced(confirmed, alive)) {
+                waiting.addAll(group.replicas());
+            }
+        }
         waiting.removeIf(confirmed);
         return waiting;
     }

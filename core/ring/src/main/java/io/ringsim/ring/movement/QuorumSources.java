@@ -16,8 +16,9 @@ import org.apiguardian.api.API;
  * acknowledged.
  *
  * <p>Cassandra streams each range from one survivor. If the dead node acknowledged a write that this survivor missed, the
- * write is then on less than a quorum. Half of the replicas, rounded up, intersect every quorum. The nearest are used,
- * so the same holds for the quorums of the receiver's datacenter.
+ * write is then on less than a quorum. This class therefore streams from half of the replicas, rounded up, which
+ * intersect every quorum. It picks the nearest replicas, so that they also intersect every LOCAL_QUORUM in the
+ * receiver's datacenter.
  *
  * @param ring the ring that still includes the dead node
  * @param dead the node whose data is lost
@@ -34,7 +35,7 @@ public record QuorumSources(TokenRing ring, List<Keyspace> keyspaces, NodeId dea
             return plan;
         }
         var transfers = new ArrayList<>(movement.transfers());
-        var doubtful = new ArrayList<Transfer>();
+        var undersourced = new ArrayList<Transfer>();
         for (var keyspace : keyspaces) {
             for (var transfer : movement.transfers()) {
                 if (!transfer.keyspace().equals(keyspace.name())) {
@@ -42,33 +43,38 @@ public record QuorumSources(TokenRing ring, List<Keyspace> keyspaces, NodeId dea
                 }
                 var replicas =
                         keyspace.replication().replicas(ring, transfer.range().right());
-                var live = replicas.stream().filter(this::isSource).toList();
-                Proximity.BY_LOCATION.sorted(transfer.to(), live, this::location).stream()
-                        .limit(required(replicas))
-                        .filter(source -> !source.equals(transfer.from()))
-                        .forEach(source ->
-                                transfers.add(new Transfer(keyspace.name(), transfer.range(), source, transfer.to())));
-                if (lacksSources(replicas) || lacksSources(local(replicas, keyspace.replication()))) {
-                    doubtful.add(transfer);
+                transfers.addAll(additionalTransfers(transfer, replicas));
+                if (lacksSources(replicas) || lacksSources(localReplicas(replicas, keyspace.replication()))) {
+                    undersourced.add(transfer);
                 }
             }
         }
         var missing = new ArrayList<>(movement.missing());
-        missing.addAll(MissingData.of(doubtful, "too few replicas were up to stream every acknowledged write"));
+        missing.addAll(MissingData.of(undersourced, "too few replicas were up to stream every acknowledged write"));
         return new RangeMovement(movement.node(), transfers, missing, movement.warnings());
     }
 
-    private long required(List<NodeId> replicas) {
+    /** Returns the transfers of the same range from the nearest live replicas, other than the planned source. */
+    private List<Transfer> additionalTransfers(Transfer planned, List<NodeId> replicas) {
+        var liveReplicas = replicas.stream().filter(this::isSource).toList();
+        return Proximity.BY_LOCATION.sort(planned.to(), liveReplicas, this::location).stream()
+                .limit(requiredSourceCount(replicas))
+                .filter(source -> !source.equals(planned.from()))
+                .map(source -> new Transfer(planned.keyspace(), planned.range(), source, planned.to()))
+                .toList();
+    }
+
+    private long requiredSourceCount(List<NodeId> replicas) {
         int survivors = replicas.size() - (replicas.contains(dead) ? 1 : 0);
         return Math.min((replicas.size() + 1) / 2, survivors);
     }
 
     private boolean lacksSources(List<NodeId> replicas) {
-        return replicas.stream().filter(this::isSource).count() < required(replicas);
+        return replicas.stream().filter(this::isSource).count() < requiredSourceCount(replicas);
     }
 
     /** Returns the replicas that form a LOCAL_QUORUM with the dead node. */
-    private List<NodeId> local(List<NodeId> replicas, ReplicationStrategy strategy) {
+    private List<NodeId> localReplicas(List<NodeId> replicas, ReplicationStrategy strategy) {
         var datacenter = ring.location(dead).datacenter();
         return strategy.replicationFactor(datacenter) == strategy.replicationFactor(ring)
                 ? replicas
@@ -81,7 +87,7 @@ public record QuorumSources(TokenRing ring, List<Keyspace> keyspaces, NodeId dea
         return !node.equals(dead) && alive.test(node);
     }
 
-    /** A replacement is not a member yet, and takes the place of the dead node. */
+    /** Returns the location of a node. A replacement is not a member yet, so it gets the location of the dead node. */
     private Location location(NodeId node) {
         return ring.location(ring.isMember(node) ? node : dead);
     }

@@ -14,7 +14,6 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
-import java.util.stream.Stream;
 
 /**
  * The transfers that one node's topology change requires.
@@ -90,11 +89,11 @@ public record RangeMovement(
      */
     public static MovementPlan decommission(
             RingView view, List<Keyspace> keyspaces, NodeId node, boolean force, SourceChoice choice) {
-        boolean unchecked = force || !choice.rules().checksReplicationFactor();
+        boolean skipsFactorCheck = force || !choice.rules().checksReplicationFactor();
         return SystemKeyspaceChecks.send(
                 keyspaces,
                 choice,
-                subset -> DecommissionPlanner.decommission(view, subset, node, unchecked, choice.alive()));
+                subset -> DecommissionPlanner.decommission(view, subset, node, skipsFactorCheck, choice.alive()));
     }
 
     /**
@@ -124,7 +123,7 @@ public record RangeMovement(
     public static MovementPlan rebuild(
             RingView view, List<Keyspace> keyspaces, NodeId node, String fromDatacenter, SourceChoice choice) {
         return SystemKeyspaceChecks.rebuild(
-                keyspaces, choice, subset -> RebuildPlanner.from(view, subset, node, fromDatacenter, choice));
+                keyspaces, choice, subset -> RebuildPlanner.fromDatacenter(view, subset, node, fromDatacenter, choice));
     }
 
     /**
@@ -143,26 +142,26 @@ public record RangeMovement(
      * Cassandra plans only once and does not detect this (CASSANDRA-2434).
      *
      * @param planned the ring at planning time
-     * @param now the ring just before the node's change takes effect
+     * @param current the ring just before the node's change takes effect
      * @param change applies the node's change to a ring
      */
-    public List<MissingData> unplanned(
-            TokenRing planned, TokenRing now, UnaryOperator<TokenRing> change, List<Keyspace> keyspaces) {
-        if (!now.tokensOf(node).equals(planned.tokensOf(node))) {
+    public List<MissingData> findUnplannedGaps(
+            TokenRing planned, TokenRing current, UnaryOperator<TokenRing> change, List<Keyspace> keyspaces) {
+        if (!current.tokensOf(node).equals(planned.tokensOf(node))) {
             return List.of();
         }
-        var after = change.apply(now);
+        var after = change.apply(current);
         var unplanned = new ArrayList<MissingData>();
         for (var keyspace : keyspaces) {
             for (var replica : after.nodes()) {
-                var coveredRanges = new ArrayList<>(keyspace.replication().rangesOf(now, replica));
-                coveredRanges.addAll(plannedFor(replica, keyspace.name()));
-                var rest = keyspace.replication().rangesOf(after, replica).stream()
+                var coveredRanges = new ArrayList<>(keyspace.replication().rangesOf(current, replica));
+                coveredRanges.addAll(plannedRanges(replica, keyspace.name()));
+                var uncovered = keyspace.replication().rangesOf(after, replica).stream()
                         .flatMap(range -> range.subtract(coveredRanges).stream())
                         .toList();
-                if (!rest.isEmpty()) {
-                    unplanned.add(
-                            new MissingData(replica, keyspace.name(), rest, "a concurrent operation changed the ring"));
+                if (!uncovered.isEmpty()) {
+                    unplanned.add(new MissingData(
+                            replica, keyspace.name(), uncovered, "a concurrent operation changed the ring"));
                 }
             }
         }
@@ -170,28 +169,32 @@ public record RangeMovement(
     }
 
     /** Returns the ranges that the plan either sends to the node or already reports as missing. */
-    private List<TokenRange> plannedFor(NodeId replica, String keyspace) {
-        return Stream.concat(
-                        transfers.stream()
-                                .filter(transfer -> transfer.to().equals(replica)
-                                        && transfer.keyspace().equals(keyspace))
-                                .map(Transfer::range),
-                        missing.stream()
-                                .filter(gap -> gap.replica().equals(replica)
-                                        && gap.keyspace().equals(keyspace))
-                                .flatMap(gap -> gap.ranges().stream()))
-                .toList();
+    private List<TokenRange> plannedRanges(NodeId replica, String keyspace) {
+        var ranges = new ArrayList<TokenRange>();
+        for (var transfer : transfers) {
+            if (transfer.to().equals(replica) && transfer.keyspace().equals(keyspace)) {
+                ranges.add(transfer.range());
+            }
+        }
+        for (var gap : missing) {
+            if (gap.replica().equals(replica) && gap.keyspace().equals(keyspace)) {
+                ranges.addAll(gap.ranges());
+            }
+        }
+        return ranges;
     }
 
     /** Adds a warning for each receiver that is down. Cassandra streams to such a node anyway, and fails. */
     RangeMovement withDownReceiverWarnings(Predicate<NodeId> alive) {
-        var down = new TreeMap<NodeId, Integer>();
-        transfers.stream()
-                .map(Transfer::to)
-                .filter(alive.negate())
-                .forEach(receiver -> down.merge(receiver, 1, Integer::sum));
+        var rangesByDownReceiver = new TreeMap<NodeId, Integer>();
+        for (var transfer : transfers) {
+            if (!alive.test(transfer.to())) {
+                rangesByDownReceiver.merge(transfer.to(), 1, Integer::sum);
+            }
+        }
         var allWarnings = new ArrayList<>(warnings);
-        down.forEach((receiver, ranges) -> allWarnings.add(new MovementWarning.DownReceiver(receiver, ranges)));
+        rangesByDownReceiver.forEach(
+                (receiver, ranges) -> allWarnings.add(new MovementWarning.DownReceiver(receiver, ranges)));
         return new RangeMovement(node, transfers, missing, allWarnings);
     }
 
@@ -215,7 +218,7 @@ public record RangeMovement(
     /** {@return why consistent range movement rejects a join with any tokens; empty if no other change is in progress} */
     public static Optional<Refusal> refusalOfConcurrentJoin(RingView view, NodeId node, SourceChoice choice) {
         return choice.strict() && BootstrapPlanner.isChanging(view, node)
-                ? Optional.of(BootstrapPlanner.changing(view, node, choice))
+                ? Optional.of(BootstrapPlanner.refuseConcurrentChange(view, node, choice))
                 : Optional.empty();
     }
 }

@@ -3,6 +3,7 @@ package io.ringsim.ring.movement;
 import io.ringsim.ring.Keyspace;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.RingView;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 
@@ -14,7 +15,7 @@ final class RebuildPlanner {
         return plan(view, keyspaces, node, peer -> true, choice);
     }
 
-    static MovementPlan from(
+    static MovementPlan fromDatacenter(
             RingView view, List<Keyspace> keyspaces, NodeId node, String datacenter, SourceChoice choice) {
         var datacenters = view.ring().datacenters();
         if (!datacenters.contains(datacenter)) {
@@ -38,10 +39,11 @@ final class RebuildPlanner {
         if (!choice.alive().test(node)) {
             return Refusal.down(node);
         }
-        var plans = keyspaces.stream()
-                .map(keyspace -> new FetchPlanner(keyspace, node, ring, ring, eligible, false, choice)
-                        .plan(keyspace.replication().rangesOf(ring, node)))
-                .toList();
+        var plans = new ArrayList<MovementPlan>();
+        for (var keyspace : keyspaces) {
+            var fetch = new FetchPlanner(keyspace, node, ring, ring, eligible, /* strict= */ false, choice);
+            plans.add(fetch.plan(keyspace.replication().rangesOf(ring, node)));
+        }
         return RangeMovement.combine(node, plans);
     }
 }

@@ -25,22 +25,27 @@ final class ReplicationChangePlanner {
         var transfers = new ArrayList<Transfer>();
         var lost = new ArrayList<Transfer>();
         for (var range : ring.ranges()) {
-            var holders = before.replication().replicas(ring, range.right());
+            var oldReplicas = before.replication().replicas(ring, range.right());
             var gaining = new ArrayList<>(after.replication().replicas(ring, range.right()));
-            gaining.removeAll(holders);
+            gaining.removeAll(oldReplicas);
             for (var node : gaining) {
-                var alive = holders.stream().filter(choice.alive()).toList();
-                var sources = choice.proximity().sorted(node, alive, ring::location);
-                var from = sources.isEmpty() ? node : sources.get(0);
-                (sources.isEmpty() ? lost : transfers).add(new Transfer(before.name(), range, from, node));
+                var alive = oldReplicas.stream().filter(choice.alive()).toList();
+                var sources = choice.proximity().sort(node, alive, ring::location);
+                if (sources.isEmpty()) {
+                    // There is no sender. MissingData reads only the receiver, so the receiver fills both ends.
+                    lost.add(new Transfer(before.name(), range, node, node));
+                } else {
+                    transfers.add(new Transfer(before.name(), range, sources.get(0), node));
+                }
             }
         }
-        int wanted = after.replication().replicationFactor(ring);
-        int nodes = ring.nodes().size();
-        List<MovementWarning> warnings = wanted <= nodes
+
+        int factor = after.replication().replicationFactor(ring);
+        int nodeCount = ring.nodes().size();
+        List<MovementWarning> warnings = factor <= nodeCount
                 ? List.of()
-                : List.of(new MovementWarning.Other("Your replication factor " + wanted + " for keyspace "
-                        + after.name() + " is higher than the number of nodes " + nodes));
+                : List.of(new MovementWarning.Other("Your replication factor " + factor + " for keyspace "
+                        + after.name() + " is higher than the number of nodes " + nodeCount));
         return new RangeMovement(coordinator, transfers, MissingData.of(lost, "no other replica was alive"), warnings)
                 .withDownReceiverWarnings(choice.alive());
     }

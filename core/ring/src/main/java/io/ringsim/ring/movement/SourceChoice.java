@@ -27,12 +27,14 @@ public record SourceChoice(
         boolean strict, Predicate<NodeId> alive, Proximity proximity, StreamSourcePolicy policy, TopologyRules rules) {
     /** Returns the policy for consistent range movement, assuming that all nodes are alive. */
     public static SourceChoice strict(Proximity proximity) {
-        return new SourceChoice(true, node -> true, proximity, SourcePolicies.NEAREST, TopologyRules.RINGSIM);
+        return new SourceChoice(
+                /* strict= */ true, node -> true, proximity, SourcePolicies.NEAREST, TopologyRules.RINGSIM);
     }
 
     /** Returns the policy that fetches from the nearest replica, assuming that all nodes are alive. */
     public static SourceChoice relaxed(Proximity proximity) {
-        return new SourceChoice(false, node -> true, proximity, SourcePolicies.NEAREST, TopologyRules.RINGSIM);
+        return new SourceChoice(
+                /* strict= */ false, node -> true, proximity, SourcePolicies.NEAREST, TopologyRules.RINGSIM);
     }
 
     public SourceChoice withAlive(Predicate<NodeId> alive) {
@@ -44,14 +46,16 @@ public record SourceChoice(
             TokenRing ring, NodeId receiver, Location location, Map<TokenRange, List<NodeId>> candidates) {
         var chosen = policy.choose(ring, receiver, location, Collections.unmodifiableMap(candidates));
         var sources = new LinkedHashMap<TokenRange, NodeId>();
-        candidates.forEach((range, allowed) -> {
+        for (var entry : candidates.entrySet()) {
+            var range = entry.getKey();
+            var allowed = entry.getValue();
             var source = chosen.get(range);
             if (source == null || !allowed.contains(source)) {
                 throw SourcePolicies.KIND.invalidResult(
                         policy.name(), "chose " + source + " for " + range + "; choose one of " + allowed);
             }
             sources.put(range, source);
-        });
+        }
         return sources;
     }
 }

@@ -1,6 +1,8 @@
 package io.ringsim.ring.movement;
 
 import io.ringsim.ring.Keyspace;
+import io.ringsim.ring.NodeId;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiFunction;
 import java.util.function.Function;
@@ -16,69 +18,75 @@ final class SystemKeyspaceChecks {
     /** Plans an operation that fetches ranges, for the given keyspaces and then for the system keyspaces. */
     static MovementPlan fetch(
             List<Keyspace> keyspaces, SourceChoice choice, Function<List<Keyspace>, MovementPlan> planner) {
-        return plan(
-                keyspaces,
-                choice,
-                planner,
-                (movement, system) ->
-                        system instanceof RangeMovement small ? withWarnings(movement, small.warnings()) : system);
+        return plan(keyspaces, choice, planner, SystemKeyspaceChecks::combineFetch);
+    }
+
+    private static MovementPlan combineFetch(RangeMovement movement, MovementPlan systemPlan) {
+        return systemPlan instanceof RangeMovement systemMovement
+                ? withWarnings(movement, systemMovement.warnings())
+                : systemPlan;
     }
 
     /** Plans a decommission. A receiver that is down fails it only if there are rows to send ({@code StreamSession#start}). */
     static MovementPlan send(
             List<Keyspace> keyspaces, SourceChoice choice, Function<List<Keyspace>, MovementPlan> planner) {
-        return plan(keyspaces, choice, planner, (movement, system) -> {
-            if (!(system instanceof RangeMovement small)) {
-                return system;
+        return plan(keyspaces, choice, planner, (movement, systemPlan) -> combineSend(movement, systemPlan, choice));
+    }
+
+    private static MovementPlan combineSend(RangeMovement movement, MovementPlan systemPlan, SourceChoice choice) {
+        if (!(systemPlan instanceof RangeMovement systemMovement)) {
+            return systemPlan;
+        }
+        var userReceivers = receiversOf(movement);
+        var warnings = new ArrayList<MovementWarning>();
+        for (var receiver : receiversOf(systemMovement)) {
+            if (!choice.alive().test(receiver) && !userReceivers.contains(receiver)) {
+                warnings.add(new MovementWarning.Other(
+                        receiver + " is down but gains ranges of the system keyspaces: the operation fails if"
+                                + " those ranges hold rows, such as roles or repair history"));
             }
-            return withWarnings(
-                    movement,
-                    small.transfers().stream()
-                            .map(Transfer::to)
-                            .distinct()
-                            .filter(choice.alive().negate())
-                            .filter(down -> movement.transfers().stream()
-                                    .noneMatch(transfer -> transfer.to().equals(down)))
-                            .map(down -> new MovementWarning.Other(
-                                    down + " is down but gains ranges of the system keyspaces: the operation fails if"
-                                            + " those ranges hold rows, such as roles or repair history"))
-                            .toList());
-        });
+        }
+        return withWarnings(movement, warnings);
+    }
+
+    private static List<NodeId> receiversOf(RangeMovement movement) {
+        return movement.transfers().stream().map(Transfer::to).distinct().toList();
     }
 
     /**
-     * Plans a rebuild from one datacenter. Altering the system keyspaces is part of adding a datacenter, so a ring with
-     * several datacenters cannot be assumed to have the defaults, and their rejection is only a warning.
+     * Plans a rebuild from one datacenter. Operators alter the replication of the system keyspaces when they add a
+     * datacenter, so those keyspaces may no longer have the default replication that is assumed here. If their plan is
+     * rejected, the rebuild therefore only gets a warning.
      */
     static MovementPlan rebuild(
             List<Keyspace> keyspaces, SourceChoice choice, Function<List<Keyspace>, MovementPlan> planner) {
-        return plan(
-                keyspaces,
-                choice,
-                planner,
-                (movement, system) -> withWarnings(
-                        movement,
-                        system instanceof RangeMovement small
-                                ? small.warnings()
-                                : List.of(
-                                        new MovementWarning.Other(
-                                                "if the system keyspaces still use SimpleStrategy, the rebuild fails with \"Unable to find"
-                                                        + " sufficient sources\": alter them to NetworkTopologyStrategy first"))));
+        return plan(keyspaces, choice, planner, SystemKeyspaceChecks::combineRebuild);
     }
 
+    private static MovementPlan combineRebuild(RangeMovement movement, MovementPlan systemPlan) {
+        if (systemPlan instanceof RangeMovement systemMovement) {
+            return withWarnings(movement, systemMovement.warnings());
+        }
+        var warning = new MovementWarning.Other(
+                "if the system keyspaces still use SimpleStrategy, the rebuild fails with \"Unable to find"
+                        + " sufficient sources\": alter them to NetworkTopologyStrategy first");
+        return withWarnings(movement, List.of(warning));
+    }
+
+    /** Plans the given keyspaces. Unless that plan is rejected, combines it with a plan for the system keyspaces. */
     private static MovementPlan plan(
             List<Keyspace> keyspaces,
             SourceChoice choice,
             Function<List<Keyspace>, MovementPlan> planner,
             BiFunction<RangeMovement, MovementPlan, MovementPlan> combine) {
         var plan = planner.apply(keyspaces);
-        var system = choice.rules().unalteredSystemKeyspaces(keyspaces);
-        return plan instanceof RangeMovement movement && !system.isEmpty()
-                ? combine.apply(movement, planner.apply(system))
+        var systemKeyspaces = choice.rules().unalteredSystemKeyspaces(keyspaces);
+        return plan instanceof RangeMovement movement && !systemKeyspaces.isEmpty()
+                ? combine.apply(movement, planner.apply(systemKeyspaces))
                 : plan;
     }
 
-    private static RangeMovement withWarnings(RangeMovement movement, List<? extends MovementWarning> warnings) {
+    private static RangeMovement withWarnings(RangeMovement movement, List<MovementWarning> warnings) {
         return new RangeMovement(
                 movement.node(),
                 movement.transfers(),

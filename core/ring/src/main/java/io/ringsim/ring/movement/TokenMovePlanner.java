@@ -37,20 +37,18 @@ final class TokenMovePlanner {
                     node + " has more than one token and cannot be moved; decommission it and bootstrap it"
                             + " with other tokens");
         }
+        boolean isAnnounced = view.moving().containsKey(node);
         for (var keyspace : keyspaces) {
-            boolean announced = view.moving().containsKey(node);
-            if (!announced
-                    && !view.pendingRanges(keyspace.replication())
-                            .rangesOf(node)
-                            .isEmpty()) {
+            if (!isAnnounced && hasPendingRanges(view, keyspace, node)) {
                 return new Refusal(
                         Refusal.Kind.CONCURRENT_CHANGE,
                         "data is currently moving to " + node + " (keyspace " + keyspace.name()
                                 + "); unable to leave the ring");
             }
         }
+
         var plans = keyspaces.stream()
-                .map(keyspace -> plan(view, keyspace, node, token, choice))
+                .map(keyspace -> planKeyspace(view, keyspace, node, token, choice))
                 .toList();
         var combined = RangeMovement.combine(node, plans);
         return combined instanceof RangeMovement movement
@@ -58,27 +56,33 @@ final class TokenMovePlanner {
                 : combined;
     }
 
-    private static MovementPlan plan(RingView view, Keyspace keyspace, NodeId node, Token token, SourceChoice choice) {
+    private static boolean hasPendingRanges(RingView view, Keyspace keyspace, NodeId node) {
+        return !view.pendingRanges(keyspace.replication()).rangesOf(node).isEmpty();
+    }
+
+    private static MovementPlan planKeyspace(
+            RingView view, Keyspace keyspace, NodeId node, Token token, SourceChoice choice) {
         var before = view.ring();
         var location = before.location(node);
-        long nearby = before.nodes().stream()
+        long localNodeCount = before.nodes().stream()
                 .filter(other -> before.location(other).datacenter().equals(location.datacenter()))
                 .count();
-        if (nearby < 2) {
+        if (localNodeCount < 2) {
             return new RangeMovement(node, List.of(), List.of(), List.of());
         }
+
         var strategy = keyspace.replication();
-        var held = strategy.rangesOf(before, node);
-        var wanted = strategy.rangesOf(before.with(node, location, List.of(token)), node);
-        var after = settled(view, node, token);
-        var sent = sent(keyspace, before, after, node, without(held, wanted));
-        var fetched = new FetchPlanner(keyspace, node, before, after, peer -> true, choice.strict(), choice)
-                .plan(without(wanted, held));
-        return RangeMovement.combine(node, List.of(new RangeMovement(node, sent, List.of(), List.of()), fetched));
+        var oldRanges = strategy.rangesOf(before, node);
+        var newRanges = strategy.rangesOf(before.with(node, location, List.of(token)), node);
+        var after = settledRing(view, node, token);
+        var outgoing = outgoingTransfers(keyspace, before, after, node, subtract(oldRanges, newRanges));
+        var fetchPlan = new FetchPlanner(keyspace, node, before, after, peer -> true, choice.strict(), choice)
+                .plan(subtract(newRanges, oldRanges));
+        return RangeMovement.combine(node, List.of(new RangeMovement(node, outgoing, List.of(), List.of()), fetchPlan));
     }
 
     /** Returns the ring after all pending decommissions and moves have completed. */
-    private static TokenRing settled(RingView view, NodeId node, Token token) {
+    private static TokenRing settledRing(RingView view, NodeId node, Token token) {
         var ring = view.ringAfterAllLeft();
         for (var mover : view.moving().entrySet()) {
             if (!mover.getKey().equals(node) && ring.isMember(mover.getKey())) {
@@ -88,11 +92,11 @@ final class TokenMovePlanner {
         return ring.with(node, view.location(node), List.of(token));
     }
 
-    private static List<TokenRange> without(List<TokenRange> ranges, List<TokenRange> others) {
+    private static List<TokenRange> subtract(List<TokenRange> ranges, List<TokenRange> others) {
         return ranges.stream().flatMap(range -> range.subtract(others).stream()).toList();
     }
 
-    private static List<Transfer> sent(
+    private static List<Transfer> outgoingTransfers(
             Keyspace keyspace, TokenRing before, TokenRing after, NodeId node, List<TokenRange> ranges) {
         var transfers = new ArrayList<Transfer>();
         for (var range : ranges) {

@@ -62,8 +62,8 @@ class RangeMovementTest {
     }
 
     private static List<NodeId> gaining(Keyspace keyspace, TokenRing before, TokenRing after, Token token) {
-        var gaining = new TreeSet<>(NaiveReplicas.of(keyspace.replication(), after, token));
-        gaining.removeAll(NaiveReplicas.of(keyspace.replication(), before, token));
+        var gaining = new TreeSet<>(NaiveReplicas.replicas(keyspace.replication(), after, token));
+        gaining.removeAll(NaiveReplicas.replicas(keyspace.replication(), before, token));
         return List.copyOf(gaining);
     }
 
@@ -80,7 +80,7 @@ class RangeMovementTest {
                         .isEqualTo(gaining(keyspace, before, after, token));
             }
             for (var transfer : transfers) {
-                assertThat(NaiveReplicas.of(
+                assertThat(NaiveReplicas.replicas(
                                 keyspace.replication(), before, transfer.range().right()))
                         .as("%s, %s", what, transfer)
                         .contains(transfer.from());
@@ -124,12 +124,12 @@ class RangeMovementTest {
             var movement = movement(plan);
             for (var keyspace : keyspaces) {
                 var had = keyspace.replication().rangesOf(after, JOINER).stream()
-                        .filter(range -> !NaiveReplicas.of(keyspace.replication(), before, range.right())
+                        .filter(range -> !NaiveReplicas.replicas(keyspace.replication(), before, range.right())
                                 .isEmpty())
                         .toList();
                 assertThat(of(keyspace, movement)).extracting(Transfer::range).isEqualTo(had);
                 assertThat(of(keyspace, movement))
-                        .allSatisfy(transfer -> assertThat(NaiveReplicas.of(
+                        .allSatisfy(transfer -> assertThat(NaiveReplicas.replicas(
                                         keyspace.replication(),
                                         before,
                                         transfer.range().right()))
@@ -143,7 +143,7 @@ class RangeMovementTest {
         assertThat(refusal.reason()).startsWith("Failed to find endpoints to fetch");
         assertThat(keyspaces)
                 .anyMatch(keyspace -> keyspace.replication().rangesOf(after, JOINER).stream()
-                        .anyMatch(range -> NaiveReplicas.of(keyspace.replication(), before, range.right())
+                        .anyMatch(range -> NaiveReplicas.replicas(keyspace.replication(), before, range.right())
                                 .isEmpty()));
     }
 
@@ -168,10 +168,10 @@ class RangeMovementTest {
                     continue;
                 }
                 for (var transfer : movement.transfers()) {
-                    var held = NaiveReplicas.of(
+                    var held = NaiveReplicas.replicas(
                             keyspace.replication(), before, transfer.range().right());
                     var losing = new ArrayList<>(held);
-                    losing.removeAll(NaiveReplicas.of(
+                    losing.removeAll(NaiveReplicas.replicas(
                             keyspace.replication(), after, transfer.range().right()));
                     if (held.size() == keyspace.replication().replicationFactor()) {
                         assertThat(losing).as("seed %s, %s", seed, transfer).containsExactly(transfer.from());
@@ -200,14 +200,17 @@ class RangeMovementTest {
             }
             var after = before.with(JOINER, location, tokens);
             for (var transfer : movement.transfers()) {
-                var candidates = NaiveReplicas.of(
-                                keyspace.replication(), before, transfer.range().right())
-                        .stream()
-                        .filter(alive)
-                        .toList();
+                var candidates =
+                        NaiveReplicas.replicas(
+                                        keyspace.replication(),
+                                        before,
+                                        transfer.range().right())
+                                .stream()
+                                .filter(alive)
+                                .toList();
                 assertThat(transfer.from())
                         .isEqualTo(Proximity.BY_LOCATION
-                                .sorted(JOINER, candidates, after::location)
+                                .sort(JOINER, candidates, after::location)
                                 .get(0));
             }
         }

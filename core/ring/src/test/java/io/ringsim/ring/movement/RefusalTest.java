@@ -46,7 +46,7 @@ class RefusalTest {
     }
 
     private static RingView with(RingView view, NodeId node, Status status, long token) {
-        return view.with(new Endpoint(node, HERE, 1, 1, status, tokens(token), tokens(token + 7), "", 0));
+        return view.withEndpoint(new Endpoint(node, HERE, 1, 1, status, tokens(token), tokens(token + 7), "", 0));
     }
 
     private static List<Keyspace> simple(int factor) {

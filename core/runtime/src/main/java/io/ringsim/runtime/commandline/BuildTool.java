@@ -1,6 +1,6 @@
 package io.ringsim.runtime.commandline;
 
-import static io.ringsim.runtime.commandline.ShellWord.quoted;
+import static io.ringsim.runtime.commandline.ShellWord.quote;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,15 +13,21 @@ import java.util.stream.Stream;
 
 /** The tool that runs the tests. It determines the command that replays a seed, and the directory of reports. */
 public final class BuildTool {
+    /** Matches the temporary directory of a Gradle test worker, and captures the name of the task. */
     private static final Pattern GRADLE_TASK = Pattern.compile(".*/tmp/([^/]+)/work");
 
-    private final UnaryOperator<String> property;
-    private final Path module;
+    private final UnaryOperator<String> propertyLookup;
+    private final Path moduleDirectory;
 
-    /** The function returns a system property or environment variable, or an empty string if it is not set. */
-    BuildTool(UnaryOperator<String> property, Path module) {
-        this.property = property;
-        this.module = module;
+    /**
+     * Creates a build tool.
+     *
+     * @param propertyLookup returns a system property or environment variable, or an empty string if it is not set
+     * @param moduleDirectory the directory of the module whose tests are running
+     */
+    BuildTool(UnaryOperator<String> propertyLookup, Path moduleDirectory) {
+        this.propertyLookup = propertyLookup;
+        this.moduleDirectory = moduleDirectory;
     }
 
     /** Returns the tool that started this JVM. */
@@ -32,13 +38,26 @@ public final class BuildTool {
     }
 
     public boolean isGradle() {
-        return has("org.gradle.test.worker");
+        return isSet("org.gradle.test.worker");
     }
 
     /** Returns the directory for reports, relative to the module. */
-    public Path reports() {
-        boolean usesBuild = isGradle() || (!isSurefire() && contains(module, "build") && !contains(module, "target"));
-        return Path.of(usesBuild ? "build" : "target", "ringsim");
+    public Path reportDirectory() {
+        return Path.of(usesGradleLayout() ? "build" : "target", "ringsim");
+    }
+
+    /**
+     * Returns whether output belongs in {@code build} rather than {@code target}. Without a known build tool, as in an
+     * IDE, the answer depends on which of these directories exists.
+     */
+    private boolean usesGradleLayout() {
+        if (isGradle()) {
+            return true;
+        }
+        if (isSurefire()) {
+            return false;
+        }
+        return contains(moduleDirectory, "build") && !contains(moduleDirectory, "target");
     }
 
     /**
@@ -47,33 +66,33 @@ public final class BuildTool {
      *
      * @param method the test method, or an empty string for the whole class
      */
-    public String replay(Class<?> type, String method, long seed) {
-        return replay(type, method, seed, List.of());
+    public String replayCommand(Class<?> type, String method, long seed) {
+        return replayCommand(type, method, seed, List.of());
     }
 
-    /** Like {@link #replay(Class, String, long)}, with more properties for the test to read from {@link SweepProperties}. */
-    public String replay(Class<?> type, String method, long seed, List<Map.Entry<String, String>> properties) {
-        var option = new StringBuilder("-D" + SweepProperties.SEED + "=" + seed);
-        var variable = new StringBuilder(SweepProperties.variable(SweepProperties.SEED) + "=" + seed);
+    /** Like {@link #replayCommand(Class, String, long)}, with more properties for the test to read from {@link SweepProperties}. */
+    public String replayCommand(Class<?> type, String method, long seed, List<Map.Entry<String, String>> properties) {
+        var jvmOptions = new StringBuilder("-D" + SweepProperties.SEED + "=" + seed);
+        var environment = new StringBuilder(SweepProperties.variable(SweepProperties.SEED) + "=" + seed);
         for (var entry : properties) {
-            option.append(" -D" + entry.getKey() + "=" + quoted(entry.getValue()));
-            variable.append(" " + SweepProperties.variable(entry.getKey()) + "=" + quoted(entry.getValue()));
+            jvmOptions.append(" -D" + entry.getKey() + "=" + quote(entry.getValue()));
+            environment.append(" " + SweepProperties.variable(entry.getKey()) + "=" + quote(entry.getValue()));
         }
         var test = name(type) + (method.isEmpty() ? "" : "#" + method);
-        var main = property.apply("sun.java.command");
+        var mainCommand = propertyLookup.apply("sun.java.command");
         if (isGradle()) {
-            return variable + " " + gradle(type.getName() + (method.isEmpty() ? "" : "." + method));
+            return environment + " " + gradleCommand(type.getName() + (method.isEmpty() ? "" : "." + method));
         }
         if (isSurefire()) {
-            return surefire(test) + " " + option;
+            return surefireCommand(test) + " " + jvmOptions;
         }
-        if (main.startsWith("sbt.") || main.startsWith("xsbt.") || main.contains("sbt-launch")) {
-            return variable + " sbt " + quoted("testOnly " + type.getName());
+        if (isSbt(mainCommand)) {
+            return environment + " sbt " + quote("testOnly " + type.getName());
         }
-        if (main.startsWith("org.scalatest.") && (has("basedir") || has("MAVEN_PROJECTBASEDIR"))) {
-            return variable + " " + maven() + " test -DwildcardSuites=" + quoted(type.getName());
+        if (mainCommand.startsWith("org.scalatest.") && isMaven()) {
+            return environment + " " + mavenExecutable() + " test -DwildcardSuites=" + quote(type.getName());
         }
-        return "run " + test + " with the JVM option " + option;
+        return "run " + test + " with the JVM option " + jvmOptions;
     }
 
     /** Returns the binary name of a test class, without its package. */
@@ -81,47 +100,60 @@ public final class BuildTool {
         return type.getName().substring(type.getName().lastIndexOf('.') + 1);
     }
 
-    private String gradle(String test) {
-        var root = parents()
+    private String gradleCommand(String test) {
+        var root = moduleAndAncestors()
                 .filter(directory ->
                         contains(directory, "settings.gradle") || contains(directory, "settings.gradle.kts"))
                 .findFirst()
-                .orElse(module);
+                .orElse(moduleDirectory);
         var task = GRADLE_TASK.matcher(
-                property.apply("org.gradle.internal.worker.tmpdir").replace('\\', '/'));
-        return (contains(root, "gradlew") ? "./gradlew " : "gradle ")
-                + (root.equals(module)
-                        ? ""
-                        : "-p " + quoted(root.relativize(module).toString()) + " ")
-                + (task.matches() ? task.group(1) : "test") + " --tests " + quoted(test) + " --rerun";
+                propertyLookup.apply("org.gradle.internal.worker.tmpdir").replace('\\', '/'));
+        var executable = contains(root, "gradlew") ? "./gradlew " : "gradle ";
+        var projectOption = root.equals(moduleDirectory)
+                ? ""
+                : "-p " + quote(root.relativize(moduleDirectory).toString()) + " ";
+        var taskName = task.matches() ? task.group(1) : "test";
+        return executable + projectOption + taskName + " --tests " + quote(test) + " --rerun";
     }
 
-    /** In a multi-module build, the modules that lack the test must not fail. */
-    private String surefire(String test) {
-        return maven() + " test -Dtest=" + quoted(test)
-                + (mavenRoot().equals(module) ? "" : " -Dsurefire.failIfNoSpecifiedTests=false");
+    /**
+     * Returns the Maven command that runs a test. In a multi-module build, the command tells Surefire not to fail in
+     * the modules that lack the test.
+     */
+    private String surefireCommand(String test) {
+        return mavenExecutable() + " test -Dtest=" + quote(test)
+                + (mavenRoot().equals(moduleDirectory) ? "" : " -Dsurefire.failIfNoSpecifiedTests=false");
     }
 
-    private String maven() {
+    private String mavenExecutable() {
         return contains(mavenRoot(), "mvnw") ? "./mvnw" : "mvn";
     }
 
+    /** Returns the root of the Maven project: the last directory with a POM when walking up from the module. */
     private Path mavenRoot() {
-        return parents()
+        return moduleAndAncestors()
                 .takeWhile(directory -> contains(directory, "pom.xml"))
-                .reduce(module, (child, parent) -> parent);
+                .reduce(moduleDirectory, (child, parent) -> parent);
     }
 
-    private Stream<Path> parents() {
-        return Stream.iterate(module, Objects::nonNull, Path::getParent);
+    private Stream<Path> moduleAndAncestors() {
+        return Stream.iterate(moduleDirectory, Objects::nonNull, Path::getParent);
+    }
+
+    private static boolean isSbt(String mainCommand) {
+        return mainCommand.startsWith("sbt.") || mainCommand.startsWith("xsbt.") || mainCommand.contains("sbt-launch");
+    }
+
+    private boolean isMaven() {
+        return isSet("basedir") || isSet("MAVEN_PROJECTBASEDIR");
     }
 
     private boolean isSurefire() {
-        return has("surefire.test.class.path") || has("surefire.real.class.path");
+        return isSet("surefire.test.class.path") || isSet("surefire.real.class.path");
     }
 
-    private boolean has(String name) {
-        return !property.apply(name).isEmpty();
+    private boolean isSet(String name) {
+        return !propertyLookup.apply(name).isEmpty();
     }
 
     private static boolean contains(Path directory, String name) {

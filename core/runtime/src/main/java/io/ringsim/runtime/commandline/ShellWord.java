@@ -18,7 +18,7 @@ public final class ShellWord {
     }
 
     /** Returns one line of printable characters that a POSIX shell reads as one argument with the given text. */
-    public static String quoted(String text) {
+    public static String quote(String text) {
         if (isPlain(text)) {
             return text;
         }
@@ -30,7 +30,10 @@ public final class ShellWord {
         return suitsDoubleQuotes ? '"' + text + '"' : "'" + text.replace("'", "'\\''") + "'";
     }
 
-    /** Uses {@code $'...'} of POSIX.1-2024. An older shell does not decode the escapes, but expands nothing either. */
+    /**
+     * Quotes a text in the {@code $'...'} syntax of POSIX.1-2024, with an octal escape for each special byte. An older
+     * shell does not decode the escapes, but it finds no special character to expand either.
+     */
     private static String withOctalEscapes(String text) {
         var word = new StringBuilder("$'");
         for (byte octet : text.getBytes(StandardCharsets.UTF_8)) {

@@ -25,15 +25,19 @@ public record SweepProperties(Function<String, Optional<String>> lookup) {
 
     /** Returns the selected seeds, or empty if no property selects any. */
     public Optional<SeedRange> seeds() {
-        return value(SEED)
-                .map(text -> number(SEED, text, "-?", "an integer"))
-                .map(seed -> new SeedRange(seed, seed))
-                .or(() -> value(SEEDS).map(SweepProperties::range));
+        var seedText = value(SEED);
+        if (seedText.isPresent()) {
+            long seed = parseNumber(SEED, seedText.get(), "-?", "an integer");
+            return Optional.of(new SeedRange(seed, seed));
+        }
+        return value(SEEDS).map(SweepProperties::parseSeeds);
     }
 
     /** Returns the maximum number of reruns for shrinking one failure. */
     public long reruns() {
-        return value(RERUNS).map(text -> number(RERUNS, text, "", "0 or more")).orElse(DEFAULT_RERUNS);
+        return value(RERUNS)
+                .map(text -> parseNumber(RERUNS, text, "", "0 or more"))
+                .orElse(DEFAULT_RERUNS);
     }
 
     public boolean failOnFindings() {
@@ -44,6 +48,7 @@ public record SweepProperties(Function<String, Optional<String>> lookup) {
         return text.equals("true");
     }
 
+    /** Returns the name of the environment variable that stands for a property. */
     static String variable(String property) {
         return property.toUpperCase(Locale.ROOT).replace('.', '_');
     }
@@ -54,14 +59,20 @@ public record SweepProperties(Function<String, Optional<String>> lookup) {
                 .or(() -> Optional.ofNullable(System.getenv(variable(property))).filter(text -> !text.isEmpty()));
     }
 
-    private static SeedRange range(String text) {
+    private static SeedRange parseSeeds(String text) {
         return SeedRange.parse(text)
-                .orElseGet(
-                        () -> new SeedRange(1, number(SEEDS, text, "", "a number of seeds or a range such as 1..200")));
+                .orElseGet(() ->
+                        new SeedRange(1, parseNumber(SEEDS, text, "", "a number of seeds or a range such as 1..200")));
     }
 
-    private static long number(String property, String text, String sign, String expected) {
-        if (!text.matches(sign + "\\d{1,18}")) {
+    /**
+     * Parses the value of a numeric property.
+     *
+     * @param signPattern the regular expression for the allowed sign, or an empty string if there must be none
+     * @param expected the description of a valid value, for the error message
+     */
+    private static long parseNumber(String property, String text, String signPattern, String expected) {
+        if (!text.matches(signPattern + "\\d{1,18}")) {
             throw new IllegalArgumentException(
                     property + " (or " + variable(property) + ") must be " + expected + ", not '" + text + "'");
         }

@@ -11,20 +11,23 @@ import java.util.Locale;
  *     section
  */
 public record SequenceDiagram(String title, List<String> participants, List<Row> rows) {
-    private static final int LEFT = 90;
-    private static final int COLUMN = 170;
+    // All distances are in pixels.
+    private static final int RIGHT_MARGIN = 12;
+    private static final int DETAILS_INDENT = 60;
+    private static final int LEFT_MARGIN = 90;
+    private static final int COLUMN_WIDTH = 170;
     /** The distance between lifelines in a diagram whose rows have details. */
-    private static final int WIDE_COLUMN = 620;
+    private static final int WIDE_COLUMN_WIDTH = 620;
 
-    private static final int LINE = 15;
+    private static final int LINE_HEIGHT = 15;
     private static final int LINE_CHARACTERS = 72;
-    private static final int BOX = 190;
-    private static final int TOP = 70;
-    private static final int ROW = 30;
-    private static final int CROSS = 5;
-    private static final int HEAD = 7;
-    private static final int LOOP = 20;
-    private static final int NAME_MAX = 24;
+    private static final int BOX_WIDTH = 190;
+    private static final int TOP_MARGIN = 70;
+    private static final int ROW_HEIGHT = 30;
+    private static final int CROSS_RADIUS = 5;
+    private static final int ARROWHEAD_LENGTH = 7;
+    private static final int LOOP_WIDTH = 20;
+    private static final int MAX_NAME_LENGTH = 24;
 
     /** The fraction of the distance to the receiver at which the arrow of a lost message ends. */
     private static final double LOST_AT = 0.7;
@@ -102,7 +105,14 @@ public record SequenceDiagram(String title, List<String> participants, List<Row>
             return style == Style.STATE || style == Style.EVENT;
         }
 
-        private List<String> lines() {
+        /** Returns whether the row needs room to the right of its lifeline for an arrow back to the sender. */
+        private boolean isLoop() {
+            boolean hasNoArrow = isBox() || style == Style.SECTION;
+            return from.equals(to) && !hasNoArrow;
+        }
+
+        /** Returns the details, wrapped at a space unless that would leave the line two thirds empty. */
+        private List<String> wrappedDetails() {
             var lines = new ArrayList<String>();
             for (String rest : details) {
                 while (rest.length() > LINE_CHARACTERS) {
@@ -116,9 +126,9 @@ public record SequenceDiagram(String title, List<String> participants, List<Row>
             return lines;
         }
 
-        /** Returns the height that the details add to the row. */
+        /** Returns the height that the details add to the row. Beside a box, the first line needs no extra room. */
         private int extraHeight() {
-            return LINE * Math.max(0, lines().size() - (isBox() ? 1 : 0));
+            return LINE_HEIGHT * Math.max(0, wrappedDetails().size() - (isBox() ? 1 : 0));
         }
     }
 
@@ -129,16 +139,13 @@ public record SequenceDiagram(String title, List<String> participants, List<Row>
 
     /** Returns the diagram as a standalone SVG document. */
     public String toSvg() {
-        boolean hasLoops = rows.stream()
-                .anyMatch(row -> row.from().equals(row.to()) && !row.isBox() && row.style() != Style.SECTION);
         boolean isWide = rows.stream().anyMatch(row -> !row.details().isEmpty());
-        var columns = isWide ? new Columns(LEFT + BOX / 2, WIDE_COLUMN) : new Columns(LEFT + COLUMN / 2, COLUMN);
-        int loopColumns = hasLoops ? 1 : 0;
-        int width = isWide
-                ? columns.first() + WIDE_COLUMN * Math.max(1, participants.size() - 1) + BOX / 2 + 12
-                : LEFT + COLUMN * (Math.max(1, participants.size()) + loopColumns);
-        int height = TOP
-                + ROW * (rows.size() + 1)
+        var columns = isWide
+                ? new Columns(LEFT_MARGIN + BOX_WIDTH / 2, WIDE_COLUMN_WIDTH)
+                : new Columns(LEFT_MARGIN + COLUMN_WIDTH / 2, COLUMN_WIDTH);
+        int width = isWide ? widthWithDetails(columns) : widthWithoutDetails();
+        int height = TOP_MARGIN
+                + ROW_HEIGHT * (rows.size() + 1)
                 + rows.stream().mapToInt(Row::extraHeight).sum();
         var svg = new StringBuilder(format("""
             <svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 %1$d %2$d" width="%1$d"><title>%3$s</title>
@@ -147,48 +154,74 @@ public record SequenceDiagram(String title, List<String> participants, List<Row>
             <text class="title" x="12" y="26">%3$s</text>
             """, width, height, escape(title), CSS));
         for (var name : participants) {
-            svg.append(
-                    format("""
+            svg.append(format(
+                    """
                 <path class="life" d="M%1$d %2$d V%3$d"/>
                 <text class="name" x="%1$d" y="%4$d" text-anchor="middle">%5$s</text>
-                """, x(columns, name), TOP, height - ROW / 2, TOP - 12, escape(abbreviate(name, NAME_MAX))));
+                """,
+                    lifelineX(columns, name),
+                    TOP_MARGIN,
+                    height - ROW_HEIGHT / 2,
+                    TOP_MARGIN - 12,
+                    escape(abbreviate(name, MAX_NAME_LENGTH))));
         }
-        int y = TOP;
+        int y = TOP_MARGIN;
         for (var row : rows) {
-            y += ROW;
-            if (row.isHighlighted()) {
-                svg.append(format(
-                        "<rect class=\"highlight\" y=\"%d\" width=\"%d\" height=\"%d\"/>\n",
-                        y - ROW + 8, width, ROW + row.extraHeight()));
-            }
-            svg.append(format("<text class=\"time\" x=\"12\" y=\"%d\">%s</text>\n", y + 4, escape(row.time())));
-            if (row.style() == Style.SECTION) {
-                svg.append(format("""
-                    <rect class="section" y="%d" width="%d" height="22"/><text class="name" x="12" y="%d">%s</text>
-                    """, y - 18, width, y - 3, escape(row.label())));
-            } else if (row.isBox()) {
-                svg.append(box(row, x(columns, row.from()), y));
-            } else if (row.style() != Style.GAP) {
-                int from = x(columns, row.from());
-                int to = x(columns, row.to());
-                svg.append(arrow(row, from, to, y))
-                        .append(details(row, Math.min(from, to) + 60, y + LINE - 1, "start"));
-            }
+            y += ROW_HEIGHT;
+            svg.append(drawRow(row, columns, width, y));
             y += row.extraHeight();
         }
         return svg.append("</svg>\n").toString();
     }
 
-    /** The position of the first lifeline, and the distance between lifelines. */
-    private record Columns(int first, int distance) {}
-
-    private int x(Columns columns, String participant) {
-        return columns.first() + columns.distance() * participants.indexOf(participant);
+    private int widthWithDetails(Columns columns) {
+        int lastLifeline = columns.firstX() + WIDE_COLUMN_WIDTH * Math.max(1, participants.size() - 1);
+        return lastLifeline + BOX_WIDTH / 2 + RIGHT_MARGIN;
     }
 
-    private String box(Row row, int x, int y) {
+    private int widthWithoutDetails() {
+        int loopColumns = rows.stream().anyMatch(Row::isLoop) ? 1 : 0;
+        return LEFT_MARGIN + COLUMN_WIDTH * (Math.max(1, participants.size()) + loopColumns);
+    }
+
+    /** Returns the SVG elements of one row. {@code y} is the vertical position of its arrow or label. */
+    private String drawRow(Row row, Columns columns, int width, int y) {
+        var svg = new StringBuilder();
+        if (row.isHighlighted()) {
+            svg.append(format(
+                    "<rect class=\"highlight\" y=\"%d\" width=\"%d\" height=\"%d\"/>\n",
+                    y - ROW_HEIGHT + 8, width, ROW_HEIGHT + row.extraHeight()));
+        }
+        svg.append(format("<text class=\"time\" x=\"12\" y=\"%d\">%s</text>\n", y + 4, escape(row.time())));
+        if (row.style() == Style.SECTION) {
+            svg.append(format("""
+                    <rect class="section" y="%d" width="%d" height="22"/><text class="name" x="12" y="%d">%s</text>
+                    """, y - 18, width, y - 3, escape(row.label())));
+        } else if (row.isBox()) {
+            svg.append(drawBox(row, lifelineX(columns, row.from()), y));
+        } else if (row.style() != Style.GAP) {
+            int from = lifelineX(columns, row.from());
+            int to = lifelineX(columns, row.to());
+            svg.append(drawArrow(row, from, to, y))
+                    .append(drawDetails(row, Math.min(from, to) + DETAILS_INDENT, y + LINE_HEIGHT - 1, "start"));
+        }
+        return svg.toString();
+    }
+
+    /** The position of the first lifeline, and the distance between lifelines. */
+    private record Columns(int firstX, int distance) {}
+
+    private int lifelineX(Columns columns, String participant) {
+        return columns.firstX() + columns.distance() * participants.indexOf(participant);
+    }
+
+    /**
+     * Returns the SVG elements of a state or an event: a box on the lifeline at {@code x}, and its details. The details
+     * are to the right of the box for the first participant, and to the left for the others.
+     */
+    private String drawBox(Row row, int x, int y) {
         boolean isFirst = participants.indexOf(row.from()) == 0;
-        int beside = BOX / 2 + 8;
+        int detailsOffset = BOX_WIDTH / 2 + 8;
         return format(
                         """
                         <g><title>%s</title><rect class="%s" x="%d" y="%d" width="%d" height="21" rx="5"/>\
@@ -196,38 +229,41 @@ public record SequenceDiagram(String title, List<String> participants, List<Row>
                         """,
                         escape(row.tooltip()),
                         row.style().name().toLowerCase(Locale.ROOT),
-                        x - BOX / 2,
+                        x - BOX_WIDTH / 2,
                         y - 15,
-                        BOX,
+                        BOX_WIDTH,
                         row.style() == Style.STATE ? "name" : "time",
                         x,
                         y,
                         escape(row.label()))
-                + details(row, isFirst ? x + beside : x - beside, y, isFirst ? "start" : "end");
+                + drawDetails(row, isFirst ? x + detailsOffset : x - detailsOffset, y, isFirst ? "start" : "end");
     }
 
-    private static String details(Row row, int x, int top, String anchor) {
+    private static String drawDetails(Row row, int x, int top, String anchor) {
         var svg = new StringBuilder();
         int y = top;
-        for (var line : row.lines()) {
+        for (var line : row.wrappedDetails()) {
             svg.append(format(
                     "<text class=\"detail\" x=\"%d\" y=\"%d\" text-anchor=\"%s\">%s</text>\n",
                     x, y, anchor, escape(line)));
-            y += LINE;
+            y += LINE_HEIGHT;
         }
         return svg.toString();
     }
 
-    private static String arrow(Row row, int from, int to, int y) {
+    /** Returns the SVG elements of a message between the lifelines at the x coordinates {@code from} and {@code to}. */
+    private static String drawArrow(Row row, int from, int to, int y) {
         boolean isLoop = from == to;
         boolean isLost = row.style() == Style.LOST;
         int end = isLost ? (int) (from + (to - from) * LOST_AT) : to;
-        int back = to > from ? -HEAD : HEAD;
-        var line =
-                isLoop ? format("M%d %d h%d V%d H%d", from, y - 8, LOOP, y, end) : format("M%d %d H%d", from, y, end);
+        int arrowheadOffset = to > from ? -ARROWHEAD_LENGTH : ARROWHEAD_LENGTH;
+        // The line and its tip are SVG path data. The tip is drawn relative to the end of the line.
+        var line = isLoop
+                ? format("M%d %d h%d V%d H%d", from, y - 8, LOOP_WIDTH, y, end)
+                : format("M%d %d H%d", from, y, end);
         var tip = isLost
-                ? format("m%1$d %1$d l%2$d %2$d m0 -%2$d l-%2$d %2$d", -CROSS, 2 * CROSS)
-                : format("m%1$d -%3$d l%2$d %3$d l%1$d %3$d", back, -back, HEAD / 2);
+                ? format("m%1$d %1$d l%2$d %2$d m0 -%2$d l-%2$d %2$d", -CROSS_RADIUS, 2 * CROSS_RADIUS)
+                : format("m%1$d -%3$d l%2$d %3$d l%1$d %3$d", arrowheadOffset, -arrowheadOffset, ARROWHEAD_LENGTH / 2);
         return format(
                 """
                 <g><title>%s</title><path class="%s" d="%s %s"/><text x="%d" y="%d" text-anchor="%s">%s</text></g>
@@ -236,7 +272,7 @@ public record SequenceDiagram(String title, List<String> participants, List<Row>
                 row.style().name().toLowerCase(Locale.ROOT),
                 line,
                 tip,
-                isLoop ? from + LOOP + 6 : (from + to) / 2,
+                isLoop ? from + LOOP_WIDTH + 6 : (from + to) / 2,
                 isLoop ? y : y - 5,
                 isLoop ? "start" : "middle",
                 escape(row.label()));

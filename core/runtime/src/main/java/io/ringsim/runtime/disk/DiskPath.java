@@ -14,11 +14,18 @@ public final class DiskPath {
      *
      * @throws IllegalArgumentException if a name in the path is empty, {@code .} or {@code ..}
      */
-    public static String checked(String path) {
-        for (int begin = 0; begin <= path.length() && !path.equals(ROOT); ) {
+    public static String requireValid(String path) {
+        if (path.equals(ROOT)) {
+            return path;
+        }
+        // Scans the names in place, so that validation allocates no array.
+        int begin = 0;
+        while (begin <= path.length()) {
             int end = path.indexOf('/', begin);
             int length = (end < 0 ? path.length() : end) - begin;
-            if (length == 0 || (length <= 2 && path.startsWith("..".substring(0, length), begin))) {
+            // The three invalid names are exactly the prefixes of "..".
+            boolean isEmptyOrDots = path.regionMatches(begin, "..", 0, length);
+            if (isEmptyOrDots) {
                 throw new IllegalArgumentException("invalid disk path: \"" + path + "\"");
             }
             begin += length + 1;

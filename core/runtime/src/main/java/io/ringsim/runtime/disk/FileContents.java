@@ -16,7 +16,19 @@ public final class FileContents {
     /** The sector size in bytes. A sector is written atomically. */
     private static final int SECTOR = 512;
 
-    /** An unsynced write, or a truncation, which has no bytes. */
+    /**
+     * The probability that a crash keeps the latest file size. In the remaining cases, the size is chosen uniformly
+     * from all sizes that the file has had since the last fsync, including the latest.
+     */
+    private static final double LATEST_SIZE_PROBABILITY = 0.3;
+
+    /**
+     * A write or a truncation that has not been fsynced.
+     *
+     * @param position the offset of a write, or the new size of a truncation
+     * @param bytes the written bytes; empty for a truncation
+     * @param sizeAfter the size of the file after the change
+     */
     private record Change(long position, ByteBuffer bytes, long sizeAfter, boolean isTruncation) {}
 
     /** Whether unsynced changes are recorded one by one, so that a crash can keep some of them. */
@@ -24,8 +36,10 @@ public final class FileContents {
 
     private final Pages current;
     private final Pages durable;
-    private final List<Change> unsynced = new ArrayList<>();
+    private final List<Change> unsyncedChanges = new ArrayList<>();
+    /** The indexes of the dirty pages, which the next fsync makes durable. */
     private final BitSet changedPages = new BitSet();
+
     private long size;
     private long durableSize;
 
@@ -35,7 +49,7 @@ public final class FileContents {
      * @param recordsChanges whether a crash can keep some unsynced changes; if so, they take twice the memory
      */
     FileContents(boolean recordsChanges) {
-        this(new Pages(), 0, recordsChanges);
+        this(new Pages(), /* size= */ 0, recordsChanges);
     }
 
     private FileContents(Pages durable, long size, boolean recordsChanges) {
@@ -51,7 +65,7 @@ public final class FileContents {
     }
 
     /** Returns a file with the fsynced content of this one, whose pages it shares. */
-    FileContents linked() {
+    FileContents durableCopy() {
         return new FileContents(durable.copy(), durableSize, recordsChanges);
     }
 
@@ -61,7 +75,7 @@ public final class FileContents {
     }
 
     /** Returns the disk space allocated to the file, in bytes. */
-    long allocated() {
+    long allocatedBytes() {
         return (long) current.count() * Pages.PAGE;
     }
 
@@ -81,8 +95,8 @@ public final class FileContents {
     public void write(long position, byte[] bytes) {
         long end = position + bytes.length;
         size = Math.max(size, end);
-        apply(position, bytes, current, durable);
-        recordChange(new Change(position, ByteBuffer.wrap(bytes), size, false));
+        writePages(position, bytes, current, durable);
+        maybeRecordChange(new Change(position, ByteBuffer.wrap(bytes), size, /* isTruncation= */ false));
         for (long page = position / Pages.PAGE; page * Pages.PAGE < end; page++) {
             changedPages.set((int) page);
         }
@@ -94,38 +108,40 @@ public final class FileContents {
             changedPages.set((int) (newSize / PAGE), (int) (size / PAGE) + 1);
             size = newSize;
             current.truncate(size);
-            recordChange(new Change(size, ByteBuffer.allocate(0), size, true));
+            maybeRecordChange(new Change(size, ByteBuffer.allocate(0), size, /* isTruncation= */ true));
         }
     }
 
-    private void recordChange(Change change) {
+    private void maybeRecordChange(Change change) {
         if (recordsChanges) {
-            unsynced.add(change);
+            unsyncedChanges.add(change);
         }
     }
 
-    private static void apply(long position, byte[] bytes, Pages to, Pages shared) {
-        int done = 0;
-        while (done < bytes.length) {
-            long at = position + done;
-            int within = (int) (at % Pages.PAGE);
-            int partLength = Math.min(bytes.length - done, Pages.PAGE - within);
-            to.write((int) (at / Pages.PAGE), within, bytes, done, partLength, shared);
-            done += partLength;
+    /** Writes bytes to {@code target}. A page that {@code target} shares with {@code shared} is copied first. */
+    private static void writePages(long position, byte[] bytes, Pages target, Pages shared) {
+        int bytesWritten = 0;
+        while (bytesWritten < bytes.length) {
+            long fileOffset = position + bytesWritten;
+            int pageOffset = (int) (fileOffset % Pages.PAGE);
+            int partLength = Math.min(bytes.length - bytesWritten, Pages.PAGE - pageOffset);
+            target.write((int) (fileOffset / Pages.PAGE), pageOffset, bytes, bytesWritten, partLength, shared);
+            bytesWritten += partLength;
         }
     }
 
     /** Returns true if a recorded change to the first {@code bytes} bytes has not been fsynced. */
     public boolean isUnsynced(long bytes) {
-        return unsynced.stream().anyMatch(change -> change.position() < bytes);
+        return unsyncedChanges.stream().anyMatch(change -> change.position() < bytes);
     }
 
+    /** Fsyncs the file: its changed pages and its size become durable. */
     public void force() {
         for (int page = changedPages.nextSetBit(0); page >= 0; page = changedPages.nextSetBit(page + 1)) {
             durable.share(page, current);
         }
         changedPages.clear();
-        unsynced.clear();
+        unsyncedChanges.clear();
         durableSize = size;
     }
 
@@ -142,20 +158,21 @@ public final class FileContents {
         var page = ByteBuffer.allocate(PAGE);
         var otherPage = ByteBuffer.allocate(PAGE);
         boolean isSame = size == other.size;
-        for (long at = 0; at < size && isSame; at += PAGE) {
-            read(at, PAGE, page.clear());
-            other.read(at, PAGE, otherPage.clear());
+        for (long fileOffset = 0; fileOffset < size && isSame; fileOffset += PAGE) {
+            read(fileOffset, PAGE, page.clear());
+            other.read(fileOffset, PAGE, otherPage.clear());
             isSame = page.flip().equals(otherPage.flip());
         }
         return isSame;
     }
 
-    public void flip(long offset, int bit) {
+    /** Corrupts one bit of the byte at the offset, in both the current and the fsynced content. */
+    public void flipBit(long offset, int bit) {
         if (offset < 0 || offset >= size) {
             throw new IllegalArgumentException("offset " + offset + " is outside a file of size " + size);
         }
-        current.flip(offset, bit);
-        durable.flip(offset, bit);
+        current.flipBit(offset, bit);
+        durable.flipBit(offset, bit);
         changedPages.set((int) (offset / Pages.PAGE));
     }
 
@@ -165,40 +182,44 @@ public final class FileContents {
      * size is the synced size or the size after one of the changes. If a truncation is lost, so are all later changes.
      */
     FileContents afterCrash(RandomGenerator random) {
-        var left = durable.copy();
-        if (unsynced.isEmpty()) {
-            return new FileContents(left, durableSize, recordsChanges);
+        var survivingPages = durable.copy();
+        if (unsyncedChanges.isEmpty()) {
+            return new FileContents(survivingPages, durableSize, recordsChanges);
         }
-        var buffered = durable.copy();
-        int sizeAfter = random.nextInt(-1, unsynced.size());
-        if (random.nextDouble() < 0.3) {
-            sizeAfter = unsynced.size() - 1;
+        // The changes are replayed into this copy, from which single sectors then reach the surviving pages.
+        var pageCache = durable.copy();
+        // The index of the change that determines the file size, or -1 for the synced size.
+        int sizeIndex = random.nextInt(-1, unsyncedChanges.size());
+        if (random.nextDouble() < LATEST_SIZE_PROBABILITY) {
+            sizeIndex = unsyncedChanges.size() - 1;
         }
-        for (int i = 0; i < unsynced.size(); i++) {
-            var change = unsynced.get(i);
+        for (int i = 0; i < unsyncedChanges.size(); i++) {
+            var change = unsyncedChanges.get(i);
             if (!change.isTruncation()) {
-                apply(change.position(), change.bytes().array(), buffered, durable);
-                writeBack(change, buffered, left, random);
-            } else if (i <= sizeAfter) {
-                buffered.truncate(change.sizeAfter());
-                left.truncate(change.sizeAfter());
+                writePages(change.position(), change.bytes().array(), pageCache, durable);
+                writeBack(change, pageCache, survivingPages, random);
+            } else if (i <= sizeIndex) {
+                pageCache.truncate(change.sizeAfter());
+                survivingPages.truncate(change.sizeAfter());
             } else {
                 break;
             }
         }
-        long sizeLeft = sizeAfter < 0 ? durableSize : unsynced.get(sizeAfter).sizeAfter();
-        left.truncate(sizeLeft);
-        return new FileContents(left, sizeLeft, recordsChanges);
+        long survivingSize =
+                sizeIndex < 0 ? durableSize : unsyncedChanges.get(sizeIndex).sizeAfter();
+        survivingPages.truncate(survivingSize);
+        return new FileContents(survivingPages, survivingSize, recordsChanges);
     }
 
-    private void writeBack(Change change, Pages buffered, Pages left, RandomGenerator random) {
+    /** Copies none, about half, or all of the sectors of a write to the pages that survive the crash. */
+    private void writeBack(Change change, Pages pageCache, Pages survivingPages, RandomGenerator random) {
         double survivalProbability = random.nextInt(3) / 2.0;
         var sector = ByteBuffer.allocate(SECTOR);
         long end = change.position() + change.bytes().capacity();
-        for (long at = change.position() / SECTOR * SECTOR; at < end; at += SECTOR) {
+        for (long fileOffset = change.position() / SECTOR * SECTOR; fileOffset < end; fileOffset += SECTOR) {
             if (random.nextDouble() < survivalProbability) {
-                buffered.read(at, SECTOR, sector.clear());
-                apply(at, sector.array(), left, durable);
+                pageCache.read(fileOffset, SECTOR, sector.clear());
+                writePages(fileOffset, sector.array(), survivingPages, durable);
             }
         }
     }

@@ -15,7 +15,7 @@ import java.util.random.RandomGenerator;
 
 /**
  * The directory entries of a simulated disk, in two versions: the current entries, and the fsynced entries that survive
- * a crash.
+ * a crash. This class also keeps the total of the disk space that the files occupy.
  */
 public final class FileNames {
     /**
@@ -34,15 +34,20 @@ public final class FileNames {
     private final FilePathIndex current;
     private final FilePathIndex durable;
     private final Set<String> directories;
+    /** The directories that were created since the last fsync of their parents. */
     private final Set<String> unsyncedDirectories = new LinkedHashSet<>();
-    private final Set<String> deletedDirectories = new LinkedHashSet<>(); // since the last fsync of their parents
-    private final List<Change> unsynced = new ArrayList<>();
 
-    /** By directory, the paths whose durable entry may be outdated, so that an fsync need not visit the others. */
-    private final Map<String, Set<String>> outdated = new HashMap<>();
+    private final Set<String> deletedDirectories = new LinkedHashSet<>(); // since the last fsync of their parents
+    private final List<Change> unsyncedChanges = new ArrayList<>();
+
+    /**
+     * For each directory, the paths that have a durable entry and have been changed since. An fsync of the directory
+     * checks only these paths for entries to remove.
+     */
+    private final Map<String, Set<String>> outdatedPaths = new HashMap<>();
 
     private final boolean losesAllUnsynced;
-    private long allocated;
+    private long allocatedBytes;
 
     /**
      * Creates an empty file system.
@@ -59,13 +64,17 @@ public final class FileNames {
         this.durable = files;
         this.current = files.copy();
         this.directories = directories;
-        this.allocated = files.allocated();
+        this.allocatedBytes = files.allocatedBytes();
     }
 
     public Optional<FileContents> find(String path) {
         return current.find(path);
     }
 
+    /**
+     * Returns whether a file exists at the path, and either its directory entry or a recorded change to its first
+     * {@code bytes} bytes has not been fsynced.
+     */
     public boolean isUnsynced(String path, long bytes) {
         var file = current.find(path).orElse(null);
         return file != null && (file.isUnsynced(bytes) || isEntryUnsynced(path));
@@ -85,6 +94,7 @@ public final class FileNames {
         return path.equals(DiskPath.ROOT) || directories.contains(path);
     }
 
+    /** Returns the sorted names in a directory. The name of a subdirectory ends with a slash. */
     public List<String> list(String directory) {
         var names = new TreeSet<String>();
         for (var path : current.paths()) {
@@ -104,19 +114,23 @@ public final class FileNames {
         return list(directory).isEmpty();
     }
 
-    /** Creates a file. Missing parent directories are created too, and are durable at once. */
+    /**
+     * Creates a file. Missing parent directories are created too, and are durable at once.
+     *
+     * @param content a file whose fsynced content the new file starts with, or empty to create an empty file
+     */
     public FileContents create(String path, Optional<FileContents> content) {
         addParents(path, directories);
-        var file = content.map(FileContents::linked).orElseGet(() -> new FileContents(!losesAllUnsynced));
-        allocated += file.allocated();
-        change(Optional.empty(), Optional.of(path), file);
+        var file = content.map(FileContents::durableCopy).orElseGet(() -> new FileContents(!losesAllUnsynced));
+        allocatedBytes += file.allocatedBytes();
+        recordChange(Optional.empty(), Optional.of(path), file);
         return file;
     }
 
     private static void addParents(String path, Set<String> directories) {
-        var above = DiskPath.parent(path);
-        while (!above.equals(DiskPath.ROOT) && directories.add(above)) {
-            above = DiskPath.parent(above);
+        var ancestor = DiskPath.parent(path);
+        while (!ancestor.equals(DiskPath.ROOT) && directories.add(ancestor)) {
+            ancestor = DiskPath.parent(ancestor);
         }
     }
 
@@ -126,16 +140,22 @@ public final class FileNames {
         unsyncedDirectories.add(path);
     }
 
-    /** A file that moves into a new directory makes that directory durable, so that a crash cannot lose the file. */
+    /**
+     * Renames a file, and replaces any file at the target path. If the file moves into a directory whose creation has
+     * not been fsynced, that directory becomes durable, so that a crash cannot lose the file with the directory.
+     */
     public void rename(String from, String to, FileContents file) {
         unsyncedDirectories.removeIf(path -> to.startsWith(path + "/") && !from.startsWith(path + "/"));
-        find(to).filter(replaced -> replaced != file).ifPresent(replaced -> allocated -= replaced.allocated());
-        change(Optional.of(from), Optional.of(to), file);
+        var replacedFile = find(to).orElse(null);
+        if (replacedFile != null && replacedFile != file) {
+            allocatedBytes -= replacedFile.allocatedBytes();
+        }
+        recordChange(Optional.of(from), Optional.of(to), file);
     }
 
     public void delete(String path, FileContents file) {
-        allocated -= file.allocated();
-        change(Optional.of(path), Optional.empty(), file);
+        allocatedBytes -= file.allocatedBytes();
+        recordChange(Optional.of(path), Optional.empty(), file);
     }
 
     public void deleteDirectory(String path) {
@@ -144,58 +164,86 @@ public final class FileNames {
         deletedDirectories.add(path);
     }
 
-    /** Changes the content of a file. A file that was deleted while it is open occupies no space. */
+    /**
+     * Runs a modification of a file's content, and updates the total of the allocated space. A file that was deleted
+     * while it is open does not count toward that total.
+     */
     public void modify(FileContents file, Runnable modification) {
-        long before = file.allocated();
+        long bytesBefore = file.allocatedBytes();
         modification.run();
         if (current.path(file).isPresent()) {
-            allocated += file.allocated() - before;
+            allocatedBytes += file.allocatedBytes() - bytesBefore;
         }
     }
 
-    private void change(Optional<String> from, Optional<String> to, FileContents file) {
+    private void recordChange(Optional<String> from, Optional<String> to, FileContents file) {
         var change = new Change(from, to, file, new ArrayList<>(2));
-        from.ifPresent(path -> involve(change, path));
-        to.ifPresent(path -> involve(change, path));
+        from.ifPresent(path -> trackAffectedPath(change, path));
+        to.ifPresent(path -> trackAffectedPath(change, path));
         change.apply(current);
-        unsynced.add(change);
+        unsyncedChanges.add(change);
     }
 
-    private void involve(Change change, String path) {
+    private void trackAffectedPath(Change change, String path) {
         var directory = DiskPath.parent(path);
         change.directories().add(directory);
         if (durable.find(path).isPresent()) {
-            outdated.computeIfAbsent(directory, any -> new LinkedHashSet<>()).add(path);
+            outdatedPaths
+                    .computeIfAbsent(directory, any -> new LinkedHashSet<>())
+                    .add(path);
         }
     }
 
+    /** Fsyncs a directory: the creations, deletions and renames of its entries become durable. */
     public void sync(String directory) {
         unsyncedDirectories.removeIf(path -> DiskPath.isIn(path, directory));
+        syncDeletedSubdirectories(directory);
+        if (!unsyncedChanges.isEmpty()) {
+            removeOutdatedEntries(directory);
+            makeChangesDurable(directory);
+        }
+    }
+
+    /** Fsyncs the deleted subdirectories of a directory, so that a crash restores none of their files. */
+    private void syncDeletedSubdirectories(String directory) {
         for (var deleted : List.copyOf(deletedDirectories)) {
-            if (DiskPath.isIn(deleted, directory) && deletedDirectories.remove(deleted) && !isDirectory(deleted)) {
-                sync(deleted); // so that none of its files returns
+            if (DiskPath.isIn(deleted, directory)) {
+                boolean wasUnsynced = deletedDirectories.remove(deleted);
+                if (wasUnsynced && !isDirectory(deleted)) {
+                    sync(deleted);
+                }
             }
         }
-        if (unsynced.isEmpty()) {
-            return;
+    }
+
+    /** Removes the durable entries of the directory whose files have since been deleted, renamed or replaced. */
+    private void removeOutdatedEntries(String directory) {
+        for (var path : Objects.requireNonNullElse(outdatedPaths.remove(directory), List.<String>of())) {
+            var durableFile = durable.find(path);
+            if (durableFile.isPresent() && !durableFile.equals(current.find(path))) {
+                durable.remove(path, durableFile.get());
+            }
         }
-        for (var path : Objects.requireNonNullElse(outdated.remove(directory), List.<String>of())) {
-            durable.find(path)
-                    .filter(file -> !current.find(path).equals(Optional.of(file)))
-                    .ifPresent(file -> durable.remove(path, file));
-        }
+    }
+
+    /**
+     * Gives each file that a change in the directory has affected a durable entry at its current path. Then forgets
+     * those changes, and all other changes of files whose durable path is now up to date.
+     */
+    private void makeChangesDurable(String directory) {
         // Renames are atomic, so a file that moved out of this directory becomes durable at its new path.
-        for (var change : unsynced) {
+        for (var change : unsyncedChanges) {
             if (change.directories().contains(directory)) {
                 current.path(change.file()).ifPresent(path -> durable.put(path, change.file()));
             }
         }
-        unsynced.removeIf(change -> change.directories().contains(directory)
+        unsyncedChanges.removeIf(change -> change.directories().contains(directory)
                 || durable.path(change.file()).equals(current.path(change.file())));
     }
 
+    /** Returns the disk space of all files, in bytes. */
     public long allocated() {
-        return allocated;
+        return allocatedBytes;
     }
 
     /**
@@ -203,39 +251,41 @@ public final class FileNames {
      * changes.
      */
     public FileNames afterCrash(RandomGenerator random) {
-        var left = durable.copy();
+        var survivingFiles = durable.copy();
         for (var change : survivingChanges(random)) {
-            change.apply(left);
+            change.apply(survivingFiles);
         }
-        var directoriesLeft = new LinkedHashSet<>(directories);
-        for (var path : left.paths()) {
-            addParents(path, directoriesLeft); // a file whose deletion is lost returns with its directory
+        var survivingDirectories = new LinkedHashSet<>(directories);
+        for (var path : survivingFiles.paths()) {
+            addParents(path, survivingDirectories); // a file whose deletion is lost returns with its directory
         }
         for (var directory : unsyncedDirectories) {
             if (losesAllUnsynced || random.nextBoolean()) {
-                directoriesLeft.removeIf(path -> (path + "/").startsWith(directory + "/"));
-                left.removeBelow(directory);
+                survivingDirectories.removeIf(path -> (path + "/").startsWith(directory + "/"));
+                survivingFiles.removeBelow(directory);
             }
         }
-        return new FileNames(left.replacing(file -> file.afterCrash(random)), directoriesLeft, losesAllUnsynced);
+        return new FileNames(
+                survivingFiles.mapFiles(file -> file.afterCrash(random)), survivingDirectories, losesAllUnsynced);
     }
 
     /**
-     * Returns a random subset of the unsynced changes, oldest first. A name is reused only after the change that freed
-     * it. Otherwise a crash during a log rotation would lose an fsynced file under both its names.
+     * Returns a random subset of the unsynced changes, oldest first. If a surviving change puts a file at a path, the
+     * earlier changes that vacated that path survive too. Otherwise a crash during a log rotation could overwrite an
+     * fsynced file at its old path without keeping it at its new path.
      */
     private List<Change> survivingChanges(RandomGenerator random) {
-        var survives = new boolean[unsynced.size()];
+        var survives = new boolean[unsyncedChanges.size()];
         for (int i = 0; i < survives.length; i++) {
             survives[i] = !losesAllUnsynced && random.nextBoolean();
         }
         var surviving = new ArrayDeque<Change>();
-        var reused = new HashSet<String>();
+        var reusedPaths = new HashSet<String>();
         for (int i = survives.length - 1; i >= 0; i--) {
-            var change = unsynced.get(i);
-            if (survives[i] || change.from().filter(reused::contains).isPresent()) {
+            var change = unsyncedChanges.get(i);
+            if (survives[i] || change.from().filter(reusedPaths::contains).isPresent()) {
                 surviving.addFirst(change);
-                change.to().ifPresent(reused::add);
+                change.to().ifPresent(reusedPaths::add);
             }
         }
         return List.copyOf(surviving);
@@ -244,6 +294,6 @@ public final class FileNames {
     /** Returns an independent file system with the current names and contents, fsynced or not. */
     public FileNames snapshot() {
         return new FileNames(
-                current.replacing(FileContents::snapshot), new LinkedHashSet<>(directories), losesAllUnsynced);
+                current.mapFiles(FileContents::snapshot), new LinkedHashSet<>(directories), losesAllUnsynced);
     }
 }

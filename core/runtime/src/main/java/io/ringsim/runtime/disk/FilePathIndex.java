@@ -14,16 +14,16 @@ final class FilePathIndex {
     private final IdentityHashMap<FileContents, String> paths = new IdentityHashMap<>();
 
     FilePathIndex copy() {
-        return replacing(file -> file);
+        return mapFiles(file -> file);
     }
 
     /**
      * Returns a copy with the same paths, in which the function has replaced each file. The function is called in path
      * order.
      */
-    FilePathIndex replacing(UnaryOperator<FileContents> other) {
+    FilePathIndex mapFiles(UnaryOperator<FileContents> mapper) {
         var copy = new FilePathIndex();
-        new TreeMap<>(files).forEach((path, file) -> copy.put(path, other.apply(file)));
+        new TreeMap<>(files).forEach((path, file) -> copy.put(path, mapper.apply(file)));
         return copy;
     }
 
@@ -37,13 +37,13 @@ final class FilePathIndex {
 
     /** Maps the path to the file, and removes any previous mapping of either. */
     void put(String path, FileContents file) {
-        var before = paths.put(file, path);
-        if (before != null) {
-            files.remove(before);
+        var previousPath = paths.put(file, path);
+        if (previousPath != null) {
+            files.remove(previousPath);
         }
-        var replaced = files.put(path, file);
-        if (replaced != null) {
-            paths.remove(replaced);
+        var replacedFile = files.put(path, file);
+        if (replacedFile != null) {
+            paths.remove(replacedFile);
         }
     }
 
@@ -62,7 +62,7 @@ final class FilePathIndex {
         return files.keySet();
     }
 
-    long allocated() {
-        return files.values().stream().mapToLong(FileContents::allocated).sum();
+    long allocatedBytes() {
+        return files.values().stream().mapToLong(FileContents::allocatedBytes).sum();
     }
 }

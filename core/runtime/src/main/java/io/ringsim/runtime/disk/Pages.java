@@ -11,7 +11,7 @@ import java.util.Arrays;
 final class Pages {
     static final int PAGE = 4096;
 
-    /** The placeholder for a missing page. */
+    /** The placeholder for a missing page. It is compared by identity. */
     private static final byte[] HOLE = {};
 
     private static final byte[] ZEROS = new byte[PAGE];
@@ -51,34 +51,37 @@ final class Pages {
     }
 
     void read(long position, int length, ByteBuffer into) {
-        long at = position;
-        int left = length;
-        while (left > 0) {
-            int within = (int) (at % PAGE);
-            int partLength = Math.min(left, PAGE - within);
-            var page = page((int) (at / PAGE));
-            int from = Math.min(within, page.length);
-            int stored = Math.min(partLength, page.length - from);
-            into.put(page, from, stored).put(ZEROS, 0, partLength - stored);
-            at += partLength;
-            left -= partLength;
+        long fileOffset = position;
+        int remaining = length;
+        while (remaining > 0) {
+            int pageOffset = (int) (fileOffset % PAGE);
+            int partLength = Math.min(remaining, PAGE - pageOffset);
+            var page = page((int) (fileOffset / PAGE));
+            int from = Math.min(pageOffset, page.length);
+            int storedLength = Math.min(partLength, page.length - from);
+            into.put(page, from, storedLength).put(ZEROS, 0, partLength - storedLength);
+            fileOffset += partLength;
+            remaining -= partLength;
         }
     }
 
-    /** Writes bytes within one page. Copies the page first if {@code shared} refers to it too. */
-    void write(int index, int within, byte[] from, int offset, int length, Pages shared) {
+    /**
+     * Writes {@code length} bytes of {@code from}, starting at {@code offset}, into the page with the given index. If
+     * {@code shared} refers to the same page, the page is copied first, so that {@code shared} does not change.
+     */
+    void write(int index, int pageOffset, byte[] from, int offset, int length, Pages shared) {
         var page = page(index);
-        int end = within + length;
+        int end = pageOffset + length;
         if (page == HOLE || page == shared.page(index)) {
-            page = resize(index, Math.max(page.length, end));
+            page = replaceWithCopy(index, Math.max(page.length, end));
         } else if (page.length < end) {
-            page = resize(index, Math.min(PAGE, 2 * end));
+            page = replaceWithCopy(index, Math.min(PAGE, 2 * end));
         }
-        System.arraycopy(from, offset, page, within, length);
+        System.arraycopy(from, offset, page, pageOffset, length);
     }
 
     /** Replaces a page with an unshared copy of the given length. */
-    private byte[] resize(int index, int length) {
+    private byte[] replaceWithCopy(int index, int length) {
         var copy = Arrays.copyOf(page(index), length);
         set(index, copy);
         return copy;
@@ -86,20 +89,21 @@ final class Pages {
 
     /** Discards all bytes from offset {@code size} on. */
     void truncate(long size) {
-        int whole = (int) (size / PAGE);
-        int within = (int) (size % PAGE);
-        for (int i = pages.length - 1; i > whole; i--) {
+        int wholePages = (int) (size / PAGE);
+        int pageOffset = (int) (size % PAGE);
+        for (int i = pages.length - 1; i > wholePages; i--) {
             set(i, HOLE);
         }
-        if (within == 0) {
-            set(whole, HOLE);
-        } else if (has(whole)) {
-            resize(whole, within);
+        if (pageOffset == 0) {
+            set(wholePages, HOLE);
+        } else if (has(wholePages)) {
+            replaceWithCopy(wholePages, pageOffset);
         }
     }
 
-    void flip(long position, int bit) {
-        resize((int) (position / PAGE), PAGE)[(int) (position % PAGE)] ^= (byte) (1 << bit);
+    void flipBit(long position, int bit) {
+        var page = replaceWithCopy((int) (position / PAGE), PAGE);
+        page[(int) (position % PAGE)] ^= (byte) (1 << bit);
     }
 
     /** Returns a copy that shares all pages with this instance. */

@@ -9,8 +9,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The storage behind a {@link VirtualFileSystem}, which validates each operation first. Paths are absolute, without the
- * leading slash. An {@code IOException} is an injected fault.
+ * The storage behind a {@link VirtualFileSystem}. The file system validates each operation before it calls the disk, so
+ * an {@code IOException} from the disk is always an injected fault. Paths are absolute, without the leading slash.
  */
 public interface Disk {
     /** Returns the current directory entries. Lookups take no time and never fail, as if they were cached. */
@@ -27,7 +27,10 @@ public interface Disk {
 
     void delete(String path) throws IOException;
 
-    /** Waits as long as a read or write takes. Call this before each, and before looking at the file's size. */
+    /**
+     * Blocks for the latency of one read or write. Call this before every read and write, and read the file's size only
+     * afterwards, because other threads may change the file during the wait.
+     */
     void beginTransfer(String path, boolean isWrite) throws IOException;
 
     /** Writes the remaining bytes of the buffer, or only some if the disk is full. Returns their number. */
@@ -38,6 +41,9 @@ public interface Disk {
     /** Fsyncs a file, or the directory at the path if the file is null. */
     void force(String path, @Nullable FileContents file) throws IOException;
 
-    /** Stops the finally blocks of code that was blocked during a crash, which a real process would not run. */
+    /**
+     * Throws if the calling code belongs to a process that has crashed. A thread that was blocked during the crash
+     * still runs its finally blocks, which a real process would not do, so they must not reach the disk.
+     */
     void unwindIfCrashed();
 }

@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 /** An open file or directory of a {@link Disk}. A directory can only be fsynced. */
 final class VirtualFileChannel extends FileChannel {
     /** The position of a read or write that uses and advances the channel's own position. */
-    private static final long CURRENT = -1;
+    private static final long CHANNEL_POSITION = -1;
 
     private static final int TRANSFER_BYTES = 64 * 1024;
 
@@ -66,6 +66,7 @@ final class VirtualFileChannel extends FileChannel {
         }
     }
 
+    /** Returns the content of the file. Throws if the channel is closed or refers to a directory. */
     private FileContents file() throws IOException {
         checkOpen();
         if (file == null) {
@@ -82,7 +83,7 @@ final class VirtualFileChannel extends FileChannel {
         return writable;
     }
 
-    private static long checked(long offset) {
+    private static long requireNonNegative(long offset) {
         if (offset < 0) {
             throw new IllegalArgumentException("a position or size must not be negative, but is " + offset);
         }
@@ -91,12 +92,12 @@ final class VirtualFileChannel extends FileChannel {
 
     @Override
     public int read(ByteBuffer into) throws IOException {
-        return readAt(CURRENT, into);
+        return readAt(CHANNEL_POSITION, into);
     }
 
     @Override
     public int read(ByteBuffer into, long from) throws IOException {
-        return readAt(checked(from), into);
+        return readAt(requireNonNegative(from), into);
     }
 
     @Override
@@ -117,25 +118,27 @@ final class VirtualFileChannel extends FileChannel {
         if (!isReadable) {
             throw new NonReadableChannelException();
         }
-        disk.beginTransfer(path, false);
-        long from = offset == CURRENT ? position : offset;
+        disk.beginTransfer(path, /* isWrite= */ false);
+        long from = offset == CHANNEL_POSITION ? position : offset;
         if (from >= contents.size()) {
             return into.hasRemaining() ? -1 : 0;
         }
         int length = (int) Math.min(into.remaining(), contents.size() - from);
         contents.read(from, length, into);
-        position += offset == CURRENT ? length : 0;
+        if (offset == CHANNEL_POSITION) {
+            position += length;
+        }
         return length;
     }
 
     @Override
     public int write(ByteBuffer from) throws IOException {
-        return writeAt(CURRENT, from);
+        return writeAt(CHANNEL_POSITION, from);
     }
 
     @Override
     public int write(ByteBuffer from, long to) throws IOException {
-        return writeAt(checked(to), from);
+        return writeAt(requireNonNegative(to), from);
     }
 
     @Override
@@ -152,12 +155,15 @@ final class VirtualFileChannel extends FileChannel {
 
     private int writeAt(long offset, ByteBuffer from) throws IOException {
         var contents = writableFile();
-        disk.beginTransfer(path, true);
-        long to = appends || offset == CURRENT ? position() : offset; // Linux appends whatever the offset is
+        disk.beginTransfer(path, /* isWrite= */ true);
+        // On Linux, a file that was opened with APPEND ignores the offset of a write.
+        long to = appends || offset == CHANNEL_POSITION ? position() : offset;
         int written = disk.write(path, contents, to, from);
-        position += offset == CURRENT ? written : 0;
+        if (offset == CHANNEL_POSITION) {
+            position += written;
+        }
         if (syncsEachWrite) {
-            force(true);
+            force(/* metaData= */ true);
         }
         return written;
     }
@@ -171,7 +177,7 @@ final class VirtualFileChannel extends FileChannel {
     @Override
     public FileChannel position(long newPosition) throws IOException {
         checkOpen();
-        position = checked(newPosition);
+        position = requireNonNegative(newPosition);
         return this;
     }
 
@@ -182,7 +188,7 @@ final class VirtualFileChannel extends FileChannel {
 
     @Override
     public FileChannel truncate(long size) throws IOException {
-        disk.truncate(writableFile(), checked(size));
+        disk.truncate(writableFile(), requireNonNegative(size));
         position = Math.min(position, size);
         return this;
     }
@@ -196,7 +202,7 @@ final class VirtualFileChannel extends FileChannel {
 
     @Override
     public long transferTo(long from, long count, WritableByteChannel target) throws IOException {
-        var buffer = ByteBuffer.allocate((int) Math.min(checked(count), Math.max(0, size() - from)));
+        var buffer = ByteBuffer.allocate((int) Math.min(requireNonNegative(count), Math.max(0, size() - from)));
         read(buffer, from);
         return target.write(buffer.flip());
     }
@@ -205,7 +211,11 @@ final class VirtualFileChannel extends FileChannel {
     public long transferFrom(ReadableByteChannel source, long to, long count) throws IOException {
         var buffer = ByteBuffer.allocate(TRANSFER_BYTES);
         long total = 0;
-        while (to <= size() && source.read(buffer.clear().limit((int) Math.min(TRANSFER_BYTES, count - total))) > 0) {
+        while (to <= size()) {
+            buffer.clear().limit((int) Math.min(TRANSFER_BYTES, count - total));
+            if (source.read(buffer) <= 0) {
+                break;
+            }
             buffer.flip();
             while (buffer.hasRemaining()) {
                 total += write(buffer, to + total);
@@ -219,7 +229,10 @@ final class VirtualFileChannel extends FileChannel {
         throw VirtualFileSystem.unsupported("memory-mapped files", "use read and write");
     }
 
-    /** Never waits, because only one process uses a disk. */
+    /**
+     * Locks a region of the file. Never blocks, because only one process uses a disk, and an overlapping lock within
+     * one process is an error.
+     */
     @Override
     public FileLock lock(long from, long size, boolean shared) throws IOException {
         var contents = shared ? file() : writableFile();

@@ -14,7 +14,9 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 
-/** The file system of one {@link Disk}. Its root contains the directory that the test has asked for. */
+/**
+ * The file system of one {@link Disk}. The directory that {@code Simulation.directory} returns is a child of its root.
+ */
 public final class VirtualFileSystem extends FileSystem {
     private final VirtualFileSystemProvider provider;
 

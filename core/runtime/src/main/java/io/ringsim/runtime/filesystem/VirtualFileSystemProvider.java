@@ -58,29 +58,33 @@ final class VirtualFileSystemProvider extends FileSystemProvider {
         List.copyOf(openChannels).forEach(VirtualFileChannel::abort);
     }
 
-    private static String onDisk(Path path) {
-        return ((VirtualPath) path).onDisk();
+    private static String diskPath(Path path) {
+        return ((VirtualPath) path).diskPath();
     }
 
-    /** Returns the file at a path, or null for a directory. */
-    private @Nullable FileContents existing(Path path) throws IOException {
-        if (disk.names().isDirectory(onDisk(path))) {
+    /**
+     * Returns the file at a path, or null if the path is a directory.
+     *
+     * @throws NoSuchFileException if nothing exists at the path
+     */
+    private @Nullable FileContents requireFileOrDirectory(Path path) throws IOException {
+        if (disk.names().isDirectory(diskPath(path))) {
             return null;
         }
-        return disk.names().find(onDisk(path)).orElseThrow(() -> new NoSuchFileException(path.toString()));
+        return disk.names().find(diskPath(path)).orElseThrow(() -> new NoSuchFileException(path.toString()));
     }
 
-    private boolean isPresent(Path path) {
-        return disk.names().isDirectory(onDisk(path))
-                || disk.names().find(onDisk(path)).isPresent();
+    private boolean exists(Path path) {
+        return disk.names().isDirectory(diskPath(path))
+                || disk.names().find(diskPath(path)).isPresent();
     }
 
     /** Checks that an entry can be added at the path. */
-    private void checkFree(Path path) throws IOException {
-        if (isPresent(path)) {
+    private void checkCanCreate(Path path) throws IOException {
+        if (exists(path)) {
             throw new FileAlreadyExistsException(path.toString());
         }
-        if (!disk.names().isDirectory(DiskPath.parent(onDisk(path)))) {
+        if (!disk.names().isDirectory(DiskPath.parent(diskPath(path)))) {
             throw new NoSuchFileException(path.toString());
         }
     }
@@ -89,25 +93,33 @@ final class VirtualFileSystemProvider extends FileSystemProvider {
     public FileChannel newFileChannel(Path path, Set<? extends OpenOption> options, FileAttribute<?>... attributes)
             throws IOException {
         rejectAttributes(attributes);
-        if (options.contains(APPEND) && (options.contains(READ) || options.contains(TRUNCATE_EXISTING))) {
+        boolean conflictsWithAppend = options.contains(READ) || options.contains(TRUNCATE_EXISTING);
+        if (options.contains(APPEND) && conflictsWithAppend) {
             throw new IllegalArgumentException("APPEND cannot be combined with READ or TRUNCATE_EXISTING");
         }
-        boolean isWritable = VirtualFileSystem.isWritable(options);
-        boolean creates = options.contains(CREATE_NEW) || (options.contains(CREATE) && !isPresent(path));
-        if (isWritable && creates) {
-            checkFree(path);
+        var file = VirtualFileSystem.isWritable(options) ? openForWriting(path, options) : requireFileOrDirectory(path);
+        if (options.contains(DELETE_ON_CLOSE)) {
+            delete(path); // on Linux, the JDK deletes the file when it is opened
         }
-        var file = isWritable && creates ? disk.create(onDisk(path)) : existing(path);
-        if (isWritable && file == null) {
+        return new VirtualFileChannel(disk, openChannels, diskPath(path), file, options);
+    }
+
+    private FileContents openForWriting(Path path, Set<? extends OpenOption> options) throws IOException {
+        boolean createsMissingFile = options.contains(CREATE) && !exists(path);
+        FileContents file;
+        if (options.contains(CREATE_NEW) || createsMissingFile) {
+            checkCanCreate(path);
+            file = disk.create(diskPath(path));
+        } else {
+            file = requireFileOrDirectory(path);
+        }
+        if (file == null) {
             throw new FileSystemException(path.toString(), null, "Is a directory");
         }
-        if (isWritable && file != null && options.contains(TRUNCATE_EXISTING)) {
+        if (options.contains(TRUNCATE_EXISTING)) {
             disk.truncate(file, 0);
         }
-        if (options.contains(DELETE_ON_CLOSE)) {
-            delete(path); // at once, as the JDK does on Linux
-        }
-        return new VirtualFileChannel(disk, openChannels, onDisk(path), file, options);
+        return file;
     }
 
     @Override
@@ -126,11 +138,11 @@ final class VirtualFileSystemProvider extends FileSystemProvider {
     @Override
     public DirectoryStream<Path> newDirectoryStream(Path directory, DirectoryStream.Filter<? super Path> filter)
             throws IOException {
-        if (existing(directory) != null) {
+        if (requireFileOrDirectory(directory) != null) {
             throw new NotDirectoryException(directory.toString());
         }
         var entries = new ArrayList<Path>();
-        for (var name : disk.names().list(onDisk(directory))) {
+        for (var name : disk.names().list(diskPath(directory))) {
             if (filter.accept(directory.resolve(name))) {
                 entries.add(directory.resolve(name));
             }
@@ -150,21 +162,21 @@ final class VirtualFileSystemProvider extends FileSystemProvider {
     @Override
     public void createDirectory(Path directory, FileAttribute<?>... attributes) throws IOException {
         rejectAttributes(attributes);
-        checkFree(directory);
-        disk.createDirectory(onDisk(directory));
+        checkCanCreate(directory);
+        disk.createDirectory(diskPath(directory));
     }
 
     @Override
     public void delete(Path path) throws IOException {
-        if (existing(path) == null && !disk.names().isEmpty(onDisk(path))) {
+        if (requireFileOrDirectory(path) == null && !disk.names().isEmpty(diskPath(path))) {
             throw new DirectoryNotEmptyException(path.toString());
         }
-        disk.delete(onDisk(path));
+        disk.delete(diskPath(path));
     }
 
     @Override
     public void copy(Path source, Path target, CopyOption... options) throws IOException {
-        boolean isDirectory = existing(source) == null;
+        boolean isDirectory = requireFileOrDirectory(source) == null;
         if (isSameFile(source, target)) {
             return;
         }
@@ -178,10 +190,13 @@ final class VirtualFileSystemProvider extends FileSystemProvider {
         }
     }
 
-    /** Without {@code ATOMIC_MOVE}, the JDK first deletes the target, so a crash may leave no file at its path. */
+    /**
+     * Renames a file. Like the JDK, a move with {@code REPLACE_EXISTING} but without {@code ATOMIC_MOVE} deletes the
+     * target first, so a crash may leave no file at the target path.
+     */
     @Override
     public void move(Path source, Path target, CopyOption... options) throws IOException {
-        var file = existing(source);
+        var file = requireFileOrDirectory(source);
         if (file == null) {
             throw unsupported("moving a directory", "move the files in it");
         }
@@ -192,26 +207,28 @@ final class VirtualFileSystemProvider extends FileSystemProvider {
         if (!isAtomic && List.of(options).contains(REPLACE_EXISTING)) {
             Files.deleteIfExists(target);
         }
-        if (!isAtomic || disk.names().find(onDisk(target)).isEmpty()) {
-            checkFree(target);
+        boolean replacesFileAtomically =
+                isAtomic && disk.names().find(diskPath(target)).isPresent();
+        if (!replacesFileAtomically) {
+            checkCanCreate(target);
         }
-        disk.rename(onDisk(source), onDisk(target), file);
+        disk.rename(diskPath(source), diskPath(target), file);
     }
 
     @Override
     public boolean isSameFile(Path path, Path other) {
         return path.getFileSystem().equals(other.getFileSystem())
-                && onDisk(path).equals(onDisk(other));
+                && diskPath(path).equals(diskPath(other));
     }
 
     @Override
     public boolean isHidden(Path path) {
-        return DiskPath.name(onDisk(path)).startsWith(".");
+        return DiskPath.name(diskPath(path)).startsWith(".");
     }
 
     @Override
     public void checkAccess(Path path, AccessMode... modes) throws IOException {
-        existing(path);
+        requireFileOrDirectory(path);
     }
 
     @Override
@@ -220,8 +237,8 @@ final class VirtualFileSystemProvider extends FileSystemProvider {
         if (type != BasicFileAttributes.class) {
             throw unsupportedAttributes();
         }
-        var file = existing(path);
-        return type.cast(new Attributes(file == null, file == null ? 0 : file.size(), onDisk(path)));
+        var file = requireFileOrDirectory(path);
+        return type.cast(new Attributes(file == null, file == null ? 0 : file.size(), diskPath(path)));
     }
 
     private record Attributes(boolean isDirectory, long size, Object fileKey) implements BasicFileAttributes {

@@ -22,21 +22,24 @@ import org.jspecify.annotations.Nullable;
  */
 record VirtualPath(VirtualFileSystem system, Path syntax) implements Path {
     /** Returns the absolute path in the form that the crash model uses, without the leading slash. */
-    String onDisk() {
+    String diskPath() {
         var names = new StringJoiner("/");
         toAbsolutePath().syntax.normalize().forEach(name -> names.add(name.toString()));
         return names.toString();
     }
 
-    private VirtualPath with(Path other) {
+    private VirtualPath wrap(Path other) {
         return new VirtualPath(system, other);
     }
 
-    private @Nullable Path withNullable(@Nullable Path other) {
-        return other == null ? null : with(other);
+    private @Nullable Path wrapNullable(@Nullable Path other) {
+        return other == null ? null : wrap(other);
     }
 
-    /** Also accepts a relative path of another file system, such as {@code Path.of("log")}. */
+    /**
+     * Returns the path of the default file system that has the same names as the argument. The argument is a virtual
+     * path, or a relative path of any file system, such as {@code Path.of("log")}.
+     */
     private static Path syntaxOf(Path other) {
         if (other instanceof VirtualPath virtual) {
             return virtual.syntax;
@@ -59,17 +62,17 @@ record VirtualPath(VirtualFileSystem system, Path syntax) implements Path {
 
     @Override
     public @Nullable Path getRoot() {
-        return withNullable(syntax.getRoot());
+        return wrapNullable(syntax.getRoot());
     }
 
     @Override
     public @Nullable Path getFileName() {
-        return withNullable(syntax.getFileName());
+        return wrapNullable(syntax.getFileName());
     }
 
     @Override
     public @Nullable Path getParent() {
-        return withNullable(syntax.getParent());
+        return wrapNullable(syntax.getParent());
     }
 
     @Override
@@ -79,12 +82,12 @@ record VirtualPath(VirtualFileSystem system, Path syntax) implements Path {
 
     @Override
     public Path getName(int index) {
-        return with(syntax.getName(index));
+        return wrap(syntax.getName(index));
     }
 
     @Override
     public Path subpath(int beginIndex, int endIndex) {
-        return with(syntax.subpath(beginIndex, endIndex));
+        return wrap(syntax.subpath(beginIndex, endIndex));
     }
 
     @Override
@@ -99,22 +102,22 @@ record VirtualPath(VirtualFileSystem system, Path syntax) implements Path {
 
     @Override
     public Path normalize() {
-        return with(syntax.normalize());
+        return wrap(syntax.normalize());
     }
 
     @Override
     public Path resolve(Path other) {
-        return with(syntax.resolve(syntaxOf(other)));
+        return wrap(syntax.resolve(syntaxOf(other)));
     }
 
     @Override
     public Path relativize(Path other) {
-        return with(syntax.relativize(syntaxOf(other)));
+        return wrap(syntax.relativize(syntaxOf(other)));
     }
 
     @Override
     public VirtualPath toAbsolutePath() {
-        return with(Path.of("/").resolve(syntax));
+        return wrap(Path.of("/").resolve(syntax));
     }
 
     @Override

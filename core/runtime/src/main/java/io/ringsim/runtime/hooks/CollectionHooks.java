@@ -1,6 +1,5 @@
 package io.ringsim.runtime.hooks;
 
-import java.util.Arrays;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -218,9 +217,12 @@ public final class CollectionHooks {
     }
 
     public static Map<?, ?> mapOfEntries(Map.Entry<?, ?>[] entries) {
-        return mapOf(Arrays.stream(entries)
-                .flatMap(entry -> Arrays.stream(new Object[] {entry.getKey(), entry.getValue()}))
-                .toArray());
+        var keysAndValues = new Object[2 * entries.length];
+        for (int i = 0; i < entries.length; i++) {
+            keysAndValues[2 * i] = entries[i].getKey();
+            keysAndValues[2 * i + 1] = entries[i].getValue();
+        }
+        return mapOf(keysAndValues);
     }
 
     public static Set<?> copyOfSet(Collection<?> elements) {

@@ -16,21 +16,21 @@ public final class CounterHooks {
 
     public static long getAndIncrement(AtomicLong counter) {
         var world = World.current();
-        return world == null ? counter.getAndIncrement() : world.count(counter) - 1;
+        return world == null ? counter.getAndIncrement() : world.incrementCounter(counter) - 1;
     }
 
     public static long incrementAndGet(AtomicLong counter) {
         var world = World.current();
-        return world == null ? counter.incrementAndGet() : world.count(counter);
+        return world == null ? counter.incrementAndGet() : world.incrementCounter(counter);
     }
 
     public static int getAndIncrement(AtomicInteger counter) {
         var world = World.current();
-        return world == null ? counter.getAndIncrement() : (int) world.count(counter) - 1;
+        return world == null ? counter.getAndIncrement() : (int) world.incrementCounter(counter) - 1;
     }
 
     public static int incrementAndGet(AtomicInteger counter) {
         var world = World.current();
-        return world == null ? counter.incrementAndGet() : (int) world.count(counter);
+        return world == null ? counter.incrementAndGet() : (int) world.incrementCounter(counter);
     }
 }

@@ -11,6 +11,7 @@ import java.nio.file.attribute.FileAttribute;
 import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
@@ -22,23 +23,35 @@ import org.jspecify.annotations.Nullable;
 public final class FileHooks {
     private FileHooks() {}
 
-    /** Notes a call that writes to its argument, if that is a real file or its name. */
+    /**
+     * Called before a call that writes to a file. Records the first write of a simulated process to a real file, so
+     * that a crash of the process can warn that the file is not affected.
+     *
+     * @param file a {@code Path}, a {@code File} or a file name; anything else is ignored
+     */
     public static void writes(@Nullable Object file) {
         var world = World.current();
-        boolean isReal = file instanceof Path path
-                ? path.getFileSystem().equals(FileSystems.getDefault())
-                : file instanceof File || file instanceof String;
-        if (isReal
-                && world != null
-                && !world.isInDriverProcess()
-                && !world.process().hasWrittenRealFile()) {
-            var code = StackWalker.getInstance()
-                    .walk(frames -> frames.dropWhile(
-                                    frame -> frame.getClassName().equals(FileHooks.class.getName()))
-                            .findFirst()
-                            .orElseThrow());
-            world.process().onRealWrite(String.valueOf(file), code.toString());
+        if (world == null || !isRealFile(file)) {
+            return;
         }
+        if (!world.isInDriverProcess() && !world.process().hasWrittenRealFile()) {
+            var caller = StackWalker.getInstance().walk(FileHooks::findCaller);
+            world.process().onRealWrite(String.valueOf(file), caller.toString());
+        }
+    }
+
+    private static boolean isRealFile(@Nullable Object file) {
+        if (file instanceof Path path) {
+            return path.getFileSystem().equals(FileSystems.getDefault());
+        }
+        return file instanceof File || file instanceof String;
+    }
+
+    /** Returns the frame of the instrumented code that called a hook of this class. */
+    private static StackWalker.StackFrame findCaller(Stream<StackWalker.StackFrame> frames) {
+        return frames.dropWhile(frame -> frame.getClassName().equals(FileHooks.class.getName()))
+                .findFirst()
+                .orElseThrow();
     }
 
     /** Notes a call that opens a file with the given options, or with the mode of a {@code RandomAccessFile}. */
@@ -60,7 +73,7 @@ public final class FileHooks {
         writes(target);
     }
 
-    /** Replaces the JDK's method, whose names are not generated from the seed. */
+    /** Replaces {@code Files.createTempFile}. In a simulated directory, the name is generated from the seed. */
     public static Path createTempFile(
             Path directory, @Nullable String prefix, @Nullable String suffix, FileAttribute<?>... attributes)
             throws IOException {
@@ -72,7 +85,7 @@ public final class FileHooks {
         return Files.createFile(directory.resolve(name), attributes);
     }
 
-    /** Replaces the JDK's method, whose names are not generated from the seed. */
+    /** Replaces {@code Files.createTempDirectory}. In a simulated directory, the name is generated from the seed. */
     public static Path createTempDirectory(Path directory, @Nullable String prefix, FileAttribute<?>... attributes)
             throws IOException {
         var world = World.current();

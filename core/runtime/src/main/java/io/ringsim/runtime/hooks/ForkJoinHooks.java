@@ -13,9 +13,9 @@ import java.util.concurrent.ForkJoinTask;
 import org.apiguardian.api.API;
 
 /**
- * Hooks that the Java agent calls in place of the static and final methods of the fork-join framework. In a
- * simulation, a forked task runs as a turn, or on the thread that joins it first.
- * Outside a simulation the hooks call the JDK. Only instrumented code may call these methods.
+ * Hooks that the Java agent calls in place of the static and final methods of the fork-join framework. In a simulation,
+ * a forked task is scheduled on the event loop. If a thread joins the task before it has started, that thread runs the
+ * task instead. Outside a simulation the hooks call the JDK. Only instrumented code may call these methods.
  */
 @RealWorld("calls the JDK outside a simulation")
 @API(status = API.Status.INTERNAL)
@@ -33,11 +33,11 @@ public final class ForkJoinHooks {
     }
 
     public static void managedBlock(ForkJoinPool.ManagedBlocker blocker) throws InterruptedException {
-        WorldExecutor.setJoining(true);
+        WorldExecutor.beginJoin();
         try {
             ForkJoinPool.managedBlock(blocker);
         } finally {
-            WorldExecutor.setJoining(false);
+            WorldExecutor.endJoin();
         }
     }
 
@@ -46,17 +46,17 @@ public final class ForkJoinHooks {
         if (world == null) {
             return task.fork();
         }
-        unstarted(world).add(task);
+        unstartedTasks(world).add(task);
         world.threads().execute(() -> runIfUnstarted(world, task));
         return task;
     }
 
-    private static Set<ForkJoinTask<?>> unstarted(World world) {
+    private static Set<ForkJoinTask<?>> unstartedTasks(World world) {
         return world.stateOf(ForkJoinHooks.class, () -> Collections.newSetFromMap(new IdentityHashMap<>()));
     }
 
     private static void runIfUnstarted(World world, ForkJoinTask<?> task) {
-        if (unstarted(world).remove(task)) {
+        if (unstartedTasks(world).remove(task)) {
             run(task);
         }
     }

@@ -23,11 +23,11 @@ import scala.concurrent.ExecutionContextExecutor;
 @API(status = API.Status.INTERNAL)
 public final class FutureHooks {
     private static final Executor COMMON_POOL = new CompletableFuture<Object>().defaultExecutor();
-    private static final DelegatingExecutor STAGES =
+    private static final DelegatingExecutor STAGE_EXECUTOR =
             new DelegatingExecutor(COMMON_POOL, (world, stage) -> world.submit(stage::run));
-    private static final DelegatingExecutor TASKS =
+    private static final DelegatingExecutor TASK_EXECUTOR =
             new DelegatingExecutor(COMMON_POOL, (world, task) -> world.threads().execute(task));
-    private static final DelegatingExecutor GLOBAL = new DelegatingExecutor(
+    private static final DelegatingExecutor GLOBAL_CONTEXT = new DelegatingExecutor(
             ExecutionContext$.MODULE$.global(), (world, task) -> world.threads().execute(task));
 
     private FutureHooks() {}
@@ -37,37 +37,39 @@ public final class FutureHooks {
      * block, so they run on the event loop's thread.
      */
     public static Executor executor() {
-        return STAGES;
+        return STAGE_EXECUTOR;
     }
 
     public static ExecutionContextExecutor global() {
-        return GLOBAL;
+        return GLOBAL_CONTEXT;
     }
 
+    /** Replaces {@code ExecutionContext.global} when it is called on Scala's companion object. */
     public static ExecutionContextExecutor global(Object companion) {
-        return GLOBAL;
+        return GLOBAL_CONTEXT;
     }
 
+    /** Replaces the variant of {@code global} that is declared to return a plain {@code ExecutionContext}. */
     public static ExecutionContext globalContext(Object companion) {
-        return GLOBAL;
+        return GLOBAL_CONTEXT;
     }
 
     public static <T extends @Nullable Object> CompletableFuture<T> supplyAsync(Supplier<T> supplier) {
-        return CompletableFuture.supplyAsync(supplier, TASKS);
+        return CompletableFuture.supplyAsync(supplier, TASK_EXECUTOR);
     }
 
     public static CompletableFuture<@Nullable Void> runAsync(Runnable task) {
-        return CompletableFuture.runAsync(task, TASKS);
+        return CompletableFuture.runAsync(task, TASK_EXECUTOR);
     }
 
     public static Executor delayedExecutor(long delay, TimeUnit unit) {
-        return delayedExecutor(delay, unit, TASKS);
+        return delayedExecutor(delay, unit, TASK_EXECUTOR);
     }
 
     public static Executor delayedExecutor(long delay, TimeUnit unit, Executor executor) {
         return new DelegatingExecutor(
                 CompletableFuture.delayedExecutor(delay, unit, executor),
-                (world, task) -> world.timer(unit.toNanos(delay), () -> executor.execute(task)));
+                (world, task) -> world.scheduleTimer(unit.toNanos(delay), () -> executor.execute(task)));
     }
 
     public static <T extends @Nullable Object> CompletableFuture<T> orTimeout(
@@ -75,7 +77,7 @@ public final class FutureHooks {
         var world = World.current();
         return world == null
                 ? future.orTimeout(timeout, unit)
-                : within(world, future, timeout, unit, () -> future.completeExceptionally(new TimeoutException()));
+                : withTimeout(world, future, timeout, unit, () -> future.completeExceptionally(new TimeoutException()));
     }
 
     public static <T extends @Nullable Object> CompletableFuture<T> completeOnTimeout(
@@ -83,14 +85,14 @@ public final class FutureHooks {
         var world = World.current();
         return world == null
                 ? future.completeOnTimeout(value, timeout, unit)
-                : within(world, future, timeout, unit, () -> future.complete(value));
+                : withTimeout(world, future, timeout, unit, () -> future.complete(value));
     }
 
     @SuppressWarnings("FutureReturnValueIgnored") // the dependent stage only cancels the timer
-    private static <T extends @Nullable Object> CompletableFuture<T> within(
+    private static <T extends @Nullable Object> CompletableFuture<T> withTimeout(
             World world, CompletableFuture<T> future, long timeout, TimeUnit unit, Runnable onTimeout) {
         if (!future.isDone()) {
-            var timer = world.timeout(unit.toNanos(timeout), onTimeout);
+            var timer = world.scheduleTimeout(unit.toNanos(timeout), onTimeout);
             future.whenComplete((result, failure) -> timer.cancel());
         }
         return future;
@@ -101,21 +103,21 @@ public final class FutureHooks {
      * for each task, because applications keep executors in static fields.
      */
     private static final class DelegatingExecutor implements ExecutionContextExecutor {
-        private final Executor real;
-        private final BiConsumer<World, Runnable> simulated;
+        private final Executor realExecutor;
+        private final BiConsumer<World, Runnable> runInSimulation;
 
-        private DelegatingExecutor(Executor real, BiConsumer<World, Runnable> simulated) {
-            this.real = real;
-            this.simulated = simulated;
+        private DelegatingExecutor(Executor realExecutor, BiConsumer<World, Runnable> runInSimulation) {
+            this.realExecutor = realExecutor;
+            this.runInSimulation = runInSimulation;
         }
 
         @Override
         public void execute(Runnable task) {
             var world = World.current();
             if (world == null) {
-                real.execute(task);
+                realExecutor.execute(task);
             } else {
-                simulated.accept(world, task);
+                runInSimulation.accept(world, task);
             }
         }
 

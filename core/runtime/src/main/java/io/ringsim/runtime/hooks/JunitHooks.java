@@ -53,12 +53,12 @@ public final class JunitHooks {
             return Assertions.assertTimeoutPreemptively(timeout, body, message);
         }
         long nanos = timeout.toNanos() + 1; // the body may use all of its time
-        Runnable abort = () -> world.throwLater(timedOut(timeout, message));
-        var timer = world.backgroundTimeout(nanos, abort);
+        Runnable abort = () -> world.throwLater(timeoutError(timeout, message));
+        var timer = world.scheduleBackgroundTimeout(nanos, abort);
         try {
             T result = body.get();
             if (!timer.isPending()) { // the body has caught the error, as awaitAssert does
-                throw timedOut(timeout, message);
+                throw timeoutError(timeout, message);
             }
             return result;
         } finally {
@@ -66,9 +66,10 @@ public final class JunitHooks {
         }
     }
 
-    private static AssertionError timedOut(Duration timeout, @Nullable Supplier<String> message) {
+    private static AssertionError timeoutError(Duration timeout, @Nullable Supplier<String> message) {
         var text = message == null ? null : message.get();
-        return new AssertionFailedError((text == null || text.isBlank() ? "" : text + " ==> ")
-                + "execution timed out after " + DurationText.of(timeout) + " of virtual time");
+        var prefix = text == null || text.isBlank() ? "" : text + " ==> ";
+        return new AssertionFailedError(
+                prefix + "execution timed out after " + DurationText.of(timeout) + " of virtual time");
     }
 }

@@ -1,5 +1,7 @@
 package io.ringsim.runtime.hooks;
 
+import static io.ringsim.runtime.hooks.WaitHooks.NO_TIMEOUT;
+
 import io.ringsim.runtime.World;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
@@ -39,12 +41,8 @@ public final class LockHooks {
         if (world == null) {
             lock.lockInterruptibly();
         } else {
-            WaitHooks.tryFor(
-                    world,
-                    () -> world.locks().acquire(lock),
-                    () -> isFree(lock),
-                    Long.MAX_VALUE,
-                    "Lock.lockInterruptibly");
+            WaitHooks.retryUntilTimeout(
+                    world, () -> world.locks().acquire(lock), () -> isFree(lock), NO_TIMEOUT, "Lock.lockInterruptibly");
         }
     }
 
@@ -52,7 +50,7 @@ public final class LockHooks {
         var world = World.current();
         return world == null
                 ? lock.tryLock(timeout, unit)
-                : WaitHooks.tryFor(
+                : WaitHooks.retryUntilTimeout(
                         world,
                         () -> world.locks().acquire(lock),
                         () -> isFree(lock),
@@ -75,11 +73,10 @@ public final class LockHooks {
     }
 
     public static Condition newCondition(Lock lock) {
-        var real = lock.newCondition();
-        return real instanceof AbstractQueuedSynchronizer.ConditionObject
-                        || real instanceof AbstractQueuedLongSynchronizer.ConditionObject
-                ? new WorldCondition(lock, real)
-                : real;
+        var realCondition = lock.newCondition();
+        boolean isJdkCondition = realCondition instanceof AbstractQueuedSynchronizer.ConditionObject
+                || realCondition instanceof AbstractQueuedLongSynchronizer.ConditionObject;
+        return isJdkCondition ? new WorldCondition(lock, realCondition) : realCondition;
     }
 
     public static boolean hasWaiters(ReentrantLock lock, Condition condition) {
@@ -87,7 +84,7 @@ public final class LockHooks {
     }
 
     public static int getWaitQueueLength(ReentrantLock lock, Condition condition) {
-        return WorldCondition.waiters(condition, lock::getWaitQueueLength);
+        return WorldCondition.countWaiters(condition, lock::getWaitQueueLength);
     }
 
     public static boolean hasWaiters(ReentrantReadWriteLock lock, Condition condition) {
@@ -95,7 +92,7 @@ public final class LockHooks {
     }
 
     public static int getWaitQueueLength(ReentrantReadWriteLock lock, Condition condition) {
-        return WorldCondition.waiters(condition, lock::getWaitQueueLength);
+        return WorldCondition.countWaiters(condition, lock::getWaitQueueLength);
     }
 
     /** Returns whether the lock is free. Locks other than {@code ReentrantLock} are probed with {@code tryLock}. */
@@ -121,7 +118,7 @@ public final class LockHooks {
         if (world == null) {
             semaphore.acquire(permits);
         } else {
-            tryAcquire(world, semaphore, permits, Long.MAX_VALUE);
+            tryAcquire(world, semaphore, permits, NO_TIMEOUT);
         }
     }
 
@@ -154,7 +151,7 @@ public final class LockHooks {
 
     private static boolean tryAcquire(World world, Semaphore semaphore, int permits, long nanos)
             throws InterruptedException {
-        return WaitHooks.tryFor(
+        return WaitHooks.retryUntilTimeout(
                 world,
                 () -> semaphore.tryAcquire(permits),
                 () -> semaphore.availablePermits() >= permits,
@@ -173,7 +170,7 @@ public final class LockHooks {
         if (world == null) {
             LockSupport.park(blocker);
         } else {
-            parkFor(world, Long.MAX_VALUE);
+            parkFor(world, NO_TIMEOUT);
         }
     }
 
@@ -204,13 +201,13 @@ public final class LockHooks {
     }
 
     private static void parkFor(World world, long nanos) {
-        var parked = Thread.currentThread();
-        if (nanos == Long.MAX_VALUE) {
-            world.await(() -> world.threads().hasPermit(parked), "LockSupport.park");
+        var thread = Thread.currentThread();
+        if (nanos == NO_TIMEOUT) {
+            world.await(() -> world.threads().hasPermit(thread), "LockSupport.park");
         } else {
-            world.await(() -> world.threads().hasPermit(parked), nanos, "LockSupport.parkNanos");
+            world.await(() -> world.threads().hasPermit(thread), nanos, "LockSupport.parkNanos");
         }
-        world.threads().takePermit(parked);
+        world.threads().takePermit(thread);
     }
 
     public static void unpark(@Nullable Thread thread) {
@@ -218,7 +215,7 @@ public final class LockHooks {
         if (world == null || thread == null) {
             LockSupport.unpark(thread);
         } else {
-            world.started().unpark(thread);
+            world.startedThreads().unpark(thread);
         }
     }
 }

@@ -18,13 +18,16 @@ public final class MonitorHooks {
     /** Called before a monitor is entered. */
     public static void enter(Object monitor) {
         var world = World.current();
-        if (world != null && monitor != null && world.isRunningThread()) {
+        if (world == null || monitor == null) { // for a null monitor, the JVM throws when it enters
+            return;
+        }
+        if (world.isRunningThread()) {
             world.monitors().enter(monitor);
         }
     }
 
     public static void wait(Object monitor) throws InterruptedException {
-        wait(monitor, 0);
+        wait(monitor, /* millis= */ 0);
     }
 
     public static void wait(Object monitor, long millis) throws InterruptedException {
@@ -32,7 +35,7 @@ public final class MonitorHooks {
         if (world == null) {
             monitor.wait(millis);
         } else {
-            world.monitors().await(monitor, millis == 0 ? Long.MAX_VALUE : TimeUnit.MILLISECONDS.toNanos(millis));
+            world.monitors().await(monitor, WaitHooks.timeoutNanos(millis));
         }
     }
 
@@ -41,13 +44,13 @@ public final class MonitorHooks {
         if (world == null) {
             monitor.wait(millis, nanos);
         } else {
-            wait(monitor, nanos > 0 && millis < Long.MAX_VALUE ? millis + 1 : millis);
+            wait(monitor, WaitHooks.roundUpToMillis(millis, nanos));
         }
     }
 
     public static void timedWait(TimeUnit unit, Object monitor, long timeout) throws InterruptedException {
         if (timeout > 0) {
-            wait(monitor, unit.toMillis(timeout), (int) (unit.toNanos(timeout) % 1_000_000));
+            wait(monitor, unit.toMillis(timeout), (int) (unit.toNanos(timeout) % TimeHooks.NANOS_PER_MILLI));
         }
     }
 

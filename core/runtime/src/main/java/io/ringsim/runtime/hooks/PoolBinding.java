@@ -8,51 +8,61 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the executor that stands in for a pool. Each simulation has its own, so a pool in a static field works in every
- * simulation, and uses real threads outside them. Thread-safe.
+ * The link between a thread pool and the {@link WorldExecutor} that stands in for the pool in each simulation. A pool
+ * in a static field thus works in every simulation, and uses real threads outside them. Thread-safe.
+ *
+ * <p>A simulation <em>owns</em> a pool if it created the pool outside a static initializer.
  */
 final class PoolBinding {
-    private final Function<Boolean, WorldExecutor.PoolPolicy> policy;
-    private final @Nullable WeakReference<WorldExecutor> owner;
+    private final Function<Boolean, WorldExecutor.PoolPolicy> policyFactory;
+    /** The executor in the simulation that owns the pool, or null if no simulation owns the pool. */
+    private final @Nullable WeakReference<WorldExecutor> ownerExecutorRef;
+
     private final boolean isAlwaysReal;
 
     /**
      * Binds a pool that is being constructed.
      *
-     * @param policy creates the policy for a simulation; its argument tells whether that simulation owns the pool,
-     *     that is, created it outside a static initializer
+     * @param type the class of the pool
+     * @param policyFactory creates the policy for a simulation; its argument is whether that simulation owns the pool
      */
-    PoolBinding(Class<?> type, Function<Boolean, WorldExecutor.PoolPolicy> policy) {
-        this(type, policy, World.current());
+    PoolBinding(Class<?> type, Function<Boolean, WorldExecutor.PoolPolicy> policyFactory) {
+        this(type, policyFactory, World.current());
     }
 
-    private PoolBinding(Class<?> type, Function<Boolean, WorldExecutor.PoolPolicy> policy, @Nullable World world) {
-        this.policy = policy;
+    private PoolBinding(
+            Class<?> type, Function<Boolean, WorldExecutor.PoolPolicy> policyFactory, @Nullable World world) {
+        this.policyFactory = policyFactory;
         // The dispatchers of an actor system that is not simulated must not run some of its actors in a simulation.
         this.isAlwaysReal = type.getName().startsWith(AkkaNames.PACKAGE + "dispatch.") && world == null;
-        this.owner = world == null || world.initializers().isRunning() ? null : new WeakReference<>(in(world, true));
+        if (world == null || world.initializers().isRunning()) {
+            this.ownerExecutorRef = null;
+        } else {
+            this.ownerExecutorRef = new WeakReference<>(executorIn(world, /* isOwner= */ true));
+        }
     }
 
     /** Binds a pool that no simulation owns. */
-    static PoolBinding shared(Supplier<WorldExecutor.PoolPolicy> policy) {
-        return new PoolBinding(PoolBinding.class, isOwner -> policy.get(), null);
+    static PoolBinding shared(Supplier<WorldExecutor.PoolPolicy> policyFactory) {
+        return new PoolBinding(PoolBinding.class, isOwner -> policyFactory.get(), /* world= */ null);
     }
 
     /**
-     * Returns the executor for the calling thread, or null if the pool's real threads are to be used. While the owner is
-     * open, external threads get the owner's executor, which reports their tasks as violations.
+     * Returns the executor for the calling thread, or null if the pool's real threads are to be used. Until the
+     * simulation that owns the pool is closed, a thread outside any simulation gets the executor of that simulation,
+     * which reports the thread's tasks as violations.
      */
     @Nullable
-    WorldExecutor simulated() {
+    WorldExecutor simulatedExecutor() {
         var world = isAlwaysReal ? null : World.current();
         if (world != null) {
-            return in(world, false);
+            return executorIn(world, /* isOwner= */ false);
         }
-        var owned = owner == null ? null : owner.get();
-        return owned == null || owned.world().isClosed() ? null : owned;
+        var ownerExecutor = ownerExecutorRef == null ? null : ownerExecutorRef.get();
+        return ownerExecutor == null || ownerExecutor.world().isClosed() ? null : ownerExecutor;
     }
 
-    private WorldExecutor in(World world, boolean isOwner) {
-        return world.stateOf(this, () -> new WorldExecutor(world, policy.apply(isOwner)));
+    private WorldExecutor executorIn(World world, boolean isOwner) {
+        return world.stateOf(this, () -> new WorldExecutor(world, policyFactory.apply(isOwner)));
     }
 }

@@ -24,7 +24,7 @@ import org.apiguardian.api.API;
 @RealWorld("uses the JDK's random number generators outside a simulation")
 @API(status = API.Status.INTERNAL)
 public final class RandomHooks {
-    private static final int PROCESSORS = 4;
+    private static final int SIMULATED_PROCESSORS = 4;
 
     private RandomHooks() {}
 
@@ -39,6 +39,7 @@ public final class RandomHooks {
         if (world == null) {
             return UUID.randomUUID();
         }
+        // The masks set the version (4) and the variant (binary 10) of RFC 4122.
         long high = (world.unseededRandom().nextLong() & 0xFFFF_FFFF_FFFF_0FFFL) | 0x4000L;
         long low = (world.unseededRandom().nextLong() & 0x3FFF_FFFF_FFFF_FFFFL) | 0x8000_0000_0000_0000L;
         return new UUID(high, low);
@@ -78,12 +79,16 @@ public final class RandomHooks {
 
     /** Returns a fixed processor count in a simulation, so that runs do not depend on the machine. */
     public static int availableProcessors(Runtime runtime) {
-        return World.current() == null ? runtime.availableProcessors() : PROCESSORS;
+        return World.current() == null ? runtime.availableProcessors() : SIMULATED_PROCESSORS;
     }
 
-    // ---- ThreadLocalRandom cannot be seeded, so the simulation's generator replaces it. Others are used unchanged.
+    // ---- the instance methods of Random
 
-    private static RandomGenerator source(Random random) {
+    /**
+     * Returns the generator to use in place of the given one. In a simulation, {@code ThreadLocalRandom}, which cannot
+     * be seeded, is replaced by the simulation's generator. All other generators are returned unchanged.
+     */
+    private static RandomGenerator generatorFor(Random random) {
         if (random instanceof ThreadLocalRandom) {
             var world = World.current();
             return world == null ? random : world.unseededRandom();
@@ -92,86 +97,86 @@ public final class RandomHooks {
     }
 
     public static int nextInt(Random random) {
-        return source(random).nextInt();
+        return generatorFor(random).nextInt();
     }
 
     public static int nextInt(Random random, int bound) {
-        return source(random).nextInt(bound);
+        return generatorFor(random).nextInt(bound);
     }
 
     public static int nextInt(Random random, int origin, int bound) {
-        return source(random).nextInt(origin, bound);
+        return generatorFor(random).nextInt(origin, bound);
     }
 
     public static long nextLong(Random random) {
-        return source(random).nextLong();
+        return generatorFor(random).nextLong();
     }
 
     public static long nextLong(Random random, long bound) {
-        return source(random).nextLong(bound);
+        return generatorFor(random).nextLong(bound);
     }
 
     public static long nextLong(Random random, long origin, long bound) {
-        return source(random).nextLong(origin, bound);
+        return generatorFor(random).nextLong(origin, bound);
     }
 
     public static float nextFloat(Random random) {
-        return source(random).nextFloat();
+        return generatorFor(random).nextFloat();
     }
 
     public static double nextDouble(Random random) {
-        return source(random).nextDouble();
+        return generatorFor(random).nextDouble();
     }
 
     public static double nextDouble(Random random, double bound) {
-        return source(random).nextDouble(bound);
+        return generatorFor(random).nextDouble(bound);
     }
 
     public static double nextDouble(Random random, double origin, double bound) {
-        return source(random).nextDouble(origin, bound);
+        return generatorFor(random).nextDouble(origin, bound);
     }
 
     public static boolean nextBoolean(Random random) {
-        return source(random).nextBoolean();
+        return generatorFor(random).nextBoolean();
     }
 
     public static double nextGaussian(Random random) {
-        return source(random).nextGaussian();
+        return generatorFor(random).nextGaussian();
     }
 
     public static void nextBytes(Random random, byte[] bytes) {
-        source(random).nextBytes(bytes);
+        generatorFor(random).nextBytes(bytes);
     }
 
     public static IntStream ints(Random random) {
-        return source(random).ints();
+        return generatorFor(random).ints();
     }
 
     public static IntStream ints(Random random, long size) {
-        return source(random).ints(size);
+        return generatorFor(random).ints(size);
     }
 
     public static IntStream ints(Random random, int origin, int bound) {
-        return source(random).ints(origin, bound);
+        return generatorFor(random).ints(origin, bound);
     }
 
     public static IntStream ints(Random random, long size, int origin, int bound) {
-        return source(random).ints(size, origin, bound);
+        return generatorFor(random).ints(size, origin, bound);
     }
 
     public static LongStream longs(Random random) {
-        return source(random).longs();
+        return generatorFor(random).longs();
     }
 
     public static LongStream longs(Random random, long size) {
-        return source(random).longs(size);
+        return generatorFor(random).longs(size);
     }
 
     public static DoubleStream doubles(Random random) {
-        return source(random).doubles();
+        return generatorFor(random).doubles();
     }
 
     public static DoubleStream doubles(Random random, long size) {
-        return source(random).doubles(size);
+        return generatorFor(random).doubles(size);
     }
 }

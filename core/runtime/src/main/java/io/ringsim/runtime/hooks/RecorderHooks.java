@@ -7,8 +7,9 @@ import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Hooks that the Java agent calls for the events of streams, supervision and remoting. Parameters are objects, because
- * those modules are optional. Only instrumented code may call these methods.
+ * Hooks that the Java agent calls from inside Akka, to report events of streams, supervision, asks and remoting. The
+ * parameters have the type {@code Object}, because Akka's stream and remoting modules are optional. A connection is a
+ * {@code GraphInterpreter.Connection} between two stream stages. Only instrumented code may call these methods.
  */
 @API(status = API.Status.INTERNAL)
 public final class RecorderHooks {
@@ -17,21 +18,21 @@ public final class RecorderHooks {
     public static void push(Object connection) {
         var streams = streams();
         if (streams != null) {
-            streams.push(connection);
+            streams.onPush(connection);
         }
     }
 
     public static void pull(Object connection) {
         var streams = streams();
         if (streams != null) {
-            streams.upstream(connection, "pull");
+            streams.onUpstreamSignal(connection, "pull");
         }
     }
 
     public static void cancel(Object connection) {
         var streams = streams();
         if (streams != null) {
-            streams.upstream(connection, "cancel");
+            streams.onUpstreamSignal(connection, "cancel");
         }
     }
 
@@ -42,31 +43,35 @@ public final class RecorderHooks {
     public static void fail(Object connection, @Nullable Object cause) {
         var streams = streams();
         if (streams != null) {
-            streams.close(connection, cause);
+            streams.onClose(connection, cause);
         }
     }
 
+    /** Called when a stream stage handles the event of an async callback. */
     public static void asyncInput(Object stage, @Nullable Object event) {
         var streams = streams();
         if (streams != null) {
-            streams.asyncInput(stage, event);
+            streams.onAsyncInput(stage, event);
         }
     }
 
+    /** Called when code invokes an async callback of a stream stage, for example through a kill switch. */
     public static void callback() {
-        var recording = recording();
-        if (recording != null) {
-            recording.calledStream();
+        var observer = observer();
+        if (observer != null) {
+            observer.onStreamCall();
         }
     }
 
+    /** Called when the interpreter finalizes a stream stage. */
     public static void stopped(Object stage) {
         var streams = streams();
         if (streams != null) {
-            streams.stopped(stage);
+            streams.onStopped(stage);
         }
     }
 
+    /** Called when a typed supervisor logs the failure of its actor. */
     public static void supervised(Object supervisor, Object cause) {
         var world = World.current();
         if (world != null && world.isRunningThread()) {
@@ -74,47 +79,52 @@ public final class RecorderHooks {
         }
     }
 
+    /** Called when a message is sent to the temporary actor reference of an ask. */
     public static void replied(@Nullable Object message) {
-        var recording = recording();
-        if (recording != null && message != null) {
-            recording.replied(message);
+        var observer = observer();
+        if (observer != null && message != null) {
+            observer.onReply(message);
         }
     }
 
+    /** Called when a message is sent to a remote actor reference. */
     public static void outbound(Object recipient, @Nullable Object message) {
-        var recording = recording();
-        if (recording != null && message != null) {
-            recording.remote().outbound((akka.actor.ActorRef) recipient, message);
+        var observer = observer();
+        if (observer != null && message != null) {
+            observer.remote().onOutbound((akka.actor.ActorRef) recipient, message);
         }
     }
 
+    /** Called after Artery has written the header of an outbound frame. */
     public static void encoded(Object frame, @Nullable Object envelope) {
-        var recording = recording();
-        if (recording != null && envelope != null) {
-            recording.remote().encoded(frame, envelope);
+        var observer = observer();
+        if (observer != null && envelope != null) {
+            observer.remote().onEncoded(frame, envelope);
         }
     }
 
+    /** Called when Artery stores the deserialized message in an inbound envelope. */
     public static void decoded(Object envelope) {
-        var recording = recording();
-        if (recording != null) {
-            recording.remote().decoded(envelope);
+        var observer = observer();
+        if (observer != null) {
+            observer.remote().onDecoded(envelope);
         }
     }
 
+    /** Called when Artery dispatches an inbound message to its recipient. */
     public static void inbound(Object envelope) {
-        var recording = recording();
-        if (recording != null) {
-            recording.remote().inbound(envelope);
+        var observer = observer();
+        if (observer != null) {
+            observer.remote().onInbound(envelope);
         }
     }
 
     private static @Nullable RecordedStreams streams() {
-        var recording = recording();
-        return recording == null ? null : recording.streams();
+        var observer = observer();
+        return observer == null ? null : observer.streams();
     }
 
-    private static @Nullable MessageObserver recording() {
+    private static @Nullable MessageObserver observer() {
         return MessageObserver.current();
     }
 }

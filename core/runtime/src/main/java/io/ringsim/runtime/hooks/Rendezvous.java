@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 final class Rendezvous<T> {
     private final World world;
     private final boolean isOneWay;
-    private final ArrayDeque<Party<T>> waiting = new ArrayDeque<>();
+    private final ArrayDeque<Party<T>> waitingParties = new ArrayDeque<>();
 
     /** One thread's side of a meeting. */
     static final class Party<T> {
@@ -24,7 +24,7 @@ final class Rendezvous<T> {
         }
 
         @Nullable
-        T received() {
+        T receivedItem() {
             return partner == null ? null : partner.item;
         }
     }
@@ -35,15 +35,23 @@ final class Rendezvous<T> {
         this.isOneWay = isOneWay;
     }
 
-    /** Meets a thread that is already waiting, if there is one. */
+    /**
+     * Meets the thread that has waited longest, if there is a suitable one. Never blocks. Returns the caller's side of
+     * the meeting, whose {@link Party#hasMet} tells whether the attempt succeeded.
+     */
     Party<T> tryMeet(@Nullable T item) {
         var party = new Party<T>(item);
-        var first = waiting.peek();
-        if (first != null && (!isOneWay || (first.item == null) != (item == null))) {
-            party.partner = waiting.remove();
-            first.partner = party;
+        var firstWaiter = waitingParties.peek();
+        if (firstWaiter != null && canMeet(firstWaiter, party)) {
+            party.partner = waitingParties.remove();
+            firstWaiter.partner = party;
         }
         return party;
+    }
+
+    private boolean canMeet(Party<T> waiter, Party<T> newcomer) {
+        boolean exactlyOneHasItem = (waiter.item == null) != (newcomer.item == null);
+        return !isOneWay || exactlyOneHasItem;
     }
 
     /** Blocks until another thread arrives or the timeout elapses. */
@@ -52,7 +60,7 @@ final class Rendezvous<T> {
         if (party.hasMet()) {
             return party;
         }
-        waiting.add(party);
+        waitingParties.add(party);
         try {
             WaitHooks.await(world, party::hasMet, nanos, operation);
         } catch (InterruptedException interrupted) {
@@ -61,7 +69,7 @@ final class Rendezvous<T> {
             }
             Thread.currentThread().interrupt(); // the partner's item must not be lost
         } finally {
-            waiting.remove(party);
+            waitingParties.remove(party);
         }
         return party;
     }

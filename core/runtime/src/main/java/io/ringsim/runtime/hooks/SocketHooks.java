@@ -35,7 +35,7 @@ public final class SocketHooks {
      */
     public static void refuse(String call) {
         var world = World.current();
-        if (world != null && world.isRunningThread() && world.isInTurn()) {
+        if (world != null && isCalledByActorOrTask(world)) {
             var violation = world.violation("an actor or task used the real network or started a process with " + call
                     + ": the result and its timing would be nondeterministic."
                     + " Replace the client with a fake, or use akka.io.Tcp or java.nio.channels.SocketChannel, which are simulated, or mark the code"
@@ -45,6 +45,10 @@ public final class SocketHooks {
             }
             throw violation;
         }
+    }
+
+    private static boolean isCalledByActorOrTask(World world) {
+        return world.isRunningThread() && world.isInTurn();
     }
 
     public static InputStream openStream(URL url) throws IOException {

@@ -1,5 +1,7 @@
 package io.ringsim.runtime.hooks;
 
+import static io.ringsim.runtime.hooks.WaitHooks.NO_TIMEOUT;
+
 import io.ringsim.runtime.RealWorld;
 import io.ringsim.runtime.World;
 import java.util.concurrent.Exchanger;
@@ -36,7 +38,7 @@ public final class SynchronizerHooks {
     public static int awaitAdvanceInterruptibly(Phaser phaser, int phase) throws InterruptedException {
         var world = World.current();
         if (world != null) {
-            WaitHooks.await(world, () -> hasAdvanced(phaser, phase), Long.MAX_VALUE, "Phaser.awaitAdvance");
+            WaitHooks.await(world, () -> hasAdvanced(phaser, phase), NO_TIMEOUT, "Phaser.awaitAdvance");
         }
         return phaser.awaitAdvanceInterruptibly(phase);
     }
@@ -44,10 +46,12 @@ public final class SynchronizerHooks {
     public static int awaitAdvanceInterruptibly(Phaser phaser, int phase, long timeout, TimeUnit unit)
             throws InterruptedException, TimeoutException {
         var world = World.current();
-        if (world != null
-                && !WaitHooks.await(
-                        world, () -> hasAdvanced(phaser, phase), unit.toNanos(timeout), "Phaser.awaitAdvance")) {
-            throw new TimeoutException();
+        if (world != null) {
+            long nanos = unit.toNanos(timeout);
+            boolean isInTime = WaitHooks.await(world, () -> hasAdvanced(phaser, phase), nanos, "Phaser.awaitAdvance");
+            if (!isInTime) {
+                throw new TimeoutException();
+            }
         }
         return phaser.awaitAdvanceInterruptibly(phase, timeout, unit);
     }
@@ -60,7 +64,7 @@ public final class SynchronizerHooks {
         var world = World.current();
         return world == null
                 ? exchanger.exchange(item)
-                : meet(world, exchanger, item, Long.MAX_VALUE).received();
+                : meet(world, exchanger, item, NO_TIMEOUT).receivedItem();
     }
 
     public static <T> @Nullable T exchange(Exchanger<T> exchanger, T item, long timeout, TimeUnit unit)
@@ -73,12 +77,13 @@ public final class SynchronizerHooks {
         if (!party.hasMet()) {
             throw new TimeoutException();
         }
-        return party.received();
+        return party.receivedItem();
     }
 
     private static <T> Rendezvous.Party<T> meet(World world, Exchanger<T> exchanger, T item, long nanos)
             throws InterruptedException {
-        return world.stateOf(exchanger, () -> new Rendezvous<T>(world, false)).meet(item, nanos, "Exchanger.exchange");
+        var rendezvous = world.stateOf(exchanger, () -> new Rendezvous<T>(world, /* isOneWay= */ false));
+        return rendezvous.meet(item, nanos, "Exchanger.exchange");
     }
 
     public static long readLock(StampedLock lock) {
@@ -92,7 +97,7 @@ public final class SynchronizerHooks {
 
     public static long readLockInterruptibly(StampedLock lock) throws InterruptedException {
         var world = World.current();
-        return world == null ? lock.readLockInterruptibly() : tryReadLock(lock, Long.MAX_VALUE, TimeUnit.NANOSECONDS);
+        return world == null ? lock.readLockInterruptibly() : tryReadLock(lock, NO_TIMEOUT, TimeUnit.NANOSECONDS);
     }
 
     public static long tryReadLock(StampedLock lock, long timeout, TimeUnit unit) throws InterruptedException {
@@ -109,13 +114,13 @@ public final class SynchronizerHooks {
         if (world == null) {
             return lock.writeLock();
         }
-        world.await(() -> !lock.isWriteLocked() && !lock.isReadLocked(), "StampedLock.writeLock");
+        world.await(() -> isUnlocked(lock), "StampedLock.writeLock");
         return lock.writeLock();
     }
 
     public static long writeLockInterruptibly(StampedLock lock) throws InterruptedException {
         var world = World.current();
-        return world == null ? lock.writeLockInterruptibly() : tryWriteLock(lock, Long.MAX_VALUE, TimeUnit.NANOSECONDS);
+        return world == null ? lock.writeLockInterruptibly() : tryWriteLock(lock, NO_TIMEOUT, TimeUnit.NANOSECONDS);
     }
 
     public static long tryWriteLock(StampedLock lock, long timeout, TimeUnit unit) throws InterruptedException {
@@ -123,11 +128,11 @@ public final class SynchronizerHooks {
         if (world == null) {
             return lock.tryWriteLock(timeout, unit);
         }
-        WaitHooks.await(
-                world,
-                () -> !lock.isWriteLocked() && !lock.isReadLocked(),
-                unit.toNanos(timeout),
-                "StampedLock.tryWriteLock");
+        WaitHooks.await(world, () -> isUnlocked(lock), unit.toNanos(timeout), "StampedLock.tryWriteLock");
         return lock.tryWriteLock();
+    }
+
+    private static boolean isUnlocked(StampedLock lock) {
+        return !lock.isWriteLocked() && !lock.isReadLocked();
     }
 }

@@ -99,7 +99,7 @@ public final class ThreadHooks {
     }
 
     public static ExecutorService newSingleThreadExecutor(ThreadFactory factory) {
-        return new WorldExecutorService(Executors.newSingleThreadExecutor(factory), 1);
+        return new WorldExecutorService(Executors.newSingleThreadExecutor(factory), /* threads= */ 1);
     }
 
     public static ExecutorService newWorkStealingPool() {
@@ -107,21 +107,18 @@ public final class ThreadHooks {
     }
 
     public static ExecutorService newWorkStealingPool(int parallelism) {
-        return new WorldForkJoinPool(parallelism, ForkJoinPool.defaultForkJoinWorkerThreadFactory, null, true);
+        return new WorldForkJoinPool(
+                parallelism, ForkJoinPool.defaultForkJoinWorkerThreadFactory, /* handler= */ null, /* isAsync= */ true);
     }
 
     public static ExecutorService newThreadPerTaskExecutor(ThreadFactory factory) {
-        return new WorldExecutorService(
-                (ExecutorService) invokeNewerJdkMethod(
-                        Executors.class, null, "newThreadPerTaskExecutor", ThreadFactory.class, factory),
-                UNBOUNDED);
+        var method = findNewerJdkMethod(Executors.class, "newThreadPerTaskExecutor", ThreadFactory.class);
+        return new WorldExecutorService((ExecutorService) invoke(method, /* receiver= */ null, factory), UNBOUNDED);
     }
 
     public static ExecutorService newVirtualThreadPerTaskExecutor() {
-        return new WorldExecutorService(
-                (ExecutorService)
-                        invokeNewerJdkMethod(Executors.class, null, "newVirtualThreadPerTaskExecutor", null, null),
-                UNBOUNDED);
+        var method = findNewerJdkMethod(Executors.class, "newVirtualThreadPerTaskExecutor");
+        return new WorldExecutorService((ExecutorService) invoke(method, /* receiver= */ null), UNBOUNDED);
     }
 
     public static ScheduledExecutorService newSingleThreadScheduledExecutor() {
@@ -141,12 +138,14 @@ public final class ThreadHooks {
     }
 
     /**
-     * Returns the method that {@code Method.invoke} is to call. Libraries that also run on older JDKs create their executors
-     * and virtual threads reflectively.
+     * Called before {@code Method.invoke}. Returns the hook that replaces a static method of {@code Executors} or
+     * {@code Thread}, or else the method itself. This is needed because libraries that also run on older JDKs create
+     * their executors and virtual threads reflectively.
      */
     public static Method reflected(Method method) {
         var type = method.getDeclaringClass();
-        if ((type != Executors.class && type != Thread.class) || !Modifier.isStatic(method.getModifiers())) {
+        boolean hasHooks = type == Executors.class || type == Thread.class;
+        if (!hasHooks || !Modifier.isStatic(method.getModifiers())) {
             return method;
         }
         try {
@@ -164,12 +163,13 @@ public final class ThreadHooks {
      */
     public static void start(Thread thread) {
         var world = World.current();
-        // Log4j, which is not instrumented, has its thread started by the Disruptor library, which is.
+        // Log4j's threads must be real, because Log4j is not instrumented. They still reach this hook, because the
+        // Disruptor library, which is instrumented, starts them.
         if (thread.getClass().getName().startsWith("org.apache.logging.")) {
             thread.start();
             return;
         }
-        StaticWork.starts("a thread");
+        StaticWork.reportIfInInitializer("a thread");
         if (world != null && thread.getClass().getName().equals("java.lang.VirtualThread")) {
             throw world.violation(
                     "a virtual thread that was created reflectively or before the simulation cannot be simulated:"
@@ -178,7 +178,7 @@ public final class ThreadHooks {
         if (world == null || overridesStart(thread)) {
             thread.start();
         } else {
-            world.started().start(thread);
+            world.startedThreads().start(thread);
         }
     }
 
@@ -191,37 +191,37 @@ public final class ThreadHooks {
     }
 
     /** Replaces {@code super.start()} in the given {@code Thread} subclass. */
-    public static void start(Thread thread, Class<?> kind) throws Throwable {
-        StaticWork.starts("a thread");
+    public static void start(Thread thread, Class<?> subclass) throws Throwable {
+        StaticWork.reportIfInInitializer("a thread");
         var world = World.current();
         if (world == null) {
-            MethodHandles.privateLookupIn(kind, MethodHandles.lookup())
-                    .findSpecial(Thread.class, "start", MethodType.methodType(void.class), kind)
+            MethodHandles.privateLookupIn(subclass, MethodHandles.lookup())
+                    .findSpecial(Thread.class, "start", MethodType.methodType(void.class), subclass)
                     .invoke(thread);
         } else {
-            world.started().start(thread);
+            world.startedThreads().start(thread);
         }
     }
 
     public static void join(Thread thread) throws InterruptedException {
-        join(thread, 0);
+        join(thread, /* millis= */ 0);
     }
 
     public static void join(Thread thread, long millis) throws InterruptedException {
         var world = World.current();
-        if (world == null || !world.started().contains(thread)) {
+        if (world == null || !world.startedThreads().contains(thread)) {
             thread.join(millis);
         } else {
             WaitHooks.await(
                     world,
-                    () -> !world.started().isAlive(thread),
-                    millis == 0 ? Long.MAX_VALUE : TimeUnit.MILLISECONDS.toNanos(millis),
+                    () -> !world.startedThreads().isAlive(thread),
+                    WaitHooks.timeoutNanos(millis),
                     "Thread.join");
         }
     }
 
     public static void join(Thread thread, long millis, int nanos) throws InterruptedException {
-        join(thread, nanos > 0 && millis < Long.MAX_VALUE ? millis + 1 : millis);
+        join(thread, WaitHooks.roundUpToMillis(millis, nanos));
     }
 
     public static boolean join(Thread thread, Duration timeout) throws InterruptedException {
@@ -231,7 +231,7 @@ public final class ThreadHooks {
 
     public static void timedJoin(TimeUnit unit, Thread thread, long timeout) throws InterruptedException {
         if (timeout > 0) {
-            join(thread, unit.toMillis(timeout), (int) (unit.toNanos(timeout) % 1_000_000));
+            join(thread, unit.toMillis(timeout), (int) (unit.toNanos(timeout) % TimeHooks.NANOS_PER_MILLI));
         }
     }
 
@@ -239,17 +239,17 @@ public final class ThreadHooks {
     public static Thread currentThread() {
         var thread = Thread.currentThread();
         var world = thread instanceof TaskThread ? World.current() : null;
-        return world == null ? thread : world.started().runBy(thread);
+        return world == null ? thread : world.startedThreads().applicationThreadOf(thread);
     }
 
     public static boolean isInterrupted(Thread thread) {
         var world = World.current();
-        return (world == null ? thread : world.started().workerOf(thread)).isInterrupted();
+        return (world == null ? thread : world.startedThreads().workerOf(thread)).isInterrupted();
     }
 
     public static boolean isAlive(Thread thread) {
         var world = World.current();
-        return world == null ? thread.isAlive() : world.started().isAlive(thread);
+        return world == null ? thread.isAlive() : world.startedThreads().isAlive(thread);
     }
 
     public static boolean cancel(TimerTask task) {
@@ -261,12 +261,15 @@ public final class ThreadHooks {
         if (world == null) {
             thread.interrupt();
         } else {
-            world.started().interrupt(thread);
+            world.startedThreads().interrupt(thread);
         }
     }
 
+    // ---- thread builders, which are typed as Object because JDK 17 lacks them
+
     public static Thread startVirtualThread(Runnable task) {
-        return start(invokeNewerJdkMethod(Thread.class, null, "ofVirtual", null, null), task);
+        var builder = invoke(findNewerJdkMethod(Thread.class, "ofVirtual"), /* receiver= */ null);
+        return start(builder, task);
     }
 
     public static Thread start(Object builder, Runnable task) {
@@ -276,49 +279,58 @@ public final class ThreadHooks {
     }
 
     public static Thread unstarted(Object builder, Runnable task) {
-        return runnable(
-                (Thread) invokeNewerJdkMethod(threadBuilder(), builder, "unstarted", Runnable.class, task), task);
+        var method = findNewerJdkMethod(threadBuilderClass(), "unstarted", Runnable.class);
+        return toSimulatableThread((Thread) invoke(method, builder, task), task);
     }
 
     public static ThreadFactory factory(Object builder) {
-        var real = (ThreadFactory) invokeNewerJdkMethod(threadBuilder(), builder, "factory", null, null);
-        return task -> runnable(real.newThread(task), task);
+        var realFactory = (ThreadFactory) invoke(findNewerJdkMethod(threadBuilderClass(), "factory"), builder);
+        return task -> toSimulatableThread(realFactory.newThread(task), task);
     }
 
-    /** Returns a platform thread in a simulation, because the {@code run} method of a virtual thread does nothing. */
-    private static Thread runnable(Thread built, Runnable task) {
+    /**
+     * Returns the built thread outside a simulation. In a simulation, returns a platform thread with the same name and
+     * settings, because the {@code run} method of a virtual thread does nothing and so cannot be simulated.
+     */
+    private static Thread toSimulatableThread(Thread builtThread, Runnable task) {
         if (World.current() == null) {
-            return built;
+            return builtThread;
         }
-        var thread = new Thread(task, built.getName());
-        thread.setDaemon(built.isDaemon());
-        thread.setUncaughtExceptionHandler(built.getUncaughtExceptionHandler());
+        var thread = new Thread(task, builtThread.getName());
+        thread.setDaemon(builtThread.isDaemon());
+        thread.setUncaughtExceptionHandler(builtThread.getUncaughtExceptionHandler());
         return thread;
     }
 
-    private static Class<?> threadBuilder() {
+    private static Class<?> threadBuilderClass() {
         try {
             return Class.forName("java.lang.Thread$Builder");
-        } catch (ClassNotFoundException unknown) {
-            throw new IllegalStateException(unknown);
+        } catch (ClassNotFoundException missing) {
+            throw new IllegalStateException(missing);
         }
     }
 
-    private static Object invokeNewerJdkMethod(
-            Class<?> type,
-            @Nullable Object receiver,
-            String name,
-            @Nullable Class<?> parameter,
-            @Nullable Object argument) {
+    private static Method findNewerJdkMethod(Class<?> type, String name, Class<?>... parameters) {
         try {
-            var method = parameter == null ? type.getMethod(name) : type.getMethod(name, parameter);
-            return parameter == null ? method.invoke(receiver) : method.invoke(receiver, argument);
+            return type.getMethod(name, parameters);
+        } catch (NoSuchMethodException missing) {
+            throw missingMethod(type, name, missing);
+        }
+    }
+
+    private static Object invoke(Method method, @Nullable Object receiver, Object... arguments) {
+        try {
+            return method.invoke(receiver, arguments);
         } catch (InvocationTargetException thrown) {
             throw thrown.getCause() instanceof RuntimeException unchecked
                     ? unchecked
                     : new IllegalStateException(thrown);
-        } catch (ReflectiveOperationException missing) {
-            throw new IllegalStateException("this JDK has no " + type.getName() + "." + name, missing);
+        } catch (IllegalAccessException denied) {
+            throw missingMethod(method.getDeclaringClass(), method.getName(), denied);
         }
+    }
+
+    private static IllegalStateException missingMethod(Class<?> type, String name, ReflectiveOperationException cause) {
+        return new IllegalStateException("this JDK has no " + type.getName() + "." + name, cause);
     }
 }

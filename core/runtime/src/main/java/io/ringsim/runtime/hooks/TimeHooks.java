@@ -25,6 +25,8 @@ import org.apiguardian.api.API;
 @RealWorld("reads the system clock outside a simulation")
 @API(status = API.Status.INTERNAL)
 public final class TimeHooks {
+    static final long NANOS_PER_MILLI = 1_000_000;
+
     private static final Clock UTC = new HookedClock(ZoneOffset.UTC);
 
     /**
@@ -35,6 +37,9 @@ public final class TimeHooks {
 
     private TimeHooks() {}
 
+    /**
+     * Replaces {@code System.nanoTime}. Inside a static initializer, virtual time counts from the initializer's start.
+     */
     public static long nanoTime() {
         var world = World.current();
         return world == null
@@ -64,6 +69,7 @@ public final class TimeHooks {
         return new HookedClock(zone);
     }
 
+    /** Replaces {@code Clock.systemDefaultZone}. */
     public static Clock clockHere() {
         return new HookedClock(defaultZone());
     }
@@ -145,7 +151,7 @@ public final class TimeHooks {
         var world = World.current();
         if (world == null) {
             long millis = duration.toMillis();
-            Thread.sleep(millis, (int) (duration.toNanos() - millis * 1_000_000));
+            Thread.sleep(millis, (int) (duration.toNanos() - millis * NANOS_PER_MILLI));
         } else {
             WaitHooks.await(world, () -> false, Math.max(duration.toNanos(), MIN_SLEEP_NANOS), "Thread.sleep");
         }

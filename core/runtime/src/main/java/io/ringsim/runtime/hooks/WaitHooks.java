@@ -35,6 +35,9 @@ import scala.concurrent.duration.Duration;
  */
 @API(status = API.Status.INTERNAL)
 public final class WaitHooks {
+    /** The timeout, in nanoseconds, of a wait that has no time limit. */
+    static final long NO_TIMEOUT = Long.MAX_VALUE;
+
     private WaitHooks() {}
 
     public static void sleep(TimeUnit unit, long timeout) throws InterruptedException {
@@ -46,7 +49,7 @@ public final class WaitHooks {
         if (world == null) {
             latch.await();
         } else {
-            await(world, () -> latch.getCount() == 0, Long.MAX_VALUE, "CountDownLatch.await");
+            await(world, () -> latch.getCount() == 0, NO_TIMEOUT, "CountDownLatch.await");
         }
     }
 
@@ -59,8 +62,8 @@ public final class WaitHooks {
 
     public static @Nullable Object get(Future<?> future) throws InterruptedException, ExecutionException {
         var world = World.current();
-        if (world != null && mayBeCompletedBy(world, future)) {
-            awaitTasks(world, future::isDone, Long.MAX_VALUE, "Future.get");
+        if (world != null && shouldWaitInVirtualTime(world, future)) {
+            awaitTasks(world, future::isDone, NO_TIMEOUT, "Future.get");
         }
         return future.get();
     }
@@ -68,7 +71,7 @@ public final class WaitHooks {
     public static @Nullable Object get(Future<?> future, long timeout, TimeUnit unit)
             throws InterruptedException, ExecutionException, TimeoutException {
         var world = World.current();
-        if (world == null || !mayBeCompletedBy(world, future)) {
+        if (world == null || !shouldWaitInVirtualTime(world, future)) {
             return future.get(timeout, unit);
         }
         if (!awaitTasks(world, future::isDone, unit.toNanos(timeout), "Future.get")) {
@@ -85,30 +88,36 @@ public final class WaitHooks {
         return future.join();
     }
 
-    /** Waits uninterruptibly for a future. A fork-join pool lets another task run in the meantime. */
+    /**
+     * Waits uninterruptibly for a future. If the caller is a task of a fork-join pool, the pool may start another task
+     * during the wait.
+     */
     static void join(World world, Future<?> future, String operation) {
         if (future.isDone()) {
             return;
         }
-        WorldExecutor.setJoining(true);
+        WorldExecutor.beginJoin();
         try {
             world.await(future::isDone, operation);
         } finally {
-            WorldExecutor.setJoining(false);
+            WorldExecutor.endJoin();
         }
     }
 
-    /** Waits for the result of other tasks. A fork-join pool lets another task run in the meantime. */
-    static boolean awaitTasks(World world, BooleanSupplier done, long nanos, String operation)
+    /**
+     * Waits for a condition that depends on other tasks, and returns false on timeout. If the caller is a task of a
+     * fork-join pool, the pool may start another task during the wait.
+     */
+    static boolean awaitTasks(World world, BooleanSupplier condition, long nanos, String operation)
             throws InterruptedException {
-        if (done.getAsBoolean()) {
+        if (condition.getAsBoolean()) {
             return true;
         }
-        WorldExecutor.setJoining(true);
+        WorldExecutor.beginJoin();
         try {
-            return await(world, done, nanos, operation);
+            return await(world, condition, nanos, operation);
         } finally {
-            WorldExecutor.setJoining(false);
+            WorldExecutor.endJoin();
         }
     }
 
@@ -124,37 +133,36 @@ public final class WaitHooks {
 
     public static @Nullable Object take(BlockingQueue<?> queue) throws InterruptedException {
         var world = World.current();
-        return world == null ? queue.take() : pollFor(world, queue, Long.MAX_VALUE, "BlockingQueue.take");
+        return world == null ? queue.take() : pollFor(world, queue, NO_TIMEOUT, "BlockingQueue.take");
     }
 
+    /** Takes an element from any kind of queue, waiting in virtual time. Returns null on timeout. */
     private static @Nullable Object pollFor(World world, BlockingQueue<?> queue, long nanos, String operation)
             throws InterruptedException {
         if (queue instanceof WorldSynchronousQueue) {
             return queue.poll(nanos, TimeUnit.NANOSECONDS);
         }
         requireSimulated(world, queue);
-        if (queue instanceof DelayQueue<?> delays) {
-            return pollExpired(world, delays, nanos, operation);
+        if (queue instanceof DelayQueue<?> delayQueue) {
+            return pollExpired(world, delayQueue, nanos, operation);
         }
-        return pollWith(world, queue, queue::poll, nanos, operation);
+        return retryPoll(world, queue, queue::poll, nanos, operation);
     }
 
-    private static @Nullable Object pollWith(
+    /** Calls {@code poll} whenever the queue is not empty, until it returns an element. Returns null on timeout. */
+    private static @Nullable Object retryPoll(
             World world, BlockingQueue<?> queue, Supplier<@Nullable Object> poll, long nanos, String operation)
             throws InterruptedException {
-        var taken = new AtomicReference<@Nullable Object>();
-        tryFor(
-                world,
-                () -> {
-                    taken.set(poll.get());
-                    return taken.get() != null;
-                },
-                () -> !queue.isEmpty(),
-                nanos,
-                operation);
-        return taken.get();
+        var element = new AtomicReference<@Nullable Object>();
+        BooleanSupplier tryPoll = () -> {
+            element.set(poll.get());
+            return element.get() != null;
+        };
+        retryUntilTimeout(world, tryPoll, () -> !queue.isEmpty(), nanos, operation);
+        return element.get();
     }
 
+    /** Takes an element whose delay has expired in virtual time. Returns null on timeout. */
     private static @Nullable Object pollExpired(World world, DelayQueue<?> queue, long nanos, String operation)
             throws InterruptedException {
         long deadline = world.deadlineAfter(nanos);
@@ -164,12 +172,11 @@ public final class WaitHooks {
                 return expired;
             }
             var head = queue.peek();
-            long left = deadline == Long.MAX_VALUE ? deadline : deadline - world.nanos();
-            await(
-                    world,
-                    () -> queue.peek() != head,
-                    head == null ? left : Math.min(left, head.getDelay(TimeUnit.NANOSECONDS)),
-                    operation);
+            long waitNanos = nanosUntil(world, deadline);
+            if (head != null) {
+                waitNanos = Math.min(waitNanos, head.getDelay(TimeUnit.NANOSECONDS));
+            }
+            await(world, () -> queue.peek() != head, waitNanos, operation);
         }
     }
 
@@ -186,11 +193,12 @@ public final class WaitHooks {
         if (world == null) {
             queue.put(element);
         } else if (queue instanceof LinkedBlockingQueue || queue instanceof ArrayBlockingQueue) {
-            // Subclasses often implement offer with put, to make a pool block its callers.
-            await(world, () -> queue.remainingCapacity() > 0, Long.MAX_VALUE, "BlockingQueue.put");
+            // Subclasses of these queues often implement offer by calling put, so that a pool blocks its callers.
+            // This hook therefore waits for space instead of retrying offer, which would call the hook again.
+            await(world, () -> queue.remainingCapacity() > 0, NO_TIMEOUT, "BlockingQueue.put");
             queue.put(element);
         } else {
-            offerFor(world, queue, element, Long.MAX_VALUE, "BlockingQueue.put");
+            offerFor(world, queue, element, NO_TIMEOUT, "BlockingQueue.put");
         }
     }
 
@@ -208,14 +216,15 @@ public final class WaitHooks {
             return queue.offer(element, nanos, TimeUnit.NANOSECONDS);
         }
         requireSimulated(world, queue);
-        return tryFor(world, () -> queue.offer(element), () -> queue.remainingCapacity() > 0, nanos, operation);
+        return retryUntilTimeout(
+                world, () -> queue.offer(element), () -> queue.remainingCapacity() > 0, nanos, operation);
     }
 
     public static @Nullable Object takeLast(BlockingDeque<?> deque) throws InterruptedException {
         var world = World.current();
         return world == null
                 ? deque.takeLast()
-                : pollWith(world, deque, deque::pollLast, Long.MAX_VALUE, "BlockingDeque.takeLast");
+                : retryPoll(world, deque, deque::pollLast, NO_TIMEOUT, "BlockingDeque.takeLast");
     }
 
     public static @Nullable Object pollLast(BlockingDeque<?> deque, long timeout, TimeUnit unit)
@@ -223,7 +232,7 @@ public final class WaitHooks {
         var world = World.current();
         return world == null
                 ? deque.pollLast(timeout, unit)
-                : pollWith(world, deque, deque::pollLast, unit.toNanos(timeout), "BlockingDeque.pollLast");
+                : retryPoll(world, deque, deque::pollLast, unit.toNanos(timeout), "BlockingDeque.pollLast");
     }
 
     public static <T> void putFirst(BlockingDeque<T> deque, T element) throws InterruptedException {
@@ -231,11 +240,11 @@ public final class WaitHooks {
         if (world == null) {
             deque.putFirst(element);
         } else {
-            tryFor(
+            retryUntilTimeout(
                     world,
                     () -> deque.offerFirst(element),
                     () -> deque.remainingCapacity() > 0,
-                    Long.MAX_VALUE,
+                    NO_TIMEOUT,
                     "BlockingDeque.putFirst");
         }
     }
@@ -245,7 +254,7 @@ public final class WaitHooks {
         var world = World.current();
         return world == null
                 ? deque.offerFirst(element, timeout, unit)
-                : tryFor(
+                : retryUntilTimeout(
                         world,
                         () -> deque.offerFirst(element),
                         () -> deque.remainingCapacity() > 0,
@@ -262,7 +271,7 @@ public final class WaitHooks {
     }
 
     public static @Nullable Reference<?> remove(ReferenceQueue<?> queue) throws InterruptedException {
-        return remove(queue, 0);
+        return remove(queue, /* millis= */ 0);
     }
 
     /** Never delivers a reference in a simulation, because garbage collection is nondeterministic. */
@@ -271,43 +280,43 @@ public final class WaitHooks {
         if (world == null) {
             return queue.remove(millis);
         }
-        await(
-                world,
-                () -> false,
-                millis == 0 ? Long.MAX_VALUE : TimeUnit.MILLISECONDS.toNanos(millis),
-                "ReferenceQueue.remove");
+        await(world, () -> false, timeoutNanos(millis), "ReferenceQueue.remove");
         return null;
     }
 
     // ---- Scala's Await
 
-    public static @Nullable Object result(Awaitable<?> awaitable, Duration within)
+    public static @Nullable Object result(Awaitable<?> awaitable, Duration timeout)
             throws InterruptedException, TimeoutException {
-        runUntilComplete(awaitable, within);
-        return Await$.MODULE$.result(awaitable, within);
+        maybeAwaitInSimulation(awaitable, timeout);
+        return Await$.MODULE$.result(awaitable, timeout);
     }
 
-    public static @Nullable Object result(Object await, Awaitable<?> awaitable, Duration within)
+    public static @Nullable Object result(Object await, Awaitable<?> awaitable, Duration timeout)
             throws InterruptedException, TimeoutException {
-        return result(awaitable, within);
+        return result(awaitable, timeout);
     }
 
-    public static Awaitable<?> ready(Awaitable<?> awaitable, Duration within)
+    public static Awaitable<?> ready(Awaitable<?> awaitable, Duration timeout)
             throws InterruptedException, TimeoutException {
-        runUntilComplete(awaitable, within);
-        return Await$.MODULE$.ready(awaitable, within);
+        maybeAwaitInSimulation(awaitable, timeout);
+        return Await$.MODULE$.ready(awaitable, timeout);
     }
 
-    public static Awaitable<?> ready(Object await, Awaitable<?> awaitable, Duration within)
+    public static Awaitable<?> ready(Object await, Awaitable<?> awaitable, Duration timeout)
             throws InterruptedException, TimeoutException {
-        return ready(awaitable, within);
+        return ready(awaitable, timeout);
     }
 
-    private static void runUntilComplete(Awaitable<?> awaitable, Duration within) throws TimeoutException {
+    /**
+     * In a simulation, waits in virtual time until a Scala future completes, so that the caller's real {@code Await}
+     * returns at once. Does nothing outside a simulation, or if the awaitable is not a future.
+     */
+    private static void maybeAwaitInSimulation(Awaitable<?> awaitable, Duration timeout) throws TimeoutException {
         var world = World.current();
         if (world != null && awaitable instanceof scala.concurrent.Future<?> future) {
-            if (!AwaitBlockContext.await(world, future, within)) {
-                throw new TimeoutException("Future timed out after [" + within + "]");
+            if (!AwaitBlockContext.await(world, future, timeout)) {
+                throw new TimeoutException("Future timed out after [" + timeout + "]");
             }
         }
     }
@@ -315,45 +324,63 @@ public final class WaitHooks {
     // ---- shared wait logic
 
     /**
-     * Blocks until the condition holds or the timeout elapses, and returns whether it holds. {@link Long#MAX_VALUE}
-     * means no timeout.
+     * Blocks until the condition holds or the timeout elapses, and returns whether the condition holds.
+     *
+     * @param nanos the timeout in virtual time, or {@link #NO_TIMEOUT}
+     * @param operation the name of the blocking call, for error messages
      */
-    static boolean await(World world, BooleanSupplier done, long nanos, String operation) throws InterruptedException {
-        var waiting = Thread.currentThread();
-        BooleanSupplier over = () -> done.getAsBoolean() || waiting.isInterrupted();
-        if (nanos == Long.MAX_VALUE) {
-            world.await(over, operation);
+    static boolean await(World world, BooleanSupplier condition, long nanos, String operation)
+            throws InterruptedException {
+        var waitingThread = Thread.currentThread();
+        BooleanSupplier shouldWake = () -> condition.getAsBoolean() || waitingThread.isInterrupted();
+        if (nanos == NO_TIMEOUT) {
+            world.await(shouldWake, operation);
         } else {
-            world.await(over, nanos, operation);
+            world.await(shouldWake, nanos, operation);
         }
         if (Thread.interrupted()) {
             throw new InterruptedException(operation + " was interrupted");
         }
-        return done.getAsBoolean();
+        return condition.getAsBoolean();
     }
 
     /**
-     * Retries the attempt whenever it may succeed, because another thread can get there first. Returns false on
+     * Repeats a non-blocking attempt until it succeeds, and waits for {@code maySucceed} between attempts. One wait is
+     * not enough, because another thread may take the lock or element before this thread resumes. Returns false on
      * timeout.
      */
-    static boolean tryFor(
+    static boolean retryUntilTimeout(
             World world, BooleanSupplier attempt, BooleanSupplier maySucceed, long nanos, String operation)
             throws InterruptedException {
         long deadline = world.deadlineAfter(nanos);
         while (!attempt.getAsBoolean()) {
-            long left = deadline == Long.MAX_VALUE ? deadline : deadline - world.nanos();
-            if (!await(world, maySucceed, left, operation)) {
+            if (!await(world, maySucceed, nanosUntil(world, deadline), operation)) {
                 return false;
             }
         }
         return true;
     }
 
+    private static long nanosUntil(World world, long deadline) {
+        return deadline == NO_TIMEOUT ? NO_TIMEOUT : deadline - world.nanos();
+    }
+
+    /** Converts a timeout in the convention of {@code Object.wait}, in which zero means no timeout. */
+    static long timeoutNanos(long millis) {
+        return millis == 0 ? NO_TIMEOUT : TimeUnit.MILLISECONDS.toNanos(millis);
+    }
+
+    /** Rounds a timeout up to whole milliseconds, as {@code Object.wait(long, int)} does. */
+    static long roundUpToMillis(long millis, int nanos) {
+        return nanos > 0 && millis < Long.MAX_VALUE ? millis + 1 : millis;
+    }
+
     /**
-     * Returns whether to wait in virtual time. Other futures wait with instrumented code of their own, or else let the
-     * driver thread wait for real threads; an actor or task may not do that.
+     * Returns whether {@code Future.get} waits in virtual time. It always does for the JDK's futures, and for a caller
+     * that is an actor or a task, which must not wait for real threads. The test itself calls {@code get} of any other
+     * future directly: that method either waits in instrumented code, or waits for real threads.
      */
-    private static boolean mayBeCompletedBy(World world, Future<?> future) {
+    private static boolean shouldWaitInVirtualTime(World world, Future<?> future) {
         return future instanceof CompletableFuture
                 || future instanceof FutureTask
                 || future instanceof ForkJoinTask

@@ -23,8 +23,11 @@ import scala.concurrent.ExecutionContextExecutor;
  */
 @API(status = API.Status.INTERNAL)
 public class WorldActorSystem extends ActorSystemImpl {
+    /** The simulated process of this system, or null if this class has not assigned one. */
     private final Processes.@Nullable Placement placement;
+    /** The run of a seeded test in which this system was created, or null if it was created outside any run. */
     private final @Nullable SeedRun run = callingRun();
+
     private final boolean isConstructed; // false while the constructor of the superclass runs
 
     public WorldActorSystem(
@@ -80,10 +83,13 @@ public class WorldActorSystem extends ActorSystemImpl {
         return super.dispatcher();
     }
 
-    /** Rejects the calling thread's seeded test, if this system was not created in the test's current run. */
+    /** Throws if the calling thread belongs to a run of a seeded test, and this system was not created in that run. */
     void checkCaller() {
         var caller = callingRun();
-        if (caller == null || caller == run || !isConstructed) {
+        if (caller == null || !isConstructed) {
+            return;
+        }
+        if (caller == run) {
             return;
         }
         var problem = run == null

@@ -1,5 +1,7 @@
 package io.ringsim.runtime.hooks;
 
+import static io.ringsim.runtime.hooks.WaitHooks.NO_TIMEOUT;
+
 import io.ringsim.runtime.RealWorld;
 import io.ringsim.runtime.World;
 import java.util.concurrent.BrokenBarrierException;
@@ -22,7 +24,7 @@ public class WorldBarrier extends CyclicBarrier {
 
     /** One use of the barrier. */
     private static final class Round {
-        private int arrived;
+        private int arrivals;
         private boolean isTripped;
         private boolean isBroken;
     }
@@ -41,14 +43,14 @@ public class WorldBarrier extends CyclicBarrier {
         this.action = action;
     }
 
-    private State in(World world) {
+    private State stateIn(World world) {
         return world.stateOf(this, State::new);
     }
 
     @Override
     public int await() throws InterruptedException, BrokenBarrierException {
         var world = World.current();
-        return world == null ? super.await() : arrive(world, Long.MAX_VALUE);
+        return world == null ? super.await() : arrive(world, NO_TIMEOUT);
     }
 
     @Override
@@ -65,16 +67,19 @@ public class WorldBarrier extends CyclicBarrier {
         return index;
     }
 
+    /** Waits in virtual time for the other parties. Returns the caller's arrival index, or {@link #TIMED_OUT}. */
     private int arrive(World world, long nanos) throws InterruptedException, BrokenBarrierException {
-        var state = in(world);
-        world.await(
-                () -> state.round.isBroken || state.round.arrived < getParties(),
-                "CyclicBarrier.await"); // the action may block
+        var state = stateIn(world);
+        // A full round stays current while its barrier action runs, and the action may block. A thread that arrives in
+        // the meantime must wait for the next round.
+        world.await(() -> state.round.isBroken || state.round.arrivals < getParties(), "CyclicBarrier.await");
         var round = state.round;
         if (round.isBroken) {
             throw new BrokenBarrierException();
         }
-        int index = getParties() - ++round.arrived;
+        // As in CyclicBarrier, the last party gets the index 0.
+        round.arrivals++;
+        int index = getParties() - round.arrivals;
         try {
             if (index == 0) {
                 if (action != null) {
@@ -86,6 +91,7 @@ public class WorldBarrier extends CyclicBarrier {
                 return TIMED_OUT;
             }
         } finally {
+            // A timeout, an interrupt or a failed action breaks the barrier for all parties.
             round.isBroken = !round.isTripped;
         }
         if (round.isBroken) {
@@ -97,7 +103,7 @@ public class WorldBarrier extends CyclicBarrier {
     @Override
     public boolean isBroken() {
         var world = World.current();
-        return world == null ? super.isBroken() : in(world).round.isBroken;
+        return world == null ? super.isBroken() : stateIn(world).round.isBroken;
     }
 
     @Override
@@ -106,7 +112,7 @@ public class WorldBarrier extends CyclicBarrier {
         if (world == null) {
             return super.getNumberWaiting();
         }
-        return isBroken() ? 0 : in(world).round.arrived;
+        return isBroken() ? 0 : stateIn(world).round.arrivals;
     }
 
     @Override
@@ -115,8 +121,8 @@ public class WorldBarrier extends CyclicBarrier {
         if (world == null) {
             super.reset();
         } else {
-            in(world).round.isBroken = true;
-            in(world).round = new Round();
+            stateIn(world).round.isBroken = true;
+            stateIn(world).round = new Round();
         }
     }
 }

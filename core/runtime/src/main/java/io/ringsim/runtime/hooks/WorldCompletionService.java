@@ -17,24 +17,24 @@ import org.jspecify.annotations.Nullable;
 @SuppressWarnings("unchecked") // the hooks return elements of the queue
 @API(status = API.Status.INTERNAL)
 public class WorldCompletionService<V> extends ExecutorCompletionService<V> {
-    private final BlockingQueue<Future<V>> completed;
+    private final BlockingQueue<Future<V>> completionQueue;
 
     public WorldCompletionService(Executor executor) {
         this(executor, new LinkedBlockingQueue<>());
     }
 
-    public WorldCompletionService(Executor executor, BlockingQueue<Future<V>> completed) {
-        super(executor, completed);
-        this.completed = completed;
+    public WorldCompletionService(Executor executor, BlockingQueue<Future<V>> completionQueue) {
+        super(executor, completionQueue);
+        this.completionQueue = completionQueue;
     }
 
     @Override
     public Future<V> take() throws InterruptedException {
-        return (Future<V>) Objects.requireNonNull(WaitHooks.take(completed));
+        return (Future<V>) Objects.requireNonNull(WaitHooks.take(completionQueue));
     }
 
     @Override
     public @Nullable Future<V> poll(long timeout, TimeUnit unit) throws InterruptedException {
-        return (Future<V>) WaitHooks.poll(completed, timeout, unit);
+        return (Future<V>) WaitHooks.poll(completionQueue, timeout, unit);
     }
 }

@@ -1,5 +1,7 @@
 package io.ringsim.runtime.hooks;
 
+import static io.ringsim.runtime.hooks.WaitHooks.NO_TIMEOUT;
+
 import io.ringsim.runtime.WaitSet;
 import io.ringsim.runtime.World;
 import java.util.Date;
@@ -25,7 +27,7 @@ final class WorldCondition implements Condition {
     }
 
     /** Counts the real and the simulated threads that wait for a condition. */
-    static int waiters(Condition condition, ToIntFunction<Condition> realWaiters) {
+    static int countWaiters(Condition condition, ToIntFunction<Condition> realWaiters) {
         var world = World.current();
         if (!(condition instanceof WorldCondition worldCondition)) {
             return realWaiters.applyAsInt(condition);
@@ -44,14 +46,14 @@ final class WorldCondition implements Condition {
         if (world == null) {
             real.await();
         } else {
-            hasSignalWithin(world, Long.MAX_VALUE);
+            awaitSignal(world, NO_TIMEOUT);
         }
     }
 
     @Override
     public boolean await(long time, TimeUnit unit) throws InterruptedException {
         var world = World.current();
-        return world == null ? real.await(time, unit) : hasSignalWithin(world, unit.toNanos(time));
+        return world == null ? real.await(time, unit) : awaitSignal(world, unit.toNanos(time));
     }
 
     @Override
@@ -61,7 +63,7 @@ final class WorldCondition implements Condition {
             return real.awaitNanos(nanos);
         }
         long deadline = world.deadlineAfter(nanos);
-        hasSignalWithin(world, nanos);
+        awaitSignal(world, nanos);
         return deadline - world.nanos();
     }
 
@@ -70,18 +72,17 @@ final class WorldCondition implements Condition {
         var world = World.current();
         return world == null
                 ? real.awaitUntil(deadline)
-                : hasSignalWithin(
-                        world, TimeUnit.MILLISECONDS.toNanos(deadline.getTime() - TimeHooks.currentTimeMillis()));
+                : awaitSignal(world, TimeUnit.MILLISECONDS.toNanos(deadline.getTime() - TimeHooks.currentTimeMillis()));
     }
 
-    private boolean hasSignalWithin(World world, long nanos) throws InterruptedException {
-        int holds = releaseAll();
-        var signal = waitSet(world).expect();
+    private boolean awaitSignal(World world, long nanos) throws InterruptedException {
+        int holdCount = releaseAll();
+        var signal = waitSet(world).addWaiter();
         try {
-            return WaitHooks.await(world, signal::isGiven, nanos, "Condition.await");
+            return WaitHooks.await(world, signal::isSignalled, nanos, "Condition.await");
         } finally {
             waitSet(world).remove(signal);
-            reacquire(holds);
+            reacquire(holdCount);
         }
     }
 
@@ -91,37 +92,38 @@ final class WorldCondition implements Condition {
         if (world == null) {
             real.awaitUninterruptibly();
         } else {
-            int holds = releaseAll();
-            world.await(waitSet(world).expect()::isGiven, "Condition.awaitUninterruptibly");
-            reacquire(holds);
+            int holdCount = releaseAll();
+            world.await(waitSet(world).addWaiter()::isSignalled, "Condition.awaitUninterruptibly");
+            reacquire(holdCount);
         }
     }
 
+    /** Releases all of the calling thread's holds on the lock, and returns their number. */
     private int releaseAll() {
-        int holds = holds();
-        for (int i = 0; i < holds; i++) {
+        int holdCount = holdCount();
+        for (int i = 0; i < holdCount; i++) {
             LockHooks.unlock(lock);
         }
-        return holds;
+        return holdCount;
     }
 
-    private void reacquire(int holds) {
-        for (int i = 0; i < holds; i++) {
+    private void reacquire(int holdCount) {
+        for (int i = 0; i < holdCount; i++) {
             LockHooks.lock(lock);
         }
     }
 
-    private int holds() {
-        int holds = 1;
-        if (lock instanceof ReentrantLock plain) {
-            holds = plain.getHoldCount();
-        } else if (lock instanceof WriteLock write) {
-            holds = write.getHoldCount();
+    private int holdCount() {
+        int holdCount = 1;
+        if (lock instanceof ReentrantLock reentrantLock) {
+            holdCount = reentrantLock.getHoldCount();
+        } else if (lock instanceof WriteLock writeLock) {
+            holdCount = writeLock.getHoldCount();
         }
-        if (holds == 0) {
+        if (holdCount == 0) {
             throw new IllegalMonitorStateException("the lock of this condition is not held");
         }
-        return holds;
+        return holdCount;
     }
 
     @Override

@@ -1,5 +1,7 @@
 package io.ringsim.runtime.hooks;
 
+import static io.ringsim.runtime.hooks.WaitHooks.NO_TIMEOUT;
+
 import io.ringsim.runtime.EventQueue;
 import io.ringsim.runtime.RealWorld;
 import io.ringsim.runtime.StaticWork;
@@ -39,38 +41,43 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The executor that stands in for a thread pool in one simulation. Its tasks run as turns of the event
- * loop, and its delays use virtual time.
+ * The executor that stands in for a thread pool in one simulation. Its tasks run as turns of the event loop, and its
+ * delays use virtual time.
  *
- * <p>At most as many tasks are active (scheduled or blocked) as the executor has threads. The scheduling policy chooses
- * among the active tasks, so a single-threaded executor keeps submission order. An exception from a task passed to
- * {@code execute} ends the run. An exception from a submitted task is stored in its future. A task belongs to the
- * process that submitted it, because hosts share the pools in static fields.
+ * <p>A task is <em>delayed</em> until it is due, <em>queued</em> until the pool has a thread for it, and then
+ * <em>active</em>: runnable, running or blocked. At most as many tasks are active as the pool has threads. The
+ * simulation's scheduling policy chooses only among the active tasks, so a single-threaded pool keeps submission order.
+ *
+ * <p>An exception from a task passed to {@code execute} ends the run. An exception from a submitted task is stored in
+ * its future. A task belongs to the simulated process that submitted it rather than to the one that created the pool,
+ * because all processes share a pool in a static field.
  */
 final class WorldExecutor extends AbstractExecutorService implements World.Closing {
-    private static final ThreadLocal<@Nullable WorldExecutor> RUNNING = new ThreadLocal<>();
+    /** The executor whose task the calling thread is running, if any. */
+    private static final ThreadLocal<@Nullable WorldExecutor> CURRENT_EXECUTOR = new ThreadLocal<>();
 
     private final World world;
     private final PoolPolicy policy;
-    private final Set<ActiveTask> active = new LinkedHashSet<>();
-    private final IdentityHashMap<Runnable, Queue<VirtualProcess>> submitters =
-            new IdentityHashMap<>(); // of queued tasks
-    private final TreeSet<Task<?>> delayed = new TreeSet<>();
-    private long scheduled;
-    private long completed;
-    private int largest;
-    private int compensated; // the number of active tasks that do not count toward the pool size
-    private boolean shutdown;
-    private boolean stopped;
-    private boolean terminated;
+    private final Set<ActiveTask> activeTasks = new LinkedHashSet<>();
+    /** The processes that submitted each queued task, oldest first. One task may be queued several times. */
+    private final IdentityHashMap<Runnable, Queue<VirtualProcess>> submittersByTask = new IdentityHashMap<>();
+
+    private final TreeSet<Task<?>> delayedTasks = new TreeSet<>();
+    private long nextSequence;
+    private long completedTaskCount;
+    private int largestPoolSize;
+    private int joiningTaskCount; // the number of active tasks that do not count toward the pool size
+    private boolean isShutdown;
+    private boolean isStopped; // whether shutdownNow has been called
+    private boolean hasReportedTermination;
 
     /** The pool sizes, the work queue and the callbacks of an executor. */
     interface PoolPolicy {
-        int core();
+        int corePoolSize();
 
         /** Returns the maximum pool size. Threads beyond the core size are used only when the queue is full. */
-        default int maximum() {
-            return core();
+        default int maximumPoolSize() {
+            return corePoolSize();
         }
 
         BlockingQueue<Runnable> queue();
@@ -82,12 +89,13 @@ final class WorldExecutor extends AbstractExecutorService implements World.Closi
             throw new RejectedExecutionException("the executor is shut down");
         }
 
-        default void before(Runnable task) {}
+        default void beforeTask(Runnable task) {}
 
-        default void after(Runnable task, @Nullable Throwable thrown) {}
+        default void afterTask(Runnable task, @Nullable Throwable thrown) {}
 
-        default void terminated() {}
+        default void onTerminated() {}
 
+        /** Returns whether a delayed task that was scheduled before {@code shutdown} still runs afterwards. */
         default boolean runsAfterShutdown(boolean isPeriodic) {
             return !isPeriodic;
         }
@@ -99,18 +107,18 @@ final class WorldExecutor extends AbstractExecutorService implements World.Closi
     }
 
     /** The policy of a pool with a fixed size, an unbounded queue and no callbacks. */
-    record Fixed(int core, boolean isShutdown, boolean compensates, BlockingQueue<Runnable> queue)
+    record FixedPolicy(int corePoolSize, boolean isShutdown, boolean compensates, BlockingQueue<Runnable> queue)
             implements PoolPolicy {
-        Fixed(int core, boolean isShutdown, boolean compensates) {
-            this(core, isShutdown, compensates, new LinkedBlockingQueue<>());
+        FixedPolicy(int corePoolSize, boolean isShutdown, boolean compensates) {
+            this(corePoolSize, isShutdown, compensates, new LinkedBlockingQueue<>());
         }
     }
 
     WorldExecutor(World world, PoolPolicy policy) {
         this.world = world;
         this.policy = policy;
-        this.shutdown = policy.isShutdown();
-        this.terminated = shutdown;
+        this.isShutdown = policy.isShutdown();
+        this.hasReportedTermination = isShutdown;
     }
 
     @Override
@@ -125,95 +133,122 @@ final class WorldExecutor extends AbstractExecutorService implements World.Closi
     @Override
     public void execute(Runnable task) {
         checkCanSubmit(Objects.requireNonNull(task));
-        if (shutdown) {
+        if (isShutdown) {
             policy.reject(task);
         } else {
-            put(task, world.process(), world::submit);
+            dispatch(task, world.process(), world::submit);
         }
     }
 
     private void checkCanSubmit(Runnable task) {
         if (!world.isRunningThread()) {
-            throw world.externalCall("the task " + task.getClass().getName() + " for a simulated executor");
+            throw world.recordExternalCall("the task " + task.getClass().getName() + " for a simulated executor");
         }
         if (world.isClosed()) {
             throw new RejectedExecutionException("the simulation is closed");
         }
     }
 
-    private void put(Runnable task, VirtualProcess process, Consumer<Turn> start) {
-        if (!hasIdleThread() && active.removeIf(execution -> execution.process.hasCrashed())) {
-            startQueued();
+    /**
+     * Starts, queues or rejects a task, by the rules of {@code ThreadPoolExecutor#execute}.
+     *
+     * @param start hands the task to the event loop if the task gets a thread: {@link World#submit}, which may run the
+     *     task at once, or {@link World#enqueue}, which does not
+     */
+    private void dispatch(Runnable task, VirtualProcess process, Consumer<Turn> start) {
+        if (!hasIdleThread()) {
+            releaseThreadsOfCrashedProcesses();
         }
         if (!hasIdleThread() && policy.queue().offer(task)) {
-            submitters.computeIfAbsent(task, first -> new ArrayDeque<>(1)).add(process);
-            startQueued(); // a custom queue may have blocked until the threads were idle
-        } else if (hasIdleThread() || active() < policy.maximum()) {
+            submittersByTask.computeIfAbsent(task, any -> new ArrayDeque<>(1)).add(process);
+            startQueuedTasks(); // a custom queue may have blocked until the threads were idle
+        } else if (hasIdleThread() || activeCount() < policy.maximumPoolSize()) {
             start.accept(activate(task, process));
         } else {
             policy.reject(task);
         }
     }
 
-    /** As in the JDK, a pool with a core size of zero still gets one thread. */
+    private void releaseThreadsOfCrashedProcesses() {
+        boolean hasReleasedThreads = activeTasks.removeIf(activeTask -> activeTask.process.hasCrashed());
+        if (hasReleasedThreads) {
+            startQueuedTasks();
+        }
+    }
+
+    /** Returns whether a core thread is free. As in the JDK, a pool with a core size of zero still gets one thread. */
     private boolean hasIdleThread() {
-        return active() < Math.max(1, policy.core());
+        return activeCount() < Math.max(1, policy.corePoolSize());
     }
 
     /** Gives queued tasks to the idle core threads. */
-    void startQueued() {
+    void startQueuedTasks() {
         while (hasIdleThread() && !policy.queue().isEmpty()) {
-            startNext();
+            maybeStartNextTask();
         }
     }
 
-    private void startNext() {
+    private void maybeStartNextTask() {
         var next = policy.queue().poll();
         if (next != null) {
-            var processes = submitters.get(next); // null if the application has added the task to the queue itself
+            var processes =
+                    submittersByTask.get(next); // null if the application has added the task to the queue itself
             var process = processes == null ? world.process() : processes.remove();
             if (processes != null && processes.isEmpty()) {
-                submitters.remove(next);
+                submittersByTask.remove(next);
             }
-            world.ready(activate(next, process));
+            world.enqueue(activate(next, process));
         }
     }
 
+    /** Counts a task as occupying a thread, and returns the turn that the caller must hand to the event loop. */
     private Turn activate(Runnable task, VirtualProcess process) {
         var turn = new ActiveTask(task, process);
-        active.add(turn);
-        largest = Math.max(largest, active());
+        activeTasks.add(turn);
+        largestPoolSize = Math.max(largestPoolSize, activeCount());
         return turn;
     }
 
-    /** Notes that the calling task starts or stops a wait for which its pool may have to add a thread. */
-    static void setJoining(boolean isJoining) {
-        var executor = RUNNING.get();
+    /**
+     * Notes that the calling task starts to wait for another task. In a pool that {@linkplain PoolPolicy#compensates
+     * compensates}, the waiting task does not count toward the pool size until {@link #endJoin}.
+     */
+    static void beginJoin() {
+        adjustJoiningTaskCount(1);
+    }
+
+    /** Notes that the wait that began with {@link #beginJoin} is over. */
+    static void endJoin() {
+        adjustJoiningTaskCount(-1);
+    }
+
+    private static void adjustJoiningTaskCount(int delta) {
+        var executor = CURRENT_EXECUTOR.get();
         if (executor != null && executor.policy.compensates()) {
-            executor.compensated += isJoining ? 1 : -1;
-            executor.startQueued();
+            executor.joiningTaskCount += delta;
+            executor.startQueuedTasks();
         }
     }
 
     /** Returns the number of threads that have a task. */
-    int active() {
-        return active.size() - compensated;
+    int activeCount() {
+        return activeTasks.size() - joiningTaskCount;
     }
 
-    int largest() {
-        return largest;
+    int largestPoolSize() {
+        return largestPoolSize;
     }
 
-    long completed() {
-        return completed;
+    long completedTaskCount() {
+        return completedTaskCount;
     }
 
     long taskCount() {
-        return completed + active.size() + policy.queue().size() + delayed.size();
+        return completedTaskCount + activeTasks.size() + policy.queue().size() + delayedTasks.size();
     }
 
     boolean isIdle() {
-        return active.isEmpty() && policy.queue().isEmpty();
+        return activeTasks.isEmpty() && policy.queue().isEmpty();
     }
 
     BlockingQueue<Runnable> queue() {
@@ -221,18 +256,19 @@ final class WorldExecutor extends AbstractExecutorService implements World.Closi
     }
 
     /** Returns a copy of the queued tasks, followed by the delayed tasks. */
-    BlockingQueue<Runnable> waiting() {
+    BlockingQueue<Runnable> waitingTasks() {
         var queuedTasks = new LinkedBlockingQueue<>(policy.queue());
-        delayed.forEach(task -> queuedTasks.add(task.decorated));
+        delayedTasks.forEach(task -> queuedTasks.add(task.decorated));
         return queuedTasks;
     }
 
     /** Removes the matching tasks that are queued or delayed. Returns whether there were any. */
     boolean removeIf(Predicate<Runnable> matches) {
-        var removed =
-                delayed.stream().filter(task -> matches.test(task.decorated)).toList();
-        removed.forEach(Task::cancelTimer);
-        return policy.queue().removeIf(matches) || !removed.isEmpty();
+        var matchingDelayedTasks = delayedTasks.stream()
+                .filter(task -> matches.test(task.decorated))
+                .toList();
+        matchingDelayedTasks.forEach(Task::cancelTimer);
+        return policy.queue().removeIf(matches) || !matchingDelayedTasks.isEmpty();
     }
 
     /** A task that occupies a thread of the pool: it is in the run queue, running or blocked. */
@@ -262,48 +298,58 @@ final class WorldExecutor extends AbstractExecutorService implements World.Closi
         }
 
         @Override
-        public void take() {
+        public void execute() {
             if (process.hasCrashed()) {
                 end();
-            } else if (active.contains(this)) {
+            } else if (activeTasks.contains(this)) {
                 world.threads().run(this::run);
             }
         }
 
         private void run() {
             thread = Thread.currentThread();
-            RUNNING.set(WorldExecutor.this);
+            CURRENT_EXECUTOR.set(WorldExecutor.this);
             try {
-                policy.before(task);
+                policy.beforeTask(task);
                 try {
                     task.run();
                 } catch (Throwable thrown) {
-                    policy.after(task, thrown);
+                    policy.afterTask(task, thrown);
                     throw thrown;
                 }
-                policy.after(task, null);
+                policy.afterTask(task, /* thrown= */ null);
             } finally {
-                RUNNING.remove();
-                completed++;
+                CURRENT_EXECUTOR.remove();
+                completedTaskCount++;
                 end();
             }
         }
 
+        /** Frees this task's thread for the next queued task. */
         private void end() {
-            if (active.remove(this) && active() < Math.max(1, policy.maximum())) {
-                startNext();
+            boolean wasActive = activeTasks.remove(this);
+            if (wasActive && activeCount() < Math.max(1, policy.maximumPoolSize())) {
+                maybeStartNextTask();
             }
-            tryTerminate();
+            maybeReportTermination();
         }
     }
 
     /** The start and the repetition of a scheduled task, in nanoseconds. A period of zero means no repetition. */
     record Timing(long delay, long period, boolean isFixedRate) {
         static Timing once(long delay, TimeUnit unit) {
-            return new Timing(unit.toNanos(delay), 0, false);
+            return new Timing(unit.toNanos(delay), /* period= */ 0, /* isFixedRate= */ false);
         }
 
-        static Timing every(long delay, long period, TimeUnit unit, boolean isFixedRate) {
+        static Timing fixedRate(long delay, long period, TimeUnit unit) {
+            return periodic(delay, period, unit, /* isFixedRate= */ true);
+        }
+
+        static Timing fixedDelay(long delay, long period, TimeUnit unit) {
+            return periodic(delay, period, unit, /* isFixedRate= */ false);
+        }
+
+        static Timing periodic(long delay, long period, TimeUnit unit, boolean isFixedRate) {
             if (period <= 0) {
                 throw new IllegalArgumentException("the period must be positive: " + period + " " + unit);
             }
@@ -316,15 +362,16 @@ final class WorldExecutor extends AbstractExecutorService implements World.Closi
             Callable<V> body, Timing timing, UnaryOperator<RunnableScheduledFuture<V>> decorator) {
         var task = new Task<>(body, timing);
         checkCanSubmit(task);
-        task.due = world.deadlineAfter(timing.delay);
+        task.dueNanos = world.deadlineAfter(timing.delay);
         var decorated = decorator.apply(task);
         task.decorated = decorated;
-        if (shutdown) {
+        if (isShutdown) {
             policy.reject(decorated);
-        } else if (task.isPeriodic() && StaticWork.starts("a periodic task")) {
-            return decorated; // never runs, as in all later seeds
+        } else if (task.isPeriodic() && StaticWork.reportIfInInitializer("a periodic task")) {
+            // A static initializer runs once per JVM, so later seeds would not have this task. No seed runs it.
+            return decorated;
         } else if (timing.delay <= 0) {
-            put(decorated, task.process, world::submit);
+            dispatch(decorated, task.process, world::submit);
         } else {
             task.startTimer();
         }
@@ -333,47 +380,49 @@ final class WorldExecutor extends AbstractExecutorService implements World.Closi
 
     @Override
     public void shutdown() {
-        shutdown = true;
-        List.copyOf(delayed).stream()
-                .filter(task -> !policy.runsAfterShutdown(task.isPeriodic()))
-                .forEach(task -> task.cancel(false));
-        tryTerminate();
+        isShutdown = true;
+        for (var task : List.copyOf(delayedTasks)) {
+            if (!policy.runsAfterShutdown(task.isPeriodic())) {
+                task.cancel(/* mayInterruptIfRunning= */ false);
+            }
+        }
+        maybeReportTermination();
     }
 
     @Override
     public List<Runnable> shutdownNow() {
-        shutdown = true;
-        stopped = true;
-        var unstarted = new ArrayList<Runnable>();
-        for (var execution : List.copyOf(active)) {
-            if (execution.thread == null) {
-                unstarted.add(execution.task);
-                active.remove(execution);
+        isShutdown = true;
+        isStopped = true;
+        var unstartedTasks = new ArrayList<Runnable>();
+        for (var activeTask : List.copyOf(activeTasks)) {
+            if (activeTask.thread == null) {
+                unstartedTasks.add(activeTask.task);
+                activeTasks.remove(activeTask);
             } else {
-                execution.thread.interrupt();
+                activeTask.thread.interrupt();
             }
         }
-        unstarted.addAll(waiting());
+        unstartedTasks.addAll(waitingTasks());
         removeIf(any -> true);
-        tryTerminate();
-        return unstarted;
+        maybeReportTermination();
+        return unstartedTasks;
     }
 
-    private void tryTerminate() {
-        if (!terminated && isTerminated()) {
-            terminated = true;
-            policy.terminated();
+    private void maybeReportTermination() {
+        if (!hasReportedTermination && isTerminated()) {
+            hasReportedTermination = true;
+            policy.onTerminated();
         }
     }
 
     @Override
     public boolean isShutdown() {
-        return shutdown;
+        return isShutdown;
     }
 
     @Override
     public boolean isTerminated() {
-        return shutdown && isIdle() && delayed.isEmpty();
+        return isShutdown && isIdle() && delayedTasks.isEmpty();
     }
 
     @Override
@@ -387,27 +436,31 @@ final class WorldExecutor extends AbstractExecutorService implements World.Closi
         var futures = new ArrayList<Future<T>>();
         try {
             tasks.forEach(task -> futures.add(pool.submit(task)));
-            var pending = new ArrayDeque<>(futures);
-            WaitHooks.awaitTasks(world, () -> areDone(pending), nanos, "ExecutorService.invokeAll");
+            var pendingFutures = new ArrayDeque<>(futures);
+            WaitHooks.awaitTasks(
+                    world, () -> dropDoneAndCheckEmpty(pendingFutures), nanos, "ExecutorService.invokeAll");
             return futures;
         } finally {
-            futures.forEach(future -> future.cancel(true));
+            futures.forEach(future -> future.cancel(/* mayInterruptIfRunning= */ true));
         }
     }
 
-    /** Drops completed futures from the head of the queue, because this check runs before every step. */
-    private static boolean areDone(Queue<? extends Future<?>> pending) {
-        while (!pending.isEmpty() && pending.element().isDone()) {
-            pending.remove();
+    /**
+     * Removes the completed futures from the head of the queue, and returns whether all futures have completed. The
+     * event loop evaluates this condition before every step, so the removal saves checking the same futures repeatedly.
+     */
+    private static boolean dropDoneAndCheckEmpty(Queue<? extends Future<?>> pendingFutures) {
+        while (!pendingFutures.isEmpty() && pendingFutures.element().isDone()) {
+            pendingFutures.remove();
         }
-        return pending.isEmpty();
+        return pendingFutures.isEmpty();
     }
 
     /** Implements {@code invokeAny} without a timeout. */
     <T> T invokeAny(ExecutorService pool, Collection<? extends Callable<T>> tasks)
             throws InterruptedException, ExecutionException {
         try {
-            return invokeAny(pool, tasks, Long.MAX_VALUE);
+            return invokeAny(pool, tasks, NO_TIMEOUT);
         } catch (TimeoutException impossible) {
             throw new IllegalStateException(impossible);
         }
@@ -419,27 +472,31 @@ final class WorldExecutor extends AbstractExecutorService implements World.Closi
         if (tasks.isEmpty()) {
             throw new IllegalArgumentException("invokeAny needs at least one task");
         }
-        var first = new CompletableFuture<T>();
+        var firstResult = new CompletableFuture<T>();
         var futures = new ArrayList<Future<Boolean>>();
         try {
-            tasks.forEach(task -> futures.add(pool.submit(() -> first.complete(task.call()))));
-            var pending = new ArrayDeque<>(futures);
-            if (!WaitHooks.awaitTasks(
-                    world, () -> first.isDone() || areDone(pending), nanos, "ExecutorService.invokeAny")) {
+            tasks.forEach(task -> futures.add(pool.submit(() -> firstResult.complete(task.call()))));
+            var pendingFutures = new ArrayDeque<>(futures);
+            boolean isInTime = WaitHooks.awaitTasks(
+                    world,
+                    () -> firstResult.isDone() || dropDoneAndCheckEmpty(pendingFutures),
+                    nanos,
+                    "ExecutorService.invokeAny");
+            if (!isInTime) {
                 throw new TimeoutException("no task succeeded in time");
             }
-            if (!first.isDone()) {
+            if (!firstResult.isDone()) {
                 futures.get(0).get(); // throws, because all tasks have failed
             }
-            return first.get();
+            return firstResult.get();
         } finally {
-            futures.forEach(future -> future.cancel(true));
+            futures.forEach(future -> future.cancel(/* mayInterruptIfRunning= */ true));
         }
     }
 
     @Override
     protected <T> RunnableFuture<T> newTaskFor(Callable<T> task) {
-        return new Task<>(task, new Timing(0, 0, false));
+        return new Task<>(task, Timing.once(0, TimeUnit.NANOSECONDS));
     }
 
     @Override
@@ -452,9 +509,11 @@ final class WorldExecutor extends AbstractExecutorService implements World.Closi
     private final class Task<V extends @Nullable Object> extends FutureTask<V> implements RunnableScheduledFuture<V> {
         private final Timing timing;
         private final VirtualProcess process = world.process();
-        private final long sequence = scheduled++;
+        private final long sequence = nextSequence++;
+        /** The task as the pool's decorator has wrapped it. This is the object that is queued and run. */
         private Runnable decorated = this;
-        private long due;
+
+        private long dueNanos;
         private EventQueue.@Nullable Event timer;
 
         private Task(Callable<V> task, Timing timing) {
@@ -463,20 +522,23 @@ final class WorldExecutor extends AbstractExecutorService implements World.Closi
         }
 
         private void startTimer() {
-            delayed.add(this);
-            timer = world.timer(Math.max(0, due - world.nanos()), this::onDue);
+            delayedTasks.add(this);
+            timer = world.scheduleTimer(Math.max(0, dueNanos - world.nanos()), this::onDue);
         }
 
-        /** Releases earlier tasks first: timers get random delays, but the JDK starts tasks in the order they are due. */
+        /**
+         * Dispatches this task, after all delayed tasks that were due before it. Timers may fire out of order, because
+         * they get random delays, but the JDK starts tasks in the order in which they are due.
+         */
         private void onDue() {
-            for (var task : List.copyOf(delayed.headSet(this, true))) {
+            for (var task : List.copyOf(delayedTasks.headSet(this, /* inclusive= */ true))) {
                 task.cancelTimer();
-                put(task.decorated, task.process, world::ready);
+                dispatch(task.decorated, task.process, world::enqueue);
             }
         }
 
         private void cancelTimer() {
-            if (delayed.remove(this) && timer != null) {
+            if (delayedTasks.remove(this) && timer != null) {
                 timer.cancel();
             }
         }
@@ -485,17 +547,23 @@ final class WorldExecutor extends AbstractExecutorService implements World.Closi
         public void run() {
             if (!isPeriodic()) {
                 super.run();
-            } else if (mayRepeat() && runAndReset() && mayRepeat()) {
-                long late = timing.isFixedRate ? world.nanos() - due : 0;
-                due = world.deadlineAfter(timing.period) - late;
+                return;
+            }
+            boolean hasSucceeded = mayRepeat() && runAndReset();
+            if (hasSucceeded && mayRepeat()) { // the task may have shut the pool down
+                long latenessNanos = timing.isFixedRate ? world.nanos() - dueNanos : 0;
+                dueNanos = world.deadlineAfter(timing.period) - latenessNanos;
                 startTimer();
             } else {
-                cancel(false);
+                cancel(/* mayInterruptIfRunning= */ false);
             }
         }
 
         private boolean mayRepeat() {
-            return !shutdown || (!stopped && policy.runsAfterShutdown(true));
+            if (!isShutdown) {
+                return true;
+            }
+            return !isStopped && policy.runsAfterShutdown(/* isPeriodic= */ true);
         }
 
         @Override
@@ -503,14 +571,14 @@ final class WorldExecutor extends AbstractExecutorService implements World.Closi
             boolean cancelled = super.cancel(mayInterruptIfRunning);
             if (cancelled) {
                 cancelTimer();
-                tryTerminate();
+                maybeReportTermination();
             }
             return cancelled;
         }
 
         @Override
         public V get() throws InterruptedException, ExecutionException {
-            WaitHooks.await(world, this::isDone, Long.MAX_VALUE, "Future.get");
+            WaitHooks.await(world, this::isDone, NO_TIMEOUT, "Future.get");
             return super.get();
         }
 
@@ -529,7 +597,7 @@ final class WorldExecutor extends AbstractExecutorService implements World.Closi
 
         @Override
         public long getDelay(TimeUnit unit) {
-            return unit.convert(due - world.nanos(), TimeUnit.NANOSECONDS);
+            return unit.convert(dueNanos - world.nanos(), TimeUnit.NANOSECONDS);
         }
 
         @Override

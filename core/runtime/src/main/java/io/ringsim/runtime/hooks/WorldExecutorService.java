@@ -1,5 +1,7 @@
 package io.ringsim.runtime.hooks;
 
+import static io.ringsim.runtime.hooks.WaitHooks.NO_TIMEOUT;
+
 import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -16,13 +18,14 @@ final class WorldExecutorService implements ExecutorService {
 
     WorldExecutorService(ExecutorService real, int threads) {
         this.real = real;
-        this.binding =
-                new PoolBinding(getClass(), isOwner -> new WorldExecutor.Fixed(threads, real.isShutdown(), false));
+        this.binding = new PoolBinding(
+                getClass(),
+                isOwner -> new WorldExecutor.FixedPolicy(threads, real.isShutdown(), /* compensates= */ false));
     }
 
     @Override
     public void execute(Runnable task) {
-        var simulated = binding.simulated();
+        var simulated = binding.simulatedExecutor();
         if (simulated == null) {
             real.execute(task);
         } else {
@@ -32,32 +35,32 @@ final class WorldExecutorService implements ExecutorService {
 
     @Override
     public Future<?> submit(Runnable task) {
-        var simulated = binding.simulated();
+        var simulated = binding.simulatedExecutor();
         return simulated == null ? real.submit(task) : simulated.submit(task);
     }
 
     @Override
     public <T> Future<T> submit(Runnable task, T result) {
-        var simulated = binding.simulated();
+        var simulated = binding.simulatedExecutor();
         return simulated == null ? real.submit(task, result) : simulated.submit(task, result);
     }
 
     @Override
     public <T> Future<T> submit(Callable<T> task) {
-        var simulated = binding.simulated();
+        var simulated = binding.simulatedExecutor();
         return simulated == null ? real.submit(task) : simulated.submit(task);
     }
 
     @Override
     public <T> List<Future<T>> invokeAll(Collection<? extends Callable<T>> tasks) throws InterruptedException {
-        var simulated = binding.simulated();
-        return simulated == null ? real.invokeAll(tasks) : simulated.invokeAll(this, tasks, Long.MAX_VALUE);
+        var simulated = binding.simulatedExecutor();
+        return simulated == null ? real.invokeAll(tasks) : simulated.invokeAll(this, tasks, NO_TIMEOUT);
     }
 
     @Override
     public <T> List<Future<T>> invokeAll(Collection<? extends Callable<T>> tasks, long timeout, TimeUnit unit)
             throws InterruptedException {
-        var simulated = binding.simulated();
+        var simulated = binding.simulatedExecutor();
         return simulated == null
                 ? real.invokeAll(tasks, timeout, unit)
                 : simulated.invokeAll(this, tasks, unit.toNanos(timeout));
@@ -65,14 +68,14 @@ final class WorldExecutorService implements ExecutorService {
 
     @Override
     public <T> T invokeAny(Collection<? extends Callable<T>> tasks) throws InterruptedException, ExecutionException {
-        var simulated = binding.simulated();
+        var simulated = binding.simulatedExecutor();
         return simulated == null ? real.invokeAny(tasks) : simulated.invokeAny(this, tasks);
     }
 
     @Override
     public <T> T invokeAny(Collection<? extends Callable<T>> tasks, long timeout, TimeUnit unit)
             throws InterruptedException, ExecutionException, TimeoutException {
-        var simulated = binding.simulated();
+        var simulated = binding.simulatedExecutor();
         return simulated == null
                 ? real.invokeAny(tasks, timeout, unit)
                 : simulated.invokeAny(this, tasks, unit.toNanos(timeout));
@@ -80,7 +83,7 @@ final class WorldExecutorService implements ExecutorService {
 
     @Override
     public void shutdown() {
-        var simulated = binding.simulated();
+        var simulated = binding.simulatedExecutor();
         if (simulated == null) {
             real.shutdown();
         } else {
@@ -90,25 +93,25 @@ final class WorldExecutorService implements ExecutorService {
 
     @Override
     public List<Runnable> shutdownNow() {
-        var simulated = binding.simulated();
+        var simulated = binding.simulatedExecutor();
         return simulated == null ? real.shutdownNow() : simulated.shutdownNow();
     }
 
     @Override
     public boolean isShutdown() {
-        var simulated = binding.simulated();
+        var simulated = binding.simulatedExecutor();
         return simulated == null ? real.isShutdown() : simulated.isShutdown();
     }
 
     @Override
     public boolean isTerminated() {
-        var simulated = binding.simulated();
+        var simulated = binding.simulatedExecutor();
         return simulated == null ? real.isTerminated() : simulated.isTerminated();
     }
 
     @Override
     public boolean awaitTermination(long timeout, TimeUnit unit) throws InterruptedException {
-        var simulated = binding.simulated();
+        var simulated = binding.simulatedExecutor();
         return simulated == null ? real.awaitTermination(timeout, unit) : simulated.awaitTermination(timeout, unit);
     }
 }

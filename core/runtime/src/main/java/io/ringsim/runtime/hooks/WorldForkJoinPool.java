@@ -30,16 +30,17 @@ import org.jspecify.annotations.Nullable;
 @SuppressWarnings("this-escape") // creating the binding calls no overridable method
 public class WorldForkJoinPool extends ForkJoinPool {
     /** Stands in for the JDK's common pool, to which it passes the tasks from outside a simulation. */
-    static final WorldForkJoinPool COMMON = new WorldForkJoinPool(true);
+    static final WorldForkJoinPool COMMON = new WorldForkJoinPool(/* isCommon= */ true);
 
     private final PoolBinding binding;
     private final boolean isCommon;
 
-    /** The number of simulated threads is unlimited, as it is for {@code supplyAsync}. */
+    /** Creates the stand-in for the common pool. In a simulation, its number of threads is unlimited. */
     private WorldForkJoinPool(boolean isCommon) {
         super(getCommonPoolParallelism());
         this.isCommon = isCommon;
-        this.binding = PoolBinding.shared(() -> new WorldExecutor.Fixed(Integer.MAX_VALUE, false, false));
+        this.binding = PoolBinding.shared(() ->
+                new WorldExecutor.FixedPolicy(Integer.MAX_VALUE, /* isShutdown= */ false, /* compensates= */ false));
     }
 
     public WorldForkJoinPool() {
@@ -47,7 +48,7 @@ public class WorldForkJoinPool extends ForkJoinPool {
     }
 
     public WorldForkJoinPool(int parallelism) {
-        this(parallelism, defaultForkJoinWorkerThreadFactory, null, false);
+        this(parallelism, defaultForkJoinWorkerThreadFactory, /* handler= */ null, /* isAsync= */ false);
     }
 
     public WorldForkJoinPool(
@@ -77,18 +78,22 @@ public class WorldForkJoinPool extends ForkJoinPool {
     }
 
     private PoolBinding bind(int parallelism) {
-        return new PoolBinding(getClass(), isOwner -> new WorldExecutor.Fixed(parallelism, super.isShutdown(), true));
+        return new PoolBinding(
+                getClass(),
+                isOwner -> new WorldExecutor.FixedPolicy(parallelism, super.isShutdown(), /* compensates= */ true));
     }
 
     @Override
     public void execute(Runnable task) {
-        var simulated = binding.simulated();
+        var simulated = binding.simulatedExecutor();
         if (simulated != null) {
             simulated.execute(task);
         } else if (!isCommon) {
             super.execute(task);
         } else if (task instanceof CompletableFuture.AsynchronousCompletionTask) {
-            FutureHooks.executor().execute(task); // CompletableFuture avoids a common pool that has only one thread
+            // This ends in CompletableFuture's default executor, which is not the common pool if that pool has only
+            // one thread.
+            FutureHooks.executor().execute(task);
         } else {
             commonPool().execute(task);
         }
@@ -96,7 +101,7 @@ public class WorldForkJoinPool extends ForkJoinPool {
 
     @Override
     public void execute(ForkJoinTask<?> task) {
-        var simulated = binding.simulated();
+        var simulated = binding.simulatedExecutor();
         if (simulated != null) {
             simulated.execute(() -> ForkJoinHooks.run(task));
         } else if (isCommon) {
@@ -113,7 +118,7 @@ public class WorldForkJoinPool extends ForkJoinPool {
 
     @Override
     public <T> T invoke(ForkJoinTask<T> task) {
-        var simulated = binding.simulated();
+        var simulated = binding.simulatedExecutor();
         if (simulated != null) {
             return ForkJoinHooks.join(start(simulated, task));
         }
@@ -122,7 +127,7 @@ public class WorldForkJoinPool extends ForkJoinPool {
 
     @Override
     public <T> ForkJoinTask<T> submit(ForkJoinTask<T> task) {
-        var simulated = binding.simulated();
+        var simulated = binding.simulatedExecutor();
         if (simulated != null) {
             return start(simulated, task);
         }
@@ -131,7 +136,7 @@ public class WorldForkJoinPool extends ForkJoinPool {
 
     @Override
     public <T> ForkJoinTask<T> submit(Callable<T> task) {
-        var simulated = binding.simulated();
+        var simulated = binding.simulatedExecutor();
         if (simulated != null) {
             return start(simulated, ForkJoinTask.adapt(task));
         }
@@ -140,7 +145,7 @@ public class WorldForkJoinPool extends ForkJoinPool {
 
     @Override
     public <T> ForkJoinTask<T> submit(Runnable task, T result) {
-        var simulated = binding.simulated();
+        var simulated = binding.simulatedExecutor();
         if (simulated != null) {
             return start(simulated, ForkJoinTask.adapt(task, result));
         }
@@ -149,31 +154,35 @@ public class WorldForkJoinPool extends ForkJoinPool {
 
     @Override
     public ForkJoinTask<?> submit(Runnable task) {
-        var simulated = binding.simulated();
+        var simulated = binding.simulatedExecutor();
         if (simulated != null) {
             return start(simulated, ForkJoinTask.adapt(task));
         }
         return isCommon ? commonPool().submit(task) : super.submit(task);
     }
 
-    /** Calls the JDK reflectively, because its versions declare different checked exceptions. */
+    /**
+     * Runs the tasks and waits for all of them. Outside a simulation, the JDK's method is called reflectively, because
+     * it declares different checked exceptions in different JDK versions.
+     */
     @Override
     public <T> List<Future<T>> invokeAll(Collection<? extends Callable<T>> tasks) {
-        var simulated = binding.simulated();
+        var simulated = binding.simulatedExecutor();
         if (simulated == null) {
-            return real("invokeAll", List.class, List.of(Collection.class), tasks);
+            return invokeJdkMethod("invokeAll", List.class, List.of(Collection.class), tasks);
         }
-        var started = tasks.stream()
-                .map(task -> start(simulated, ForkJoinTask.<T>adapt(task)))
-                .toList();
-        started.forEach(ForkJoinHooks::quietlyJoin);
-        return new ArrayList<>(started);
+        var startedTasks = new ArrayList<ForkJoinTask<T>>();
+        for (var task : tasks) {
+            startedTasks.add(start(simulated, ForkJoinTask.adapt(task)));
+        }
+        startedTasks.forEach(ForkJoinHooks::quietlyJoin);
+        return new ArrayList<>(startedTasks);
     }
 
     @Override
     public <T> List<Future<T>> invokeAll(Collection<? extends Callable<T>> tasks, long timeout, TimeUnit unit)
             throws InterruptedException {
-        var simulated = binding.simulated();
+        var simulated = binding.simulatedExecutor();
         if (simulated != null) {
             return simulated.invokeAll(this, tasks, unit.toNanos(timeout));
         }
@@ -182,7 +191,7 @@ public class WorldForkJoinPool extends ForkJoinPool {
 
     @Override
     public <T> T invokeAny(Collection<? extends Callable<T>> tasks) throws InterruptedException, ExecutionException {
-        var simulated = binding.simulated();
+        var simulated = binding.simulatedExecutor();
         if (simulated != null) {
             return simulated.invokeAny(this, tasks);
         }
@@ -192,7 +201,7 @@ public class WorldForkJoinPool extends ForkJoinPool {
     @Override
     public <T> T invokeAny(Collection<? extends Callable<T>> tasks, long timeout, TimeUnit unit)
             throws InterruptedException, ExecutionException, TimeoutException {
-        var simulated = binding.simulated();
+        var simulated = binding.simulatedExecutor();
         if (simulated != null) {
             return simulated.invokeAny(this, tasks, unit.toNanos(timeout));
         }
@@ -204,7 +213,7 @@ public class WorldForkJoinPool extends ForkJoinPool {
         if (isCommon) {
             return;
         }
-        var simulated = binding.simulated();
+        var simulated = binding.simulatedExecutor();
         if (simulated == null) {
             super.shutdown();
         } else {
@@ -217,19 +226,19 @@ public class WorldForkJoinPool extends ForkJoinPool {
         if (isCommon) {
             return List.of();
         }
-        var simulated = binding.simulated();
+        var simulated = binding.simulatedExecutor();
         return simulated == null ? super.shutdownNow() : simulated.shutdownNow();
     }
 
     @Override
     public boolean isShutdown() {
-        var simulated = binding.simulated();
+        var simulated = binding.simulatedExecutor();
         return simulated == null ? super.isShutdown() : simulated.isShutdown();
     }
 
     @Override
     public boolean isTerminated() {
-        var simulated = binding.simulated();
+        var simulated = binding.simulatedExecutor();
         return simulated == null ? super.isTerminated() : simulated.isTerminated();
     }
 
@@ -239,19 +248,19 @@ public class WorldForkJoinPool extends ForkJoinPool {
             awaitQuiescence(timeout, unit);
             return false;
         }
-        var simulated = binding.simulated();
+        var simulated = binding.simulatedExecutor();
         return simulated == null ? super.awaitTermination(timeout, unit) : simulated.awaitTermination(timeout, unit);
     }
 
     @Override
     public boolean isTerminating() {
-        var simulated = binding.simulated();
+        var simulated = binding.simulatedExecutor();
         return simulated == null ? super.isTerminating() : simulated.isShutdown() && !simulated.isTerminated();
     }
 
     @Override
     public boolean isQuiescent() {
-        var simulated = binding.simulated();
+        var simulated = binding.simulatedExecutor();
         if (simulated != null) {
             return simulated.isIdle();
         }
@@ -260,7 +269,7 @@ public class WorldForkJoinPool extends ForkJoinPool {
 
     @Override
     public boolean awaitQuiescence(long timeout, TimeUnit unit) {
-        var simulated = binding.simulated();
+        var simulated = binding.simulatedExecutor();
         if (simulated != null) {
             return simulated.world().await(simulated::isIdle, unit.toNanos(timeout), "ForkJoinPool.awaitQuiescence");
         }
@@ -269,9 +278,9 @@ public class WorldForkJoinPool extends ForkJoinPool {
 
     @Override
     public int getActiveThreadCount() {
-        var simulated = binding.simulated();
+        var simulated = binding.simulatedExecutor();
         if (simulated != null) {
-            return simulated.active();
+            return simulated.activeCount();
         }
         return isCommon ? commonPool().getActiveThreadCount() : super.getActiveThreadCount();
     }
@@ -281,12 +290,12 @@ public class WorldForkJoinPool extends ForkJoinPool {
         return isCommon ? ForkJoinHooks.getCommonPoolParallelism() : super.getParallelism();
     }
 
-    // ---- overrides of the methods of newer JDKs
+    // ---- These methods override methods of newer JDKs. They have no @Override, because JDK 17 lacks the methods.
 
     public void close() {
-        var simulated = binding.simulated();
+        var simulated = binding.simulatedExecutor();
         if (simulated == null) {
-            real("close", void.class, List.of());
+            invokeJdkMethod("close", void.class, List.of());
         } else if (!isCommon) {
             simulated.shutdown();
             simulated.world().await(simulated::isTerminated, "ForkJoinPool.close");
@@ -294,9 +303,9 @@ public class WorldForkJoinPool extends ForkJoinPool {
     }
 
     public ScheduledFuture<?> schedule(Runnable task, long delay, TimeUnit unit) {
-        var simulated = binding.simulated();
+        var simulated = binding.simulatedExecutor();
         return simulated == null
-                ? real(
+                ? invokeJdkMethod(
                         "schedule",
                         ScheduledFuture.class,
                         List.of(Runnable.class, long.class, TimeUnit.class),
@@ -307,9 +316,9 @@ public class WorldForkJoinPool extends ForkJoinPool {
     }
 
     public <V> ScheduledFuture<V> schedule(Callable<V> task, long delay, TimeUnit unit) {
-        var simulated = binding.simulated();
+        var simulated = binding.simulatedExecutor();
         return simulated == null
-                ? real(
+                ? invokeJdkMethod(
                         "schedule",
                         ScheduledFuture.class,
                         List.of(Callable.class, long.class, TimeUnit.class),
@@ -320,29 +329,29 @@ public class WorldForkJoinPool extends ForkJoinPool {
     }
 
     public ScheduledFuture<?> scheduleAtFixedRate(Runnable task, long delay, long period, TimeUnit unit) {
-        return schedulePeriodic(task, delay, period, unit, true);
+        return schedulePeriodic(task, delay, period, unit, /* isFixedRate= */ true);
     }
 
     public ScheduledFuture<?> scheduleWithFixedDelay(Runnable task, long delay, long period, TimeUnit unit) {
-        return schedulePeriodic(task, delay, period, unit, false);
+        return schedulePeriodic(task, delay, period, unit, /* isFixedRate= */ false);
     }
 
     private ScheduledFuture<?> schedulePeriodic(
             Runnable task, long delay, long period, TimeUnit unit, boolean isFixedRate) {
-        var simulated = binding.simulated();
+        var simulated = binding.simulatedExecutor();
         if (simulated != null) {
-            var timing = Timing.every(delay, period, unit, isFixedRate);
+            var timing = Timing.periodic(delay, period, unit, isFixedRate);
             return simulated.schedule(Executors.callable(task), timing, future -> future);
         }
         var method = isFixedRate ? "scheduleAtFixedRate" : "scheduleWithFixedDelay";
         List<Class<?>> parameters = List.of(Runnable.class, long.class, long.class, TimeUnit.class);
-        return real(method, ScheduledFuture.class, parameters, task, delay, period, unit);
+        return invokeJdkMethod(method, ScheduledFuture.class, parameters, task, delay, period, unit);
     }
 
     /** Calls the JDK's implementation of a method, and passes its exceptions on unchanged. */
     @SuppressWarnings({"unchecked", "TypeParameterUnusedInFormals"})
-    private <T> T real(String name, Class<?> result, List<Class<?>> parameters, Object... arguments) {
-        var type = MethodType.methodType(result, parameters);
+    private <T> T invokeJdkMethod(String name, Class<?> returnType, List<Class<?>> parameters, Object... arguments) {
+        var type = MethodType.methodType(returnType, parameters);
         var lookup = MethodHandles.lookup();
         try {
             var method = isCommon
@@ -351,7 +360,7 @@ public class WorldForkJoinPool extends ForkJoinPool {
                             .bindTo(this);
             return (T) method.invokeWithArguments(arguments);
         } catch (Throwable thrown) {
-            return new scala.util.Failure<T>(thrown).get();
+            return new scala.util.Failure<T>(thrown).get(); // rethrows even a checked exception
         }
     }
 }

@@ -36,7 +36,7 @@ public final class WorldRandom extends Random {
     @Override
     protected int next(int bits) {
         var world = seeded ? null : World.current();
-        return world == null ? super.next(bits) : (int) (world.unseededRandom().nextLong() >>> (64 - bits));
+        return world == null ? super.next(bits) : (int) (world.unseededRandom().nextLong() >>> (Long.SIZE - bits));
     }
 
     @Override

@@ -1,5 +1,7 @@
 package io.ringsim.runtime.hooks;
 
+import static io.ringsim.runtime.hooks.WaitHooks.NO_TIMEOUT;
+
 import io.ringsim.runtime.RealWorld;
 import io.ringsim.runtime.StaticWork;
 import io.ringsim.runtime.hooks.WorldExecutor.Timing;
@@ -38,17 +40,19 @@ public class WorldScheduledPool extends ScheduledThreadPoolExecutor {
         super(core, factory);
     }
 
-    public WorldScheduledPool(int core, RejectedExecutionHandler rejected) {
-        super(core, rejected);
+    public WorldScheduledPool(int core, RejectedExecutionHandler rejectionHandler) {
+        super(core, rejectionHandler);
     }
 
-    public WorldScheduledPool(int core, ThreadFactory factory, RejectedExecutionHandler rejected) {
-        super(core, factory, rejected);
+    public WorldScheduledPool(int core, ThreadFactory factory, RejectedExecutionHandler rejectionHandler) {
+        super(core, factory, rejectionHandler);
     }
 
     /** Takes the sizes, the rejection handler and the callbacks from the enclosing pool. */
     private final class Policy implements WorldExecutor.PoolPolicy {
+        /** Whether this policy's simulation owns the pool. Only the owner shuts the real pool down. */
         private final boolean isOwner;
+
         private final BlockingQueue<Runnable> queue;
 
         private Policy(boolean isOwner) {
@@ -57,7 +61,7 @@ public class WorldScheduledPool extends ScheduledThreadPoolExecutor {
         }
 
         @Override
-        public int core() {
+        public int corePoolSize() {
             return getCorePoolSize();
         }
 
@@ -84,17 +88,17 @@ public class WorldScheduledPool extends ScheduledThreadPoolExecutor {
         }
 
         @Override
-        public void before(Runnable task) {
+        public void beforeTask(Runnable task) {
             beforeExecute(Thread.currentThread(), task);
         }
 
         @Override
-        public void after(Runnable task, @Nullable Throwable thrown) {
+        public void afterTask(Runnable task, @Nullable Throwable thrown) {
             afterExecute(task, thrown);
         }
 
         @Override
-        public void terminated() {
+        public void onTerminated() {
             if (isOwner) {
                 WorldScheduledPool.super.shutdown(); // calls terminated()
             } else {
@@ -103,10 +107,14 @@ public class WorldScheduledPool extends ScheduledThreadPoolExecutor {
         }
     }
 
-    /** Lets an exception end the run, unless a subclass may rely on the JDK's way through {@code schedule}. */
+    /**
+     * In a simulation, runs the task without wrapping it in a future, so that an exception from the task ends the run.
+     * An application's subclass keeps the JDK's behavior, because it may rely on {@code execute} calling {@code
+     * schedule}.
+     */
     @Override
     public void execute(Runnable task) {
-        var simulated = binding.simulated();
+        var simulated = binding.simulatedExecutor();
         if (simulated == null || getClass() != WorldScheduledPool.class) {
             super.execute(task);
         } else {
@@ -116,7 +124,7 @@ public class WorldScheduledPool extends ScheduledThreadPoolExecutor {
 
     @Override
     public ScheduledFuture<?> schedule(Runnable task, long delay, TimeUnit unit) {
-        var simulated = binding.simulated();
+        var simulated = binding.simulatedExecutor();
         return simulated == null
                 ? super.schedule(task, delay, unit)
                 : simulated.schedule(
@@ -125,7 +133,7 @@ public class WorldScheduledPool extends ScheduledThreadPoolExecutor {
 
     @Override
     public <V> ScheduledFuture<V> schedule(Callable<V> task, long delay, TimeUnit unit) {
-        var simulated = binding.simulated();
+        var simulated = binding.simulatedExecutor();
         return simulated == null
                 ? super.schedule(task, delay, unit)
                 : simulated.schedule(task, Timing.once(delay, unit), future -> decorateTask(task, future));
@@ -133,47 +141,42 @@ public class WorldScheduledPool extends ScheduledThreadPoolExecutor {
 
     @Override
     public ScheduledFuture<?> scheduleAtFixedRate(Runnable task, long delay, long period, TimeUnit unit) {
-        var simulated = binding.simulated();
-        return simulated == null
-                ? super.scheduleAtFixedRate(noted(task), delay, period, unit)
-                : simulated.schedule(
-                        Executors.callable(task),
-                        Timing.every(delay, period, unit, true),
-                        future -> decorateTask(task, future));
+        var simulated = binding.simulatedExecutor();
+        if (simulated == null) {
+            StaticWork.reportIfInInitializer("a periodic task");
+            return super.scheduleAtFixedRate(task, delay, period, unit);
+        }
+        return simulated.schedule(
+                Executors.callable(task), Timing.fixedRate(delay, period, unit), future -> decorateTask(task, future));
     }
 
     @Override
     public ScheduledFuture<?> scheduleWithFixedDelay(Runnable task, long delay, long period, TimeUnit unit) {
-        var simulated = binding.simulated();
-        return simulated == null
-                ? super.scheduleWithFixedDelay(noted(task), delay, period, unit)
-                : simulated.schedule(
-                        Executors.callable(task),
-                        Timing.every(delay, period, unit, false),
-                        future -> decorateTask(task, future));
-    }
-
-    private static Runnable noted(Runnable periodic) {
-        StaticWork.starts("a periodic task");
-        return periodic;
+        var simulated = binding.simulatedExecutor();
+        if (simulated == null) {
+            StaticWork.reportIfInInitializer("a periodic task");
+            return super.scheduleWithFixedDelay(task, delay, period, unit);
+        }
+        return simulated.schedule(
+                Executors.callable(task), Timing.fixedDelay(delay, period, unit), future -> decorateTask(task, future));
     }
 
     @Override
     public BlockingQueue<Runnable> getQueue() {
-        var simulated = binding.simulated();
-        return simulated == null ? super.getQueue() : simulated.waiting();
+        var simulated = binding.simulatedExecutor();
+        return simulated == null ? super.getQueue() : simulated.waitingTasks();
     }
 
     @Override
     public <T> List<Future<T>> invokeAll(Collection<? extends Callable<T>> tasks) throws InterruptedException {
-        var simulated = binding.simulated();
-        return simulated == null ? super.invokeAll(tasks) : simulated.invokeAll(this, tasks, Long.MAX_VALUE);
+        var simulated = binding.simulatedExecutor();
+        return simulated == null ? super.invokeAll(tasks) : simulated.invokeAll(this, tasks, NO_TIMEOUT);
     }
 
     @Override
     public <T> List<Future<T>> invokeAll(Collection<? extends Callable<T>> tasks, long timeout, TimeUnit unit)
             throws InterruptedException {
-        var simulated = binding.simulated();
+        var simulated = binding.simulatedExecutor();
         return simulated == null
                 ? super.invokeAll(tasks, timeout, unit)
                 : simulated.invokeAll(this, tasks, unit.toNanos(timeout));
@@ -181,14 +184,14 @@ public class WorldScheduledPool extends ScheduledThreadPoolExecutor {
 
     @Override
     public <T> T invokeAny(Collection<? extends Callable<T>> tasks) throws InterruptedException, ExecutionException {
-        var simulated = binding.simulated();
+        var simulated = binding.simulatedExecutor();
         return simulated == null ? super.invokeAny(tasks) : simulated.invokeAny(this, tasks);
     }
 
     @Override
     public <T> T invokeAny(Collection<? extends Callable<T>> tasks, long timeout, TimeUnit unit)
             throws InterruptedException, ExecutionException, TimeoutException {
-        var simulated = binding.simulated();
+        var simulated = binding.simulatedExecutor();
         return simulated == null
                 ? super.invokeAny(tasks, timeout, unit)
                 : simulated.invokeAny(this, tasks, unit.toNanos(timeout));
@@ -196,7 +199,7 @@ public class WorldScheduledPool extends ScheduledThreadPoolExecutor {
 
     @Override
     public void shutdown() {
-        var simulated = binding.simulated();
+        var simulated = binding.simulatedExecutor();
         if (simulated == null) {
             super.shutdown();
         } else {
@@ -206,73 +209,73 @@ public class WorldScheduledPool extends ScheduledThreadPoolExecutor {
 
     @Override
     public List<Runnable> shutdownNow() {
-        var simulated = binding.simulated();
+        var simulated = binding.simulatedExecutor();
         return simulated == null ? super.shutdownNow() : simulated.shutdownNow();
     }
 
     @Override
     public boolean isShutdown() {
-        var simulated = binding.simulated();
+        var simulated = binding.simulatedExecutor();
         return simulated == null ? super.isShutdown() : simulated.isShutdown();
     }
 
     @Override
     public boolean isTerminated() {
-        var simulated = binding.simulated();
+        var simulated = binding.simulatedExecutor();
         return simulated == null ? super.isTerminated() : simulated.isTerminated();
     }
 
     @Override
     public boolean awaitTermination(long timeout, TimeUnit unit) throws InterruptedException {
-        var simulated = binding.simulated();
+        var simulated = binding.simulatedExecutor();
         return simulated == null ? super.awaitTermination(timeout, unit) : simulated.awaitTermination(timeout, unit);
     }
 
     @Override
     public boolean isTerminating() {
-        var simulated = binding.simulated();
+        var simulated = binding.simulatedExecutor();
         return simulated == null ? super.isTerminating() : simulated.isShutdown() && !simulated.isTerminated();
     }
 
     @Override
     public int getActiveCount() {
-        var simulated = binding.simulated();
-        return simulated == null ? super.getActiveCount() : simulated.active();
+        var simulated = binding.simulatedExecutor();
+        return simulated == null ? super.getActiveCount() : simulated.activeCount();
     }
 
     @Override
     public int getPoolSize() {
-        var simulated = binding.simulated();
-        return simulated == null ? super.getPoolSize() : simulated.active();
+        var simulated = binding.simulatedExecutor();
+        return simulated == null ? super.getPoolSize() : simulated.activeCount();
     }
 
     @Override
     public int getLargestPoolSize() {
-        var simulated = binding.simulated();
-        return simulated == null ? super.getLargestPoolSize() : simulated.largest();
+        var simulated = binding.simulatedExecutor();
+        return simulated == null ? super.getLargestPoolSize() : simulated.largestPoolSize();
     }
 
     @Override
     public long getTaskCount() {
-        var simulated = binding.simulated();
+        var simulated = binding.simulatedExecutor();
         return simulated == null ? super.getTaskCount() : simulated.taskCount();
     }
 
     @Override
     public long getCompletedTaskCount() {
-        var simulated = binding.simulated();
-        return simulated == null ? super.getCompletedTaskCount() : simulated.completed();
+        var simulated = binding.simulatedExecutor();
+        return simulated == null ? super.getCompletedTaskCount() : simulated.completedTaskCount();
     }
 
     @Override
     public boolean remove(Runnable task) {
-        var simulated = binding.simulated();
+        var simulated = binding.simulatedExecutor();
         return simulated == null ? super.remove(task) : simulated.removeIf(task::equals);
     }
 
     @Override
     public void purge() {
-        var simulated = binding.simulated();
+        var simulated = binding.simulatedExecutor();
         if (simulated == null) {
             super.purge();
         } else {
@@ -282,11 +285,11 @@ public class WorldScheduledPool extends ScheduledThreadPoolExecutor {
 
     @Override
     public boolean prestartCoreThread() {
-        return binding.simulated() == null && super.prestartCoreThread();
+        return binding.simulatedExecutor() == null && super.prestartCoreThread();
     }
 
     @Override
     public int prestartAllCoreThreads() {
-        return binding.simulated() == null ? super.prestartAllCoreThreads() : 0;
+        return binding.simulatedExecutor() == null ? super.prestartAllCoreThreads() : 0;
     }
 }

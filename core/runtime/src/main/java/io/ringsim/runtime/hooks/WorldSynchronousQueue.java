@@ -1,5 +1,7 @@
 package io.ringsim.runtime.hooks;
 
+import static io.ringsim.runtime.hooks.WaitHooks.NO_TIMEOUT;
+
 import io.ringsim.runtime.RealWorld;
 import io.ringsim.runtime.World;
 import java.util.Objects;
@@ -25,16 +27,18 @@ public class WorldSynchronousQueue<E> extends SynchronousQueue<E> {
         super(isFair);
     }
 
-    private Rendezvous<E> in(World world) {
-        return world.stateOf(this, () -> new Rendezvous<E>(world, true));
+    private Rendezvous<E> rendezvousIn(World world) {
+        return world.stateOf(this, () -> new Rendezvous<E>(world, /* isOneWay= */ true));
     }
 
     @Override
     public boolean offer(E item) {
         var world = World.current();
-        return world == null
-                ? super.offer(item)
-                : in(world).tryMeet(Objects.requireNonNull(item)).hasMet() || super.offer(item);
+        if (world == null) {
+            return super.offer(item);
+        }
+        var party = rendezvousIn(world).tryMeet(Objects.requireNonNull(item));
+        return party.hasMet() || super.offer(item); // a real thread may be waiting too
     }
 
     @Override
@@ -42,7 +46,7 @@ public class WorldSynchronousQueue<E> extends SynchronousQueue<E> {
         var world = World.current();
         return world == null
                 ? super.offer(item, timeout, unit)
-                : in(world)
+                : rendezvousIn(world)
                         .meet(Objects.requireNonNull(item), unit.toNanos(timeout), "SynchronousQueue.offer")
                         .hasMet();
     }
@@ -53,14 +57,16 @@ public class WorldSynchronousQueue<E> extends SynchronousQueue<E> {
         if (world == null) {
             super.put(item);
         } else {
-            in(world).meet(Objects.requireNonNull(item), Long.MAX_VALUE, "SynchronousQueue.put");
+            rendezvousIn(world).meet(Objects.requireNonNull(item), NO_TIMEOUT, "SynchronousQueue.put");
         }
     }
 
     @Override
     public @Nullable E poll() {
         var world = World.current();
-        return world == null ? super.poll() : in(world).tryMeet(null).received();
+        return world == null
+                ? super.poll()
+                : rendezvousIn(world).tryMeet(/* item= */ null).receivedItem();
     }
 
     @Override
@@ -68,18 +74,18 @@ public class WorldSynchronousQueue<E> extends SynchronousQueue<E> {
         var world = World.current();
         return world == null
                 ? super.poll(timeout, unit)
-                : in(world)
-                        .meet(null, unit.toNanos(timeout), "SynchronousQueue.poll")
-                        .received();
+                : rendezvousIn(world)
+                        .meet(/* item= */ null, unit.toNanos(timeout), "SynchronousQueue.poll")
+                        .receivedItem();
     }
 
     @Override
     public E take() throws InterruptedException {
         var world = World.current();
-        return world == null
-                ? super.take()
-                : Objects.requireNonNull(in(world)
-                        .meet(null, Long.MAX_VALUE, "SynchronousQueue.take")
-                        .received());
+        if (world == null) {
+            return super.take();
+        }
+        var party = rendezvousIn(world).meet(/* item= */ null, NO_TIMEOUT, "SynchronousQueue.take");
+        return Objects.requireNonNull(party.receivedItem());
     }
 }

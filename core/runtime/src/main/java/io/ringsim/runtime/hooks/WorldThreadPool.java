@@ -1,5 +1,7 @@
 package io.ringsim.runtime.hooks;
 
+import static io.ringsim.runtime.hooks.WaitHooks.NO_TIMEOUT;
+
 import io.ringsim.runtime.RealWorld;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -51,8 +53,8 @@ public class WorldThreadPool extends ThreadPoolExecutor {
             long keepAlive,
             TimeUnit unit,
             BlockingQueue<Runnable> queue,
-            RejectedExecutionHandler rejected) {
-        super(core, maximum, keepAlive, unit, queue, rejected);
+            RejectedExecutionHandler rejectionHandler) {
+        super(core, maximum, keepAlive, unit, queue, rejectionHandler);
     }
 
     public WorldThreadPool(
@@ -62,27 +64,32 @@ public class WorldThreadPool extends ThreadPoolExecutor {
             TimeUnit unit,
             BlockingQueue<Runnable> queue,
             ThreadFactory factory,
-            RejectedExecutionHandler rejected) {
-        super(core, maximum, keepAlive, unit, queue, factory, rejected);
+            RejectedExecutionHandler rejectionHandler) {
+        super(core, maximum, keepAlive, unit, queue, factory, rejectionHandler);
     }
 
     /** Takes the sizes, the rejection handler and the callbacks from the enclosing pool. */
     private final class Policy implements WorldExecutor.PoolPolicy {
+        /**
+         * Whether this policy's simulation owns the pool. Only the owner uses the real queue and shuts the real pool
+         * down.
+         */
         private final boolean isOwner;
+
         private final BlockingQueue<Runnable> queue;
 
         private Policy(boolean isOwner) {
             this.isOwner = isOwner;
-            this.queue = isOwner ? WorldThreadPool.super.getQueue() : similarQueue();
+            this.queue = isOwner ? WorldThreadPool.super.getQueue() : newSimilarQueue();
         }
 
         @Override
-        public int core() {
+        public int corePoolSize() {
             return getCorePoolSize();
         }
 
         @Override
-        public int maximum() {
+        public int maximumPoolSize() {
             return getMaximumPoolSize();
         }
 
@@ -102,17 +109,17 @@ public class WorldThreadPool extends ThreadPoolExecutor {
         }
 
         @Override
-        public void before(Runnable task) {
+        public void beforeTask(Runnable task) {
             beforeExecute(Thread.currentThread(), task);
         }
 
         @Override
-        public void after(Runnable task, @Nullable Throwable thrown) {
+        public void afterTask(Runnable task, @Nullable Throwable thrown) {
             afterExecute(task, thrown);
         }
 
         @Override
-        public void terminated() {
+        public void onTerminated() {
             if (isOwner) {
                 WorldThreadPool.super.shutdown(); // calls terminated()
             } else {
@@ -121,19 +128,22 @@ public class WorldThreadPool extends ThreadPoolExecutor {
         }
     }
 
-    /** Returns an empty queue with the order and capacity of the pool's queue, from which real threads may be taking. */
-    private BlockingQueue<Runnable> similarQueue() {
-        var real = super.getQueue();
-        if (real instanceof PriorityBlockingQueue<Runnable> ordered) {
-            return new PriorityBlockingQueue<>(1, ordered.comparator());
+    /**
+     * Returns an empty queue with the order and capacity of the pool's real queue. A simulation that does not own the
+     * pool cannot use the real queue, because real threads may be taking tasks from it.
+     */
+    private BlockingQueue<Runnable> newSimilarQueue() {
+        var realQueue = super.getQueue();
+        if (realQueue instanceof PriorityBlockingQueue<Runnable> priorityQueue) {
+            return new PriorityBlockingQueue<>(1, priorityQueue.comparator());
         }
-        int capacity = (int) Math.min(Integer.MAX_VALUE, (long) real.remainingCapacity() + real.size());
+        int capacity = (int) Math.min(Integer.MAX_VALUE, (long) realQueue.remainingCapacity() + realQueue.size());
         return capacity == 0 ? new SynchronousQueue<>() : new LinkedBlockingQueue<>(capacity);
     }
 
     @Override
     public void execute(Runnable task) {
-        var simulated = binding.simulated();
+        var simulated = binding.simulatedExecutor();
         if (simulated == null) {
             super.execute(task);
         } else {
@@ -143,25 +153,25 @@ public class WorldThreadPool extends ThreadPoolExecutor {
 
     @Override
     protected <T> RunnableFuture<T> newTaskFor(Callable<T> task) {
-        var simulated = binding.simulated();
+        var simulated = binding.simulatedExecutor();
         return simulated == null ? super.newTaskFor(task) : simulated.newTaskFor(task);
     }
 
     @Override
     protected <T extends @Nullable Object> RunnableFuture<T> newTaskFor(Runnable task, T value) {
-        var simulated = binding.simulated();
+        var simulated = binding.simulatedExecutor();
         return simulated == null ? super.newTaskFor(task, value) : simulated.newTaskFor(task, value);
     }
 
     @Override
     public BlockingQueue<Runnable> getQueue() {
-        var simulated = binding.simulated();
+        var simulated = binding.simulatedExecutor();
         return simulated == null ? super.getQueue() : simulated.queue();
     }
 
     @Override
     public void setCorePoolSize(int size) {
-        var simulated = binding.simulated();
+        var simulated = binding.simulatedExecutor();
         if (simulated == null) {
             super.setCorePoolSize(size);
         } else {
@@ -169,28 +179,31 @@ public class WorldThreadPool extends ThreadPoolExecutor {
         }
     }
 
-    /** Hides the queued tasks from the superclass, which would start real threads for them. */
+    /**
+     * Changes the core size in a simulation. The queue is emptied during the change, because the superclass would start
+     * real threads for the queued tasks.
+     */
     private void resize(WorldExecutor simulated, int size) {
-        var queued = new ArrayList<Runnable>();
-        simulated.queue().drainTo(queued);
+        var queuedTasks = new ArrayList<Runnable>();
+        simulated.queue().drainTo(queuedTasks);
         try {
             super.setCorePoolSize(size);
         } finally {
-            simulated.queue().addAll(queued);
+            simulated.queue().addAll(queuedTasks);
         }
-        simulated.startQueued();
+        simulated.startQueuedTasks();
     }
 
     @Override
     public <T> List<Future<T>> invokeAll(Collection<? extends Callable<T>> tasks) throws InterruptedException {
-        var simulated = binding.simulated();
-        return simulated == null ? super.invokeAll(tasks) : simulated.invokeAll(this, tasks, Long.MAX_VALUE);
+        var simulated = binding.simulatedExecutor();
+        return simulated == null ? super.invokeAll(tasks) : simulated.invokeAll(this, tasks, NO_TIMEOUT);
     }
 
     @Override
     public <T> List<Future<T>> invokeAll(Collection<? extends Callable<T>> tasks, long timeout, TimeUnit unit)
             throws InterruptedException {
-        var simulated = binding.simulated();
+        var simulated = binding.simulatedExecutor();
         return simulated == null
                 ? super.invokeAll(tasks, timeout, unit)
                 : simulated.invokeAll(this, tasks, unit.toNanos(timeout));
@@ -198,14 +211,14 @@ public class WorldThreadPool extends ThreadPoolExecutor {
 
     @Override
     public <T> T invokeAny(Collection<? extends Callable<T>> tasks) throws InterruptedException, ExecutionException {
-        var simulated = binding.simulated();
+        var simulated = binding.simulatedExecutor();
         return simulated == null ? super.invokeAny(tasks) : simulated.invokeAny(this, tasks);
     }
 
     @Override
     public <T> T invokeAny(Collection<? extends Callable<T>> tasks, long timeout, TimeUnit unit)
             throws InterruptedException, ExecutionException, TimeoutException {
-        var simulated = binding.simulated();
+        var simulated = binding.simulatedExecutor();
         return simulated == null
                 ? super.invokeAny(tasks, timeout, unit)
                 : simulated.invokeAny(this, tasks, unit.toNanos(timeout));
@@ -213,7 +226,7 @@ public class WorldThreadPool extends ThreadPoolExecutor {
 
     @Override
     public void shutdown() {
-        var simulated = binding.simulated();
+        var simulated = binding.simulatedExecutor();
         if (simulated == null) {
             super.shutdown();
         } else {
@@ -223,73 +236,73 @@ public class WorldThreadPool extends ThreadPoolExecutor {
 
     @Override
     public List<Runnable> shutdownNow() {
-        var simulated = binding.simulated();
+        var simulated = binding.simulatedExecutor();
         return simulated == null ? super.shutdownNow() : simulated.shutdownNow();
     }
 
     @Override
     public boolean isShutdown() {
-        var simulated = binding.simulated();
+        var simulated = binding.simulatedExecutor();
         return simulated == null ? super.isShutdown() : simulated.isShutdown();
     }
 
     @Override
     public boolean isTerminated() {
-        var simulated = binding.simulated();
+        var simulated = binding.simulatedExecutor();
         return simulated == null ? super.isTerminated() : simulated.isTerminated();
     }
 
     @Override
     public boolean awaitTermination(long timeout, TimeUnit unit) throws InterruptedException {
-        var simulated = binding.simulated();
+        var simulated = binding.simulatedExecutor();
         return simulated == null ? super.awaitTermination(timeout, unit) : simulated.awaitTermination(timeout, unit);
     }
 
     @Override
     public boolean isTerminating() {
-        var simulated = binding.simulated();
+        var simulated = binding.simulatedExecutor();
         return simulated == null ? super.isTerminating() : simulated.isShutdown() && !simulated.isTerminated();
     }
 
     @Override
     public int getActiveCount() {
-        var simulated = binding.simulated();
-        return simulated == null ? super.getActiveCount() : simulated.active();
+        var simulated = binding.simulatedExecutor();
+        return simulated == null ? super.getActiveCount() : simulated.activeCount();
     }
 
     @Override
     public int getPoolSize() {
-        var simulated = binding.simulated();
-        return simulated == null ? super.getPoolSize() : simulated.active();
+        var simulated = binding.simulatedExecutor();
+        return simulated == null ? super.getPoolSize() : simulated.activeCount();
     }
 
     @Override
     public int getLargestPoolSize() {
-        var simulated = binding.simulated();
-        return simulated == null ? super.getLargestPoolSize() : simulated.largest();
+        var simulated = binding.simulatedExecutor();
+        return simulated == null ? super.getLargestPoolSize() : simulated.largestPoolSize();
     }
 
     @Override
     public long getTaskCount() {
-        var simulated = binding.simulated();
+        var simulated = binding.simulatedExecutor();
         return simulated == null ? super.getTaskCount() : simulated.taskCount();
     }
 
     @Override
     public long getCompletedTaskCount() {
-        var simulated = binding.simulated();
-        return simulated == null ? super.getCompletedTaskCount() : simulated.completed();
+        var simulated = binding.simulatedExecutor();
+        return simulated == null ? super.getCompletedTaskCount() : simulated.completedTaskCount();
     }
 
     @Override
     public boolean remove(Runnable task) {
-        var simulated = binding.simulated();
+        var simulated = binding.simulatedExecutor();
         return simulated == null ? super.remove(task) : simulated.removeIf(task::equals);
     }
 
     @Override
     public void purge() {
-        var simulated = binding.simulated();
+        var simulated = binding.simulatedExecutor();
         if (simulated == null) {
             super.purge();
         } else {
@@ -299,11 +312,11 @@ public class WorldThreadPool extends ThreadPoolExecutor {
 
     @Override
     public boolean prestartCoreThread() {
-        return binding.simulated() == null && super.prestartCoreThread();
+        return binding.simulatedExecutor() == null && super.prestartCoreThread();
     }
 
     @Override
     public int prestartAllCoreThreads() {
-        return binding.simulated() == null ? super.prestartAllCoreThreads() : 0;
+        return binding.simulatedExecutor() == null ? super.prestartAllCoreThreads() : 0;
     }
 }

@@ -22,136 +22,139 @@ import org.jspecify.annotations.Nullable;
 @SuppressWarnings({"JavaUtilDate", "this-escape"})
 @API(status = API.Status.INTERNAL)
 public class WorldTimer extends Timer {
-    private final boolean hasThread = World.current() == null;
+    /** Whether the thread of the superclass runs, which is the case if the timer was created outside a simulation. */
+    private final boolean hasRealThread = World.current() == null;
+
     private volatile boolean isCancelled;
-    private final PoolBinding binding =
-            new PoolBinding(getClass(), isOwner -> new WorldExecutor.Fixed(1, isCancelled, false));
-    private @Nullable Timer standIn; // guarded by this
+    private final PoolBinding binding = new PoolBinding(
+            getClass(), isOwner -> new WorldExecutor.FixedPolicy(1, isCancelled, /* compensates= */ false));
+    private @Nullable Timer fallbackTimer; // guarded by this
 
     public WorldTimer() {
         super();
-        endIfSimulated();
+        stopThreadIfSimulated();
     }
 
     public WorldTimer(boolean isDaemon) {
         super(isDaemon);
-        endIfSimulated();
+        stopThreadIfSimulated();
     }
 
     public WorldTimer(String name) {
         super(name);
-        endIfSimulated();
+        stopThreadIfSimulated();
     }
 
     public WorldTimer(String name, boolean isDaemon) {
         super(name, isDaemon);
-        endIfSimulated();
+        stopThreadIfSimulated();
     }
 
     /** Stops the real thread that the superclass constructor has started, so that no seed leaves a thread behind. */
-    private void endIfSimulated() {
-        if (!hasThread) {
+    private void stopThreadIfSimulated() {
+        if (!hasRealThread) {
             super.cancel();
         }
     }
 
     /** Returns the real timer for a timer that was created in a simulation and is now used outside. */
-    private synchronized Timer standIn() {
-        if (standIn == null) {
-            standIn = new Timer(true);
+    private synchronized Timer fallbackTimer() {
+        if (fallbackTimer == null) {
+            fallbackTimer = new Timer(/* isDaemon= */ true);
         }
-        return standIn;
+        return fallbackTimer;
     }
 
     @Override
     public void schedule(TimerTask task, long delay) {
-        var simulated = binding.simulated();
+        var simulated = binding.simulatedExecutor();
         if (simulated != null) {
-            simulate(simulated, task, Timing.once(delay, TimeUnit.MILLISECONDS));
+            scheduleSimulated(simulated, task, Timing.once(delay, TimeUnit.MILLISECONDS));
             return;
         }
-        if (hasThread) {
+        if (hasRealThread) {
             super.schedule(task, delay);
         } else {
-            standIn().schedule(task, delay);
+            fallbackTimer().schedule(task, delay);
         }
     }
 
     @Override
     public void schedule(TimerTask task, Date time) {
-        var simulated = binding.simulated();
+        var simulated = binding.simulatedExecutor();
         if (simulated != null) {
-            simulate(simulated, task, Timing.once(until(time), TimeUnit.MILLISECONDS));
+            scheduleSimulated(simulated, task, Timing.once(millisUntil(time), TimeUnit.MILLISECONDS));
             return;
         }
-        if (hasThread) {
+        if (hasRealThread) {
             super.schedule(task, time);
         } else {
-            standIn().schedule(task, time);
+            fallbackTimer().schedule(task, time);
         }
     }
 
     @Override
     public void schedule(TimerTask task, long delay, long period) {
-        var simulated = binding.simulated();
+        var simulated = binding.simulatedExecutor();
         if (simulated != null) {
-            simulate(simulated, task, Timing.every(delay, period, TimeUnit.MILLISECONDS, false));
+            scheduleSimulated(simulated, task, Timing.fixedDelay(delay, period, TimeUnit.MILLISECONDS));
             return;
         }
-        StaticWork.starts("a periodic task");
-        if (hasThread) {
+        StaticWork.reportIfInInitializer("a periodic task");
+        if (hasRealThread) {
             super.schedule(task, delay, period);
         } else {
-            standIn().schedule(task, delay, period);
+            fallbackTimer().schedule(task, delay, period);
         }
     }
 
     @Override
-    public void schedule(TimerTask task, Date first, long period) {
-        var simulated = binding.simulated();
+    public void schedule(TimerTask task, Date firstTime, long period) {
+        var simulated = binding.simulatedExecutor();
         if (simulated != null) {
-            simulate(simulated, task, Timing.every(until(first), period, TimeUnit.MILLISECONDS, false));
+            scheduleSimulated(
+                    simulated, task, Timing.fixedDelay(millisUntil(firstTime), period, TimeUnit.MILLISECONDS));
             return;
         }
-        StaticWork.starts("a periodic task");
-        if (hasThread) {
-            super.schedule(task, first, period);
+        StaticWork.reportIfInInitializer("a periodic task");
+        if (hasRealThread) {
+            super.schedule(task, firstTime, period);
         } else {
-            standIn().schedule(task, first, period);
+            fallbackTimer().schedule(task, firstTime, period);
         }
     }
 
     @Override
     public void scheduleAtFixedRate(TimerTask task, long delay, long period) {
-        var simulated = binding.simulated();
+        var simulated = binding.simulatedExecutor();
         if (simulated != null) {
-            simulate(simulated, task, Timing.every(delay, period, TimeUnit.MILLISECONDS, true));
+            scheduleSimulated(simulated, task, Timing.fixedRate(delay, period, TimeUnit.MILLISECONDS));
             return;
         }
-        StaticWork.starts("a periodic task");
-        if (hasThread) {
+        StaticWork.reportIfInInitializer("a periodic task");
+        if (hasRealThread) {
             super.scheduleAtFixedRate(task, delay, period);
         } else {
-            standIn().scheduleAtFixedRate(task, delay, period);
+            fallbackTimer().scheduleAtFixedRate(task, delay, period);
         }
     }
 
     @Override
-    public void scheduleAtFixedRate(TimerTask task, Date first, long period) {
-        var simulated = binding.simulated();
+    public void scheduleAtFixedRate(TimerTask task, Date firstTime, long period) {
+        var simulated = binding.simulatedExecutor();
         if (simulated != null) {
-            simulate(simulated, task, Timing.every(until(first), period, TimeUnit.MILLISECONDS, true));
+            scheduleSimulated(simulated, task, Timing.fixedRate(millisUntil(firstTime), period, TimeUnit.MILLISECONDS));
             return;
         }
-        StaticWork.starts("a periodic task");
-        if (hasThread) {
-            super.scheduleAtFixedRate(task, first, period);
+        StaticWork.reportIfInInitializer("a periodic task");
+        if (hasRealThread) {
+            super.scheduleAtFixedRate(task, firstTime, period);
         } else {
-            standIn().scheduleAtFixedRate(task, first, period);
+            fallbackTimer().scheduleAtFixedRate(task, firstTime, period);
         }
     }
 
-    private static long until(Date time) {
+    private static long millisUntil(Date time) {
         return Math.max(0, time.getTime() - TimeHooks.currentTimeMillis());
     }
 
@@ -161,20 +164,21 @@ public class WorldTimer extends Timer {
         private boolean isCancelled;
     }
 
-    private static void simulate(WorldExecutor thread, TimerTask task, Timing timing) {
-        var world = thread.world();
+    private static void scheduleSimulated(WorldExecutor executor, TimerTask task, Timing timing) {
+        var world = executor.world();
         if (timing.delay() < 0) {
             throw new IllegalArgumentException("Negative delay.");
         }
-        if (thread.isShutdown()) {
+        if (executor.isShutdown()) {
             throw new IllegalStateException("Timer already cancelled.");
         }
         var state = world.stateOf(task, TaskState::new);
         if (state.future != null || state.isCancelled) {
             throw new IllegalStateException("Task already scheduled or cancelled");
         }
-        var unused = thread.schedule(Executors.callable(() -> run(world, task)), timing, future -> {
-            state.future = future; // before the task can start, and cancel itself
+        var unused = executor.schedule(Executors.callable(() -> run(world, task)), timing, future -> {
+            // The future is stored here because the task may start, and cancel itself, before schedule returns.
+            state.future = future;
             return future;
         });
     }
@@ -198,22 +202,22 @@ public class WorldTimer extends Timer {
         var state = world.stateOf(task, TaskState::new);
         state.isCancelled = true;
         boolean wasScheduledOutside = task.cancel();
-        return state.future == null ? wasScheduledOutside : state.future.cancel(false);
+        return state.future == null ? wasScheduledOutside : state.future.cancel(/* mayInterruptIfRunning= */ false);
     }
 
     @Override
     public void cancel() {
-        var simulated = binding.simulated();
+        var simulated = binding.simulatedExecutor();
         if (simulated != null) {
             simulated.removeIf(any -> true);
             simulated.shutdown();
             return;
         }
         isCancelled = true;
-        if (hasThread) {
+        if (hasRealThread) {
             super.cancel();
         } else {
-            standIn().cancel();
+            fallbackTimer().cancel();
         }
     }
 }

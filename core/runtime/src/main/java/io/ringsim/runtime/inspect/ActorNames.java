@@ -6,26 +6,34 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Classifies and abbreviates the names of actors for reports. A full name is a process name followed by a path.
+ * Classifies and abbreviates the names of actors for reports. A full name is the name of a simulated process followed
+ * by an actor path, such as {@code shop/user/cart}.
  *
  * @param processes the distinct process names that occur in a report
  */
 public record ActorNames(List<String> processes) {
     public static final String TEST = "the test";
+    /** The recipient of a message that no actor receives. */
     public static final String NOBODY = "nobody";
+    /** The name of the temporary actor reference of an ask. */
     public static final String ASK = "(ask)";
+    /** The prefix that turns the name of an actor into the name of a task that the actor has started. */
     public static final String TASK_OF = "a task of ";
 
-    private static final Pattern STREAM =
+    /** Matches the path of a stream's actor, and captures the name of the stream, such as {@code flow-3}. */
+    private static final Pattern STREAM_PATH =
             Pattern.compile("/(?:system/Materializers/)?StreamSupervisor-[^/]*/([^/]*?-\\d+)-\\d+-[^/]*");
-    private static final Pattern ENTITY = Pattern.compile(
+    /** Matches the part of a sharded entity's path before the entity ID, and captures the entity type. */
+    private static final Pattern ENTITY_PATH = Pattern.compile(
             "/system/sharding/([^/]+)(?<!Coordinator|[rR]eplicator)/[^/]+/(?!RememberEntitiesStore|HandOffStopper)");
-    private static final Pattern SINGLETON = Pattern.compile("/system/singletonManager[^/]*/");
-    private static final Pattern PLUGIN = Pattern.compile("/system/[^/]*?(journal|snapshot-store).*");
-    private static final Pattern RING =
-            Pattern.compile("[^/]*/system/(ring-|ringsim-|ringsim\\.persistence\\.[^/]*/).*");
-    private static final Pattern USER = Pattern.compile("^[^/]*/user(/|$)");
 
+    private static final Pattern SINGLETON_PATH = Pattern.compile("/system/singletonManager[^/]*/");
+    private static final Pattern PLUGIN_PATH = Pattern.compile("/system/[^/]*?(journal|snapshot-store).*");
+    private static final Pattern RING_PATH =
+            Pattern.compile("[^/]*/system/(ring-|ringsim-|ringsim\\.persistence\\.[^/]*/).*");
+    private static final Pattern USER_PATH = Pattern.compile("^[^/]*/user(/|$)");
+
+    /** Returns an instance for a report in which the given full names occur. */
     public static ActorNames of(Stream<String> names) {
         return new ActorNames(names.filter(name -> name.contains("/"))
                 .map(name -> process(name.replace(TASK_OF, "")))
@@ -46,20 +54,20 @@ public record ActorNames(List<String> processes) {
 
     /** Returns whether the name is that of the test, or of an actor, entity, singleton or stream of the application. */
     public static boolean isApplication(String name) {
-        var stream = STREAM.matcher(name);
         if (isStream(name)) {
+            var stream = STREAM_PATH.matcher(name);
             return stream.find() && !stream.group(1).matches("remote(Control)?-\\d+");
         }
         return name.equals(TEST)
-                || USER.matcher(name).find()
+                || USER_PATH.matcher(name).find()
                 || isProbe(name)
-                || ENTITY.matcher(name).find()
-                || SINGLETON.matcher(name).find();
+                || ENTITY_PATH.matcher(name).find()
+                || SINGLETON_PATH.matcher(name).find();
     }
 
     /** Returns whether a full name or a path is that of an internal actor of an embedded ring. */
     public static boolean isRing(String name) {
-        return RING.matcher(name).matches();
+        return RING_PATH.matcher(name).matches();
     }
 
     public static boolean isStream(String name) {
@@ -70,7 +78,10 @@ public record ActorNames(List<String> processes) {
         return name.contains("testProbe-") || name.contains("testActor-");
     }
 
-    /** Abbreviates a full name. The process is omitted if it is the only one, and the port if it is not needed. */
+    /**
+     * Abbreviates a full name. The process is omitted if the report has no other process. The port of the process is
+     * omitted unless another process differs from it only in the port.
+     */
     public String display(String name) {
         if (name.startsWith(TASK_OF)) {
             return TASK_OF + display(name.substring(TASK_OF.length()));
@@ -80,15 +91,18 @@ public record ActorNames(List<String> processes) {
         boolean needsPort = processes.stream()
                 .anyMatch(other -> !other.equals(process) && withoutPort(other).equals(host));
         var prefix = needsPort ? process : host;
-        var path = name.substring(process.length());
-        path = STREAM.matcher(path).replaceFirst("/$1");
-        path = ENTITY.matcher(path).replaceFirst("/$1/");
-        path = SINGLETON.matcher(path).replaceFirst("/");
-        path = PLUGIN.matcher(path).replaceFirst("/$1");
-        path = path.replaceFirst("^/(user$|(user|system)(?=/))", "");
-        return path.isEmpty() || processes.stream().anyMatch(other -> !other.equals(process))
-                ? prefix + path
-                : path.substring(1);
+        var path = abbreviatePath(name.substring(process.length()));
+        boolean hasOtherProcesses = processes.stream().anyMatch(other -> !other.equals(process));
+        return path.isEmpty() || hasOtherProcesses ? prefix + path : path.substring(1);
+    }
+
+    /** Removes the guardians, and the actors that Akka puts above streams, entities, singletons and plugins. */
+    private static String abbreviatePath(String fullPath) {
+        var path = STREAM_PATH.matcher(fullPath).replaceFirst("/$1");
+        path = ENTITY_PATH.matcher(path).replaceFirst("/$1/");
+        path = SINGLETON_PATH.matcher(path).replaceFirst("/");
+        path = PLUGIN_PATH.matcher(path).replaceFirst("/$1");
+        return path.replaceFirst("^/(user$|(user|system)(?=/))", "");
     }
 
     private static String withoutPort(String process) {

@@ -23,6 +23,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.locks.StampedLock;
@@ -33,39 +34,70 @@ import org.jspecify.annotations.Nullable;
 import scala.jdk.javaapi.CollectionConverters;
 
 /**
- * An object that an actor holds: one that is reachable from the actor's instance or current behavior.
+ * An object that is part of an actor's state, that is, reachable from the actor's instance or current behavior. The
+ * check for callbacks that race with an actor uses {@link #find} to learn which actor a written object belongs to. The
+ * other static methods expose the reflection on which that search is based.
  *
  * @param object the held object; for a view of a map, the map
  * @param field the field through which the actor holds the object, or an empty string for a captured variable
- * @param isDirect whether the actor's own code holds and modifies the object, as opposed to a collaborator
+ * @param isDirect whether the actor's own code holds and modifies the object, as opposed to a helper object that the
+ *     actor refers to
  */
 public record ActorState(ActorCell actor, Object object, String field, boolean isDirect) {
-    /** An object at a distance from the actor's code. Akka's wrappers around that code have the distance -1. */
+    /**
+     * An object that the search has reached.
+     *
+     * @param field the actor's field at which the path to the object starts, or {@link #NO_FIELD}
+     * @param distance the number of references from the actor's code to the object, or {@link #WRAPPER_DISTANCE}
+     */
     private record Reached(Object object, String field, int distance) {}
+
+    /** The distance of Akka's wrappers around the actor's code, such as a supervisor. */
+    private static final int WRAPPER_DISTANCE = -1;
+
+    /** The distance of an instance of the actor's own classes. */
+    private static final int ACTOR_CODE_DISTANCE = 0;
+
+    /** The distance of the value of a field of the actor, or of a variable that its behavior has captured. */
+    private static final int FIELD_DISTANCE = 1;
+
+    /** The field name of an object that was not reached through a named field of the actor. */
+    private static final String NO_FIELD = "";
 
     private static final int MAX_OBJECTS = 2_000; // per actor
     private static final int MAX_ELEMENTS = 100; // per collection
-    private static final List<String> PLATFORM =
+    private static final List<String> PLATFORM_PREFIXES =
             List.of("java.", "jdk.", "sun.", "scala.", "[", "io.ringsim.", AkkaNames.PACKAGE);
-    private static final Pattern GENERATED = Pattern.compile("\\$(\\$.*|\\d.*)?$");
+    private static final Pattern GENERATED_CLASS_SUFFIX = Pattern.compile("\\$(\\$.*|\\d.*)?$");
+    /** Matches the names of the mutable collection classes that are not thread-safe. */
     private static final Pattern UNSAFE_COLLECTION = Pattern.compile(
             "java\\.util\\.(\\w+(List|Set|Map|Queue|Deque))|java\\.lang\\.StringBuilder|scala\\.collection\\.mutable\\.\\w+");
-    private static final Pattern MAP_VIEW = Pattern.compile("java\\.util\\.\\w+Map\\$\\w*(KeySet|Values|EntrySet)");
-    private static final Pattern TRANSPARENT = Pattern.compile("scala\\.(?!concurrent|collection\\.concurrent).*|"
-            + Pattern.quote(AkkaNames.PACKAGE) + "(japi|actor\\.typed|persistence\\.typed)\\..*");
 
-    private static final ClassValue<List<Field>> FIELDS = new ClassValue<>() {
+    private static final Pattern MAP_VIEW = Pattern.compile("java\\.util\\.\\w+Map\\$\\w*(KeySet|Values|EntrySet)");
+    /**
+     * Matches the classes of Scala and Akka whose fields the search follows, in addition to the application's classes.
+     */
+    private static final Pattern SEARCHED_LIBRARY_CLASS =
+            Pattern.compile("scala\\.(?!concurrent|collection\\.concurrent).*|" + Pattern.quote(AkkaNames.PACKAGE)
+                    + "(japi|actor\\.typed|persistence\\.typed)\\..*");
+
+    /**
+     * The readable instance fields of a class and its superclasses. Empty for a class that the search does not enter.
+     */
+    private static final ClassValue<List<Field>> SEARCHED_FIELDS = new ClassValue<>() {
         @Override
         protected List<Field> computeValue(Class<?> type) {
             if (!isApplication(type.getName())
-                    && !TRANSPARENT.matcher(type.getName()).matches()) {
+                    && !SEARCHED_LIBRARY_CLASS.matcher(type.getName()).matches()) {
                 return List.of();
             }
             var fields = new ArrayList<Field>();
             try {
-                Arrays.stream(type.getDeclaredFields())
-                        .filter(field -> !Modifier.isStatic(field.getModifiers()) && field.trySetAccessible())
-                        .forEach(fields::add);
+                for (var field : type.getDeclaredFields()) {
+                    if (!Modifier.isStatic(field.getModifiers()) && field.trySetAccessible()) {
+                        fields.add(field);
+                    }
+                }
             } catch (NoClassDefFoundError optionalDependency) {
                 return List.of();
             }
@@ -74,7 +106,12 @@ public record ActorState(ActorCell actor, Object object, String field, boolean i
         }
     };
 
-    /** Finds the simulated actor that holds the target, and to whose code the callback belongs. */
+    /**
+     * Searches the simulated actors for one that holds the target and to which the callback is related. Returns empty
+     * if there is none.
+     *
+     * @param target the object that the callback is writing to
+     */
     public static Optional<ActorState> find(
             List<ActorSystem<?>> systems, Predicate<ActorCell> isSimulated, Object target, Callback callback) {
         var actors = new ArrayDeque<ActorRef>();
@@ -83,7 +120,9 @@ public record ActorState(ActorCell actor, Object object, String field, boolean i
         }
         while (!actors.isEmpty()) {
             if (actors.remove() instanceof ActorRefWithCell local && local.underlying() instanceof ActorCell cell) {
-                var state = cell.actor() != null && isSimulated.test(cell) ? search(cell, target, callback) : null;
+                var state = cell.actor() != null && isSimulated.test(cell)
+                        ? new Search(cell, target, callback).run()
+                        : null;
                 if (state != null) {
                     return Optional.of(state);
                 }
@@ -93,42 +132,107 @@ public record ActorState(ActorCell actor, Object object, String field, boolean i
         return Optional.empty();
     }
 
-    private static @Nullable ActorState search(ActorCell cell, Object target, Callback callback) {
-        var code = new LinkedHashSet<String>();
-        boolean isView = isMapView(target);
-        var writer = sourceClass(callback.writer());
-        boolean isWrittenByActorClass = false;
-        boolean isWrittenByGivenFunction = false;
-        var seen = Collections.newSetFromMap(new IdentityHashMap<>());
-        var open = new ArrayDeque<Reached>();
-        open.add(new Reached(
-                cell.actor() instanceof ActorAdapter<?> typed ? typed.currentBehavior() : cell.actor(), "", -1));
-        while (!open.isEmpty() && seen.size() < MAX_OBJECTS) {
-            var next = open.remove();
-            var type = next.object.getClass();
-            boolean isCode = isApplication(type.getName())
-                    && (next.distance < 0 || (!type.isHidden() && code.contains(type.getName())));
-            if (isCode) {
-                addApplicationClasses(type, code);
+    /** A breadth-first search for the target among the objects that one actor holds. */
+    private static final class Search {
+        private final ActorCell cell;
+        private final Object target;
+        private final Callback callback;
+        private final boolean isTargetMapView;
+        /** The source class that contains the instruction that writes to the target. */
+        private final String writerClass;
+
+        /** The source classes that make up the actor's code, as far as the search has found them. */
+        private final Set<String> actorClasses = new LinkedHashSet<>();
+
+        /** Whether the writing instruction is in the class of the actor's instance or behavior. */
+        private boolean isWrittenByActorClass;
+        /** Whether the writing instruction is in a class that declares a lambda that the actor holds in a field. */
+        private boolean isWrittenByHeldFunction;
+
+        Search(ActorCell cell, Object target, Callback callback) {
+            this.cell = cell;
+            this.target = target;
+            this.callback = callback;
+            this.isTargetMapView = isMapView(target);
+            this.writerClass = sourceClass(callback.writer());
+        }
+
+        /**
+         * Returns the target as state of the actor, or null if it is not found or the callback is unrelated to the
+         * actor.
+         */
+        @Nullable
+        ActorState run() {
+            Set<Object> visited = Collections.newSetFromMap(new IdentityHashMap<>());
+            var queue = new ArrayDeque<Reached>();
+            Object root = cell.actor() instanceof ActorAdapter<?> typed ? typed.currentBehavior() : cell.actor();
+            queue.add(new Reached(root, NO_FIELD, WRAPPER_DISTANCE));
+
+            while (!queue.isEmpty() && visited.size() < MAX_OBJECTS) {
+                var node = queue.remove();
+                boolean isCode = isActorCode(node);
+                if (isCode) {
+                    recordActorCode(node.object);
+                }
+                if (isTarget(node.object)) {
+                    return toActorState(node, isCode && isActor(target));
+                }
+                // The search does not enter a lambda that the actor holds, such as a fake service that the actor was
+                // given. The variables that such a lambda has captured are not the actor's state.
+                boolean isHeldFunction = isLambda(node.object.getClass()) && node.distance >= FIELD_DISTANCE;
+                boolean isFirstVisit = visited.add(node.object);
+                if (isFirstVisit && !isHeldFunction) {
+                    addReferences(isCode ? new Reached(node.object, NO_FIELD, ACTOR_CODE_DISTANCE) : node, queue);
+                }
             }
-            if (isCode && isActor(next.object)) {
-                isWrittenByActorClass |= type.getName().equals(writer);
-                isWrittenByGivenFunction |= holdsFunctionOf(next.object, writer);
+            return null;
+        }
+
+        /**
+         * Returns whether an object is part of the actor's own code. That is true of the first application object
+         * inside Akka's wrappers, and of other instances of the classes that have been found in this way.
+         */
+        private boolean isActorCode(Reached node) {
+            var type = node.object.getClass();
+            if (!isApplication(type.getName())) {
+                return false;
             }
-            if (next.object == target || (isView && hasView(next.object, target))) {
-                boolean isOwn = (isCode && isActor(target))
-                        || (isWrittenByGivenFunction && next.distance == 1 && isUnsafeCollection(next.object));
-                boolean isDirect = isWrittenByActorClass || (next.distance <= 1 && code.contains(writer));
-                return isOwn || code.contains(sourceClass(callback.entry().getClassName()))
-                        ? new ActorState(cell, next.object, next.field, isOwn || isDirect)
-                        : null;
-            }
-            // A function that the actor was given, such as a fake service, keeps its own state.
-            if (seen.add(next.object) && !(type.isHidden() && next.distance > 0)) {
-                addReferences(isCode ? new Reached(next.object, "", 0) : next, open);
+            boolean isKnownClass = !isLambda(type) && actorClasses.contains(type.getName());
+            return node.distance == WRAPPER_DISTANCE || isKnownClass;
+        }
+
+        /** Notes the classes of an object that is part of the actor's code, and how they relate to the writer. */
+        private void recordActorCode(Object code) {
+            addApplicationClasses(code.getClass(), actorClasses);
+            if (isActor(code)) {
+                isWrittenByActorClass |= code.getClass().getName().equals(writerClass);
+                isWrittenByHeldFunction |= holdsFunctionOf(code, writerClass);
             }
         }
-        return null;
+
+        private boolean isTarget(Object object) {
+            return object == target || (isTargetMapView && hasView(object, target));
+        }
+
+        /**
+         * Describes the target once the search has reached it. Returns null if the callback is unrelated to this actor.
+         * The callback is related if it writes to the actor itself, if it writes to a collection that the actor shares
+         * with a lambda that it holds, or if the actor's code declares the callback.
+         */
+        private @Nullable ActorState toActorState(Reached node, boolean isActorItself) {
+            boolean isCollectionInField = node.distance == FIELD_DISTANCE && isUnsafeCollection(node.object);
+            boolean isSharedWithFunction = isWrittenByHeldFunction && isCollectionInField;
+            if (isActorItself || isSharedWithFunction) {
+                return new ActorState(cell, node.object, node.field, /* isDirect= */ true);
+            }
+            boolean isCallbackOfActor =
+                    actorClasses.contains(sourceClass(callback.entry().getClassName()));
+            if (!isCallbackOfActor) {
+                return null;
+            }
+            boolean isFieldWrittenByActorCode = node.distance <= FIELD_DISTANCE && actorClasses.contains(writerClass);
+            return new ActorState(cell, node.object, node.field, isWrittenByActorClass || isFieldWrittenByActorCode);
+        }
     }
 
     /** Adds the source classes of a type and of its superclasses, as far as they are application code. */
@@ -140,43 +244,59 @@ public record ActorState(ActorCell actor, Object object, String field, boolean i
 
     /** Returns whether a field of the actor holds a lambda that the named class declares. */
     private static boolean holdsFunctionOf(Object actor, String source) {
-        return FIELDS.get(actor.getClass()).stream()
-                .map(field -> value(field, actor))
-                .anyMatch(value -> value != null
-                        && value.getClass().isHidden()
-                        && sourceClass(value.getClass().getName()).equals(source));
+        return fieldValues(actor).stream()
+                .map(Object::getClass)
+                .anyMatch(type -> isLambda(type) && sourceClass(type.getName()).equals(source));
+    }
+
+    /** Returns whether the class is that of a lambda, which the JVM defines as a hidden class. */
+    private static boolean isLambda(Class<?> type) {
+        return type.isHidden();
     }
 
     public static boolean isMapView(Object object) {
         return MAP_VIEW.matcher(object.getClass().getName()).matches();
     }
 
-    /** Compares by identity, because the JDK's maps cache their views. */
+    /**
+     * Returns whether the object is the map behind a key, value or entry view. The views are compared by identity,
+     * because the JDK's maps cache them.
+     */
     private static boolean hasView(Object object, Object view) {
-        return object instanceof Map<?, ?> map
-                && isUnsafeCollection(map)
-                && (view == map.keySet() || view == map.values() || view == map.entrySet());
+        if (object instanceof Map<?, ?> map && isUnsafeCollection(map)) {
+            return view == map.keySet() || view == map.values() || view == map.entrySet();
+        }
+        return false;
     }
 
-    private static void addReferences(Reached from, Collection<Reached> open) {
+    /** Adds the elements and the field values of an object to the queue of the search. */
+    private static void addReferences(Reached from, Collection<Reached> queue) {
         var object = from.object;
-        int distance = from.distance < 0 ? -1 : from.distance + 1;
-        if (object instanceof TypedActorContext<?>
-                || object instanceof StashBuffer<?>
-                || object instanceof akka.actor.typed.ActorRef<?>) {
+        if (isAkkaHandle(object)) {
             return;
         }
-        elements(object).stream()
-                .limit(MAX_ELEMENTS)
-                .filter(element -> element != null)
-                .forEach(element -> open.add(new Reached(element, from.field, distance)));
-        for (var field : FIELDS.get(object.getClass())) {
-            var value = field.getType().isPrimitive() ? null : value(field, object);
-            if (value != null) {
-                boolean isNamed = from.distance == 0 && !object.getClass().isHidden();
-                open.add(new Reached(value, isNamed ? field.getName() : from.field, distance));
+        int distance = from.distance == WRAPPER_DISTANCE ? WRAPPER_DISTANCE : from.distance + 1;
+        var elements = elements(object).iterator();
+        for (int i = 0; i < MAX_ELEMENTS && elements.hasNext(); i++) {
+            var element = elements.next();
+            if (element != null) {
+                queue.add(new Reached(element, from.field, distance));
             }
         }
+        for (var field : SEARCHED_FIELDS.get(object.getClass())) {
+            var value = field.getType().isPrimitive() ? null : readField(field, object);
+            if (value != null) {
+                boolean isFieldOfActor = from.distance == ACTOR_CODE_DISTANCE && !isLambda(object.getClass());
+                queue.add(new Reached(value, isFieldOfActor ? field.getName() : from.field, distance));
+            }
+        }
+    }
+
+    /** Returns whether the object leads to Akka's internals or to other actors, where the search stops. */
+    private static boolean isAkkaHandle(Object object) {
+        return object instanceof TypedActorContext<?>
+                || object instanceof StashBuffer<?>
+                || object instanceof akka.actor.typed.ActorRef<?>;
     }
 
     private static Collection<?> elements(Object object) {
@@ -189,7 +309,7 @@ public record ActorState(ActorCell actor, Object object, String field, boolean i
         return object instanceof Collection<?> collection && isUnsafeCollection(collection) ? collection : List.of();
     }
 
-    static @Nullable Object value(Field field, Object object) {
+    static @Nullable Object readField(Field field, Object object) {
         try {
             return field.get(object);
         } catch (IllegalAccessException denied) {
@@ -199,18 +319,18 @@ public record ActorState(ActorCell actor, Object object, String field, boolean i
 
     /** Returns the non-null field values of an object, if its class belongs to the application, Scala or Akka Typed. */
     public static List<Object> fieldValues(Object object) {
-        return FIELDS.get(object.getClass()).stream()
-                .flatMap(field -> Stream.ofNullable(value(field, object)))
+        return SEARCHED_FIELDS.get(object.getClass()).stream()
+                .flatMap(field -> Stream.ofNullable(readField(field, object)))
                 .toList();
     }
 
     /** Returns the named class in which a lambda or an anonymous class is declared. */
     private static String sourceClass(String name) {
-        return GENERATED.matcher(name).replaceFirst("");
+        return GENERATED_CLASS_SUFFIX.matcher(name).replaceFirst("");
     }
 
     static boolean isApplication(String className) {
-        return PLATFORM.stream().noneMatch(className::startsWith);
+        return PLATFORM_PREFIXES.stream().noneMatch(className::startsWith);
     }
 
     public static boolean isActor(Object object) {
@@ -221,27 +341,47 @@ public record ActorState(ActorCell actor, Object object, String field, boolean i
         return UNSAFE_COLLECTION.matcher(object.getClass().getName()).matches();
     }
 
+    /**
+     * Returns whether the object has a volatile field of the given name. Returns false if {@code field} is an array
+     * index.
+     */
     public static boolean isVolatile(Object object, Object field) {
-        for (var declared : FIELDS.get(object.getClass())) {
-            if (declared.getName().equals(field)) {
-                return Modifier.isVolatile(declared.getModifiers());
+        for (var declaredField : SEARCHED_FIELDS.get(object.getClass())) {
+            if (declaredField.getName().equals(field)) {
+                return Modifier.isVolatile(declaredField.getModifiers());
             }
         }
         return false;
     }
 
-    /** Returns whether the object has a field with which it may guard its other fields. */
+    /**
+     * Returns whether the object has a field that it may use to synchronize access to its other fields: a volatile
+     * field, an executor, a semaphore or a {@code StampedLock}.
+     */
     public static boolean hasSynchronizer(Object object) {
-        return FIELDS.get(object.getClass()).stream()
-                .filter(field -> isApplication(field.getDeclaringClass().getName())
-                        && !field.getName().contains("$"))
-                .anyMatch(field -> Modifier.isVolatile(field.getModifiers())
-                        || ExecutorService.class.isAssignableFrom(field.getType())
-                        || field.getType() == Semaphore.class
-                        || field.getType() == StampedLock.class);
+        return SEARCHED_FIELDS.get(object.getClass()).stream()
+                .anyMatch(field -> isDeclaredInApplicationSource(field) && isSynchronizer(field));
     }
 
-    /** Describes a field, an element or the contents of the held object for an error message. */
+    private static boolean isDeclaredInApplicationSource(Field field) {
+        return isApplication(field.getDeclaringClass().getName())
+                && !field.getName().contains("$");
+    }
+
+    private static boolean isSynchronizer(Field field) {
+        return Modifier.isVolatile(field.getModifiers())
+                || ExecutorService.class.isAssignableFrom(field.getType())
+                || field.getType() == Semaphore.class
+                || field.getType() == StampedLock.class;
+    }
+
+    /**
+     * Describes a written location for an error message.
+     *
+     * @param target the object that was written to
+     * @param part the name of a field, the index of an array element, or an empty string for the contents of a
+     *     collection
+     */
     public String describe(Object target, Object part) {
         var type = target.getClass();
         if (part instanceof String name && !name.isEmpty()) {

@@ -3,6 +3,7 @@ package io.ringsim.runtime.inspect;
 import java.lang.StackWalker.StackFrame;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The application code that is calling a hook, read from the stack.
@@ -15,27 +16,32 @@ public record Callback(StackFrame entry, String writer, boolean isRunByFuture) {
     private static final int MAX_FRAMES = 12;
 
     public static Optional<Callback> current() {
-        List<StackFrame> frames = StackWalker.getInstance()
-                .walk(stack -> stack.dropWhile(frame -> !ActorState.isApplication(frame.getClassName()))
-                        .limit(MAX_FRAMES)
-                        .toList());
+        List<StackFrame> frames = StackWalker.getInstance().walk(Callback::framesFromApplicationCode);
         var applicationFrames = frames.stream()
                 .takeWhile(frame -> ActorState.isApplication(frame.getClassName()))
                 .toList();
-        boolean isRunByFuture = frames.stream()
-                .skip(applicationFrames.size())
-                .map(StackFrame::getClassName)
-                .anyMatch(name -> name.startsWith("java.util.concurrent.CompletableFuture")
-                        || name.startsWith("scala.concurrent.impl."));
-        return applicationFrames.isEmpty()
-                ? Optional.empty()
-                : Optional.of(new Callback(
-                        applicationFrames.get(applicationFrames.size() - 1),
-                        applicationFrames.get(0).getClassName(),
-                        isRunByFuture));
+        if (applicationFrames.isEmpty()) {
+            return Optional.empty();
+        }
+        var innermost = applicationFrames.get(0);
+        var outermost = applicationFrames.get(applicationFrames.size() - 1);
+        boolean isRunByFuture = frames.stream().skip(applicationFrames.size()).anyMatch(Callback::isInFuture);
+        return Optional.of(new Callback(outermost, innermost.getClassName(), isRunByFuture));
     }
 
-    public String place() {
+    private static List<StackFrame> framesFromApplicationCode(Stream<StackFrame> stack) {
+        return stack.dropWhile(frame -> !ActorState.isApplication(frame.getClassName()))
+                .limit(MAX_FRAMES)
+                .toList();
+    }
+
+    private static boolean isInFuture(StackFrame frame) {
+        var className = frame.getClassName();
+        return className.startsWith("java.util.concurrent.CompletableFuture")
+                || className.startsWith("scala.concurrent.impl.");
+    }
+
+    public String sourceLocation() {
         return entry.getFileName() + ":" + entry.getLineNumber();
     }
 }

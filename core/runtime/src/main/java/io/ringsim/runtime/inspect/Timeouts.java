@@ -25,7 +25,8 @@ public final class Timeouts {
                     .anyMatch(name -> type.getName().startsWith(AkkaNames.PACKAGE + name));
         }
     };
-    private static final ClassValue<List<Field>> CAPTURED = new ClassValue<>() {
+    /** The fields of a task class in which Akka wraps a timer's closure. Empty for all other classes. */
+    private static final ClassValue<List<Field>> CAPTURED_FIELDS = new ClassValue<>() {
         @Override
         protected List<Field> computeValue(Class<?> type) {
             boolean isWrapper = Stream.of("actor.Scheduler", "stream.stage.TimerGraphStageLogic")
@@ -42,7 +43,7 @@ public final class Timeouts {
 
     public static boolean isTimeout(Runnable task) {
         try {
-            for (var field : CAPTURED.get(task.getClass())) {
+            for (var field : CAPTURED_FIELDS.get(task.getClass())) {
                 var value = field.get(task);
                 if (value != null && FAILS_AN_OPERATION.get(value.getClass())) {
                     return true;
@@ -54,10 +55,14 @@ public final class Timeouts {
         return FAILS_AN_OPERATION.get(task.getClass());
     }
 
-    /** Returns whether an exception reports a timeout. Libraries have their own classes, so the name decides too. */
+    /**
+     * Returns whether an exception reports a timeout. Libraries have their own exception classes, so a class whose name
+     * contains a word such as "Timeout" or "TimedOut" counts too.
+     */
     public static boolean isTimeout(@Nullable Throwable thrown) {
-        return thrown instanceof TimeoutException
-                || thrown instanceof CircuitBreakerOpenException
-                || (thrown != null && thrown.getClass().getSimpleName().matches(".*Timed?[oO]ut.*"));
+        if (thrown instanceof TimeoutException || thrown instanceof CircuitBreakerOpenException) {
+            return true;
+        }
+        return thrown != null && thrown.getClass().getSimpleName().matches(".*Timed?[oO]ut.*");
     }
 }

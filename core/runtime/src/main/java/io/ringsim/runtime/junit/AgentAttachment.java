@@ -15,8 +15,11 @@ final class AgentAttachment {
             var machine = VirtualMachine.attach(arguments[0]);
             machine.loadAgent(arguments[1]);
             machine.detach();
-        } catch (AttachNotSupportedException | AgentLoadException | AgentInitializationException | IOException failed) {
-            System.out.println(failed.getMessage());
+        } catch (AttachNotSupportedException
+                | AgentLoadException
+                | AgentInitializationException
+                | IOException failure) {
+            System.out.println(failure.getMessage());
             System.exit(1);
         }
     }

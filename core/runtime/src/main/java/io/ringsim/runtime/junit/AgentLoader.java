@@ -19,13 +19,13 @@ import org.junit.platform.launcher.LauncherSessionListener;
 @RealWorld("starts a process to attach the agent to the test JVM")
 @API(status = API.Status.INTERNAL)
 public final class AgentLoader implements LauncherSessionListener {
-    private static final String PRESENT = "ringsim.agent.present";
-    private static final String SWITCH = "ringsim.agent.attach";
-    private static final String AGENT = "io.ringsim.agent.Agent";
+    private static final String PRESENT_PROPERTY = "ringsim.agent.present";
+    private static final String ATTACH_PROPERTY = "ringsim.agent.attach";
+    private static final String AGENT_CLASS = "io.ringsim.agent.Agent";
 
     @Override
     public void launcherSessionOpened(LauncherSession session) {
-        if (System.getProperty(PRESENT) == null && !"false".equals(System.getProperty(SWITCH))) {
+        if (System.getProperty(PRESENT_PROPERTY) == null && !"false".equals(System.getProperty(ATTACH_PROPERTY))) {
             findAgent().ifPresent(AgentLoader::load);
         }
     }
@@ -33,8 +33,8 @@ public final class AgentLoader implements LauncherSessionListener {
     /** Returns the agent's jar, or empty if the agent is not on the class path or is a class directory. */
     private static Optional<Path> findAgent() {
         try {
-            return Optional.of(pathOf(Class.forName(AGENT, false, AgentLoader.class.getClassLoader())))
-                    .filter(Files::isRegularFile);
+            var agentClass = Class.forName(AGENT_CLASS, /* initialize= */ false, AgentLoader.class.getClassLoader());
+            return Optional.of(pathOf(agentClass)).filter(Files::isRegularFile);
         } catch (ClassNotFoundException notFound) {
             return Optional.empty();
         }
@@ -54,7 +54,7 @@ public final class AgentLoader implements LauncherSessionListener {
         var java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
         var pid = Long.toString(ProcessHandle.current().pid());
         try {
-            var attaching = new ProcessBuilder(
+            var helperProcess = new ProcessBuilder(
                             java,
                             "-XX:TieredStopAtLevel=1",
                             "-cp",
@@ -64,12 +64,12 @@ public final class AgentLoader implements LauncherSessionListener {
                             agent.toString())
                     .redirectErrorStream(true)
                     .start();
-            var output = new String(attaching.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
-            if (attaching.waitFor() != 0) {
+            var output = new String(helperProcess.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
+            if (helperProcess.waitFor() != 0) {
                 warn(output);
             }
-        } catch (IOException failed) {
-            warn(String.valueOf(failed.getMessage()));
+        } catch (IOException failure) {
+            warn(String.valueOf(failure.getMessage()));
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
         }
@@ -77,6 +77,6 @@ public final class AgentLoader implements LauncherSessionListener {
 
     private static void warn(String reason) {
         System.err.println("RingSim's Java agent could not be loaded (" + reason
-                + "): start the tests with -javaagent:ringsim-agent.jar, or with -D" + SWITCH + "=false");
+                + "): start the tests with -javaagent:ringsim-agent.jar, or with -D" + ATTACH_PROPERTY + "=false");
     }
 }

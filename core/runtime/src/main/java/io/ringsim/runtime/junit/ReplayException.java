@@ -10,7 +10,7 @@ final class ReplayException extends Exception {
     private static final long serialVersionUID = 1;
 
     private ReplayException(String command) {
-        super(command, null, false, false);
+        super(command, /* cause= */ null, /* enableSuppression= */ false, /* writableStackTrace= */ false);
     }
 
     /** Attaches the command to the failure's root cause, so that it is printed at the end of the stack trace. */

@@ -23,7 +23,7 @@ import org.junit.platform.commons.support.HierarchyTraversalMode;
 
 /** Expands a {@link SimulationTest} into one invocation for each run of its {@link Sweep}. */
 final class SeededInvocations implements TestTemplateInvocationContextProvider {
-    private static final String PARALLEL = "junit.jupiter.execution.parallel.enabled";
+    private static final String PARALLEL_ENABLED = "junit.jupiter.execution.parallel.enabled";
 
     @Override
     public boolean supportsTestTemplate(ExtensionContext context) {
@@ -35,19 +35,21 @@ final class SeededInvocations implements TestTemplateInvocationContextProvider {
     public Stream<TestTemplateInvocationContext> provideTestTemplateInvocationContexts(ExtensionContext context) {
         requireSequential(context);
         initialize(context.getRequiredTestClass());
-        var sweep = sweep(context);
-        return Stream.iterate(next(sweep), Optional::isPresent, previous -> {
-                    previous.orElseThrow().release();
-                    return next(sweep);
-                })
+        var sweep = createSweep(context);
+        return Stream.iterate(nextRun(sweep), Optional::isPresent, previous -> advance(sweep, previous.orElseThrow()))
                 .map(Optional::orElseThrow);
     }
 
-    private static Optional<SeededRun> next(Sweep sweep) {
+    private static Optional<SeededRun> advance(Sweep sweep, SeededRun finishedRun) {
+        finishedRun.release();
+        return nextRun(sweep);
+    }
+
+    private static Optional<SeededRun> nextRun(Sweep sweep) {
         return sweep.next().map(run -> new SeededRun(sweep, run));
     }
 
-    private static Sweep sweep(ExtensionContext context) {
+    private static Sweep createSweep(ExtensionContext context) {
         var method = context.getRequiredTestMethod();
         var test =
                 AnnotationSupport.findAnnotation(method, SimulationTest.class).orElseThrow();
@@ -69,18 +71,18 @@ final class SeededInvocations implements TestTemplateInvocationContextProvider {
     /** Returns whether the test, or a constructor or lifecycle method of its class, has a recorder parameter. */
     private static boolean takesRecorder(ExtensionContext context) {
         var type = context.getRequiredTestClass();
-        var callers = new ArrayList<Executable>(List.of(type.getDeclaredConstructors()));
-        callers.add(context.getRequiredTestMethod());
+        var executables = new ArrayList<Executable>(List.of(type.getDeclaredConstructors()));
+        executables.add(context.getRequiredTestMethod());
         for (var phase : List.of(BeforeEach.class, AfterEach.class)) {
-            callers.addAll(AnnotationSupport.findAnnotatedMethods(type, phase, HierarchyTraversalMode.TOP_DOWN));
+            executables.addAll(AnnotationSupport.findAnnotatedMethods(type, phase, HierarchyTraversalMode.TOP_DOWN));
         }
-        return callers.stream()
-                .anyMatch(caller -> List.of(caller.getParameterTypes()).contains(Recorder.class));
+        return executables.stream()
+                .anyMatch(executable -> List.of(executable.getParameterTypes()).contains(Recorder.class));
     }
 
     private static void requireSequential(ExtensionContext context) {
         if (context.getExecutionMode() == ExecutionMode.CONCURRENT
-                && context.getConfigurationParameter(PARALLEL, Boolean::parseBoolean)
+                && context.getConfigurationParameter(PARALLEL_ENABLED, Boolean::parseBoolean)
                         .orElse(false)) {
             throw new ExtensionConfigurationException("the seeds of a @SimulationTest run one after another: remove"
                     + " @Execution(CONCURRENT) from "
@@ -89,13 +91,16 @@ final class SeededInvocations implements TestTemplateInvocationContextProvider {
         }
     }
 
-    /** Runs the static initializers now. Otherwise they would be part of the first seed, and not of its reruns. */
+    /**
+     * Runs the static initializers of a test class, and of its outer classes if it is an inner class. Otherwise they
+     * would run during the first seed but not during its reruns, so the reruns would differ.
+     */
     private static void initialize(Class<?> type) {
         if (type.getEnclosingClass() != null && !Modifier.isStatic(type.getModifiers())) {
             initialize(type.getEnclosingClass());
         }
         try {
-            Class.forName(type.getName(), true, type.getClassLoader());
+            Class.forName(type.getName(), /* initialize= */ true, type.getClassLoader());
         } catch (ClassNotFoundException impossible) {
             throw new IllegalStateException(impossible);
         }

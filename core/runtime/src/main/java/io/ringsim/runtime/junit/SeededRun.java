@@ -40,13 +40,16 @@ final class SeededRun
                 TestExecutionExceptionHandler,
                 LifecycleMethodExecutionExceptionHandler,
                 TestWatcher {
-    private static final List<Class<?>> PARAMETERS =
+    private static final List<Class<?>> PARAMETER_TYPES =
             List.of(Simulation.class, SimulationSettings.class, Recorder.class);
 
     private final Sweep sweep;
     private final SeedRun run;
-    private @Nullable Thread driver;
-    private @Nullable Throwable reported;
+    /** The thread that runs the test and drives the simulation, or null until the run has begun. */
+    private @Nullable Thread driverThread;
+    /** The exception that this class has thrown to JUnit as the result of the test, if any. */
+    private @Nullable Throwable reportedFailure;
+
     private boolean isConcluded;
 
     SeededRun(Sweep sweep, SeedRun run) {
@@ -59,27 +62,33 @@ final class SeededRun
         return run.name();
     }
 
-    /** Begins the run, because no later callback precedes the construction of a nested test's outer instance. */
+    /**
+     * Begins the run, and registers this object as an extension. The run must begin here, because JUnit has no later
+     * callback that precedes the construction of a nested test's outer instance.
+     */
     @Override
     public List<Extension> getAdditionalExtensions() {
-        if (driver == null) {
-            driver = Thread.currentThread();
+        if (driverThread == null) {
+            driverThread = Thread.currentThread();
             run.begin();
         }
         return List.of(this);
     }
 
-    /** Ends the run after all callbacks. JUnit calls none if the invocation is filtered out or has no test instance. */
+    /**
+     * Closes the run after JUnit has finished the invocation. This cannot be left to a JUnit callback, because JUnit
+     * calls none if the invocation is filtered out or the test instance cannot be created.
+     */
     void release() {
-        if (driver == null) {
-            sweep.skipped();
+        if (driverThread == null) {
+            sweep.onSkipped();
         }
         run.close();
     }
 
     @Override
     public boolean supportsParameter(ParameterContext parameter, ExtensionContext context) {
-        return PARAMETERS.contains(parameter.getParameter().getType());
+        return PARAMETER_TYPES.contains(parameter.getParameter().getType());
     }
 
     @Override
@@ -118,7 +127,7 @@ final class SeededRun
     }
 
     private void proceedOnDriver(Invocation<Void> call) throws Throwable {
-        if (Thread.currentThread() != driver) {
+        if (Thread.currentThread() != driverThread) {
             throw run.reject(
                     "JUnit moved the test to thread \"" + Thread.currentThread().getName()
                             + "\", which is outside the simulation. Write @Timeout(value = ..., threadMode = SAME_THREAD)");
@@ -128,17 +137,17 @@ final class SeededRun
 
     @Override
     public void handleTestExecutionException(ExtensionContext context, Throwable thrown) throws Throwable {
-        fail(context, thrown);
+        handleFailure(context, thrown);
     }
 
     @Override
     public void handleBeforeEachMethodExecutionException(ExtensionContext context, Throwable thrown) throws Throwable {
-        fail(context, thrown);
+        handleFailure(context, thrown);
     }
 
     @Override
     public void handleAfterEachMethodExecutionException(ExtensionContext context, Throwable thrown) throws Throwable {
-        fail(context, thrown);
+        handleFailure(context, thrown);
     }
 
     @Override
@@ -158,24 +167,27 @@ final class SeededRun
     /** Ends the sweep after a failure in a constructor or another extension, which JUnit has reported directly. */
     @Override
     public void testFailed(ExtensionContext context, @Nullable Throwable thrown) {
-        if (reported == null && thrown != null) {
+        if (reportedFailure == null && thrown != null) {
             sweep.stop();
-            ReplayException.attach(command(context), thrown);
+            ReplayException.attach(replayCommand(context), thrown);
         }
     }
 
-    private void fail(ExtensionContext context, Throwable thrown) throws Throwable {
+    /**
+     * Concludes the run with the first exception of the test. Later exceptions are attached to the reported failure.
+     */
+    private void handleFailure(ExtensionContext context, Throwable thrown) throws Throwable {
         if (thrown instanceof IncompleteExecutionException) {
             throw thrown;
         }
         if (isConcluded) { // an @AfterEach method failed after an earlier failure
-            if (reported != null && thrown != reported) {
-                reported.addSuppressed(thrown);
+            if (reportedFailure != null && thrown != reportedFailure) {
+                reportedFailure.addSuppressed(thrown);
             }
             return;
         }
         if (isJUnitTimeout(thrown)) {
-            run.timedOut();
+            run.markTimedOut();
         }
         conclude(context, thrown);
     }
@@ -187,7 +199,12 @@ final class SeededRun
                         .anyMatch(frame -> frame.getClassName().startsWith("org.junit."));
     }
 
-    /** Throws the exception that stands for the verdict, unless the run has passed. */
+    /**
+     * Obtains the verdict of the run, and reports it to JUnit. Throws if the test fails or is aborted. Returns normally
+     * if the test passes, which it can also do with a finding: a failure that occurs only if the seed pauses an actor.
+     *
+     * @param thrown the exception of the test, or null if there is none
+     */
     private void conclude(ExtensionContext context, @Nullable Throwable thrown) {
         isConcluded = true;
         if (run.hasPauses()) {
@@ -195,70 +212,86 @@ final class SeededRun
         }
         var verdict = run.conclude(thrown);
         if (verdict instanceof Verdict.Deferred deferred) {
-            throw abort(deferred.summary());
+            throw createReportedAbort(deferred.summary());
         }
         if (verdict instanceof Verdict.Rejected rejected) {
-            throw report(rejected.reason());
+            throw markReported(rejected.reason());
         }
         if (verdict instanceof Verdict.Failed failed) {
-            // Gradle's console does not print suppressed exceptions.
-            var replay = BuildTool.current().isGradle() ? "\nReplay: " + command(context) : "";
+            // Gradle's console does not print suppressed exceptions, so there the message includes the command too.
+            var replay = BuildTool.current().isGradle() ? "\nReplay: " + replayCommand(context) : "";
             var error = SeededTests.withDetails(failed.thrown(), failed.report() + replay);
-            ReplayException.attach(command(context), error);
-            throw report(error);
+            ReplayException.attach(replayCommand(context), error);
+            throw markReported(error);
         }
         if (verdict instanceof Verdict.Finding finding) {
             finding.print(
                     SeededTests.name(context.getRequiredTestClass()) + "."
                             + context.getRequiredTestMethod().getName(),
-                    command(context));
+                    replayCommand(context));
         }
+        // The test has thrown, but its verdict is not a failure. If it were reported as passed, another extension might
+        // go on to verify the incomplete test and fail it, so it is reported as aborted.
         if (thrown != null && hasOtherExtensions(context)) {
-            throw abort("the test did not run to its end under a pause: " + thrown);
+            throw createReportedAbort("the test did not run to its end under a pause: " + thrown);
         }
     }
 
-    /** Another extension may verify a test that seems to have passed, and RingSim cannot catch its exception. */
+    /** Returns whether the test method or its classes register a JUnit extension other than RingSim's. */
     private static boolean hasOtherExtensions(ExtensionContext context) {
-        return AnnotationSupport.findRepeatableAnnotations(context.getRequiredTestMethod(), ExtendWith.class)
-                                .size()
-                        > 1
-                || context.getRequiredTestInstances().getAllInstances().stream()
-                        .anyMatch(test -> !AnnotationSupport.findRepeatableAnnotations(
-                                                test.getClass(), ExtendWith.class)
-                                        .isEmpty()
-                                || !AnnotationSupport.findAnnotatedFields(test.getClass(), RegisterExtension.class)
-                                        .isEmpty());
+        var methodExtensions =
+                AnnotationSupport.findRepeatableAnnotations(context.getRequiredTestMethod(), ExtendWith.class);
+        if (methodExtensions.size() > 1) { // one comes from @SimulationTest
+            return true;
+        }
+        return context.getRequiredTestInstances().getAllInstances().stream()
+                .anyMatch(instance -> declaresExtensions(instance.getClass()));
     }
 
-    /** After a pause, a correct program may skip a call. The seeds without pauses still check Mockito's stubs. */
+    private static boolean declaresExtensions(Class<?> testClass) {
+        return !AnnotationSupport.findRepeatableAnnotations(testClass, ExtendWith.class)
+                        .isEmpty()
+                || !AnnotationSupport.findAnnotatedFields(testClass, RegisterExtension.class)
+                        .isEmpty();
+    }
+
+    /**
+     * Makes the test's Mockito session lenient, if there is one. When a seed pauses an actor, a correct program may
+     * skip a stubbed call, which strict stubs would report as an error. The seeds without pauses still check the stubs.
+     */
     private static void allowUnusedStubs(ExtensionContext context) {
         var session = context.getStore(ExtensionContext.Namespace.create("org.mockito"))
                 .get("session");
-        if (session != null) {
-            ReflectionSupport.findMethods(
-                            session.getClass(),
-                            method -> method.getName().equals("setStrictness"),
-                            HierarchyTraversalMode.BOTTOM_UP)
-                    .forEach(method -> Stream.of(method.getParameterTypes()[0].getEnumConstants())
-                            .filter(strictness -> strictness.toString().equals("LENIENT"))
-                            .forEach(lenient -> ReflectionSupport.invokeMethod(method, session, lenient)));
+        if (session == null) {
+            return;
+        }
+        // Mockito is not a dependency, so its session is configured reflectively.
+        var setters = ReflectionSupport.findMethods(
+                session.getClass(),
+                method -> method.getName().equals("setStrictness"),
+                HierarchyTraversalMode.BOTTOM_UP);
+        for (var setter : setters) {
+            for (var strictness : setter.getParameterTypes()[0].getEnumConstants()) {
+                if (strictness.toString().equals("LENIENT")) {
+                    ReflectionSupport.invokeMethod(setter, session, strictness);
+                }
+            }
         }
     }
 
-    private TestAbortedException abort(String reason) {
+    private TestAbortedException createReportedAbort(String reason) {
         var aborted = new TestAbortedException(reason);
         aborted.setStackTrace(new StackTraceElement[0]);
-        return report(aborted);
+        return markReported(aborted);
     }
 
-    private <T extends Throwable> T report(T result) {
-        reported = result;
+    private <T extends Throwable> T markReported(T result) {
+        reportedFailure = result;
         return result;
     }
 
-    private String command(ExtensionContext context) {
-        return SeededTests.command(
+    private String replayCommand(ExtensionContext context) {
+        return SeededTests.replayCommand(
                 context.getRequiredTestClass(),
                 context.getRequiredTestMethod().getName(),
                 run.settings().seed());

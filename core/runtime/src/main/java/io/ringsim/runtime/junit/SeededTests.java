@@ -16,7 +16,7 @@ public final class SeededTests {
     private SeededTests() {}
 
     /** Returns the seeds that {@code ringsim.seed} or {@code ringsim.seeds} selects, or empty if neither is set. */
-    public static Optional<SeedRange> selected(Function<String, Optional<String>> parameter) {
+    public static Optional<SeedRange> selectedSeeds(Function<String, Optional<String>> parameter) {
         try {
             return new SweepProperties(parameter).seeds();
         } catch (IllegalArgumentException invalid) {
@@ -25,8 +25,8 @@ public final class SeededTests {
     }
 
     /** Returns the shell command that runs a test method with one seed. */
-    public static String command(Class<?> type, String method, long seed) {
-        return BuildTool.current().replay(type, method, seed);
+    public static String replayCommand(Class<?> type, String method, long seed) {
+        return BuildTool.current().replayCommand(type, method, seed);
     }
 
     /** Returns the binary name of a test class, without its package. */
@@ -35,8 +35,8 @@ public final class SeededTests {
     }
 
     /** Returns the directory for reports, inside the build directory of Maven or Gradle. */
-    public static Path reports() {
-        return BuildTool.current().reports();
+    public static Path reportDirectory() {
+        return BuildTool.current().reportDirectory();
     }
 
     /**
@@ -47,12 +47,14 @@ public final class SeededTests {
         boolean isAssertion = thrown instanceof AssertionError;
         var message = (isAssertion ? thrown.getMessage() : thrown) + "\n\n" + text;
         var cause = isAssertion ? thrown.getCause() : thrown;
-        var withDetails = thrown instanceof AssertionFailedError assertion
-                        && assertion.isExpectedDefined()
-                        && assertion.isActualDefined()
+        var copy = thrown instanceof AssertionFailedError assertion && hasComparedValues(assertion)
                 ? new AssertionFailedError(message, assertion.getExpected(), assertion.getActual(), cause)
                 : new AssertionFailedError(message, cause);
-        withDetails.setStackTrace(thrown.getStackTrace());
-        return withDetails;
+        copy.setStackTrace(thrown.getStackTrace());
+        return copy;
+    }
+
+    private static boolean hasComparedValues(AssertionFailedError assertion) {
+        return assertion.isExpectedDefined() && assertion.isActualDefined();
     }
 }

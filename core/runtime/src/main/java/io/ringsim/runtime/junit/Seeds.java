@@ -30,6 +30,6 @@ public final class Seeds {
         if (count < 1) {
             throw new ExtensionConfigurationException("the number of seeds must be at least 1, not " + count);
         }
-        return SeededTests.selected(parameter).orElseGet(() -> new SeedRange(1, count));
+        return SeededTests.selectedSeeds(parameter).orElseGet(() -> new SeedRange(1, count));
     }
 }

@@ -3,6 +3,7 @@ package io.ringsim.runtime.library;
 import akka.actor.Address;
 import akka.actor.typed.ActorSystem;
 import akka.cluster.Cluster;
+import akka.cluster.Member;
 import akka.cluster.MemberStatus;
 import java.util.List;
 import java.util.Optional;
@@ -16,7 +17,8 @@ public final class ClusterNodes {
     public static boolean isMember(ActorSystem<?> node) {
         var cluster = Cluster.get(node);
         var status = cluster.selfMember().status();
-        return !cluster.isTerminated() && !status.equals(MemberStatus.removed()) && !status.equals(MemberStatus.down());
+        boolean hasLeft = status.equals(MemberStatus.removed()) || status.equals(MemberStatus.down());
+        return !cluster.isTerminated() && !hasLeft;
     }
 
     public static boolean reachesAll(ActorSystem<?> node) {
@@ -24,7 +26,7 @@ public final class ClusterNodes {
     }
 
     /** Returns whether the node's view has a member with the address, in any status. */
-    public static boolean lists(ActorSystem<?> node, Address address) {
+    public static boolean hasMember(ActorSystem<?> node, Address address) {
         return Cluster.get(node)
                 .state()
                 .members()
@@ -45,19 +47,18 @@ public final class ClusterNodes {
     }
 
     /** Describes the node's view, unless it consists of exactly the given nodes, all up and reachable. */
-    public static Optional<String> problem(ActorSystem<?> node, List<ActorSystem<?>> nodes) {
+    public static Optional<String> findConvergenceProblem(ActorSystem<?> node, List<ActorSystem<?>> nodes) {
         var state = Cluster.get(node).state();
-        var members =
-                StreamSupport.stream(state.getMembers().spliterator(), false).toList();
-        var running = nodes.stream()
+        var members = StreamSupport.stream(state.getMembers().spliterator(), /* parallel= */ false)
+                .toList();
+        var expectedAddresses = nodes.stream()
                 .map(other -> Cluster.get(other).selfUniqueAddress())
                 .toList();
-        boolean hasConverged = isMember(node)
-                && reachesAll(node)
-                && members.size() == running.size()
-                && members.stream()
-                        .allMatch(member ->
-                                member.status().equals(MemberStatus.up()) && running.contains(member.uniqueAddress()));
+        boolean areAllUp = members.stream().allMatch(member -> member.status().equals(MemberStatus.up()));
+        boolean areAllExpected = members.stream().map(Member::uniqueAddress).allMatch(expectedAddresses::contains);
+        boolean hasExactMembers = areAllExpected && members.size() == expectedAddresses.size();
+        boolean isHealthy = isMember(node) && reachesAll(node);
+        boolean hasConverged = isHealthy && hasExactMembers && areAllUp;
         return hasConverged
                 ? Optional.empty()
                 : Optional.of(node.address() + " sees " + members + ", unreachable " + state.getUnreachable());

@@ -15,12 +15,13 @@ public final class RemoteReferences {
     public static void clear(ActorSystem<?> system) {
         var cache = ActorRefResolveThreadLocalCache.get(Adapter.toClassic(system));
         try {
-            var references = ActorRefResolveThreadLocalCache.class.getDeclaredField("current");
-            references.setAccessible(true);
-            ((ThreadLocal<?>) references.get(cache)).remove();
-        } catch (ReflectiveOperationException changed) {
+            var threadLocalField = ActorRefResolveThreadLocalCache.class.getDeclaredField("current");
+            threadLocalField.setAccessible(true);
+            ((ThreadLocal<?>) threadLocalField.get(cache)).remove();
+        } catch (ReflectiveOperationException incompatibility) {
             throw new IllegalStateException(
-                    "this Akka version is not supported: cannot clear ActorRefResolveThreadLocalCache", changed);
+                    "this Akka version is not supported: cannot clear ActorRefResolveThreadLocalCache",
+                    incompatibility);
         }
     }
 }

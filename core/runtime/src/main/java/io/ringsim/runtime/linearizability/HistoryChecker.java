@@ -33,14 +33,14 @@ public record HistoryChecker<S, C>(Specification<S, C> model, int stateLimit, Va
      */
     public Optional<Failure> check(Map<Optional<Object>, List<RecordedCall<C>>> callsByKey) {
         Failure undecided = null;
-        for (var key : callsByKey.entrySet()) {
-            var partition = new HistoryPartition<>(model, key.getValue(), stateLimit);
-            var report = new HistoryReport<>(partition, key.getKey(), format);
+        for (var entry : callsByKey.entrySet()) {
+            var partition = new HistoryPartition<>(model, entry.getValue(), stateLimit);
+            var report = new HistoryReport<>(partition, entry.getKey(), format);
             if (partition.search.verdict == Verdict.VIOLATED) {
-                return Optional.of(report.violation());
+                return Optional.of(report.explainViolation());
             }
             if (partition.search.verdict == Verdict.UNDECIDED && undecided == null) {
-                undecided = new Failure(true, report.undecided(stateLimit), List.of());
+                undecided = new Failure(/* isUndecided= */ true, report.describeUndecided(stateLimit), List.of());
             }
         }
         return Optional.ofNullable(undecided);

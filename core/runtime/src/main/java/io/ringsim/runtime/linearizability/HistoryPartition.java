@@ -9,107 +9,125 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /**
- * The calls of one key of a history, their verdict, and the shrinking of a violation.
+ * The calls of one key of a history. The constructor searches for a linearizable order of the calls. If there is none,
+ * {@link #shrink} reduces the violation to a few calls for the report.
  *
- * <p>Shrinking never deletes a call, because deleting a write would make a correct read wrong. It makes the call
- * optional, as if its outcome were unknown. That only allows more orders, so the calls that remain required are a
- * violation whatever the other calls did.
+ * <p>Shrinking never deletes a call, because deleting a write would make a correct read wrong. Instead, shrinking makes
+ * the call optional, as if its outcome were unknown. An optional call only allows more orders, so if the calls that
+ * remain required still cannot be ordered, they are a violation regardless of what the other calls did.
  */
 final class HistoryPartition<S, C> {
     /**
-     * The calls that cannot be ordered, in the order of their ends.
+     * The result of shrinking a violation.
      *
-     * @param earlier the number of first returned calls that the violation also needs
+     * @param earlierCallCount the number of calls at the start of {@link HistoryPartition#returnedCalls} that the
+     *     violation also depends on, and that a report only summarizes; 0 if the listed calls are a violation on their
+     *     own
+     * @param calls the calls that cannot be ordered, in the order of their ends
      */
-    record Conflict<C>(int earlier, List<RecordedCall<C>> calls) {}
+    record Conflict<C>(int earlierCallCount, List<RecordedCall<C>> calls) {}
 
-    private static final int MAX_CALLS = 8;
-    private static final int CALLS_AFTER_EARLIER = 3; // enough for an old write, a new write and a read
+    private static final int MAX_CONFLICT_CALLS = 8;
+    private static final int MAX_LISTED_AFTER_SUMMARY = 3; // enough for an old write, a new write and a read
     private static final long SHRINKING_STEPS = 20_000L * OrderSearch.STEPS_PER_STATE;
 
     private final Specification<S, C> model;
     final List<RecordedCall<C>> calls; // in the order of their starts
-    final List<RecordedCall<C>> returned; // in the order of their ends
+    final List<RecordedCall<C>> returnedCalls; // in the order of their ends
     final OrderSearch<S, C> search;
 
     HistoryPartition(Specification<S, C> model, List<RecordedCall<C>> calls, int stateLimit) {
         this.model = model;
         this.calls = calls;
-        this.returned = with(Outcome.RETURNED).stream()
+        this.returnedCalls = callsWith(Outcome.RETURNED).stream()
                 .sorted(Comparator.comparingInt(call -> call.end().sequence()))
                 .toList();
         this.search = new OrderSearch<>(
-                model, returned, with(Outcome.UNKNOWN), (long) stateLimit * OrderSearch.STEPS_PER_STATE);
+                model, returnedCalls, callsWith(Outcome.UNKNOWN), (long) stateLimit * OrderSearch.STEPS_PER_STATE);
     }
 
-    List<RecordedCall<C>> with(Outcome outcome) {
+    List<RecordedCall<C>> callsWith(Outcome outcome) {
         return calls.stream().filter(call -> call.outcome() == outcome).toList();
     }
 
-    /** Returns the call at which the search ended, unless the calls are linearizable. */
+    /** Returns the first call that the search could not order. Must not be called if the calls are linearizable. */
     RecordedCall<C> stuckCall() {
-        return returned.get(search.stuckAt());
+        return returnedCalls.get(search.stuckIndex());
     }
 
     /**
-     * Shrinks a violation to calls of which none can be made optional. Works from the last call backwards, so the earlier
-     * calls are still required, and can be summarized, if the conflict grows too large or a search is undecided.
+     * Shrinks a violation to a set of calls in which every call is needed for the violation. The calls are tested from
+     * the last to the first. If the set grows too large or a search is undecided, shrinking stops early. The untested
+     * calls are then the earliest ones, so the conflict can summarize them as a count.
      */
     Conflict<C> shrink() {
-        var candidates = returned.stream()
+        var candidates = returnedCalls.stream()
                 .filter(call -> call.startsBeforeEndOf(stuckCall()))
                 .toList();
-        var needed = new ArrayList<RecordedCall<C>>();
-        int remaining = candidates.size();
-        int chunk = 1;
-        while (remaining > 0 && needed.size() < MAX_CALLS) {
-            chunk = Math.min(chunk, remaining);
-            var verdict = requiring(concat(candidates.subList(0, remaining - chunk), needed)).verdict;
+        var neededCalls = new ArrayList<RecordedCall<C>>();
+        int untestedCount = candidates.size();
+        // The number of calls to make optional at once. It doubles while the violation persists, and halves otherwise.
+        int chunkSize = 1;
+        while (untestedCount > 0 && neededCalls.size() < MAX_CONFLICT_CALLS) {
+            chunkSize = Math.min(chunkSize, untestedCount);
+            var verdict =
+                    searchRequiring(concat(candidates.subList(0, untestedCount - chunkSize), neededCalls)).verdict;
             if (verdict == Verdict.UNDECIDED) {
                 break;
             }
             if (verdict == Verdict.VIOLATED) {
-                remaining -= chunk;
-                chunk *= 2;
-            } else if (chunk > 1) {
-                chunk /= 2;
+                untestedCount -= chunkSize;
+                chunkSize *= 2;
+            } else if (chunkSize > 1) {
+                chunkSize /= 2;
             } else {
-                needed.add(0, candidates.get(--remaining));
-                if (requiring(needed).verdict == Verdict.VIOLATED) {
-                    return new Conflict<>(0, needed);
+                // The violation disappears if this one call is optional, so the conflict needs the call.
+                untestedCount--;
+                neededCalls.add(0, candidates.get(untestedCount));
+                if (searchRequiring(neededCalls).verdict == Verdict.VIOLATED) {
+                    return new Conflict<>(/* earlierCallCount= */ 0, neededCalls);
                 }
             }
         }
-        var kept = concat(candidates.subList(0, remaining), needed);
-        int earlier = search.stuckAt();
-        if (!needed.isEmpty()) {
-            var firstShown = needed.get(Math.max(0, needed.size() - CALLS_AFTER_EARLIER));
-            earlier = Math.min(earlier, returned.indexOf(firstShown));
-        }
-        int firstEnd = returned.get(earlier).end().sequence();
-        kept.removeIf(call -> call.end().sequence() < firstEnd);
-        return new Conflict<>(earlier, kept);
+        return summarizeEarlierCalls(candidates.subList(0, untestedCount), neededCalls);
     }
 
-    /** Runs a search in which all other calls are optional, except for those that failed. */
-    OrderSearch<S, C> requiring(List<RecordedCall<C>> required) {
-        var starts = new BitSet();
-        required.forEach(call -> starts.set(call.start().sequence()));
+    /** Returns a conflict that lists only the last calls, and counts those that returned before them. */
+    private Conflict<C> summarizeEarlierCalls(List<RecordedCall<C>> untestedCalls, List<RecordedCall<C>> neededCalls) {
+        var conflictCalls = concat(untestedCalls, neededCalls);
+        int earlierCallCount = search.stuckIndex();
+        if (!neededCalls.isEmpty()) {
+            var firstShown = neededCalls.get(Math.max(0, neededCalls.size() - MAX_LISTED_AFTER_SUMMARY));
+            earlierCallCount = Math.min(earlierCallCount, returnedCalls.indexOf(firstShown));
+        }
+        int firstEnd = returnedCalls.get(earlierCallCount).end().sequence();
+        conflictCalls.removeIf(call -> call.end().sequence() < firstEnd);
+        return new Conflict<>(earlierCallCount, conflictCalls);
+    }
+
+    /**
+     * Runs a search in which only the given calls are required. Failed calls are left out, and the rest are optional.
+     */
+    OrderSearch<S, C> searchRequiring(List<RecordedCall<C>> required) {
+        var requiredStarts = new BitSet();
+        required.forEach(call -> requiredStarts.set(call.start().sequence()));
         return search(
                 required,
                 call -> call.outcome() != Outcome.FAILED
-                        && !starts.get(call.start().sequence()));
+                        && !requiredStarts.get(call.start().sequence()));
     }
 
-    /** Runs a search for a report. Its limit is in proportion to the cost of finding the violation. */
+    /**
+     * Runs an additional search for a report. Its step limit grows with the steps that the original search has taken.
+     */
     OrderSearch<S, C> search(List<RecordedCall<C>> required, Predicate<RecordedCall<C>> isOptional) {
         var optional = calls.stream().filter(isOptional).toList();
         return new OrderSearch<>(model, required, optional, 2 * search.steps() + SHRINKING_STEPS);
     }
 
     static <T> List<T> concat(List<T> first, List<T> second) {
-        var both = new ArrayList<>(first);
-        both.addAll(second);
-        return both;
+        var concatenation = new ArrayList<>(first);
+        concatenation.addAll(second);
+        return concatenation;
     }
 }

@@ -34,39 +34,67 @@ final class OrderSearch<S, C> {
         UNDECIDED
     }
 
-    /** A step is an attempt to apply a call. A stored state counts as this many, so one limit bounds time and memory. */
+    /**
+     * The number of steps that storing one state counts as, so that a single limit bounds both time and memory. A step
+     * is one attempt to apply a call.
+     */
     static final int STEPS_PER_STATE = 25;
 
+    /** The number of comparisons with earlier visits of a position that count as one step. */
     private static final int COMPARISONS_PER_STEP = 4;
-    private static final int BACKTRACKING = 10; // the number of calls to undo before trying one more optional call
+    /**
+     * The priority that a node loses for each optional call that it uses. The search thus undoes about this many
+     * required calls before it tries one more optional call.
+     */
+    private static final int BACKTRACKING_DEPTH = 10;
 
     /**
      * The required calls that have taken effect, and the state after them.
      *
-     * @param next the index of the first call that has not taken effect
-     * @param ahead the later calls that have, by their distance from {@code next}
+     * @param nextIndex the index of the first required call that has not taken effect
+     * @param appliedAhead the later required calls that have already taken effect; bit {@code i} stands for the call at
+     *     {@code nextIndex + i}
      */
-    private record Position<S>(int next, BitSet ahead, S state) {}
+    private record Position<S>(int nextIndex, BitSet appliedAhead, S state) {}
 
     /**
-     * A position, and the optional calls that were used to reach it. A node is queued first to try the required calls, and
-     * then again with a lower priority to try the optional calls.
+     * An entry of the search queue. Each position is queued first to try the required calls, and then again with a
+     * lower priority to try the optional calls.
+     *
+     * @param usedOptional the indexes of the optional calls that were applied to reach the position
+     * @param followsOptional whether the last applied call was optional
+     * @param triesOptional whether this entry tries the optional calls rather than the required ones
+     * @param priority the rank in the queue; the highest is taken first
+     * @param id the step count when the entry was queued; at equal priority, the newest entry is taken first
      */
     private record Node<S>(
-            Position<S> position, BitSet used, boolean followsOptional, boolean triesOptional, int priority, long id) {}
+            Position<S> position,
+            BitSet usedOptional,
+            boolean followsOptional,
+            boolean triesOptional,
+            int priority,
+            long id) {}
 
     private final Specification<S, C> model;
-    private final List<RecordedCall<C>> required;
-    private final List<List<Integer>> concurrent =
-            new ArrayList<>(); // each call, and the later calls that may precede it
-    private final List<RecordedCall<C>> optional = new ArrayList<>(); // equal calls are adjacent
-    private final List<Integer> groupEnds = new ArrayList<>();
+    private final List<RecordedCall<C>> requiredCalls;
+    /**
+     * For each required call, the indexes of the calls that may take effect while it is the first pending call: the
+     * call itself, and the later required calls that start before it ends.
+     */
+    private final List<List<Integer>> candidatesByIndex = new ArrayList<>();
+
+    private final List<RecordedCall<C>> optionalCalls = new ArrayList<>(); // equal calls are adjacent
+    private final List<Integer> groupEnds = new ArrayList<>(); // the exclusive end of each run of equal calls
+    /** For each position, the sets of optional calls with which it has been reached. This map is never iterated. */
     private final Map<Position<S>, List<BitSet>> visited = new HashMap<>(); // never iterated
+
     private final PriorityQueue<Node<S>> queue = new PriorityQueue<>(Comparator.<Node<S>>comparingInt(Node::priority)
             .thenComparingLong(Node::id)
             .reversed());
-    private final Set<@Nullable Object> allowed = new LinkedHashSet<>();
-    private Node<S> furthest;
+    private final Set<@Nullable Object> allowedResults = new LinkedHashSet<>();
+    /** The first node that has reached the highest {@code nextIndex} so far. */
+    private Node<S> furthestNode;
+
     private long steps;
 
     final Verdict verdict;
@@ -74,44 +102,59 @@ final class OrderSearch<S, C> {
     /**
      * Runs a search.
      *
-     * @param required calls in the order of their ends
-     * @param others the optional calls, in the order of their starts
+     * @param requiredCalls calls in the order of their ends
+     * @param ungroupedCalls the optional calls, in the order of their starts
      */
     OrderSearch(
-            Specification<S, C> model, List<RecordedCall<C>> required, List<RecordedCall<C>> others, long stepsMax) {
+            Specification<S, C> model,
+            List<RecordedCall<C>> requiredCalls,
+            List<RecordedCall<C>> ungroupedCalls,
+            long maxSteps) {
         this.model = model;
-        this.required = required;
-        for (int call = 0; call < required.size(); call++) {
-            concurrent.add(new ArrayList<>());
-            for (int i = call; i >= 0 && required.get(call).startsBeforeEndOf(required.get(i)); i--) {
-                concurrent.get(i).add(call);
-            }
-        }
-        var groups = new LinkedHashMap<C, List<RecordedCall<C>>>();
-        others.forEach(call ->
-                groups.computeIfAbsent(call.call(), any -> new ArrayList<>()).add(call));
-        for (var group : groups.values()) {
-            optional.addAll(group);
-            groupEnds.add(optional.size());
-        }
-        visit(new Position<>(0, new BitSet(), model.initial()), new BitSet(), false);
-        furthest = queue.element();
-        verdict = run(stepsMax);
+        this.requiredCalls = requiredCalls;
+        indexConcurrentCalls();
+        groupEqualCalls(ungroupedCalls);
+
+        maybeEnqueue(new Position<>(0, new BitSet(), model.initial()), new BitSet(), /* followsOptional= */ false);
+        furthestNode = queue.element();
+        verdict = run(maxSteps);
+
+        // The caller keeps this object to write a report, which needs neither of these large collections.
         visited.clear();
         queue.clear();
     }
 
-    private Verdict run(long stepsMax) {
+    private void indexConcurrentCalls() {
+        for (int call = 0; call < requiredCalls.size(); call++) {
+            candidatesByIndex.add(new ArrayList<>());
+            for (int i = call; i >= 0 && requiredCalls.get(call).startsBeforeEndOf(requiredCalls.get(i)); i--) {
+                candidatesByIndex.get(i).add(call);
+            }
+        }
+    }
+
+    private void groupEqualCalls(List<RecordedCall<C>> ungroupedCalls) {
+        var groups = new LinkedHashMap<C, List<RecordedCall<C>>>();
+        for (var call : ungroupedCalls) {
+            groups.computeIfAbsent(call.call(), any -> new ArrayList<>()).add(call);
+        }
+        for (var group : groups.values()) {
+            optionalCalls.addAll(group);
+            groupEnds.add(optionalCalls.size());
+        }
+    }
+
+    private Verdict run(long maxSteps) {
         while (!queue.isEmpty()) {
             var node = queue.remove();
-            if (node.position.next > furthest.position.next) {
-                furthest = node;
-                allowed.clear();
+            if (node.position.nextIndex > furthestNode.position.nextIndex) {
+                furthestNode = node;
+                allowedResults.clear();
             }
-            if (node.position.next == required.size()) {
+            if (node.position.nextIndex == requiredCalls.size()) {
                 return Verdict.LINEARIZABLE;
             }
-            if (steps > stepsMax) {
+            if (steps > maxSteps) {
                 return Verdict.UNDECIDED;
             }
             int hash = Objects.hashCode(node.position.state);
@@ -127,106 +170,137 @@ final class OrderSearch<S, C> {
         return Verdict.VIOLATED;
     }
 
+    /**
+     * Queues a successor of the node for each required call that can take effect next with its recorded result. Then
+     * queues the node again to try the optional calls, unless a read could be applied. Also collects the {@link
+     * #allowedResults()} for a report.
+     */
     private void tryRequired(Node<S> node) {
-        var at = node.position;
+        var position = node.position;
         var candidates = new ArrayList<Integer>();
-        for (int index : concurrent.get(at.next)) {
-            if (at.ahead.get(index - at.next)) {
+        for (int index : candidatesByIndex.get(position.nextIndex)) {
+            if (position.appliedAhead.get(index - position.nextIndex)) {
                 continue;
             }
             steps++;
-            var call = required.get(index);
-            Object result = model.result(at.state, call.call());
-            if (index == furthest.position.next && at.next == index) {
-                allowed.add(result);
+            var call = requiredCalls.get(index);
+            Object result = model.result(position.state, call.call());
+            boolean isAtStuckCall = index == stuckIndex() && position.nextIndex == index;
+            if (isAtStuckCall) {
+                allowedResults.add(result);
             }
             if (Objects.equals(result, call.result())) {
-                if (model.onlyReads(call.call(), result)) { // taking a read at once excludes no other call
-                    take(node, index);
+                // A read leaves the state unchanged, so applying it first rules out no order of the other calls.
+                if (model.onlyReads(call.call(), result)) {
+                    applyRequired(node, index);
                     return;
                 }
-                if (candidates.stream().noneMatch(other -> required.get(other).isLike(call))) {
+                if (candidates.stream()
+                        .noneMatch(other -> requiredCalls.get(other).hasSameCallAndResult(call))) {
                     candidates.add(0, index); // the queue prefers the node that was added last
                 }
             }
         }
-        candidates.forEach(index -> take(node, index));
-        if (!optional.isEmpty()) {
-            queue.add(new Node<>(at, node.used, node.followsOptional, true, node.priority - BACKTRACKING, ++steps));
+        candidates.forEach(index -> applyRequired(node, index));
+        if (!optionalCalls.isEmpty()) {
+            steps++;
+            int priority = node.priority - BACKTRACKING_DEPTH;
+            queue.add(new Node<>(
+                    position, node.usedOptional, node.followsOptional, /* triesOptional= */ true, priority, steps));
         }
     }
 
-    private void take(Node<S> node, int index) {
-        var at = node.position;
-        var done = (BitSet) at.ahead.clone();
-        done.set(index - at.next);
-        int passed = done.nextClearBit(0);
-        var state = model.nextState(at.state, required.get(index).call());
-        visit(new Position<>(at.next + passed, done.get(passed, done.length()), state), node.used, false);
+    private void applyRequired(Node<S> node, int index) {
+        var position = node.position;
+        var appliedCalls = (BitSet) position.appliedAhead.clone();
+        appliedCalls.set(index - position.nextIndex);
+        int prefixLength = appliedCalls.nextClearBit(0);
+        var state = model.nextState(position.state, requiredCalls.get(index).call());
+        var appliedAhead = appliedCalls.get(prefixLength, appliedCalls.length());
+        maybeEnqueue(
+                new Position<>(position.nextIndex + prefixLength, appliedAhead, state),
+                node.usedOptional,
+                /* followsOptional= */ false);
     }
 
+    /** Queues a successor of the node for each optional call that can take effect next and changes the state. */
     private void tryOptional(Node<S> node) {
-        var at = node.position;
+        var position = node.position;
         int start = 0;
         for (int end : groupEnds) {
-            int index = node.used.nextClearBit(start);
+            // Of each group of equal calls, only the unused call that started first is tried.
+            int index = node.usedOptional.nextClearBit(start);
             start = end;
-            if (index >= end || !optional.get(index).startsBeforeEndOf(required.get(at.next))) {
+            if (index >= end || !optionalCalls.get(index).startsBeforeEndOf(requiredCalls.get(position.nextIndex))) {
                 continue;
             }
-            var call = optional.get(index).call();
+            var call = optionalCalls.get(index).call();
             if (node.followsOptional && model.overwrites(call)) {
                 continue;
             }
             steps++;
-            var state = model.nextState(at.state, call);
-            if (!Objects.equals(state, at.state)) {
-                var used = (BitSet) node.used.clone();
-                used.set(index);
-                visit(new Position<>(at.next, at.ahead, state), used, true);
+            var state = model.nextState(position.state, call);
+            if (!Objects.equals(state, position.state)) {
+                var usedOptional = (BitSet) node.usedOptional.clone();
+                usedOptional.set(index);
+                maybeEnqueue(
+                        new Position<>(position.nextIndex, position.appliedAhead, state),
+                        usedOptional,
+                        /* followsOptional= */ true);
             }
         }
     }
 
-    private void visit(Position<S> position, BitSet used, boolean followsOptional) {
-        var earlier = visited.computeIfAbsent(position, any -> new ArrayList<>(1));
-        steps += earlier.size() / COMPARISONS_PER_STEP;
-        var unused = (BitSet) used.clone();
-        unused.flip(0, optional.size());
-        for (var other : earlier) {
-            if (!other.intersects(unused)) {
+    /** Queues a node, unless its position was reached before with a subset of its optional calls. */
+    private void maybeEnqueue(Position<S> position, BitSet usedOptional, boolean followsOptional) {
+        var earlierVisits = visited.computeIfAbsent(position, any -> new ArrayList<>(1));
+        steps += earlierVisits.size() / COMPARISONS_PER_STEP;
+        var unused = (BitSet) usedOptional.clone();
+        unused.flip(0, optionalCalls.size());
+        for (var other : earlierVisits) {
+            boolean isSubsetOfUsed = !other.intersects(unused);
+            if (isSubsetOfUsed) {
                 return;
             }
         }
-        earlier.add(used);
+        earlierVisits.add(usedOptional);
         steps += STEPS_PER_STATE;
-        int priority = position.next + position.ahead.cardinality() - BACKTRACKING * used.cardinality();
-        queue.add(new Node<>(position, used, followsOptional, false, priority, steps));
+        int priority = position.nextIndex
+                + position.appliedAhead.cardinality()
+                - BACKTRACKING_DEPTH * usedOptional.cardinality();
+        queue.add(new Node<>(position, usedOptional, followsOptional, /* triesOptional= */ false, priority, steps));
     }
 
     long steps() {
         return steps;
     }
 
-    /** Returns the index of the first required call that no order has included together with all calls before it. */
-    int stuckAt() {
-        return furthest.position.next;
+    /**
+     * Returns the length of the longest prefix of the required calls that the search could order. Unless the calls are
+     * linearizable, this is the index of the call at which the search got stuck.
+     */
+    int stuckIndex() {
+        return furthestNode.position.nextIndex;
     }
 
-    /** Returns the results with which the search would have got past {@link #stuckAt}. */
+    /**
+     * Returns the results that the model allowed for the call at {@link #stuckIndex}, in the orders that were tried.
+     */
     Set<@Nullable Object> allowedResults() {
-        return allowed;
+        return allowedResults;
     }
 
     /** Returns the state at the end of the order that was found. */
     S finalState() {
-        return furthest.position.state;
+        return furthestNode.position.state;
     }
 
     /** Returns the optional calls in the order that was found, or an empty list if there is no such order. */
     List<RecordedCall<C>> usedCalls() {
         return verdict == Verdict.LINEARIZABLE
-                ? furthest.used.stream().mapToObj(optional::get).toList()
+                ? furthestNode.usedOptional.stream()
+                        .mapToObj(optionalCalls::get)
+                        .toList()
                 : List.of();
     }
 }

@@ -28,15 +28,15 @@ public record RecordedCall<C>(
         public static final Moment NEVER = new Moment(Integer.MAX_VALUE, Duration.ZERO);
     }
 
-    public RecordedCall<C> ended(Moment at, Outcome how, @Nullable Object with) {
-        return new RecordedCall<>(client, call, start, at, how, with);
+    public RecordedCall<C> withOutcome(Moment endMoment, Outcome finalOutcome, @Nullable Object finalResult) {
+        return new RecordedCall<>(client, call, start, endMoment, finalOutcome, finalResult);
     }
 
     boolean startsBeforeEndOf(RecordedCall<C> other) {
         return start.sequence < other.end.sequence;
     }
 
-    boolean isLike(RecordedCall<C> other) {
+    boolean hasSameCallAndResult(RecordedCall<C> other) {
         return call.equals(other.call) && Objects.equals(result, other.result);
     }
 

@@ -20,13 +20,15 @@ record JournalClient(
         JournalDatabase database, VirtualProcess process, Serialization serialization, boolean requiresSerializer) {
     static JournalClient of(ActorSystem system, Config plugin) {
         var scheduler = Objects.requireNonNull(VirtualScheduler.of(system), "the actor system is not simulated");
+        boolean requiresSerializer = !plugin.hasPath("test-serialization") || plugin.getBoolean("test-serialization");
         return new JournalClient(
                 scheduler.world().journal(),
                 scheduler.process(),
                 SerializationExtension.get(system),
-                !plugin.hasPath("test-serialization") || plugin.getBoolean("test-serialization"));
+                requiresSerializer);
     }
 
+    /** Runs an operation on the database. {@code failure} is the kind of injected fault that can fail the operation. */
     <T> Future<T> request(String persistenceId, Failure failure, Supplier<T> operation) {
         return database.request(process, persistenceId, failure, operation);
     }

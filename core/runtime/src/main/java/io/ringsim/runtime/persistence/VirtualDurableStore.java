@@ -13,11 +13,11 @@ import scala.jdk.javaapi.CollectionConverters;
  */
 final class VirtualDurableStore extends AbstractActor {
     private final JournalClient client;
-    private final String name;
+    private final String storeName;
 
     VirtualDurableStore(Config settings) {
         this.client = JournalClient.of(context().system(), settings);
-        this.name = client.process().name() + self().path().toStringWithoutAddress();
+        this.storeName = client.process().name() + self().path().toStringWithoutAddress();
     }
 
     @Override
@@ -32,19 +32,17 @@ final class VirtualDurableStore extends AbstractActor {
     private void onLoad() {
         var data = new LinkedHashMap<String, DurableDataEnvelope>();
         client.database()
-                .durableData(name)
+                .durableData(storeName)
                 .forEach((key, value) -> data.put(key, (DurableDataEnvelope) client.deserialize(value)));
         if (!data.isEmpty()) {
-            sender().tell(
-                            new DurableStore.LoadData(
-                                    scala.collection.immutable.Map.from(CollectionConverters.asScala(data))),
-                            self());
+            var entries = scala.collection.immutable.Map.from(CollectionConverters.asScala(data));
+            sender().tell(new DurableStore.LoadData(entries), self());
         }
         sender().tell(DurableStore.LoadAllCompleted$.MODULE$, self());
     }
 
     private void onStore(DurableStore.Store store) {
-        client.database().putDurable(name, store.key(), client.serialize(store.data()));
+        client.database().putDurable(storeName, store.key(), client.serialize(store.data()));
         if (store.reply().isDefined()) {
             var reply = store.reply().get();
             reply.replyTo().tell(reply.successMsg(), self());
@@ -54,6 +52,6 @@ final class VirtualDurableStore extends AbstractActor {
     /** Handles {@code DurableStore.Expire(keys)}, which older versions of Akka do not have. */
     private void onExpire(scala.Product expire) {
         CollectionConverters.asJava((scala.collection.Iterable<?>) expire.productElement(0))
-                .forEach(key -> client.database().removeDurable(name, (String) key));
+                .forEach(key -> client.database().removeDurable(storeName, (String) key));
     }
 }

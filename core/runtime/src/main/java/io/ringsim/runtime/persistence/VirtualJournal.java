@@ -20,8 +20,8 @@ import scala.concurrent.Future;
 import scala.jdk.javaapi.CollectionConverters;
 
 /**
- * The journal plugin for the {@link io.ringsim.runtime.JournalDatabase}. It publishes its operations on the event stream, because tests
- * expect that of the in-memory journal that it replaces.
+ * The journal plugin for the {@link io.ringsim.runtime.JournalDatabase}. It replaces Akka's in-memory journal. Like
+ * that journal, it publishes its writes and deletions on the event stream, because tests may subscribe to them.
  */
 final class VirtualJournal extends AsyncWriteJournal {
     private final ActorSystem system = context().system();
@@ -42,8 +42,8 @@ final class VirtualJournal extends AsyncWriteJournal {
                         .map(this::serialize)
                         .toList());
                 rejections.add(Optional.empty());
-            } catch (Exception rejected) { // serializers may throw anything
-                rejections.add(Optional.of(rejected));
+            } catch (Exception rejection) { // serializers may throw anything
+                rejections.add(Optional.of(rejection));
             }
         }
         if (events.isEmpty()) {
@@ -51,22 +51,27 @@ final class VirtualJournal extends AsyncWriteJournal {
         }
         var id = events.get(0).persistenceId(); // a batch comes from one actor
         return client.request(id, Failure.WRITE, () -> {
-            client.database().append(client.process(), events);
-            for (var event : events) {
-                system.eventStream()
-                        .publish(new InmemJournal.Write(event.payload().original(), id, event.sequenceNr()));
-            }
-            client.database().throwIfInjected(client.process(), id, Failure.ACKNOWLEDGEMENT);
+            append(id, events);
             return rejections;
         });
+    }
+
+    /** Stores and publishes a batch. An injected failure may then lose the acknowledgement of the stored batch. */
+    private void append(String persistenceId, List<Event> events) {
+        client.database().append(client.process(), events);
+        for (var event : events) {
+            var write = new InmemJournal.Write(event.payload().original(), persistenceId, event.sequenceNr());
+            system.eventStream().publish(write);
+        }
+        client.database().throwIfInjected(client.process(), persistenceId, Failure.ACKNOWLEDGEMENT);
     }
 
     @Override
     public Future<Void> doAsyncDeleteMessagesTo(String persistenceId, long to) {
         return client.update(persistenceId, Failure.DELETION, () -> {
             client.database().delete(persistenceId, to);
-            long last = Math.min(to, client.database().highestSequenceNr(persistenceId));
-            system.eventStream().publish(new InmemJournal.Delete(persistenceId, last));
+            long lastDeleted = Math.min(to, client.database().highestSequenceNr(persistenceId));
+            system.eventStream().publish(new InmemJournal.Delete(persistenceId, lastDeleted));
         });
     }
 
@@ -79,14 +84,14 @@ final class VirtualJournal extends AsyncWriteJournal {
     @Override
     public Future<Void> doAsyncReplayMessages(
             String persistenceId, long from, long to, long max, Consumer<PersistentRepr> replay) {
-        return client.request(
-                        persistenceId, Failure.READ, () -> client.database().events(persistenceId, from, to))
-                .map(
-                        events -> {
-                            events.stream().limit(max).map(this::deserialize).forEach(replay);
-                            return null;
-                        },
-                        ExecutionContext.parasitic$.MODULE$);
+        var storedEvents = client.request(
+                persistenceId, Failure.READ, () -> client.database().events(persistenceId, from, to));
+        return storedEvents.map(
+                events -> {
+                    events.stream().limit(max).map(this::deserialize).forEach(replay);
+                    return null;
+                },
+                ExecutionContext.parasitic$.MODULE$);
     }
 
     private Event serialize(PersistentRepr event) {
@@ -103,15 +108,17 @@ final class VirtualJournal extends AsyncWriteJournal {
     }
 
     private PersistentRepr deserialize(Event event) {
-        var read = PersistentRepr.apply(
+        var representation = PersistentRepr.apply(
                         client.deserialize(event.payload()),
                         event.sequenceNr(),
                         event.persistenceId(),
                         event.manifest(),
-                        false,
+                        /* deleted= */ false,
                         ActorRef.noSender(),
                         event.writer())
                 .withTimestamp(event.timestamp());
-        return event.metadata() == null ? read : read.withMetadata(client.deserialize(event.metadata()));
+        return event.metadata() == null
+                ? representation
+                : representation.withMetadata(client.deserialize(event.metadata()));
     }
 }

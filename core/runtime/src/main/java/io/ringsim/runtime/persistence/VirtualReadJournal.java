@@ -20,6 +20,7 @@ import com.typesafe.config.Config;
 import io.ringsim.runtime.JournalDatabase;
 import io.ringsim.runtime.JournalDatabase.Event;
 import java.util.List;
+import java.util.Map;
 import java.util.function.LongFunction;
 import scala.Option;
 import scala.Tuple2;
@@ -57,51 +58,59 @@ final class VirtualReadJournal implements ReadJournalProvider {
         return new ScalaQueries();
     }
 
-    private Source<String, NotUsed> ids(boolean isLive) {
-        return query(0, seen -> {
-            var ids = database.persistenceIds();
-            return new Page<>(ids.subList((int) seen, ids.size()), ids.size(), !isLive);
-        });
+    private Source<String, NotUsed> queryIds(boolean isLive) {
+        return query(
+                /* start= */ 0, position -> {
+                    var ids = database.persistenceIds();
+                    return new Page<>(ids.subList((int) position, ids.size()), ids.size(), !isLive);
+                });
     }
 
-    private Source<EventEnvelope, NotUsed> byId(String id, long from, long to, boolean isLive) {
-        return query(from, next -> {
-                    long highest = database.highestSequenceNr(id);
-                    return new Page<>(
-                            database.events(id, next, to), Math.max(next, highest + 1), !isLive || highest >= to);
-                })
-                .mapConcat(event -> envelopes(event.sequenceNr(), event));
+    private Source<EventEnvelope, NotUsed> queryById(String id, long from, long to, boolean isLive) {
+        LongFunction<Page<Event>> readPage = next -> {
+            long highest = database.highestSequenceNr(id);
+            boolean isLast = !isLive || highest >= to;
+            return new Page<>(database.events(id, next, to), Math.max(next, highest + 1), isLast);
+        };
+        return query(from, readPage).mapConcat(event -> toEnvelopes(event.sequenceNr(), event));
     }
 
-    private Source<EventEnvelope, NotUsed> byTag(String tag, Offset offset, boolean isLive) {
+    private Source<EventEnvelope, NotUsed> queryByTag(String tag, Offset offset, boolean isLive) {
         if (!(offset instanceof Sequence) && !offset.equals(Offset.noOffset())) {
             throw new IllegalArgumentException("the simulated read journal does not support " + offset
                     + "; use Offset.sequence or Offset.noOffset");
         }
-        return query(offset instanceof Sequence sequence ? sequence.value() : 0, seen -> {
-                    var events = database.eventsAfter(seen);
-                    return new Page<>(
-                            List.copyOf(events.entrySet()), events.isEmpty() ? seen : events.lastKey(), !isLive);
-                })
+        long start = offset instanceof Sequence sequence ? sequence.value() : 0;
+        LongFunction<Page<Map.Entry<Long, Event>>> readPage = position -> {
+            var events = database.eventsAfter(position);
+            long next = events.isEmpty() ? position : events.lastKey();
+            return new Page<>(List.copyOf(events.entrySet()), next, !isLive);
+        };
+        return query(start, readPage)
                 .filter(entry -> entry.getValue().tags().contains(tag))
-                .mapConcat(entry -> envelopes(entry.getKey(), entry.getValue()));
+                .mapConcat(entry -> toEnvelopes(entry.getKey(), entry.getValue()));
     }
 
-    private <T> Source<T, NotUsed> query(long start, LongFunction<Page<T>> read) {
-        return akka.stream.scaladsl.Source.<Long, Page<T>>unfoldAsync(start, position -> nextPage(position, read))
+    /**
+     * Streams the results of successive pages, from the position {@code start} up to and including the last page.
+     * Depending on the query, a position is an index into the persistence IDs, a sequence number or an offset.
+     */
+    private <T> Source<T, NotUsed> query(long start, LongFunction<Page<T>> readPage) {
+        return akka.stream.scaladsl.Source.<Long, Page<T>>unfoldAsync(start, position -> nextPage(position, readPage))
                 .asJava()
-                .takeWhile(page -> !page.isLast, true)
+                .takeWhile(page -> !page.isLast, /* inclusive= */ true)
                 .mapConcat(Page::results);
     }
 
-    private <T> Future<Option<Tuple2<Long, Page<T>>>> nextPage(long position, LongFunction<Page<T>> read) {
-        var page = read.apply(position);
+    /** Reads a page. An empty page of a live query is delivered only after the next write. */
+    private <T> Future<Option<Tuple2<Long, Page<T>>>> nextPage(long position, LongFunction<Page<T>> readPage) {
+        var page = readPage.apply(position);
         return page.results.isEmpty() && !page.isLast
                 ? database.nextWrite().map(written -> Option.apply(new Tuple2<>(page.next, page)), dispatcher)
                 : Future.successful(Option.apply(new Tuple2<>(page.next, page)));
     }
 
-    private List<EventEnvelope> envelopes(long offset, Event event) {
+    private List<EventEnvelope> toEnvelopes(long offset, Event event) {
         var payload = client.deserialize(event.payload());
         var metadata = client.deserializeMetadata(event.metadata());
         var adapted = adapters.get(payload.getClass()).fromJournal(payload, event.manifest());
@@ -125,32 +134,32 @@ final class VirtualReadJournal implements ReadJournalProvider {
                     CurrentEventsByTagQuery {
         @Override
         public Source<String, NotUsed> persistenceIds() {
-            return ids(true);
+            return queryIds(/* isLive= */ true);
         }
 
         @Override
         public Source<String, NotUsed> currentPersistenceIds() {
-            return ids(false);
+            return queryIds(/* isLive= */ false);
         }
 
         @Override
         public Source<EventEnvelope, NotUsed> eventsByPersistenceId(String id, long from, long to) {
-            return byId(id, from, to, true);
+            return queryById(id, from, to, /* isLive= */ true);
         }
 
         @Override
         public Source<EventEnvelope, NotUsed> currentEventsByPersistenceId(String id, long from, long to) {
-            return byId(id, from, to, false);
+            return queryById(id, from, to, /* isLive= */ false);
         }
 
         @Override
         public Source<EventEnvelope, NotUsed> eventsByTag(String tag, Offset offset) {
-            return byTag(tag, offset, true);
+            return queryByTag(tag, offset, /* isLive= */ true);
         }
 
         @Override
         public Source<EventEnvelope, NotUsed> currentEventsByTag(String tag, Offset offset) {
-            return byTag(tag, offset, false);
+            return queryByTag(tag, offset, /* isLive= */ false);
         }
     }
 
@@ -163,34 +172,34 @@ final class VirtualReadJournal implements ReadJournalProvider {
                     akka.persistence.query.scaladsl.CurrentEventsByTagQuery {
         @Override
         public akka.stream.scaladsl.Source<String, NotUsed> persistenceIds() {
-            return ids(true).asScala();
+            return queryIds(/* isLive= */ true).asScala();
         }
 
         @Override
         public akka.stream.scaladsl.Source<String, NotUsed> currentPersistenceIds() {
-            return ids(false).asScala();
+            return queryIds(/* isLive= */ false).asScala();
         }
 
         @Override
         public akka.stream.scaladsl.Source<EventEnvelope, NotUsed> eventsByPersistenceId(
                 String id, long from, long to) {
-            return byId(id, from, to, true).asScala();
+            return queryById(id, from, to, /* isLive= */ true).asScala();
         }
 
         @Override
         public akka.stream.scaladsl.Source<EventEnvelope, NotUsed> currentEventsByPersistenceId(
                 String id, long from, long to) {
-            return byId(id, from, to, false).asScala();
+            return queryById(id, from, to, /* isLive= */ false).asScala();
         }
 
         @Override
         public akka.stream.scaladsl.Source<EventEnvelope, NotUsed> eventsByTag(String tag, Offset offset) {
-            return byTag(tag, offset, true).asScala();
+            return queryByTag(tag, offset, /* isLive= */ true).asScala();
         }
 
         @Override
         public akka.stream.scaladsl.Source<EventEnvelope, NotUsed> currentEventsByTag(String tag, Offset offset) {
-            return byTag(tag, offset, false).asScala();
+            return queryByTag(tag, offset, /* isLive= */ false).asScala();
         }
     }
 }

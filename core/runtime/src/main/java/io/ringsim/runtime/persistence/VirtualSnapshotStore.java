@@ -29,25 +29,26 @@ final class VirtualSnapshotStore extends SnapshotStore {
     }
 
     @Override
-    public Future<Void> doSaveAsync(SnapshotMetadata key, Object state) {
+    public Future<Void> doSaveAsync(SnapshotMetadata metadata, Object state) {
         var snapshot = new Snapshot(
-                key.sequenceNr(),
-                key.timestamp(),
+                metadata.sequenceNr(),
+                metadata.timestamp(),
                 client.serializeSnapshot(state),
-                client.serializeMetadata(key.metadata()));
+                client.serializeMetadata(metadata.metadata()));
         return client.update(
-                key.persistenceId(),
+                metadata.persistenceId(),
                 Failure.SNAPSHOT_WRITE,
-                () -> client.database().saveSnapshot(key.persistenceId(), snapshot));
+                () -> client.database().saveSnapshot(metadata.persistenceId(), snapshot));
     }
 
     @Override
-    public Future<Void> doDeleteAsync(SnapshotMetadata key) {
+    public Future<Void> doDeleteAsync(SnapshotMetadata metadata) {
         return client.update(
-                key.persistenceId(),
+                metadata.persistenceId(),
                 Failure.DELETION,
                 () -> client.database()
-                        .deleteSnapshots(key.persistenceId(), snapshot -> snapshot.sequenceNr() == key.sequenceNr()));
+                        .deleteSnapshots(
+                                metadata.persistenceId(), snapshot -> snapshot.sequenceNr() == metadata.sequenceNr()));
     }
 
     @Override
@@ -59,9 +60,9 @@ final class VirtualSnapshotStore extends SnapshotStore {
     }
 
     private SelectedSnapshot deserialize(String id, Snapshot snapshot) {
-        var key = new SnapshotMetadata(
+        var metadata = new SnapshotMetadata(
                 id, snapshot.sequenceNr(), snapshot.timestamp(), client.deserializeMetadata(snapshot.metadata()));
-        return new SelectedSnapshot(key, client.deserialize(snapshot.state()));
+        return new SelectedSnapshot(metadata, client.deserialize(snapshot.state()));
     }
 
     private static boolean matches(SnapshotSelectionCriteria criteria, Snapshot snapshot) {

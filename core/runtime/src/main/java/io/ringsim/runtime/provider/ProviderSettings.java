@@ -11,22 +11,22 @@ import akka.actor.ProviderSelection;
 final class ProviderSettings {
     private ProviderSettings() {}
 
-    static ActorSystem.Settings of(ActorSystem.Settings settings, ProviderSelection configured) {
-        set(settings, "HasCluster", configured.hasCluster());
-        set(settings, "ProviderSelectionType", configured);
+    static ActorSystem.Settings patch(ActorSystem.Settings settings, ProviderSelection configured) {
+        setFinalField(settings, "HasCluster", configured.hasCluster());
+        setFinalField(settings, "ProviderSelectionType", configured);
         return settings;
     }
 
-    private static void set(ActorSystem.Settings settings, String name, Object value) {
+    private static void setFinalField(ActorSystem.Settings settings, String name, Object value) {
         try {
             var field = ActorSystem.Settings.class.getDeclaredField(name);
             field.setAccessible(true);
             field.set(settings, value);
-        } catch (ReflectiveOperationException changed) {
+        } catch (ReflectiveOperationException incompatibility) {
             throw new IllegalStateException(
                     "this Akka version is not supported for simulated clusters: ActorSystem.Settings has no field "
                             + name,
-                    changed);
+                    incompatibility);
         }
     }
 }

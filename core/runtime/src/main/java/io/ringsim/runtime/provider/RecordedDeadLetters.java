@@ -10,6 +10,7 @@ import akka.event.SubchannelClassification;
 import io.ringsim.runtime.MessageObserver;
 import io.ringsim.runtime.World;
 import java.lang.StackWalker.StackFrame;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,8 +30,10 @@ final class RecordedDeadLetters extends DeadLetterActorRef {
     }
 
     /**
-     * Subscribes without adding a message to the run: {@code EventStream.subscribe} would notify an actor, so this calls
-     * the method that it overrides. It subscribes in every run, because the number of subscribers affects their order.
+     * Subscribes a new instance to dead letters and logged errors. {@code EventStream.subscribe} would send a message
+     * to an actor and so change the run. This method therefore calls the implementation in {@code
+     * SubchannelClassification} that {@code EventStream} overrides. Runs without a recorder subscribe too, because the
+     * number of subscribers affects the order in which they are notified.
      */
     static void subscribe(ActorRefProvider provider, EventStream events, World world) {
         try {
@@ -39,29 +42,35 @@ final class RecordedDeadLetters extends DeadLetterActorRef {
             var subscriber = new RecordedDeadLetters(provider, events, world);
             subscribe.invoke(null, events, subscriber, AllDeadLetters.class);
             subscribe.invoke(null, events, subscriber, Logging.Error.class);
-        } catch (ReflectiveOperationException changed) {
+        } catch (ReflectiveOperationException incompatibility) {
             throw new IllegalStateException(
-                    "this Akka version is not supported: cannot subscribe to dead letters", changed);
+                    "this Akka version is not supported: cannot subscribe to dead letters", incompatibility);
         }
     }
 
     @Override
     public void $bang(Object event, @Nullable ActorRef sender) {
-        var recording = MessageObserver.of(world);
-        if (recording != null && event instanceof AllDeadLetters letter) {
-            recording.undelivered(letter, process);
-        } else if (event instanceof Logging.Error error && world.isRunningThread() && isFromPostStop()) {
+        var observer = MessageObserver.of(world);
+        if (observer != null && event instanceof AllDeadLetters letter) {
+            observer.onUndelivered(letter, process);
+        } else if (event instanceof Logging.Error error && isFromPostStop()) {
             world.onPostStopFailed(error.cause());
         }
     }
 
     /** Returns whether the error is published by the method that catches exceptions from {@code postStop}. */
-    private static boolean isFromPostStop() {
-        return StackWalker.getInstance()
-                .walk(stack -> stack.map(StackFrame::getMethodName)
-                        .dropWhile(method -> !method.equals("aroundPostStop") && !method.endsWith("finishTerminate"))
-                        .findFirst()
-                        .filter(method -> method.endsWith("finishTerminate"))
-                        .isPresent());
+    private boolean isFromPostStop() {
+        return world.isRunningThread() && StackWalker.getInstance().walk(RecordedDeadLetters::isInTerminationHandler);
+    }
+
+    /**
+     * Returns whether {@code finishTerminate} is closer to the top of the stack than {@code aroundPostStop}. If {@code
+     * aroundPostStop} is closer, the actor's {@code postStop} is logging an error itself, and has not thrown.
+     */
+    private static boolean isInTerminationHandler(Stream<StackFrame> stack) {
+        var innermostMatch = stack.map(StackFrame::getMethodName)
+                .filter(method -> method.equals("aroundPostStop") || method.endsWith("finishTerminate"))
+                .findFirst();
+        return innermostMatch.isPresent() && innermostMatch.get().endsWith("finishTerminate");
     }
 }

@@ -26,7 +26,9 @@ import scala.Option;
  */
 final class VirtualActorRefProvider extends LocalActorRefProvider {
     private static final String USER = "user";
+    /** The dispatcher ID with which Akka denotes the dispatcher of the parent actor. */
     private static final String SAME_AS_PARENT = "..";
+
     private static final String DEFAULT_DISPATCHER = "akka.actor.default-dispatcher";
 
     private final World world;
@@ -93,47 +95,51 @@ final class VirtualActorRefProvider extends LocalActorRefProvider {
     @Override
     public InternalActorRef actorOf(
             ActorSystemImpl system,
-            Props requested,
+            Props requestedProps,
             InternalActorRef supervisor,
             ActorPath path,
             boolean systemService,
             Option<Deploy> deploy,
             boolean lookupDeploy,
             boolean async) {
-        var props = requested.actorClass() == SelectionHandler.class
-                ? VirtualSelectionHandler.replacing(requested)
-                : requested;
-        var seeded = path.withUid(world.nextUid());
-        var deployed = lookupDeploy ? deployer().lookup(path) : deploy;
+        var props = requestedProps.actorClass() == SelectionHandler.class
+                ? VirtualSelectionHandler.replacing(requestedProps)
+                : requestedProps;
+        var pathWithUid = path.withUid(world.nextUid());
+        var deployment = lookupDeploy ? deployer().lookup(path) : deploy;
         boolean isRouter = !(props.deploy().routerConfig() instanceof NoRouter);
-        if (isRouter
-                || !system.dispatchers()
-                        .hasDispatcher(placed(props, deployed, supervisor).dispatcher())) {
-            return super.actorOf(system, props, supervisor, seeded, systemService, deploy, lookupDeploy, async);
+        // Akka's own code creates routers, and reports a dispatcher that is not configured.
+        if (isRouter || !hasDispatcher(system, applyDeployment(props, deployment, supervisor))) {
+            return super.actorOf(system, props, supervisor, pathWithUid, systemService, deploy, lookupDeploy, async);
         }
-        var placed = placed(props, deployed, supervisor);
-        var dispatcher = system.dispatchers().lookup(placed.dispatcher());
+        var deployedProps = applyDeployment(props, deployment, supervisor);
+        var dispatcher = system.dispatchers().lookup(deployedProps.dispatcher());
         var mailbox = system.mailboxes()
-                .getMailboxType(placed, dispatcher.configurator().config());
+                .getMailboxType(deployedProps, dispatcher.configurator().config());
         return async
-                ? new VirtualRepointableRef(system, placed, dispatcher, mailbox, supervisor, seeded).initialize(true)
-                : new VirtualLocalRef(system, placed, dispatcher, mailbox, supervisor, seeded);
+                ? new VirtualRepointableRef(system, deployedProps, dispatcher, mailbox, supervisor, pathWithUid)
+                        .initialize(/* async= */ true)
+                : new VirtualLocalRef(system, deployedProps, dispatcher, mailbox, supervisor, pathWithUid);
     }
 
     /** Applies the deployment configuration, whose dispatcher and mailbox take precedence over those in the props. */
-    private static Props placed(Props props, Option<Deploy> deployed, InternalActorRef supervisor) {
-        if (deployed.isEmpty()) {
+    private static Props applyDeployment(Props props, Option<Deploy> deployment, InternalActorRef supervisor) {
+        if (deployment.isEmpty()) {
             return isSameAsParent(props) ? props.withDispatcher(dispatcherOf(supervisor)) : props;
         }
-        var dispatcher = deployed.get().dispatcher();
-        var mailbox = deployed.get().mailbox();
-        var placed = props;
+        var dispatcher = deployment.get().dispatcher();
+        var mailbox = deployment.get().mailbox();
+        var deployedProps = props;
         if (dispatcher.equals(SAME_AS_PARENT)) {
-            placed = placed.withDispatcher(dispatcherOf(supervisor));
+            deployedProps = deployedProps.withDispatcher(dispatcherOf(supervisor));
         } else if (!dispatcher.equals(Deploy.NoDispatcherGiven())) {
-            placed = placed.withDispatcher(dispatcher);
+            deployedProps = deployedProps.withDispatcher(dispatcher);
         }
-        return mailbox.equals(Deploy.NoMailboxGiven()) ? placed : placed.withMailbox(mailbox);
+        return mailbox.equals(Deploy.NoMailboxGiven()) ? deployedProps : deployedProps.withMailbox(mailbox);
+    }
+
+    private static boolean hasDispatcher(ActorSystemImpl system, Props props) {
+        return system.dispatchers().hasDispatcher(props.dispatcher());
     }
 
     private static boolean isSameAsParent(Props props) {

@@ -10,12 +10,12 @@ import org.jspecify.annotations.Nullable;
 
 /** Akka's cluster actor ref provider, with a {@link VirtualActorRefProvider} for local actors. */
 final class VirtualClusterActorRefProvider extends ClusterActorRefProvider {
-    private final @Nullable VirtualActorRefProvider simulated;
+    private final @Nullable VirtualActorRefProvider simulatedProvider; // null while the superclass is constructed
 
     VirtualClusterActorRefProvider(
             String systemName, ActorSystem.Settings settings, EventStream eventStream, DynamicAccess dynamicAccess) {
-        super(systemName, ProviderSettings.of(settings, ProviderSelection.cluster()), eventStream, dynamicAccess);
-        this.simulated = new VirtualActorRefProvider(
+        super(systemName, ProviderSettings.patch(settings, ProviderSelection.cluster()), eventStream, dynamicAccess);
+        this.simulatedProvider = new VirtualActorRefProvider(
                 systemName,
                 settings,
                 eventStream,
@@ -30,6 +30,6 @@ final class VirtualClusterActorRefProvider extends ClusterActorRefProvider {
      */
     @Override
     public LocalActorRefProvider local() {
-        return simulated == null ? super.local() : simulated;
+        return simulatedProvider == null ? super.local() : simulatedProvider;
     }
 }

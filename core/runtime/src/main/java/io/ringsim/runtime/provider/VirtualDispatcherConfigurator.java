@@ -33,28 +33,31 @@ final class VirtualDispatcherConfigurator extends MessageDispatcherConfigurator 
     }
 
     private static boolean hasOneThread(Config config) {
-        var executor = text(config, "executor");
+        var executor = stringOrEmpty(config, "executor");
         if (executor.equals("default-executor")) {
-            executor = text(config, "default-executor.fallback");
+            executor = stringOrEmpty(config, "default-executor.fallback");
         }
         var size = switch (executor) {
-            case "fork-join-executor", "affinity-pool-executor" -> text(config, executor + ".parallelism-max");
+            case "fork-join-executor", "affinity-pool-executor" -> stringOrEmpty(config, executor + ".parallelism-max");
             case "thread-pool-executor" -> threadPoolSize(config.getConfig(executor));
             default -> "";
         };
         return size.equals("1") || config.hasPath(WorldConfig.PINNED);
     }
 
-    /** A pool grows beyond its core size only if its queue is bounded. */
+    /**
+     * Returns the configured limit on the threads of a thread pool executor, as text. Unless the size is fixed, the
+     * limit depends on the queue: a pool grows beyond its core size only if its queue is bounded.
+     */
     private static String threadPoolSize(Config pool) {
-        var fixed = text(pool, "fixed-pool-size");
-        if (!fixed.equals("off")) {
-            return fixed;
+        var fixedSize = stringOrEmpty(pool, "fixed-pool-size");
+        if (!fixedSize.equals("off")) {
+            return fixedSize;
         }
-        return text(pool, pool.getInt("task-queue-size") > 0 ? "max-pool-size-max" : "core-pool-size-max");
+        return stringOrEmpty(pool, pool.getInt("task-queue-size") > 0 ? "max-pool-size-max" : "core-pool-size-max");
     }
 
-    private static String text(Config config, String path) {
+    private static String stringOrEmpty(Config config, String path) {
         return config.hasPath(path) ? config.getString(path) : "";
     }
 

@@ -12,12 +12,12 @@ import org.jspecify.annotations.Nullable;
  * Akka's actor ref provider for remoting without a cluster, with a {@link VirtualActorRefProvider} for local actors.
  */
 final class VirtualRemoteActorRefProvider extends RemoteActorRefProvider {
-    private final @Nullable VirtualActorRefProvider simulated;
+    private final @Nullable VirtualActorRefProvider simulatedProvider; // null while the superclass is constructed
 
     VirtualRemoteActorRefProvider(
             String systemName, ActorSystem.Settings settings, EventStream eventStream, DynamicAccess dynamicAccess) {
-        super(systemName, ProviderSettings.of(settings, ProviderSelection.remote()), eventStream, dynamicAccess);
-        this.simulated = new VirtualActorRefProvider(
+        super(systemName, ProviderSettings.patch(settings, ProviderSelection.remote()), eventStream, dynamicAccess);
+        this.simulatedProvider = new VirtualActorRefProvider(
                 systemName,
                 settings,
                 eventStream,
@@ -32,6 +32,6 @@ final class VirtualRemoteActorRefProvider extends RemoteActorRefProvider {
      */
     @Override
     public LocalActorRefProvider local() {
-        return simulated == null ? super.local() : simulated;
+        return simulatedProvider == null ? super.local() : simulatedProvider;
     }
 }

@@ -28,20 +28,24 @@ final class VirtualRepointableRef extends RepointableActorRef {
     }
 
     @Override
-    public Cell newCell(UnstartedCell old) {
-        return new VirtualActorCell(system(), this, props(), dispatcher(), supervisor()).init(false, mailboxType());
+    public Cell newCell(UnstartedCell unstartedCell) {
+        return new VirtualActorCell(system(), this, props(), dispatcher(), supervisor())
+                .init(/* sendSupervise= */ false, mailboxType());
     }
 
-    /** Records the sender of an early message, which the guardian sends again when it starts this actor. */
+    /**
+     * Sends a message. Akka buffers a message to an actor that has not started, and sends it again when the guardian
+     * starts the actor. The original sender of such a message is therefore recorded here.
+     */
     @Override
     public void $bang(Object message, ActorRef sender) {
-        var recording = underlying() instanceof UnstartedCell ? MessageObserver.of(World.of(system())) : null;
-        if (recording == null) {
+        var observer = underlying() instanceof UnstartedCell ? MessageObserver.of(World.of(system())) : null;
+        if (observer == null) {
             super.$bang(message, sender);
             return;
         }
         var envelope = Envelope.apply(message, sender, system());
-        recording.sent(envelope);
+        observer.onSent(envelope);
         underlying().sendMessage(envelope);
     }
 }

@@ -22,36 +22,36 @@ import scala.runtime.BoxedUnit;
 public final class ChannelInterest implements ChannelRegistration {
     private final VirtualChannel channel;
     private @Nullable ActorRef actor;
-    private int wanted;
+    private int interestOps;
 
     ChannelInterest(VirtualChannel channel) {
         this.channel = channel;
     }
 
     /** Registers the channel's actor with its initial interest set. */
-    public void register(ActorRef actor, int wanted) {
+    public void register(ActorRef actor, int interestOps) {
         this.actor = actor;
-        this.wanted = wanted;
+        this.interestOps = interestOps;
         actor.tell(this, ActorRef.noSender());
         notifyIfReady();
     }
 
     /** Notifies the actor of the registered operations that are ready. */
     void notifyIfReady() {
-        int ready = wanted == 0 ? 0 : channel.readyOps() & wanted;
-        if (ready == 0 || actor == null) {
+        int readyOps = interestOps == 0 ? 0 : channel.readyOps() & interestOps;
+        if (readyOps == 0 || actor == null) {
             return;
         }
-        wanted &= ~ready;
-        if ((ready & OP_ACCEPT) != 0) {
+        interestOps &= ~readyOps;
+        if ((readyOps & OP_ACCEPT) != 0) {
             notifyActor(SelectionHandler.ChannelAcceptable$.MODULE$);
-        } else if ((ready & OP_CONNECT) != 0) {
+        } else if ((readyOps & OP_CONNECT) != 0) {
             notifyActor(SelectionHandler.ChannelConnectable$.MODULE$);
         } else {
-            if ((ready & OP_WRITE) != 0) {
+            if ((readyOps & OP_WRITE) != 0) {
                 notifyActor(SelectionHandler.ChannelWritable$.MODULE$);
             }
-            if ((ready & OP_READ) != 0) {
+            if ((readyOps & OP_READ) != 0) {
                 notifyActor(SelectionHandler.ChannelReadable$.MODULE$);
             }
         }
@@ -65,22 +65,22 @@ public final class ChannelInterest implements ChannelRegistration {
 
     @Override
     public void enableInterest(int ops) {
-        wanted |= ops;
+        interestOps |= ops;
         notifyIfReady();
     }
 
     @Override
     public void disableInterest(int ops) {
-        wanted &= ~ops;
+        interestOps &= ~ops;
     }
 
     @Override
     public void cancelAndClose(Function0<BoxedUnit> andThen) {
-        wanted = 0;
+        interestOps = 0;
         try {
             ((SelectableChannel) channel).close();
-        } catch (IOException failed) {
-            throw new UncheckedIOException(failed);
+        } catch (IOException failure) {
+            throw new UncheckedIOException(failure);
         }
         andThen.apply();
     }

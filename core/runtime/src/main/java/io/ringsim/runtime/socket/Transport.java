@@ -15,37 +15,38 @@ public interface Transport {
     void schedule(long nanos, Runnable event);
 
     /** Blocks until the condition holds, while the simulation continues. */
-    void await(BooleanSupplier done, String operation);
+    void await(BooleanSupplier condition, String operation);
 
     /** Blocks until the condition holds, while the simulation continues. Returns false on timeout. */
-    boolean await(BooleanSupplier done, long nanos, String operation);
+    boolean await(BooleanSupplier condition, long nanos, String operation);
 
     // ---- links
 
     /** Returns whether all packets in this direction are dropped. */
     boolean isCut(String from, String to);
 
+    /** Returns whether packets in this direction are held back until the link is released. */
     boolean isHeld(String from, String to);
 
     /** Registers an action to run when a held link is released. */
-    void hold(Runnable resume);
+    void runOnRelease(Runnable resume);
 
     /** Returns the latency of the next packet, including any retransmissions. */
-    long transit(String from, String to, int bytes);
+    long transitNanos(String from, String to, int bytes);
 
-    /** Flips a bit of a segment that is about to be sent, if a corruption is due. */
+    /** Flips a bit of a segment that is about to be sent, if an injected fault calls for a corruption. */
     void corruptIfDue(String from, VirtualSocketChannel reader, byte[] segment);
 
     /** Runs {@code arrival}, now or later, for a segment whose latency has passed. */
     void deliver(String from, VirtualSocketChannel reader, int size, Runnable arrival);
 
     /** Counts the bytes that have arrived at an open socket. */
-    void arrived(int size);
+    void onBytesArrived(int size);
 
     /** Runs {@code arrival} after the latency of one packet, unless the link is cut. */
     default void send(String from, String to, Runnable arrival) {
         if (!isCut(from, to)) {
-            schedule(transit(from, to, 0), arrival);
+            schedule(transitNanos(from, to, 0), arrival);
         }
     }
 
@@ -55,7 +56,7 @@ public interface Transport {
     int ephemeralPort(String host);
 
     /** Returns the address with its IP address, as a real socket reports its peer. It keeps the name of the host. */
-    InetSocketAddress resolved(InetSocketAddress address);
+    InetSocketAddress resolveAddress(InetSocketAddress address);
 
     /** Binds a listener. Throws if the address is in use. */
     void listen(InetSocketAddress address, VirtualServerSocketChannel listener) throws IOException;

@@ -39,13 +39,13 @@ final class VirtualServerSocket extends ServerSocket {
 
     @Override
     public int getLocalPort() {
-        return channel.getLocalAddress() instanceof InetSocketAddress bound ? bound.getPort() : -1;
+        return channel.getLocalAddress() instanceof InetSocketAddress address ? address.getPort() : -1;
     }
 
     @Override
     public @Nullable InetAddress getInetAddress() {
-        return channel.getLocalAddress() instanceof InetSocketAddress bound
-                ? channel.resolved(bound).getAddress()
+        return channel.getLocalAddress() instanceof InetSocketAddress address
+                ? channel.resolveAddress(address).getAddress()
                 : null;
     }
 
@@ -66,11 +66,11 @@ final class VirtualServerSocket extends ServerSocket {
 
     @Override
     public Socket accept() throws IOException {
-        var accepted = channel.accept();
-        if (accepted == null) {
+        var connection = channel.accept();
+        if (connection == null) {
             throw new IllegalBlockingModeException();
         }
-        return accepted.socket();
+        return connection.socket();
     }
 
     @Override

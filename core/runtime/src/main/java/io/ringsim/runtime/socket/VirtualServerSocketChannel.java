@@ -22,18 +22,18 @@ public final class VirtualServerSocketChannel extends ServerSocketChannel implem
     private final Transport network;
     private final SocketOwner process;
     private final Map<SocketOption<?>, Object> options = new LinkedHashMap<>();
-    private final ArrayDeque<VirtualSocketChannel> arrived = new ArrayDeque<>();
+    private final ArrayDeque<VirtualSocketChannel> pendingConnections = new ArrayDeque<>();
     private final ChannelInterest interest = new ChannelInterest(this);
     private @Nullable InetSocketAddress address;
 
     public VirtualServerSocketChannel(Transport network, SocketOwner process) {
-        super(null);
+        super(/* provider= */ null);
         this.network = network;
         this.process = process;
     }
 
-    InetSocketAddress resolved(InetSocketAddress bound) {
-        return network.resolved(bound);
+    InetSocketAddress resolveAddress(InetSocketAddress localAddress) {
+        return network.resolveAddress(localAddress);
     }
 
     public SocketOwner process() {
@@ -47,11 +47,11 @@ public final class VirtualServerSocketChannel extends ServerSocketChannel implem
 
     /** Binds to a port on the process's host. The host part of the requested address is ignored. */
     @Override
-    public ServerSocketChannel bind(@Nullable SocketAddress wanted, int backlog) throws IOException {
-        int port = wanted instanceof InetSocketAddress internet ? internet.getPort() : 0;
-        var at = Transport.address(process.host(), port == 0 ? network.ephemeralPort(process.host()) : port);
-        network.listen(at, this);
-        address = at;
+    public ServerSocketChannel bind(@Nullable SocketAddress requestedAddress, int backlog) throws IOException {
+        int port = requestedAddress instanceof InetSocketAddress inetAddress ? inetAddress.getPort() : 0;
+        var boundAddress = Transport.address(process.host(), port == 0 ? network.ephemeralPort(process.host()) : port);
+        network.listen(boundAddress, this);
+        address = boundAddress;
         return this;
     }
 
@@ -59,9 +59,9 @@ public final class VirtualServerSocketChannel extends ServerSocketChannel implem
      * Completes the handshake for an incoming connection and adds it to the backlog, even if the process is not
      * accepting yet.
      */
-    void arrive(VirtualSocketChannel client) {
+    void addConnection(VirtualSocketChannel client) {
         if (address != null) {
-            arrived.add(client.accepted(process, address));
+            pendingConnections.add(client.createServerEnd(process, address));
             interest.notifyIfReady();
         }
     }
@@ -75,23 +75,23 @@ public final class VirtualServerSocketChannel extends ServerSocketChannel implem
             throw new NotYetBoundException();
         }
         if (isBlocking()) {
-            network.await(() -> !arrived.isEmpty() || !isOpen(), "ServerSocketChannel.accept");
+            network.await(() -> !pendingConnections.isEmpty() || !isOpen(), "ServerSocketChannel.accept");
             if (!isOpen()) {
                 throw new AsynchronousCloseException();
             }
         }
-        return arrived.poll();
+        return pendingConnections.poll();
     }
 
     @Override
     public int readyOps() {
-        return arrived.isEmpty() ? 0 : SelectionKey.OP_ACCEPT;
+        return pendingConnections.isEmpty() ? 0 : SelectionKey.OP_ACCEPT;
     }
 
     @Override
     protected void implCloseSelectableChannel() throws IOException {
         network.unlisten(this);
-        for (var unaccepted : arrived) {
+        for (var unaccepted : pendingConnections) {
             unaccepted.close();
         }
     }

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 /** The {@code Socket} adapter of a {@link VirtualSocketChannel}, with options, addresses, streams and timeouts. */
 final class VirtualSocket extends Socket {
     private final VirtualSocketChannel channel;
-    private int readTimeout; // in milliseconds; 0 means no timeout
+    private int readTimeoutMillis; // 0 means no timeout
 
     VirtualSocket(VirtualSocketChannel channel) {
         this.channel = channel;
@@ -35,10 +35,10 @@ final class VirtualSocket extends Socket {
 
     @Override
     public void connect(SocketAddress address, int millis) throws IOException {
-        channel.connect(address, nanos(millis));
+        channel.connect(address, timeoutNanos(millis));
     }
 
-    private static long nanos(int millis) {
+    private static long timeoutNanos(int millis) {
         return millis == 0 ? Long.MAX_VALUE : TimeUnit.MILLISECONDS.toNanos(millis);
     }
 
@@ -56,7 +56,7 @@ final class VirtualSocket extends Socket {
                 if (length == 0) {
                     return 0;
                 }
-                if (!channel.awaitReadable(nanos(readTimeout))) {
+                if (!channel.awaitReadable(timeoutNanos(readTimeoutMillis))) {
                     throw new SocketTimeoutException("Read timed out");
                 }
                 return channel.read(ByteBuffer.wrap(bytes, offset, length));
@@ -91,12 +91,12 @@ final class VirtualSocket extends Socket {
 
     @Override
     public synchronized void setSoTimeout(int millis) {
-        readTimeout = millis;
+        readTimeoutMillis = millis;
     }
 
     @Override
     public synchronized int getSoTimeout() {
-        return readTimeout;
+        return readTimeoutMillis;
     }
 
     @Override

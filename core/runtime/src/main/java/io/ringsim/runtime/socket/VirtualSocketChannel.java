@@ -25,8 +25,9 @@ import org.jspecify.annotations.Nullable;
  * loop.
  */
 public final class VirtualSocketChannel extends SocketChannel implements VirtualChannel {
-    private static final long FIRST_RETRY = 1_000_000_000L; // the initial SYN retransmission timeout on Linux
-    private static final long LAST_RETRY = 64_000_000_000L;
+    private static final long INITIAL_SYN_TIMEOUT_NANOS =
+            1_000_000_000L; // the initial SYN retransmission timeout on Linux
+    private static final long MAX_SYN_TIMEOUT_NANOS = 64_000_000_000L;
 
     private record Pipes(Pipe in, Pipe out) {}
 
@@ -34,16 +35,19 @@ public final class VirtualSocketChannel extends SocketChannel implements Virtual
     private final SocketOwner process;
     private final Map<SocketOption<?>, Object> options = new LinkedHashMap<>();
     private final ChannelInterest interest = new ChannelInterest(this);
-    private @Nullable InetSocketAddress local;
-    private @Nullable InetSocketAddress remote;
+    private @Nullable InetSocketAddress localAddress;
+    private @Nullable InetSocketAddress remoteAddress;
+    /** The two directions of the connection, or null until the SYN has reached a listener. */
     private @Nullable Pipes pipes;
-    private @Nullable String failure;
-    private boolean connected;
-    private boolean inputShut;
-    private boolean outputShut;
+    /** The reason why the connection has broken or could not be established, or null if it has not failed. */
+    private @Nullable String failureMessage;
+
+    private boolean isConnected;
+    private boolean isInputShut;
+    private boolean isOutputShut;
 
     public VirtualSocketChannel(Transport network, SocketOwner process) {
-        super(null);
+        super(/* provider= */ null);
         this.network = network;
         this.process = process;
         process.onOpened(this);
@@ -54,7 +58,7 @@ public final class VirtualSocketChannel extends SocketChannel implements Virtual
     }
 
     boolean isOutputShut() {
-        return outputShut;
+        return isOutputShut;
     }
 
     @Override
@@ -66,138 +70,148 @@ public final class VirtualSocketChannel extends SocketChannel implements Virtual
 
     @Override
     public SocketChannel bind(@Nullable SocketAddress address) {
-        if (address instanceof InetSocketAddress wanted) {
-            local = Transport.address(host(), wanted.getPort() == 0 ? network.ephemeralPort(host()) : wanted.getPort());
+        if (address instanceof InetSocketAddress requestedAddress) {
+            localAddress = Transport.address(
+                    host(),
+                    requestedAddress.getPort() == 0 ? network.ephemeralPort(host()) : requestedAddress.getPort());
         }
         return this;
     }
 
     @Override
     public boolean connect(SocketAddress address) throws IOException {
-        begin(address);
+        beginConnect(address);
         return isBlocking() && finishConnect();
     }
 
     /** Connects, or throws {@code SocketTimeoutException} after the timeout. */
     void connect(SocketAddress address, long nanos) throws IOException {
-        begin(address);
-        if (!network.await(this::isConnectEnded, nanos, "Socket.connect")) {
+        beginConnect(address);
+        if (!network.await(this::hasConnectFinished, nanos, "Socket.connect")) {
             close();
             throw new SocketTimeoutException("Connect timed out");
         }
         finishConnect();
     }
 
-    private void begin(SocketAddress address) {
-        if (remote != null) {
+    private void beginConnect(SocketAddress address) {
+        if (remoteAddress != null) {
             throw new AlreadyConnectedException();
         }
-        var to = (InetSocketAddress) address;
-        remote = Transport.address(Transport.hostOf(to, process), to.getPort());
-        if (local == null) {
-            bind(Transport.address(host(), 0));
+        var target = (InetSocketAddress) address;
+        remoteAddress = Transport.address(Transport.hostOf(target, process), target.getPort());
+        if (localAddress == null) {
+            bind(Transport.address(host(), /* port= */ 0));
         }
-        sendSyn(remote, FIRST_RETRY);
+        sendSyn(remoteAddress, INITIAL_SYN_TIMEOUT_NANOS);
     }
 
-    private boolean isConnectEnded() {
-        return connected || failure != null || !isOpen();
+    private boolean hasConnectFinished() {
+        return isConnected || isBrokenOrClosed();
+    }
+
+    private boolean isBrokenOrClosed() {
+        return failureMessage != null || !isOpen();
     }
 
     /**
      * Sends the SYN. It is retransmitted with backoff while the link is cut, and refused if no socket listens on the
      * port.
      */
-    private void sendSyn(InetSocketAddress at, long retry) {
-        var target = at.getHostString();
+    private void sendSyn(InetSocketAddress serverAddress, long timeoutNanos) {
+        var target = serverAddress.getHostString();
         if (!isOpen()) {
             return;
         }
         if (network.isCut(host(), target) || network.isCut(target, host())) {
-            if (retry > LAST_RETRY) {
+            if (timeoutNanos > MAX_SYN_TIMEOUT_NANOS) {
                 fail("Connection timed out");
             } else {
-                network.schedule(retry, () -> sendSyn(at, 2 * retry));
+                network.schedule(timeoutNanos, () -> sendSyn(serverAddress, 2 * timeoutNanos));
             }
             return;
         }
-        network.send(host(), target, () -> {
-            var listener = network.listener(at);
-            if (listener == null) {
-                network.send(target, host(), () -> fail("Connection refused"));
-            } else {
-                listener.arrive(this);
-            }
-        });
+        network.send(host(), target, () -> onSynArrived(serverAddress));
+    }
+
+    private void onSynArrived(InetSocketAddress serverAddress) {
+        var listener = network.listener(serverAddress);
+        if (listener == null) {
+            network.send(serverAddress.getHostString(), host(), () -> fail("Connection refused"));
+        } else {
+            listener.addConnection(this);
+        }
     }
 
     /** Creates the server's end of the connection. This end becomes connected one network latency later. */
-    VirtualSocketChannel accepted(SocketOwner by, InetSocketAddress at) {
-        var other = new VirtualSocketChannel(network, by);
-        other.local = at;
-        other.remote = local;
-        other.connected = true;
-        var outgoing = new Pipe(network, this, other);
-        var back = new Pipe(network, other, this);
-        pipes = new Pipes(back, outgoing);
-        other.pipes = new Pipes(outgoing, back);
-        network.send(by.host(), host(), () -> {
-            connected = true;
+    VirtualSocketChannel createServerEnd(SocketOwner serverProcess, InetSocketAddress serverAddress) {
+        var serverEnd = new VirtualSocketChannel(network, serverProcess);
+        serverEnd.localAddress = serverAddress;
+        serverEnd.remoteAddress = localAddress;
+        serverEnd.isConnected = true;
+        var outgoing = new Pipe(network, this, serverEnd);
+        var incoming = new Pipe(network, serverEnd, this);
+        pipes = new Pipes(incoming, outgoing);
+        serverEnd.pipes = new Pipes(outgoing, incoming);
+        network.send(serverProcess.host(), host(), () -> {
+            isConnected = true;
             signal();
         });
-        return other;
+        return serverEnd;
     }
 
     @Override
     public boolean finishConnect() throws IOException {
         if (isBlocking()) {
-            network.await(this::isConnectEnded, "SocketChannel.connect");
+            network.await(this::hasConnectFinished, "SocketChannel.connect");
         }
-        if (failure != null && !connected) {
-            var refused = new ConnectException(failure);
+        if (failureMessage != null && !isConnected) {
+            var refused = new ConnectException(failureMessage);
             close();
             throw refused;
         }
-        return connected;
+        return isConnected;
     }
 
     @Override
     public boolean isConnected() {
-        return connected;
+        return isConnected;
     }
 
     @Override
     public boolean isConnectionPending() {
-        return remote != null && !connected;
+        return remoteAddress != null && !isConnected;
     }
 
     // ---- reading and writing
 
     /** Blocks until a read would return data, the end of the stream or an error. Returns false on timeout. */
     boolean awaitReadable(long nanos) throws IOException {
-        var from = usable().in;
-        return network.await(() -> from.isReadable() || failure != null || !isOpen(), nanos, "Socket.read");
+        var incoming = requireUsablePipes().in;
+        return network.await(() -> incoming.isReadable() || isBrokenOrClosed(), nanos, "Socket.read");
     }
 
     @Override
     public int read(ByteBuffer buffer) throws IOException {
-        var from = usable().in;
+        var incoming = requireUsablePipes().in;
         if (isBlocking()) {
-            network.await(() -> from.isReadable() || failure != null || !isOpen(), "SocketChannel.read");
-            usable();
+            network.await(() -> incoming.isReadable() || isBrokenOrClosed(), "SocketChannel.read");
+            requireUsablePipes();
         }
-        return inputShut ? -1 : from.read(buffer);
+        return isInputShut ? -1 : incoming.read(buffer);
     }
 
     @Override
     public long read(ByteBuffer[] buffers, int offset, int length) throws IOException {
         long totalBytes = 0;
         for (int i = offset; i < offset + length; i++) {
-            int read = totalBytes > 0 && !usable().in.isReadable() ? 0 : read(buffers[i]);
-            if (read < 0) {
+            // Only the first read may block.
+            boolean skipsRead = totalBytes > 0 && !requireUsablePipes().in.isReadable();
+            int bytesRead = skipsRead ? 0 : read(buffers[i]);
+            if (bytesRead < 0) {
                 return totalBytes == 0 ? -1 : totalBytes;
             }
-            totalBytes += read;
+            totalBytes += bytesRead;
             if (buffers[i].hasRemaining()) {
                 break;
             }
@@ -207,15 +221,15 @@ public final class VirtualSocketChannel extends SocketChannel implements Virtual
 
     @Override
     public int write(ByteBuffer bytes) throws IOException {
-        var to = usable().out;
-        if (outputShut) {
+        var outgoing = requireUsablePipes().out;
+        if (isOutputShut) {
             throw new ClosedChannelException();
         }
-        int written = to.write(bytes);
+        int written = outgoing.write(bytes);
         while (isBlocking() && bytes.hasRemaining()) {
-            network.await(() -> to.hasRoom() || failure != null || !isOpen(), "SocketChannel.write");
-            usable();
-            written += to.write(bytes);
+            network.await(() -> outgoing.pollForRoom() || isBrokenOrClosed(), "SocketChannel.write");
+            requireUsablePipes();
+            written += outgoing.write(bytes);
         }
         return written;
     }
@@ -232,12 +246,12 @@ public final class VirtualSocketChannel extends SocketChannel implements Virtual
         return totalBytes;
     }
 
-    private Pipes usable() throws IOException {
+    private Pipes requireUsablePipes() throws IOException {
         if (!isOpen()) {
             throw new ClosedChannelException();
         }
-        if (failure != null) {
-            throw new SocketException(failure);
+        if (failureMessage != null) {
+            throw new SocketException(failureMessage);
         }
         if (pipes == null) {
             throw new NotYetConnectedException();
@@ -249,23 +263,23 @@ public final class VirtualSocketChannel extends SocketChannel implements Virtual
 
     /** Breaks the connection. Later operations throw an exception with the given message. */
     void fail(String reason) {
-        if (isOpen() && failure == null) {
-            failure = reason;
+        if (isOpen() && failureMessage == null) {
+            failureMessage = reason;
             signal();
         }
     }
 
     @Override
     public SocketChannel shutdownInput() {
-        inputShut = true;
+        isInputShut = true;
         return this;
     }
 
     @Override
     public SocketChannel shutdownOutput() throws IOException {
-        if (!outputShut) {
-            usable().out.end();
-            outputShut = true;
+        if (!isOutputShut) {
+            requireUsablePipes().out.end();
+            isOutputShut = true;
         }
         return this;
     }
@@ -273,38 +287,44 @@ public final class VirtualSocketChannel extends SocketChannel implements Virtual
     @Override
     protected void implCloseSelectableChannel() {
         process.onClosed(this);
-        if (pipes != null && failure == null) {
-            boolean aborts = Integer.valueOf(0).equals(options.get(StandardSocketOptions.SO_LINGER));
-            if (aborts || pipes.in.hasUnread()) {
+        if (pipes != null && failureMessage == null) {
+            // TCP resets the connection instead of closing it gracefully if SO_LINGER is 0 or received data is unread.
+            boolean hasZeroLinger = Integer.valueOf(0).equals(options.get(StandardSocketOptions.SO_LINGER));
+            if (hasZeroLinger || pipes.in.hasUnread()) {
                 reset(pipes.out);
-            } else if (!outputShut) {
+            } else if (!isOutputShut) {
                 pipes.out.end();
             }
         }
     }
 
     private void reset(Pipe out) {
-        out.drop();
+        out.dropUnsent();
         var peer = out.reader();
         network.send(host(), peer.host(), () -> peer.fail(Pipe.RESET));
     }
 
+    /** Breaks this end with a connection reset if its peer is on the given host. The peer is not notified. */
     public void resetIfConnectedTo(String host) {
         if (pipes != null && pipes.out.reader().host().equals(host)) {
-            pipes.out.drop();
+            pipes.out.dropUnsent();
             fail(Pipe.RESET);
         }
     }
 
-    /** Closes the socket of a crashed process. If the host is still up, the peer gets a connection reset. */
+    /**
+     * Closes the socket of a crashed process.
+     *
+     * @param resetsPeer whether the peer gets a connection reset, as it does if the host of the process is still up
+     */
     public void abort(boolean resetsPeer) throws IOException {
         if (pipes != null) {
-            if (resetsPeer && failure == null) {
+            if (resetsPeer && failureMessage == null) {
                 reset(pipes.out);
             }
-            pipes.out.drop();
+            pipes.out.dropUnsent();
         }
-        failure = "the process has crashed";
+        failureMessage = "the process has crashed";
         close();
     }
 
@@ -314,19 +334,23 @@ public final class VirtualSocketChannel extends SocketChannel implements Virtual
 
     // ---- readiness
 
+    /**
+     * Returns the operations that would not block. If the outgoing pipe is full, this also arranges a {@link #signal}
+     * for when the pipe has room again.
+     */
     @Override
     public int readyOps() {
-        if (pipes == null || !connected) {
-            return failure == null ? 0 : SelectionKey.OP_CONNECT;
+        if (pipes == null || !isConnected) {
+            return failureMessage == null ? 0 : SelectionKey.OP_CONNECT;
         }
-        int ready = SelectionKey.OP_CONNECT;
-        if (failure != null || pipes.in.isReadable()) {
-            ready |= SelectionKey.OP_READ;
+        int readyOps = SelectionKey.OP_CONNECT;
+        if (failureMessage != null || pipes.in.isReadable()) {
+            readyOps |= SelectionKey.OP_READ;
         }
-        if (failure != null || pipes.out.hasRoom()) {
-            ready |= SelectionKey.OP_WRITE;
+        if (failureMessage != null || pipes.out.pollForRoom()) {
+            readyOps |= SelectionKey.OP_WRITE;
         }
-        return ready;
+        return readyOps;
     }
 
     /** Notifies the registered actor if the channel has become ready. */
@@ -346,12 +370,12 @@ public final class VirtualSocketChannel extends SocketChannel implements Virtual
 
     @Override
     public @Nullable SocketAddress getRemoteAddress() {
-        return remote == null ? null : network.resolved(remote);
+        return remoteAddress == null ? null : network.resolveAddress(remoteAddress);
     }
 
     @Override
     public @Nullable SocketAddress getLocalAddress() {
-        return local;
+        return localAddress;
     }
 
     @Override

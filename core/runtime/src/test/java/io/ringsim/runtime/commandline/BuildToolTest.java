@@ -12,7 +12,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 class BuildToolTest {
     private static String replay(Path module, Map<String, String> properties) {
-        return new BuildTool(name -> properties.getOrDefault(name, ""), module).replay(Map.Entry.class, "works", 7);
+        return new BuildTool(name -> properties.getOrDefault(name, ""), module)
+                .replayCommand(Map.Entry.class, "works", 7);
     }
 
     private static Path module(Path root, String... files) throws IOException {
@@ -45,7 +46,7 @@ class BuildToolTest {
     void otherPropertiesArePassedLikeTheSeed(@TempDir Path root) {
         var gradle = new BuildTool(name -> name.equals("org.gradle.test.worker") ? "1" : "", root);
 
-        assertThat(gradle.replay(Map.class, "works", 7, List.of(Map.entry("ringsim.scenario", "a b.yaml"))))
+        assertThat(gradle.replayCommand(Map.class, "works", 7, List.of(Map.entry("ringsim.scenario", "a b.yaml"))))
                 .startsWith("RINGSIM_SEED=7 RINGSIM_SCENARIO='a b.yaml' gradle test ");
     }
 

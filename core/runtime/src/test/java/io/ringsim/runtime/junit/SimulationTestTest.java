@@ -264,7 +264,7 @@ class SimulationTestTest {
         assertThat(again.report())
                 .last()
                 .asString()
-                .endsWith(SeededTests.command(Samples.class, "losesARace", Long.parseLong(failing)));
+                .endsWith(SeededTests.replayCommand(Samples.class, "losesARace", Long.parseLong(failing)));
     }
 
     @Test

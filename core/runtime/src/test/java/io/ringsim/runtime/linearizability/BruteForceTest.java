@@ -47,7 +47,7 @@ class BruteForceTest {
             var calls = history(model, anyCall, Randomness.of(seed));
             var partition = new HistoryPartition<>(model, calls, 100_000);
 
-            boolean isLinearizable = canOrder(model, calls, partition.returned);
+            boolean isLinearizable = canOrder(model, calls, partition.returnedCalls);
             assertThat(partition.search.verdict)
                     .as("seed %d", seed)
                     .isEqualTo(isLinearizable ? Verdict.LINEARIZABLE : Verdict.VIOLATED);
@@ -63,7 +63,7 @@ class BruteForceTest {
             Specification<S, C> model, HistoryPartition<S, C> partition, int seed) {
         var conflict = partition.shrink();
 
-        assertThat(conflict.earlier()).as("seed %d", seed).isZero();
+        assertThat(conflict.earlierCallCount()).as("seed %d", seed).isZero();
         assertThat(canOrder(model, partition.calls, conflict.calls()))
                 .as("the conflict of seed %d", seed)
                 .isFalse();
@@ -95,9 +95,9 @@ class BruteForceTest {
             var call = calls.get(index);
             var seen = random.nextBoolean() ? state : model.nextState(model.initial(), anyCall.apply(random));
             if (random.withProbability(0.1)) {
-                calls.set(index, call.ended(now, Outcome.FAILED, null));
+                calls.set(index, call.withOutcome(now, Outcome.FAILED, null));
             } else if (!random.withProbability(unknown)) {
-                calls.set(index, call.ended(now, Outcome.RETURNED, model.result(seen, call.call())));
+                calls.set(index, call.withOutcome(now, Outcome.RETURNED, model.result(seen, call.call())));
             }
             state = random.withProbability(0.8) ? model.nextState(state, call.call()) : state;
         }

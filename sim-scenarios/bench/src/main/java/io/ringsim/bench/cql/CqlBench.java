@@ -15,7 +15,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** Measures writes and reads of 1 KiB rows through the Java driver, against rings of one and three nodes. */
@@ -33,7 +32,7 @@ public record CqlBench(TimeBudget budget) implements Bench {
     /**
      * The system property with the port of another local CQL server, such as Cassandra, to measure with the same load.
      */
-    private static final String BASELINE_PORT = "ringsim.bench.cql.port";
+    private static final String BASELINE_PORT_PROPERTY = "ringsim.bench.cql.port";
 
     @Override
     public String name() {
@@ -43,70 +42,95 @@ public record CqlBench(TimeBudget budget) implements Bench {
     @Override
     public List<BenchResult> run(Consumer<String> progress) {
         var results = new ArrayList<BenchResult>();
-        var peerPort = Optional.ofNullable(Integer.getInteger(BASELINE_PORT));
-        int ringsLeft = peerPort.isPresent() ? 3 : 2;
+        var baselinePort = Optional.ofNullable(Integer.getInteger(BASELINE_PORT_PROPERTY));
+        int ringsLeft = baselinePort.isPresent() ? 3 : 2;
         try {
-            for (int nodes : List.of(1, 3)) {
-                try (var ring = EmbeddedRing.ofNodes(nodes)) {
-                    results.addAll(measure(ring.contactPoints(), nodes == 1 ? "" : "/3-nodes", ringsLeft--, progress));
+            for (int nodeCount : List.of(1, 3)) {
+                try (var ring = EmbeddedRing.ofNodes(nodeCount)) {
+                    results.addAll(
+                            measure(ring.contactPoints(), nodeCount == 1 ? "" : "/3-nodes", ringsLeft, progress));
+                    ringsLeft--;
                 }
             }
-            results.add(firstQuery());
+            results.add(measureFirstQuery());
         } catch (IOException noPort) {
             throw new UncheckedIOException(noPort);
         }
-        peerPort.map(port -> new InetSocketAddress(InetAddress.getLoopbackAddress(), port))
-                .ifPresent(peer -> results.addAll(measure(List.of(peer), "/peer", 1, progress)));
+        if (baselinePort.isPresent()) {
+            var baseline = new InetSocketAddress(InetAddress.getLoopbackAddress(), baselinePort.get());
+            results.addAll(measure(List.of(baseline), "/peer", ringsLeft, progress));
+        }
         return results;
     }
 
+    /**
+     * Measures all cases against one ring.
+     *
+     * @param suffix the text appended to the name of each case, to identify the ring
+     * @param ringsLeft the number of rings, including this one, that share the remaining time budget
+     */
     private List<BenchResult> measure(
             List<InetSocketAddress> nodes, String suffix, int ringsLeft, Consumer<String> progress) {
         var results = new ArrayList<BenchResult>();
         try (var load = new CqlLoad(nodes, nodes.size())) {
             progress.accept("warming up " + nodes);
-            budget.divideAmong(ringsLeft * 2); // the JIT needs up to half of a ring's time
-            budget.repeat(0, WARMUP_ROUNDS, round -> List.of(load.insert(ROWS, 128), load.read(ROWS, 128)));
-            budget.divideAmong(ringsLeft * (2 * IN_FLIGHT.size() + 2)); // leaves two shares for the indexed cases
+            // The warm-up may take half of this ring's time, because the JIT compiler can need that long.
+            budget.divideAmong(ringsLeft * 2);
+            budget.repeat(
+                    /* warmUpRounds= */ 0,
+                    WARMUP_ROUNDS,
+                    round -> List.of(load.insert(ROWS, /* inFlight= */ 128), load.read(ROWS, /* inFlight= */ 128)));
+
+            // Each level of concurrency has an insert case and a select case, and two indexed cases follow.
+            budget.divideAmong(ringsLeft * (2 * IN_FLIGHT.size() + 2));
             for (int inFlight : IN_FLIGHT) {
                 int rows = inFlight == 1 ? ROWS / 10 : ROWS;
                 progress.accept(inFlight + " in flight");
-                results.addAll(rounds("insert-" + inFlight + suffix, () -> load.insert(rows, inFlight)));
-                results.addAll(rounds("select-" + inFlight + suffix, () -> load.read(rows, inFlight)));
+                results.addAll(measureRounds("insert-" + inFlight + suffix, () -> load.insert(rows, inFlight)));
+                results.addAll(measureRounds("select-" + inFlight + suffix, () -> load.read(rows, inFlight)));
             }
             progress.accept("indexed lookups");
-            results.add(indexed("select-indexed-small" + suffix, load.indexedTable(ROWS / 10)));
-            results.add(indexed("select-indexed-large" + suffix, load.indexedTable(ROWS * 3)));
+            results.add(measureIndexedLookups("select-indexed-small" + suffix, load.createIndexedTable(ROWS / 10)));
+            results.add(measureIndexedLookups("select-indexed-large" + suffix, load.createIndexedTable(ROWS * 3)));
         }
         return results;
     }
 
     /** Compares the median latency of a lookup by index with that of a lookup by primary key. */
-    private static BenchResult indexed(String name, CqlLoad.Lookups lookups) {
+    private static BenchResult measureIndexedLookups(String name, CqlLoad.Lookups lookups) {
         var byIndex = new ArrayList<Double>();
         var byKey = new ArrayList<Double>();
         for (int round = 0; round < ROUNDS; round++) {
-            byIndex.add(CqlLoad.run(LOOKUPS, 1, lookups.byIndex()).quantileMillis(0.5));
-            byKey.add(CqlLoad.run(LOOKUPS, 1, lookups.byKey()).quantileMillis(0.5));
+            byIndex.add(
+                    CqlLoad.run(LOOKUPS, /* inFlight= */ 1, lookups.byIndex()).quantileMillis(0.5));
+            byKey.add(CqlLoad.run(LOOKUPS, /* inFlight= */ 1, lookups.byKey()).quantileMillis(0.5));
         }
         return new BenchResult(
-                name, "ms", new Percentiles<>(byIndex), new Percentiles<>(byKey), "lookup by primary key", false);
+                name,
+                "ms",
+                new Percentiles<>(byIndex),
+                new Percentiles<>(byKey),
+                "lookup by primary key",
+                /* largerIsBetter= */ false);
     }
 
-    private List<BenchResult> rounds(String name, Supplier<CqlLoad.Measured> round) {
-        var measurements = budget.repeat(0, ROUNDS, any -> round.get());
-        Function<Function<CqlLoad.Measured, Double>, Percentiles<Double>> percentiles =
-                metric -> new Percentiles<>(measurements.stream().map(metric).toList());
+    private List<BenchResult> measureRounds(String name, Supplier<CqlLoad.Measured> round) {
+        var measurements = budget.repeat(/* warmUpRounds= */ 0, ROUNDS, any -> round.get());
+        var rates = new Percentiles<>(
+                measurements.stream().map(CqlLoad.Measured::perSecond).toList());
         return List.of(
-                BenchResult.withoutBaseline(name, "rows/s", percentiles.apply(CqlLoad.Measured::perSecond)),
-                BenchResult.withoutBaseline(
-                        name + "/p50", "ms", percentiles.apply(measurement -> measurement.quantileMillis(0.5))),
-                BenchResult.withoutBaseline(
-                        name + "/p99", "ms", percentiles.apply(measurement -> measurement.quantileMillis(0.99))));
+                BenchResult.withoutBaseline(name, "rows/s", rates),
+                BenchResult.withoutBaseline(name + "/p50", "ms", latencies(measurements, 0.5)),
+                BenchResult.withoutBaseline(name + "/p99", "ms", latencies(measurements, 0.99)));
+    }
+
+    private static Percentiles<Double> latencies(List<CqlLoad.Measured> rounds, double quantile) {
+        return new Percentiles<>(
+                rounds.stream().map(round -> round.quantileMillis(quantile)).toList());
     }
 
     /** Measures the time from starting three nodes in a warm JVM to the driver's first query result. */
-    private static BenchResult firstQuery() throws IOException {
+    private static BenchResult measureFirstQuery() throws IOException {
         var seconds = new ArrayList<Double>();
         for (int round = 0; round < ROUNDS; round++) {
             long began = System.nanoTime();

@@ -20,17 +20,21 @@ import java.util.function.LongFunction;
 /** A load generator that keeps a fixed number of requests in flight and records the latency of each. */
 @RealWorld("measures real time")
 final class CqlLoad implements AutoCloseable {
-    static final int BYTES = 1_024;
+    static final int VALUE_BYTES = 1_024;
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     /** The request latencies in ascending order, and the total elapsed time, in nanoseconds. */
-    record Measured(List<Long> nanos, long allNanos) {
-        double perSecond() {
-            return nanos.size() * (double) TimeUnit.SECONDS.toNanos(1) / allNanos;
+    record Measured(List<Long> nanos, long elapsedNanos) {
+        int requests() {
+            return nanos.size();
         }
 
-        double quantileMillis(double share) {
-            return nanos.get((int) (share * (nanos.size() - 1))) / (double) TimeUnit.MILLISECONDS.toNanos(1);
+        double perSecond() {
+            return nanos.size() * (double) TimeUnit.SECONDS.toNanos(1) / elapsedNanos;
+        }
+
+        double quantileMillis(double quantile) {
+            return nanos.get((int) (quantile * (nanos.size() - 1))) / (double) TimeUnit.MILLISECONDS.toNanos(1);
         }
     }
 
@@ -38,12 +42,12 @@ final class CqlLoad implements AutoCloseable {
     private final PreparedStatement insert;
     private final PreparedStatement read;
 
-    /** Connects, and creates the keyspace {@code ringsim_bench} with a replication factor of {@code nodes}. */
-    CqlLoad(List<InetSocketAddress> contacts, int nodes) {
+    /** Connects, and creates the keyspace {@code ringsim_bench} with the table {@code rows}. Closing drops the keyspace. */
+    CqlLoad(List<InetSocketAddress> contacts, int replicationFactor) {
         this.session = connect(contacts);
         session.execute(
                 "CREATE KEYSPACE ringsim_bench WITH replication = {'class': 'SimpleStrategy', 'replication_factor': "
-                        + nodes + "}");
+                        + replicationFactor + "}");
         session.execute("CREATE TABLE ringsim_bench.rows (k bigint PRIMARY KEY, v blob)");
         this.insert = session.prepare("INSERT INTO ringsim_bench.rows (k, v) VALUES (?, ?)");
         this.read = session.prepare("SELECT v FROM ringsim_bench.rows WHERE k = ?");
@@ -73,7 +77,7 @@ final class CqlLoad implements AutoCloseable {
     }
 
     Measured insert(int rows, int inFlight, DefaultConsistencyLevel level) {
-        return insert(rows, inFlight, level, BYTES);
+        return insert(rows, inFlight, level, VALUE_BYTES);
     }
 
     Measured insert(int rows, int inFlight, DefaultConsistencyLevel level, int bytes) {
@@ -92,20 +96,25 @@ final class CqlLoad implements AutoCloseable {
     record Lookups(LongFunction<CompletionStage<?>> byKey, LongFunction<CompletionStage<?>> byIndex) {}
 
     /** Creates and fills a table whose indexed column has a different value in each row. */
-    Lookups indexedTable(int rows) {
+    Lookups createIndexedTable(int rows) {
         var table = "ringsim_bench.indexed_" + rows;
         session.execute("CREATE TABLE " + table + " (k bigint PRIMARY KEY, i bigint, v blob)");
         session.execute("CREATE INDEX ON " + table + " (i)");
         var fill = session.prepare("INSERT INTO " + table + " (k, i, v) VALUES (?, ?, ?)");
-        var value = ByteBuffer.allocate(BYTES).asReadOnlyBuffer();
-        run(rows, 128, key -> session.executeAsync(fill.bind(key, key, value)));
+        var value = ByteBuffer.allocate(VALUE_BYTES).asReadOnlyBuffer();
+        run(rows, /* inFlight= */ 128, key -> session.executeAsync(fill.bind(key, key, value)));
         var byKey = session.prepare("SELECT v FROM " + table + " WHERE k = ?");
         var byIndex = session.prepare("SELECT v FROM " + table + " WHERE i = ?");
         return new Lookups(
                 key -> session.executeAsync(byKey.bind(key)), key -> session.executeAsync(byIndex.bind(key)));
     }
 
-    /** Sends a request for each key from 0 to {@code rows}, exclusive. */
+    /**
+     * Sends a request for each key from 0 to {@code rows}, exclusive, and blocks until all have completed.
+     *
+     * @param inFlight the maximum number of concurrent requests
+     * @throws IllegalStateException if any request failed
+     */
     static Measured run(int rows, int inFlight, LongFunction<CompletionStage<?>> request) {
         var nanos = new long[rows];
         var permits = new Semaphore(inFlight);
@@ -115,11 +124,11 @@ final class CqlLoad implements AutoCloseable {
             permits.acquireUninterruptibly();
             int row = i;
 
-            long sent = System.nanoTime();
-            request.apply(row).whenComplete((result, failed) -> {
-                nanos[row] = System.nanoTime() - sent;
-                if (failed != null) {
-                    failure.set(failed);
+            long sentAt = System.nanoTime();
+            request.apply(row).whenComplete((result, error) -> {
+                nanos[row] = System.nanoTime() - sentAt;
+                if (error != null) {
+                    failure.set(error);
                 }
                 permits.release();
             });

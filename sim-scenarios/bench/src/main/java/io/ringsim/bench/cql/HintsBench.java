@@ -20,13 +20,15 @@ import io.ringsim.workload.Attempt.Result;
 import io.ringsim.workload.Percentiles;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
-/** Measures the delivery of the hints for a stopped node at the default throttle, beside the writes that caused them. */
+/**
+ * Measures the rate at which hints are delivered to a restarted node at the default throttle. The baseline is the rate
+ * of the writes that created the hints while the node was stopped.
+ */
 @RealWorld("measures real time")
 public final class HintsBench implements Bench {
     private static final int ROWS = BenchScale.of(30_000, 200);
@@ -34,28 +36,29 @@ public final class HintsBench implements Bench {
     private static final int IN_FLIGHT = 64;
     private static final int NODES = 3;
 
-    /** Notes the time of the first and of the last delivery. */
+    /** A listener that records when the number of pending hints first decreases, and when it reaches zero. */
     @RealWorld("measures real time")
     private static final class Backlog implements RequestListener {
-        private final Map<NodeId, Integer> pending = new ConcurrentHashMap<>();
-        private final CompletableFuture<Long> firstDelivery = new CompletableFuture<>();
-        private final CompletableFuture<Long> lastDelivery = new CompletableFuture<>();
+        private final Map<NodeId, Integer> pendingHintCounts = new ConcurrentHashMap<>();
+        private final CompletableFuture<Long> firstDeliveryNanos = new CompletableFuture<>();
+        private final CompletableFuture<Long> lastDeliveryNanos = new CompletableFuture<>();
 
         @Override
         public void onCompleted(Kind kind, Result result, long nanos) {}
 
         @Override
         public void onPendingHints(NodeId node, int count, long bytes) {
-            if (count < Objects.requireNonNullElse(pending.put(node, count), 0)) {
-                firstDelivery.complete(System.nanoTime());
-                if (pending.values().stream().allMatch(left -> left == 0)) {
-                    lastDelivery.complete(System.nanoTime());
+            Integer previous = pendingHintCounts.put(node, count);
+            if (previous != null && count < previous) {
+                firstDeliveryNanos.complete(System.nanoTime());
+                if (pendingHintCounts.values().stream().allMatch(left -> left == 0)) {
+                    lastDeliveryNanos.complete(System.nanoTime());
                 }
             }
         }
 
-        double awaitSeconds() {
-            return (lastDelivery.orTimeout(10, TimeUnit.MINUTES).join() - firstDelivery.join()) / 1e9;
+        double awaitDeliverySeconds() {
+            return (lastDeliveryNanos.orTimeout(10, TimeUnit.MINUTES).join() - firstDeliveryNanos.join()) / 1e9;
         }
     }
 
@@ -66,13 +69,13 @@ public final class HintsBench implements Bench {
 
     @Override
     public List<BenchResult> run(Consumer<String> progress) {
-        try (var folder = BenchFolder.fresh("hints")) {
+        try (var folder = BenchFolder.create("hints")) {
             var ring = new HostSettings.RingSettings("bench", Partitioner.MURMUR3, List.of(), List.of());
             var settings = HostSettings.of(ring, "n", new Location("datacenter1", "rack1"), NODES, folder.path())
                     .with(new ClientPorts("127.0.0.1", 0));
             var backlog = new Backlog();
             var system = ActorSystem.create(
-                    HostParts.of(HostDisks.in(folder.path()), backlog).host(settings), "bench");
+                    HostParts.of(HostDisks.inDirectory(folder.path()), backlog).hostBehavior(settings), "bench");
             try {
                 return List.of(
                         measure(system, RingHost.ofGuardian(system, settings, system::terminate), backlog, progress));
@@ -89,17 +92,17 @@ public final class HintsBench implements Bench {
             var stopped = host.node("n-" + NODES);
             stopped.stop().result().toCompletableFuture().join();
             progress.accept("writing");
-            var written = driver.insert(ROWS, IN_FLIGHT, DefaultConsistencyLevel.QUORUM, VALUE_BYTES);
+            var writes = driver.insert(ROWS, IN_FLIGHT, DefaultConsistencyLevel.QUORUM, VALUE_BYTES);
             stopped.start().result().toCompletableFuture().join();
             progress.accept("delivering hints");
-            double delivered = ROWS / backlog.awaitSeconds();
+            double hintsPerSecond = ROWS / backlog.awaitDeliverySeconds();
             return new BenchResult(
                     "hints-small-rows",
                     "rows/s",
-                    Percentiles.exactly(delivered),
-                    Percentiles.exactly(written.perSecond()),
+                    Percentiles.exactly(hintsPerSecond),
+                    Percentiles.exactly(writes.perSecond()),
                     "their writes",
-                    true);
+                    /* largerIsBetter= */ true);
         }
     }
 }

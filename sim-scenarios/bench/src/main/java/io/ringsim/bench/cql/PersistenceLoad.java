@@ -14,13 +14,14 @@ import io.ringsim.runtime.RealWorld;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletionStage;
 import java.util.stream.IntStream;
 
 /** Event-sourced entities that persist one event of 1 KiB for each request. */
 @RealWorld("measures real time")
 final class PersistenceLoad {
     private static final Duration TIMEOUT = Duration.ofMinutes(1);
-    private static final byte[] EVENT = new byte[CqlLoad.BYTES];
+    private static final byte[] EVENT = new byte[CqlLoad.VALUE_BYTES];
 
     private record Persist(ActorRef<Long> replyTo) {}
 
@@ -82,14 +83,13 @@ final class PersistenceLoad {
             """.formatted(contact.getHostString(), contact.getPort()));
     }
 
-    /** Persists events, with as many requests in flight as there are entities. Returns their number. */
+    /** Persists events, with as many requests in flight as there are entities. Returns the number of events. */
     int persist(int events) {
-        return CqlLoad.run(
-                        events,
-                        entities.size(),
-                        i -> AskPattern.ask(
-                                entities.get((int) (i % entities.size())), Persist::new, TIMEOUT, system.scheduler()))
-                .nanos()
-                .size();
+        return CqlLoad.run(events, entities.size(), this::sendRequest).requests();
+    }
+
+    private CompletionStage<Long> sendRequest(long index) {
+        ActorRef<Persist> entity = entities.get((int) (index % entities.size()));
+        return AskPattern.ask(entity, Persist::new, TIMEOUT, system.scheduler());
     }
 }

@@ -3,8 +3,8 @@ package io.ringsim.bench.harness;
 import io.ringsim.runtime.RealWorld;
 import io.ringsim.workload.Percentiles;
 import java.lang.management.ManagementFactory;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
 
 /**
  * Measures RingSim and a baseline in alternating rounds, so that background load on the machine affects both equally.
@@ -52,34 +52,40 @@ public final class Alternation {
     }
 
     /** Runs each load for up to the given number of rounds, so that the JIT has compiled it before it is measured. */
-    public static void warm(TimeBudget budget, int rounds, Load... loads) {
-        budget.repeat(
-                0,
-                rounds,
-                round -> Stream.of(loads)
-                        .map(load -> perSecond(Timer.WALL, load))
-                        .toList());
+    public static void warmUp(TimeBudget budget, int rounds, Load... loads) {
+        budget.repeat(/* warmUpRounds= */ 0, rounds, any -> runEach(loads));
     }
 
-    /** Runs both loads for up to {@code warming} unmeasured rounds, and then for up to {@code rounds} measured rounds. */
-    public static Alternation of(TimeBudget budget, int warming, int rounds, Timer timer, Load ours, Load reference) {
-        return new Alternation(budget.repeat(warming, rounds, round -> {
-            // Swap the order every two rounds, so that the state one load leaves in memory or on disk affects both
-            // equally.
-            boolean oursFirst = (round & 2) == 0;
-            double first = perSecond(timer, oursFirst ? ours : reference);
-            double second = perSecond(timer, oursFirst ? reference : ours);
-            return oursFirst ? new Round(first, second) : new Round(second, first);
-        }));
+    private static List<Double> runEach(Load... loads) {
+        var rates = new ArrayList<Double>();
+        for (Load load : loads) {
+            rates.add(measureRate(Timer.WALL, load));
+        }
+        return rates;
     }
 
-    private static double perSecond(Timer timer, Load load) {
+    /** Runs both loads for up to {@code warmUpRounds} unmeasured rounds, and then for up to {@code rounds} measured rounds. */
+    public static Alternation of(
+            TimeBudget budget, int warmUpRounds, int rounds, Timer timer, Load ours, Load reference) {
+        return new Alternation(budget.repeat(warmUpRounds, rounds, round -> runRound(round, timer, ours, reference)));
+    }
+
+    private static Round runRound(int round, Timer timer, Load ours, Load reference) {
+        // Swap the order every two rounds, so that the state one load leaves in memory or on disk affects both equally.
+        boolean oursFirst = (round & 2) == 0;
+        double first = measureRate(timer, oursFirst ? ours : reference);
+        double second = measureRate(timer, oursFirst ? reference : ours);
+        return oursFirst ? new Round(first, second) : new Round(second, first);
+    }
+
+    /** Runs one round of a load, and returns its units per second. */
+    private static double measureRate(Timer timer, Load load) {
         var work = load.prepare();
         long before = timer.nanos();
-        long done = work.run();
-        long taken = timer.nanos() - before;
+        long units = work.run();
+        long elapsedNanos = timer.nanos() - before;
         work.finish();
-        return done * 1e9 / taken;
+        return units * 1e9 / elapsedNanos;
     }
 
     public Percentiles<Double> ours() {

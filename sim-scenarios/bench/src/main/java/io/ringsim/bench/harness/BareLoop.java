@@ -7,31 +7,31 @@ import java.util.PriorityQueue;
  * any hand-written simulator would spend on the same messages.
  */
 public final class BareLoop {
-    private record Task(long at, long sequence, Runnable action) implements Comparable<Task> {
+    private record Task(long dueNanos, long sequence, Runnable action) implements Comparable<Task> {
         @Override
         public int compareTo(Task other) {
-            int byTime = Long.compare(at, other.at);
+            int byTime = Long.compare(dueNanos, other.dueNanos);
             return byTime != 0 ? byTime : Long.compare(sequence, other.sequence);
         }
     }
 
     private final PriorityQueue<Task> tasks = new PriorityQueue<>();
     private long sequence;
-    private long now;
+    private long nowNanos;
 
-    public void after(long nanos, Runnable action) {
-        tasks.add(new Task(now + nanos, sequence++, action));
+    public void schedule(long delayNanos, Runnable action) {
+        tasks.add(new Task(nowNanos + delayNanos, sequence++, action));
     }
 
-    /** Runs all tasks that are due by {@code end}, and returns their number. */
-    public long runUntil(long end) {
-        long done = 0;
-        for (var next = tasks.peek(); next != null && next.at <= end; next = tasks.peek()) {
+    /** Runs all tasks that are due by {@code endNanos}, and returns their number. */
+    public long runUntil(long endNanos) {
+        long executed = 0;
+        for (var next = tasks.peek(); next != null && next.dueNanos <= endNanos; next = tasks.peek()) {
             tasks.remove();
-            now = next.at;
+            nowNanos = next.dueNanos;
             next.action.run();
-            done++;
+            executed++;
         }
-        return done;
+        return executed;
     }
 }

@@ -29,8 +29,8 @@ public record BenchFolder(Path path) implements AutoCloseable {
                 var created = Files.createTempDirectory(Files.createDirectories(parent), "run-");
                 Runtime.getRuntime().addShutdownHook(new Thread(() -> delete(created)));
                 return created;
-            } catch (IOException failed) {
-                throw new UncheckedIOException(failed);
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
             }
         }
 
@@ -39,26 +39,26 @@ public record BenchFolder(Path path) implements AutoCloseable {
                 for (var path : paths.sorted(Comparator.reverseOrder()).toList()) {
                     Files.deleteIfExists(path);
                 }
-            } catch (IOException failed) {
-                throw new UncheckedIOException(failed);
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
             }
         }
     }
 
-    public static BenchFolder fresh(String name) {
+    public static BenchFolder create(String name) {
         try {
             return new BenchFolder(Files.createTempDirectory(ProcessRoot.PATH, name + "-"));
-        } catch (IOException failed) {
-            throw new UncheckedIOException(failed);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 
     /** Creates a subdirectory. */
-    public Path directory(String name) {
+    public Path createDirectory(String name) {
         try {
             return Files.createDirectory(path.resolve(name));
-        } catch (IOException failed) {
-            throw new UncheckedIOException(failed);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 
@@ -70,8 +70,8 @@ public record BenchFolder(Path path) implements AutoCloseable {
                 FileChannel.open(file, StandardOpenOption.WRITE, StandardOpenOption.TRUNCATE_EXISTING)
                         .close();
             }
-        } catch (IOException failed) {
-            throw new UncheckedIOException(failed);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 }

@@ -51,9 +51,15 @@ public record BenchResult(
         this(name, unit, ours, reference, referenceName, largerIsBetter, By.MEDIAN);
     }
 
+    /** Creates a result that compares the median rates of RingSim and a baseline. A higher rate is better. */
+    public static BenchResult ofRate(String name, String unit, Alternation measured, String referenceName) {
+        return new BenchResult(
+                name, unit, measured.ours(), measured.reference(), referenceName, /* largerIsBetter= */ true);
+    }
+
     /** Creates a result without a baseline. */
     public static BenchResult withoutBaseline(String name, String unit, Percentiles<Double> ours) {
-        return new BenchResult(name, unit, ours, NONE, "", false);
+        return new BenchResult(name, unit, ours, NONE, "", /* largerIsBetter= */ false);
     }
 
     public boolean isCompared() {

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A closed-loop load generator. Each thread makes its share of the numbered calls one at a time, like a client that
@@ -19,27 +20,30 @@ public record Callers(int threads, int calls) {
     }
 
     /** Makes all calls, blocks until they have completed, and returns their number. */
-    public long each(Call call) {
+    public long invokeAll(Call call) {
         var pool = Executors.newFixedThreadPool(threads);
         try {
-            List<Future<?>> running = new ArrayList<>();
+            List<Future<?>> futures = new ArrayList<>();
             for (int thread = 0; thread < threads; thread++) {
                 int first = thread;
-                running.add(pool.submit(() -> {
-                    for (int i = first; i < calls; i += threads) {
-                        call.invoke(i);
-                    }
-                    return null;
-                }));
+                futures.add(pool.submit(() -> invokeShare(call, first)));
             }
-            for (var future : running) {
+            for (var future : futures) {
                 future.get();
             }
-        } catch (ExecutionException | InterruptedException failed) {
-            throw new IllegalStateException(failed);
+        } catch (ExecutionException | InterruptedException e) {
+            throw new IllegalStateException(e);
         } finally {
             pool.shutdown();
         }
         return calls;
+    }
+
+    /** Makes one thread's calls. The result makes the task a {@code Callable}, which may throw checked exceptions. */
+    private @Nullable Void invokeShare(Call call, int first) throws Exception {
+        for (int i = first; i < calls; i += threads) {
+            call.invoke(i);
+        }
+        return null;
     }
 }

@@ -7,7 +7,7 @@ import java.util.function.LongSupplier;
 
 /** Wraps a load and records the CPU time of each round, excluding its preparation. */
 public final class Metered implements Alternation.Load {
-    private static final double SECOND = 1e9;
+    private static final double NANOS_PER_SECOND = 1e9;
     private static final double GIB = 1 << 30;
 
     private final Alternation.Load load;
@@ -40,15 +40,15 @@ public final class Metered implements Alternation.Load {
 
             @Override
             public void finish() {
-                secondsPerGib.add((cpuNanos.getAsLong() - before) / SECOND / (bytes / GIB));
+                secondsPerGib.add((cpuNanos.getAsLong() - before) / NANOS_PER_SECOND / (bytes / GIB));
                 work.finish();
             }
         };
     }
 
     /** Returns the CPU seconds per GiB of the measured rounds, which are the last ones. */
-    public Percentiles<Double> cpu(Alternation measured) {
-        int warming = secondsPerGib.size() - measured.ours().values().size();
-        return new Percentiles<>(secondsPerGib.subList(warming, secondsPerGib.size()));
+    public Percentiles<Double> cpuSecondsPerGib(Alternation measured) {
+        int warmUpRounds = secondsPerGib.size() - measured.ours().values().size();
+        return new Percentiles<>(secondsPerGib.subList(warmUpRounds, secondsPerGib.size()));
     }
 }

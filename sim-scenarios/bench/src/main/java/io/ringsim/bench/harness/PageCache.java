@@ -10,19 +10,20 @@ import java.nio.file.StandardOpenOption;
 /**
  * Wraps a load so that every other round starts with recently used memory. A virtual machine may return freed memory to
  * its hypervisor, and touching that memory again costs several times as much as the write itself. The effect depends on
- * each contender's allocation pattern, so each gets both kinds of round and its best round is reported.
+ * the allocation pattern of the code being measured. RingSim and the baseline therefore each run both with and without
+ * recently used memory, and the best round of each is reported.
  */
 @RealWorld("writes to the page cache")
 public final class PageCache implements Alternation.Load {
     /**
-     * The same write size as the baseline programs use, because the kernel also allocates and frees memory in pieces of
-     * this size.
+     * The size of each write. It equals the write size of the baseline programs, because the kernel allocates and frees
+     * page cache in pieces of the size that was written.
      */
-    private static final int PIECE = 1 << 20;
+    private static final int WRITE_BYTES = 1 << 20;
 
     private final long bytes;
     private final Alternation.Load load;
-    private boolean warm;
+    private boolean isWarmRound;
 
     private PageCache(long bytes, Alternation.Load load) {
         this.bytes = bytes;
@@ -37,23 +38,23 @@ public final class PageCache implements Alternation.Load {
     @Override
     public Alternation.Work prepare() {
         var work = load.prepare();
-        warm = !warm;
-        if (warm) {
-            use();
+        isWarmRound = !isWarmRound;
+        if (isWarmRound) {
+            touchPages();
         }
         return work;
     }
 
-    private void use() {
-        var piece = ByteBuffer.allocateDirect(PIECE);
-        try (var folder = BenchFolder.fresh("memory");
+    private void touchPages() {
+        var buffer = ByteBuffer.allocateDirect(WRITE_BYTES);
+        try (var folder = BenchFolder.create("memory");
                 var file = FileChannel.open(
                         folder.path().resolve("memory"), StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
-            for (long at = 0; at < bytes; at += PIECE) {
-                file.write(piece.clear(), at);
+            for (long position = 0; position < bytes; position += WRITE_BYTES) {
+                file.write(buffer.clear(), position);
             }
-        } catch (IOException failed) {
-            throw new UncheckedIOException(failed);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 }

@@ -13,18 +13,21 @@ import java.util.function.LongSupplier;
  */
 public final class TimeBudget {
     private final Consumer<String> progress;
-    private final LongSupplier nanos;
-    private final long end;
+    private final LongSupplier nanoClock;
+    private final long deadlineNanos;
     private int measurementsLeft;
 
     /** Creates a budget that starts now, and reports each shortened measurement to {@code progress}. */
-    public TimeBudget(Duration total, Consumer<String> progress, LongSupplier nanos) {
+    public TimeBudget(Duration total, Consumer<String> progress, LongSupplier nanoClock) {
         this.progress = progress;
-        this.nanos = nanos;
-        this.end = nanos.getAsLong() + total.toNanos();
+        this.nanoClock = nanoClock;
+        this.deadlineNanos = nanoClock.getAsLong() + total.toNanos();
     }
 
-    /** Sets the number of calls of {@link #repeat} that share the remaining time. */
+    /**
+     * Sets the number of calls of {@link #repeat} that share the remaining time. Before this method is called, and once
+     * that many calls have been made, each call may use all the remaining time.
+     */
     public void divideAmong(int measurements) {
         measurementsLeft = measurements;
     }
@@ -36,18 +39,21 @@ public final class TimeBudget {
      * @return the results of the measured rounds, in order; at least one, even if no time is left
      */
     public <T> List<T> repeat(int warmUpRounds, int rounds, IntFunction<T> round) {
-        long began = nanos.getAsLong();
-        long share = (end - began) / Math.max(1, measurementsLeft--);
-        int warmed = 0;
-        while (warmed < warmUpRounds && nanos.getAsLong() - began < share / 3) {
-            var unused = round.apply(warmed++);
+        long startNanos = nanoClock.getAsLong();
+        long shareNanos = (deadlineNanos - startNanos) / Math.max(1, measurementsLeft);
+        measurementsLeft--;
+        int completedWarmUps = 0;
+        while (completedWarmUps < warmUpRounds && nanoClock.getAsLong() - startNanos < shareNanos / 3) {
+            var unused = round.apply(completedWarmUps);
+            completedWarmUps++;
         }
         var results = new ArrayList<T>();
         do {
             results.add(round.apply(results.size()));
-        } while (results.size() < rounds && nanos.getAsLong() - began < share);
-        if (warmed < warmUpRounds || results.size() < rounds) {
-            var warmUp = warmUpRounds == 0 ? "" : " after " + warmed + " of " + warmUpRounds + " warm-up rounds";
+        } while (results.size() < rounds && nanoClock.getAsLong() - startNanos < shareNanos);
+        if (completedWarmUps < warmUpRounds || results.size() < rounds) {
+            var warmUp =
+                    warmUpRounds == 0 ? "" : " after " + completedWarmUps + " of " + warmUpRounds + " warm-up rounds";
             progress.accept("  the time limit allowed " + results.size() + " of " + rounds + " rounds" + warmUp
                     + "; --full runs all");
         }

@@ -20,8 +20,8 @@ import java.util.function.Consumer;
  */
 public final class GossipBench implements Bench {
     private static final List<String> PERCENTILES = List.of("p50", "p99", "max");
-    private static final List<Integer> LOSSES = List.of(0, 5, 20, 40);
-    private static final int LOSING_NODES = 100;
+    private static final List<Integer> LOSS_PERCENTAGES = List.of(0, 5, 20, 40);
+    private static final int LOSSY_RING_NODES = 100;
 
     /**
      * A ring size to measure. A target of 0 means no target. Without a CPU target, the cost is too small to measure and
@@ -29,11 +29,15 @@ public final class GossipBench implements Bench {
      */
     private record Size(String name, String label, GossipTrial.Plan plan, double cpuTarget, double heapTargetMib) {}
 
+    private static final double NO_TARGET = 0;
+
+    // The arguments of plan() are: nodes, seeds, warm-up seconds, measured seconds, state changes.
     private static final List<Size> SMALL = List.of(
-            new Size("10", "10", plan(10, 20, 30, 60, 9), 0, 0),
-            new Size("100", "100", plan(100, 5, 30, 60, 10), 0, 0),
-            new Size("1k", "1,000", plan(1_000, 2, 30, 30, 5), 0.1, 0));
-    private static final Size LARGE = new Size("10k", "10,000", plan(10_000, 1, 20, 15, 1), 2, 4_096);
+            new Size("10", "10", plan(10, 20, 30, 60, 9), NO_TARGET, NO_TARGET),
+            new Size("100", "100", plan(100, 5, 30, 60, 10), NO_TARGET, NO_TARGET),
+            new Size("1k", "1,000", plan(1_000, 2, 30, 30, 5), /* cpuTarget= */ 0.1, NO_TARGET));
+    private static final Size LARGE =
+            new Size("10k", "10,000", plan(10_000, 1, 20, 15, 1), /* cpuTarget= */ 2, /* heapTargetMib= */ 4_096);
 
     private final List<Size> sizes;
 
@@ -46,14 +50,15 @@ public final class GossipBench implements Bench {
         this.sizes = List.copyOf(sizes);
     }
 
-    private static GossipTrial.Plan plan(int nodes, int seeds, int settlingSeconds, int watchedSeconds, int changes) {
+    private static GossipTrial.Plan plan(
+            int nodes, int seeds, int settlingSeconds, int watchedSeconds, int changeCount) {
         return new GossipTrial.Plan(
                 nodes,
                 BenchScale.of(seeds, 1),
-                0,
+                /* loss= */ 0,
                 Duration.ofSeconds(BenchScale.of(settlingSeconds, 10)),
                 Duration.ofSeconds(BenchScale.of(watchedSeconds, 5)),
-                BenchScale.of(changes, 1));
+                BenchScale.of(changeCount, 1));
     }
 
     @Override
@@ -70,62 +75,74 @@ public final class GossipBench implements Bench {
 
     @Override
     public List<BenchResult> run(Consumer<String> progress) {
-        var losing = LOSSES.stream().map(GossipBench::losing).toList();
-        var remaining = new TimeLeft(
-                sizes.stream().mapToDouble(size -> size.plan().work()).sum()
-                        + losing.stream().mapToDouble(GossipTrial.Plan::work).sum(),
-                progress);
+        var lossyPlans = LOSS_PERCENTAGES.stream().map(GossipBench::lossyPlan).toList();
+        double totalWork = sizes.stream()
+                        .mapToDouble(size -> size.plan().work())
+                        .sum()
+                + lossyPlans.stream().mapToDouble(GossipTrial.Plan::work).sum();
+        var timeLeft = new TimeLeft(totalWork, progress);
         var results = new ArrayList<BenchResult>();
         for (var size : sizes) {
-            progress.accept(
-                    size.label() + " nodes: " + seeds(size.plan()) + ", steady state, state changes and a crash");
-            results.addAll(whole(size, remaining));
+            progress.accept(size.label() + " nodes: " + describeSeeds(size.plan())
+                    + ", steady state, state changes and a crash");
+            results.addAll(measureSize(size, timeLeft));
         }
-        for (var plan : losing) {
+        for (var plan : lossyPlans) {
             var percent = Math.round(100 * plan.loss());
-            progress.accept(LOSING_NODES + " nodes with " + percent + " % message loss: " + seeds(plan));
-            results.addAll(behaviour("loss-" + percent, GossipTrial.of(plan, remaining::advance)));
+            progress.accept(LOSSY_RING_NODES + " nodes with " + percent + " % message loss: " + describeSeeds(plan));
+            results.addAll(behaviourResults("loss-" + percent, GossipTrial.of(plan, timeLeft::advance)));
         }
         return results;
     }
 
-    private static GossipTrial.Plan losing(int percent) {
-        return plan(LOSING_NODES, 3, 30, 300, 5).losing(percent / 100.0);
+    private static GossipTrial.Plan lossyPlan(int percent) {
+        return plan(
+                        LOSSY_RING_NODES,
+                        /* seeds= */ 3,
+                        /* settlingSeconds= */ 30,
+                        /* watchedSeconds= */ 300,
+                        /* changeCount= */ 5)
+                .withLoss(percent / 100.0);
     }
 
-    private static String seeds(GossipTrial.Plan plan) {
+    private static String describeSeeds(GossipTrial.Plan plan) {
         return plan.seeds() == 1 ? "one seed" : plan.seeds() + " seeds";
     }
 
-    private static List<BenchResult> whole(Size size, TimeLeft remaining) {
-        var trial = GossipTrial.of(size.plan(), remaining::advance);
+    private static List<BenchResult> measureSize(Size size, TimeLeft timeLeft) {
+        var trial = GossipTrial.of(size.plan(), timeLeft::advance);
         var results = new ArrayList<BenchResult>();
-        if (size.cpuTarget() > 0) {
-            results.add(cost("full-" + size.name(), "CPU s/simulated s", trial.cpu(), size.cpuTarget()));
-            results.add(cost("heap-" + size.name(), "MiB", exactly(trial.heap()), size.heapTargetMib()));
+        if (size.cpuTarget() != NO_TARGET) {
+            results.add(costResult("full-" + size.name(), "CPU s/simulated s", trial.cpu(), size.cpuTarget()));
+            results.add(costResult("heap-" + size.name(), "MiB", exactly(trial.heap()), size.heapTargetMib()));
         }
-        results.addAll(behaviour("nodes-" + size.name(), trial));
+        results.addAll(behaviourResults("nodes-" + size.name(), trial));
         return results;
     }
 
-    private static BenchResult cost(String name, String unit, Percentiles<Double> ours, double target) {
-        return target == 0
+    private static BenchResult costResult(String name, String unit, Percentiles<Double> ours, double target) {
+        return target == NO_TARGET
                 ? withoutBaseline(name, unit, ours)
-                : new BenchResult(name, unit, ours, exactly(target), "target", false);
+                : new BenchResult(name, unit, ours, exactly(target), "target", /* largerIsBetter= */ false);
     }
 
-    private static List<BenchResult> behaviour(String name, GossipTrial trial) {
+    private static List<BenchResult> behaviourResults(String name, GossipTrial trial) {
         var results = new ArrayList<BenchResult>();
         for (var percentile : PERCENTILES) {
-            results.add(withoutBaseline(name + "/spread-" + percentile, "s", exactly(at(trial.spread(), percentile))));
+            results.add(withoutBaseline(
+                    name + "/spread-" + percentile,
+                    "s",
+                    exactly(percentileOf(trial.propagationSeconds(), percentile))));
         }
         for (var percentile : PERCENTILES) {
-            double rounds = Math.ceil(at(trial.spread(), percentile));
+            double rounds = Math.ceil(percentileOf(trial.propagationSeconds(), percentile));
             results.add(withoutBaseline(name + "/spread-rounds-" + percentile, "rounds of 1 s", exactly(rounds)));
         }
         for (var percentile : PERCENTILES) {
-            results.add(
-                    withoutBaseline(name + "/detected-" + percentile, "s", exactly(at(trial.convicted(), percentile))));
+            results.add(withoutBaseline(
+                    name + "/detected-" + percentile,
+                    "s",
+                    exactly(percentileOf(trial.detectionSeconds(), percentile))));
         }
         results.add(withoutBaseline(
                 name + "/false-positives", "per node and hour", exactly(trial.falsePositivesPerNodeAndHour())));
@@ -133,7 +150,7 @@ public final class GossipBench implements Bench {
         return results;
     }
 
-    private static double at(List<Double> values, String percentile) {
+    private static double percentileOf(List<Double> values, String percentile) {
         int percent = percentile.equals("max") ? 100 : Integer.parseInt(percentile.substring(1));
         return values.isEmpty() ? Double.NaN : new Percentiles<>(values).at(percent);
     }

@@ -26,16 +26,16 @@ final class GossipTrial {
      * @param changes how many nodes change their state, one after another
      */
     record Plan(int nodes, int seeds, double loss, Duration settling, Duration watching, int changes) {
-        Plan losing(double share) {
+        Plan withLoss(double share) {
             return new Plan(nodes, seeds, share, settling, watching, changes);
         }
 
         /** Returns an estimate of the work. A gossip round of n nodes costs roughly n to the power of 1.5. */
         double work() {
-            return seeds
-                    * work(settling.plus(watching)
-                            .plus(CHANGE.multipliedBy(changes))
-                            .plus(CRASH));
+            Duration perSeed = settling.plus(watching)
+                    .plus(CHANGE_DURATION.multipliedBy(changes))
+                    .plus(CRASH_DURATION);
+            return seeds * work(perSeed);
         }
 
         private double work(Duration virtual) {
@@ -44,31 +44,31 @@ final class GossipTrial {
     }
 
     /** The assumed durations of propagating a change and of convicting a crashed node, used to estimate progress. */
-    private static final Duration CHANGE = Duration.ofSeconds(8);
+    private static final Duration CHANGE_DURATION = Duration.ofSeconds(8);
 
-    private static final Duration CRASH = Duration.ofSeconds(35);
+    private static final Duration CRASH_DURATION = Duration.ofSeconds(35);
 
     private final Plan plan;
-    private final DoubleConsumer done;
-    private final List<Double> spread = new ArrayList<>();
-    private final List<Double> convicted = new ArrayList<>();
+    private final DoubleConsumer progress;
+    private final List<Double> propagationSeconds = new ArrayList<>();
+    private final List<Double> detectionSeconds = new ArrayList<>();
     private final List<Double> cpu = new ArrayList<>();
     private double heapMib;
     private long falsePositives;
     private long bytes;
 
-    private GossipTrial(Plan plan, DoubleConsumer done) {
+    private GossipTrial(Plan plan, DoubleConsumer progress) {
         this.plan = plan;
-        this.done = done;
+        this.progress = progress;
     }
 
     /**
      * Runs a trial.
      *
-     * @param done receives the amount of the plan's work completed since the previous call
+     * @param progress receives the amount of the plan's work completed since the previous call
      */
-    static GossipTrial of(Plan plan, DoubleConsumer done) {
-        var trial = new GossipTrial(plan, done);
+    static GossipTrial of(Plan plan, DoubleConsumer progress) {
+        var trial = new GossipTrial(plan, progress);
         for (int seed = 1; seed <= plan.seeds(); seed++) {
             try (var ring = new GossipRing(plan.nodes(), seed)) {
                 trial.measure(ring);
@@ -83,24 +83,24 @@ final class GossipTrial {
             reportProgress(WINDOW);
         }
         if (plan.loss() > 0) {
-            ring.lose(plan.loss());
+            ring.dropMessages(plan.loss());
         }
         measureSteadyState(ring);
         for (int i = 0; i < plan.changes(); i++) {
-            spread.addAll(ring.change(plan.nodes() * i / (plan.changes() + 1), TIMEOUT));
-            reportProgress(CHANGE);
+            propagationSeconds.addAll(ring.change(plan.nodes() * i / (plan.changes() + 1), TIMEOUT));
+            reportProgress(CHANGE_DURATION);
         }
-        convicted.addAll(ring.crash(TIMEOUT));
-        reportProgress(CRASH);
+        detectionSeconds.addAll(ring.crash(TIMEOUT));
+        reportProgress(CRASH_DURATION);
     }
 
     private void reportProgress(Duration virtual) {
-        done.accept(plan.work(virtual));
+        progress.accept(plan.work(virtual));
     }
 
     private void measureSteadyState(GossipRing ring) {
         long bytesBefore = ring.bytesSent();
-        long falseBefore = ring.falsePositives();
+        long falsePositivesBefore = ring.falsePositives();
         for (long window = 0; window < plan.watching().dividedBy(WINDOW); window++) {
             var before = cpuTime();
             ring.run(WINDOW);
@@ -108,8 +108,8 @@ final class GossipTrial {
             reportProgress(WINDOW);
         }
         bytes += ring.bytesSent() - bytesBefore;
-        falsePositives += ring.falsePositives() - falseBefore;
-        heapMib = Math.max(heapMib, heapMib());
+        falsePositives += ring.falsePositives() - falsePositivesBefore;
+        heapMib = Math.max(heapMib, measureHeapMib());
     }
 
     /**
@@ -120,7 +120,7 @@ final class GossipTrial {
         return ProcessHandle.current().info().totalCpuDuration().orElseThrow();
     }
 
-    private static double heapMib() {
+    private static double measureHeapMib() {
         System.gc();
         var memory = Runtime.getRuntime();
         return (memory.totalMemory() - memory.freeMemory()) / MIB;
@@ -131,13 +131,13 @@ final class GossipTrial {
     }
 
     /** Returns the propagation times of the changes, in seconds. */
-    List<Double> spread() {
-        return spread;
+    List<Double> propagationSeconds() {
+        return propagationSeconds;
     }
 
     /** Returns the times until nodes convicted the crashed node, in seconds. */
-    List<Double> convicted() {
-        return convicted;
+    List<Double> detectionSeconds() {
+        return detectionSeconds;
     }
 
     double falsePositivesPerNodeAndHour() {

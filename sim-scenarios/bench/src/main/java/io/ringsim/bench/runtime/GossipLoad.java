@@ -19,7 +19,7 @@ import java.util.List;
  */
 record GossipLoad(int actors, int seconds) {
     private static final int CHILDREN_PER_PARENT = 1_000;
-    private static final long SECOND = 1_000_000_000L;
+    private static final long NANOS_PER_SECOND = 1_000_000_000L;
 
     private sealed interface Command {}
 
@@ -89,6 +89,7 @@ record GossipLoad(int actors, int seconds) {
         }));
     }
 
+    /** The state of one gossiping actor. */
     private static final class Gossiper {
         private final ActorRef<Command> self;
         private final TimerScheduler<Command> timers;
@@ -113,7 +114,7 @@ record GossipLoad(int actors, int seconds) {
             } else if (command instanceof Peers update) {
                 peers = update.refs();
                 random = update.random();
-                var phase = Duration.ofNanos(random.nextLong(SECOND));
+                var phase = Duration.ofNanos(random.nextLong(NANOS_PER_SECOND));
                 timers.startTimerWithFixedDelay(Tick.INSTANCE, Tick.INSTANCE, phase, Duration.ofSeconds(1));
             }
         }
@@ -128,12 +129,13 @@ record GossipLoad(int actors, int seconds) {
             for (int i = 0; i < actors; i++) {
                 gossipers.add(new BareGossiper(loop, gossipers, random));
             }
-            gossipers.forEach(gossiper -> loop.after(random.nextLong(SECOND), gossiper::tick));
-            loop.runUntil(2 * SECOND);
-            return () -> loop.runUntil((2 + seconds) * SECOND);
+            gossipers.forEach(gossiper -> loop.schedule(random.nextLong(NANOS_PER_SECOND), gossiper::tick));
+            loop.runUntil(2 * NANOS_PER_SECOND);
+            return () -> loop.runUntil((2 + seconds) * NANOS_PER_SECOND);
         };
     }
 
+    /** The counterpart of {@link Gossiper} on a {@link BareLoop}. */
     private static final class BareGossiper {
         private final BareLoop loop;
         private final List<BareGossiper> peers;
@@ -150,15 +152,15 @@ record GossipLoad(int actors, int seconds) {
 
         void tick() {
             var peer = random.pick(peers);
-            loop.after(0, () -> peer.ping(this));
-            loop.after(SECOND, this::tick);
+            loop.schedule(0, () -> peer.ping(this));
+            loop.schedule(NANOS_PER_SECOND, this::tick);
         }
 
         void ping(BareGossiper from) {
-            loop.after(0, from::acknowledged);
+            loop.schedule(0, from::onAck);
         }
 
-        void acknowledged() {
+        void onAck() {
             acknowledged++;
         }
     }

@@ -23,10 +23,10 @@ record IdleNode(int actors) {
             var simulation = Simulation.seeded(42);
             var system = simulation.start("idle", guardian(() -> {}), Quiet.CONFIG);
             simulation.run();
-            long before = used();
+            long before = measureUsedHeap();
             system.tell("spawn");
             simulation.run();
-            samples.add((used() - before) / (double) actors);
+            samples.add((measureUsedHeap() - before) / (double) actors);
             simulation.leave();
         }
         return new Percentiles<>(samples);
@@ -39,42 +39,42 @@ record IdleNode(int actors) {
         for (int round = 0; round < rounds; round++) {
             var started = new CountDownLatch(actors);
             var system = ActorSystem.create(guardian(started::countDown), "idle", Quiet.CONFIG);
-            long before = used();
+            long before = measureUsedHeap();
             system.tell("spawn");
             Quiet.await(started);
-            samples.add((used() - before) / (double) actors);
+            samples.add((measureUsedHeap() - before) / (double) actors);
             system.terminate();
             system.getWhenTerminated().toCompletableFuture().join();
         }
         return new Percentiles<>(samples);
     }
 
-    private Behavior<String> guardian(Runnable started) {
+    private Behavior<String> guardian(Runnable onStarted) {
         return Behaviors.receive((context, spawn) -> {
             for (int i = 0; i < actors; i += CHILDREN_PER_PARENT) {
-                context.spawn(parent(started), "parent-" + i);
+                context.spawn(parent(onStarted), "parent-" + i);
             }
             return Behaviors.same();
         });
     }
 
-    private static Behavior<Void> parent(Runnable started) {
+    private static Behavior<Void> parent(Runnable onStarted) {
         return Behaviors.setup(context -> {
             for (int i = 0; i < CHILDREN_PER_PARENT; i++) {
-                context.spawn(node(started), "node-" + i);
+                context.spawn(node(onStarted), "node-" + i);
             }
             return Behaviors.empty();
         });
     }
 
-    private static Behavior<String> node(Runnable started) {
+    private static Behavior<String> node(Runnable onStarted) {
         return Behaviors.setup(context -> {
-            started.run();
+            onStarted.run();
             return Behaviors.receiveMessage(message -> Behaviors.same());
         });
     }
 
-    private static long used() {
+    private static long measureUsedHeap() {
         for (int i = 0; i < 3; i++) {
             System.gc();
         }

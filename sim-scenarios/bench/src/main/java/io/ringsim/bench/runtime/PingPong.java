@@ -14,11 +14,7 @@ import java.util.concurrent.CountDownLatch;
 
 /** A workload of actor pairs, each of which sends one message back and forth. */
 record PingPong(int pairs, int roundTrips) {
-    private record Ball(int left, ActorRef<Ball> from) {}
-
-    private interface Done {
-        void count();
-    }
+    private record Ball(int hitsLeft, ActorRef<Ball> from) {}
 
     private long messages() {
         return 2L * pairs * roundTrips;
@@ -28,7 +24,7 @@ record PingPong(int pairs, int roundTrips) {
     Alternation.Load simulated() {
         return () -> {
             var simulation = Simulation.seeded(42);
-            var system = simulation.start("ping-pong", table(() -> {}), Quiet.CONFIG);
+            var system = simulation.start("ping-pong", guardian(() -> {}), Quiet.CONFIG);
             simulation.run();
             return new Alternation.Work() {
                 @Override
@@ -49,13 +45,13 @@ record PingPong(int pairs, int roundTrips) {
     /** Returns the workload as actors on Akka's default dispatcher, with real threads. */
     Alternation.Load real() {
         return () -> {
-            var done = new CountDownLatch(pairs);
-            var system = ActorSystem.create(table(done::countDown), "ping-pong", Quiet.CONFIG);
+            var finishedPairs = new CountDownLatch(pairs);
+            var system = ActorSystem.create(guardian(finishedPairs::countDown), "ping-pong", Quiet.CONFIG);
             return new Alternation.Work() {
                 @Override
                 public long run() {
                     system.tell("serve");
-                    Quiet.await(done);
+                    Quiet.await(finishedPairs);
                     return messages();
                 }
 
@@ -68,12 +64,12 @@ record PingPong(int pairs, int roundTrips) {
         };
     }
 
-    private Behavior<String> table(Done done) {
+    private Behavior<String> guardian(Runnable onFinished) {
         return Behaviors.setup(context -> {
             var servers = new ArrayList<ActorRef<Ball>>();
             for (int i = 0; i < pairs; i++) {
-                var returner = context.spawn(player(done), "returner-" + i);
-                servers.add(context.spawn(server(returner, done), "server-" + i));
+                var returner = context.spawn(player(onFinished), "returner-" + i);
+                servers.add(context.spawn(server(returner, onFinished), "server-" + i));
             }
             return Behaviors.receiveMessage(serve -> {
                 servers.forEach(server -> server.tell(new Ball(2 * roundTrips, server)));
@@ -82,19 +78,19 @@ record PingPong(int pairs, int roundTrips) {
         });
     }
 
-    private static Behavior<Ball> server(ActorRef<Ball> returner, Done done) {
-        return Behaviors.receive((context, ball) -> hit(ball, returner, context.getSelf(), done));
+    private static Behavior<Ball> server(ActorRef<Ball> returner, Runnable onFinished) {
+        return Behaviors.receive((context, ball) -> hit(ball, returner, context.getSelf(), onFinished));
     }
 
-    private static Behavior<Ball> player(Done done) {
-        return Behaviors.receive((context, ball) -> hit(ball, ball.from(), context.getSelf(), done));
+    private static Behavior<Ball> player(Runnable onFinished) {
+        return Behaviors.receive((context, ball) -> hit(ball, ball.from(), context.getSelf(), onFinished));
     }
 
-    private static Behavior<Ball> hit(Ball ball, ActorRef<Ball> to, ActorRef<Ball> self, Done done) {
-        if (ball.left() == 0) {
-            done.count();
+    private static Behavior<Ball> hit(Ball ball, ActorRef<Ball> to, ActorRef<Ball> self, Runnable onFinished) {
+        if (ball.hitsLeft() == 0) {
+            onFinished.run();
         } else {
-            to.tell(new Ball(ball.left() - 1, self));
+            to.tell(new Ball(ball.hitsLeft() - 1, self));
         }
         return Behaviors.same();
     }
@@ -105,16 +101,16 @@ record PingPong(int pairs, int roundTrips) {
             var loop = new BareLoop();
             return () -> {
                 for (int i = 0; i < pairs; i++) {
-                    loop.after(0, () -> hit(loop, 2 * roundTrips));
+                    loop.schedule(0, () -> hit(loop, 2 * roundTrips));
                 }
                 return loop.runUntil(0);
             };
         };
     }
 
-    private static void hit(BareLoop loop, int left) {
-        if (left > 0) {
-            loop.after(0, () -> hit(loop, left - 1));
+    private static void hit(BareLoop loop, int hitsLeft) {
+        if (hitsLeft > 0) {
+            loop.schedule(0, () -> hit(loop, hitsLeft - 1));
         }
     }
 
@@ -126,19 +122,19 @@ record PingPong(int pairs, int roundTrips) {
                 for (int i = 0; i < pairs; i++) {
                     queue.add(() -> hit(queue, 2 * roundTrips));
                 }
-                long done = 0;
+                long executed = 0;
                 for (var next = queue.poll(); next != null; next = queue.poll()) {
                     next.run();
-                    done++;
+                    executed++;
                 }
-                return done;
+                return executed;
             };
         };
     }
 
-    private static void hit(ArrayDeque<Runnable> queue, int left) {
-        if (left > 0) {
-            queue.add(() -> hit(queue, left - 1));
+    private static void hit(ArrayDeque<Runnable> queue, int hitsLeft) {
+        if (hitsLeft > 0) {
+            queue.add(() -> hit(queue, hitsLeft - 1));
         }
     }
 }

@@ -23,48 +23,44 @@ public record RuntimeBench(TimeBudget budget) implements Bench {
 
     @Override
     public List<BenchResult> run(Consumer<String> progress) {
-        budget.divideAmong(6);
+        budget.divideAmong(6); // three cases of ping-pong, and three of gossip
         var pingPong = new PingPong(100, BenchScale.of(20_000, 100));
         progress.accept("ping-pong between 100 pairs of actors");
-        var bare = messages("ping-pong-100/bare", pingPong.simulated(), BARE, pingPong.bare());
-        var queue = messages(
+        var bare = compareCpuRate("ping-pong-100/bare", pingPong.simulated(), BARE, pingPong.bare());
+        var queue = compareCpuRate(
                 "ping-pong-100/queue",
                 pingPong.simulated(),
                 "a bare FIFO task queue without a clock",
                 pingPong.queue());
         progress.accept("ping-pong against Akka's default dispatcher");
-        var akka = akka(pingPong);
+        var akka = compareWithAkka(pingPong);
         progress.accept("timer-driven gossip between 1,000 actors");
-        var thousand = gossip("gossip-1k/bare", new GossipLoad(1_000, BenchScale.of(200, 2)));
+        var thousand = measureGossip("gossip-1k/bare", new GossipLoad(1_000, BenchScale.of(200, 2)));
         progress.accept("timer-driven gossip between 10,000 actors");
-        var tenThousand = gossip("gossip-10k/bare", new GossipLoad(10_000, BenchScale.of(20, 1)));
+        var tenThousand = measureGossip("gossip-10k/bare", new GossipLoad(10_000, BenchScale.of(20, 1)));
         progress.accept("timer-driven gossip between 100,000 actors");
-        var hundredThousand = gossip("gossip-100k/bare", new GossipLoad(100_000, BenchScale.of(4, 1)));
+        var hundredThousand = measureGossip("gossip-100k/bare", new GossipLoad(100_000, BenchScale.of(4, 1)));
         progress.accept("heap footprint of 50,000 idle actors");
-        return List.of(bare, queue, akka, thousand, tenThousand, hundredThousand, idleNode());
+        return List.of(bare, queue, akka, thousand, tenThousand, hundredThousand, measureIdleNode());
     }
 
-    private BenchResult akka(PingPong pingPong) {
+    private BenchResult compareWithAkka(PingPong pingPong) {
         var measured = Alternation.of(budget, WARMUP_ROUNDS, ROUNDS, Timer.WALL, pingPong.simulated(), pingPong.real());
-        return new BenchResult(
-                "ping-pong-100/akka",
-                "messages/s",
-                measured.ours(),
-                measured.reference(),
-                "Akka's default dispatcher on all cores",
-                true);
+        return BenchResult.ofRate(
+                "ping-pong-100/akka", "messages/s", measured, "Akka's default dispatcher on all cores");
     }
 
-    private BenchResult gossip(String name, GossipLoad load) {
-        return messages(name, load.simulated(), BARE, load.bare());
+    private BenchResult measureGossip(String name, GossipLoad load) {
+        return compareCpuRate(name, load.simulated(), BARE, load.bare());
     }
 
-    private BenchResult messages(String name, Alternation.Load ours, String referenceName, Alternation.Load reference) {
+    private BenchResult compareCpuRate(
+            String name, Alternation.Load ours, String referenceName, Alternation.Load reference) {
         var measured = Alternation.of(budget, WARMUP_ROUNDS, ROUNDS, Timer.THREAD_CPU, ours, reference);
-        return new BenchResult(name, PER_CPU_SECOND, measured.ours(), measured.reference(), referenceName, true);
+        return BenchResult.ofRate(name, PER_CPU_SECOND, measured, referenceName);
     }
 
-    private static BenchResult idleNode() {
+    private static BenchResult measureIdleNode() {
         var load = new IdleNode(50_000);
         return new BenchResult(
                 "idle-node-bytes",
@@ -72,6 +68,6 @@ public record RuntimeBench(TimeBudget budget) implements Bench {
                 load.simulated(ROUNDS),
                 load.real(ROUNDS),
                 "the same actor in a real Akka system",
-                false);
+                /* largerIsBetter= */ false);
     }
 }

@@ -64,31 +64,36 @@ public final class PlanBench implements Bench {
         var results = new ArrayList<BenchResult>();
         progress.accept(
                 String.format(Locale.ROOT, "planning a bootstrap into %,d nodes of 256 tokens, RF 3", NODES / 10));
-        results.add(result("plan-100x256", seconds(1, () -> plan(NODES / 10)), PLAN_TARGET_SECONDS));
+        results.add(
+                result("plan-100x256", measureSeconds(/* rounds= */ 1, () -> plan(NODES / 10)), PLAN_TARGET_SECONDS));
 
         progress.accept("running a bootstrap into nodes of 16 tokens, with all checks");
-        var few = seconds(BOOTSTRAP_ROUNDS, () -> bootstrap(FEW_NODES));
-        results.add(BenchResult.withoutBaseline("bootstrap-6x16", "s", few));
-        var many = seconds(BOOTSTRAP_ROUNDS, () -> bootstrap(NODES));
-        results.add(result("bootstrap-1000x16", many, BOOTSTRAP_TARGET_SECONDS));
+        var smallRingSeconds = measureSeconds(BOOTSTRAP_ROUNDS, () -> bootstrap(FEW_NODES));
+        results.add(BenchResult.withoutBaseline("bootstrap-6x16", "s", smallRingSeconds));
+        var largeRingSeconds = measureSeconds(BOOTSTRAP_ROUNDS, () -> bootstrap(NODES));
+        results.add(result("bootstrap-1000x16", largeRingSeconds, BOOTSTRAP_TARGET_SECONDS));
 
         if (isFull) {
             progress.accept(
                     String.format(Locale.ROOT, "planning a bootstrap into %,d nodes of 256 tokens, RF 3", NODES));
-            results.add(result("plan-1000x256", seconds(1, () -> plan(NODES)), LARGE_PLAN_TARGET_SECONDS));
+            results.add(result(
+                    "plan-1000x256", measureSeconds(/* rounds= */ 1, () -> plan(NODES)), LARGE_PLAN_TARGET_SECONDS));
             progress.accept(
                     String.format(Locale.ROOT, "running a bootstrap into %,d nodes with all checks", 10 * NODES));
-            results.add(result("bootstrap-10000x16", seconds(1, () -> bootstrap(10 * NODES)), LARGE_TARGET_SECONDS));
+            results.add(result(
+                    "bootstrap-10000x16",
+                    measureSeconds(/* rounds= */ 1, () -> bootstrap(10 * NODES)),
+                    LARGE_TARGET_SECONDS));
         }
         return results;
     }
 
     private static BenchResult result(String name, Percentiles<Double> measured, double target) {
-        return new BenchResult(name, "s", measured, Percentiles.exactly(target), "target", false);
+        return new BenchResult(name, "s", measured, Percentiles.exactly(target), "target", /* largerIsBetter= */ false);
     }
 
     @RealWorld("measures wall time")
-    private static Percentiles<Double> seconds(int rounds, Runnable work) {
+    private static Percentiles<Double> measureSeconds(int rounds, Runnable work) {
         var measured = new ArrayList<Double>();
         for (int round = 0; round < rounds; round++) {
             long began = System.nanoTime();
@@ -98,10 +103,10 @@ public final class PlanBench implements Bench {
         return new Percentiles<>(measured);
     }
 
-    /** Plans a new node for a ring with known tokens. That includes the cleanups. */
-    private static void plan(int nodes) {
-        var written = ring(nodes, TOKENS, "profile: \"5.0\"\nmodel: { token_allocator: random }");
-        var scenario = ScenarioLock.of(written, SEED);
+    /** Forecasts the bootstrap of a new node into a ring with known tokens, including the cleanups that follow it. */
+    private static void plan(int nodeCount) {
+        var definition = bootstrapScenario(nodeCount, TOKENS, "profile: \"5.0\"\nmodel: { token_allocator: random }");
+        var scenario = ScenarioLock.resolve(definition, SEED);
         var start = ScenarioRing.of(scenario, SEED);
         var ring = new LoadedRing(
                 "large",
@@ -124,20 +129,21 @@ public final class PlanBench implements Bench {
         }
     }
 
-    private static Scenario ring(int nodes, int tokens, String settings) {
-        var source = Source.of("large", String.format(Locale.ROOT, """
+    private static Scenario bootstrapScenario(int nodeCount, int tokensPerNode, String settings) {
+        var source =
+                Source.of("large", String.format(Locale.ROOT, """
             ringsim: 1
             ring: { datacenters: { dc1: { racks: [r1, r2, r3], nodes: %d, num_tokens: %d } } }
             keyspaces:
               ks: { replication: { class: NetworkTopologyStrategy, dc1: 3 }, tables: { t: { data_per_node: %dB } } }
             timeline: [{ at: 10s, do: bootstrap, node: joiner }]
             %s
-            """, nodes, tokens, BYTES_PER_NODE, settings));
+            """, nodeCount, tokensPerNode, BYTES_PER_NODE, settings));
         return ScenarioReader.read(source, Path.of("."), List.of(), new Problems());
     }
 
-    private static void bootstrap(int nodes) {
-        var result = new RingRunner().run(ring(nodes, 16, ""), SEED, RunListener.SILENT);
+    private static void bootstrap(int nodeCount) {
+        var result = new RingRunner().run(bootstrapScenario(nodeCount, 16, ""), SEED, RunListener.SILENT);
         if (result.outcome() != RunResult.Verdict.PASSED) {
             throw new IllegalStateException("the scenario did not pass: " + result.reason());
         }

@@ -53,21 +53,29 @@ public record RecordBench(TimeBudget budget) implements Bench {
     /** Measures wall-clock time, because garbage collection and disk I/O are part of the overhead. */
     private BenchResult measure(String suite) {
         var scenario = read(suite);
-        var rounds = Alternation.of(
-                budget, WARMUP_ROUNDS, ROUNDS, Alternation.Timer.WALL, () -> recorded(scenario), () -> () -> {
-                    new RingRunner().run(scenario, SEED, RunListener.SILENT);
-                    return 1;
-                });
-        return new BenchResult(
-                suite + "/silent", "runs/s", rounds.ours(), rounds.reference(), "the same run without recording", true);
+        var measured = Alternation.of(
+                budget,
+                WARMUP_ROUNDS,
+                ROUNDS,
+                Alternation.Timer.WALL,
+                () -> prepareRecordedRun(scenario),
+                () -> prepareSilentRun(scenario));
+        return BenchResult.ofRate(suite + "/silent", "runs/s", measured, "the same run without recording");
     }
 
-    private static Alternation.Work recorded(Scenario scenario) {
-        var out = BenchFolder.fresh("record");
+    private static Alternation.Work prepareSilentRun(Scenario scenario) {
+        return () -> {
+            new RingRunner().run(scenario, SEED, RunListener.SILENT);
+            return 1;
+        };
+    }
+
+    private static Alternation.Work prepareRecordedRun(Scenario scenario) {
+        var output = BenchFolder.create("record");
         return new Alternation.Work() {
             @Override
             public long run() {
-                try (var folder = RunFolder.open(out.path(), scenario.name(), SEED, "")) {
+                try (var folder = RunFolder.open(output.path(), scenario.name(), SEED, "")) {
                     folder.finish(new RingRunner().run(scenario, SEED, folder));
                 }
                 return 1;
@@ -75,7 +83,7 @@ public record RecordBench(TimeBudget budget) implements Bench {
 
             @Override
             public void finish() {
-                out.close();
+                output.close();
             }
         };
     }

@@ -52,7 +52,7 @@ public final class SweepBench implements Bench {
     private final Scenario scenario =
             ScenarioReader.read(Source.of("sweep.yaml", SCENARIO), Path.of("."), List.of(), new Problems());
     private final TimeBudget budget;
-    private long seed = 1;
+    private long nextSeed = 1;
 
     public SweepBench(TimeBudget budget) {
         this.budget = budget;
@@ -67,13 +67,10 @@ public final class SweepBench implements Bench {
     public List<BenchResult> run(Consumer<String> progress) {
         progress.accept("sweeping a ring of five nodes that grows and shrinks, with rows and a partition");
         budget.divideAmong(2);
-        var perHour = budget.repeat(WARMUP_ROUNDS, ROUNDS, round -> {
-            long before = cpuNanos();
-            long seeds = sweep(1);
-            return seeds * NANOS_PER_HOUR / (cpuNanos() - before);
-        });
+        var perHour = budget.repeat(WARMUP_ROUNDS, ROUNDS, any -> measureSeedsPerCpuHour());
         progress.accept("the same sweep, alternately on two cores and on one");
-        var cores = Alternation.of(budget, 0, ROUNDS, Timer.WALL, () -> () -> sweep(2), () -> () -> sweep(1));
+        var cores = Alternation.of(
+                budget, 0, ROUNDS, Timer.WALL, () -> () -> sweep(/* jobs= */ 2), () -> () -> sweep(/* jobs= */ 1));
         return List.of(
                 new BenchResult(
                         "seeds-per-cpu-hour",
@@ -81,14 +78,14 @@ public final class SweepBench implements Bench {
                         new Percentiles<>(perHour),
                         Percentiles.exactly(SEEDS_PER_CPU_HOUR_TARGET),
                         "target",
-                        true),
-                new BenchResult(
-                        "two-cores/one",
-                        "seeds/s",
-                        cores.ours(),
-                        cores.reference(),
-                        "the same sweep on one core",
-                        true));
+                        /* largerIsBetter= */ true),
+                BenchResult.ofRate("two-cores/one", "seeds/s", cores, "the same sweep on one core"));
+    }
+
+    private double measureSeedsPerCpuHour() {
+        long before = cpuNanos();
+        long seeds = sweep(/* jobs= */ 1);
+        return seeds * NANOS_PER_HOUR / (cpuNanos() - before);
     }
 
     /** Returns the CPU time of the whole process, because garbage collection is part of the cost. */
@@ -96,15 +93,16 @@ public final class SweepBench implements Bench {
         return ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class).getProcessCpuTime();
     }
 
+    /** Runs the next batch of seeds with the given number of parallel jobs, and returns the number of seeds. */
     private long sweep(int jobs) {
-        long first = seed;
-        seed += SEEDS;
+        long first = nextSeed;
+        nextSeed += SEEDS;
         new TrialExecutor(RingRunner::new, jobs, () -> false)
                 .run(number -> new Trial(scenario, first + number), SEEDS, any -> false, SweepBench::requirePassed);
         return SEEDS;
     }
 
-    /** A seed that fails may end early, and would raise the rate. */
+    /** Throws if a run did not pass, because a failed run may end early and would inflate the measured rate. */
     private static void requirePassed(RunResult result) {
         if (result.outcome() != RunResult.Verdict.PASSED) {
             throw new IllegalStateException("seed " + result.seed() + " did not pass: " + result.reason());

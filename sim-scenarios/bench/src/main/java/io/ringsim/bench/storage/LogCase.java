@@ -38,7 +38,7 @@ record LogCase(SampleRows rows, List<Mutation> mutations) {
 
     Alternation.Load append() {
         return () -> {
-            var folder = BenchFolder.fresh("log");
+            var folder = BenchFolder.create("log");
             var executor = Executors.newCachedThreadPool();
             var log = open(folder, executor::execute);
             return new Alternation.Work() {
@@ -65,8 +65,8 @@ record LogCase(SampleRows rows, List<Mutation> mutations) {
     private static CommitLog open(BenchFolder folder, WriteBehind writeBehind) {
         try {
             return CommitLog.open(disk(folder), DIRECTORY, SETTINGS, CommitLogPosition.NONE, writeBehind);
-        } catch (IOException failed) {
-            throw new UncheckedIOException(failed);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 
@@ -76,22 +76,22 @@ record LogCase(SampleRows rows, List<Mutation> mutations) {
                 log.append(mutation);
             }
             log.sync();
-        } catch (IOException failed) {
-            throw new UncheckedIOException(failed);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 
     private static void close(CommitLog log) {
         try {
             log.close();
-        } catch (IOException failed) {
-            throw new UncheckedIOException(failed);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 
     Alternation.Load bareAppend() {
         return () -> {
-            var folder = BenchFolder.fresh("bare");
+            var folder = BenchFolder.create("bare");
             return new Alternation.Work() {
                 @Override
                 public long run() {
@@ -108,48 +108,51 @@ record LogCase(SampleRows rows, List<Mutation> mutations) {
     }
 
     /** Returns a folder with a commit log that contains all rows. */
-    BenchFolder written() {
-        var folder = BenchFolder.fresh("replay");
+    BenchFolder writeLog() {
+        var folder = BenchFolder.create("replay");
         var log = open(folder, WriteBehind.NONE);
         fill(log);
         close(log);
         return folder;
     }
 
-    Alternation.Load replay(BenchFolder written) {
-        return () -> () -> {
-            try {
-                var count = new long[1];
-                LogReplay.of(
-                        disk(written),
-                        DIRECTORY,
-                        SETTINGS,
-                        Partitioner.MURMUR3,
-                        table -> Optional.of(
-                                FlushedPositions.NOTHING.and(CommitLogPosition.NONE, CommitLogPosition.NONE)),
-                        (mutation, position) -> count[0]++);
-                if (count[0] != rows.count()) {
-                    throw new IllegalStateException(count[0] + " of " + rows.count() + " rows were replayed");
-                }
-                return rows.bytes();
-            } catch (IOException failed) {
-                throw new UncheckedIOException(failed);
-            }
-        };
+    Alternation.Load replay(BenchFolder folder) {
+        return () -> () -> replayAll(folder);
     }
 
-    Alternation.Load bareRead(BenchFolder written) {
+    /** Replays the log, checks that no row is missing, and returns the bytes of the rows. */
+    private long replayAll(BenchFolder folder) {
+        var replayed = new long[1];
+        try {
+            LogReplay.replay(
+                    disk(folder),
+                    DIRECTORY,
+                    SETTINGS,
+                    Partitioner.MURMUR3,
+                    table ->
+                            Optional.of(FlushedPositions.NOTHING.union(CommitLogPosition.NONE, CommitLogPosition.NONE)),
+                    (mutation, position) -> replayed[0]++);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        if (replayed[0] != rows.count()) {
+            throw new IllegalStateException(replayed[0] + " of " + rows.count() + " rows were replayed");
+        }
+        return rows.bytes();
+    }
+
+    Alternation.Load bareRead(BenchFolder folder) {
         return () -> () -> {
-            PlainFile.read(segments(written));
+            PlainFile.read(segments(folder));
             return rows.bytes();
         };
     }
 
-    private static List<Path> segments(BenchFolder written) {
-        try (var files = Files.list(written.path().resolve(DIRECTORY))) {
+    private static List<Path> segments(BenchFolder folder) {
+        try (var files = Files.list(folder.path().resolve(DIRECTORY))) {
             return files.sorted().toList();
-        } catch (IOException failed) {
-            throw new UncheckedIOException(failed);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 }

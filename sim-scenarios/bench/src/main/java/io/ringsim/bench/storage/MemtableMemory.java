@@ -13,9 +13,9 @@ record MemtableMemory(int rows) {
     Percentiles<Double> perMillion(int rounds) {
         List<Double> samples = new ArrayList<>();
         for (int round = 0; round < rounds; round++) {
-            long before = used();
-            var memtable = filled();
-            long after = used();
+            long before = measureUsedHeap();
+            var memtable = fillMemtable();
+            long after = measureUsedHeap();
             if (memtable.partitionCount() != rows) {
                 throw new IllegalStateException(
                         memtable.partitionCount() + " of " + rows + " rows are in the memtable");
@@ -25,16 +25,16 @@ record MemtableMemory(int rows) {
         return new Percentiles<>(samples);
     }
 
-    private Memtable filled() {
-        var memtable = new Memtable(SampleRows.TABLE, CommitLogPosition.NONE, 0);
-        var sample = SampleRows.of(rows, 1);
+    private Memtable fillMemtable() {
+        var memtable = new Memtable(SampleRows.TABLE, CommitLogPosition.NONE, /* createdNanos= */ 0);
+        var sample = SampleRows.of(rows, /* seed= */ 1);
         for (int i = 0; i < rows; i++) {
             memtable.put(sample.partition(i));
         }
         return memtable;
     }
 
-    private static long used() {
+    private static long measureUsedHeap() {
         for (int i = 0; i < 3; i++) {
             System.gc();
         }

@@ -18,8 +18,8 @@ import net.jpountz.lz4.LZ4SafeDecompressor;
 /** The minimal work needed to write rows durably to a file. It is the baseline for the storage engine. */
 @RealWorld("is the baseline, and fsyncs in the background while writing")
 final class PlainFile {
-    private static final int BLOCK = 16 << 10;
-    private static final int STRIDE = 16 << 20;
+    private static final int BLOCK_BYTES = 16 << 10;
+    private static final int BYTES_PER_FSYNC = 16 << 20;
 
     private PlainFile() {}
 
@@ -30,16 +30,16 @@ final class PlainFile {
     static void append(SampleRows rows, Path path, int bufferBytes) {
         var crc = new CRC32C();
         var buffer = ByteBuffer.allocateDirect(bufferBytes);
-        var forcing = CompletableFuture.completedFuture(true);
-        int drained = 0;
+        var pendingFsync = CompletableFuture.completedFuture(true);
+        int buffersWritten = 0;
         try (var file = open(path)) {
             for (int i = 0; i < rows.count(); i++) {
                 int length = rows.key(i).length + rows.value(i).length;
                 if (buffer.remaining() < length + Integer.BYTES) {
                     drain(buffer, file);
-                    drained++;
-                    if (drained % 2 == 0) {
-                        forcing = forcing.thenApplyAsync(before -> force(file));
+                    buffersWritten++;
+                    if (buffersWritten % 2 == 0) {
+                        pendingFsync = pendingFsync.thenApplyAsync(any -> force(file));
                     }
                 }
                 int start = buffer.position();
@@ -49,14 +49,14 @@ final class PlainFile {
                 buffer.putInt((int) crc.getValue());
             }
             drain(buffer, file);
-            forcing.join();
+            pendingFsync.join();
             file.force(false);
-        } catch (IOException failed) {
-            throw new UncheckedIOException(failed);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 
-    /** Preallocates a zero-filled file for the rows, so that appending them does not change the file size. */
+    /** Creates a zero-filled file with room for the rows, so that appending them does not change the file size. */
     static FileChannel reserve(SampleRows rows, Path path) {
         try {
             var file = open(path);
@@ -66,15 +66,15 @@ final class PlainFile {
             }
             file.force(true);
             return file.position(0);
-        } catch (IOException failed) {
-            throw new UncheckedIOException(failed);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 
     /** Appends the rows to a preallocated file, each with a CRC32C, and fsyncs after every row. */
     static void appendEach(SampleRows rows, FileChannel file) {
         var crc = new CRC32C();
-        var buffer = ByteBuffer.allocateDirect(BLOCK);
+        var buffer = ByteBuffer.allocateDirect(BLOCK_BYTES);
         try {
             for (int i = 0; i < rows.count(); i++) {
                 buffer.put(rows.key(i)).put(rows.value(i));
@@ -83,16 +83,16 @@ final class PlainFile {
                 drain(buffer.putInt((int) crc.getValue()), file);
                 file.force(false);
             }
-        } catch (IOException failed) {
-            throw new UncheckedIOException(failed);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 
     static void close(FileChannel file) {
         try {
             file.close();
-        } catch (IOException failed) {
-            throw new UncheckedIOException(failed);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 
@@ -125,8 +125,8 @@ final class PlainFile {
             }
             blocks.finish();
             return new Compressed(path, blocks.ends);
-        } catch (IOException failed) {
-            throw new UncheckedIOException(failed);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 
@@ -135,26 +135,27 @@ final class PlainFile {
      * file.
      */
     static void copy(List<Compressed> inputs, Path path) {
-        var plain = new byte[BLOCK];
+        var decompressed = new byte[BLOCK_BYTES];
         try (var file = open(path)) {
             var blocks = new Blocks(file);
             var sources = new ArrayList<Source>();
             for (var input : inputs) {
                 sources.add(Source.of(input));
             }
-            int most = sources.stream().mapToInt(Source::count).max().orElse(0);
-            for (int i = 0; i < most; i++) {
+            int maxBlocks = sources.stream().mapToInt(Source::count).max().orElse(0);
+            for (int i = 0; i < maxBlocks; i++) {
                 for (var source : sources) {
-                    int length = i < source.count() ? source.read(i, plain) : 0;
-                    blocks.reserve(length).put(plain, 0, length);
+                    int length = i < source.count() ? source.read(i, decompressed) : 0;
+                    blocks.reserve(length).put(decompressed, 0, length);
                 }
             }
             blocks.finish();
-        } catch (IOException failed) {
-            throw new UncheckedIOException(failed);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 
+    /** A memory-mapped input of {@link #copy}. */
     private record Source(ByteBuffer file, List<Integer> ends, CRC32C crc, LZ4SafeDecompressor decompressor) {
         static Source of(Compressed input) throws IOException {
             try (var channel = FileChannel.open(input.path(), StandardOpenOption.READ)) {
@@ -171,6 +172,7 @@ final class PlainFile {
             return ends.size();
         }
 
+        /** Verifies and decompresses a block into the array, and returns its uncompressed length. */
         int read(int block, byte[] into) throws IOException {
             int start = block == 0 ? 0 : ends.get(block - 1);
             int length = ends.get(block) - Integer.BYTES - start;
@@ -183,23 +185,25 @@ final class PlainFile {
         }
     }
 
+    /** Compresses blocks, and writes them to a file through a buffer. */
     @RealWorld("is the baseline, and fsyncs in the background while writing")
     private static final class Blocks {
         private final LZ4Compressor compressor = LZ4Factory.fastestInstance().fastCompressor();
         private final CRC32C crc = new CRC32C();
-        private final ByteBuffer block = ByteBuffer.allocate(BLOCK);
+        private final ByteBuffer block = ByteBuffer.allocate(BLOCK_BYTES);
         private final ByteBuffer output = ByteBuffer.allocate(1 << 20);
-        private final int most = compressor.maxCompressedLength(BLOCK) + Integer.BYTES;
+        private final int maxCompressedBytes = compressor.maxCompressedLength(BLOCK_BYTES) + Integer.BYTES;
         private final List<Integer> ends = new ArrayList<>();
         private final FileChannel file;
-        private int written;
-        private int unforced;
-        private CompletableFuture<Boolean> forcing = CompletableFuture.completedFuture(true);
+        private int writtenBytes;
+        private int unsyncedBytes;
+        private CompletableFuture<Boolean> pendingFsync = CompletableFuture.completedFuture(true);
 
         private Blocks(FileChannel file) {
             this.file = file;
         }
 
+        /** Returns the current block, after starting a new one if it lacks room for the bytes. */
         ByteBuffer reserve(int bytes) throws IOException {
             if (block.remaining() < bytes) {
                 writeBlock();
@@ -208,7 +212,7 @@ final class PlainFile {
         }
 
         private void writeBlock() throws IOException {
-            if (output.remaining() < most) {
+            if (output.remaining() < maxCompressedBytes) {
                 write();
             }
             int start = output.position();
@@ -216,34 +220,35 @@ final class PlainFile {
             crc.reset();
             crc.update(output.array(), start, length);
             output.position(start + length).putInt((int) crc.getValue());
-            ends.add(written + output.position());
+            ends.add(writtenBytes + output.position());
             block.clear();
         }
 
         private void write() throws IOException {
-            written += output.position();
-            unforced += output.position();
+            writtenBytes += output.position();
+            unsyncedBytes += output.position();
             drain(output, file);
-            if (unforced >= STRIDE) {
-                unforced = 0;
-                forcing = forcing.thenApplyAsync(before -> force(file));
+            if (unsyncedBytes >= BYTES_PER_FSYNC) {
+                unsyncedBytes = 0;
+                pendingFsync = pendingFsync.thenApplyAsync(any -> force(file));
             }
         }
 
         private void finish() throws IOException {
             writeBlock();
             write();
-            forcing.join();
+            pendingFsync.join();
             force(file);
         }
     }
 
+    /** Fsyncs a file. Always returns true, so that a future can supply the result. */
     private static boolean force(FileChannel file) {
         try {
             file.force(true);
             return true;
-        } catch (IOException failed) {
-            throw new UncheckedIOException(failed);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 
@@ -258,8 +263,8 @@ final class PlainFile {
                     bytes += buffer.position();
                     crc.update(buffer.flip());
                 }
-            } catch (IOException failed) {
-                throw new UncheckedIOException(failed);
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
             }
         }
         return bytes;

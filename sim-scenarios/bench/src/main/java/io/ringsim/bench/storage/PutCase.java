@@ -15,30 +15,31 @@ import java.time.Duration;
  * operating system has the data, and full memtables are flushed in the background.
  */
 public record PutCase(SampleRows rows, int callers, boolean durable) {
-    private static final long MEMTABLE = 32L << 20;
-    private static final int BLOCK = 16 << 10;
+    private static final long MEMTABLE_BYTES = 32L << 20;
+    private static final int BLOCK_BYTES = 16 << 10;
 
-    public static final CompactionSettings NO_COMPACTION = new CompactionSettings(SizeTiered.defaults(), false, 0);
+    public static final CompactionSettings NO_COMPACTION =
+            new CompactionSettings(SizeTiered.defaults(), /* automatic= */ false, /* throughput= */ 0);
 
     Alternation.Load ours() {
         var settings = EngineSettings.defaults()
                 .withSync(durable ? SyncMode.batch() : SyncMode.periodic())
-                .withMemtables(new MemtableLimits(MEMTABLE, Long.MAX_VALUE, Duration.ofHours(1)))
+                .withMemtables(new MemtableLimits(MEMTABLE_BYTES, Long.MAX_VALUE, Duration.ofHours(1)))
                 .withCompaction(NO_COMPACTION)
-                .withMemory(2 * MEMTABLE)
+                .withMemory(2 * MEMTABLE_BYTES)
                 .withCleanupThreshold(1);
         return () -> {
-            var opened = RealEngine.open(settings);
-            var engine = opened.engine();
+            var realEngine = RealEngine.open(settings);
+            var engine = realEngine.engine();
             return new Alternation.Work() {
                 @Override
                 public long run() {
-                    return each(index -> engine.applyAndWait(rows.mutation(index)));
+                    return callForEachRow(index -> engine.applyAndWait(rows.mutation(index)));
                 }
 
                 @Override
                 public void finish() {
-                    opened.close();
+                    realEngine.close();
                 }
             };
         };
@@ -46,16 +47,16 @@ public record PutCase(SampleRows rows, int callers, boolean durable) {
 
     Alternation.Load rocks() {
         return () -> {
-            var peer = RocksDbBaseline.open(BLOCK, MEMTABLE, durable);
+            var baseline = RocksDbBaseline.open(BLOCK_BYTES, MEMTABLE_BYTES, durable);
             return new Alternation.Work() {
                 @Override
                 public long run() {
-                    return each(index -> peer.put(rows, index));
+                    return callForEachRow(index -> baseline.put(rows, index));
                 }
 
                 @Override
                 public void finish() {
-                    peer.close();
+                    baseline.close();
                 }
             };
         };
@@ -64,7 +65,7 @@ public record PutCase(SampleRows rows, int callers, boolean durable) {
     /** Returns the baseline for a single caller: one write and one fsync per row. */
     Alternation.Load bare() {
         return () -> {
-            var folder = BenchFolder.fresh("bare");
+            var folder = BenchFolder.create("bare");
             var file = PlainFile.reserve(rows, folder.path().resolve("bare"));
             return new Alternation.Work() {
                 @Override
@@ -82,7 +83,7 @@ public record PutCase(SampleRows rows, int callers, boolean durable) {
         };
     }
 
-    private long each(Callers.Call call) {
-        return new Callers(callers, rows.count()).each(call);
+    private long callForEachRow(Callers.Call call) {
+        return new Callers(callers, rows.count()).invokeAll(call);
     }
 }

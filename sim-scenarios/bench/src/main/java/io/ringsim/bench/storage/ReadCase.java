@@ -12,32 +12,33 @@ import java.util.SplittableRandom;
  * cache.
  */
 final class ReadCase implements AutoCloseable {
-    private static final long PEER_MEMTABLE = 1L << 30;
+    private static final long BASELINE_MEMTABLE_BYTES = 1L << 30;
 
     private final SampleRows rows;
     private final int reads;
     private final RealEngine engine;
-    private final RocksDbBaseline peer;
-    private int round;
+    private final RocksDbBaseline baseline;
+    private int preparedLoads;
 
     ReadCase(SampleRows rows, int reads, int blockBytes) {
         this.rows = rows;
         this.reads = reads;
         var options = SampleRows.TABLE.options().withCompression(Compression.LZ4, blockBytes);
-        this.engine = RealEngine.open(SSTableCase.MANUAL, SampleRows.TABLE.with(options));
+        this.engine = RealEngine.open(SSTableCase.MANUAL, SampleRows.TABLE.withOptions(options));
         engine.put(rows, 0, rows.count());
         engine.flush();
-        this.peer = RocksDbBaseline.open(blockBytes, PEER_MEMTABLE, false);
+        this.baseline = RocksDbBaseline.open(blockBytes, BASELINE_MEMTABLE_BYTES, /* sync= */ false);
         try {
             for (int i = 0; i < rows.count(); i++) {
-                peer.put(rows, i);
+                baseline.put(rows, i);
             }
-        } catch (IOException failed) {
-            throw new UncheckedIOException(failed);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
-        peer.flush();
+        baseline.flush();
     }
 
+    /** Reads the row with an index, and returns the length of its value. */
     private interface Read {
         int length(int index) throws IOException;
     }
@@ -52,31 +53,35 @@ final class ReadCase implements AutoCloseable {
     }
 
     Alternation.Load rocks() {
-        return load(index -> peer.get(rows, index));
+        return load(index -> baseline.get(rows, index));
     }
 
     private Alternation.Load load(Read read) {
         return () -> {
-            var random = new SplittableRandom(round++ / 2);
-            return () -> {
-                try {
-                    for (int i = 0; i < reads; i++) {
-                        int index = random.nextInt(rows.count());
-                        if (read.length(index) != rows.value(index).length) {
-                            throw new IllegalStateException("the value read differs from the value written");
-                        }
-                    }
-                    return reads;
-                } catch (IOException failed) {
-                    throw new UncheckedIOException(failed);
-                }
-            };
+            // The engine and the baseline are prepared alternately, so both get the same seed and read the same keys.
+            var random = new SplittableRandom(preparedLoads / 2);
+            preparedLoads++;
+            return () -> readRandomRows(read, random);
         };
+    }
+
+    private long readRandomRows(Read read, SplittableRandom random) {
+        try {
+            for (int i = 0; i < reads; i++) {
+                int index = random.nextInt(rows.count());
+                if (read.length(index) != rows.value(index).length) {
+                    throw new IllegalStateException("the value read differs from the value written");
+                }
+            }
+            return reads;
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     @Override
     public void close() {
         engine.close();
-        peer.close();
+        baseline.close();
     }
 }

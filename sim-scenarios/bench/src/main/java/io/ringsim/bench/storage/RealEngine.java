@@ -55,13 +55,13 @@ final class RealEngine implements AutoCloseable {
     private final StorageEngine engine;
 
     private RealEngine(EngineSettings settings, TableMetadata table) {
-        this.folder = BenchFolder.fresh("engine");
+        this.folder = BenchFolder.create("engine");
         var io = new ExecutorIo(
                 pool,
                 (delay, task) -> {
                     var unused = timer.schedule(() -> pool.execute(task), delay.toNanos(), TimeUnit.NANOSECONDS);
                 },
-                () -> 0);
+                /* extraNanos= */ () -> 0);
         try {
             engine = StorageEngine.open(
                     RealDisk.at(folder.path()),
@@ -70,9 +70,9 @@ final class RealEngine implements AutoCloseable {
                     Partitioner.MURMUR3,
                     List.of(table),
                     settings,
-                    new SSTableWriter.Options(pool::execute, false));
-        } catch (IOException failed) {
-            throw new UncheckedIOException(failed);
+                    new SSTableWriter.Options(pool::execute, /* portable= */ false));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 
@@ -97,40 +97,40 @@ final class RealEngine implements AutoCloseable {
             for (int i = from; i < to; i++) {
                 engine.applyAndWait(rows.mutation(i));
             }
-        } catch (IOException failed) {
-            throw new UncheckedIOException(failed);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 
     void syncLog() {
         try {
             engine.log().sync();
-        } catch (IOException failed) {
-            throw new UncheckedIOException(failed);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 
     void flush() {
-        await(then -> engine.tables().flush(FlushReason.USER_FORCED, then));
+        await(callback -> engine.tables().flush(FlushReason.USER_FORCED, callback));
     }
 
     void compact() {
-        await(then -> table().compactAll(then));
+        await(callback -> table().compactAll(callback));
     }
 
     void validate() {
         var minimum = Partitioner.MURMUR3.minimum();
         try {
             table().merkleTree(new TokenRange(minimum, minimum));
-        } catch (IOException failed) {
-            throw new UncheckedIOException(failed);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 
     private static void await(Consumer<Io.Outcome<Long>> work) {
-        var done = new CompletableFuture<Long>();
-        work.accept(Io.Outcome.of(done::complete, done::completeExceptionally));
-        done.join();
+        var result = new CompletableFuture<Long>();
+        work.accept(Io.Outcome.of(result::complete, result::completeExceptionally));
+        result.join();
     }
 
     @Override
@@ -142,8 +142,8 @@ final class RealEngine implements AutoCloseable {
                 throw new IllegalStateException("the engine did not stop within a minute");
             }
             engine.close();
-        } catch (IOException failed) {
-            throw new UncheckedIOException(failed);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         } catch (InterruptedException interrupted) {
             throw new IllegalStateException(interrupted);
         }

@@ -18,16 +18,18 @@ import org.rocksdb.WriteOptions;
  * writes, its default block cache, memory-mapped reads and no compaction.
  */
 final class RocksDbBaseline implements AutoCloseable {
-    private final BenchFolder folder = BenchFolder.fresh("rocksdb");
-    private final List<AutoCloseable> owned = new ArrayList<>();
-    private final WriteOptions writing;
+    private final BenchFolder folder = BenchFolder.create("rocksdb");
+    /** The native resources, in the reverse order of their creation. */
+    private final List<AutoCloseable> resources = new ArrayList<>();
+
+    private final WriteOptions writeOptions;
     private final RocksDB rocks;
 
     private RocksDbBaseline(int blockBytes, long memtableBytes, boolean sync) {
         try {
             RocksDB.loadLibrary();
-            var bloom = own(new BloomFilter(10));
-            var options = own(new Options())
+            var bloom = closeLater(new BloomFilter(10));
+            var options = closeLater(new Options())
                     .setCreateIfMissing(true)
                     .setCompressionType(CompressionType.LZ4_COMPRESSION)
                     .setWriteBufferSize(memtableBytes)
@@ -40,10 +42,10 @@ final class RocksDbBaseline implements AutoCloseable {
                     .setAllowMmapReads(true)
                     .setTableFormatConfig(
                             new BlockBasedTableConfig().setBlockSize(blockBytes).setFilterPolicy(bloom));
-            writing = own(new WriteOptions()).setSync(sync);
-            rocks = own(RocksDB.open(options, folder.path().toString()));
-        } catch (RocksDBException failed) {
-            throw new IllegalStateException(failed);
+            writeOptions = closeLater(new WriteOptions()).setSync(sync);
+            rocks = closeLater(RocksDB.open(options, folder.path().toString()));
+        } catch (RocksDBException e) {
+            throw new IllegalStateException(e);
         }
     }
 
@@ -62,24 +64,24 @@ final class RocksDbBaseline implements AutoCloseable {
         return new RocksDbBaseline(blockBytes, memtableBytes, sync);
     }
 
-    private <T extends AutoCloseable> T own(T resource) {
-        owned.add(0, resource);
+    private <T extends AutoCloseable> T closeLater(T resource) {
+        resources.add(0, resource);
         return resource;
     }
 
     void put(SampleRows rows, int index) throws IOException {
         try {
-            rocks.put(writing, rows.key(index), rows.value(index));
-        } catch (RocksDBException failed) {
-            throw new IOException(failed);
+            rocks.put(writeOptions, rows.key(index), rows.value(index));
+        } catch (RocksDBException e) {
+            throw new IOException(e);
         }
     }
 
     void flush() {
         try (var options = new FlushOptions().setWaitForFlush(true)) {
             rocks.flush(options);
-        } catch (RocksDBException failed) {
-            throw new IllegalStateException(failed);
+        } catch (RocksDBException e) {
+            throw new IllegalStateException(e);
         }
     }
 
@@ -88,24 +90,24 @@ final class RocksDbBaseline implements AutoCloseable {
         try {
             var value = rocks.get(rows.key(index));
             return value == null ? 0 : value.length;
-        } catch (RocksDBException failed) {
-            throw new IOException(failed);
+        } catch (RocksDBException e) {
+            throw new IOException(e);
         }
     }
 
     @Override
     public void close() {
-        for (var resource : owned) {
-            closeOne(resource);
+        for (var resource : resources) {
+            closeUnchecked(resource);
         }
         folder.close();
     }
 
-    private static void closeOne(AutoCloseable resource) {
+    private static void closeUnchecked(AutoCloseable resource) {
         try {
             resource.close();
-        } catch (Exception failed) {
-            throw new IllegalStateException(failed);
+        } catch (Exception e) {
+            throw new IllegalStateException(e);
         }
     }
 }

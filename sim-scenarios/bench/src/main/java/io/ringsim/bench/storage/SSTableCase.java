@@ -13,7 +13,7 @@ import java.util.ArrayList;
  * per second.
  */
 record SSTableCase(SampleRows rows) {
-    private static final int TABLES = 4;
+    private static final int SSTABLES = 4;
 
     /** Settings that disable automatic flushes and compactions. */
     static final EngineSettings MANUAL = EngineSettings.defaults()
@@ -28,29 +28,29 @@ record SSTableCase(SampleRows rows) {
             var engine = RealEngine.open(MANUAL);
             engine.put(rows, 0, rows.count());
             engine.syncLog();
-            return work(engine, engine::flush, 1);
+            return work(engine, engine::flush, /* sstablesAfter= */ 1);
         };
     }
 
     Alternation.Load compact() {
         return () -> {
-            var engine = filled();
-            return work(engine, engine::compact, 1);
+            var engine = openWithSSTables();
+            return work(engine, engine::compact, /* sstablesAfter= */ 1);
         };
     }
 
     /** Returns a load that builds the Merkle tree of the same SSTables that {@link #compact} merges. */
     Alternation.Load validate() {
         return () -> {
-            var engine = filled();
-            return work(engine, engine::validate, TABLES);
+            var engine = openWithSSTables();
+            return work(engine, engine::validate, SSTABLES);
         };
     }
 
-    private RealEngine filled() {
+    private RealEngine openWithSSTables() {
         var engine = RealEngine.open(MANUAL);
-        for (int i = 0; i < TABLES; i++) {
-            engine.put(rows, rows.count() * i / TABLES, rows.count() * (i + 1) / TABLES);
+        for (int i = 0; i < SSTABLES; i++) {
+            engine.put(rows, rows.count() * i / SSTABLES, rows.count() * (i + 1) / SSTABLES);
             engine.flush();
         }
         return engine;
@@ -77,7 +77,7 @@ record SSTableCase(SampleRows rows) {
 
     Alternation.Load plainWrite() {
         return () -> {
-            var folder = BenchFolder.fresh("plain");
+            var folder = BenchFolder.create("plain");
             return new Alternation.Work() {
                 @Override
                 public long run() {
@@ -99,13 +99,13 @@ record SSTableCase(SampleRows rows) {
      */
     Alternation.Load plainCopy() {
         return () -> {
-            var folder = BenchFolder.fresh("copy");
+            var folder = BenchFolder.create("copy");
             var inputs = new ArrayList<PlainFile.Compressed>();
-            for (int i = 0; i < TABLES; i++) {
+            for (int i = 0; i < SSTABLES; i++) {
                 inputs.add(PlainFile.compress(
                         rows,
-                        rows.count() * i / TABLES,
-                        rows.count() * (i + 1) / TABLES,
+                        rows.count() * i / SSTABLES,
+                        rows.count() * (i + 1) / SSTABLES,
                         folder.path().resolve("input-" + i)));
             }
             return new Alternation.Work() {

@@ -19,8 +19,10 @@ public final class SampleRows {
 
     private static final int KEY_BYTES = 16;
     private static final int VALUE_BYTES = 1024;
-    private static final int STRETCH = 64;
-    private static final Bytes NAME = Bytes.utf8("v");
+    /** A value consists of segments of this size, each half random and half constant. */
+    private static final int SEGMENT_BYTES = 64;
+
+    private static final Bytes COLUMN = Bytes.utf8("v");
 
     private final byte[][] keys;
     private final byte[][] values;
@@ -33,13 +35,13 @@ public final class SampleRows {
     static SampleRows of(int count, long seed) {
         var rows = new SampleRows(count);
         var random = new SplittableRandom(seed);
-        var noise = new byte[STRETCH / 2];
+        var noise = new byte[SEGMENT_BYTES / 2];
         for (int i = 0; i < count; i++) {
             random.nextBytes(rows.keys[i]);
-            for (int at = 0; at < VALUE_BYTES; at += STRETCH) {
+            for (int offset = 0; offset < VALUE_BYTES; offset += SEGMENT_BYTES) {
                 random.nextBytes(noise);
-                System.arraycopy(noise, 0, rows.values[i], at, noise.length);
-                Arrays.fill(rows.values[i], at + noise.length, at + STRETCH, (byte) 'x');
+                System.arraycopy(noise, 0, rows.values[i], offset, noise.length);
+                Arrays.fill(rows.values[i], offset + noise.length, offset + SEGMENT_BYTES, (byte) 'x');
             }
         }
         return rows;
@@ -67,7 +69,7 @@ public final class SampleRows {
     }
 
     Partition partition(int index) {
-        return Partition.of(ringKey(index), Row.of(NAME, Cell.live(NAME, index + 1, Bytes.wrap(values[index]))));
+        return Partition.of(ringKey(index), Row.of(COLUMN, Cell.live(COLUMN, index + 1, Bytes.wrap(values[index]))));
     }
 
     Key ringKey(int index) {

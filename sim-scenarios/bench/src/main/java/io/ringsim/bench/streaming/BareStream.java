@@ -21,24 +21,24 @@ import java.util.zip.CRC32C;
  */
 @RealWorld("is the baseline, and uses real sockets and files")
 final class BareStream {
-    private static final int BUFFER = 1 << 20;
-    private static final int STRIDE = 8 << 20;
+    private static final int BUFFER_BYTES = 1 << 20;
+    private static final int BYTES_PER_FSYNC = 8 << 20;
 
     private BareStream() {}
 
     /** Sends the length and content of each file, and blocks until the receiver acknowledges them. */
     static void send(SocketChannel socket, List<Path> files) throws IOException {
-        var word = ByteBuffer.allocate(Long.BYTES);
+        var header = ByteBuffer.allocate(Long.BYTES);
         for (var path : files) {
             try (var file = FileChannel.open(path, StandardOpenOption.READ)) {
                 long size = file.size();
-                write(socket, word.clear().putLong(size).flip());
-                for (long at = 0; at < size; ) {
-                    at += file.transferTo(at, size - at, socket);
+                write(socket, header.clear().putLong(size).flip());
+                for (long position = 0; position < size; ) {
+                    position += file.transferTo(position, size - position, socket);
                 }
             }
         }
-        if (socket.read(word.clear().limit(1)) < 1) {
+        if (socket.read(header.clear().limit(1)) < 1) {
             throw new EOFException("the receiver closed the connection without an acknowledgement");
         }
     }
@@ -51,48 +51,50 @@ final class BareStream {
 
     /** Receives the given number of files into a directory, and acknowledges them once they are fsynced. */
     static long receive(SocketChannel socket, Path directory, int files, ExecutorService executor) throws IOException {
-        var buffer = ByteBuffer.allocateDirect(BUFFER);
-        var word = ByteBuffer.allocate(Long.BYTES);
-        var ending = CompletableFuture.completedFuture(true);
+        var buffer = ByteBuffer.allocateDirect(BUFFER_BYTES);
+        var header = ByteBuffer.allocate(Long.BYTES);
+        var previousFileClosed = CompletableFuture.completedFuture(true);
         long totalBytes = 0;
         for (int i = 0; i < files; i++) {
-            fill(socket, word.clear());
-            long size = word.flip().getLong();
+            fill(socket, header.clear());
+            long size = header.flip().getLong();
             var file = FileChannel.open(
                     directory.resolve(String.valueOf(i)), StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
-            var forcing = receive(socket, file, size, buffer, executor);
-            ending.join();
-            ending = forcing.thenApplyAsync(done -> end(file), executor);
+            var pendingFsync = receiveFile(socket, file, size, buffer, executor);
+            previousFileClosed.join();
+            previousFileClosed = pendingFsync.thenApplyAsync(any -> syncAndClose(file), executor);
             totalBytes += size;
         }
-        ending.join();
-        write(socket, word.clear().put((byte) 1).flip());
+        previousFileClosed.join();
+        write(socket, header.clear().put((byte) 1).flip());
         return totalBytes;
     }
 
-    private static CompletableFuture<Boolean> receive(
+    /** Receives the content of one file, and returns its last background fsync. */
+    private static CompletableFuture<Boolean> receiveFile(
             SocketChannel socket, FileChannel file, long size, ByteBuffer buffer, ExecutorService executor)
             throws IOException {
         var crc = new CRC32C();
-        var forcing = CompletableFuture.completedFuture(true);
-        long unforced = 0;
-        for (long at = 0; at < size; ) {
-            fill(socket, buffer.clear().limit((int) Math.min(BUFFER, size - at)));
+        var pendingFsync = CompletableFuture.completedFuture(true);
+        long unsyncedBytes = 0;
+        for (long position = 0; position < size; ) {
+            fill(socket, buffer.clear().limit((int) Math.min(BUFFER_BYTES, size - position)));
             crc.update(buffer.flip());
             buffer.flip();
-            unforced += buffer.remaining();
+            unsyncedBytes += buffer.remaining();
             while (buffer.hasRemaining()) {
-                at += file.write(buffer, at);
+                position += file.write(buffer, position);
             }
-            if (unforced >= STRIDE && forcing.isDone()) {
-                unforced = 0;
-                forcing = CompletableFuture.supplyAsync(() -> force(file, false), executor);
+            if (unsyncedBytes >= BYTES_PER_FSYNC && pendingFsync.isDone()) {
+                unsyncedBytes = 0;
+                pendingFsync = CompletableFuture.supplyAsync(() -> force(file, /* metadata= */ false), executor);
             }
         }
+        // Using the checksum keeps the JIT from eliminating its computation.
         if (crc.getValue() == 0) {
             throw new EOFException("unexpected checksum of 0");
         }
-        return forcing;
+        return pendingFsync;
     }
 
     private static void fill(SocketChannel socket, ByteBuffer buffer) throws IOException {
@@ -103,20 +105,21 @@ final class BareStream {
         }
     }
 
-    private static boolean force(FileChannel file, boolean metadata) {
+    /** Fsyncs a file. Always returns true, so that a future can supply the result. */
+    static boolean force(FileChannel file, boolean metadata) {
         try {
             file.force(metadata);
             return true;
-        } catch (IOException failed) {
-            throw new UncheckedIOException(failed);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 
-    private static boolean end(FileChannel file) {
+    private static boolean syncAndClose(FileChannel file) {
         try (file) {
-            return force(file, true);
-        } catch (IOException failed) {
-            throw new UncheckedIOException(failed);
+            return force(file, /* metadata= */ true);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 }

@@ -19,7 +19,7 @@ record BareTransfer(PeerProcess sender, List<Path> files, ExecutorService execut
 
     @Override
     public Alternation.Work prepare() {
-        var folder = BenchFolder.fresh("bare");
+        var folder = BenchFolder.create("bare");
         var server = listen();
         return new Alternation.Work() {
             @Override
@@ -29,8 +29,8 @@ record BareTransfer(PeerProcess sender, List<Path> files, ExecutorService execut
                     try (var socket = server.accept()) {
                         return BareStream.receive(socket, folder.path(), files.size(), executor);
                     }
-                } catch (IOException failed) {
-                    throw new UncheckedIOException(failed);
+                } catch (IOException e) {
+                    throw new UncheckedIOException(e);
                 }
             }
 
@@ -45,8 +45,8 @@ record BareTransfer(PeerProcess sender, List<Path> files, ExecutorService execut
     private static ServerSocketChannel listen() {
         try {
             return ServerSocketChannel.open().bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
-        } catch (IOException failed) {
-            throw new UncheckedIOException(failed);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 
@@ -57,8 +57,8 @@ record BareTransfer(PeerProcess sender, List<Path> files, ExecutorService execut
     private static void close(ServerSocketChannel server) {
         try {
             server.close();
-        } catch (IOException failed) {
-            throw new UncheckedIOException(failed);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 }

@@ -18,7 +18,8 @@ import java.util.function.Consumer;
 @RealWorld("measures real time")
 final class FileCreationProbe {
     /**
-     * As many files as a round creates, because the first few may find free inodes before the recently deleted ones.
+     * The number of files that a benchmark round creates. A smaller sample could miss the slowdown, because the first
+     * few files may find free inodes without scanning the recently deleted ones.
      */
     private static final int FILES = 512;
 
@@ -26,21 +27,21 @@ final class FileCreationProbe {
 
     private FileCreationProbe() {}
 
-    /** Reports slow file creation. Waiting does not always help, because some machines never create files faster. */
+    /** Reports slow file creation. Does not wait for it to speed up, because on some machines it never does. */
     static void warnIfSlow(Consumer<String> progress) {
         try {
-            var perFile = perFile();
+            var perFile = measureTimePerFile();
             if (perFile.compareTo(SLOW) > 0) {
                 progress.accept("creating a file takes " + Amounts.duration(perFile) + ", which lowers the ratios for"
                         + " small SSTables; ext4 is slow for six minutes after many deletions, as in a build");
             }
-        } catch (IOException failed) {
-            throw new UncheckedIOException(failed);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 
-    private static Duration perFile() throws IOException {
-        Path folder = BenchFolder.fresh("files").path();
+    private static Duration measureTimePerFile() throws IOException {
+        Path folder = BenchFolder.create("files").path();
         long before = System.nanoTime();
         for (int i = 0; i < FILES; i++) {
             Files.createFile(folder.resolve(String.valueOf(i)));

@@ -41,17 +41,17 @@ final class PeerProcess implements AutoCloseable {
     /**
      * The settings of the child process.
      *
-     * @param java the JVM options
+     * @param jvmOptions the JVM options
      * @param outbound the outbound stream throughput of each node, in bytes per second; 0 means unlimited
      * @param hostTimeout how long another host may be silent before it is considered unreachable
      */
-    record Settings(List<String> java, long outbound, Duration hostTimeout) {
+    record Settings(List<String> jvmOptions, long outbound, Duration hostTimeout) {
         /** The settings for benchmarks, with unlimited throughput. */
         static final Settings MEASURED =
                 new Settings(List.of("-Xmx1g", "-XX:+UseParallelGC"), 0, StreamingHost.Settings.HOST_TIMEOUT);
 
         Settings {
-            java = List.copyOf(java);
+            jvmOptions = List.copyOf(jvmOptions);
         }
     }
 
@@ -70,7 +70,7 @@ final class PeerProcess implements AutoCloseable {
     static PeerProcess start(Address parentAddress, Settings settings) {
         var command = new ArrayList<String>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-        command.addAll(settings.java());
+        command.addAll(settings.jvmOptions());
         command.addAll(List.of(
                 "-cp",
                 System.getProperty("java.class.path"),
@@ -85,15 +85,15 @@ final class PeerProcess implements AutoCloseable {
                     .start();
             var replies = new BufferedReader(new InputStreamReader(process.getInputStream(), StandardCharsets.UTF_8));
             var commands = new PrintStream(process.getOutputStream(), true, StandardCharsets.UTF_8);
-            var port = replies.readLine();
-            if (port == null || !port.startsWith(READY)) {
+            String greeting = replies.readLine();
+            if (greeting == null || !greeting.startsWith(READY)) {
                 throw new IllegalStateException("the peer process did not start");
             }
-            var peerAddress =
-                    new Address("akka", "ringsim", "127.0.0.1", Integer.parseInt(port.substring(READY.length())));
+            int port = Integer.parseInt(greeting.substring(READY.length()));
+            var peerAddress = new Address("akka", "ringsim", "127.0.0.1", port);
             return new PeerProcess(process, replies, commands, peerAddress);
-        } catch (IOException failed) {
-            throw new UncheckedIOException(failed);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 
@@ -102,12 +102,12 @@ final class PeerProcess implements AutoCloseable {
     }
 
     /** Starts a node that is named after its directory, and returns the node's number of SSTables. */
-    long open(Path directory) {
+    long startNode(Path directory) {
         return ask("node " + directory.toAbsolutePath());
     }
 
     /** Starts a node whose disk writes are throttled to the given rate. */
-    void open(Path directory, long bytesPerSecond) {
+    void startSlowNode(Path directory, long bytesPerSecond) {
         ask("slow-node " + directory.toAbsolutePath() + " " + bytesPerSecond);
     }
 
@@ -122,7 +122,7 @@ final class PeerProcess implements AutoCloseable {
     }
 
     /** Returns a node's total number of open stream sessions, SSTable references and partially received files. */
-    long openAt(String node) {
+    long countOpenResources(String node) {
         return ask("open " + node);
     }
 
@@ -133,12 +133,9 @@ final class PeerProcess implements AutoCloseable {
 
     /** Tells the process to send the files with the baseline program. Does not block. */
     void sendBare(int port, List<Path> files) {
-        commands.println("bare " + port + " "
-                + String.join(
-                        " ",
-                        files.stream()
-                                .map(file -> file.toAbsolutePath().toString())
-                                .toList()));
+        List<String> paths =
+                files.stream().map(file -> file.toAbsolutePath().toString()).toList();
+        commands.println("bare " + port + " " + String.join(" ", paths));
     }
 
     /** Returns the CPU time that the child process has used. */
@@ -154,11 +151,13 @@ final class PeerProcess implements AutoCloseable {
     private synchronized long ask(String request) {
         commands.println(request);
         try {
-            return Long.parseLong(Optional.ofNullable(replies.readLine())
-                    .orElseThrow(
-                            () -> new IllegalStateException("the peer process exited before replying to: " + request)));
-        } catch (IOException failed) {
-            throw new UncheckedIOException(failed);
+            String reply = replies.readLine();
+            if (reply == null) {
+                throw new IllegalStateException("the peer process exited before replying to: " + request);
+            }
+            return Long.parseLong(reply);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 
@@ -201,7 +200,7 @@ final class PeerProcess implements AutoCloseable {
         var settings = StreamedData.settings().withHostTimeout(Duration.parse(args[3]));
         try (var host = StreamingHost.start(node -> Optional.of(parentAddress), settings)) {
             System.out.println(READY + host.address().getPort().get());
-            new CommandLoop(host, Throughput.of(Long.parseLong(args[2]), 0)).run();
+            new CommandLoop(host, Throughput.of(Long.parseLong(args[2]), /* interDc= */ 0)).run();
         }
     }
 
@@ -210,7 +209,7 @@ final class PeerProcess implements AutoCloseable {
         private final StreamingHost host;
         private final Throughput throughput;
         private final Map<String, StreamingHost.Node> nodes = new TreeMap<>();
-        private final Map<String, SlowFiles> slow = new TreeMap<>();
+        private final Map<String, SlowFiles> slowFilesByNode = new TreeMap<>();
 
         private CommandLoop(StreamingHost host, Throughput throughput) {
             this.host = host;
@@ -234,28 +233,29 @@ final class PeerProcess implements AutoCloseable {
                 case "cpu" -> ownCpuNanos();
                 case "heap" -> ownHeapBytes();
                 case "files" -> ownOpenFiles();
-                case "open" -> host.open(node(words[1]));
+                case "open" -> host.countOpenResources(node(words[1]));
                 case "stop" -> {
                     host.stop(node(words[1]));
                     nodes.remove(words[1]);
                     yield 0;
                 }
-                case "node" -> open(Path.of(words[1]));
+                case "node" -> startNodeIn(Path.of(words[1]));
                 case "slow-node" -> {
                     var files = new SlowFiles(Long.parseLong(words[2]));
-                    var path = files.slow(Path.of(words[1]));
-                    slow.put(String.valueOf(path.getFileName()), files);
-                    yield open(path);
+                    var path = files.wrap(Path.of(words[1]));
+                    slowFilesByNode.put(String.valueOf(path.getFileName()), files);
+                    yield startNodeIn(path);
                 }
                 case "written" ->
-                    Objects.requireNonNull(slow.get(words[1]), words[1]).written();
+                    Objects.requireNonNull(slowFilesByNode.get(words[1]), words[1])
+                            .bytesWritten();
                 default -> throw new IllegalArgumentException("unknown command " + words[0]);
             };
         }
 
-        private long open(Path directory) {
+        private long startNodeIn(Path directory) {
             var name = String.valueOf(directory.getFileName());
-            var node = host.node(name, directory, throughput);
+            var node = host.startNode(name, directory, throughput);
             nodes.put(name, node);
             return node.engine().table(SampleRows.TABLE.id()).sstableCount();
         }

@@ -21,8 +21,8 @@ import java.util.zip.CRC32C;
  */
 @RealWorld("is the baseline, and fsyncs in the background while writing")
 record PlainCopy(List<Path> files, ExecutorService executor) implements Alternation.Load {
-    private static final int BUFFER = 1 << 20;
-    private static final int STRIDE = 8 << 20;
+    private static final int BUFFER_BYTES = 1 << 20;
+    private static final int BYTES_PER_FSYNC = 8 << 20;
 
     PlainCopy {
         files = List.copyOf(files);
@@ -30,7 +30,7 @@ record PlainCopy(List<Path> files, ExecutorService executor) implements Alternat
 
     @Override
     public Alternation.Work prepare() {
-        var folder = BenchFolder.fresh("copy");
+        var folder = BenchFolder.create("copy");
         return new Alternation.Work() {
             @Override
             public long run() {
@@ -45,7 +45,7 @@ record PlainCopy(List<Path> files, ExecutorService executor) implements Alternat
     }
 
     private long copy(Path directory) {
-        var buffer = ByteBuffer.allocateDirect(BUFFER);
+        var buffer = ByteBuffer.allocateDirect(BUFFER_BYTES);
         long bytes = 0;
         for (int i = 0; i < files.size(); i++) {
             try (var from = FileChannel.open(files.get(i), StandardOpenOption.READ);
@@ -54,8 +54,8 @@ record PlainCopy(List<Path> files, ExecutorService executor) implements Alternat
                             StandardOpenOption.CREATE_NEW,
                             StandardOpenOption.WRITE)) {
                 bytes += copy(from, to, buffer);
-            } catch (IOException failed) {
-                throw new UncheckedIOException(failed);
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
             }
         }
         return bytes;
@@ -63,34 +63,27 @@ record PlainCopy(List<Path> files, ExecutorService executor) implements Alternat
 
     private long copy(FileChannel from, FileChannel to, ByteBuffer buffer) throws IOException {
         var crc = new CRC32C();
-        var forcing = CompletableFuture.completedFuture(true);
-        long at = 0;
-        long forced = 0;
-        while (from.read(buffer.clear(), at) > 0) {
+        var pendingFsync = CompletableFuture.completedFuture(true);
+        long position = 0;
+        long syncedPosition = 0;
+        while (from.read(buffer.clear(), position) > 0) {
             crc.update(buffer.flip());
             buffer.flip();
             while (buffer.hasRemaining()) {
-                at += to.write(buffer, at);
+                position += to.write(buffer, position);
             }
-            if (at - forced >= STRIDE && forcing.isDone()) {
-                forced = at;
-                forcing = CompletableFuture.supplyAsync(() -> force(to, false), executor);
+            if (position - syncedPosition >= BYTES_PER_FSYNC && pendingFsync.isDone()) {
+                syncedPosition = position;
+                pendingFsync =
+                        CompletableFuture.supplyAsync(() -> BareStream.force(to, /* metadata= */ false), executor);
             }
         }
+        // Using the checksum keeps the JIT from eliminating its computation.
         if (crc.getValue() == 0) {
             throw new EOFException("unexpected checksum of 0");
         }
-        forcing.join();
-        force(to, true);
-        return at;
-    }
-
-    private static boolean force(FileChannel file, boolean metadata) {
-        try {
-            file.force(metadata);
-            return true;
-        } catch (IOException failed) {
-            throw new UncheckedIOException(failed);
-        }
+        pendingFsync.join();
+        BareStream.force(to, /* metadata= */ true);
+        return position;
     }
 }

@@ -12,22 +12,22 @@ import org.jspecify.annotations.Nullable;
 /** A file channel whose writes are throttled by {@link SlowFiles}. */
 final class SlowChannel extends FileChannel {
     private final SlowFiles files;
-    private final FileChannel real;
+    private final FileChannel delegate;
 
-    SlowChannel(SlowFiles files, FileChannel real) {
+    SlowChannel(SlowFiles files, FileChannel delegate) {
         this.files = files;
-        this.real = real;
+        this.delegate = delegate;
     }
 
     @Override
     public int write(ByteBuffer from, long position) throws IOException {
-        return files.write(real, from, position);
+        return files.write(delegate, from, position);
     }
 
     @Override
     public int write(ByteBuffer from) throws IOException {
-        int written = files.write(real, from, real.position());
-        real.position(real.position() + written);
+        int written = files.write(delegate, from, delegate.position());
+        delegate.position(delegate.position() + written);
         return written;
     }
 
@@ -50,68 +50,68 @@ final class SlowChannel extends FileChannel {
         if (mode != MapMode.READ_ONLY) {
             throw new UnsupportedOperationException("a writable mapping would bypass the write throttle");
         }
-        return real.map(mode, position, size);
+        return delegate.map(mode, position, size);
     }
 
     @Override
     public int read(ByteBuffer into) throws IOException {
-        return real.read(into);
+        return delegate.read(into);
     }
 
     @Override
     public int read(ByteBuffer into, long position) throws IOException {
-        return real.read(into, position);
+        return delegate.read(into, position);
     }
 
     @Override
     public long read(ByteBuffer[] into, int offset, int length) throws IOException {
-        return real.read(into, offset, length);
+        return delegate.read(into, offset, length);
     }
 
     @Override
     public long position() throws IOException {
-        return real.position();
+        return delegate.position();
     }
 
     @Override
     public FileChannel position(long position) throws IOException {
-        real.position(position);
+        delegate.position(position);
         return this;
     }
 
     @Override
     public long size() throws IOException {
-        return real.size();
+        return delegate.size();
     }
 
     @Override
     public FileChannel truncate(long size) throws IOException {
-        real.truncate(size);
+        delegate.truncate(size);
         return this;
     }
 
     @Override
     public void force(boolean metadata) throws IOException {
-        real.force(metadata);
+        delegate.force(metadata);
     }
 
     @Override
     public long transferTo(long position, long count, WritableByteChannel to) throws IOException {
-        return real.transferTo(position, count, to);
+        return delegate.transferTo(position, count, to);
     }
 
     @Override
     public FileLock lock(long position, long size, boolean shared) throws IOException {
-        return real.lock(position, size, shared);
+        return delegate.lock(position, size, shared);
     }
 
     @Override
     public @Nullable FileLock tryLock(long position, long size, boolean shared) throws IOException {
-        return real.tryLock(position, size, shared);
+        return delegate.tryLock(position, size, shared);
     }
 
     @Override
     protected void implCloseChannel() throws IOException {
-        real.close();
+        delegate.close();
     }
 }

@@ -28,7 +28,7 @@ final class SlowFileSystem extends FileSystem {
 
     @Override
     public Path getPath(String first, String... more) {
-        return files.slow(REAL.getPath(first, more));
+        return files.wrap(REAL.getPath(first, more));
     }
 
     @Override

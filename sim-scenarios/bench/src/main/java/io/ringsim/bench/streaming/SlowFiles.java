@@ -3,6 +3,7 @@ package io.ringsim.bench.streaming;
 import io.ringsim.runtime.RealWorld;
 import java.io.IOException;
 import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.net.URI;
 import java.nio.ByteBuffer;
@@ -32,11 +33,11 @@ import org.jspecify.annotations.Nullable;
  */
 @RealWorld("blocks writers in real time")
 final class SlowFiles extends FileSystemProvider {
-    private static final double SECOND = 1e9;
+    private static final double NANOS_PER_SECOND = 1e9;
 
     private final FileSystem system = new SlowFileSystem(this);
     private final double bytesPerSecond;
-    private final AtomicLong written = new AtomicLong();
+    private final AtomicLong bytesWritten = new AtomicLong();
     private long busyUntil = System.nanoTime();
 
     /** A path of this provider, which wraps a real path. */
@@ -49,48 +50,53 @@ final class SlowFiles extends FileSystemProvider {
     }
 
     /** Returns the total number of bytes written to all files. */
-    long written() {
-        return written.get();
+    long bytesWritten() {
+        return bytesWritten.get();
     }
 
     /** Writes to a channel, and blocks for as long as the slow device would take. */
     int write(FileChannel file, ByteBuffer from, long position) throws IOException {
-        long done = busyFor((long) (from.remaining() * SECOND / bytesPerSecond));
+        long completionNanos = reserveDevice((long) (from.remaining() * NANOS_PER_SECOND / bytesPerSecond));
         int bytes = file.write(from, position);
-        for (long left = done - System.nanoTime(); left > 0; left = done - System.nanoTime()) {
+        for (long left = completionNanos - System.nanoTime(); left > 0; left = completionNanos - System.nanoTime()) {
             LockSupport.parkNanos(left);
         }
-        written.addAndGet(bytes);
+        bytesWritten.addAndGet(bytes);
         return bytes;
     }
 
     /** Queues the given amount of work on the device, and returns the {@code nanoTime} at which it completes. */
-    private synchronized long busyFor(long nanos) {
+    private synchronized long reserveDevice(long nanos) {
         long now = System.nanoTime();
         busyUntil = (busyUntil - now > 0 ? busyUntil : now) + nanos;
         return busyUntil;
     }
 
     /** Wraps a real path in a path of this provider. */
-    Path slow(Path real) {
+    Path wrap(Path real) {
         return (Path) Proxy.newProxyInstance(
-                SlowFiles.class.getClassLoader(), new Class<?>[] {SlowPath.class}, (self, method, arguments) -> {
-                    if (method.getName().equals("real")) {
-                        return real;
-                    }
-                    if (method.getName().equals("getFileSystem")) {
-                        return system;
-                    }
-                    try {
-                        var result = method.invoke(real, real(arguments));
-                        return result instanceof Path path ? slow(path) : result;
-                    } catch (InvocationTargetException failed) {
-                        throw failed.getCause();
-                    }
-                });
+                SlowFiles.class.getClassLoader(),
+                new Class<?>[] {SlowPath.class},
+                (proxy, method, arguments) -> invoke(real, method, arguments));
     }
 
-    private static Object[] real(Object @Nullable [] proxiedArguments) {
+    /** Forwards a call on a {@link SlowPath} to its real path, and wraps a path that the call returns. */
+    private @Nullable Object invoke(Path real, Method method, Object @Nullable [] arguments) throws Throwable {
+        if (method.getName().equals("real")) {
+            return real;
+        }
+        if (method.getName().equals("getFileSystem")) {
+            return system;
+        }
+        try {
+            Object result = method.invoke(real, unwrapPaths(arguments));
+            return result instanceof Path path ? wrap(path) : result;
+        } catch (InvocationTargetException e) {
+            throw e.getCause();
+        }
+    }
+
+    private static Object[] unwrapPaths(Object @Nullable [] proxiedArguments) {
         var arguments = proxiedArguments == null ? new Object[0] : proxiedArguments.clone();
         for (int i = 0; i < arguments.length; i++) {
             arguments[i] = arguments[i] instanceof SlowPath slow ? slow.real() : arguments[i];

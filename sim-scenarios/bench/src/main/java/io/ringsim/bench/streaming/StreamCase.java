@@ -24,11 +24,11 @@ import java.util.function.LongSupplier;
 @RealWorld("measures real processes")
 record StreamCase(StreamingHost host, String source, List<TokenRange> ranges, LongSupplier cpuNanos)
         implements Alternation.Load {
-    private static final AtomicInteger TARGETS = new AtomicInteger();
+    private static final AtomicInteger TARGET_COUNTER = new AtomicInteger();
     private static final double MIB = 1 << 20;
 
     /** The amount of page cache to warm up: slightly more than is streamed. */
-    private static final long MEMORY = StreamingBench.LARGE / 8 * 9;
+    private static final long PAGE_CACHE_BYTES = StreamingBench.LARGE / 8 * 9;
 
     /**
      * A baseline that transfers the same data files.
@@ -43,8 +43,8 @@ record StreamCase(StreamingHost host, String source, List<TokenRange> ranges, Lo
 
     @Override
     public Alternation.Work prepare() {
-        var folder = BenchFolder.fresh("target");
-        var target = host.node("target" + TARGETS.incrementAndGet(), folder.path(), Throughput.UNLIMITED);
+        var folder = BenchFolder.create("target");
+        var target = host.startNode("target" + TARGET_COUNTER.incrementAndGet(), folder.path(), Throughput.UNLIMITED);
         return new Alternation.Work() {
             @Override
             public long run() {
@@ -73,10 +73,10 @@ record StreamCase(StreamingHost host, String source, List<TokenRange> ranges, Lo
     }
 
     /** Runs the rounds, and returns the results for throughput and CPU time. */
-    List<BenchResult> measure(String label, Reference reference, TimeBudget budget, int warming, int rounds) {
-        var ours = new Metered(PageCache.warm(MEMORY, this), cpuNanos);
-        var baseline = new Metered(PageCache.warm(MEMORY, reference.load()), cpuNanos);
-        var measured = Alternation.of(budget, warming, rounds, Alternation.Timer.WALL, ours, baseline);
+    List<BenchResult> measure(String label, Reference reference, TimeBudget budget, int warmUpRounds, int rounds) {
+        var ours = new Metered(PageCache.warm(PAGE_CACHE_BYTES, this), cpuNanos);
+        var baseline = new Metered(PageCache.warm(PAGE_CACHE_BYTES, reference.load()), cpuNanos);
+        var measured = Alternation.of(budget, warmUpRounds, rounds, Alternation.Timer.WALL, ours, baseline);
         return List.of(
                 new BenchResult(
                         label + "/" + reference.name(),
@@ -84,15 +84,15 @@ record StreamCase(StreamingHost host, String source, List<TokenRange> ranges, Lo
                         measured.ours().map(bytes -> bytes / MIB),
                         measured.reference().map(bytes -> bytes / MIB),
                         reference.description(),
-                        true,
+                        /* largerIsBetter= */ true,
                         BenchResult.By.BEST),
                 new BenchResult(
                         label + "/cpu",
                         "CPU s/GiB",
-                        ours.cpu(measured),
-                        baseline.cpu(measured),
+                        ours.cpuSecondsPerGib(measured),
+                        baseline.cpuSecondsPerGib(measured),
                         reference.description() + "; both ends together",
-                        false,
+                        /* largerIsBetter= */ false,
                         BenchResult.By.BEST));
     }
 }

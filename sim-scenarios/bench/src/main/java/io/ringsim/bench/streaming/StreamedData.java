@@ -27,7 +27,7 @@ import java.util.stream.IntStream;
 final class StreamedData {
     private static final int KEY_BYTES = 16;
     private static final int VALUE_BYTES = 1 << 10;
-    private static final Bytes NAME = Bytes.utf8("v");
+    private static final Bytes COLUMN = Bytes.utf8("v");
 
     private StreamedData() {}
 
@@ -47,30 +47,30 @@ final class StreamedData {
     }
 
     /** Adds SSTables of about the given size each to a storage engine. */
-    static void write(StorageEngine engine, int sstables, long bytes) {
+    static void write(StorageEngine engine, int sstableCount, long bytes) {
         var table = engine.table(SampleRows.TABLE.id());
-        int rows = (int) (bytes / (KEY_BYTES + VALUE_BYTES));
+        int rowsPerSSTable = (int) (bytes / (KEY_BYTES + VALUE_BYTES));
         try {
-            for (int i = 0; i < sstables; i++) {
+            for (int i = 0; i < sstableCount; i++) {
                 var random = new SplittableRandom(i);
-                var keys = IntStream.range(0, rows)
-                        .mapToObj(any -> Key.of(Partitioner.MURMUR3, random(random, KEY_BYTES)))
+                var keys = IntStream.range(0, rowsPerSSTable)
+                        .mapToObj(any -> Key.of(Partitioner.MURMUR3, randomBytes(random, KEY_BYTES)))
                         .sorted()
                         .toList();
-                var written = table.receive(rows);
+                var writer = table.newIngestWriter(rowsPerSSTable);
                 for (var key : keys) {
-                    var value = random(random, VALUE_BYTES);
-                    var partition = Partition.of(key, Row.of(NAME, Cell.live(NAME, 1, value)));
-                    written.append(partition.read(SampleRows.TABLE));
+                    var value = randomBytes(random, VALUE_BYTES);
+                    var partition = Partition.of(key, Row.of(COLUMN, Cell.live(COLUMN, 1, value)));
+                    writer.append(partition.read(SampleRows.TABLE));
                 }
-                table.ingest(List.of(written.finish(SSTableOrigin.NONE)));
+                table.ingest(List.of(writer.finish(SSTableOrigin.NONE)));
             }
-        } catch (IOException failed) {
-            throw new UncheckedIOException(failed);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 
-    private static Bytes random(SplittableRandom random, int length) {
+    private static Bytes randomBytes(SplittableRandom random, int length) {
         var bytes = new byte[length];
         random.nextBytes(bytes);
         return Bytes.wrap(bytes);
@@ -82,8 +82,8 @@ final class StreamedData {
             return paths.filter(path -> path.toString().endsWith("Data.db"))
                     .sorted()
                     .toList();
-        } catch (IOException failed) {
-            throw new UncheckedIOException(failed);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 }

@@ -28,7 +28,7 @@ import java.util.function.LongSupplier;
 @RealWorld("measures real processes")
 public record StreamingBench(TimeBudget budget) implements Bench {
     private static final int ROUNDS = BenchScale.of(9, 1);
-    private static final int WARMING = BenchScale.of(4, 0);
+    private static final int WARMUP_ROUNDS = BenchScale.of(4, 0);
 
     /** The number of bytes streamed in each case. */
     static final long LARGE = BenchScale.of(1L << 30, 8L << 20);
@@ -40,10 +40,10 @@ public record StreamingBench(TimeBudget budget) implements Bench {
      * The number of warm-up rounds with little data. They let the JIT compile the per-file code, as it would have in a
      * long-running host.
      */
-    private static final int SMALL_ROUNDS = BenchScale.of(100, 1);
+    private static final int JIT_WARMUP_ROUNDS = BenchScale.of(100, 1);
 
-    private static final int FEW_FILES = 16;
-    private static final long LITTLE = BenchScale.of(16L << 20, 1L << 20);
+    private static final int WARMUP_FILES = 16;
+    private static final long WARMUP_BYTES = BenchScale.of(16L << 20, 1L << 20);
     private static final int VNODES = 16;
     /** Requests omit 1/GAP of each vnode's range, so that adjacent SSTable sections are not merged. */
     private static final long GAP = 1_000;
@@ -57,21 +57,21 @@ public record StreamingBench(TimeBudget budget) implements Bench {
     public List<BenchResult> run(Consumer<String> progress) {
         budget.divideAmong(6); // the warm-up and five cases
         var sender = new AtomicReference<PeerProcess>();
-        try (var folder = BenchFolder.fresh("streaming");
+        try (var folder = BenchFolder.create("streaming");
                 var host = StreamingHost.start(
                         node -> Optional.ofNullable(sender.get()).map(PeerProcess::address), StreamedData.settings())) {
             progress.accept("writing SSTables to send");
-            var large = prepare(host, folder, "large", 1, LARGE);
-            var small = prepare(host, folder, "small", SMALL_FILES, LARGE / SMALL_FILES);
-            var little = prepare(host, folder, "little", FEW_FILES, LITTLE / FEW_FILES);
+            var large = writeSSTables(host, folder, "large", 1, LARGE);
+            var small = writeSSTables(host, folder, "small", SMALL_FILES, LARGE / SMALL_FILES);
+            var warmUpData = writeSSTables(host, folder, "little", WARMUP_FILES, WARMUP_BYTES / WARMUP_FILES);
             var executor = Executors.newCachedThreadPool();
-            try (var started = PeerProcess.start(host.address(), PeerProcess.Settings.MEASURED)) {
-                sender.set(started);
-                warm(progress, host, started, little, executor);
-                var results = new ArrayList<>(betweenProcesses(progress, host, started, large, small, executor));
+            try (var peer = PeerProcess.start(host.address(), PeerProcess.Settings.MEASURED)) {
+                sender.set(peer);
+                warmUp(progress, host, peer, warmUpData, executor);
+                var results = new ArrayList<>(measureBetweenProcesses(progress, host, peer, large, small, executor));
                 progress.accept("the SSTable of " + LARGE / MIB + " MiB within one process");
-                started.stop("large");
-                results.addAll(withinProcess(host, large, executor));
+                peer.stop("large");
+                results.addAll(measureWithinProcess(host, large, executor));
                 return results;
             } finally {
                 executor.shutdown();
@@ -79,51 +79,57 @@ public record StreamingBench(TimeBudget budget) implements Bench {
         }
     }
 
-    private static Path prepare(StreamingHost host, BenchFolder folder, String name, int sstables, long bytes) {
-        var directory = folder.directory(name);
-        var node = host.node(name, directory, Throughput.UNLIMITED);
+    private static Path writeSSTables(StreamingHost host, BenchFolder folder, String name, int sstables, long bytes) {
+        var directory = folder.createDirectory(name);
+        var node = host.startNode(name, directory, Throughput.UNLIMITED);
         StreamedData.write(node.engine(), sstables, bytes);
         host.stop(node);
         return directory;
     }
 
-    private void warm(
-            Consumer<String> progress, StreamingHost host, PeerProcess sender, Path little, ExecutorService executor) {
+    private void warmUp(
+            Consumer<String> progress,
+            StreamingHost host,
+            PeerProcess sender,
+            Path warmUpData,
+            ExecutorService executor) {
         progress.accept("warming up");
-        sender.open(little);
-        Alternation.warm(
+        sender.startNode(warmUpData);
+        Alternation.warmUp(
                 budget,
-                SMALL_ROUNDS,
-                new StreamCase(host, "little", all(), () -> 0),
+                JIT_WARMUP_ROUNDS,
+                new StreamCase(host, "little", wholeRing(), () -> 0),
                 new StreamCase(host, "little", slices(), () -> 0),
-                new BareTransfer(sender, StreamedData.files(little), executor));
+                new BareTransfer(sender, StreamedData.files(warmUpData), executor));
         sender.stop("little");
     }
 
-    private List<BenchResult> betweenProcesses(
+    private List<BenchResult> measureBetweenProcesses(
             Consumer<String> progress,
             StreamingHost host,
             PeerProcess sender,
             Path large,
             Path small,
             ExecutorService executor) {
-        sender.open(large);
-        sender.open(small);
+        sender.startNode(large);
+        sender.startNode(small);
         LongSupplier cpu = () -> PeerProcess.ownCpuNanos() + sender.cpuNanos();
         var bareLarge = bare(new BareTransfer(sender, StreamedData.files(large), executor));
         var bareSmall = bare(new BareTransfer(sender, StreamedData.files(small), executor));
         var results = new ArrayList<BenchResult>();
         progress.accept("one SSTable of " + LARGE / MIB + " MiB");
-        results.addAll(new StreamCase(host, "large", all(), cpu).measure("large", bareLarge, budget, WARMING, ROUNDS));
+        results.addAll(new StreamCase(host, "large", wholeRing(), cpu)
+                .measure("large", bareLarge, budget, WARMUP_ROUNDS, ROUNDS));
         progress.accept("the same SSTable in sections for " + VNODES + " vnodes");
-        results.addAll(
-                new StreamCase(host, "large", slices(), cpu).measure("sections", bareLarge, budget, WARMING, ROUNDS));
+        results.addAll(new StreamCase(host, "large", slices(), cpu)
+                .measure("sections", bareLarge, budget, WARMUP_ROUNDS, ROUNDS));
         FileCreationProbe.warnIfSlow(progress);
         progress.accept(SMALL_FILES + " SSTables of " + (LARGE / SMALL_FILES / MIB) + " MiB");
-        results.addAll(new StreamCase(host, "small", all(), cpu).measure("small", bareSmall, budget, WARMING, ROUNDS));
+        results.addAll(new StreamCase(host, "small", wholeRing(), cpu)
+                .measure("small", bareSmall, budget, WARMUP_ROUNDS, ROUNDS));
         progress.accept("the same SSTables in sections");
         results.addAll(new StreamCase(host, "small", slices(), cpu)
-                .measure("sections-small", bareSmall, budget, WARMING, ROUNDS));
+                .measure("sections-small", bareSmall, budget, WARMUP_ROUNDS, ROUNDS));
         return results;
     }
 
@@ -131,24 +137,24 @@ public record StreamingBench(TimeBudget budget) implements Bench {
         return new StreamCase.Reference("bare", "minimal program: transferTo, CRC32C, write, fsync", transfer);
     }
 
-    private List<BenchResult> withinProcess(StreamingHost host, Path large, ExecutorService executor) {
-        var source = host.node("large", large, Throughput.UNLIMITED);
+    private List<BenchResult> measureWithinProcess(StreamingHost host, Path large, ExecutorService executor) {
+        var source = host.startNode("large", large, Throughput.UNLIMITED);
         var copy = new StreamCase.Reference(
                 "copy",
                 "plain file copy: read, CRC32C, write, fsync",
                 new PlainCopy(StreamedData.files(large), executor));
-        var results = new StreamCase(host, "large", all(), PeerProcess::ownCpuNanos)
-                .measure("in-jvm", copy, budget, WARMING, ROUNDS);
+        var results = new StreamCase(host, "large", wholeRing(), PeerProcess::ownCpuNanos)
+                .measure("in-jvm", copy, budget, WARMUP_ROUNDS, ROUNDS);
         host.stop(source);
         return results;
     }
 
-    static List<TokenRange> all() {
+    static List<TokenRange> wholeRing() {
         var minimum = Partitioner.MURMUR3.minimum();
         return List.of(new TokenRange(minimum, minimum));
     }
 
-    /** Returns 16 token ranges, each of which covers almost all of one vnode. */
+    /** Returns one token range for each of {@link #VNODES} equal parts of the ring, with small gaps between them. */
     private static List<TokenRange> slices() {
         long width = Long.MAX_VALUE / VNODES * 2;
         var slices = new ArrayList<TokenRange>();

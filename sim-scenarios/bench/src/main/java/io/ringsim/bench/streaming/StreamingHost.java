@@ -69,8 +69,8 @@ public final class StreamingHost implements AutoCloseable {
         /** The default host timeout. On a busy machine, a JVM that has just started can be silent for many seconds. */
         static final Duration HOST_TIMEOUT = Duration.ofMinutes(1);
 
-        private static final HostNetworkSettings NETWORK =
-                new HostNetworkSettings(Duration.ofSeconds(1), HOST_TIMEOUT, 1024, 256L << 20);
+        private static final HostNetworkSettings NETWORK = new HostNetworkSettings(
+                Duration.ofSeconds(1), HOST_TIMEOUT, /* window= */ 1024, /* queueBytesMax= */ 256L << 20);
 
         private static final int HEARTBEATS_PER_TIMEOUT = 5;
 
@@ -100,8 +100,8 @@ public final class StreamingHost implements AutoCloseable {
             return new Settings(akka, schema, engine, streaming.withTimeouts(sessions), network, content);
         }
 
-        public Settings with(DataChannelSettings changed) {
-            return new Settings(akka, schema, engine, streaming, network, changed);
+        public Settings withDataChannels(DataChannelSettings dataChannels) {
+            return new Settings(akka, schema, engine, streaming, network, dataChannels);
         }
     }
 
@@ -139,16 +139,16 @@ public final class StreamingHost implements AutoCloseable {
             akka.remote.warn-about-direct-use = off
             akka.remote.artery.canonical { hostname = "127.0.0.1", port = 0 }
             """)
-                .withFallback(HostNetwork.recommended())
+                .withFallback(HostNetwork.recommendedConfig())
                 .withFallback(settings.akka())
                 .resolve();
         var system = ActorSystem.create(SpawnProtocol.create(), "ringsim", config);
         try {
             var network = HostNetwork.create(system, hosts, settings.network());
             return new StreamingHost(system, network, DataChannels.open(settings.content()), settings);
-        } catch (IOException failed) {
+        } catch (IOException e) {
             system.terminate();
-            throw new UncheckedIOException(failed);
+            throw new UncheckedIOException(e);
         }
     }
 
@@ -163,24 +163,26 @@ public final class StreamingHost implements AutoCloseable {
     }
 
     /** Starts a node on the directory, and blocks until its store is open. */
-    public Node node(String name, Path directory, Throughput throughput) {
+    public Node startNode(String name, Path directory, Throughput throughput) {
         var id = new NodeId(name);
         var engine = new CompletableFuture<StorageEngine>();
-        var stores = new CompletableFuture<ActorRef<LocalStore.Command>>();
+        var storeRef = new CompletableFuture<ActorRef<LocalStore.Command>>();
         var streamer = new CompletableFuture<ActorRef<RangeStreamer.Command>>();
         var parent = spawn(Behaviors.<Stop>setup(context -> {
-            var store = context.spawn(Storage.create(store(directory, engine)), "store");
-            stores.complete(store);
+            var store = context.spawn(Storage.create(storageSetup(directory, engine)), "store");
+            storeRef.complete(store);
             var streaming = settings.streaming().withThroughput(throughput);
-            var setup = new Streamer.Setup(id, streaming, network, store, peer -> false, system.ignoreRef());
+            var setup = new Streamer.Setup(
+                    id, streaming, network, store, /* isRemote= */ peer -> false, system.ignoreRef());
             streamer.complete(context.spawn(Streamer.create(setup.with(channels)), "streamer"));
             return Behaviors.receiveMessage(stop -> Behaviors.stopped());
         }));
-        sessions(streamer.join());
-        return new Node(id, parent, stores.join(), streamer.join(), engine.join());
+        // The reply shows that the streamer has started.
+        countSessions(streamer.join());
+        return new Node(id, parent, storeRef.join(), streamer.join(), engine.join());
     }
 
-    private int sessions(ActorRef<RangeStreamer.Command> streamer) {
+    private int countSessions(ActorRef<RangeStreamer.Command> streamer) {
         return AskPattern.<RangeStreamer.Command, Streamer.Sessions>ask(
                         streamer, Streamer.GetSessions::new, TIMEOUT, system.scheduler())
                 .toCompletableFuture()
@@ -192,40 +194,40 @@ public final class StreamingHost implements AutoCloseable {
      * Returns the node's total number of open sessions, SSTable references and partially received files. The total is 0
      * when nothing is streaming.
      */
-    public int open(Node node) {
+    public int countOpenResources(Node node) {
         var files = AskPattern.<LocalStore.Command, Maintenance.OpenResources>ask(
                         node.store(), Maintenance.GetOpenResources::new, TIMEOUT, system.scheduler())
                 .toCompletableFuture()
                 .join();
-        return sessions(node.streamer()) + files.references() + files.temporaries();
+        return countSessions(node.streamer()) + files.references() + files.temporaries();
     }
 
     /** Starts a stream plan on the node, and returns a future of the plan's result. */
     public CompletableFuture<RangeStreamer.Finished> stream(
             Node node, String plan, List<Transfer> transfers, Consumer<? super RangeStreamer.Event> observer) {
-        var done = new CompletableFuture<RangeStreamer.Finished>();
+        var result = new CompletableFuture<RangeStreamer.Finished>();
         var listener = spawn(Behaviors.<RangeStreamer.Event>receiveMessage(event -> {
             observer.accept(event);
             if (event instanceof RangeStreamer.Finished finished) {
-                done.complete(finished);
+                result.complete(finished);
                 return Behaviors.stopped();
             }
             return Behaviors.same();
         }));
         node.streamer().tell(new RangeStreamer.Stream(plan, "Bootstrap", transfers, listener));
-        return done;
+        return result;
     }
 
-    private Storage.Setup store(Path directory, CompletableFuture<StorageEngine> engine) throws IOException {
+    private Storage.Setup storageSetup(Path directory, CompletableFuture<StorageEngine> engine) throws IOException {
         var blocking = system.dispatchers().lookup(DispatcherSelector.blocking());
         return new Storage.Setup(
                 RealDisk.at(directory),
-                () -> 0,
+                /* diskTime= */ () -> 0,
                 Partitioner.MURMUR3,
                 settings.schema(),
                 settings.engine(),
-                new SSTableWriter.Options(blocking::execute, false),
-                any -> "",
+                new SSTableWriter.Options(blocking::execute, /* portable= */ false),
+                /* cql= */ any -> "",
                 engine::complete);
     }
 
@@ -247,8 +249,8 @@ public final class StreamingHost implements AutoCloseable {
         spawn(Behaviors.<Boolean>setup(context -> {
             context.watchWith(node.parent(), true);
             node.parent().tell(Stop.INSTANCE);
-            return Behaviors.receiveMessage(over -> {
-                stopped.complete(over);
+            return Behaviors.receiveMessage(isTerminated -> {
+                stopped.complete(isTerminated);
                 return Behaviors.stopped();
             });
         }));
@@ -259,8 +261,8 @@ public final class StreamingHost implements AutoCloseable {
     public void close() {
         try {
             channels.close();
-        } catch (IOException failed) {
-            throw new UncheckedIOException(failed);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
         system.terminate();
         system.getWhenTerminated().toCompletableFuture().join();

@@ -30,7 +30,7 @@ class GossipBenchTest {
     void liveNodesAreMarkedDownOnlyUnderHeavyLoss() {
         try (var ring = new GossipRing(20, 42)) {
             ring.run(Duration.ofSeconds(30));
-            ring.lose(0.7);
+            ring.dropMessages(0.7);
             ring.run(MINUTES);
 
             assertThat(ring.falsePositives()).isPositive();
@@ -71,7 +71,7 @@ class GossipBenchTest {
         var trial = GossipTrial.of(plan, done::add);
 
         assertThat(done.sum()).isCloseTo(plan.work(), withPercentage(0.1));
-        assertThat(trial.spread()).hasSize(2 * 2 * 4);
-        assertThat(trial.convicted()).hasSize(2 * 4);
+        assertThat(trial.propagationSeconds()).hasSize(2 * 2 * 4);
+        assertThat(trial.detectionSeconds()).hasSize(2 * 4);
     }
 }

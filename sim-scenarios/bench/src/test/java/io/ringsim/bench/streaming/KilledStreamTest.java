@@ -82,7 +82,7 @@ class KilledStreamTest {
     void fill() throws IOException {
         source = Files.createDirectories(directory.resolve("source"));
         try (var host = host(SETTINGS)) {
-            var node = host.node("source", source, Throughput.UNLIMITED);
+            var node = host.startNode("source", source, Throughput.UNLIMITED);
             StreamedData.write(node.engine(), (int) SSTABLES, BYTES);
             host.stop(node);
         }
@@ -121,7 +121,7 @@ class KilledStreamTest {
             int failed = 0;
             for (int i = 0; isAnotherKillDue(i, failed); i++) {
                 var kill = Kill.of(i, "kill a sender");
-                var target = host.node(kill.target(), directory.resolve(kill.target()), Throughput.UNLIMITED);
+                var target = host.startNode(kill.target(), directory.resolve(kill.target()), Throughput.UNLIMITED);
 
                 var first = stream(host, target, kill, sender::kill);
 
@@ -140,28 +140,28 @@ class KilledStreamTest {
         try (var host = host(SETTINGS)) {
             processes.at(host.address());
             var data = trees(host, source);
-            var sending = host.node("source", source, THROUGHPUT);
+            var sending = host.startNode("source", source, THROUGHPUT);
             var receiver = processes.next();
             int failed = 0;
             for (int i = 0; isAnotherKillDue(i, failed); i++) {
                 var kill = Kill.of(i, "kill a receiver");
                 var target = directory.resolve(kill.target());
-                receiver.open(target);
+                receiver.startNode(target);
 
                 var first = stream(host, sending, kill, receiver::kill);
 
                 receiver = processes.next();
-                long visible = receiver.open(target);
+                long visible = receiver.startNode(target);
                 assertThat(visible).as("%s: %s", kill, first).isIn(first.succeeded() ? SSTABLES : 0L, SSTABLES);
                 hasNothingLeft(target, visible, kill);
                 if (!first.succeeded()) {
                     failed++;
                     whyItFailed(first, kill);
-                    Wait.until("the sender is idle after " + kill, () -> host.open(sending) == 0);
+                    Wait.until("the sender is idle after " + kill, () -> host.countOpenResources(sending) == 0);
                     allOf(again(host, sending, kill), kill);
                 }
                 receiver.stop(kill.target());
-                var node = host.node(kill.target(), target, Throughput.UNLIMITED);
+                var node = host.startNode(kill.target(), target, Throughput.UNLIMITED);
                 hasAll(node, kill, data);
                 host.stop(node);
             }
@@ -174,7 +174,7 @@ class KilledStreamTest {
         var port = new AtomicInteger();
         try (var link = BreakingLink.open(port::get);
                 var host = host(SETTINGS.withSessionTimeout(TIMEOUT)
-                        .with(new DataChannelSettings(
+                        .withDataChannels(new DataChannelSettings(
                                 "127.0.0.1",
                                 0,
                                 "127.0.0.1",
@@ -191,7 +191,7 @@ class KilledStreamTest {
             long theirFiles = Long.MAX_VALUE;
             for (int i = -1; i < KILLS; i++) { // the first transfer is not interrupted
                 var kill = Kill.of(i, "break a link");
-                var target = host.node(kill.target(), directory.resolve(kill.target()), Throughput.UNLIMITED);
+                var target = host.startNode(kill.target(), directory.resolve(kill.target()), Throughput.UNLIMITED);
                 if (i >= 0) {
                     link.breakNext(breakingPoint(kill), kill.random().pick(List.of(BreakingLink.Break.values())));
                 }
@@ -202,7 +202,7 @@ class KilledStreamTest {
                 againUnless(first, host, target, target, kill);
                 hasAll(target, kill, data);
                 var peer = sender;
-                Wait.until("the sender is idle after " + kill, () -> peer.openAt("source") == 0);
+                Wait.until("the sender is idle after " + kill, () -> peer.countOpenResources("source") == 0);
                 host.stop(target);
                 theirFiles = neverMore(theirFiles, sender::openFiles, kill);
                 link.clear();
@@ -289,7 +289,7 @@ class KilledStreamTest {
         assertThat((long) table.sstableCount())
                 .as("%s", kill)
                 .isIn(0L, SSTABLES); // all data is present if only the final message was lost
-        Wait.until("the receiver is idle after " + kill, () -> host.open(target) == 0);
+        Wait.until("the receiver is idle after " + kill, () -> host.countOpenResources(target) == 0);
         allOf(again(host, planning, kill), kill);
     }
 
@@ -320,7 +320,7 @@ class KilledStreamTest {
     }
 
     private static List<MerkleTree> trees(StreamingHost host, Path directory) {
-        var node = host.node("source", directory, Throughput.UNLIMITED);
+        var node = host.startNode("source", directory, Throughput.UNLIMITED);
         var ranges = new ArrayList<>(ALL);
         ranges.addAll(SLICES);
         var trees = ranges.stream().map(range -> tree(node, range)).toList();

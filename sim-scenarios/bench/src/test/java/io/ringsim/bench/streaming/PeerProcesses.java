@@ -57,7 +57,7 @@ final class PeerProcesses implements AutoCloseable {
     /** Switches to the next process, and starts a node on the given directory in it. */
     PeerProcess next(Path directory) {
         var next = next();
-        next.open(directory);
+        next.startNode(directory);
         return next;
     }
 

@@ -20,17 +20,17 @@ class SlowFilesTest {
     @Test
     void aThrottledDiskBehavesLikeARealDiskAndCountsItsWrites() throws IOException {
         var files = new SlowFiles(FAST_ENOUGH);
-        var disk = RealDisk.at(files.slow(directory.resolve("node")));
+        var disk = RealDisk.at(files.wrap(directory.resolve("node")));
         try (var lock = disk.lock();
                 var file = disk.create("data/new")) {
-            long before = files.written();
+            long before = files.bytesWritten();
             file.write(ByteBuffer.wrap(CONTENT), 0);
             file.force(true);
             disk.rename("data/new", "data/old");
             disk.syncDirectory("data");
 
             assertThat(lock).isNotNull();
-            assertThat(files.written() - before).isEqualTo(CONTENT.length);
+            assertThat(files.bytesWritten() - before).isEqualTo(CONTENT.length);
             assertThat(file.view(1, 2)).isEqualTo(ByteBuffer.wrap(CONTENT, 1, 2));
             assertThat(disk.list("data")).containsExactly("old");
             assertThat(disk.freeBytes()).isPositive();

@@ -30,7 +30,12 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** The {@code admin} command, which runs an operation through the admin server of a running host. */
+/**
+ * The {@code admin} command, which runs an operation through the admin server of a running host.
+ *
+ * <p>{@link AdminParameterOptions} adds the options of the individual operations, and converts them into the query of the request.
+ * {@link AdminResponsePrinter} prints the response.
+ */
 @Command(
         name = "admin",
         description = "Runs an admin operation on a deployed host or on a ring of ringsim up.",
@@ -83,7 +88,8 @@ import picocli.CommandLine.Spec;
             "  ringsim admin drain --live 127.0.0.1:7180 --token-file token"
         })
 public final class AdminCommand implements Callable<Integer> {
-    private static final Pattern LOOPBACK = Pattern.compile("(?:127\\.0\\.0\\.1|localhost):(\\d{1,5})");
+    /** Matches the admin address of a local {@code ringsim up}, and captures its port. */
+    private static final Pattern LOOPBACK_ADDRESS = Pattern.compile("(?:127\\.0\\.0\\.1|localhost):(\\d{1,5})");
 
     /** The operations that apply to the whole host if no node is given. */
     private static final List<String> HOST_OPERATIONS = List.of(
@@ -153,6 +159,7 @@ public final class AdminCommand implements Callable<Integer> {
         return new AdminResponsePrinter(shell, output.format(), hostAddress, operation).print(response);
     }
 
+    /** Validates the operation and its arguments, and returns the query string of the request. */
     private String buildQuery() {
         var parametersByOperation = AdminParameters.byOperation();
         Set<String> acceptedParameters = parametersByOperation.get(operation);
@@ -167,6 +174,7 @@ public final class AdminCommand implements Callable<Integer> {
                 spec.commandLine().getParseResult(), operation, acceptedParameters, nodeArgument);
     }
 
+    /** Checks that the node is given at most once, and that an operation that needs a node has one. */
     private void checkNodeArguments() {
         if (!nodeArgument.isEmpty() && !nodeOption.isEmpty()) {
             throw BadInputException.in(
@@ -177,7 +185,7 @@ public final class AdminCommand implements Callable<Integer> {
             return;
         }
 
-        boolean targetsDeadNode = RequestForms.named(operation)
+        boolean targetsDeadNode = RequestForms.findByName(operation)
                 .filter(RequestForm::isRunByAnotherNode)
                 .isPresent();
         if (targetsDeadNode) {
@@ -188,14 +196,16 @@ public final class AdminCommand implements Callable<Integer> {
     }
 
     private boolean requiresNode() {
-        boolean isHostWide = HOST_OPERATIONS.contains(operation) || (operation.equals("remove") && force);
-        // Whether a test operation needs a node depends on the kind of host, so the host checks it.
-        return !isHostWide && TestOperation.named(operation).isEmpty();
+        // A forced removal completes the removal that is already in progress, so it names no node.
+        boolean isForcedRemoval = operation.equals("remove") && force;
+        boolean isHostWide = HOST_OPERATIONS.contains(operation) || isForcedRemoval;
+        // A test operation, such as a fault injection, needs a node only on some kinds of host. The host checks that.
+        return !isHostWide && TestOperation.fromName(operation).isEmpty();
     }
 
     /** Returns the token file that a local {@code ringsim up} has generated for the admin address. */
-    private Path generatedTokenFile() {
-        Matcher address = LOOPBACK.matcher(hostAddress);
+    private Path findGeneratedTokenFile() {
+        Matcher address = LOOPBACK_ADDRESS.matcher(hostAddress);
         if (address.matches()) {
             Path file = LoopbackAdmin.generatedTokenFile(Integer.parseInt(address.group(1)));
             if (Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)) {
@@ -209,9 +219,9 @@ public final class AdminCommand implements Callable<Integer> {
     }
 
     private String readToken() {
-        var file = tokenFile == null ? generatedTokenFile() : tokenFile;
+        var file = tokenFile == null ? findGeneratedTokenFile() : tokenFile;
         try {
-            return Source.text(file, Source.MAX_SETTINGS_BYTES).strip();
+            return Source.readText(file, Source.MAX_SETTINGS_BYTES).strip();
         } catch (IOException unreadable) {
             throw BadInputException.in(
                     "--token-file",

@@ -103,7 +103,7 @@ public final class AdminParameterOptions {
                 throw BadInputException.in(
                         optionName(name), operation + " does not have this option", AdminParameters.remedy(options));
             }
-            query.add(name + "=" + HostAdminClient.encoded(value.toString()));
+            query.add(name + "=" + HostAdminClient.urlEncode(value.toString()));
         }
         return query.toString();
     }

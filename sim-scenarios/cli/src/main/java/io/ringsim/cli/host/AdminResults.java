@@ -7,7 +7,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** Formats the results that an admin operation returns beside its outcome. A list is a table, with the names of the JSON fields as headings. */
+/**
+ * Formats the results that an admin operation returns in addition to its outcome, such as a list of snapshots. A list
+ * is formatted as a table whose headings are the names of the JSON fields.
+ */
 final class AdminResults {
     private static final List<String> OUTCOME_FIELDS = List.of("schema", "outcome", "reason");
 
@@ -17,27 +20,28 @@ final class AdminResults {
     static String text(JsonNode outcome) {
         return outcome.propertyStream()
                 .filter(field -> !OUTCOME_FIELDS.contains(field.getKey()))
-                .map(field -> text(field.getKey(), field.getValue()))
+                .map(field -> formatResult(field.getKey(), field.getValue()))
                 .collect(Collectors.joining());
     }
 
-    private static String text(String name, JsonNode result) {
+    private static String formatResult(String name, JsonNode result) {
         // Jackson reports a scalar as empty, like a list without elements.
         if (result.isEmpty()) {
             return name + ": " + result.asText() + (result.isArray() ? "none\n" : "\n");
         }
+
         var table = DataTable.of(result.valueStream().toList());
         var fields = result.valueStream().flatMap(JsonNode::propertyStream);
         for (var heading : fields.map(Map.Entry::getKey).distinct().toList()) {
-            table = table.text(heading, row -> cell(row.path(heading)));
+            table = table.text(heading, row -> formatCell(row.path(heading)));
         }
         return TextTable.of(table);
     }
 
     /** Formats a cell. The only objects in cells are the bound values of a request. */
-    private static String cell(JsonNode value) {
+    private static String formatCell(JsonNode value) {
         if (value.isArray()) {
-            return value.valueStream().map(AdminResults::cell).collect(Collectors.joining(", "));
+            return value.valueStream().map(AdminResults::formatCell).collect(Collectors.joining(", "));
         }
         return value.isObject()
                 ? value.path("name").asText() + "=" + value.path("value")

@@ -50,7 +50,7 @@ public final class CqlCommand implements Callable<Integer> {
             paramLabel = "HOST:PORT",
             defaultValue = "127.0.0.1:9042",
             description = "The node to connect to (default: 127.0.0.1:9042).")
-    private String node = "";
+    private String nodeAddress = "";
 
     @Option(
             names = {"-e", "--execute"},
@@ -102,7 +102,7 @@ public final class CqlCommand implements Callable<Integer> {
                         .run(console, target);
                 return ExitCode.OK;
             }
-            return console.failures() == 0 ? ExitCode.OK : ExitCode.FAILED;
+            return console.failureCount() == 0 ? ExitCode.OK : ExitCode.FAILED;
         } catch (Target.CommandException unreachable) {
             shell.printErr("ringsim cql: " + unreachable.getMessage() + "; ringsim up starts a ring at 127.0.0.1:9042");
             return ExitCode.ENVIRONMENT;
@@ -111,16 +111,20 @@ public final class CqlCommand implements Callable<Integer> {
 
     private Target connect() throws Target.CommandException {
         if (scenarioName != null) {
-            if (System.getProperty(LOG_PROPERTY) == null) {
-                System.setProperty(LOG_PROPERTY, "OFF"); // the nodes would only log the faults that the user injected
-            }
-            var problems = new Problems();
-            var scenario = ScenarioFiles.read(scenarioName, List.of(), problems, shell);
-            shell.warn(problems.warnings());
-            return SimulatedTarget.of(scenario, scenario.seed());
+            return startSimulatedRing(scenarioName);
         }
         LoggerFactory.getILoggerFactory(); // SLF4J warns when a thread logs while another one initializes it
         return DriverTarget.connect(address(), login(), tls());
+    }
+
+    private Target startSimulatedRing(String name) {
+        if (System.getProperty(LOG_PROPERTY) == null) {
+            System.setProperty(LOG_PROPERTY, "OFF"); // the nodes would only log the faults that the user injected
+        }
+        var problems = new Problems();
+        var scenario = ScenarioFiles.read(name, List.of(), problems, shell);
+        shell.warn(problems.warnings());
+        return SimulatedTarget.of(scenario, scenario.seed());
     }
 
     private Optional<DriverTarget.Login> login() {
@@ -130,7 +134,7 @@ public final class CqlCommand implements Callable<Integer> {
 
     private Optional<SSLContext> tls() {
         try {
-            return trustFile == null ? Optional.empty() : Optional.of(Tls.trusting(trustFile));
+            return trustFile == null ? Optional.empty() : Optional.of(Tls.ofTrustedPem(trustFile));
         } catch (IOException unreadable) {
             throw BadInputException.in(
                     "--trust",
@@ -141,15 +145,16 @@ public final class CqlCommand implements Callable<Integer> {
     }
 
     private InetSocketAddress address() {
-        int colon = node.lastIndexOf(':');
+        int colon = nodeAddress.lastIndexOf(':');
         try {
             return colon < 0
-                    ? new InetSocketAddress(node, DEFAULT_PORT)
-                    : new InetSocketAddress(node.substring(0, colon), Integer.parseInt(node.substring(colon + 1)));
+                    ? new InetSocketAddress(nodeAddress, DEFAULT_PORT)
+                    : new InetSocketAddress(
+                            nodeAddress.substring(0, colon), Integer.parseInt(nodeAddress.substring(colon + 1)));
         } catch (IllegalArgumentException noPort) {
             throw BadInputException.in(
                     "HOST:PORT",
-                    "'" + node + "' has an invalid port",
+                    "'" + nodeAddress + "' has an invalid port",
                     "use HOST:PORT, for example 127.0.0.1:9042",
                     noPort);
         }

@@ -36,6 +36,8 @@ import java.util.stream.IntStream;
  * paths as strings, and clusterings and values as JSON. Bytes that do not fit the schema are printed as hex, with a warning.
  */
 final class CqlDumpTypes implements DumpTypes {
+    private static final CqlType FROZEN_TEXT_LIST = new ListType(SimpleType.TEXT, /* isFrozen= */ true);
+
     private final CqlTable table;
     private final DumpTypes hexTypes;
     private final List<CqlType> keyTypes;
@@ -50,12 +52,13 @@ final class CqlDumpTypes implements DumpTypes {
         this.keyTypes = table.partitionKey().stream().map(Column::type).toList();
         this.clustering = table.clustering();
         this.warnings = warnings;
-        for (var dropped : DroppedColumn.of(definition.properties())) {
+        for (var dropped : DroppedColumn.readAll(definition.properties())) {
             try {
                 droppedTypes.put(
-                        dropped.name(), catalog.types(id.keyspace()).of(CqlStatementParser.parseType(dropped.type())));
+                        dropped.name(),
+                        catalog.types(id.keyspace()).resolve(CqlStatementParser.parseType(dropped.type())));
             } catch (CqlError unknownType) {
-                // The column's user-defined type was dropped too. typeOf warns if the column still has cells.
+                // The column's user-defined type was dropped too. findTypeOrWarn warns if the column has cells.
             }
         }
     }
@@ -68,10 +71,11 @@ final class CqlDumpTypes implements DumpTypes {
             return hexTypes.key(key);
         }
         return IntStream.range(0, parts.size())
-                .mapToObj(i -> print(keyTypes.get(i), parts.get(i)).text())
+                .mapToObj(i -> format(keyTypes.get(i), parts.get(i)).text())
                 .toList();
     }
 
+    /** Returns the components of a composite key, or an empty list if the key is not composite. */
     private static List<Bytes> split(Bytes key) {
         try {
             return CompositeType.split(key);
@@ -85,29 +89,31 @@ final class CqlDumpTypes implements DumpTypes {
         if (keyTypes.size() == 1) {
             return parse(keyTypes.get(0), text);
         }
-        var parts = components(text);
+        var parts = splitKeyText(text);
         if (parts.size() != keyTypes.size()) {
+            var columnNames = table.partitionKey().stream().map(Column::name).toList();
             throw new MalformedTextException(
                     "the partition key of " + table + " has " + keyTypes.size() + " components, but '" + text + "' has "
                             + parts.size(),
-                    "use "
-                            + DumpTypes.joined(table.partitionKey().stream()
-                                    .map(Column::name)
-                                    .toList()) + ", or the printed JSON array");
+                    "use " + DumpTypes.joinKey(columnNames) + ", or the printed JSON array");
         }
         return CompositeType.of(IntStream.range(0, parts.size())
                 .mapToObj(i -> parse(keyTypes.get(i), parts.get(i)))
                 .toList());
     }
 
-    /** Splits a composite key, which is a JSON array of strings or has the form of {@link DumpTypes#joined}. */
-    private static List<String> components(String text) {
-        var parts = tryParse(new ListType(SimpleType.TEXT, true), text)
-                .map(array -> Elements.ofCollection(array, 1))
+    /** Splits a composite key, which is a JSON array of strings or has the form of {@link DumpTypes#joinKey}. */
+    private static List<String> splitKeyText(String text) {
+        var parts = tryParse(FROZEN_TEXT_LIST, text)
+                .map(array -> Elements.deserializeCollection(array, /* partsPerElement= */ 1))
                 .orElseGet(() -> splitJoined(text));
         return parts.stream().map(Bytes::toUtf8).toList();
     }
 
+    /**
+     * Splits a key such as {@code eu:7} by parsing it as a composite of text components. The number of components is
+     * unknown, so the composite type has as many as a text of this length can hold.
+     */
     private static List<Bytes> splitJoined(String text) {
         int maxComponents = text.length() + 1;
         var textComposite = new CompositeType(Collections.nCopies(maxComponents, SimpleType.TEXT.order()));
@@ -120,7 +126,7 @@ final class CqlDumpTypes implements DumpTypes {
                         "'" + text + "' is not a key value of type " + type, "use a key as ringsim dump -e prints it"));
     }
 
-    /** Parses a printed value. Returns empty if the text is no value of the type. */
+    /** Parses a printed value. Returns empty if the text is not a valid value of the type. */
     private static Optional<Bytes> tryParse(CqlType type, String text) {
         try {
             return type instanceof SimpleType simple
@@ -133,19 +139,24 @@ final class CqlDumpTypes implements DumpTypes {
 
     @Override
     public List<Printed> clustering(Bytes name) {
-        var values = table.clusteringCodec().split(name);
+        // The name can be a prefix, such as the bound of a range tombstone. A missing component is printed as "*".
+        var values = table.clusteringCodec().decode(name);
         return IntStream.range(0, clustering.size())
-                .mapToObj(i -> i < values.size() ? print(clustering.get(i).type(), values.get(i)) : Printed.string("*"))
+                .mapToObj(
+                        i -> i < values.size() ? format(clustering.get(i).type(), values.get(i)) : Printed.string("*"))
                 .toList();
     }
 
     @Override
     public String column(Cell cell, boolean isStatic) {
-        return CqlName.quoted(cell.column().toUtf8());
+        return CqlName.quoteIfNeeded(cell.column().toUtf8());
     }
 
-    /** Returns the type that the cell's column had when the cell was written. */
-    private Optional<CqlType> typeOf(Cell cell) {
+    /**
+     * Returns the type that the cell's column had when the cell was written. Warns and returns empty if the schema does
+     * not have that type.
+     */
+    private Optional<CqlType> findTypeOrWarn(Cell cell) {
         var name = cell.column().toUtf8();
         var type = table.find(name)
                 .filter(column -> cell.timestamp() > column.droppedAt())
@@ -162,16 +173,16 @@ final class CqlDumpTypes implements DumpTypes {
     public boolean isComplexDeletion(Cell cell) {
         return cell.isTombstone()
                 && !cell.isElement()
-                && typeOf(cell).filter(CqlType::isMultiCell).isPresent();
+                && findTypeOrWarn(cell).filter(CqlType::isMultiCell).isPresent();
     }
 
     @Override
     public String path(Cell cell) {
-        var type = typeOf(cell).orElse(SimpleType.BLOB);
-        if (type instanceof UserType user) {
-            return field(user, cell).map(UserType.Field::name).orElseGet(() -> hexTypes.path(cell));
+        var type = findTypeOrWarn(cell).orElse(SimpleType.BLOB);
+        if (type instanceof UserType userType) {
+            return findFieldOrWarn(userType, cell).map(UserType.Field::name).orElseGet(() -> hexTypes.path(cell));
         }
-        return print(pathType(type), cell.element()).text();
+        return format(pathType(type), cell.element()).text();
     }
 
     private static CqlType pathType(CqlType columnType) {
@@ -185,7 +196,12 @@ final class CqlDumpTypes implements DumpTypes {
         return columnType == SimpleType.COUNTER ? SimpleType.TEXT : SimpleType.BLOB;
     }
 
-    private Optional<UserType.Field> field(UserType type, Cell cell) {
+    /**
+     * Returns the field that a cell of a non-frozen user-defined type stores. The cell's path is the index of the
+     * field. Warns and returns empty if the type has no such field.
+     */
+    private Optional<UserType.Field> findFieldOrWarn(UserType type, Cell cell) {
+        // A path of another size is not an index, and is treated as out of range.
         int index = cell.element().size() == Short.BYTES
                 ? Short.toUnsignedInt(cell.element().toBuffer().getShort())
                 : Integer.MAX_VALUE;
@@ -198,22 +214,26 @@ final class CqlDumpTypes implements DumpTypes {
 
     @Override
     public Printed value(Cell cell) {
-        var type = typeOf(cell).orElse(SimpleType.BLOB);
-        if (cell.isElement()) {
-            if (type instanceof SetType) {
-                return Printed.string("");
-            } else if (type instanceof UserType user) {
-                type = field(user, cell).map(UserType.Field::type).orElse(SimpleType.BLOB);
-            } else if (type instanceof ListType list) {
-                type = list.element();
-            } else if (type instanceof MapType map) {
-                type = map.value();
-            }
+        var type = findTypeOrWarn(cell).orElse(SimpleType.BLOB);
+        if (!cell.isElement()) {
+            return format(type, cell.value());
         }
-        return print(type, cell.value());
+        // The element of a set is the path of its cell, and the value is empty.
+        return type instanceof SetType ? Printed.string("") : format(elementType(type, cell), cell.value());
     }
 
-    private Printed print(CqlType type, Bytes value) {
+    private CqlType elementType(CqlType columnType, Cell cell) {
+        if (columnType instanceof UserType userType) {
+            return findFieldOrWarn(userType, cell).map(UserType.Field::type).orElse(SimpleType.BLOB);
+        }
+        if (columnType instanceof ListType list) {
+            return list.element();
+        }
+        return columnType instanceof MapType map ? map.value() : columnType;
+    }
+
+    /** Formats a value as a string or as JSON. Warns and falls back to hex if the value is not valid for the type. */
+    private Printed format(CqlType type, Bytes value) {
         if (value.isEmpty() && type != SimpleType.BLOB) {
             return Printed.string("");
         }
@@ -229,8 +249,9 @@ final class CqlDumpTypes implements DumpTypes {
         }
         var json = JsonValues.print(type, value);
         // JSON has no NaN or infinity, which would be printed as null.
-        return type instanceof SimpleType simple && (json.startsWith("\"") || json.equals("null"))
+        boolean needsString = json.startsWith("\"") || json.equals("null");
+        return type instanceof SimpleType simple && needsString
                 ? Printed.string(ValueText.print(simple, value))
-                : new Printed(json, true);
+                : new Printed(json, /* isJson= */ true);
     }
 }

@@ -69,7 +69,7 @@ public final class DumpCommand implements Callable<Integer> {
             paramLabel = "DIRECTORY",
             description = "The node directory that provides the column types, for SSTables that were copied elsewhere"
                     + " (default: the node directory above PATH).")
-    private Optional<Path> schema = Optional.empty();
+    private Optional<Path> schemaDirectory = Optional.empty();
 
     @ArgGroup
     private LayoutOptions layoutOptions = new LayoutOptions();
@@ -119,18 +119,18 @@ public final class DumpCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         try {
-            schema.ifPresent(this::checkSchemaOption);
+            schemaDirectory.ifPresent(this::checkSchemaOption);
             var selection = select(Path.of(path).toAbsolutePath().normalize());
             return layoutOptions.verify ? verify(selection) : print(selection);
         } catch (CorruptFileException corrupt) {
             return reportCorruption(corrupt);
-        } catch (UncheckedIOException failed) {
-            if (failed.getCause() instanceof CorruptFileException corrupt) {
+        } catch (UncheckedIOException failure) {
+            if (failure.getCause() instanceof CorruptFileException corrupt) {
                 return reportCorruption(corrupt);
             }
-            throw failed;
-        } catch (IOException failed) {
-            throw new UncheckedIOException(failed);
+            throw failure;
+        } catch (IOException failure) {
+            throw new UncheckedIOException(failure);
         }
     }
 
@@ -152,6 +152,7 @@ public final class DumpCommand implements Callable<Integer> {
         return ExitCode.BAD_INPUT;
     }
 
+    /** Returns the SSTables that a Data.db file or a table directory stands for. */
     private Selection select(Path target) throws IOException {
         boolean isDirectory = Files.isDirectory(target);
         if (!isDirectory && !Files.isRegularFile(target)) {
@@ -178,12 +179,13 @@ public final class DumpCommand implements Callable<Integer> {
         var ids = SSTableFiles.list(disk, name);
         var indexes = new ArrayList<Selection>();
         if (layoutOptions.verify) {
-            for (var index : IndexDirectories.in(name, disk.list(name))) {
+            for (var index : IndexDirectories.findAll(name, disk.list(name))) {
                 indexes.add(new Selection(disk, index, SSTableFiles.list(disk, index), List.of()));
             }
         }
         var selection = new Selection(disk, name, ids, indexes);
-        // With several data directories, an index SSTable can be in another one than its base SSTable.
+        // A node with several data directories can store an index SSTable apart from its base SSTable, so a directory
+        // with only index SSTables is valid.
         if (ids.isEmpty() && indexCount(selection) == 0) {
             throw BadInputException.in(
                     path, "the directory contains no complete SSTable", "specify the directory of a table");
@@ -198,7 +200,7 @@ public final class DumpCommand implements Callable<Integer> {
     }
 
     private int verify(Selection selection) throws IOException {
-        int corruptCount = printProblems(selection);
+        int corruptCount = verifyAndPrintProblems(selection);
         int indexCount = indexCount(selection);
         shell.out()
                 .println(Amounts.count(selection.ids().size(), "SSTable")
@@ -208,7 +210,7 @@ public final class DumpCommand implements Callable<Integer> {
     }
 
     /** Verifies the SSTables, prints their problems, and returns the number of corrupt SSTables. */
-    private int printProblems(Selection selection) throws IOException {
+    private int verifyAndPrintProblems(Selection selection) throws IOException {
         int corruptCount = 0;
         for (var id : selection.ids()) {
             var problems = SSTableVerifier.verify(selection.disk(), selection.directory(), id);
@@ -216,7 +218,7 @@ public final class DumpCommand implements Callable<Integer> {
             corruptCount += problems.isEmpty() ? 0 : 1;
         }
         for (var index : selection.indexes()) {
-            corruptCount += printProblems(index);
+            corruptCount += verifyAndPrintProblems(index);
         }
         return corruptCount;
     }
@@ -225,7 +227,7 @@ public final class DumpCommand implements Callable<Integer> {
         var readers = new ArrayList<SSTableReader>();
         try {
             for (var id : selection.ids()) {
-                readers.add(SSTableReader.openUnknown(selection.disk(), selection.directory(), id));
+                readers.add(SSTableReader.openWithoutSchema(selection.disk(), selection.directory(), id));
             }
             SavedSchema savedSchema = findSchema();
             var sources = readers.stream()
@@ -233,7 +235,7 @@ public final class DumpCommand implements Callable<Integer> {
                     .toList();
             // Rejects an invalid key before any output is printed.
             for (String key : keys) {
-                sources.forEach(source -> Arguments.read("KEY", key, source::key));
+                sources.forEach(source -> Arguments.read("KEY", key, source::parseKey));
             }
 
             SSTableDump.print(
@@ -248,8 +250,8 @@ public final class DumpCommand implements Callable<Integer> {
 
     /** Returns the schema of the node that owns the SSTables. Each distinct warning about it is printed once. */
     private SavedSchema findSchema() throws IOException {
-        Optional<Path> nodeDirectory = schema.isPresent()
-                ? schema
+        Optional<Path> nodeDirectory = schemaDirectory.isPresent()
+                ? schemaDirectory
                 : SavedSchema.nodeAbove(Path.of(path).toRealPath());
         var printedWarnings = new TreeSet<String>();
         return new SavedSchema(nodeDirectory, warning -> {

@@ -34,9 +34,9 @@ public final class HashPasswordCommand implements Callable<Integer> {
             throw BadInputException.in(
                     "the password",
                     "is empty, too long, or has several lines",
-                    "use one line of 1 to " + PasswordHashes.PASSWORD_MAX + " bytes");
+                    "use one line of 1 to " + PasswordHashes.MAX_PASSWORD_BYTES + " bytes");
         }
-        shell.out().println(PasswordHashes.of(password));
+        shell.out().println(PasswordHashes.hash(password));
         return ExitCode.OK;
     }
 

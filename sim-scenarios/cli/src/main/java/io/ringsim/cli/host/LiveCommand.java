@@ -26,10 +26,10 @@ public abstract class LiveCommand implements Callable<Integer> {
     private final StatusPage page;
 
     @Parameters(arity = "0..1", paramLabel = "RUN", description = "A run folder, such as out/latest.")
-    private @Nullable String run;
+    private @Nullable String runFolder;
 
     @Option(names = "--at", paramLabel = "TIME", description = "The virtual time in the run (default: its end).")
-    private @Nullable String at;
+    private @Nullable String virtualTime;
 
     @Option(
             names = "--node",
@@ -39,7 +39,7 @@ public abstract class LiveCommand implements Callable<Integer> {
     private @Nullable String node;
 
     @Option(names = "--live", paramLabel = "HOST:PORT", description = LIVE_HELP)
-    private @Nullable String live;
+    private @Nullable String hostAddress;
 
     @Mixin
     private OutputOptions output = new OutputOptions();
@@ -54,11 +54,11 @@ public abstract class LiveCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        return live == null ? showStoredRun() : showHost(live);
+        return hostAddress == null ? showStoredRun() : showHost(hostAddress);
     }
 
     private int showStoredRun() {
-        if (run == null) {
+        if (runFolder == null) {
             throw BadInputException.in(
                     page.name().toLowerCase(Locale.ROOT),
                     "no run or host was given",
@@ -66,16 +66,16 @@ public abstract class LiveCommand implements Callable<Integer> {
         }
         trust.checkAbsent();
         return StoredRunStatus.show(
-                shell, page, run, Optional.ofNullable(at), Optional.ofNullable(node), output.format());
+                shell, page, runFolder, Optional.ofNullable(virtualTime), Optional.ofNullable(node), output.format());
     }
 
     private int showHost(String address) {
-        if (run != null) {
-            throw BadInputException.in("--live", "cannot be combined with the run " + run, "specify one of them");
+        if (runFolder != null) {
+            throw BadInputException.in("--live", "cannot be combined with the run " + runFolder, "specify one of them");
         }
-        if (at != null || node != null) {
+        if (virtualTime != null || node != null) {
             throw BadInputException.in(
-                    at != null ? "--at" : "--node",
+                    virtualTime != null ? "--at" : "--node",
                     "this option applies only to a stored run",
                     "omit it, or specify a run folder instead of --live");
         }
@@ -146,7 +146,7 @@ public abstract class LiveCommand implements Callable<Integer> {
         private final Shell shell;
 
         @Option(names = "--live", required = true, paramLabel = "HOST:PORT", description = LIVE_HELP)
-        private String live = "";
+        private String hostAddress = "";
 
         @Mixin
         private OutputOptions output = new OutputOptions();
@@ -160,7 +160,7 @@ public abstract class LiveCommand implements Callable<Integer> {
 
         @Override
         public Integer call() {
-            return trust.client(live).show("info", output.format(), shell);
+            return trust.client(hostAddress).show("info", output.format(), shell);
         }
     }
 }

@@ -8,7 +8,6 @@ import io.ringsim.cli.terminal.Ports;
 import io.ringsim.cli.terminal.Shell;
 import io.ringsim.data.Amounts;
 import io.ringsim.host.config.HostConfig;
-import io.ringsim.host.disk.DataFormat;
 import io.ringsim.input.BadInputException;
 import io.ringsim.runtime.RealWorld;
 import io.ringsim.server.HostProcess;
@@ -48,8 +47,9 @@ import picocli.CommandLine.Option;
         })
 public final class NodeCommand implements Callable<Integer> {
     private static final String LOG_PROPERTY = "ringsim.log";
-    private static final String DNS_TTL = "networkaddress.cache.ttl";
-    private static final Path NONE = Path.of("");
+    private static final String DNS_TTL_PROPERTY = "networkaddress.cache.ttl";
+    /** The value of a file option that was not given. */
+    private static final Path NO_FILE = Path.of("");
 
     /**
      * The shutdown timeout. It is longer than the time that a host waits for its nodes and its actor system to stop.
@@ -61,19 +61,19 @@ public final class NodeCommand implements Callable<Integer> {
     /** The mutually exclusive options that select what to run. Exactly one is required. */
     static final class Configuration {
         @Option(names = "--config", paramLabel = "FILE", description = "The host's configuration file (HOCON).")
-        private Path config = NONE;
+        private Path config = NO_FILE;
 
         @Option(
                 names = "--storage-conf",
                 paramLabel = "FILE",
                 description = "The configuration file of a Cassandra 0.6 node (XML).")
-        private Path storageConf = NONE;
+        private Path storageConf = NO_FILE;
 
         @ArgGroup(exclusive = false)
         private Worker worker = new Worker();
 
         private Path file() {
-            return config.equals(NONE) ? storageConf : config;
+            return config.equals(NO_FILE) ? storageConf : config;
         }
     }
 
@@ -108,7 +108,7 @@ public final class NodeCommand implements Callable<Integer> {
     @Option(
             names = "--check",
             description = "Validates the configuration, prints the effective values without passwords, and exits.")
-    private boolean check;
+    private boolean checksOnly;
 
     NodeCommand(Shell shell) {
         this.shell = shell;
@@ -120,7 +120,7 @@ public final class NodeCommand implements Callable<Integer> {
     }
 
     private int runWorker(Worker worker) {
-        if (check) {
+        if (checksOnly) {
             throw BadInputException.in("--check", "a worker has no configuration", "omit the option");
         }
         System.getProperties().putIfAbsent(LOG_PROPERTY, "OFF"); // simulated nodes would log the faults of every seed
@@ -133,7 +133,7 @@ public final class NodeCommand implements Callable<Integer> {
         setJvmDefaults();
 
         long startNanos = System.nanoTime();
-        Optional<StorageConfHost> storageConfHost = configuration.config.equals(NONE)
+        Optional<StorageConfHost> storageConfHost = configuration.config.equals(NO_FILE)
                 ? Optional.of(StorageConfHost.of(configuration.storageConf))
                 : Optional.empty();
         HostConfig config =
@@ -142,9 +142,9 @@ public final class NodeCommand implements Callable<Integer> {
         shell.warn(config.warnings());
 
         try {
-            if (check) {
+            if (checksOnly) {
                 config.directories().check(config.settings().directorySettings());
-                shell.out().print(storageConfHost.map(StorageConfHost::rendered).orElseGet(config::rendered));
+                shell.out().print(storageConfHost.map(StorageConfHost::render).orElseGet(config::render));
                 return ExitCode.OK;
             }
 
@@ -156,8 +156,8 @@ public final class NodeCommand implements Callable<Integer> {
                             configuration.file(),
                             Amounts.duration(readTime));
             return runUntilStopped(config);
-        } catch (IOException failed) {
-            throw new UncheckedIOException(failed.getMessage(), failed);
+        } catch (IOException failure) {
+            throw new UncheckedIOException(failure.getMessage(), failure);
         }
     }
 
@@ -169,19 +169,22 @@ public final class NodeCommand implements Callable<Integer> {
             System.setProperty(LOG_PROPERTY + ".own", "INFO");
             System.setProperty(LOG_PROPERTY + ".time", "%date{yyyy-MM-dd'T'HH:mm:ss.SSSXXX} ");
         }
-        // Netty only names its channels after this id. It would search for a MAC address, and warn if the machine has
-        // none.
+        // Netty uses this id only to name its channels. Without it, Netty searches for a MAC address, and warns if the
+        // machine has none.
         System.getProperties().putIfAbsent("io.netty.machineId", "02:00:00:00:00:01");
-        if (Security.getProperty(DNS_TTL) == null && System.getProperty("sun.net.inetaddr.ttl") == null) {
-            Security.setProperty(DNS_TTL, "5"); // the default of 30s would delay the contact with a seed that has moved
+        if (Security.getProperty(DNS_TTL_PROPERTY) == null && System.getProperty("sun.net.inetaddr.ttl") == null) {
+            Security.setProperty(
+                    DNS_TTL_PROPERTY, "5"); // the default of 30s would delay the contact with a seed that has moved
         }
     }
 
     /** Runs the host, and restarts it whenever it must rejoin the cluster. Returns the exit code. */
     private int runUntilStopped(HostConfig config) throws IOException {
         try (var interrupt = Interrupt.watch(SHUTDOWN_TIMEOUT)) {
-            for (boolean isFirstStart = true; ; isFirstStart = false) {
-                var reason = runOnce(withoutShutdownHooks(config), interrupt, isFirstStart);
+            // Only the first start checks that the ports are free.
+            Runnable portCheck = () -> checkPorts(config);
+            while (true) {
+                var reason = runOnce(withoutShutdownHooks(config), interrupt, portCheck);
                 if (reason == HostProcess.TerminationReason.FAILED) {
                     shell.printErr(config.name() + " has terminated unexpectedly; the cause is in the log above");
                     return ExitCode.BUG;
@@ -190,6 +193,7 @@ public final class NodeCommand implements Callable<Integer> {
                     return ExitCode.OK;
                 }
                 shell.printErr(config.name() + " is restarting to rejoin the cluster");
+                portCheck = () -> {};
             }
         }
     }
@@ -212,26 +216,19 @@ public final class NodeCommand implements Callable<Integer> {
         Ports.requireFree("admin.port", config.admin().address(), config.admin().port());
         var settings = config.settings();
         settings.channels().ifPresent(channels -> Ports.requireFree("stream-port", channels.bind(), channels.port()));
-        settings.clients().filter(ports -> ports.first() != 0).ifPresent(ports -> {
+        // With port 0, each node binds any free port.
+        var fixedCqlPorts = settings.clients().filter(ports -> ports.first() != 0);
+        if (fixedCqlPorts.isPresent()) {
+            var ports = fixedCqlPorts.get();
             for (int node = 0; node < settings.nodes().size(); node++) {
                 Ports.requireFree("cql-port", ports.bindAddress(), ports.first() + node);
             }
-        });
-    }
-
-    /** Ends the command with exit code 5 if this release cannot use the data directory. */
-    static void checkFormat(Path directory) {
-        try {
-            DataFormat.check(directory);
-        } catch (IOException refused) {
-            throw new UncheckedIOException(refused.getMessage(), refused);
         }
     }
 
-    private HostProcess.TerminationReason runOnce(HostConfig config, Interrupt interrupt, boolean isFirstStart)
+    private HostProcess.TerminationReason runOnce(HostConfig config, Interrupt interrupt, Runnable portCheck)
             throws IOException {
-        try (var host =
-                isFirstStart ? HostProcess.start(config, () -> checkPorts(config)) : HostProcess.start(config)) {
+        try (var host = HostProcess.start(config, portCheck)) {
             interrupt.onInterrupt(host::stop);
             shell.printErr(config.name() + " is running; status at "
                     + (config.admin().tls().isPresent() ? "https://" : "http://")

@@ -18,22 +18,25 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * The schema that a node has saved in its record, as the source of the types for a dump. Cassandra instead repeats the types in
- * the serialization header of each SSTable.
+ * The schema that a node has saved in its {@link NodeRecordFile}, which provides the column types for a dump. Unlike
+ * Cassandra, RingSim does not repeat the types in the serialization header of each SSTable.
  *
- * @param node the node's directory, or empty if it is unknown
+ * @param nodeDirectory the directory that contains the record file, or empty if it is unknown
  * @param warnings receives the reason whenever types are unknown
  */
-record SavedSchema(Optional<Path> node, Consumer<String> warnings) {
+record SavedSchema(Optional<Path> nodeDirectory, Consumer<String> warnings) {
 
-    /** Returns the directory with the record of the node that owns the path, which may be in any data directory. */
+    /**
+     * Returns the directory with the record file of the node that owns the path. The path can be in any data directory
+     * of the node, whereas the record file is only in the first one.
+     */
     static Optional<Path> nodeAbove(Path path) throws IOException {
         for (var ancestor = path; ancestor != null; ancestor = ancestor.getParent()) {
-            var node = isNode(ancestor)
+            var nodeDirectory = isNode(ancestor)
                     ? Optional.of(ancestor)
                     : DataDirectories.firstOf(ancestor).filter(SavedSchema::isNode);
-            if (node.isPresent()) {
-                return node;
+            if (nodeDirectory.isPresent()) {
+                return nodeDirectory;
             }
         }
         return Optional.empty();
@@ -43,10 +46,13 @@ record SavedSchema(Optional<Path> node, Consumer<String> warnings) {
         return Files.isRegularFile(directory.resolve(NodeRecordFile.NAME));
     }
 
-    /** Returns the types of an SSTable in the named directory. A record that is unreadable does not prevent the dump. */
+    /**
+     * Returns the types of an SSTable in the named table directory. If the schema is unreadable or does not describe
+     * the table, warns and returns types that print keys and values as hex.
+     */
     DumpTypes typesOf(SSTableReader sstable, String directory) {
         var table = sstable.table();
-        if (node.isEmpty()) {
+        if (nodeDirectory.isEmpty()) {
             return fallBackToHex(
                     table,
                     "no directory above the SSTable has a " + NodeRecordFile.NAME
@@ -57,34 +63,36 @@ record SavedSchema(Optional<Path> node, Consumer<String> warnings) {
         }
         Optional<Schema> schema;
         try {
-            schema = new NodeRecordFile(RealDisk.at(node.get()), sstable.partitioner())
+            schema = new NodeRecordFile(RealDisk.at(nodeDirectory.get()), sstable.partitioner())
                     .read()
                     .metadata()
                     .schema();
         } catch (IOException unreadable) {
-            return fallBackToHex(table, "cannot read the schema in " + node.get() + ": " + unreadable.getMessage());
+            return fallBackToHex(
+                    table, "cannot read the schema in " + nodeDirectory.get() + ": " + unreadable.getMessage());
         }
-        var definition = schema.flatMap(saved -> saved.table(table.id()));
+        var definition = schema.flatMap(savedSchema -> savedSchema.table(table.id()));
         if (definition.isEmpty()) {
-            return fallBackToHex(table, "the schema in " + node.get() + " has no such table");
+            return fallBackToHex(table, "the schema in " + nodeDirectory.get() + " has no such table");
         }
-        var saved = definition.get().metadata();
-        if (!saved.comparator().equals(table.comparator()) || isOfOtherTable(directory, saved.id())) {
-            return fallBackToHex(table, "the schema in " + node.get() + " has another table of that name");
+        var savedTable = definition.get().metadata();
+        if (!savedTable.comparator().equals(table.comparator()) || isOfOtherTable(directory, savedTable.id())) {
+            return fallBackToHex(table, "the schema in " + nodeDirectory.get() + " has another table of that name");
         }
+
         // A configured column family has no types other than its comparators.
-        return definition.get().columns().isEmpty()
-                ? DumpTypes.ofComparators(table)
-                : new CqlDumpTypes(
-                        new SchemaCatalog(schema.orElseThrow(), sstable.partitioner()), definition.get(), warnings);
+        if (definition.get().columns().isEmpty()) {
+            return DumpTypes.ofComparators(table);
+        }
+        var catalog = new SchemaCatalog(schema.orElseThrow(), sstable.partitioner());
+        return new CqlDumpTypes(catalog, definition.get(), warnings);
     }
 
-    /** Returns true if the directory's name shows that its table was dropped, and the name used again. */
+    /** Returns whether the directory belongs to a dropped table that had the same name as the current table. */
     private static boolean isOfOtherTable(String directory, TableId current) {
-        var directoryTable = TableDirectories.parse(current.keyspace(), SchemaNames.unescaped(directory));
-        return !directoryTable.isInitial()
-                && directoryTable.table().equals(current.table())
-                && !directoryTable.isSameTable(current);
+        var directoryTable = TableDirectories.parse(current.keyspace(), SchemaNames.unescape(directory));
+        boolean hasSameName = directoryTable.table().equals(current.table());
+        return !directoryTable.isInitial() && hasSameName && !directoryTable.isSameTable(current);
     }
 
     private DumpTypes fallBackToHex(TableMetadata table, String reason) {

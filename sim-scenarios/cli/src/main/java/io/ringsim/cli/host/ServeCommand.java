@@ -77,7 +77,7 @@ public final class ServeCommand implements Callable<Integer> {
             description =
                     "A scenario file, a name from suite list, a run folder, or the admin address of a host (default:"
                             + " a ring of four nodes with rows).")
-    private String name = "";
+    private String target = "";
 
     @Option(names = "--seed", paramLabel = "N", description = "The random seed (default: 42).")
     private Optional<Long> seed = Optional.empty();
@@ -106,8 +106,8 @@ public final class ServeCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        if (HOST_ADDRESS.matcher(name).matches()) {
-            shell.printErr("Open " + trust.client(name).page()
+        if (HOST_ADDRESS.matcher(target).matches()) {
+            shell.printErr("Open " + trust.client(target).page()
                     + " in a browser. The host serves this page, which is read-only.");
             return ExitCode.OK;
         }
@@ -115,7 +115,7 @@ public final class ServeCommand implements Callable<Integer> {
         Ports.requireFree("--port", "127.0.0.1", port);
 
         if (isRunFolder()) {
-            String page = Report.render(RunFolder.read(Path.of(name)), "html");
+            String page = Report.render(RunFolder.read(Path.of(target)), "html");
             serve(() -> page, Optional.empty(), () -> {});
         } else {
             serveSimulation();
@@ -124,15 +124,15 @@ public final class ServeCommand implements Callable<Integer> {
     }
 
     private boolean isRunFolder() {
-        var path = Path.of(name);
-        return !name.isEmpty() && (Files.isDirectory(path) || path.endsWith("latest"));
+        var path = Path.of(target);
+        return !target.isEmpty() && (Files.isDirectory(path) || path.endsWith("latest"));
     }
 
     private void serveSimulation() {
         var problems = new Problems();
-        Scenario scenario = name.isEmpty()
+        Scenario scenario = target.isEmpty()
                 ? ScenarioReader.read(Source.of("playground", SMALL_RING), Path.of("."), settings, problems)
-                : ScenarioFiles.read(name, settings, problems, shell);
+                : ScenarioFiles.read(target, settings, problems, shell);
         shell.warn(problems.warnings());
 
         long runSeed = seed.orElse(scenario.seed());
@@ -147,6 +147,11 @@ public final class ServeCommand implements Callable<Integer> {
                         + "; the report is on the page"));
     }
 
+    /**
+     * Serves the page, runs the simulation on the calling thread, and blocks until the user presses Ctrl-C.
+     *
+     * @param run the simulation that the page controls, or empty for the static page of a stored run
+     */
     private void serve(Supplier<String> page, Optional<LiveRun> run, Runnable simulation) {
         LoggerFactory.getILoggerFactory(); // SLF4J warns when a thread logs while another one initializes it
         var stopRequested = new CountDownLatch(1);

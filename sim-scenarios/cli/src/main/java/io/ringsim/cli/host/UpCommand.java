@@ -66,7 +66,7 @@ public final class UpCommand implements Callable<Integer> {
             names = "--nodes",
             paramLabel = "N",
             description = "The total number of nodes (default: 3 for each datacenter).")
-    private @Nullable Integer nodes;
+    private @Nullable Integer nodeCount;
 
     @Option(
             names = "--datacenters",
@@ -77,16 +77,16 @@ public final class UpCommand implements Callable<Integer> {
     private List<String> datacenters = new ArrayList<>();
 
     @Option(names = "--racks", paramLabel = "N", description = "The number of racks in each datacenter (default: 1).")
-    private int racks = 1;
+    private int rackCount = 1;
 
     @Option(names = "--num-tokens", paramLabel = "N", description = "The number of tokens of each node (default: 1).")
-    private int vnodes = 1;
+    private int tokensPerNode = 1;
 
     @Option(
             names = "--schema",
             paramLabel = "FILE",
             description = "A CQL script to run at each start, as cqlsh -f does. Repeat it to run several in order.")
-    private List<Path> schemas = new ArrayList<>();
+    private List<Path> schemaFiles = new ArrayList<>();
 
     @Option(
             names = "--admin-port",
@@ -124,7 +124,7 @@ public final class UpCommand implements Callable<Integer> {
             description =
                     "Enables authentication with a file of user=password lines, like passwd.properties. Authentication is off"
                             + " by default.")
-    private @Nullable Path users;
+    private @Nullable Path usersFile;
 
     UpCommand(Shell shell) {
         this.shell = shell;
@@ -132,16 +132,16 @@ public final class UpCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        var layout = layout();
+        var layout = buildLayout();
         checkRange("--port", port, 0, PORT_MAX);
         checkRange("--admin-port", adminPort(), 0, PORT_MAX);
         if (format == Format.CSV) {
             throw BadInputException.in("--format", "up supports only text and json", "use --format json");
         }
-        var scripts = schemas.stream().map(Source::read).toList();
+        var scripts = schemaFiles.stream().map(Source::read).toList();
         var admin = createAdmin();
         if (directory != null) {
-            NodeCommand.checkFormat(directory);
+            checkDataFormat(directory);
         }
         Ports.requireFree("--port", "127.0.0.1", port);
         Ports.requireFree("--admin-port", "127.0.0.1", adminPort());
@@ -153,7 +153,7 @@ public final class UpCommand implements Callable<Integer> {
                         layout,
                         port,
                         Optional.ofNullable(directory),
-                        users == null ? Passwords.NONE : UsersFile.read(users),
+                        usersFile == null ? Passwords.NONE : UsersFile.read(usersFile),
                         admin.requests());
                 admin) {
             return runUntilStopped(ring, admin, scripts, interrupt);
@@ -174,16 +174,16 @@ public final class UpCommand implements Callable<Integer> {
             throws InterruptedException {
         var stopSignal = new CountDownLatch(1);
         interrupt.onInterrupt(stopSignal::countDown);
-        var unused = ring.whenTerminated().whenComplete((done, failure) -> stopSignal.countDown());
+        var unused = ring.whenTerminated().whenComplete((any, failure) -> stopSignal.countDown());
 
         try {
-            scripts.forEach(script -> ring.runScript(script.name(), script.text(), ""));
+            scripts.forEach(script -> ring.runScript(script.name(), script.text(), /* keyspace= */ ""));
         } catch (IllegalArgumentException rejected) {
             shell.printErr(String.valueOf(rejected.getMessage()));
             return ExitCode.BAD_INPUT;
         }
 
-        serve(admin, ring);
+        startAdminServer(admin, ring);
         shell.out().println(format == Format.TEXT ? addressesAsText(ring, admin) : addressesAsJson(ring, admin));
         shell.out().flush();
 
@@ -195,6 +195,16 @@ public final class UpCommand implements Callable<Integer> {
         return directory == null ? ExitCode.OK : drain(ring);
     }
 
+    /** Throws {@link UncheckedIOException} if this release cannot use the format of the data directory. */
+    private static void checkDataFormat(Path directory) {
+        try {
+            DataFormat.check(directory);
+        } catch (IOException unsupported) {
+            throw new UncheckedIOException(unsupported.getMessage(), unsupported);
+        }
+    }
+
+    /** Drains the nodes, which flushes their data to the directory, and returns the exit code. */
     private int drain(EmbeddedRing ring) {
         if (ring.drain() instanceof Operation.Failed failed) {
             shell.printErr("ringsim up: " + failed.reason());
@@ -203,11 +213,11 @@ public final class UpCommand implements Callable<Integer> {
         return ExitCode.OK;
     }
 
-    private RingLayout layout() {
-        int count = nodes == null ? NODES_PER_DATACENTER * datacenters.size() : nodes;
+    private RingLayout buildLayout() {
+        int count = nodeCount == null ? NODES_PER_DATACENTER * datacenters.size() : nodeCount;
         checkRange("--nodes", count, 1, NODES_MAX);
-        checkRange("--racks", racks, 1, NODES_MAX);
-        checkRange("--num-tokens", vnodes, 1, VNODES_MAX);
+        checkRange("--racks", rackCount, 1, NODES_MAX);
+        checkRange("--num-tokens", tokensPerNode, 1, VNODES_MAX);
         for (var name : datacenters) {
             if (!name.matches("[^\\s:=]+")) {
                 throw BadInputException.in(
@@ -219,8 +229,8 @@ public final class UpCommand implements Callable<Integer> {
         try {
             return RingLayout.ofNodes(count)
                     .withDatacenters(datacenters.toArray(String[]::new))
-                    .withRacks(racks)
-                    .withVnodes(vnodes);
+                    .withRacks(rackCount)
+                    .withVnodes(tokensPerNode);
         } catch (IllegalArgumentException invalid) {
             throw BadInputException.in(
                     "--datacenters", String.valueOf(invalid.getMessage()), "change the names or --nodes", invalid);
@@ -234,7 +244,10 @@ public final class UpCommand implements Callable<Integer> {
         }
     }
 
-    /** Rings on different CQL ports must not compete for the default admin port. */
+    /**
+     * Returns the admin port, or 0 for any free port. Only a ring on the default CQL port gets the default admin port,
+     * so that several rings can run on one machine.
+     */
     private int adminPort() {
         return Objects.requireNonNullElse(adminPort, port == CQL_PORT ? ADMIN_PORT : 0);
     }
@@ -251,15 +264,18 @@ public final class UpCommand implements Callable<Integer> {
         }
     }
 
-    private void serve(LoopbackAdmin admin, EmbeddedRing ring) {
+    private void startAdminServer(LoopbackAdmin admin, EmbeddedRing ring) {
         try {
             admin.serve(ring, adminPort());
-        } catch (IOException failed) {
-            throw new UncheckedIOException(failed.getMessage() + "; choose another --admin-port", failed);
+        } catch (IOException failure) {
+            throw new UncheckedIOException(failure.getMessage() + "; choose another --admin-port", failure);
         }
     }
 
-    /** Returns the problem and one remedy. */
+    /**
+     * Returns the message for an I/O failure, in the form "problem; remedy". A remedy is added unless the message of
+     * the exception already has one.
+     */
     static String describe(IOException failure, @Nullable Path directory) {
         if (IoErrors.isDiskFull(failure)) {
             return Objects.toString(directory, "the temporary directory")
@@ -291,13 +307,13 @@ public final class UpCommand implements Callable<Integer> {
     private String addressesAsJson(EmbeddedRing ring, LoopbackAdmin admin) {
         record ContactPoint(String host, int port, String datacenter) {}
         record Ready(String schema, List<ContactPoint> contactPoints, String admin, String tokenFile) {}
-        var points = ring.contactPoints().stream()
+        var contactPoints = ring.contactPoints().stream()
                 .map(point -> new ContactPoint(
                         point.getAddress().getHostAddress(), point.getPort(), datacenterOf(ring, point)))
                 .toList();
         return Json.compact(new Ready(
                 "ringsim/up/1",
-                points,
+                contactPoints,
                 hostAndPort(admin.address()),
                 admin.tokenFile().toString()));
     }
@@ -310,16 +326,23 @@ public final class UpCommand implements Callable<Integer> {
     }
 
     private String addressesAsText(EmbeddedRing ring, LoopbackAdmin admin) {
-        var points = ring.contactPoints();
-        var first = points.get(0);
-        var headline = points.size() == 1
+        var contactPoints = ring.contactPoints();
+        var first = contactPoints.get(0);
+        var headline = contactPoints.size() == 1
                 ? "1 node serves CQL at " + hostAndPort(first)
-                : points.size() + " nodes serve CQL at " + hostAndPort(first) + " to "
-                        + hostAndPort(points.get(points.size() - 1));
+                : contactPoints.size() + " nodes serve CQL at " + hostAndPort(first) + " to "
+                        + hostAndPort(contactPoints.get(contactPoints.size() - 1));
         return headline
                 + (datacenters.size() == 1 ? ", datacenter " : ", datacenters ")
                 + String.join(", ", datacenters)
-                + """
+                + connectionHelp(first, datacenterOf(ring, first), admin);
+    }
+
+    /** Returns the lines that show how to connect a driver, and how to reach the admin server. */
+    private String connectionHelp(InetSocketAddress contactPoint, String datacenter, LoopbackAdmin admin) {
+        String adminAddress = hostAndPort(admin.address());
+        String tokenOption = tokenFile == null ? "" : " --token-file " + ShellWord.quote(tokenFile.toString());
+        return """
 
 
     Java    CqlSession.builder().addContactPoint(new InetSocketAddress("%1$s", %2$s)).withLocalDatacenter("%3$s").build()
@@ -330,13 +353,13 @@ public final class UpCommand implements Callable<Integer> {
     Page    http://%4$s/
     Admin   ringsim admin stop n1 --live %6$s%7$s
     Token   %5$s""".formatted(
-                                first.getAddress().getHostAddress(),
-                                first.getPort(),
-                                datacenterOf(ring, first),
-                                hostAndPort(admin.address()),
-                                admin.tokenFile(),
-                                ShellWord.quoted(hostAndPort(admin.address())),
-                                tokenFile == null ? "" : " --token-file " + ShellWord.quoted(tokenFile.toString()));
+                        contactPoint.getAddress().getHostAddress(),
+                        contactPoint.getPort(),
+                        datacenter,
+                        adminAddress,
+                        admin.tokenFile(),
+                        ShellWord.quote(adminAddress),
+                        tokenOption);
     }
 
     /** The supported formats, for shell completion. */

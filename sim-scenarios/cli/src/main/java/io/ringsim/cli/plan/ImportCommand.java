@@ -64,7 +64,7 @@ public final class ImportCommand implements Callable<Integer> {
             names = {"-o", "--output"},
             paramLabel = "FILE",
             description = "The scenario file to write (default: standard output).")
-    private String output = "";
+    private String outputFile = "";
 
     @Option(names = "--force", description = "Overwrites the output file if it exists.")
     private boolean force;
@@ -78,10 +78,10 @@ public final class ImportCommand implements Callable<Integer> {
             description =
                     "The number of nodes, when importing a configuration file (default: the number of seed nodes or replicas, at least"
                             + " 3).")
-    private int nodes;
+    private int requestedNodeCount;
 
     @Mixin
-    private RingOptions ring = new RingOptions();
+    private RingOptions ringOptions = new RingOptions();
 
     ImportCommand(Shell shell) {
         this.shell = shell;
@@ -89,15 +89,15 @@ public final class ImportCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        Outputs.requireYaml("--output", output);
+        Outputs.requireYaml("--output", outputFile);
         var document = ScenarioWriter.toTree(importScenario());
         validate(document);
         String text = YamlText.print(document);
-        if (output.isEmpty() || output.equals("-")) {
+        if (outputFile.isEmpty() || outputFile.equals("-")) {
             shell.out().print(text);
         } else {
-            Outputs.write(Path.of(output), text, force);
-            shell.printErr("Wrote " + output + ".");
+            Outputs.write(Path.of(outputFile), text, force);
+            shell.printErr("Wrote " + outputFile + ".");
         }
         return ExitCode.OK;
     }
@@ -125,9 +125,9 @@ public final class ImportCommand implements Callable<Integer> {
     }
 
     private Scenario fromCassandraYaml() {
-        NodeConfig config = CassandraYaml.read(shell.read(file), Imports.settings());
+        NodeConfig config = CassandraYaml.read(shell.read(file), Imports.settingChecks());
         var version = CassandraVersion.of(config);
-        if (ring.profile().isEmpty()) {
+        if (ringOptions.profile().isEmpty()) {
             shell.printErr("Assumed: " + version.describe() + ".");
         }
         if (!config.topology().allocationKeyspace().isEmpty()
@@ -146,10 +146,10 @@ public final class ImportCommand implements Callable<Integer> {
     }
 
     private Scenario fromNodetool() {
-        if (nodes != 0) {
+        if (requestedNodeCount != 0) {
             throw BadInputException.in("--nodes", "the file already lists the nodes", "omit the option");
         }
-        LoadedRing loadedRing = ring.read(file, shell);
+        LoadedRing loadedRing = ringOptions.read(file, shell);
         if (loadedRing.imported().isEmpty()) {
             throw BadInputException.in(file, "is already a scenario", "specify a file with nodetool output");
         }
@@ -172,20 +172,26 @@ public final class ImportCommand implements Callable<Integer> {
     }
 
     private Scenario fromConfig(NodeConfig config, Profile fileProfile) {
-        ring.requireNoSupplements("the option supplements nodetool output, but " + file + " is a configuration file");
-        if (nodes < 0 || nodes > MAX_NODES) {
+        ringOptions.requireNoSupplements(
+                "the option supplements nodetool output, but " + file + " is a configuration file");
+        if (requestedNodeCount < 0 || requestedNodeCount > MAX_NODES) {
             throw BadInputException.in(
-                    "--nodes", "'" + nodes + "' is out of range", "use a number from 1 to " + MAX_NODES);
+                    "--nodes", "'" + requestedNodeCount + "' is out of range", "use a number from 1 to " + MAX_NODES);
         }
 
-        int count = nodes > 0
-                ? nodes
+        int nodeCount = requestedNodeCount > 0
+                ? requestedNodeCount
                 : Math.max(Math.max(MIN_DEFAULT_NODES, config.seeds().size()), config.maxReplicationFactor());
-        Optional<Partitioner> explicitPartitioner = ring.partitioner();
+        Optional<Partitioner> explicitPartitioner = ringOptions.partitioner();
         Partitioner partitioner = explicitPartitioner.orElseGet(
                 () -> config.partitioner().isEmpty() ? Partitioner.MURMUR3 : partitionerOf(config));
         Scenario scenario = Imports.scenario(
-                name, ring.profile().orElse(fileProfile), config, partitioner, tokens(config, partitioner), count);
+                name,
+                ringOptions.profile().orElse(fileProfile),
+                config,
+                partitioner,
+                parseInitialTokens(config, partitioner),
+                nodeCount);
         printConfigNotes(config, fileProfile, scenario);
         return scenario;
     }
@@ -199,7 +205,7 @@ public final class ImportCommand implements Callable<Integer> {
             shell.printErr(
                     "Note: CommitLogSync batch with a window is written as group(WINDOW), its name since Cassandra 4.0.");
         }
-        Imports.withoutEffect(config, scenario.profile()).forEach(warning -> shell.printErr("Warning: " + warning));
+        Imports.noEffectWarnings(config, scenario.profile()).forEach(warning -> shell.printErr("Warning: " + warning));
         if (!config.withoutEffect().isEmpty()) {
             shell.printErr("Note: a scenario has no key for these settings: "
                     + String.join(", ", config.withoutEffect()) + ".");
@@ -209,7 +215,7 @@ public final class ImportCommand implements Callable<Integer> {
         }
     }
 
-    private List<Token> tokens(NodeConfig config, Partitioner partitioner) {
+    private List<Token> parseInitialTokens(NodeConfig config, Partitioner partitioner) {
         try {
             return config.initialTokens().stream().map(partitioner::parse).toList();
         } catch (IllegalArgumentException invalid) {
@@ -223,7 +229,7 @@ public final class ImportCommand implements Callable<Integer> {
 
     private Partitioner partitionerOf(NodeConfig config) {
         try {
-            return Partitioner.named(config.partitioner());
+            return Partitioner.forName(config.partitioner());
         } catch (IllegalArgumentException invalid) {
             throw BadInputException.in(
                     file, String.valueOf(invalid.getMessage()), "or select a partitioner with --partitioner", invalid);

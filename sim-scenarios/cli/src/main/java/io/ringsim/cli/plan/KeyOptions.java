@@ -30,7 +30,7 @@ final class KeyOptions {
     private String file = "";
 
     @Option(names = "--hex", description = "Interprets the keys as hexadecimal bytes.")
-    private boolean hex;
+    private boolean isHex;
 
     /** A key as the user wrote it, with its bytes. */
     static final class Key {
@@ -84,7 +84,7 @@ final class KeyOptions {
         for (int number = 1; number <= source.lines().size(); number++) {
             String line = source.line(number);
             if (!line.isEmpty()) {
-                var place = new Problem(source.name(), number, 1, line.length(), false, "", "", line);
+                var place = new Problem(source.name(), number, 1, line.length(), /* isWarning= */ false, "", "", line);
                 parse(line, place, problems).ifPresent(parsedKeys::add);
             }
         }
@@ -93,13 +93,13 @@ final class KeyOptions {
 
     /** Parses a key. If it is malformed, adds a problem at the location of {@code place} and returns empty. */
     private Optional<Key> parse(String text, Problem place, Problems problems) {
-        if (!hex) {
+        if (!isHex) {
             return Optional.of(new Key(text, text.getBytes(StandardCharsets.UTF_8)));
         }
         String digits = text.startsWith("0x") ? text.substring(2) : text;
         if (digits.length() % 2 != 0 || !digits.chars().allMatch(HexFormat::isHexDigit)) {
-            problems.add(
-                    place.reworded("'" + text + "' is not hexadecimal", "use two digits per byte, for example 0a1b"));
+            problems.add(place.withWording(
+                    "'" + text + "' is not hexadecimal", "use two digits per byte, for example 0a1b"));
             return Optional.empty();
         }
         return Optional.of(new Key(text, HexFormat.of().parseHex(digits)));

@@ -57,7 +57,7 @@ final class NewNodeOptions {
     }
 
     /** Rejects a likely typo that would create a rack, because rack names are case-sensitive. */
-    static void checkCase(String name, Collection<String> existingNames) {
+    static void checkRackCase(String name, Collection<String> existingNames) {
         var similar = existingNames.stream().filter(name::equalsIgnoreCase).findFirst();
         if (similar.isPresent() && !existingNames.contains(name)) {
             throw BadInputException.in(
@@ -67,37 +67,48 @@ final class NewNodeOptions {
         }
     }
 
+    /** Returns the bootstraps of nodes that join an existing datacenter and stream their ranges. */
+    List<OperatorAction.Bootstrap> place(LoadedRing ring, List<NodeId> nodes, String datacenter) {
+        return createBootstraps(ring, nodes, datacenter, datacenter, /* streams= */ true);
+    }
+
     /**
-     * Places nodes in a datacenter.
+     * Returns the bootstraps of nodes that form a new datacenter. They stream nothing until they are rebuilt.
      *
-     * @param template the datacenter whose racks and number of tokens are the defaults
+     * @param templateDatacenter the datacenter whose racks and number of tokens are the defaults
      */
-    List<OperatorAction.Bootstrap> place(
-            LoadedRing ring, List<NodeId> nodes, String datacenter, String template, boolean streams) {
-        int count = numTokens.orElseGet(() -> ring.config()
+    List<OperatorAction.Bootstrap> placeInNewDatacenter(
+            LoadedRing ring, List<NodeId> nodes, String datacenter, String templateDatacenter) {
+        return createBootstraps(ring, nodes, datacenter, templateDatacenter, /* streams= */ false);
+    }
+
+    private List<OperatorAction.Bootstrap> createBootstraps(
+            LoadedRing ring, List<NodeId> nodes, String datacenter, String templateDatacenter, boolean streams) {
+        int tokenCount = numTokens.orElseGet(() -> ring.config()
                 .map(NodeConfig::numTokens)
                 .orElse(OptionalInt.empty())
-                .orElse(mostCommonTokenCount(ring, template)));
-        PlanCommand.requireRange("--num-tokens", count, MAX_TOKENS);
+                .orElse(mostCommonTokenCount(ring, templateDatacenter)));
+        PlanCommand.requireRange("--num-tokens", tokenCount, MAX_TOKENS);
 
-        Map<String, Integer> rackSizes = candidateRackSizes(ring, datacenter, template);
+        Map<String, Integer> rackSizes = candidateRackSizes(ring, datacenter, templateDatacenter);
         var joins = new ArrayList<OperatorAction.Bootstrap>();
         for (NodeId node : nodes) {
             String rack = Collections.min(rackSizes.entrySet(), Map.Entry.comparingByValue())
                     .getKey();
             rackSizes.merge(rack, 1, Integer::sum);
-            joins.add(new OperatorAction.Bootstrap(node, new Location(datacenter, rack), count, List.of(), streams));
+            joins.add(
+                    new OperatorAction.Bootstrap(node, new Location(datacenter, rack), tokenCount, List.of(), streams));
         }
         return joins;
     }
 
     /** Returns the current number of nodes in each rack that can take new nodes, as a mutable map in order of preference. */
-    private Map<String, Integer> candidateRackSizes(LoadedRing ring, String datacenter, String template) {
+    private Map<String, Integer> candidateRackSizes(LoadedRing ring, String datacenter, String templateDatacenter) {
         Collection<Location> locations = ring.locations().values();
         List<String> existingRacks = racksIn(locations, datacenter);
-        racks.forEach(rack -> checkCase(rack, existingRacks));
+        racks.forEach(rack -> checkRackCase(rack, existingRacks));
 
-        Collection<String> candidates = racks.isEmpty() ? new TreeSet<>(racksIn(locations, template)) : racks;
+        Collection<String> candidates = racks.isEmpty() ? new TreeSet<>(racksIn(locations, templateDatacenter)) : racks;
         var sizes = new LinkedHashMap<String, Integer>();
         for (String rack : candidates) {
             Location location = Arguments.read("--rack", rack, name -> new Location(datacenter, name));
@@ -113,19 +124,31 @@ final class NewNodeOptions {
                 .toList();
     }
 
+    /**
+     * Returns the number of tokens that most members of the datacenter have, and the larger number in a tie. Returns
+     * the default of the profile if the datacenter has no members.
+     */
     private static int mostCommonTokenCount(LoadedRing ring, String datacenter) {
-        var counts = new TreeMap<Integer, Integer>(Comparator.reverseOrder());
-        ring.view().ring().members().stream()
-                .filter(member -> member.location().datacenter().equals(datacenter))
-                .forEach(member -> counts.merge(member.tokens().size(), 1, Integer::sum));
-        return counts.isEmpty()
+        var nodesByTokenCount = new TreeMap<Integer, Integer>(Comparator.reverseOrder());
+        for (var member : ring.view().ring().members()) {
+            if (member.location().datacenter().equals(datacenter)) {
+                nodesByTokenCount.merge(member.tokens().size(), 1, Integer::sum);
+            }
+        }
+        return nodesByTokenCount.isEmpty()
                 ? ring.profile().numTokens()
-                : Collections.max(counts.entrySet(), Map.Entry.comparingByValue())
+                : Collections.max(nodesByTokenCount.entrySet(), Map.Entry.comparingByValue())
                         .getKey();
     }
 
-    /** Returns the scenario with the selected allocator. */
-    Scenario allocating(Scenario base, LoadedRing ring, String datacenter) {
+    /**
+     * Returns the scenario with the token allocation that {@code --allocation} selects, or unchanged if the option is
+     * absent. An even allocation balances the ring for the replication factor that the first keyspace has in the
+     * datacenter.
+     *
+     * @throws BadInputException if the allocation is unknown, or is not possible for this ring
+     */
+    Scenario withAllocator(Scenario base, LoadedRing ring, String datacenter) {
         if (allocation.isEmpty()) {
             return base;
         }
@@ -133,23 +156,29 @@ final class NewNodeOptions {
             throw BadInputException.in("--allocation", "'" + allocation + "' is not known", "use random or even");
         }
         boolean isEven = allocation.equals("even");
-        if (isEven && base.ring().partitioner().preservesOrder()) {
+        if (isEven) {
+            checkEvenAllocation(base, ring);
+        }
+        int factor = Math.max(1, ring.keyspaces().get(0).replication().replicationFactor(datacenter));
+        OptionalInt allocationFactor = isEven ? OptionalInt.of(factor) : OptionalInt.empty();
+        var plugins = base.model().plugins().withAllocationFor(allocationFactor, Optional.empty());
+        return base.withModel(base.model().withPlugins(plugins));
+    }
+
+    /** Rejects {@code --allocation even} if balanced tokens cannot be computed for the ring. */
+    private static void checkEvenAllocation(Scenario base, LoadedRing ring) {
+        if (base.ring().partitioner().preservesOrder()) {
             throw BadInputException.in(
                     "--allocation",
                     base.ring().partitioner().name() + " cannot be balanced without knowing the data",
                     "use plan bootstrap --tokens");
         }
-        boolean canAllocate = ring.hasRealTokens() || base.profile().isAtLeast(Profile.V3_11);
-        if (isEven && !canAllocate) {
+        // Before Cassandra had an allocator, the operator computed initial_token from the tokens of the other nodes.
+        if (!ring.hasRealTokens() && !base.profile().isAtLeast(Profile.V3_11)) {
             throw BadInputException.in(
                     "--allocation",
                     "Cassandra " + base.profile() + " has no allocator, and initial_token needs the real tokens",
                     "pass the output of nodetool ring");
         }
-        int factor = Math.max(1, ring.keyspaces().get(0).replication().replicationFactor(datacenter));
-        return base.withModel(base.model()
-                .withPlugins(base.model()
-                        .plugins()
-                        .allocatingFor(isEven ? OptionalInt.of(factor) : OptionalInt.empty(), Optional.empty())));
     }
 }

@@ -32,10 +32,10 @@ import picocli.CommandLine.Option;
 final class PlanBootstrapCommand implements PlanOptions.ChangeFactory {
 
     @Option(names = "--node", required = true, paramLabel = "NODE", description = "The new node.")
-    private String name = "";
+    private String nodeName = "";
 
     @Option(names = "--tokens", paramLabel = "T,T...", description = "The node's tokens.")
-    private String tokens = "";
+    private String tokensText = "";
 
     @Mixin
     private NewNodeOptions placement = new NewNodeOptions();
@@ -48,13 +48,13 @@ final class PlanBootstrapCommand implements PlanOptions.ChangeFactory {
 
     @Override
     public Change of(LoadedRing ring, Scenario base) {
-        if (!tokens.isEmpty() && placement.choosesTokens()) {
+        if (!tokensText.isEmpty() && placement.choosesTokens()) {
             throw BadInputException.in(
                     "--tokens",
                     "explicit tokens cannot be combined with token allocation",
                     "omit --num-tokens and --allocation");
         }
-        NodeId node = Arguments.read("--node", name, NodeId::new);
+        NodeId node = Arguments.read("--node", nodeName, NodeId::new);
         if (ring.view().ring().isMember(node)) {
             throw BadInputException.in("--node", node + " is already a member", "give the joining node a new name");
         }
@@ -69,15 +69,14 @@ final class PlanBootstrapCommand implements PlanOptions.ChangeFactory {
         // A node that is already joining keeps its tokens and, unless the options move it, its location.
         var placedBootstrap = existingBootstrap
                 .filter(joining -> joining.location().datacenter().equals(datacenter) && !placement.choosesRack())
-                .orElseGet(() -> placement
-                        .place(ring, List.of(node), datacenter, datacenter, true)
-                        .get(0));
+                .orElseGet(
+                        () -> placement.place(ring, List.of(node), datacenter).get(0));
         var tokenSource = existingBootstrap.orElse(placedBootstrap);
-        List<Token> nodeTokens = tokens.isEmpty()
+        List<Token> nodeTokens = tokensText.isEmpty()
                 ? tokenSource.tokens()
                 : parseTokens(base.ring().partitioner());
         return Change.operation(
-                placement.allocating(base, ring, datacenter),
+                placement.withAllocator(base, ring, datacenter),
                 new OperatorAction.Bootstrap(
                         node,
                         placedBootstrap.location(),
@@ -93,7 +92,7 @@ final class PlanBootstrapCommand implements PlanOptions.ChangeFactory {
                     ring.file() + " already has the tokens of " + node,
                     "omit the option, or use --tokens");
         }
-        if (!tokens.isEmpty() && !ring.hasRealTokens()) {
+        if (!tokensText.isEmpty() && !ring.hasRealTokens()) {
             throw BadInputException.in(
                     "--tokens",
                     ring.file() + " does not list the other nodes' tokens",
@@ -104,20 +103,20 @@ final class PlanBootstrapCommand implements PlanOptions.ChangeFactory {
     private Token parseToken(Partitioner partitioner, String text) {
         if (text.isEmpty()) {
             throw new MalformedTextException(
-                    "'" + tokens + "' is not a list of tokens",
+                    "'" + tokensText + "' is not a list of tokens",
                     "separate tokens with commas, for example --tokens 1,2,3");
         }
         return partitioner.parse(text);
     }
 
     private List<Token> parseTokens(Partitioner partitioner) {
-        var result = new TreeSet<Token>();
-        for (String text : tokens.split(",", -1)) {
+        var parsedTokens = new TreeSet<Token>();
+        for (String text : tokensText.split(",", -1)) {
             Token token = Arguments.read("--tokens", text.strip(), input -> parseToken(partitioner, input));
-            if (!result.add(token)) {
+            if (!parsedTokens.add(token)) {
                 throw BadInputException.in("--tokens", "token " + token + " is given twice", "remove the duplicate");
             }
         }
-        return List.copyOf(result);
+        return List.copyOf(parsedTokens);
     }
 }

@@ -18,7 +18,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -77,7 +76,7 @@ public final class PlanCommand implements Callable<Integer> {
             arity = "0..1",
             paramLabel = "SCENARIO",
             description = "A scenario file whose timeline to plan; - reads standard input.")
-    void file(String name) {
+    void setFile(String name) {
         if (WITHOUT_SUBCOMMAND.contains(name) && !Files.isRegularFile(Path.of(name))) {
             throw new ParameterException(
                     spec.commandLine(),
@@ -98,30 +97,39 @@ public final class PlanCommand implements Callable<Integer> {
                             : "'" + file + "' is neither an operation nor a file",
                     Suggestion.remedy(file, List.copyOf(spec.subcommands().keySet())));
         }
-        return options.run(shell, file, PlanCommand::timeline);
+        return new Planner(options, shell).plan(file, PlanCommand::planTimeline);
     }
 
-    private static Change timeline(LoadedRing ring, Scenario base) {
+    private static Change planTimeline(LoadedRing ring, Scenario base) {
         return new Change(
-                "timeline", Change.Kind.TIMELINE, ring.scenario().isPresent() ? base : Change.present(base), 0);
+                "timeline",
+                Change.Kind.TIMELINE,
+                ring.scenario().isPresent() ? base : Change.presentStateOf(base),
+                /* firstStepIndex= */ 0);
     }
 
-    /** Adds the subcommand that the arguments name, or all if they name none. Building all takes longer than a small plan. */
+    /**
+     * Adds the subcommand that the arguments name, or all subcommands if the arguments name none. Building all
+     * subcommands takes longer than simulating a small plan.
+     */
     public static void addOperations(CommandLine plan, Shell shell, String... args) {
         var subcommands = new LinkedHashMap<String, Supplier<CommandSpec>>();
-        Stream.of(
-                        new PlanSequenceCommands.Add(),
-                        new PlanSequenceCommands.Shrink(),
-                        new PlanSequenceCommands.AddDatacenter(),
-                        new PlanSequenceCommands.RemoveDatacenter(),
-                        new PlanBootstrapCommand(),
-                        new ReplaceCommand())
-                .forEach(operation -> subcommands.put(
-                        operation.getClass().getAnnotation(Command.class).name(),
-                        () -> CommandSpec.forAnnotatedObject(operation)));
-        RequestForms.ALL.stream()
-                .filter(form -> !WITHOUT_SUBCOMMAND.contains(form.name()))
-                .forEach(form -> subcommands.put(form.name(), () -> PlanFormCommand.spec(form)));
+        List<PlanOptions.ChangeFactory> factories = List.of(
+                new PlanSequenceCommands.Add(),
+                new PlanSequenceCommands.Shrink(),
+                new PlanSequenceCommands.AddDatacenter(),
+                new PlanSequenceCommands.RemoveDatacenter(),
+                new PlanBootstrapCommand(),
+                new ReplaceCommand());
+        for (var factory : factories) {
+            String name = factory.getClass().getAnnotation(Command.class).name();
+            subcommands.put(name, () -> CommandSpec.forAnnotatedObject(factory));
+        }
+        for (var form : RequestForms.ALL) {
+            if (!WITHOUT_SUBCOMMAND.contains(form.name())) {
+                subcommands.put(form.name(), () -> PlanFormCommand.spec(form));
+            }
+        }
 
         boolean hasPlanArguments = args.length > 1 && args[0].equals(plan.getCommandName());
         if (hasPlanArguments && subcommands.containsKey(args[1])) {
@@ -169,7 +177,7 @@ public final class PlanCommand implements Callable<Integer> {
                     PlanOptions.requireMember(ring, "--dead", Arguments.read("--dead", deadNodeName, NodeId::new));
             Location deadLocation = ring.view().location(dead);
             String datacenter = dc.isEmpty() ? deadLocation.datacenter() : datacenter(ring, "--dc", dc);
-            NewNodeOptions.checkCase(
+            NewNodeOptions.checkRackCase(
                     rack,
                     ring.view().ring().nodes().stream()
                             .map(ring.view()::location)
@@ -180,15 +188,21 @@ public final class PlanCommand implements Callable<Integer> {
                     Arguments.read("--node", name, NodeId::new),
                     dead,
                     new Location(datacenter, rack.isEmpty() ? deadLocation.rack() : rack));
-            return operation(ring, base, action, Optional.of(dead));
+            return singleOperation(ring, base, action, Optional.of(dead));
         }
     }
 
-    /** Returns a single operation. The node that it replaces or removes is assumed to be down, unless the input says otherwise. */
-    static Change operation(LoadedRing ring, Scenario base, OperatorAction action, Optional<NodeId> dead) {
+    /**
+     * Returns the change that consists of one operation.
+     *
+     * @param dead the node that the operation replaces or removes. That node is assumed to be down, unless the input
+     *     shows it as up or the scenario already has the operation.
+     */
+    static Change singleOperation(LoadedRing ring, Scenario base, OperatorAction action, Optional<NodeId> dead) {
         var assumedDownNode = dead.filter(node ->
-                !ring.isUp(node) && base.step(action.name(), action.node()).isEmpty());
-        return Change.operation(Change.withDown(base, assumedDownNode.stream().toList()), action);
+                !ring.isUp(node) && base.findStep(action.name(), action.node()).isEmpty());
+        return Change.operation(
+                Change.withNodesDown(base, assumedDownNode.stream().toList()), action);
     }
 
     /** Returns the named datacenter or, for an empty name, the ring's only one. */
@@ -209,6 +223,7 @@ public final class PlanCommand implements Callable<Integer> {
         return name.isEmpty() ? datacenters.get(0) : name;
     }
 
+    /** Returns the value if it is between 1 and {@code max}, and throws {@link BadInputException} otherwise. */
     static int requireRange(String option, int value, int max) {
         if (value < 1 || value > max) {
             throw BadInputException.in(option, "'" + value + "' is out of range", "use a number from 1 to " + max);

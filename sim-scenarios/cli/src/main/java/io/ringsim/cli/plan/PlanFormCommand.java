@@ -38,7 +38,7 @@ public final class PlanFormCommand implements PlanOptions.ChangeFactory {
             required = true,
             paramLabel = "NODE",
             description = "The node that the operation applies to.")
-    private String name = "";
+    private String nodeName = "";
 
     private PlanFormCommand(RequestForm form) {
         this.form = form;
@@ -46,9 +46,9 @@ public final class PlanFormCommand implements PlanOptions.ChangeFactory {
 
     static CommandSpec spec(RequestForm form) {
         var spec = CommandSpec.forAnnotatedObject(new PlanFormCommand(form));
-        var ring = form.isRunByAnotherNode() ? "node-down.txt" : "two-datacenters.txt";
+        String ringFile = form.isRunByAnotherNode() ? "node-down.txt" : "two-datacenters.txt";
         var example = new StringBuilder(
-                "  ringsim plan " + form.name() + " --ring examples/rings/" + ring + " --node 10.0.1.12");
+                "  ringsim plan " + form.name() + " --ring examples/rings/" + ringFile + " --node 10.0.1.12");
         for (var field : fields(form)) {
             spec.addOption(option(field).required(field.isRequired()).build());
             if (field.isRequired()) {
@@ -70,29 +70,34 @@ public final class PlanFormCommand implements PlanOptions.ChangeFactory {
 
     /** Returns a command-line option for a form field. */
     public static OptionSpec.Builder option(RequestForm.Field field) {
-        var option = OptionSpec.builder(field.option()).description(sentence(field.description()));
+        var option = OptionSpec.builder(field.option()).description(toSentence(field.description()));
         return field.kind() == RequestForm.Kind.FLAG
                 ? option.type(boolean.class).arity("0")
                 : option.type(String.class).arity("1").paramLabel(field.kind().name());
     }
 
-    private static String sentence(String about) {
-        return Character.toUpperCase(about.charAt(0)) + about.substring(1) + ".";
+    private static String toSentence(String description) {
+        return Character.toUpperCase(description.charAt(0)) + description.substring(1) + ".";
     }
 
     @Override
     public Change of(LoadedRing ring, Scenario base) {
-        NodeId node = Arguments.read("--node", name, NodeId::new);
-        var existingOperation = base.step(form.name(), node)
+        NodeId node = Arguments.read("--node", nodeName, NodeId::new);
+        var existingOperation = base.findStep(form.name(), node)
                 .map(Step::action)
                 .filter(OperatorAction.Requested.class::isInstance)
                 .map(OperatorAction.Requested.class::cast);
         var values = new TreeMap<String, String>();
-        existingOperation.ifPresentOrElse(
-                step -> values.putAll(step.values()), () -> PlanOptions.requireMember(ring, "--node", node));
-        Request request = request(ring, node, values);
+        if (existingOperation.isPresent()) {
+            values.putAll(existingOperation.get().values());
+        } else {
+            PlanOptions.requireMember(ring, "--node", node);
+        }
+        Request request = addOptionsAndReadRequest(ring, node, values);
         var action =
                 new OperatorAction.Requested(request, values, existingOperation.flatMap(OperatorAction.Requested::by));
+        // A new operation can need preparation to have any effect: a rebuild needs replicas in the datacenter of its
+        // node, and a cleanup needs tables with data to drop.
         var steps = new ArrayList<OperatorAction>();
         if (existingOperation.isEmpty() && request instanceof Rebuild rebuild) {
             steps.addAll(missingReplication(ring, base, rebuild));
@@ -105,27 +110,33 @@ public final class PlanFormCommand implements PlanOptions.ChangeFactory {
         }
         return steps.size() > 1
                 ? Change.sequence(form.name(), base, steps)
-                : PlanCommand.operation(ring, base, action, request.dead());
+                : PlanCommand.singleOperation(ring, base, action, request.deadNode());
     }
 
     /** Returns the replication changes without which a rebuild from another datacenter would stream nothing. */
     private static List<OperatorAction> missingReplication(LoadedRing ring, Scenario base, Rebuild rebuild) {
         String target = ring.view().location(rebuild.node()).datacenter();
-        if (rebuild.fromDatacenter().isEmpty()
-                || ring.keyspaces().stream()
-                        .anyMatch(keyspace -> keyspace.replication().replicationFactor(target) > 0)) {
+        if (rebuild.fromDatacenter().isEmpty() || hasReplicasIn(ring, target)) {
             return List.of();
         }
-        var topology = Change.settled(base);
+        var topology = Change.settledTopology(base);
         return Sequences.replicate(
                 topology,
                 rebuild.fromDatacenter().get(),
                 target,
-                usual -> Math.min(usual, topology.nodesIn(target).size()));
+                sourceFactor -> Math.min(sourceFactor, topology.nodesIn(target).size()));
     }
 
-    /** Adds the options to the values, and returns their request. */
-    private Request request(LoadedRing ring, NodeId node, SortedMap<String, String> values) {
+    private static boolean hasReplicasIn(LoadedRing ring, String datacenter) {
+        return ring.keyspaces().stream()
+                .anyMatch(keyspace -> keyspace.replication().replicationFactor(datacenter) > 0);
+    }
+
+    /**
+     * Validates the options that the user gave, puts them into {@code values}, and returns the request that the
+     * resulting values describe.
+     */
+    private Request addOptionsAndReadRequest(LoadedRing ring, NodeId node, SortedMap<String, String> values) {
         var keyspaces = ring.keyspaces().stream().map(Keyspace::name).toList();
         var formValues = new FormValues(ring.view().ring().partitioner(), ring.datacenters(), keyspaces);
         for (var field : fields(form)) {

@@ -29,8 +29,9 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * The JSON form of a plan. With several steps, {@code node} and {@code tokens} are those of the first, and the streams are
- * those of all. NDJSON omits {@code keyspaces} and prints one line per range instead.
+ * The JSON form of a plan. If the plan has several steps, {@code node} and {@code tokens} describe the first step,
+ * whereas {@code keyspaces} and {@code peers} list the streams of all steps. NDJSON omits {@code keyspaces} and prints
+ * one line per range instead.
  */
 record PlanJson(
         String schema,
@@ -62,11 +63,14 @@ record PlanJson(
         List<StepJson> steps,
         List<Runbook.Instruction> runbook,
         Optional<String> report) {
+    /** The ranges of one keyspace that the plan streams. */
     record KeyspaceJson(
             String name, @JsonIgnoreProperties("keyspace") List<Plan.RangePlan> fetch) {}
 
+    /** The availability of each keyspace before, during and after the change. */
     record Phases(List<Availability> before, List<Availability> during, List<Availability> after) {}
 
+    /** One operation of the plan. */
     record StepJson(
             String operation,
             NodeId node,
@@ -90,18 +94,32 @@ record PlanJson(
                     plan.peers(),
                     plan.totalBytes(),
                     duration,
-                    plan.limitedBy(),
+                    plan.describeLimits(),
                     plan.facts().fullestDisk(),
                     plan.after().rackSkew(),
-                    Warning.ranked(plan.facts().risks()));
+                    Warning.mergeAndRank(plan.facts().risks()));
         }
     }
 
-    static PlanJson of(
-            Forecast forecast, LoadedRing ring, boolean listsRanges, List<String> notes, Optional<Path> report) {
+    /** Returns the JSON document, which lists the ranges by keyspace. */
+    static PlanJson withRanges(Forecast forecast, LoadedRing ring, List<String> notes, Optional<Path> report) {
+        return of(forecast, ring, Optional.of(keyspaces(forecast)), notes, report);
+    }
+
+    /** Returns the first line of NDJSON. */
+    static PlanJson withoutRanges(Forecast forecast, LoadedRing ring, List<String> notes, Optional<Path> report) {
+        return of(forecast, ring, Optional.empty(), notes, report);
+    }
+
+    private static PlanJson of(
+            Forecast forecast,
+            LoadedRing ring,
+            Optional<List<KeyspaceJson>> keyspaces,
+            List<String> notes,
+            Optional<Path> report) {
         var failure = forecast.failures().stream().findFirst();
         Plan first = forecast.plans().get(0);
-        Plan slowest = forecast.slowest();
+        Plan slowest = forecast.slowestPlan();
         Profile profile = forecast.change().scenario().profile();
         return new PlanJson(
                 "ringsim/plan/1",
@@ -113,15 +131,15 @@ record PlanJson(
                 first.tokens(),
                 ring.hasRealTokens(),
                 profile.toString(),
-                listsRanges ? Optional.of(keyspaces(forecast)) : Optional.empty(),
+                keyspaces,
                 forecast.plans().stream().flatMap(plan -> plan.peers().stream()).toList(),
                 forecast.totalBytes(),
                 forecast.duration(),
-                slowest.limitedBy(),
+                slowest.describeLimits(),
                 slowest.throttles().stream()
-                        .map(limit -> Runbook.setting(limit, profile))
+                        .map(limit -> Runbook.settingName(limit, profile))
                         .toList(),
-                PlanPrinter.raise(slowest, profile),
+                PlanPrinter.raiseCommands(slowest, profile),
                 forecast.samples(),
                 forecast.before().ownership(),
                 forecast.after().ownership(),
@@ -129,20 +147,27 @@ record PlanJson(
                 forecast.after().balance(),
                 new Phases(
                         forecast.before().availability(),
-                        forecast.during().availability(),
+                        forecast.worstTopology().availability(),
                         forecast.after().availability()),
-                forecast.freed(),
+                forecast.freedBytes(),
                 forecast.cleanupTime(),
-                Stream.concat(
-                                forecast.warnings().stream(),
-                                Risks.separate(WarningKind.UNCERTAIN_INPUT, "input", ring.warnings()).stream())
-                        .toList(),
+                warnings(forecast, ring),
                 notes,
-                IntStream.range(0, forecast.plans().size())
-                        .mapToObj(i -> StepJson.of(forecast.plans().get(i), forecast.duration(i)))
-                        .toList(),
+                steps(forecast),
                 Runbook.of(forecast, ring),
                 report.map(Path::toString));
+    }
+
+    private static List<Warning> warnings(Forecast forecast, LoadedRing ring) {
+        var inputWarnings = Risks.numberedWarnings(WarningKind.UNCERTAIN_INPUT, "input", ring.warnings());
+        return Stream.concat(forecast.warnings().stream(), inputWarnings.stream())
+                .toList();
+    }
+
+    private static List<StepJson> steps(Forecast forecast) {
+        return IntStream.range(0, forecast.plans().size())
+                .mapToObj(i -> StepJson.of(forecast.plans().get(i), forecast.duration(i)))
+                .toList();
     }
 
     private static List<KeyspaceJson> keyspaces(Forecast forecast) {

@@ -1,27 +1,15 @@
 package io.ringsim.cli.plan;
 
 import static io.ringsim.host.setting.SettingTable.CONSISTENT_RANGE_MOVEMENT;
-import static io.ringsim.host.setting.SettingTable.ENTIRE_INTER_DC_THROUGHPUT;
-import static io.ringsim.host.setting.SettingTable.ENTIRE_THROUGHPUT;
-import static io.ringsim.host.setting.SettingTable.INTER_DC_THROUGHPUT;
-import static io.ringsim.host.setting.SettingTable.RING_DELAY;
-import static io.ringsim.host.setting.SettingTable.STREAM_THROUGHPUT;
 
-import io.ringsim.balance.Topology;
-import io.ringsim.cli.run.PlanRunner;
 import io.ringsim.cli.terminal.Arguments;
-import io.ringsim.cli.terminal.ExitCode;
 import io.ringsim.cli.terminal.Format;
 import io.ringsim.cli.terminal.OutputOptions;
 import io.ringsim.cli.terminal.Outputs;
 import io.ringsim.cli.terminal.ProgressOption;
 import io.ringsim.cli.terminal.Shell;
-import io.ringsim.experiment.Boundary;
-import io.ringsim.file.RequestRates;
 import io.ringsim.file.ScenarioReader;
 import io.ringsim.file.ScenarioWriter;
-import io.ringsim.host.setting.Profile;
-import io.ringsim.host.setting.Setting;
 import io.ringsim.host.setting.Tuning;
 import io.ringsim.input.BadInputException;
 import io.ringsim.input.Problems;
@@ -29,52 +17,36 @@ import io.ringsim.input.Suggestion;
 import io.ringsim.input.Units;
 import io.ringsim.plan.Change;
 import io.ringsim.plan.Forecast;
-import io.ringsim.plan.ImportedTables;
 import io.ringsim.plan.LoadedRing;
-import io.ringsim.ring.Keyspace;
-import io.ringsim.ring.Location;
 import io.ringsim.ring.NodeId;
 import io.ringsim.runtime.commandline.ShellWord;
-import io.ringsim.scenario.KeyspaceSpec;
 import io.ringsim.scenario.Model;
-import io.ringsim.scenario.OperatorAction;
-import io.ringsim.scenario.Rate;
 import io.ringsim.scenario.Scenario;
-import io.ringsim.scenario.Step;
 import io.ringsim.scenario.generate.ConfigurationGenerator;
 import io.ringsim.scenario.generate.ScenarioGenerator;
-import io.ringsim.scenario.generate.ScenarioRing;
-import io.ringsim.setup.TableTraffic;
-import io.ringsim.storage.sized.Compaction;
-import io.ringsim.verdict.Warning;
-import io.ringsim.verdict.WarningKind;
 import io.ringsim.yaml.YamlText;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Collections;
-import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.concurrent.Callable;
-import java.util.function.DoubleUnaryOperator;
-import java.util.function.UnaryOperator;
-import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** The options shared by all {@code plan} subcommands. */
+/**
+ * The options shared by all {@code plan} subcommands, with the methods that validate them and apply them to a scenario.
+ * {@link Planner} runs the command.
+ */
 final class PlanOptions {
-    /** The name in {@code --free} for the nodes that the plan adds. */
-    private static final String NEW_NODES = "new";
+    /** The largest ring whose node names an error message lists. */
+    private static final int MAX_LISTED_NODES = 12;
 
     @Mixin
-    private RingOptions ring = new RingOptions();
+    private RingOptions ringOptions = new RingOptions();
 
     @Option(
             names = "--load",
@@ -87,7 +59,7 @@ final class PlanOptions {
             names = "--sstables",
             paramLabel = "N",
             description = "The number of SSTables per node (default: estimated for size-tiered compaction).")
-    private int sstables;
+    private int sstableCount;
 
     @Option(
             names = "--strict",
@@ -100,7 +72,7 @@ final class PlanOptions {
     private Optional<Boolean> strict = Optional.empty();
 
     @Option(names = "--down", split = ",", paramLabel = "NODE", description = "Nodes to treat as down.")
-    private List<String> down = new ArrayList<>();
+    private List<String> downNodeNames = new ArrayList<>();
 
     @Option(
             names = "--throughput",
@@ -138,7 +110,7 @@ final class PlanOptions {
             paramLabel = "SIZE",
             description =
                     "The free disk space of every node. NODE=SIZE sets that of one node, and new=SIZE that of the new nodes (default: unknown).")
-    private List<String> free = new ArrayList<>();
+    private List<String> freeSpaceValues = new ArrayList<>();
 
     @Option(
             names = {"-o", "--output"},
@@ -218,16 +190,16 @@ final class PlanOptions {
     @Mixin
     private OutputOptions output = new OutputOptions();
 
-    /** Whether no count of {@code --count max} has passed. */
-    private boolean hasSearchFailed;
-
     /** Creates the change to plan from the loaded ring, and from its scenario with all options applied. */
     @FunctionalInterface
     interface ChangeFactory {
         Change of(LoadedRing ring, Scenario base);
 
-        /** Returns the changes of 1, 2 and more nodes if the user asks for the largest that works; otherwise none. */
-        default List<Change> counts(LoadedRing ring, Scenario base) {
+        /**
+         * Returns the changes to try for {@code --count max}: the change of one node, of two nodes, and so on. Returns
+         * an empty list if the user did not ask for a search.
+         */
+        default List<Change> candidates(LoadedRing ring, Scenario base) {
             return List.of();
         }
     }
@@ -265,77 +237,43 @@ final class PlanOptions {
 
         @Override
         public Integer call() {
-            if (command.parent().commandLine().getParseResult().matchedArgs().stream()
-                    .anyMatch(argument -> !argument.hidden())) {
+            var parentArguments =
+                    command.parent().commandLine().getParseResult().matchedArgs();
+            if (parentArguments.stream().anyMatch(argument -> !argument.hidden())) {
                 throw BadInputException.in("plan", "there are arguments before " + command.name(), "put them after it");
             }
-            return options.run(shell, file, (ring, base) -> {
-                RingOptions.requireKeyspaces(ring);
-                var counts = factory.counts(ring, base);
-                return counts.isEmpty() ? factory.of(ring, base) : options.largestThatWorks(counts, ring, shell);
-            });
+            return new Planner(options, shell).planOperation(file, factory);
         }
     }
 
-    int run(Shell shell, String file, ChangeFactory factory) {
-        checkOutputs();
-        LoadedRing loaded = ring.read(file, shell);
-        Change change = factory.of(loaded, base(loaded));
-        var runner = new PlanRunner(
-                shell,
-                progress.style(shell.terminal()),
-                omitsReport ? Optional.empty() : Optional.of(Path.of(out.orElse("out"))));
-        var scope = simulatesVariations ? Forecast.Scope.VARIATIONS : Forecast.Scope.CLEANUPS;
-        Forecast forecast;
-        try (runner) {
-            forecast = Forecast.of(change.with(withFreeSpace(change.scenario(), loaded)), loaded, scope, runner);
-        }
-        if (!scenarioFile.isEmpty()) {
-            write(shell, forecast.change().scenario());
-        }
-        var unknowns = new ArrayList<>(unknowns(loaded));
-        forecast.unknowns().forEach(outcome -> unknowns.add(outcome + " (--variations)"));
-        new PlanPrinter(forecast, loaded, assumptions(loaded, change), unknowns, runner.report(), shell.terminal())
-                .print(shell, output.format());
-        return forecast.verdict().works() && !hasSearchFailed ? ExitCode.OK : ExitCode.FAILED;
+    LoadedRing readRing(String file, Shell shell) {
+        return ringOptions.read(file, shell);
     }
 
-    /** Simulates every change, and prints the boundary. Returns the first change if none works. */
-    private Change largestThatWorks(List<Change> changes, LoadedRing loaded, Shell shell) {
-        var largest = changes.get(0);
-        var trials = new ArrayList<Boundary.Trial>();
-        List<Step> simulated = List.of();
-        Optional<String> failure = Optional.empty();
-        try (var runner = new PlanRunner(shell, progress.style(shell.terminal()), Optional.empty())) {
-            for (var change : changes) {
-                // A change that begins with the steps of one that has failed fails too.
-                if (failure.isEmpty()
-                        || Collections.indexOfSubList(change.scenario().timeline(), simulated) != 0) {
-                    simulated = change.scenario().timeline();
-                    var forecast = Forecast.of(
-                            change.with(withFreeSpace(change.scenario(), loaded)),
-                            loaded,
-                            Forecast.Scope.CLEANUPS,
-                            runner);
-                    failure = forecast.failures().stream()
-                            .findFirst()
-                            .map(Object::toString)
-                            .or(() -> forecast.warnings().stream()
-                                    .filter(warning -> warning.kind() == WarningKind.FAILED_REQUESTS)
-                                    .findFirst()
-                                    .map(Warning::message));
-                }
-                trials.add(new Boundary.Trial(Integer.toString(trials.size() + 1), failure));
-                largest = failure.isEmpty() ? change : largest;
-            }
-        }
-        (output.format() == Format.TEXT ? shell.out() : shell.err()).print(Boundary.of("count", trials) + "\n\n");
-        hasSearchFailed = trials.stream().allMatch(trial -> trial.failure().isPresent());
-        return largest;
+    /** Returns the parent directory of the run folder, or empty if no report is to be written. */
+    Optional<Path> reportDirectory() {
+        return omitsReport ? Optional.empty() : Optional.of(Path.of(out.orElse("out")));
     }
 
-    /** Rejects the output options before the simulations take their time. */
-    private void checkOutputs() {
+    Forecast.Scope scope() {
+        return simulatesVariations ? Forecast.Scope.VARIATIONS : Forecast.Scope.CLEANUPS;
+    }
+
+    ProgressOption progress() {
+        return progress;
+    }
+
+    Format format() {
+        return output.format();
+    }
+
+    /** Returns the values of {@code --load}, one for each keyspace. */
+    List<String> loads() {
+        return loads;
+    }
+
+    /** Rejects invalid output options early, because the simulations can take long. */
+    void checkOutputs() {
         Outputs.requireYaml("--output", scenarioFile);
         if (omitsReport && out.isPresent()) {
             throw BadInputException.in("--out", "--no-report writes no run folder", "omit one of them");
@@ -343,383 +281,107 @@ final class PlanOptions {
         if (scenarioFile.equals("-")) {
             throw BadInputException.in("--output", "standard output carries the plan", "name a file");
         }
-        if (!scenarioFile.isEmpty() && Files.exists(Path.of(scenarioFile)) && !overwrite) {
+        boolean outputExists = !scenarioFile.isEmpty() && Files.exists(Path.of(scenarioFile));
+        if (outputExists && !overwrite) {
             throw BadInputException.in(
                     scenarioFile, "the file already exists", "choose another file, or add --overwrite");
         }
     }
 
-    private void write(Shell shell, Scenario scenario) {
+    /** Writes the scenario to the file of {@code --output}, if that option is given. */
+    void maybeWriteScenario(Shell shell, Scenario scenario) {
+        if (scenarioFile.isEmpty()) {
+            return;
+        }
         var document = ScenarioWriter.toTree(scenario);
-        // Reject here what run would reject later.
+        // Parsing the document rejects a scenario that "ringsim run" would reject later.
         ScenarioReader.read(document, "the scenario for " + scenarioFile, List.of(), new Problems());
         Outputs.write(Path.of(scenarioFile), YamlText.print(document), overwrite);
-        shell.printErr("Wrote " + scenarioFile + ". To simulate it: ringsim run " + ShellWord.quoted(scenarioFile));
+        shell.printErr("Wrote " + scenarioFile + ". To simulate it: ringsim run " + ShellWord.quote(scenarioFile));
     }
 
-    /** Cassandra compares the rack names of two remote nodes ({@code AbstractNetworkTopologySnitch#compareEndpoints}). */
-    private static boolean reusesRackNames(LoadedRing loaded, Change change) {
-        var racks = loaded.locations().values().stream().distinct().toList();
-        for (var step : change.scenario().timeline()) {
-            if (step.action() instanceof OperatorAction.Bootstrap join
-                    && !loaded.datacenters().contains(join.location().datacenter())
-                    && isOneOfSeveral(join.location().rack(), racks)) {
-                return true;
-            }
-        }
-        return false;
-    }
-
-    /** Returns whether a datacenter has a rack of this name, and another rack. */
-    private static boolean isOneOfSeveral(String rack, List<Location> racks) {
-        return racks.stream()
-                .anyMatch(
-                        other -> !other.rack().equals(rack) && racks.contains(new Location(other.datacenter(), rack)));
-    }
-
-    private List<String> assumptions(LoadedRing loaded, Change change) {
-        var assumptions = new ArrayList<>(loaded.assumptions());
-        if (loaded.imported().isPresent() && loads.isEmpty() && loaded.loads().isEmpty()) {
-            assumptions.add("no load is known, so all sizes are 0: use --status or --load");
-        }
-        assumptions.addAll(tableAssumptions(change.scenario()));
-        if (loaded.scenario()
-                .filter(original -> !original.timeline().stream()
-                        .map(Step::label)
-                        .allMatch(label -> change.scenario().timeline().stream()
-                                .anyMatch(step -> step.label().equals(label))))
-                .isPresent()) {
-            assumptions.add(
-                    "the scenario's state at time 0; to include its timeline, add the steps to it and run ringsim plan FILE");
-        }
-        if (loaded.imported().isPresent() && !change.scenario().hasBackgroundTraffic()) {
-            assumptions.add("no client traffic (--reads, --writes)");
-        }
-        if (change.scenario().keyspaces().stream()
-                .flatMap(keyspace -> keyspace.tables().stream())
-                .anyMatch(KeyspaceSpec.Table::needsCleanup)) {
-            assumptions.add(
-                    "the ring's history is unknown, so cleanup rewrites every SSTable; it skips those with nothing to drop");
-        }
-        if (reusesRackNames(loaded, change)) {
-            assumptions.add(
-                    "the new datacenter reuses rack names, so a rebuild prefers the sources of the same rack (--rack)");
-        }
-        if (loaded.profile() == Profile.RINGSIM) {
-            assumptions.add("profile ringsim; the runbook shows the commands of Cassandra 4.1");
-        }
-        return assumptions;
-    }
-
-    private static List<String> tableAssumptions(Scenario scenario) {
-        var assumptions = new LinkedHashSet<String>();
-        for (var table : scenario.keyspaces().stream()
-                .flatMap(keyspace -> keyspace.tables().stream())
-                .toList()) {
-            boolean isListed = scenario.ring().nodes().stream()
-                    .noneMatch(node -> table.filesOf(node.node()).sstables().isEmpty());
-            if (table.dataPerNode() > 0 && !isListed) {
-                assumptions.add(
-                        "the SSTables are " + table.shape().compaction().layout() + ", estimated from the load");
-            }
-            boolean hasWrites = table.traffic().writes().peak() > 0;
-            if (hasWrites && table.shape().ttl().isZero()) {
-                assumptions.add("writes to a table without a default TTL never expire");
-            }
-            if (hasWrites && table.shape().compressionRatio() == 0) {
-                assumptions.add("writes to a table without a compression ratio are not compressed");
-            }
-        }
-        return List.copyOf(assumptions);
-    }
-
-    private List<String> unknowns(LoadedRing loaded) {
+    /** Returns the facts that neither the ring's files nor the options supply. */
+    List<String> unknowns(LoadedRing loaded) {
         return loaded.unknowns().stream()
                 .filter(unknown -> switch (unknown) {
-                    case FREE_SPACE -> free.stream().allMatch(value -> value.contains("="));
+                    // Only a --free without a name covers every node.
+                    case FREE_SPACE -> freeSpaceValues.stream().allMatch(value -> value.contains("="));
                     case COMPACTION -> compaction.isEmpty();
-                    case THROUGHPUT -> !setsThroughput();
+                    case THROUGHPUT -> !throughputLimits().setsStreamThroughput(modelOverrides());
                     case REPLICATION, LOADS, TABLE_SIZES, SSTABLE_SIZES, SNAPSHOTS, ROWS -> true;
                 })
                 .map(Object::toString)
                 .toList();
     }
 
-    private Scenario base(LoadedRing loaded) {
+    /** Returns the scenario of the ring before the change, with the options applied. */
+    Scenario baseScenario(LoadedRing loaded) {
         Scenario written = loaded.toScenario("plan");
-        long seed = ring.seedOr(written.seed());
-        Scenario scenario = ScenarioGenerator.of(withOverrides(ConfigurationGenerator.of(written, seed)), seed)
-                .withSeed(seed);
-        return Change.withDown(
-                scenario.withModel(model(scenario.model())).withKeyspaces(withTraffic(keyspaces(loaded, scenario))),
-                down.stream()
-                        .map(name -> requireMember(loaded, "--down", Arguments.read("--down", name, NodeId::new)))
-                        .toList());
-    }
+        long seed = ringOptions.seedOr(written.seed());
+        Scenario configured = modelOverrides().withOverrides(ConfigurationGenerator.generate(written, seed));
+        Scenario generated = ScenarioGenerator.generate(configured, seed).withSeed(seed);
 
-    private boolean setsThroughput() {
-        return !throughput.isEmpty() || overrides(STREAM_THROUGHPUT.name());
-    }
+        Scenario scenario = generated.withModel(withModelOptions(generated.model()));
+        var keyspaces = new DataLayout(loads, sstableCount, compaction).keyspaces(loaded, generated);
+        scenario = scenario.withKeyspaces(new ClientTraffic(reads, writes, row).applyTo(keyspaces));
 
-    private boolean overrides(String key) {
-        return overrides.stream().anyMatch(set -> set.startsWith("model." + key + "="));
-    }
-
-    /** Rejects an option that is a short form of a {@code --set} that was also given. */
-    private void requireNoOverride(String option, String key) {
-        if (overrides(key)) {
-            throw BadInputException.in(option, "--set model." + key + " sets the same value", "omit one of them");
-        }
-    }
-
-    /** Applies {@code --set} with the reader of scenarios, so that a plan accepts and rejects the same values as a run. */
-    private Scenario withOverrides(Scenario scenario) {
-        if (overrides.isEmpty()) {
-            return scenario;
-        }
-        for (String override : overrides) {
-            if (!override.startsWith("model.")) {
-                throw BadInputException.in(
-                        "--set " + override,
-                        "a plan can override only the keys of model",
-                        "use for example --set model.ring_delay=10s");
-            }
-        }
-        var document = ScenarioWriter.toTree(scenario);
-        return scenario.withModel(ScenarioReader.read(document, "the scenario of the plan", overrides, new Problems())
-                .model());
+        List<NodeId> downNodes = downNodeNames.stream()
+                .map(name -> requireMember(loaded, "--down", Arguments.read("--down", name, NodeId::new)))
+                .toList();
+        return Change.withNodesDown(scenario, downNodes);
     }
 
     /** Applies the options that are short forms of {@code --set}. */
-    private Model model(Model model) {
-        var tuning = with(model.tuning(), STREAM_THROUGHPUT, "--throughput", throughput);
-        tuning = with(tuning, INTER_DC_THROUGHPUT, "--inter-dc-throughput", interDcThroughput);
-        tuning = withEntire(tuning, ENTIRE_THROUGHPUT, "--entire-sstable-throughput", entireThroughput);
-        tuning = withEntire(
-                tuning, ENTIRE_INTER_DC_THROUGHPUT, "--entire-sstable-inter-dc-throughput", entireInterDcThroughput);
-        tuning = with(tuning, RING_DELAY, "--ring-delay", ringDelay);
-        tuning = with(
+    private Model withModelOptions(Model model) {
+        ModelOverrides modelOverrides = modelOverrides();
+        Tuning tuning = throughputLimits().applyTo(model.tuning(), modelOverrides);
+        tuning = modelOverrides.withRingDelay(tuning);
+        tuning = modelOverrides.withSetting(
                 tuning,
                 CONSISTENT_RANGE_MOVEMENT,
                 "--strict",
                 strict.map(String::valueOf).orElse(""));
-        var network = model.network();
-        var disk = model.disk();
-        return model.withTuning(tuning)
-                .withNetwork(new Model.Network(
-                        network.latency(),
-                        network.interDcLatency(),
-                        rate("--bandwidth", "network.bandwidth", bandwidth, network.bandwidth()),
-                        network.loss()))
-                .withDisk(new Model.Disk(
-                        rate("--disk-read", "disk.read", diskRead, disk.read()),
-                        rate("--disk-write", "disk.write", diskWrite, disk.write()),
-                        disk.capacity(),
-                        disk.capacities()));
+        return modelOverrides.withHardware(model.withTuning(tuning));
     }
 
-    private <T> Tuning with(Tuning tuning, Setting<T> setting, String option, String text) {
-        if (text.isEmpty()) {
-            return tuning;
-        }
-        requireNoOverride(option, setting.name());
-        return setting.with(tuning, Arguments.read(option, text, setting::parse));
+    private ModelOverrides modelOverrides() {
+        return new ModelOverrides(overrides, bandwidth, diskRead, diskWrite, ringDelay);
     }
 
-    private Tuning withEntire(Tuning tuning, Setting<Optional<Long>> limit, String option, String text) {
-        if (text.isEmpty()) {
-            return tuning;
-        }
-        if (limit.get(tuning).isEmpty()) {
-            throw BadInputException.in(
-                    option,
-                    "entire SSTables have no limit of their own in this profile",
-                    "use --throughput, or --profile 4.1 or 5.0");
-        }
-        requireNoOverride(option, limit.name());
-        return limit.with(tuning, Optional.of(Arguments.read(option, text, Units::rate)));
+    private ThroughputLimits throughputLimits() {
+        return new ThroughputLimits(throughput, interDcThroughput, entireThroughput, entireInterDcThroughput);
     }
 
-    private Rate rate(String option, String key, String text, Rate fallback) {
-        if (text.isEmpty()) {
-            return fallback;
-        }
-        requireNoOverride(option, key);
-        return new Rate(Arguments.read(option, text, Units::rate));
+    /**
+     * Returns the change with the disk capacities that result from {@code --free}. If {@code --load} replaces the
+     * reported loads, the nodes keep the free space that df reports, unless {@code --set} gives the capacity.
+     */
+    Change withFreeSpace(Change change, LoadedRing loaded) {
+        boolean replacesReportedLoad = !loads.isEmpty() && !loaded.disks().isEmpty();
+        boolean keepsReportedSpace = replacesReportedLoad && !modelOverrides().setsKey("disk.capacity");
+        return change.withScenario(
+                new FreeSpace(freeSpaceValues, keepsReportedSpace).applyTo(change.scenario(), loaded));
     }
 
-    /** Returns the selected keyspaces and the system keyspaces, with the sizes and compaction that the options give. */
-    private List<KeyspaceSpec> keyspaces(LoadedRing loaded, Scenario scenario) {
-        if (sstables != 0) {
-            PlanCommand.requireRange("--sstables", sstables, 100_000);
-        }
-        if (loaded.scenario().isPresent() && (!loads.isEmpty() || sstables > 0)) {
-            throw BadInputException.in(
-                    loads.isEmpty() ? "--sstables" : "--load",
-                    "the scenario already defines its data",
-                    "omit the option");
-        }
-        if (!loads.isEmpty() && loads.size() != loaded.keyspaces().size()) {
-            throw BadInputException.in(
-                    "--load",
-                    loads.size() + " loads for " + loaded.keyspaces().size() + " keyspaces",
-                    "use one --load per keyspace");
-        }
-        var specs = new LinkedHashMap<String, KeyspaceSpec>();
-        for (Keyspace keyspace : loaded.keyspaces()) {
-            var replication = new KeyspaceSpec.Replication(
-                    keyspace.replication().name(), keyspace.replication().options());
-            var declared = scenario.keyspaces().stream()
-                    .filter(spec -> spec.name().equals(keyspace.name()))
-                    .findFirst()
-                    .orElse(new KeyspaceSpec(keyspace.name(), replication, List.of()));
-            var load = loads.stream()
-                    .skip(specs.size())
-                    .findFirst()
-                    .map(text -> Arguments.read("--load", text, PlanOptions::size));
-            specs.put(
-                    declared.name(),
-                    new KeyspaceSpec(
-                            declared.name(),
-                            loaded.scenario().isPresent() ? replication : declared.replication(),
-                            load.map(bytes -> withLoad(declared.tables(), bytes)).orElse(declared.tables()).stream()
-                                    .map(this::withLayout)
-                                    .toList(),
-                            declared.rowTables()));
-        }
-        scenario.keyspaces().stream()
-                .filter(spec -> Topology.isSystem(spec.name()))
-                .forEach(spec -> specs.putIfAbsent(spec.name(), spec));
-        return List.copyOf(specs.values());
+    /** Parses a size. A number without a unit counts bytes. */
+    static long parseSize(String text) {
+        boolean isNumber = !text.isEmpty() && text.chars().allMatch(c -> c >= '0' && c <= '9');
+        return Units.size(isNumber ? text + "B" : text);
     }
 
-    /** Divides a mean load among the tables in proportion to their sizes. The one byte gives equal shares to empty tables. */
-    private static List<KeyspaceSpec.Table> withLoad(List<KeyspaceSpec.Table> tables, long load) {
-        double scale = load
-                / tables.stream()
-                        .mapToDouble(table -> table.dataPerNode() + 1.0)
-                        .sum();
-        var scaled = new ArrayList<KeyspaceSpec.Table>();
-        for (var table : tables) {
-            long bytes = Math.round(scale * (table.dataPerNode() + 1));
-            var shape = table.shape();
-            long largest = Math.min(bytes, (long) Math.ceil(scale * shape.maxSSTableBytes()));
-            scaled.add(table.withDataPerNode(bytes)
-                    .withExceptions(new TreeMap<>())
-                    .mapFiles(files -> files.mapSizes(size -> (long) Math.ceil(scale * size)))
-                    .withShape(shape.withMaxSSTableBytes(largest)));
-        }
-        return scaled;
-    }
-
-    /** Applies {@code --compaction} and {@code --sstables}, which replace what is known about the SSTables. */
-    private KeyspaceSpec.Table withLayout(KeyspaceSpec.Table table) {
-        var shape = table.shape();
-        var strategy = compaction.isEmpty()
-                ? shape.compaction()
-                : Compaction.named(compaction)
-                        .orElseThrow(() -> BadInputException.in(
-                                "--compaction", "'" + compaction + "' is not known", "use STCS, TWCS, LCS or UCS"));
-        if (strategy.isSharded() != shape.compaction().isSharded() || (sstables > 0 && !strategy.isSharded())) {
-            var replaced = shape.withCompaction(strategy)
-                    .withSstables(strategy.isSharded() ? 0 : sstables)
-                    .withShardBytes(0)
-                    .withMaxSSTableBytes(sstables > 0 ? 0 : shape.maxSSTableBytes());
-            return table.withShape(replaced).mapFiles(files -> files.withSSTables(List.of()));
-        }
-        return table.name().equals(ImportedTables.SMALL_TABLES)
-                ? table
-                : table.withShape(shape.withCompaction(strategy));
-    }
-
-    /** Applies {@code --reads} and {@code --writes}, which the size-only tables share in proportion to their sizes. */
-    private List<KeyspaceSpec> withTraffic(List<KeyspaceSpec> keyspaces) {
-        if (reads.isEmpty() && writes.isEmpty()) {
-            if (!row.isEmpty()) {
-                throw BadInputException.in("--row", "there is no traffic", "add --reads or --writes");
-            }
-            return keyspaces;
-        }
-        var tables = keyspaces.stream()
-                .flatMap(keyspace -> keyspace.tables().stream())
-                .toList();
-        String option = reads.isEmpty() ? "--writes" : "--reads";
-        if (tables.isEmpty()
-                || !tables.stream().allMatch(table -> table.traffic().isIdle())) {
-            throw BadInputException.in(
-                    option,
-                    "the scenario has its own traffic, or no size-only table",
-                    "omit the option, and use reads: and writes: in the scenario");
-        }
-        var readRate = Arguments.read("--reads", reads.isEmpty() ? "0/s" : reads, RequestRates::parse);
-        var writeRate = Arguments.read("--writes", writes.isEmpty() ? "0/s" : writes, RequestRates::parse);
-        int bytes = row.isEmpty() ? TableTraffic.NONE.rowBytes() : Arguments.read("--row", row, RequestRates::rowBytes);
-        // The one byte gives equal shares to tables that are all empty.
-        double total =
-                tables.stream().mapToDouble(table -> table.dataPerNode() + 1.0).sum();
-        UnaryOperator<KeyspaceSpec.Table> loaded = table -> {
-            DoubleUnaryOperator share = rate -> rate * (table.dataPerNode() + 1.0) / total;
-            return table.withTraffic(
-                    new TableTraffic(readRate.map(share), writeRate.map(share), bytes, TableTraffic.NONE.level()));
-        };
-        return keyspaces.stream().map(keyspace -> keyspace.mapTables(loaded)).toList();
-    }
-
-    /** Applies {@code --free}, and the free space of df to {@code --load} as far as the disk has it. A disk's capacity is its node's data plus the free space. */
-    private Scenario withFreeSpace(Scenario scenario, LoadedRing loaded) {
-        boolean keepsFreeSpace = !loads.isEmpty() && !loaded.disks().isEmpty() && !overrides("disk.capacity");
-        if (free.isEmpty() && !keepsFreeSpace) {
-            return scenario;
-        }
-        var names = scenario.nodes().stream().map(NodeId::value).toList();
-        var freeBytes = new TreeMap<String, Long>();
-        for (String text : free) {
-            String name = text.substring(0, Math.max(0, text.indexOf('=')));
-            if (!name.isEmpty() && !name.equals(NEW_NODES) && !names.contains(name)) {
-                throw BadInputException.in("--free", "cannot find node " + name, Suggestion.remedy(name, names));
-            }
-            if (freeBytes.put(name, Arguments.read("--free", text.substring(text.indexOf('=') + 1), PlanOptions::size))
-                    != null) {
-                throw BadInputException.in(
-                        "--free", "'" + text + "' repeats an earlier value", "give one size per node");
-            }
-        }
-        var disk = scenario.model().disk();
-        var capacities = new TreeMap<>(disk.capacities());
-        var design = ScenarioRing.of(scenario, scenario.seed()).design();
-        var members = design.ring();
-        for (NodeId node : scenario.nodes()) {
-            Stream.of(node.value(), members.isMember(node) ? "" : NEW_NODES, "")
-                    .filter(freeBytes::containsKey)
-                    .findFirst()
-                    .map(freeBytes::get)
-                    .or(() -> Optional.ofNullable(loaded.disks().get(node))
-                            .filter(any -> keepsFreeSpace && members.isMember(node))
-                            .map(df -> Math.min(df.free(), df.capacity() - design.initialBytes(node))))
-                    .ifPresent(bytes -> capacities.put(node, Math.max(1, design.initialBytes(node) + bytes)));
-        }
-        return scenario.withModel(
-                scenario.model().withDisk(new Model.Disk(disk.read(), disk.write(), disk.capacity(), capacities)));
-    }
-
-    private static long size(String text) {
-        boolean digits = !text.isEmpty() && text.chars().allMatch(c -> c >= '0' && c <= '9');
-        return Units.size(digits ? text + "B" : text);
-    }
-
-    /** Returns the node if it is a member or is joining, and throws {@link BadInputException} otherwise. */
-    private static NodeId requireKnown(LoadedRing loaded, String option, NodeId node) {
+    /** Throws {@link BadInputException} unless the node is a member or is joining. */
+    private static void requireKnown(LoadedRing loaded, String option, NodeId node) {
         if (loaded.locations().containsKey(node)) {
-            return node;
+            return;
         }
         List<String> names =
                 loaded.locations().keySet().stream().map(NodeId::value).toList();
+        boolean hasShortRemedy = names.size() <= MAX_LISTED_NODES
+                || Suggestion.findClosest(node.value(), names).isPresent();
         throw BadInputException.in(
                 option,
                 "cannot find node " + node + " in " + loaded.file(),
-                names.size() <= 12 || Suggestion.closest(node.value(), names).isPresent()
-                        ? Suggestion.remedy(node.value(), names)
-                        : "the ring has " + names.size() + " nodes");
+                hasShortRemedy ? Suggestion.remedy(node.value(), names) : "the ring has " + names.size() + " nodes");
     }
 
     /** Returns the node if it is a member, and throws {@link BadInputException} if it is unknown or still joining. */

@@ -24,11 +24,10 @@ import io.ringsim.plan.LoadedRing;
 import io.ringsim.plan.Plan;
 import io.ringsim.plan.PlanVerdict;
 import io.ringsim.plan.Runbook;
-import io.ringsim.report.Answer;
+import io.ringsim.report.CalibrationCaveat;
 import io.ringsim.report.DataTable;
 import io.ringsim.ring.NodeId;
 import io.ringsim.ring.ReplicationStrategy;
-import io.ringsim.verdict.Warning;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -37,12 +36,14 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Prints a plan as text, JSON, NDJSON or CSV. */
+/** Prints a plan as text, JSON, NDJSON or CSV. An instance accumulates its text, so it can print only once. */
 final class PlanPrinter {
-    private static final int MAX_ROWS = 20;
+    private static final int MAX_PEER_ROWS = 20;
+    /** The indentation of a section's text, which is the width of the column of section titles. */
     private static final String INDENT = " ".repeat(14);
 
     private final Forecast forecast;
@@ -73,32 +74,30 @@ final class PlanPrinter {
     void print(Shell shell, Format format) {
         var notes = Stream.of(
                         assumptions,
-                        ring.taken(),
+                        ring.fileSummaries(),
                         unknowns.stream().map(unknown -> "unknown: " + unknown).toList(),
                         forecast.notes())
                 .flatMap(List::stream)
                 .toList();
         if (format == Format.CSV) {
-            shell.printErr("Verdict: " + forecast.verdict()
-                    + forecast.failures().stream()
-                            .findFirst()
-                            .map(failure -> ". " + failure)
-                            .orElse(""));
+            // CSV has no place for the verdict and the warnings.
+            String reason = forecast.failures().isEmpty()
+                    ? ""
+                    : ". " + forecast.failures().get(0);
+            shell.printErr("Verdict: " + forecast.verdict() + reason);
             forecast.warnings().forEach(warning -> shell.printErr("! " + warning));
         }
-        var table = ranges();
-        new Printout(
-                        table,
-                        this::text,
-                        () -> PlanJson.of(forecast, ring, true, notes, report),
-                        () -> Stream.concat(
-                                        Stream.of(PlanJson.of(forecast, ring, false, notes, report)),
-                                        table.rows().stream())
-                                .toList())
-                .print(shell, format);
+        var table = rangeTable();
+        Supplier<PlanJson> document = () -> PlanJson.withRanges(forecast, ring, notes, report);
+        new Printout(table, this::formatText, document, () -> ndjsonLines(notes, table.rows())).print(shell, format);
     }
 
-    private DataTable<Plan.RangePlan> ranges() {
+    private List<?> ndjsonLines(List<String> notes, List<Plan.RangePlan> ranges) {
+        var summary = PlanJson.withoutRanges(forecast, ring, notes, report);
+        return Stream.concat(Stream.of(summary), ranges.stream()).toList();
+    }
+
+    private DataTable<Plan.RangePlan> rangeTable() {
         return DataTable.of(forecast.plans().stream()
                         .flatMap(plan -> plan.ranges().stream())
                         .toList())
@@ -110,41 +109,49 @@ final class PlanPrinter {
                 .csv("bytes", Plan.RangePlan::bytes);
     }
 
-    private String text() {
-        text.append("Verdict: ").append(painted(forecast.verdict())).append('\n');
-        Forecast.abridged(forecast.failures().stream().map(Object::toString).toList())
-                .forEach(failure -> append("! " + failure, "  "));
-        Forecast.abridged(forecast.warnings().stream().map(Warning::toString).toList())
-                .forEach(warning -> append("! " + warning, "  "));
+    private String formatText() {
+        text.append("Verdict: ").append(paintVerdict(forecast.verdict())).append('\n');
+        appendAlerts(forecast.failures());
+        appendAlerts(forecast.warnings());
+
         text.append('\n').append(terminal.wrap(headline(), "      ")).append("\n\n");
-        boolean isSingle = forecast.change().kind() == Change.Kind.OPERATION;
+        boolean isSingleOperation = forecast.change().kind() == Change.Kind.OPERATION;
         Plan first = forecast.plans().get(0);
-        if (!isSingle || !first.peers().isEmpty()) {
-            text.append(terminal.fit(isSingle ? peers(first) : steps())).append('\n');
+        if (!isSingleOperation || !first.peers().isEmpty()) {
+            text.append(terminal.fit(isSingleOperation ? peerTable(first) : stepTable()))
+                    .append('\n');
         }
+
         if (forecast.verdict().works()) {
-            duration();
-            lines("Balance", balance());
-            lines(
-                    "Fullest disk",
-                    first.facts().fullestDisk().filter(any -> isSingle).map(Object::toString).stream()
-                            .toList());
+            appendDuration();
+            forecast.samples().ifPresent(this::appendSamples);
+            appendCleanup();
+            appendSection("Balance", describeBalance());
+            if (isSingleOperation) {
+                first.facts().fullestDisk().ifPresent(disk -> appendLine("Fullest disk", disk.toString()));
+            }
         }
-        forecast.likely()
-                .result()
-                .fullestDisk()
-                .flatMap(RunText::diskRange)
-                .ifPresent(range -> line("Peak range", range));
-        lines("Availability", availability());
-        lines("Check", ring.warnings());
-        lines("Assumed", assumptions);
-        lines("Read", ring.taken());
-        lines("Unknown", unknowns);
-        lines("Notes", forecast.notes());
-        Answer.caveat(List.of(profile.toString()), false).ifPresent(caveat -> line("Model", caveat));
-        report.ifPresent(path -> line("Report", path.toString()));
-        runbook();
+        var peakRange = forecast.likely().result().fullestDisk().flatMap(RunText::describeDiskRange);
+        peakRange.ifPresent(range -> appendLine("Peak range", range));
+        appendSection("Availability", describeAvailability());
+
+        appendSection("Check", ring.warnings());
+        appendSection("Assumed", assumptions);
+        appendSection("Read", ring.fileSummaries());
+        appendSection("Unknown", unknowns);
+        appendSection("Notes", forecast.notes());
+        CalibrationCaveat.of(List.of(profile.toString()), /* hasLatencies= */ false)
+                .ifPresent(caveat -> appendLine("Model", caveat));
+        report.ifPresent(path -> appendLine("Report", path.toString()));
+        appendRunbook();
         return text.toString();
+    }
+
+    private void appendAlerts(List<?> alerts) {
+        for (String alert :
+                Forecast.abridge(alerts.stream().map(Object::toString).toList())) {
+            appendWrapped("! " + alert, "  ");
+        }
     }
 
     private String headline() {
@@ -152,18 +159,16 @@ final class PlanPrinter {
         String subject = forecast.change().kind() == Change.Kind.OPERATION
                 ? label(plans.get(0))
                 : forecast.change().name() + ", " + Amounts.count(plans.size(), "step");
-        return "Plan: " + subject + "     ring: "
-                + forecast.before().ring().nodes().size() + " -> "
-                + forecast.after().ring().nodes().size()
-                + " nodes"
-                + forecast.before().userKeyspaces().stream()
-                        .map(keyspace -> ", " + keyspace.name() + " "
-                                + keyspace.replication().name() + " RF "
-                                + factors(keyspace.replication()))
-                        .collect(Collectors.joining());
+        String keyspaces = forecast.before().userKeyspaces().stream()
+                .map(keyspace -> ", " + keyspace.name() + " "
+                        + keyspace.replication().name() + " RF " + replicationFactors(keyspace.replication()))
+                .collect(Collectors.joining());
+        int nodesBefore = forecast.before().ring().nodes().size();
+        int nodesAfter = forecast.after().ring().nodes().size();
+        return "Plan: " + subject + "     ring: " + nodesBefore + " -> " + nodesAfter + " nodes" + keyspaces;
     }
 
-    private String painted(PlanVerdict verdict) {
+    private String paintVerdict(PlanVerdict verdict) {
         var color = switch (verdict) {
             case WILL_WORK -> Color.GREEN;
             case WITH_RISKS -> Color.YELLOW;
@@ -172,7 +177,7 @@ final class PlanPrinter {
         return terminal.paint(color, verdict.toString());
     }
 
-    private String factors(ReplicationStrategy replication) {
+    private String replicationFactors(ReplicationStrategy replication) {
         return Replications.isPerDatacenter(replication) && ring.datacenters().size() > 1
                 ? ring.datacenters().stream()
                         .map(name -> name + "=" + replication.replicationFactor(name))
@@ -195,10 +200,10 @@ final class PlanPrinter {
         return plan.label() + " (" + viewWithNode.ring().location(node) + ")";
     }
 
-    private static String peers(Plan plan) {
+    private static String peerTable(Plan plan) {
         var largest = plan.peers().stream()
                 .sorted(Comparator.comparingLong(peer -> -peer.bytes()))
-                .limit(MAX_ROWS)
+                .limit(MAX_PEER_ROWS)
                 .toList();
         var table = new TextTable(DataTable.of(largest)
                 .text("Streams from", Plan.PeerPlan::from)
@@ -206,24 +211,27 @@ final class PlanPrinter {
                 .count("Ranges", Plan.PeerPlan::ranges)
                 .bytes("Bytes", Plan.PeerPlan::bytes)
                 .count("Files", Plan.PeerPlan::files));
-        if (plan.peers().size() > MAX_ROWS) {
-            table.footer("... and " + (plan.peers().size() - MAX_ROWS) + " more");
+        if (plan.peers().size() > MAX_PEER_ROWS) {
+            table.footer("... and " + (plan.peers().size() - MAX_PEER_ROWS) + " more");
         }
-        var ranges = Amounts.count(
+        String rangeCount = Amounts.count(
                 plan.peers().stream().mapToInt(Plan.PeerPlan::ranges).sum());
-        return table.footer("total", "", ranges, Amounts.bytes(plan.totalBytes()), Amounts.count(plan.totalFiles()))
+        return table.footer("total", "", rangeCount, Amounts.bytes(plan.totalBytes()), Amounts.count(plan.totalFiles()))
                 .toString();
     }
 
-    /** A narrow terminal gets no verdicts, because the lines above the table name the failures and the risks. */
-    private String steps() {
+    /**
+     * Returns the table of the steps. The verdict column is omitted if the terminal is too narrow, because the lines
+     * above the table already name the failures and the risks.
+     */
+    private String stepTable() {
         var table = DataTable.of(forecast.plans())
                 .text("Step", PlanPrinter::label)
                 .bytes("Streams", Plan::totalBytes)
                 .number("Time", plan -> plan.verdict().works() ? Amounts.estimate(plan.duration()) : "")
                 .text("Fullest disk", plan -> plan.facts().fullestDisk())
-                .number("Balance", plan -> ratio(plan.after().rackSkew()));
-        var wide = withTotal(table.text("Verdict", plan -> painted(plan.verdict())));
+                .number("Balance", plan -> formatRatio(plan.after().rackSkew()));
+        var wide = withTotal(table.text("Verdict", plan -> paintVerdict(plan.verdict())));
         return terminal.fits(wide) ? wide : withTotal(table);
     }
 
@@ -236,157 +244,170 @@ final class PlanPrinter {
                 .toString();
     }
 
-    private void duration() {
+    private void appendDuration() {
         var total = forecast.duration();
-        Plan slowest = forecast.slowest();
-        line(
+        Plan slowest = forecast.slowestPlan();
+        appendLine(
                 "Duration",
                 Amounts.estimate(total.low()) + " / " + Amounts.estimate(total.likely()) + " / "
                         + Amounts.estimate(total.high()) + " (low / likely / high)"
-                        + (slowest.limitedBy().isEmpty() ? "" : "; limited by " + slowest.limitedBy()));
-        raise(slowest, profile).ifPresent(command -> {
-            line(
-                    "Limit",
-                    slowest.throttles().stream()
-                                    .map(limit -> Runbook.setting(limit, profile))
-                                    .collect(Collectors.joining(", "))
-                            + ". To raise, on " + (slowest.peers().isEmpty() ? "the node:" : "each sender:"));
-            text.append(INDENT + "  " + command + "\n");
-        });
-        long entire = forecast.plans().stream()
+                        + (slowest.describeLimits().isEmpty() ? "" : "; limited by " + slowest.describeLimits()));
+        raiseCommands(slowest, profile).ifPresent(commands -> appendLimit(slowest, commands));
+
+        long entireSSTableBytes = forecast.plans().stream()
                 .flatMap(plan -> plan.peers().stream())
                 .mapToLong(Plan.PeerPlan::entireBytes)
                 .sum();
-        if (entire > 0) {
-            line("", Amounts.percentage((double) entire / forecast.totalBytes()) + " of the bytes are entire SSTables");
+        if (entireSSTableBytes > 0) {
+            appendLine(
+                    "",
+                    Amounts.percentage((double) entireSSTableBytes / forecast.totalBytes())
+                            + " of the bytes are entire SSTables");
         }
-        forecast.samples()
-                .ifPresent(samples -> lines(
-                        "Samples",
-                        List.of(
-                                "tokens are " + (forecast.change().hasRandomTokens() ? "random" : "fitted")
-                                        + ", so this plan is one of " + samples.count()
-                                        + " samples (lowest / median / highest):",
-                                samples.totalBytes().format(Amounts::bytes) + " in "
-                                        + samples.duration().format(Amounts::estimate) + "; balance "
-                                        + samples.balance().format(PlanPrinter::ratio))));
-        var cleanup = forecast.cleanup();
-        if (!cleanup.isEmpty()) {
-            line(
-                    "Cleanup",
-                    "frees "
-                            + Amounts.bytes(forecast.freed().values().stream()
-                                    .mapToLong(Long::longValue)
-                                    .sum()) + " on "
-                            + Amounts.count(cleanup.size(), "node") + " in another "
-                            + Amounts.estimate(forecast.cleanupTime())
-                            + cleanup.stream()
-                                    .flatMap(plan -> plan.facts().fullestDisk().stream())
-                                    .max(OperationFacts.Disk.BY_FULLNESS)
-                                    .map(disk -> ", with a peak of " + disk)
-                                    .orElse("")
-                            + Collections.max(
-                                            cleanup,
-                                            Comparator.comparing(
-                                                    plan -> plan.run().ended()))
-                                    .facts()
-                                    .fullestAtEnd()
-                                    .map(disk -> "; the fullest disk is then " + disk)
-                                    .orElse(""));
+    }
+
+    private void appendLimit(Plan slowest, String commands) {
+        String settings = slowest.throttles().stream()
+                .map(limit -> Runbook.settingName(limit, profile))
+                .collect(Collectors.joining(", "));
+        appendLine("Limit", settings + ". To raise, on " + (slowest.peers().isEmpty() ? "the node:" : "each sender:"));
+        text.append(INDENT + "  " + commands + "\n");
+    }
+
+    private void appendSamples(Forecast.Samples samples) {
+        String heading = "tokens are " + (forecast.change().hasRandomTokens() ? "random" : "fitted")
+                + ", so this plan is one of " + samples.count() + " samples (lowest / median / highest):";
+        String values = samples.totalBytes().format(Amounts::bytes) + " in "
+                + samples.duration().format(Amounts::estimate) + "; balance "
+                + samples.balance().format(PlanPrinter::formatRatio);
+        appendSection("Samples", List.of(heading, values));
+    }
+
+    private void appendCleanup() {
+        var cleanups = forecast.cleanupPlans();
+        if (cleanups.isEmpty()) {
+            return;
         }
+        long freedBytes = forecast.freedBytes().values().stream()
+                .mapToLong(Long::longValue)
+                .sum();
+        var peakDisk = cleanups.stream()
+                .flatMap(plan -> plan.facts().fullestDisk().stream())
+                .max(OperationFacts.Disk.BY_FULLNESS);
+        var lastCleanup = Collections.max(
+                cleanups, Comparator.comparing(plan -> plan.run().ended()));
+        var finalDisk = lastCleanup.facts().fullestAtEnd();
+        appendLine(
+                "Cleanup",
+                "frees " + Amounts.bytes(freedBytes) + " on " + Amounts.count(cleanups.size(), "node") + " in another "
+                        + Amounts.estimate(forecast.cleanupTime())
+                        + peakDisk.map(disk -> ", with a peak of " + disk).orElse("")
+                        + finalDisk
+                                .map(disk -> "; the fullest disk is then " + disk)
+                                .orElse(""));
     }
 
     /** Returns the commands that raise the settings which limit an operation, or empty if no setting does. */
-    static Optional<String> raise(Plan plan, Profile profile) {
+    static Optional<String> raiseCommands(Plan plan, Profile profile) {
+        if (profile == Profile.V0_6) {
+            return Optional.empty();
+        }
         return plan.throttles().stream()
-                .filter(any -> profile != Profile.V0_6)
-                .map(limit -> Runbook.raise(limit, profile))
+                .map(limit -> Runbook.raiseCommand(limit, profile))
                 .reduce((first, second) -> first + "; " + second);
     }
 
-    private List<String> balance() {
-        var earlier = forecast.before().balance();
-        return forecast.after().balance().stream()
-                .map(after -> after.keyspace() + " in " + after.datacenter() + ": nodes own "
-                        + earlier.stream()
-                                .filter(before -> before.keyspace().equals(after.keyspace())
-                                        && before.datacenter().equals(after.datacenter()))
-                                .map(PlanPrinter::shares)
-                                .findFirst()
-                                .orElse("nothing")
-                        + " before, " + shares(after) + " after")
-                .toList();
+    private List<String> describeBalance() {
+        var balancesBefore = forecast.before().balance();
+        var lines = new ArrayList<String>();
+        for (Balance after : forecast.after().balance()) {
+            String ownedBefore = balancesBefore.stream()
+                    .filter(before -> before.keyspace().equals(after.keyspace())
+                            && before.datacenter().equals(after.datacenter()))
+                    .map(PlanPrinter::ownershipRange)
+                    .findFirst()
+                    .orElse("nothing");
+            lines.add(after.keyspace() + " in " + after.datacenter() + ": nodes own " + ownedBefore + " before, "
+                    + ownershipRange(after) + " after");
+        }
+        return lines;
     }
 
-    private static String shares(Balance balance) {
+    private static String ownershipRange(Balance balance) {
         return Stream.of(balance.min(), balance.max())
                 .map(Amounts::percentage)
                 .distinct()
                 .collect(Collectors.joining(" to "));
     }
 
-    static String ratio(double value) {
+    static String formatRatio(double value) {
         return String.format(Locale.ROOT, "%.2f", value);
     }
 
-    private List<String> availability() {
+    private List<String> describeAvailability() {
         var lines = new ArrayList<String>();
-        var before = levels(forecast.before());
-        phase(lines, "before", before);
+        var before = describeLevels(forecast.before());
+        addPhase(lines, "before", before);
         if (!forecast.verdict().works()) {
             return lines;
         }
-        var during = new ArrayList<>(
-                levels(forecast.during()).equals(before) ? List.of("as before") : levels(forecast.during()));
-        if (forecast.plans().stream()
-                .anyMatch(plan -> plan.operation().has(Effect.STREAMS_GAINED_RANGES)
-                        && !plan.peers().isEmpty())) {
+        var during = new ArrayList<>(describeLevelChange(forecast.worstTopology(), before));
+        boolean movesRanges = forecast.plans().stream()
+                .anyMatch(plan -> plan.operation().hasEffect(Effect.STREAMS_GAINED_RANGES)
+                        && !plan.peers().isEmpty());
+        if (movesRanges) {
             during.add(
                     "Writes to moving ranges need one more acknowledgement, so a receiver's failure counts like a replica's.");
         }
-        if (forecast.plans().stream().anyMatch(plan -> plan.operation().is(Rebuild.class))) {
+        if (forecast.plans().stream().anyMatch(plan -> plan.operation().hasRequestType(Rebuild.class))) {
             during.add("Reads that reach a node before its rebuild has ended can miss data.");
         }
-        phase(lines, "during", during);
-        phase(
-                lines,
-                "after",
-                levels(forecast.after()).equals(before) ? List.of("as before") : levels(forecast.after()));
+        addPhase(lines, "during", during);
+        addPhase(lines, "after", describeLevelChange(forecast.after(), before));
         return lines;
     }
 
-    private static void phase(List<String> lines, String name, List<String> sentences) {
+    private static List<String> describeLevelChange(Topology topology, List<String> before) {
+        List<String> levels = describeLevels(topology);
+        return levels.equals(before) ? List.of("as before") : levels;
+    }
+
+    /** Adds one line per sentence. The first line is labeled with the name of the phase, such as "before". */
+    private static void addPhase(List<String> lines, String name, List<String> sentences) {
         for (int i = 0; i < sentences.size(); i++) {
             lines.add(String.format(Locale.ROOT, "%-8s%s", i == 0 ? name + ":" : "", sentences.get(i)));
         }
     }
 
-    /** Describes the keyspaces, grouping those with the same availability. */
-    private static List<String> levels(Topology topology) {
+    /**
+     * Describes the availability of the keyspaces by consistency level. Keyspaces with the same availability share
+     * their lines.
+     */
+    private static List<String> describeLevels(Topology topology) {
         var groups = topology.availability().stream()
                 .collect(Collectors.groupingBy(Availability::levels, LinkedHashMap::new, Collectors.toList()));
         var lines = new ArrayList<String>();
-        groups.forEach((levels, same) -> {
-            lines.add((groups.size() > 1
-                            ? same.stream().map(Availability::keyspace).collect(Collectors.joining(", ", "", ": "))
-                            : "")
-                    + same.get(0).brief());
-            levels.stream()
-                    .filter(level ->
-                            level.level() == ConsistencyLevel.QUORUM || level.level() == ConsistencyLevel.LOCAL_QUORUM)
-                    .forEach(level -> lines.add(level.describe()));
-        });
+        for (var group : groups.entrySet()) {
+            List<Availability> keyspaces = group.getValue();
+            String names = keyspaces.stream().map(Availability::keyspace).collect(Collectors.joining(", ", "", ": "));
+            lines.add((groups.size() > 1 ? names : "") + keyspaces.get(0).summary());
+            for (var level : group.getKey()) {
+                if (level.level() == ConsistencyLevel.QUORUM || level.level() == ConsistencyLevel.LOCAL_QUORUM) {
+                    lines.add(level.describe());
+                }
+            }
+        }
         return lines;
     }
 
-    private void runbook() {
+    private void appendRunbook() {
         String title =
                 forecast.verdict().works() ? "Runbook" : "Runbook, with the source datacenter that avoids the failure";
         int number = 0;
         for (var instruction : Runbook.of(forecast, ring)) {
             text.append(number == 0 ? "\n" + title + "\n" : "");
             number++;
-            append(
+            appendWrapped(
                     number + ". On "
                             + instruction.nodes().stream().map(NodeId::value).collect(Collectors.joining(", "))
                             + (instruction.nodes().size() > 1 ? ", one at a time:" : ":"),
@@ -395,23 +416,24 @@ final class PlanPrinter {
                 text.append(command.startsWith("#") ? terminal.wrap("     " + command, "     # ") : "     " + command)
                         .append('\n');
             }
-            append("   Wait until " + instruction.waitFor() + ".", "   ");
+            appendWrapped("   Wait until " + instruction.waitFor() + ".", "   ");
         }
     }
 
-    private void lines(String title, List<String> lines) {
+    /** Appends lines beside a title, or nothing if there are no lines. */
+    private void appendSection(String title, List<String> lines) {
         for (int i = 0; i < lines.size(); i++) {
-            line(i == 0 ? title : "", lines.get(i));
+            appendLine(i == 0 ? title : "", lines.get(i));
         }
     }
 
-    private void line(String title, String value) {
-        append(
+    private void appendLine(String title, String value) {
+        appendWrapped(
                 String.format(Locale.ROOT, "%-13s %s", title, value),
                 INDENT + " ".repeat(value.length() - value.stripLeading().length()));
     }
 
-    private void append(String line, String indent) {
+    private void appendWrapped(String line, String indent) {
         text.append(terminal.wrap(line, indent)).append('\n');
     }
 }

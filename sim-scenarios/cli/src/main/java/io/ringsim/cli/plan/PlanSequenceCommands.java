@@ -24,10 +24,12 @@ import picocli.CommandLine.Option;
 final class PlanSequenceCommands {
     private static final String ONLY_DATACENTER = "The datacenter (default: the ring's only datacenter).";
 
+    private static final int MAX_NEW_NODES = 1_000;
+
     private PlanSequenceCommands() {}
 
     /** The options that count or name new nodes. */
-    static final class Names {
+    static final class NewNodeNames {
         @Option(names = "--count", paramLabel = "N", description = "The number of new nodes.")
         private Optional<Integer> count = Optional.empty();
 
@@ -38,13 +40,14 @@ final class PlanSequenceCommands {
                 description = "The new nodes' addresses (default: new1, new2 and so on).")
         private List<String> names = new ArrayList<>();
 
-        List<NodeId> nodes(LoadedRing ring, int usualCount) {
-            var taken = new TreeSet<>(ring.locations().keySet());
+        /** Returns the new nodes: those of {@code --node}, or else generated names that the ring does not use. */
+        List<NodeId> nodes(LoadedRing ring, int defaultCount) {
+            var usedNames = new TreeSet<>(ring.locations().keySet());
             if (names.isEmpty()) {
                 return IntStream.iterate(1, i -> i + 1)
                         .mapToObj(i -> new NodeId("new" + i))
-                        .filter(node -> !taken.contains(node))
-                        .limit(PlanCommand.requireRange("--count", count.orElse(usualCount), 1_000))
+                        .filter(node -> !usedNames.contains(node))
+                        .limit(PlanCommand.requireRange("--count", count.orElse(defaultCount), MAX_NEW_NODES))
                         .toList();
             }
             if (count.orElse(names.size()) != names.size()) {
@@ -55,7 +58,7 @@ final class PlanSequenceCommands {
                     .map(name -> Arguments.read("--node", name, NodeId::new))
                     .toList();
             for (NodeId node : nodes) {
-                if (!taken.add(node)) {
+                if (!usedNames.add(node)) {
                     throw BadInputException.in("--node", node + " is already in use", "give each new node a new name");
                 }
             }
@@ -70,7 +73,7 @@ final class PlanSequenceCommands {
     static final class Add implements PlanOptions.ChangeFactory {
 
         @Mixin
-        private Names names = new Names();
+        private NewNodeNames names = new NewNodeNames();
 
         @Mixin
         private NewNodeOptions placement = new NewNodeOptions();
@@ -83,8 +86,8 @@ final class PlanSequenceCommands {
             String datacenter = PlanCommand.datacenter(ring, "--dc", dc);
             return Change.sequence(
                     "add",
-                    placement.allocating(base, ring, datacenter),
-                    placement.place(ring, names.nodes(ring, 1), datacenter, datacenter, true));
+                    placement.withAllocator(base, ring, datacenter),
+                    placement.place(ring, names.nodes(ring, /* defaultCount= */ 1), datacenter));
         }
     }
 
@@ -117,41 +120,45 @@ final class PlanSequenceCommands {
 
         @Override
         public Change of(LoadedRing ring, Scenario base) {
-            return of(
-                    ring,
-                    base,
-                    count.equals("max")
-                            ? 1
-                            : Arguments.read("--count", count, text -> Units.count(text, 0, Integer.MAX_VALUE)));
+            // With "max", this method is called only if there are no candidates. shrinkBy then reports that the
+            // datacenter is too small.
+            int leavingCount = count.equals("max")
+                    ? 1
+                    : Arguments.read("--count", count, text -> Units.count(text, 0, Integer.MAX_VALUE));
+            return shrinkBy(ring, base, leavingCount);
         }
 
         @Override
-        public List<Change> counts(LoadedRing ring, Scenario base) {
-            int nodes = count.equals("max")
-                    ? Change.settled(base)
-                            .nodesIn(PlanCommand.datacenter(ring, "--dc", dc))
-                            .size()
-                    : 0;
-            return IntStream.range(1, nodes)
-                    .mapToObj(leaving -> of(ring, base, leaving))
+        public List<Change> candidates(LoadedRing ring, Scenario base) {
+            if (!count.equals("max")) {
+                return List.of();
+            }
+            int nodeCount = Change.settledTopology(base)
+                    .nodesIn(PlanCommand.datacenter(ring, "--dc", dc))
+                    .size();
+            return IntStream.range(1, nodeCount)
+                    .mapToObj(leavingCount -> shrinkBy(ring, base, leavingCount))
                     .toList();
         }
 
-        private Change of(LoadedRing ring, Scenario base, int leaving) {
+        private Change shrinkBy(LoadedRing ring, Scenario base, int leavingCount) {
             String datacenter = PlanCommand.datacenter(ring, "--dc", dc);
-            Topology topology = Change.settled(base);
-            int nodes = topology.nodesIn(datacenter).size();
-            if (leaving >= nodes) {
+            Topology topology = Change.settledTopology(base);
+            int nodeCount = topology.nodesIn(datacenter).size();
+            if (leavingCount >= nodeCount) {
                 throw BadInputException.in(
                         "--count",
-                        datacenter + " has only " + Amounts.count(nodes, "node"),
+                        datacenter + " has only " + Amounts.count(nodeCount, "node"),
                         "use a smaller count, or plan remove-datacenter");
             }
             return Change.sequence(
                     "shrink",
                     base,
                     Sequences.shrink(
-                            topology, datacenter, PlanCommand.requireRange("--count", leaving, nodes - 1), force));
+                            topology,
+                            datacenter,
+                            PlanCommand.requireRange("--count", leavingCount, nodeCount - 1),
+                            force));
         }
     }
 
@@ -168,7 +175,7 @@ final class PlanSequenceCommands {
     static final class AddDatacenter implements PlanOptions.ChangeFactory {
 
         @Mixin
-        private Names names = new Names();
+        private NewNodeNames names = new NewNodeNames();
 
         @Mixin
         private NewNodeOptions placement = new NewNodeOptions();
@@ -200,7 +207,20 @@ final class PlanSequenceCommands {
                         "name a new datacenter, or use plan add or plan rebuild");
             }
             String source = PlanCommand.datacenter(ring, "--from", from);
-            Topology topology = Change.settled(base);
+            Topology topology = Change.settledTopology(base);
+            checkReplication(ring, topology, source);
+
+            var joins = placement.placeInNewDatacenter(
+                    ring, names.nodes(ring, topology.nodesIn(source).size()), dc, source);
+            factor.ifPresent(replicas -> PlanCommand.requireRange("--replication-factor", replicas, joins.size()));
+            return Change.sequence(
+                    "add-datacenter",
+                    placement.withAllocator(base, ring, source),
+                    Sequences.addDatacenter(topology, base.profile(), joins, source, factor));
+        }
+
+        /** Checks that every keyspace replicates per datacenter, and that the source has replicas to stream. */
+        private static void checkReplication(LoadedRing ring, Topology topology, String source) {
             for (var keyspace : topology.userKeyspaces()) {
                 if (!Replications.isPerDatacenter(keyspace.replication())) {
                     throw BadInputException.in(
@@ -215,13 +235,6 @@ final class PlanSequenceCommands {
                 throw BadInputException.in(
                         "--from", source + " has no replicas", "name a datacenter that holds the data");
             }
-            var joins = placement.place(
-                    ring, names.nodes(ring, topology.nodesIn(source).size()), dc, source, false);
-            factor.ifPresent(replicas -> PlanCommand.requireRange("--replication-factor", replicas, joins.size()));
-            return Change.sequence(
-                    "add-datacenter",
-                    placement.allocating(base, ring, source),
-                    Sequences.addDatacenter(topology, base.profile(), joins, source, factor));
         }
     }
 
@@ -242,7 +255,7 @@ final class PlanSequenceCommands {
         @Override
         public Change of(LoadedRing ring, Scenario base) {
             String datacenter = PlanCommand.datacenter(ring, "--dc", dc);
-            Topology topology = Change.settled(base);
+            Topology topology = Change.settledTopology(base);
             if (topology.ring().datacenters().size() < 2) {
                 throw BadInputException.in(
                         "--dc",

@@ -82,12 +82,12 @@ public final class ProgressCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        long limit = Arguments.read("--throughput", throughput, Units::rate);
+        long limitBytesPerSecond = Arguments.read("--throughput", throughput, Units::rate);
         var progress = NetstatsProgress.read(
                 files.stream().map(shell::read).toList(),
                 interval.map(text -> Arguments.read("--interval", text, Units::time)));
-        boolean measured = progress.interval().isPresent();
-        Optional<Duration> remaining = measured ? progress.remaining() : progress.remainingAt(limit);
+        boolean isMeasured = progress.interval().isPresent();
+        Optional<Duration> remaining = isMeasured ? progress.remaining() : progress.remainingAt(limitBytesPerSecond);
         List<Row> rows = progress.peers().stream()
                 .map(peer -> new Row(peer, peer.remaining().map(Duration::toSeconds)))
                 .toList();
@@ -96,11 +96,15 @@ public final class ProgressCommand implements Callable<Integer> {
                 progress.mode(),
                 progress.doneBytes(),
                 progress.bytes(),
-                measured,
+                isMeasured,
                 remaining.map(Duration::toSeconds),
                 rows);
         var table = table(progress.peers());
-        new Printout(table, () -> text(progress, remaining, limit, table), () -> document, () -> rows)
+        new Printout(
+                        table,
+                        () -> formatText(progress, remaining, limitBytesPerSecond, table),
+                        () -> document,
+                        () -> rows)
                 .print(shell, output.format());
         return ExitCode.OK;
     }
@@ -121,20 +125,21 @@ public final class ProgressCommand implements Callable<Integer> {
                 .csv("bytes", Peer::bytes)
                 .number("Progress", peer -> peer.hasUnknownSize() ? "-" : percentage(peer.doneBytes(), peer.bytes()))
                 .number("Rate", ProgressCommand::rate)
-                .number("Remaining", ProgressCommand::state)
+                .number("Remaining", ProgressCommand::formatRemaining)
                 .csv("remaining_seconds", peer -> peer.remaining().map(Duration::toSeconds));
     }
 
     private static String rate(Peer peer) {
-        return (peer.remainingBytes() > 0 || peer.hasUnknownSize())
-                        && peer.bytesPerSecond().isPresent()
+        boolean isUnfinished = peer.remainingBytes() > 0 || peer.hasUnknownSize();
+        return isUnfinished && peer.bytesPerSecond().isPresent()
                 ? Amounts.bytes(Math.round(peer.bytesPerSecond().getAsDouble())) + "/s"
                 : "-";
     }
 
-    private static String text(
-            NetstatsProgress progress, Optional<Duration> remaining, long limit, DataTable<Peer> table) {
+    private static String formatText(
+            NetstatsProgress progress, Optional<Duration> remaining, long limitBytesPerSecond, DataTable<Peer> table) {
         if (progress.peers().isEmpty()) {
+            // A mode such as JOINING or LEAVING means that an operation has not ended.
             return "No streams are running."
                     + (progress.mode().isEmpty() ? "" : " The node is " + progress.mode() + ".")
                     + (progress.mode().endsWith("ING")
@@ -142,18 +147,19 @@ public final class ProgressCommand implements Callable<Integer> {
                             : "\n");
         }
 
-        return progress.peers().stream().map(Peer::operation).distinct().collect(Collectors.joining(", "))
-                + ": "
-                + (progress.hasUnknownSize()
-                        ? "running, " + Amounts.bytes(progress.doneBytes())
-                                + " done. The size and the time remaining are unknown: the output shows a total of 0, as that of ScyllaDB does."
-                        : percentage(progress.doneBytes(), progress.bytes()) + " done, "
-                                + Amounts.bytes(progress.doneBytes()) + " of "
-                                + Amounts.bytes(progress.bytes()) + ". " + outlook(progress, remaining, limit))
-                + "\n\n" + TextTable.of(table);
+        String operations =
+                progress.peers().stream().map(Peer::operation).distinct().collect(Collectors.joining(", "));
+        String status = progress.hasUnknownSize()
+                ? "running, " + Amounts.bytes(progress.doneBytes())
+                        + " done. The size and the time remaining are unknown: the output shows a total of 0, as that of ScyllaDB does."
+                : percentage(progress.doneBytes(), progress.bytes()) + " done, "
+                        + Amounts.bytes(progress.doneBytes()) + " of "
+                        + Amounts.bytes(progress.bytes()) + ". "
+                        + describeRemainingTime(progress, remaining, limitBytesPerSecond);
+        return operations + ": " + status + "\n\n" + TextTable.of(table);
     }
 
-    private static String state(Peer peer) {
+    private static String formatRemaining(Peer peer) {
         if (peer.waiting() || peer.isStalled()) {
             return peer.waiting() ? "waiting" : "stalled";
         }
@@ -162,31 +168,29 @@ public final class ProgressCommand implements Callable<Integer> {
                 .orElse("-");
     }
 
-    private static String outlook(NetstatsProgress progress, Optional<Duration> remaining, long limit) {
+    private static String describeRemainingTime(
+            NetstatsProgress progress, Optional<Duration> remaining, long limitBytesPerSecond) {
         if (progress.doneBytes() == progress.bytes()) {
             return "The receiver may still be building indexes: check nodetool compactionstats.";
         }
         if (progress.interval().isEmpty()) {
             return remaining
                             .map(time -> "At least " + Amounts.estimate(time) + " remaining, assuming "
-                                    + Amounts.bytes(limit) + "/s per sender.\n")
+                                    + Amounts.bytes(limitBytesPerSecond) + "/s per sender.\n")
                             .orElse("")
                     + "To measure the rate, provide two outputs, with the output of date before each or with --interval.";
         }
-        String measured = Amounts.duration(progress.interval().get());
-        return remaining
-                .map(time ->
-                        "About " + Amounts.estimate(time) + " remaining, at the rate of the last " + measured + ".")
-                .orElse("The time remaining is unknown: "
-                        + Amounts.count(
-                                progress.peers().stream()
-                                        .filter(Peer::isStalled)
-                                        .count(),
-                                "session")
-                        + " made no progress in " + measured + ".");
+        String interval = Amounts.duration(progress.interval().get());
+        if (remaining.isPresent()) {
+            return "About " + Amounts.estimate(remaining.get()) + " remaining, at the rate of the last " + interval
+                    + ".";
+        }
+        long stalledSessions = progress.peers().stream().filter(Peer::isStalled).count();
+        return "The time remaining is unknown: " + Amounts.count(stalledSessions, "session") + " made no progress in "
+                + interval + ".";
     }
 
-    private static String percentage(long done, long total) {
-        return Amounts.percentage(total == 0 ? 1 : (double) done / total);
+    private static String percentage(long doneBytes, long total) {
+        return Amounts.percentage(total == 0 ? 1 : (double) doneBytes / total);
     }
 }

@@ -63,8 +63,9 @@ public final class ReplicasCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         LoadedRing loaded = ring.read(file, shell);
-        boolean fromTable = loaded.keyspaces().isEmpty() && loaded.described().isPresent();
-        if (!fromTable) {
+        boolean usesDescribedReplicas =
+                loaded.keyspaces().isEmpty() && loaded.describedReplicas().isPresent();
+        if (!usesDescribedReplicas) {
             RingOptions.requireKeyspaces(loaded);
         }
         if (loaded.keyspaces().size() > 1) {
@@ -76,12 +77,13 @@ public final class ReplicasCommand implements Callable<Integer> {
         }
         var rows = new ArrayList<Row>();
         for (KeyOptions.Key key : keys.read(shell)) {
-            rows.add(row(loaded, key, loaded.profile()));
+            rows.add(findReplicas(loaded, key));
         }
         RingOptions.printNotes(loaded, shell);
-        if (!loaded.hasRealTokens()
-                && rows.stream()
-                        .anyMatch(row -> row.natural.size() < loaded.locations().size())) {
+        // If every node is a replica, the result does not depend on the positions of the tokens.
+        boolean dependsOnTokens = rows.stream()
+                .anyMatch(row -> row.natural.size() < loaded.locations().size());
+        if (dependsOnTokens && !loaded.hasRealTokens()) {
             shell.printErr(
                     "Warning: nodetool status does not show where the tokens lie, so the real cluster has other replicas for these keys. Provide the output of nodetool ring.");
         }
@@ -90,31 +92,33 @@ public final class ReplicasCommand implements Callable<Integer> {
                 .csv("key")
                 .number("Token", Row::token)
                 .csv("token")
-                .text("Replicas", row -> joined(row.natural, " "))
-                .csv("natural", row -> joined(row.natural, ";"))
-                .text("Pending", row -> joined(row.pending, " "))
-                .csv("pending", row -> joined(row.pending, ";"));
+                .text("Replicas", row -> joinNames(row.natural, " "))
+                .csv("natural", row -> joinNames(row.natural, ";"))
+                .text("Pending", row -> joinNames(row.pending, " "))
+                .csv("pending", row -> joinNames(row.pending, ";"));
         Printout.of(table).print(shell, output.format());
         return ExitCode.OK;
     }
 
-    private static Row row(LoadedRing loaded, KeyOptions.Key key, Profile version) {
+    private static Row findReplicas(LoadedRing loaded, KeyOptions.Key key) {
         Token token = key.token(loaded.view().ring().partitioner());
         if (loaded.keyspaces().isEmpty()) {
-            return new Row(key.text(), token, loaded.described().orElseThrow().replicas(token), List.of());
+            return new Row(
+                    key.text(), token, loaded.describedReplicas().orElseThrow().replicas(token), List.of());
         }
         var strategy = loaded.keyspaces().get(0).replication();
+        boolean usesLegacyOrder = loaded.profile() == Profile.V2_1 || loaded.profile() == Profile.V3_11;
+        List<NodeId> natural = usesLegacyOrder && strategy instanceof NetworkTopologyStrategy topology
+                ? LegacyReplicaOrder.of(topology, loaded.view().ring(), token)
+                : strategy.replicas(loaded.view().ring(), token);
         return new Row(
                 key.text(),
                 token,
-                (version == Profile.V2_1 || version == Profile.V3_11)
-                                && strategy instanceof NetworkTopologyStrategy topology
-                        ? LegacyReplicaOrder.of(topology, loaded.view().ring(), token)
-                        : strategy.replicas(loaded.view().ring(), token),
-                loaded.view().pendingRanges(strategy).pending(token));
+                natural,
+                loaded.view().pendingRanges(strategy).pendingReplicas(token));
     }
 
-    private static String joined(List<NodeId> nodes, String separator) {
+    private static String joinNames(List<NodeId> nodes, String separator) {
         return nodes.stream().map(NodeId::value).collect(Collectors.joining(separator));
     }
 }

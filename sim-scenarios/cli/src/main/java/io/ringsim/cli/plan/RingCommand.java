@@ -28,6 +28,7 @@ import io.ringsim.ring.RingView;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.OptionalLong;
 import java.util.SortedMap;
@@ -64,7 +65,7 @@ public final class RingCommand implements Callable<Integer> {
             names = "--live",
             paramLabel = "HOST:PORT",
             description = "Queries the running host at this admin address instead of reading a file.")
-    private String live = "";
+    private String hostAddress = "";
 
     @Mixin
     private RingOptions ring = new RingOptions();
@@ -109,9 +110,9 @@ public final class RingCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        if (!live.isEmpty()) {
+        if (!hostAddress.isEmpty()) {
             ring.requireNoSupplements("the option supplements a file, not --live");
-            return trust.client(live).show("ring", output.format(), shell);
+            return trust.client(hostAddress).show("ring", output.format(), shell);
         }
         trust.checkAbsent();
         if (file.isEmpty()) {
@@ -158,33 +159,42 @@ public final class RingCommand implements Callable<Integer> {
         SortedMap<NodeId, Double> owns = loaded.keyspaces().isEmpty()
                 ? primary
                 : view.ring().ownership(loaded.keyspaces().get(0).replication());
-        SortedMap<NodeId, Integer> tokens = new TreeMap<>();
-        view.joining().forEach((node, joiningTokens) -> tokens.put(node, joiningTokens.size()));
-        view.ring()
-                .members()
-                .forEach(member -> tokens.put(member.node(), member.tokens().size()));
-        boolean isKnown = loaded.keyspaces().stream().limit(1).allMatch(loaded::knowsOwnership);
+        SortedMap<NodeId, Integer> tokenCounts = tokenCounts(view);
+        // The rows show the ownership of the first keyspace, or the primary ownership if there is no keyspace.
+        boolean knowsOwnership = loaded.keyspaces().stream().limit(1).allMatch(loaded::knowsOwnership);
         var rows = new ArrayList<Row>();
-        loaded.locations().forEach((node, location) -> {
-            NodetoolState state = stateOf(loaded, node);
-            Double share = isKnown ? owns.get(node) : null;
+        for (var entry : loaded.locations().entrySet()) {
+            NodeId node = entry.getKey();
+            Optional<ImportedNode> reported = loaded.reportedNode(node);
             rows.add(new Row(
                     node,
-                    location,
-                    loaded.reported(node).map(ImportedNode::liveness).orElse(UpOrDown.UNKNOWN),
-                    state,
-                    loaded.reported(node).map(ImportedNode::load).orElse(OptionalLong.empty()),
-                    tokens.getOrDefault(node, 0),
-                    share == null ? OptionalDouble.empty() : OptionalDouble.of(share),
-                    loaded.hasRealTokens() && primary.containsKey(node)
-                            ? OptionalDouble.of(primary.get(node))
-                            : OptionalDouble.empty(),
-                    loaded.reported(node).map(ImportedNode::hostId).orElse("")));
-        });
+                    entry.getValue(),
+                    reported.map(ImportedNode::liveness).orElse(UpOrDown.UNKNOWN),
+                    stateOf(loaded, node),
+                    reported.map(ImportedNode::load).orElse(OptionalLong.empty()),
+                    tokenCounts.getOrDefault(node, 0),
+                    knowsOwnership ? shareOf(node, owns) : OptionalDouble.empty(),
+                    loaded.hasRealTokens() ? shareOf(node, primary) : OptionalDouble.empty(),
+                    reported.map(ImportedNode::hostId).orElse("")));
+        }
         rows.sort(Comparator.comparing((Row row) -> row.location().datacenter())
                 .thenComparing(row -> row.location().rack())
                 .thenComparing(row -> row.node().value(), NaturalOrder.INSTANCE));
         return rows;
+    }
+
+    private static SortedMap<NodeId, Integer> tokenCounts(RingView view) {
+        var counts = new TreeMap<NodeId, Integer>();
+        view.joining().forEach((node, tokens) -> counts.put(node, tokens.size()));
+        view.ring()
+                .members()
+                .forEach(member -> counts.put(member.node(), member.tokens().size()));
+        return counts;
+    }
+
+    private static OptionalDouble shareOf(NodeId node, SortedMap<NodeId, Double> ownership) {
+        Double share = ownership.get(node);
+        return share == null ? OptionalDouble.empty() : OptionalDouble.of(share);
     }
 
     private static NodetoolState stateOf(LoadedRing loaded, NodeId node) {
@@ -194,7 +204,7 @@ public final class RingCommand implements Callable<Integer> {
         if (loaded.view().leaving().contains(node)) {
             return NodetoolState.LEAVING;
         }
-        return loaded.reported(node).map(ImportedNode::state).orElse(NodetoolState.NORMAL);
+        return loaded.reportedNode(node).map(ImportedNode::state).orElse(NodetoolState.NORMAL);
     }
 
     private static String percentage(OptionalDouble share) {
@@ -202,7 +212,7 @@ public final class RingCommand implements Callable<Integer> {
     }
 
     private static DataTable<Row> table(LoadedRing loaded, List<Row> rows) {
-        boolean effective = !loaded.keyspaces().isEmpty();
+        boolean isEffective = !loaded.keyspaces().isEmpty();
         var table = DataTable.of(rows)
                 .text("--", Row::code)
                 .text("Address", Row::node)
@@ -217,12 +227,12 @@ public final class RingCommand implements Callable<Integer> {
                 .csv("load", row -> row.load().isPresent() ? row.load().getAsLong() : "")
                 .text("Tokens", Row::tokens)
                 .csv("tokens")
-                .text(effective ? "Owns (effective)" : "Owns", row -> percentage(row.owns()))
+                .text(isEffective ? "Owns (effective)" : "Owns", row -> percentage(row.owns()))
                 .csv("owns", row -> row.owns().isPresent() ? row.owns().getAsDouble() : "")
                 .text("Host ID", Row::hostId)
                 .csv("host_id")
                 .text("Rack", row -> row.location().rack());
-        return effective && loaded.hasRealTokens() ? table.text("Primary", row -> percentage(row.primary())) : table;
+        return isEffective && loaded.hasRealTokens() ? table.text("Primary", row -> percentage(row.primary())) : table;
     }
 
     private static String text(LoadedRing loaded, List<Row> rows, List<Balance> balances) {
@@ -242,7 +252,7 @@ public final class RingCommand implements Callable<Integer> {
                 .percentage("Min", Balance::min)
                 .percentage("Mean", Balance::mean)
                 .percentage("Max", Balance::max)
-                .number("Max/Mean", Balance::skew, PlanPrinter::ratio);
+                .number("Max/Mean", Balance::skew, PlanPrinter::formatRatio);
         return text + (balances.isEmpty() ? "" : "Balance\n" + TextTable.of(table));
     }
 }

@@ -35,7 +35,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 import picocli.CommandLine.Option;
 
@@ -47,7 +46,7 @@ final class RingOptions {
             description =
                     "A cassandra.yaml, or the output of DESCRIBE KEYSPACE, df, ls -l of the data files, or nodetool tablestats, listsnapshots, status or version."
                             + " The type is detected. Can be repeated.")
-    private List<String> with = new ArrayList<>();
+    private List<String> supplementFiles = new ArrayList<>();
 
     @Option(
             names = "--profile",
@@ -62,7 +61,7 @@ final class RingOptions {
             paramLabel = "FILE",
             description =
                     "Output of nodetool status, taken at the same time as the ring. Supplies loads, host IDs and up/down status.")
-    private String status = "";
+    private String statusFile = "";
 
     @Option(
             names = "--partitioner",
@@ -74,7 +73,7 @@ final class RingOptions {
             names = {"-k", "--keyspace"},
             paramLabel = "NAME",
             description = "A keyspace. Can be repeated, with one --replication for each keyspace.")
-    private List<String> keyspaces = new ArrayList<>();
+    private List<String> keyspaceNames = new ArrayList<>();
 
     @Option(
             names = "--replication",
@@ -97,45 +96,42 @@ final class RingOptions {
 
     /** Returns the profile that {@code --profile} selects. A release such as 4.1.3 selects 4.1. */
     Optional<Profile> profile() {
-        return profile.isEmpty()
-                ? Optional.empty()
-                : Optional.of(Profile.of(profile.replaceFirst("^(\\d+\\.\\d+)\\.\\d+$", "$1"))
-                        .orElseThrow(() -> BadInputException.in(
-                                "--profile", "'" + profile + "' is not known", "use " + Profile.names())));
+        if (profile.isEmpty()) {
+            return Optional.empty();
+        }
+        Optional<Profile> selected = Profile.of(profile.replaceFirst("^(\\d+\\.\\d+)\\.\\d+$", "$1"));
+        if (selected.isEmpty()) {
+            throw BadInputException.in("--profile", "'" + profile + "' is not known", "use " + Profile.names());
+        }
+        return selected;
     }
 
     /** Rejects the options that supplement nodetool output, when the input is something else. */
     void requireNoSupplements(String reason) {
-        if (!with.isEmpty() || !status.isEmpty()) {
-            throw BadInputException.in(with.isEmpty() ? "--status" : "--with", reason, "omit the option");
+        if (!supplementFiles.isEmpty() || !statusFile.isEmpty()) {
+            throw BadInputException.in(supplementFiles.isEmpty() ? "--status" : "--with", reason, "omit the option");
         }
     }
 
     /** Returns the shell arguments with which {@code plan} loads the same ring. */
     String arguments(String file) {
         var words = new ArrayList<String>();
-        BiConsumer<String, List<String>> add = (option, values) -> values.stream()
-                .filter(value -> !value.isEmpty())
-                .forEach(value -> words.add(option + " " + ShellWord.quoted(value)));
-        add.accept("--ring", List.of(file));
-        add.accept("--status", List.of(status));
-        add.accept("--with", with);
-        add.accept("--keyspace", keyspaces);
-        add.accept("--replication", replications);
-        add.accept("--profile", List.of(profile));
-        add.accept("--partitioner", List.of(partitioner));
+        addArguments(words, "--ring", List.of(file));
+        addArguments(words, "--status", List.of(statusFile));
+        addArguments(words, "--with", supplementFiles);
+        addArguments(words, "--keyspace", keyspaceNames);
+        addArguments(words, "--replication", replications);
+        addArguments(words, "--profile", List.of(profile));
+        addArguments(words, "--partitioner", List.of(partitioner));
         return String.join(" ", words);
     }
 
-    /**
-     * Returns the keyspaces defined by the options alone, without reading a ring file.
-     *
-     * @param datacenters the datacenter of each member, with one entry per member
-     */
-    private List<Keyspace> keyspacesOver(List<String> datacenters) {
-        Map<String, Integer> nodes = new LinkedHashMap<>();
-        datacenters.forEach(datacenter -> nodes.merge(datacenter, 1, Integer::sum));
-        return keyspacesFromOptions(nodes);
+    private static void addArguments(List<String> words, String option, List<String> values) {
+        for (String value : values) {
+            if (!value.isEmpty()) {
+                words.add(option + " " + ShellWord.quote(value));
+            }
+        }
     }
 
     long seedOr(long fallback) {
@@ -165,16 +161,17 @@ final class RingOptions {
         var problems = new Problems();
         Scenario written =
                 ScenarioReader.read(source, folder, List.of(), problems).requireRing();
-        Scenario scenario = ConfigurationGenerator.of(written, seed.orElse(written.seed()));
+        Scenario scenario = ConfigurationGenerator.generate(written, seed.orElse(written.seed()));
         shell.warn(problems.warnings());
         ScenarioRing ring = ScenarioRing.of(scenario, seed.orElse(scenario.seed()));
         RingView view = RingView.of(ring.design().ring());
-        List<Keyspace> named =
-                replications.isEmpty() ? selectedKeyspaces(ring.design().keyspaces()) : keyspacesFromOptions(view);
+        List<Keyspace> ringKeyspaces = replications.isEmpty()
+                ? selectedKeyspaces(ring.design().keyspaces())
+                : keyspacesFromOptions(memberDatacenters(view));
         return new LoadedRing(
                 source.name(),
                 view,
-                named,
+                ringKeyspaces,
                 Optional.empty(),
                 Optional.empty(),
                 profile().orElse(scenario.profile()),
@@ -184,56 +181,74 @@ final class RingOptions {
     }
 
     private List<Keyspace> selectedKeyspaces(List<Keyspace> available) {
-        if (keyspaces.isEmpty()) {
+        if (keyspaceNames.isEmpty()) {
             return available;
         }
+        List<String> availableNames = available.stream().map(Keyspace::name).toList();
         var selected = new ArrayList<Keyspace>();
-        for (String name : keyspaces) {
-            selected.add(available.stream()
-                    .filter(keyspace -> keyspace.name().equals(name))
-                    .findFirst()
-                    .orElseThrow(() -> BadInputException.in(
-                            "--keyspace",
-                            "the scenario has no keyspace " + name,
-                            Suggestion.remedy(
-                                    name, available.stream().map(Keyspace::name).toList()))));
+        for (String name : keyspaceNames) {
+            int index = availableNames.indexOf(name);
+            if (index < 0) {
+                throw BadInputException.in(
+                        "--keyspace", "the scenario has no keyspace " + name, Suggestion.remedy(name, availableNames));
+            }
+            selected.add(available.get(index));
         }
         return selected;
     }
 
-    private LoadedRing fromNodetool(Source source, String file, Shell shell) {
-        List<String> names = Stream.concat(Stream.of(status).filter(name -> !name.isEmpty()), with.stream())
+    /** Reads the files of {@code --status} and {@code --with}, in that order, into a mutable list. */
+    private List<Source> readSupplements(String file, Shell shell) {
+        List<String> names = Stream.concat(
+                        Stream.of(statusFile).filter(name -> !name.isEmpty()), supplementFiles.stream())
                 .toList();
-        if (Collections.frequency(names, "-") + (file.equals("-") ? 1 : 0) > 1) {
+        int stdinReaders = Collections.frequency(names, "-") + (file.equals("-") ? 1 : 0);
+        if (stdinReaders > 1) {
             throw BadInputException.in(
-                    status.equals("-") ? "--status" : "--with",
+                    statusFile.equals("-") ? "--status" : "--with",
                     "two files cannot both read standard input",
                     "save one of them to a file");
         }
-        var others = new ArrayList<>(names.stream().map(shell::read).toList());
-        Optional<Source> second = others.stream()
-                .filter(other -> !status.isEmpty() || InputFileType.of(other).describesRing())
+        return new ArrayList<>(names.stream().map(shell::read).toList());
+    }
+
+    /**
+     * Reads one output of nodetool, or merges two outputs. The output that lists the tokens is the main file,
+     * regardless of the order of the arguments, and the output of {@code nodetool status} supplements it.
+     */
+    private ImportedRing readRing(Source first, Optional<Source> second) {
+        boolean secondHasTokens = InputFileType.of(first) == InputFileType.STATUS
+                && second.isPresent()
+                && InputFileType.of(second.get()) != InputFileType.STATUS;
+        return secondHasTokens
+                ? RingFiles.read(second.orElseThrow(), Optional.of(first), partitioner())
+                : RingFiles.read(first, second, partitioner());
+    }
+
+    private LoadedRing fromNodetool(Source source, String file, Shell shell) {
+        List<Source> supplements = readSupplements(file, shell);
+        // The file of --status comes first in the list. Without that option, a file of --with can describe the ring.
+        Optional<Source> secondRingFile = supplements.stream()
+                .filter(supplement ->
+                        !statusFile.isEmpty() || InputFileType.of(supplement).describesRing())
                 .findFirst();
-        second.ifPresent(others::remove);
-        boolean secondHasTokens = InputFileType.of(source) == InputFileType.STATUS
-                && second.filter(other -> InputFileType.of(other) != InputFileType.STATUS)
-                        .isPresent();
-        ImportedRing reported = secondHasTokens
-                ? RingFiles.read(second.orElseThrow(), Optional.of(source), partitioner())
-                : RingFiles.read(source, second, partitioner());
+        secondRingFile.ifPresent(supplements::remove);
+        ImportedRing reported = readRing(source, secondRingFile);
         shell.warn(reported.warnings());
-        var files = ClusterFiles.read(others, reported, keyspaces, Imports.settings());
-        var detected = CassandraVersion.of(reported, files);
-        Profile chosen = profile().or(() -> Profile.of(detected.profile())).orElseThrow();
+
+        var files = ClusterFiles.read(supplements, reported, keyspaceNames, Imports.settingChecks());
+        var detectedVersion = CassandraVersion.of(reported, files);
+        Profile selectedProfile =
+                profile().or(() -> Profile.of(detectedVersion.profile())).orElseThrow();
         try {
             var cluster = new ImportedCluster(
                     source.name(),
                     partitioner.isEmpty() ? files.withPartitioner(reported) : reported,
                     files,
                     new ImportedCluster.Choices(
-                            keyspaces,
+                            keyspaceNames,
                             explicitKeyspaces(reported, files),
-                            chosen.tokenAllocator().isPresent(),
+                            selectedProfile.tokenAllocator().isPresent(),
                             seed()));
             return new LoadedRing(
                     source.name(),
@@ -241,8 +256,8 @@ final class RingOptions {
                     cluster.keyspaces(),
                     Optional.of(cluster.ring()),
                     Optional.of(cluster),
-                    chosen,
-                    profile.isEmpty() ? Optional.of(detected.describe()) : Optional.empty(),
+                    selectedProfile,
+                    profile.isEmpty() ? Optional.of(detectedVersion.describe()) : Optional.empty(),
                     Optional.empty(),
                     Optional.empty());
         } catch (IllegalArgumentException invalid) {
@@ -250,10 +265,13 @@ final class RingOptions {
         }
     }
 
-    /** Returns the keyspaces of {@code --replication}. Without {@code --keyspace}, it applies to every keyspace in the files. */
+    /**
+     * Returns the keyspaces that {@code --replication} defines. Without {@code --keyspace}, the one replication applies
+     * to every keyspace that the files name.
+     */
     private List<Keyspace> explicitKeyspaces(ImportedRing ring, ClusterFiles files) {
         if (replications.isEmpty()) {
-            if (keyspaces.size() > 1 && files.keyspaceNames().isEmpty()) {
+            if (keyspaceNames.size() > 1 && files.keyspaceNames().isEmpty()) {
                 throw BadInputException.in(
                         "--keyspace",
                         "several keyspaces are given without --replication",
@@ -261,56 +279,63 @@ final class RingOptions {
             }
             return List.of();
         }
-        List<Keyspace> configured = keyspacesOver(ring.members().stream()
+        List<Keyspace> configured = keyspacesFromOptions(ring.members().stream()
                 .map(node -> node.location().datacenter())
                 .toList());
-        return keyspaces.isEmpty() && !files.keyspaceNames().isEmpty()
+        return keyspaceNames.isEmpty() && !files.keyspaceNames().isEmpty()
                 ? files.keyspaceNames().stream()
                         .map(name -> new Keyspace(name, configured.get(0).replication()))
                         .toList()
                 : configured;
     }
 
-    /** Pairs each {@code --keyspace} with the {@code --replication} at the same position. */
-    private List<Keyspace> keyspacesFromOptions(RingView view) {
-        return keyspacesOver(view.ring().nodes().stream()
+    private static List<String> memberDatacenters(RingView view) {
+        return view.ring().nodes().stream()
                 .map(node -> view.location(node).datacenter())
-                .toList());
+                .toList();
     }
 
-    private List<Keyspace> keyspacesFromOptions(Map<String, Integer> nodes) {
-        if (keyspaces.isEmpty() && replications.size() > 1) {
+    /**
+     * Pairs each {@code --keyspace} with the {@code --replication} at the same position.
+     *
+     * @param datacenters the datacenter of each member, with one entry per member
+     */
+    private List<Keyspace> keyspacesFromOptions(List<String> datacenters) {
+        if (keyspaceNames.isEmpty() && replications.size() > 1) {
             throw BadInputException.in(
                     "--keyspace",
                     "several --replication options are given without --keyspace",
                     "add one --keyspace per --replication");
         }
-        if (!keyspaces.isEmpty() && keyspaces.size() != replications.size()) {
+        if (!keyspaceNames.isEmpty() && keyspaceNames.size() != replications.size()) {
             throw BadInputException.in(
                     "--replication",
-                    keyspaces.size() + " keyspaces but " + replications.size() + " --replication options are given",
+                    keyspaceNames.size() + " keyspaces but " + replications.size() + " --replication options are given",
                     "use one --replication per --keyspace");
         }
+        var memberCounts = new LinkedHashMap<String, Integer>();
+        datacenters.forEach(datacenter -> memberCounts.merge(datacenter, 1, Integer::sum));
+
         var problems = new Problems();
-        var named = new ArrayList<Keyspace>();
+        var ringKeyspaces = new ArrayList<Keyspace>();
         for (int i = 0; i < replications.size(); i++) {
-            String name = keyspaces.isEmpty() ? ImportedCluster.DEFAULT_KEYSPACE : keyspaces.get(i);
-            if (named.stream().anyMatch(keyspace -> keyspace.name().equals(name))) {
+            String name = keyspaceNames.isEmpty() ? ImportedCluster.DEFAULT_KEYSPACE : keyspaceNames.get(i);
+            if (ringKeyspaces.stream().anyMatch(keyspace -> keyspace.name().equals(name))) {
                 problems.add(Problem.error("--keyspace", name + " is given twice", "specify each keyspace only once"));
                 continue;
             }
-            keyspace(name, replications.get(i), nodes, problems).ifPresent(named::add);
+            parseKeyspace(name, replications.get(i), memberCounts, problems).ifPresent(ringKeyspaces::add);
         }
         problems.throwIfAny();
-        return named;
+        return ringKeyspaces;
     }
 
-    private static Optional<Keyspace> keyspace(
-            String name, String replication, Map<String, Integer> nodes, Problems problems) {
+    private static Optional<Keyspace> parseKeyspace(
+            String name, String replication, Map<String, Integer> memberCounts, Problems problems) {
         try {
-            KeyspaceSpec.Replication spec = Replications.parse(replication, nodes.keySet());
-            ReplicationStrategy strategy = Replications.strategy(spec);
-            tooFewNodes(strategy, nodes)
+            KeyspaceSpec.Replication spec = Replications.parse(replication, memberCounts.keySet());
+            ReplicationStrategy strategy = Replications.toStrategy(spec);
+            describeNodeShortage(strategy, memberCounts)
                     .ifPresent(message -> problems.add(
                             Problem.error("--replication " + replication, message, "lower the replication factor")));
             return Optional.of(new Keyspace(name, strategy));
@@ -320,16 +345,18 @@ final class RingOptions {
         }
     }
 
-    private static Optional<String> tooFewNodes(ReplicationStrategy strategy, Map<String, Integer> nodes) {
+    /** Returns an error message if the ring or a datacenter has fewer members than replicas. */
+    private static Optional<String> describeNodeShortage(
+            ReplicationStrategy strategy, Map<String, Integer> memberCounts) {
         if (!Replications.isPerDatacenter(strategy)) {
             int memberCount =
-                    nodes.values().stream().mapToInt(Integer::intValue).sum();
+                    memberCounts.values().stream().mapToInt(Integer::intValue).sum();
             return strategy.replicationFactor() > memberCount
                     ? Optional.of(
                             strategy.replicationFactor() + " replicas, but the ring has " + memberCount + " members")
                     : Optional.empty();
         }
-        for (Map.Entry<String, Integer> datacenter : nodes.entrySet()) {
+        for (Map.Entry<String, Integer> datacenter : memberCounts.entrySet()) {
             int factor = strategy.replicationFactor(datacenter.getKey());
             if (factor > datacenter.getValue()) {
                 return Optional.of(factor + " replicas, but " + datacenter.getKey() + " has " + datacenter.getValue()
@@ -342,7 +369,7 @@ final class RingOptions {
     /** Throws {@link BadInputException} if the ring has no known keyspace. */
     static void requireKeyspaces(LoadedRing ring) {
         if (ring.keyspaces().isEmpty()) {
-            throw ring.described().isPresent()
+            throw ring.describedReplicas().isPresent()
                     ? BadInputException.in(
                             ring.file(), "the replicas match no known replication strategy", "use --replication")
                     : BadInputException.in(
@@ -352,9 +379,12 @@ final class RingOptions {
         }
     }
 
-    /** Prints what was read and assumed to standard error, for commands whose output has no place for it. */
+    /**
+     * Prints the summaries of the input files, the assumptions and the warnings to standard error, for commands whose
+     * standard output has no place for them.
+     */
     static void printNotes(LoadedRing ring, Shell shell) {
-        ring.taken().forEach(line -> shell.printErr("Read " + line + "."));
+        ring.fileSummaries().forEach(line -> shell.printErr("Read " + line + "."));
         if (!ring.assumptions().isEmpty()) {
             shell.printErr("Assumed: " + String.join("; ", ring.assumptions()) + ".");
         }

@@ -59,54 +59,71 @@ record RingSummary(
     static RingSummary of(LoadedRing loaded, String arguments, Shell shell) {
         TokenRing ring = loaded.view().ring();
         var assumptions = new ArrayList<>(loaded.assumptions());
-        var byReplication = new LinkedHashMap<ReplicationStrategy, Keyspace>();
-        loaded.keyspaces().forEach(keyspace -> byReplication.putIfAbsent(keyspace.replication(), keyspace));
-        List<Keyspace> keyspaces = List.copyOf(byReplication.values());
-        List<Keyspace> analysed = keyspaces;
+        List<Keyspace> keyspaces = onePerReplication(loaded.keyspaces());
+        List<Keyspace> availabilityKeyspaces = keyspaces;
         if (keyspaces.isEmpty() && loaded.imported().isPresent()) {
-            var usual = ReportedOwnership.usual(loaded.imported().get());
-            assumptions.add(ReportedOwnership.describe(usual) + " (a guess, used only for availability)");
-            analysed = List.of(new Keyspace(ImportedCluster.DEFAULT_KEYSPACE, usual));
+            var guessedReplication =
+                    ReportedOwnership.defaultReplication(loaded.imported().get());
+            assumptions.add(ReportedOwnership.describe(guessedReplication) + " (a guess, used only for availability)");
+            availabilityKeyspaces = List.of(new Keyspace(ImportedCluster.DEFAULT_KEYSPACE, guessedReplication));
         }
-        List<Keyspace> owned = keyspaces.stream()
+        List<Keyspace> keyspacesWithOwnership = keyspaces.stream()
                 .filter(keyspace ->
                         keyspace.replication().replicationFactor(ring) > 0 && loaded.knowsOwnership(keyspace))
                 .toList();
-        List<String> imbalances = owned.stream()
+        List<String> imbalances = keyspacesWithOwnership.stream()
                 .flatMap(keyspace -> Balance.imbalances(keyspace, ring).stream())
                 .toList();
         var warnings = new ArrayList<>(loaded.warnings());
         warnings.addAll(imbalances);
-        var facts = new ArrayList<String>();
-        if (!loaded.loads().isEmpty()) {
-            facts.add((loaded.loads().size() < ring.nodes().size() ? "At least " : "")
-                    + Amounts.bytes(loaded.loads().values().stream()
-                            .mapToLong(load -> load)
-                            .sum()));
+        List<String> facts = describeData(loaded, keyspaces);
+        if (!keyspacesWithOwnership.isEmpty()) {
+            facts.add(describeBalance(keyspacesWithOwnership, ring, imbalances));
         }
-        if (!keyspaces.isEmpty()) {
-            facts.add(
-                    keyspaces.size() == 1
-                            ? ReportedOwnership.describe(keyspaces.get(0).replication())
-                            : Amounts.count(loaded.keyspaces().size(), "keyspace"));
-        }
-        if (!owned.isEmpty()) {
-            facts.add(describeBalance(owned, ring, imbalances));
-        }
+        String headline = describeNodes(loaded)
+                + (facts.isEmpty() ? "" : " " + String.join(", ", facts) + ".")
+                + (warnings.isEmpty() ? "" : " " + Amounts.count(warnings.size(), "warning") + ".");
+
         return new RingSummary(
-                nodes(loaded)
-                        + (facts.isEmpty() ? "" : " " + String.join(", ", facts) + ".")
-                        + (warnings.isEmpty() ? "" : " " + Amounts.count(warnings.size(), "warning") + "."),
+                headline,
                 loaded.profile().toString(),
                 assumptions,
-                loaded.taken(),
-                analysed.stream()
+                loaded.fileSummaries(),
+                availabilityKeyspaces.stream()
                         .map(keyspace -> Availability.of(keyspace, ring, loaded::isDown))
                         .toList(),
-                operations(loaded, shell),
+                planOperations(loaded, shell),
                 warnings,
                 loaded.unknowns().stream().map(Object::toString).toList(),
-                next(loaded, arguments));
+                suggestCommand(loaded, arguments));
+    }
+
+    /**
+     * Returns one keyspace for each distinct replication strategy. Keyspaces with equal strategies have the same
+     * ownership and availability.
+     */
+    private static List<Keyspace> onePerReplication(List<Keyspace> keyspaces) {
+        var byReplication = new LinkedHashMap<ReplicationStrategy, Keyspace>();
+        keyspaces.forEach(keyspace -> byReplication.putIfAbsent(keyspace.replication(), keyspace));
+        return List.copyOf(byReplication.values());
+    }
+
+    /** Returns the total load and the replication, as far as they are known, in a mutable list. */
+    private static List<String> describeData(LoadedRing loaded, List<Keyspace> keyspaces) {
+        var facts = new ArrayList<String>();
+        if (!loaded.loads().isEmpty()) {
+            boolean lacksLoads =
+                    loaded.loads().size() < loaded.view().ring().nodes().size();
+            long totalLoad =
+                    loaded.loads().values().stream().mapToLong(Long::longValue).sum();
+            facts.add((lacksLoads ? "At least " : "") + Amounts.bytes(totalLoad));
+        }
+        if (keyspaces.size() == 1) {
+            facts.add(ReportedOwnership.describe(keyspaces.get(0).replication()));
+        } else if (!keyspaces.isEmpty()) {
+            facts.add(Amounts.count(loaded.keyspaces().size(), "keyspace"));
+        }
+        return facts;
     }
 
     private static String describeBalance(List<Keyspace> keyspaces, TokenRing ring, List<String> imbalances) {
@@ -119,59 +136,69 @@ record RingSummary(
         return racksDiffer ? "balanced only within each rack" : "balanced";
     }
 
-    private static String nodes(LoadedRing loaded) {
+    private static String describeNodes(LoadedRing loaded) {
         RingView view = loaded.view();
         List<NodeId> members = view.ring().nodes();
-        long down = members.stream().filter(loaded::isDown).count();
-        long up = members.stream().filter(loaded::isUp).count();
-        return (up + down == members.size() ? Amounts.count(up, "node") + " up" : Amounts.count(members.size(), "node"))
-                + (down == 0 ? "" : ", " + down + " down")
+        long downCount = members.stream().filter(loaded::isDown).count();
+        long upCount = members.stream().filter(loaded::isUp).count();
+        return (upCount + downCount == members.size()
+                        ? Amounts.count(upCount, "node") + " up"
+                        : Amounts.count(members.size(), "node"))
+                + (downCount == 0 ? "" : ", " + downCount + " down")
                 + (view.joining().isEmpty() ? "" : ", " + view.joining().size() + " joining")
                 + (view.leaving().isEmpty() ? "" : ", " + view.leaving().size() + " leaving") + ".";
     }
 
-    private static String next(LoadedRing loaded, String arguments) {
+    /**
+     * Returns a {@code plan} command to try next: the replacement of a node that is down, or else the addition of
+     * nodes. Returns an empty string if no datacenter has replicas.
+     */
+    private static String suggestCommand(LoadedRing loaded, String arguments) {
         TokenRing ring = loaded.view().ring();
-        Optional<String> replicated = loaded.keyspaces().stream()
+        Optional<String> replicatedDatacenter = loaded.keyspaces().stream()
                 .flatMap(keyspace -> Balance.of(keyspace, ring).stream())
                 .map(Balance::datacenter)
                 .findFirst();
-        if (replicated.isEmpty()) {
+        if (replicatedDatacenter.isEmpty()) {
             return "";
         }
         return ring.nodes().stream()
                 .filter(loaded::isDown)
                 .findFirst()
                 .map(dead -> "ringsim plan replace " + arguments + " --node new-node --dead "
-                        + ShellWord.quoted(dead.value()))
+                        + ShellWord.quote(dead.value()))
                 .orElse("ringsim plan add " + arguments + " --count 3"
-                        + (ring.datacenters().size() > 1 ? " --dc " + ShellWord.quoted(replicated.get()) : ""));
+                        + (ring.datacenters().size() > 1
+                                ? " --dc " + ShellWord.quote(replicatedDatacenter.get())
+                                : ""));
     }
 
-    private static List<Operation> operations(LoadedRing loaded, Shell shell) {
+    /** Simulates each join and decommission in progress. Without keyspaces and loads there is nothing to estimate. */
+    private static List<Operation> planOperations(LoadedRing loaded, Shell shell) {
         RingView view = loaded.view();
-        if (loaded.keyspaces().isEmpty()
-                || loaded.loads().isEmpty()
-                || (view.joining().isEmpty() && view.leaving().isEmpty())) {
+        boolean lacksData = loaded.keyspaces().isEmpty() || loaded.loads().isEmpty();
+        boolean isSettled = view.joining().isEmpty() && view.leaving().isEmpty();
+        if (lacksData || isSettled) {
             return List.of();
         }
         try (var runner = new PlanRunner(shell, ProgressStyle.auto(shell.terminal()), Optional.empty())) {
             return Stream.concat(view.joining().keySet().stream(), view.leaving().stream())
-                    .map(node -> operation(loaded, node, runner))
+                    .map(node -> planOperation(loaded, node, runner))
                     .toList();
         }
     }
 
-    private static Operation operation(LoadedRing loaded, NodeId node, PlanRunner runner) {
-        boolean joins = loaded.view().joining().containsKey(node);
-        String state = joins ? "Joining" : "Leaving";
+    private static Operation planOperation(LoadedRing loaded, NodeId node, PlanRunner runner) {
+        boolean isJoining = loaded.view().joining().containsKey(node);
+        String state = isJoining ? "Joining" : "Leaving";
         if (loaded.isDown(node)) {
-            return new Operation(state, node, 0, List.of(node + " is down. " + remedyForDownNode(loaded, joins)));
+            return new Operation(state, node, 0, List.of(node + " is down. " + remedyForDownNode(loaded, isJoining)));
         }
         Scenario base = loaded.toScenario("plan");
-        var action = joins
-                ? (OperatorAction) base.step("bootstrap", node).orElseThrow().action()
-                : OperatorAction.Requested.of(new Decommission(node, true));
+        var action = isJoining
+                ? (OperatorAction)
+                        base.findStep("bootstrap", node).orElseThrow().action()
+                : OperatorAction.Requested.of(new Decommission(node, /* force= */ true));
         var forecast = Forecast.of(Change.operation(base, action), loaded, Forecast.Scope.CHANGE, runner);
         Plan plan = forecast.plans().get(0);
         if (!plan.verdict().works()) {
@@ -183,17 +210,17 @@ record RingSummary(
         }
         boolean isSample = loaded.hasFittedTokens() || forecast.change().hasRandomTokens();
         var estimate = forecast.duration();
-        Optional<String> raise = PlanPrinter.raise(plan, loaded.profile());
+        Optional<String> raiseCommands = PlanPrinter.raiseCommands(plan, loaded.profile());
         var lines = new ArrayList<String>();
-        lines.add(node + (joins ? " receives " : " sends ") + Amounts.bytes(plan.totalBytes())
+        lines.add(node + (isJoining ? " receives " : " sends ") + Amounts.bytes(plan.totalBytes())
                 + (isSample ? " (with estimated tokens)" : "")
-                + (joins ? " from " : " to ") + Amounts.count(plan.peers().size(), "peer") + " in about "
+                + (isJoining ? " from " : " to ") + Amounts.count(plan.peers().size(), "peer") + " in about "
                 + Amounts.estimate(estimate.likely())
                 + " (" + Amounts.estimate(estimate.low()) + " to " + Amounts.estimate(estimate.high()) + ").");
-        String throttledNodes = joins ? "each peer" : "that node";
-        lines.add("Bottleneck: " + plan.limitedBy() + "."
-                + (raise.isEmpty() ? "" : " To raise it, on " + throttledNodes + ":"));
-        raise.ifPresent(command -> lines.add("  " + command));
+        String throttledNodes = isJoining ? "each peer" : "that node";
+        lines.add("Bottleneck: " + plan.describeLimits() + "."
+                + (raiseCommands.isEmpty() ? "" : " To raise it, on " + throttledNodes + ":"));
+        raiseCommands.ifPresent(command -> lines.add("  " + command));
         return new Operation(state, node, plan.totalBytes(), lines);
     }
 
@@ -208,42 +235,40 @@ record RingSummary(
 
     String text() {
         var text = new StringBuilder(headline).append("\n\n");
-        section(text, "Assumed", List.of(String.join("; ", assumptions)));
-        section(text, "Read", taken);
-        section(
-                text,
-                "Availability",
-                availability.stream()
-                        .flatMap(ofKeyspace -> ofKeyspace.describe().stream()
-                                .map(line -> availability.size() > 1 ? ofKeyspace.keyspace() + ": " + line : line))
-                        .toList());
-        operations.forEach(operation -> section(text, operation.state, operation.description));
-        warnings.forEach(warning -> section(text, "Warning", List.of(warning)));
-        section(text, "Unknown", unknowns);
+        appendSection(text, "Assumed", List.of(String.join("; ", assumptions)));
+        appendSection(text, "Read", taken);
+        var availabilityLines = new ArrayList<String>();
+        for (Availability ofKeyspace : availability) {
+            String prefix = availability.size() > 1 ? ofKeyspace.keyspace() + ": " : "";
+            ofKeyspace.describe().forEach(line -> availabilityLines.add(prefix + line));
+        }
+        appendSection(text, "Availability", availabilityLines);
+        operations.forEach(operation -> appendSection(text, operation.state, operation.description));
+        warnings.forEach(warning -> appendSection(text, "Warning", List.of(warning)));
+        appendSection(text, "Unknown", unknowns);
         if (!next.isEmpty()) {
-            text.append(padded("Next")).append(next).append('\n');
+            text.append(padLabel("Next")).append(next).append('\n');
         }
         return text.append('\n').toString();
     }
 
     /** Appends paragraphs beside a label, wrapped at spaces. An indented paragraph is a command, which is not wrapped. */
-    private static void section(StringBuilder text, String label, List<String> paragraphs) {
-        String margin = padded(label);
+    private static void appendSection(StringBuilder text, String label, List<String> paragraphs) {
+        String margin = padLabel(label);
         for (String paragraph : paragraphs) {
             String rest = paragraph;
             while (!rest.isEmpty()) {
                 int space = rest.lastIndexOf(' ', WIDTH - LABEL_WIDTH);
-                int end = rest.length() <= WIDTH - LABEL_WIDTH || space < 0 || rest.startsWith(" ")
-                        ? rest.length()
-                        : space;
+                boolean canWrap = space >= 0 && !rest.startsWith(" ");
+                int end = canWrap && rest.length() > WIDTH - LABEL_WIDTH ? space : rest.length();
                 text.append(margin).append(rest, 0, end).append('\n');
                 rest = rest.substring(end).strip();
-                margin = padded("");
+                margin = padLabel("");
             }
         }
     }
 
-    private static String padded(String label) {
+    private static String padLabel(String label) {
         return label + " ".repeat(LABEL_WIDTH - label.length());
     }
 }

@@ -17,19 +17,19 @@ final class CheckTables {
 
     /** Returns the table of all checks, the tolerated anomalies and a summary. */
     static String ofRun(RunResult run, Terminal terminal) {
-        if (run.outcome() != RunResult.Verdict.PASSED
-                && run.expectations().isEmpty()
-                && run.invariants().isEmpty()) {
+        boolean hasNoChecks = run.expectations().isEmpty() && run.invariants().isEmpty();
+        if (hasNoChecks && run.outcome() != RunResult.Verdict.PASSED) {
             return "Checks: none ran\n";
         }
         var summary = "Checks: " + terminal.paint(Color.of(run.outcome()), CheckText.summary(run));
 
-        var failed = terminal.paint(Color.RED, "FAILED");
+        var failedLabel = terminal.paint(Color.RED, "FAILED");
         var rows = Checks.rows(run).toList();
-        var table = TextTable.of(Checks.table(rows, row -> row.failsRun() ? failed : row.result()));
+        var table = TextTable.of(Checks.table(rows, row -> row.failsRun() ? failedLabel : row.result()));
         var text = new StringBuilder(table).append('\n');
         var tolerated = run.invariants().stream()
-                .flatMap(check -> CheckText.tolerated(check).stream().map(line -> "  " + check.name() + ": " + line))
+                .flatMap(check ->
+                        CheckText.describeTolerated(check).stream().map(line -> "  " + check.name() + ": " + line))
                 .toList();
         if (!tolerated.isEmpty()) {
             text.append("Tolerated anomalies\n")
@@ -54,7 +54,7 @@ final class CheckTables {
                 .text(
                         "Examined",
                         check -> Amounts.count(check.examined()) + " "
-                                + CheckText.plural(check.unit(), check.examined())));
+                                + CheckText.pluralize(check.unit(), check.examined())));
         var reasons = new StringBuilder();
         for (var check : checks) {
             check.skipReasons()

@@ -71,7 +71,7 @@ public final class CompareCommand implements Callable<Integer> {
     private List<String> tolerances = new ArrayList<>();
 
     @Option(names = "--report", paramLabel = "FILE", description = "Also writes the comparison to this HTML page.")
-    private String page = "";
+    private String pageFile = "";
 
     @Mixin
     private OutputOptions output = new OutputOptions();
@@ -80,6 +80,7 @@ public final class CompareCommand implements Callable<Integer> {
         this.shell = shell;
     }
 
+    /** One of the two compared runs. */
     record Side(String folder, String scenario, long seed, RunResult.Verdict outcome, String reason, String summary) {
         Side(StoredRun run) {
             this(
@@ -108,8 +109,14 @@ public final class CompareCommand implements Callable<Integer> {
             this(kind, name, first, second, Optional.empty(), Optional.empty());
         }
 
-        Row(MetricChange of) {
-            this("metric", of.metric().column(), of.first(), of.second(), of.absolute(), of.percent());
+        Row(MetricChange change) {
+            this(
+                    "metric",
+                    change.metric().column(),
+                    change.first(),
+                    change.second(),
+                    change.absolute(),
+                    change.percent());
         }
     }
 
@@ -117,30 +124,37 @@ public final class CompareCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        if (Stream.of(first, second).anyMatch(name -> Files.exists(Path.of(name, SuiteResult.FILE)))) {
-            if (output.format() == Format.CSV) {
-                throw BadInputException.in("--format csv", "this option requires two single runs", "use --format json");
-            }
-            var earlier = SuiteResult.read(Path.of(first));
-            var later = SuiteResult.read(Path.of(second));
-            var baseline = baseline(earlier, later);
-            var suite = later.comparedWith(baseline);
-            if (output.format() != Format.TEXT) {
-                shell.out().print(output.format().json(suite));
-            }
-            return report(suite, baseline, Path.of(second));
+        boolean hasSuite = Stream.of(first, second).anyMatch(name -> Files.exists(Path.of(name, SuiteResult.FILE)));
+        return hasSuite ? compareSuites() : compareRuns();
+    }
+
+    private int compareSuites() {
+        if (output.format() == Format.CSV) {
+            throw BadInputException.in("--format csv", "this option requires two single runs", "use --format json");
         }
+        var earlier = SuiteResult.read(Path.of(first));
+        var later = SuiteResult.read(Path.of(second));
+        var baseline = baseline(earlier, later);
+        var suite = later.comparedWith(baseline);
+        if (output.format() != Format.TEXT) {
+            shell.out().print(output.format().json(suite));
+        }
+        return report(suite, baseline, Path.of(second));
+    }
+
+    private int compareRuns() {
         StoredRun firstRun = Replays.read(first);
         StoredRun secondRun = Replays.read(second);
         if (firstRun.isPartial()) {
             throw BadInputException.in(first, "the run was interrupted, so it has no metrics", "run it again");
         }
+        // Both runs get the same name, because a baseline matches scenarios by name.
         var earlier = asSuite(firstRun, secondRun.result().scenario());
         var later = asSuite(secondRun, secondRun.result().scenario());
         var baseline = baseline(earlier, later);
         var result = later.scenarios().get(0);
         var changes = new MetricSelection(metrics)
-                .orAll(measured(earlier, later)).stream()
+                .select(metricsOfEither(earlier, later)).stream()
                         .map(metric -> new Row(baseline.change(result, metric)))
                         .toList();
         var settings = ChangedSetting.between(earlier.scenarios().get(0), result).stream()
@@ -150,6 +164,7 @@ public final class CompareCommand implements Callable<Integer> {
         return report(later.comparedWith(baseline), baseline, secondRun.folder());
     }
 
+    /** Wraps a run in a suite of one scenario, so that runs and suites share the code that compares them. */
     private static SuiteResult asSuite(StoredRun run, String name) {
         if (!run.isPartial() && run.result().metrics().isEmpty()) {
             throw BadInputException.in(
@@ -158,31 +173,32 @@ public final class CompareCommand implements Callable<Integer> {
         return SuiteResult.of(List.of(ScenarioResult.of(run, name)), List.of(), run.isPartial(), Optional.empty());
     }
 
-    private static List<Metric> measured(SuiteResult earlier, SuiteResult later) {
+    private static List<Metric> metricsOfEither(SuiteResult earlier, SuiteResult later) {
         return Stream.concat(earlier.metrics().stream(), later.metrics().stream())
                 .distinct()
                 .toList();
     }
 
     private Baseline baseline(SuiteResult earlier, SuiteResult later) {
-        var metricNames = measured(earlier, later);
-        new MetricSelection(metrics).requireAmong(metricNames, "--metric");
+        var metricNames = metricsOfEither(earlier, later);
+        new MetricSelection(metrics).requireMatches(metricNames, "--metric");
         return new Baseline(
                 earlier,
                 new Tolerances(tolerances, metricNames),
                 later.scenarios().stream().map(ScenarioResult::file).toList());
     }
 
-    /** Prints the comparison, writes its page if asked to, and returns the exit code. */
+    /** Prints the comparison, writes the HTML page if {@code --report} is given, and returns the exit code. */
     private int report(SuiteResult suite, Baseline baseline, Path folder) {
         var table = new ResultTable(suite, Optional.of(baseline), new MetricSelection(metrics));
         var printer = new ResultsPrinter(shell, output.format());
-        printer.print(suite, table, true);
-        if (!page.isEmpty()) {
+        printer.print(suite, table);
+        printer.printTotals(suite);
+        if (!pageFile.isEmpty()) {
             FolderFiles.write(
-                    Path.of(page).toAbsolutePath(),
+                    Path.of(pageFile).toAbsolutePath(),
                     ResultsPage.html(table, folder.toUri().toString()));
-            printer.printReport(Path.of(page));
+            printer.printReport(Path.of(pageFile));
         }
         if (suite.hasRegression()) {
             return ExitCode.FAILED;
@@ -194,8 +210,8 @@ public final class CompareCommand implements Callable<Integer> {
         var outcome = new Row(
                 "run",
                 "outcome",
-                Optional.of(RunJson.word(firstSide.outcome())),
-                Optional.of(RunJson.word(secondSide.outcome())));
+                Optional.of(RunJson.lowerCaseName(firstSide.outcome())),
+                Optional.of(RunJson.lowerCaseName(secondSide.outcome())));
         var rows = Stream.of(List.of(outcome), settings, changes)
                 .flatMap(List::stream)
                 .toList();
@@ -213,6 +229,6 @@ public final class CompareCommand implements Callable<Integer> {
     }
 
     private static Optional<String> cell(Optional<?> value) {
-        return value.map(item -> item instanceof Double number ? Metric.plain(number) : item.toString());
+        return value.map(item -> item instanceof Double number ? Metric.formatPlain(number) : item.toString());
     }
 }

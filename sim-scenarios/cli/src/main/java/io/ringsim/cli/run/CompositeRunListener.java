@@ -12,39 +12,44 @@ import java.util.List;
 import java.util.Optional;
 
 /** A listener that forwards to several run listeners. The run stops as soon as any of them requests it. */
-record CompositeRunListener(List<RunListener> all) implements RunListener {
+record CompositeRunListener(List<RunListener> listeners) implements RunListener {
     CompositeRunListener {
-        all = List.copyOf(all);
+        listeners = List.copyOf(listeners);
     }
 
     @Override
-    public boolean onSetUp(SetUp phase, int done, int nodes) {
-        return all.stream().allMatch(listener -> listener.onSetUp(phase, done, nodes));
+    public boolean onSetUp(SetUp phase, int completed, int nodes) {
+        for (RunListener listener : listeners) {
+            if (!listener.onSetUp(phase, completed, nodes)) {
+                return false;
+            }
+        }
+        return true;
     }
 
     @Override
     public void beforeStart(RingInspector ring) {
-        all.forEach(listener -> listener.beforeStart(ring));
+        listeners.forEach(listener -> listener.beforeStart(ring));
     }
 
     @Override
     public void onRing(RingInspector ring) {
-        all.forEach(listener -> listener.onRing(ring));
+        listeners.forEach(listener -> listener.onRing(ring));
     }
 
     @Override
     public void onStart(List<RunResult.NodeRun> nodes) {
-        all.forEach(listener -> listener.onStart(nodes));
+        listeners.forEach(listener -> listener.onStart(nodes));
     }
 
     @Override
     public void onEvent(RunEvent event) {
-        all.forEach(listener -> listener.onEvent(event));
+        listeners.forEach(listener -> listener.onEvent(event));
     }
 
     @Override
     public Optional<Scenario> amend(Timeline timeline) {
-        for (RunListener listener : all) {
+        for (RunListener listener : listeners) {
             var amended = listener.amend(timeline);
             if (amended.isPresent()) {
                 return amended;
@@ -55,28 +60,28 @@ record CompositeRunListener(List<RunListener> all) implements RunListener {
 
     @Override
     public void onAmended(Scenario scenario) {
-        all.forEach(listener -> listener.onAmended(scenario));
+        listeners.forEach(listener -> listener.onAmended(scenario));
     }
 
     @Override
     public void onOperation(OperationFacts facts) {
-        all.forEach(listener -> listener.onOperation(facts));
+        listeners.forEach(listener -> listener.onOperation(facts));
     }
 
     @Override
     public void onHistory(List<History> history) {
-        all.forEach(listener -> listener.onHistory(history));
+        listeners.forEach(listener -> listener.onHistory(history));
     }
 
     @Override
     public void onMeasurements(Measurements measurements) {
-        all.forEach(listener -> listener.onMeasurements(measurements));
+        listeners.forEach(listener -> listener.onMeasurements(measurements));
     }
 
     @Override
     public boolean onProgress(Progress progress) {
         boolean shouldContinue = true;
-        for (RunListener listener : all) {
+        for (RunListener listener : listeners) {
             shouldContinue &= listener.onProgress(progress);
         }
         return shouldContinue;

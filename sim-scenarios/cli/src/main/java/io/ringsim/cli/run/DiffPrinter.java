@@ -22,20 +22,20 @@ final class DiffPrinter {
 
     private final Shell shell;
     private final Format format;
-    private final String first;
-    private final String second;
+    private final String firstLabel;
+    private final String secondLabel;
 
     /**
      * Creates a printer.
      *
-     * @param first the label of the first run in text output, such as {@code stored}
-     * @param second the label of the second run
+     * @param firstLabel the label of the first run in text output, such as {@code stored}
+     * @param secondLabel the label of the second run
      */
-    DiffPrinter(Shell shell, Format format, String first, String second) {
+    DiffPrinter(Shell shell, Format format, String firstLabel, String secondLabel) {
         this.shell = shell;
         this.format = format;
-        this.first = first;
-        this.second = second;
+        this.firstLabel = firstLabel;
+        this.secondLabel = secondLabel;
     }
 
     void print(RunDiff diff) {
@@ -52,56 +52,63 @@ final class DiffPrinter {
                     + ".\n";
         }
         var text = new StringBuilder(text(diff.first().get()));
-        if (diff.story().isEmpty()) {
+        if (diff.firstIgnoringAmounts().isEmpty()) {
             text.append("\nThe remaining events differ only in timings and sizes.\n");
-        } else if (!diff.story().equals(diff.first())) {
+        } else if (!diff.firstIgnoringAmounts().equals(diff.first())) {
             text.append("\nUp to the following event, the runs differ only in timings and sizes:\n")
-                    .append(text(diff.story().get()));
+                    .append(text(diff.firstIgnoringAmounts().get()));
         }
         return text.toString();
     }
 
     private String text(Divergence divergence) {
-        int width = Math.max(first.length(), second.length()) + 2;
+        int width = Math.max(firstLabel.length(), secondLabel.length()) + 2;
         var text = new StringBuilder();
         text.append(
-                divergence.alike() == 0
+                divergence.identicalEvents() == 0
                         ? "The first event " + shell.terminal().paint(Color.RED, "differs") + ":\n"
-                        : Amounts.count(divergence.alike(), "event") + " in common, then the runs "
+                        : Amounts.count(divergence.identicalEvents(), "event") + " in common, then the runs "
                                 + shell.terminal().paint(Color.RED, "diverge") + ":\n");
-        divergence.before().forEach(line -> line(text, "", width, line.words()));
-        line(text, first, width, divergence.first().map(Divergence.Line::words).orElse("(end of run)"));
-        line(
+        divergence.before().forEach(line -> appendLine(text, "", width, line.words()));
+        appendLine(
                 text,
-                second,
+                firstLabel,
+                width,
+                divergence.first().map(Divergence.Line::words).orElse("(end of run)"));
+        appendLine(
+                text,
+                secondLabel,
                 width,
                 divergence.second().map(Divergence.Line::words).orElse("(end of run)"));
         if (!divergence.fields().isEmpty()) {
             text.append("The events differ in ")
-                    .append(divergence.fields().stream().map(DiffPrinter::field).collect(Collectors.joining("; ")))
+                    .append(divergence.fields().stream()
+                            .map(DiffPrinter::formatField)
+                            .collect(Collectors.joining("; ")))
                     .append(".\n");
         }
         return text.toString();
     }
 
-    private static void line(StringBuilder text, String name, int width, String words) {
+    private static void appendLine(StringBuilder text, String name, int width, String words) {
         text.append(name)
                 .append(" ".repeat(width - name.length()))
                 .append(words)
                 .append('\n');
     }
 
-    private static String field(Divergence.Field field) {
-        return field.name() + ": " + value(field.first()) + " and " + value(field.second());
+    private static String formatField(Divergence.Field field) {
+        return field.name() + ": " + formatValue(field.first()) + " and " + formatValue(field.second());
     }
 
-    private static String value(String value) {
+    private static String formatValue(String value) {
         if (value.isEmpty()) {
             return "none";
         }
         return value.length() <= MAX_VALUE_LENGTH ? value : value.substring(0, MAX_VALUE_LENGTH) + "...";
     }
 
+    /** The JSON document. {@code story} is the first divergence in anything but timings and sizes. */
     record DiffJson(
             String schema, boolean equal, @JsonUnwrapped DivergenceJson exact, DivergenceJson story) {}
 
@@ -110,22 +117,23 @@ final class DiffPrinter {
     record DivergenceJson(long events, Optional<RawValue> first, Optional<RawValue> second, List<RawValue> before) {}
 
     private static DiffJson json(RunDiff diff) {
-        long outlineEvents = diff.story().map(Divergence::alike).orElse(diff.events());
+        long similarEventCount =
+                diff.firstIgnoringAmounts().map(Divergence::identicalEvents).orElse(diff.events());
         return new DiffJson(
                 "ringsim/diff/1",
                 diff.first().isEmpty(),
                 json(diff.events(), diff.first()),
-                json(outlineEvents, diff.story()));
+                json(similarEventCount, diff.firstIgnoringAmounts()));
     }
 
     private static DivergenceJson json(long events, Optional<Divergence> divergence) {
-        Function<Divergence.Line, RawValue> raw = line -> new RawValue(line.json());
+        Function<Divergence.Line, RawValue> toRawJson = line -> new RawValue(line.json());
         return new DivergenceJson(
                 events,
-                divergence.flatMap(Divergence::first).map(raw),
-                divergence.flatMap(Divergence::second).map(raw),
+                divergence.flatMap(Divergence::first).map(toRawJson),
+                divergence.flatMap(Divergence::second).map(toRawJson),
                 divergence.map(Divergence::before).orElse(List.of()).stream()
-                        .map(raw)
+                        .map(toRawJson)
                         .toList());
     }
 }

@@ -13,9 +13,13 @@ import io.ringsim.scenario.generate.ScenarioGenerator;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
-/** Prints the ring and the timeline of each variant as the first seed resolves them, without running anything. */
+/**
+ * The output of {@code run --dry-run}: the ring and the timeline of each variant, without running anything. Random
+ * parts of a scenario are generated from the first seed.
+ */
 final class DryRun {
     private final Shell shell;
     private final Format format;
@@ -33,25 +37,24 @@ final class DryRun {
 
     /** Prints the steps of every variant, including those generated randomly from the first seed. */
     void print(List<Experiment> experiments) {
-        for (var experiment : experiments) {
-            long seed = experiment.seedRange().first();
-            var variants = experiment
-                    .map(written -> ScenarioGenerator.of(written, seed))
-                    .variants();
-            var documents =
-                    variants.stream().map(variant -> document(variant, seed)).toList();
-            new Printout(
-                            csv(documents),
-                            () -> variants.stream()
-                                    .map(variant -> text(variant, seed))
-                                    .collect(Collectors.joining("\n")),
-                            () -> documents.size() == 1 ? documents.get(0) : documents,
-                            () -> documents)
-                    .print(shell, format);
-            if (experiment.isSweep()) {
-                shell.printErr(experiment.first().name() + ": the sweep has " + Amounts.count(experiment.runs(), "run")
-                        + "; the steps are those of seed " + seed);
-            }
+        experiments.forEach(this::printExperiment);
+    }
+
+    private void printExperiment(Experiment experiment) {
+        long seed = experiment.seedRange().first();
+        var variants = experiment
+                .mapScenarios(written -> ScenarioGenerator.generate(written, seed))
+                .variants();
+        var documents =
+                variants.stream().map(variant -> document(variant, seed)).toList();
+        Supplier<String> text =
+                () -> variants.stream().map(variant -> text(variant, seed)).collect(Collectors.joining("\n"));
+        Object json = documents.size() == 1 ? documents.get(0) : documents;
+        new Printout(csv(documents), text, () -> json, () -> documents).print(shell, format);
+
+        if (experiment.isSweep()) {
+            shell.printErr(experiment.firstScenario().name() + ": the sweep has "
+                    + Amounts.count(experiment.runCount(), "run") + "; the steps are those of seed " + seed);
         }
     }
 
@@ -59,8 +62,8 @@ final class DryRun {
         Scenario scenario = variant.scenario();
         var steps = new ArrayList<String>();
         for (var step : scenario.timeline()) {
-            String yaml = new StepText(scenario.ring()).of(step);
-            steps.add(yaml.substring(2, yaml.length() - 2));
+            String yaml = new StepText(scenario.ring()).format(step);
+            steps.add(yaml.substring(2, yaml.length() - 2)); // without the enclosing "{ " and " }"
         }
         return new Document(
                 "ringsim/dry-run/2",
@@ -73,7 +76,9 @@ final class DryRun {
 
     private static DataTable<Row> csv(List<Document> documents) {
         var rows = new ArrayList<Row>();
-        documents.forEach(document -> document.steps().forEach(step -> rows.add(new Row(document.variant(), step))));
+        for (Document document : documents) {
+            document.steps().forEach(step -> rows.add(new Row(document.variant(), step)));
+        }
         var table = DataTable.of(rows).csv("step", Row::step);
         for (String key : documents.get(0).variant().keySet()) {
             table = table.csv(key, row -> row.variant().getOrDefault(key, ""));

@@ -53,7 +53,7 @@ public final class ExplainCommand implements Callable<Integer> {
     private final Shell shell;
 
     @Parameters(paramLabel = "RUN", description = "A run folder, such as out/latest.")
-    private String run = "";
+    private String runFolder = "";
 
     @Option(
             names = "--key",
@@ -72,7 +72,7 @@ public final class ExplainCommand implements Callable<Integer> {
             names = "--metadata",
             description =
                     "Shows the entries of the metadata log instead of a key: schema changes, voters and departures.")
-    private boolean isMetadata;
+    private boolean showsMetadata;
 
     @Option(names = "--all", description = "Shows all events, as all formats except text do.")
     private boolean showsAll;
@@ -86,25 +86,32 @@ public final class ExplainCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        StoredRun stored = Replays.read(run);
+        StoredRun stored = Replays.read(runFolder);
         if (stored.isPartial()) {
             throw BadInputException.in(
-                    run,
+                    runFolder,
                     "this run was interrupted, so a replay would differ",
-                    "use " + stored.replay() + " to complete it");
+                    "use " + stored.replayCommand() + " to complete it");
         }
-        if (isMetadata || (key.isEmpty() && table.isEmpty() && Offender.isMissing(stored.result()))) {
-            if (key.isPresent() || table.isPresent()) {
+        boolean selectsData = key.isPresent() || table.isPresent();
+        boolean hasNoKeyToExplain = !selectsData && Offender.hasFailedWithoutOffender(stored.result());
+        if (showsMetadata || hasNoKeyToExplain) {
+            if (selectsData) {
                 throw BadInputException.in(
                         "--metadata", "the log belongs to no key or table", "omit --key and --table");
             }
             var recorder = new MetadataRecorder();
             return replay(stored, recorder, replay -> print(recorder.log(replay), replay));
         }
-        var recorder = new HistoryRecorder(stored.result(), text("--key", key), text("--table", table));
+        var recorder =
+                new HistoryRecorder(stored.result(), nonBlankValue("--key", key), nonBlankValue("--table", table));
         return replay(stored, recorder, replay -> print(recorder.history(replay)));
     }
 
+    /**
+     * Replays the run with the recorder, and returns the exit code. Calls {@code print} only if the replay has
+     * completed and is identical to the stored run.
+     */
     private int replay(StoredRun stored, RunListener recorder, Consumer<RunResult> print) {
         var style = ProgressStyle.auto(shell.terminal());
         var replayed = Replays.run(shell, style, stored, ScenarioFiles.read(stored), recorder);
@@ -114,14 +121,15 @@ public final class ExplainCommand implements Callable<Integer> {
         RunResult replay = replayed.get();
         if (!replay.traceHash().equals(stored.result().traceHash())) {
             shell.printErr(KeyExplanations.describeDifference(stored.result(), replay)
-                    + " If another version of RingSim stored it, run it again: " + stored.replay());
+                    + " If another version of RingSim stored it, run it again: " + stored.replayCommand());
             return ExitCode.NOT_DETERMINISTIC;
         }
         print.accept(replay);
         return ExitCode.OK;
     }
 
-    private static String text(String option, Optional<String> value) {
+    /** Returns the value of an option, or an empty string if the option is absent. */
+    private static String nonBlankValue(String option, Optional<String> value) {
         if (value.filter(String::isBlank).isPresent()) {
             throw BadInputException.in(option, "the value is empty", "omit " + option + " to use the default");
         }
@@ -161,16 +169,18 @@ public final class ExplainCommand implements Callable<Integer> {
     }
 
     private String text(String title, List<KeyHistory.Entry> events, String... emptyColumns) {
-        var shown = events.stream()
+        var shownEvents = events.stream()
                 .filter(event -> showsAll || event.focus().isPresent())
                 .toList();
 
-        boolean hasSigns = shown.stream()
+        boolean hasSigns = shownEvents.stream()
                 .flatMap(event -> event.focus().stream())
                 .anyMatch(focus -> !focus.sign().isEmpty());
-        int omitted = events.size() - shown.size();
-        return title + "\n\n" + TextTable.of(HistorySection.table(shown).without(emptyColumns))
+        int omittedCount = events.size() - shownEvents.size();
+        return title + "\n\n" + TextTable.of(HistorySection.table(shownEvents).withoutColumns(emptyColumns))
                 + (hasSigns ? "\n" + KeyHistory.LEGEND + "\n" : "")
-                + (omitted == 0 ? "" : "Not shown: " + Amounts.count(omitted, "event") + ". Add --all to see them.\n");
+                + (omittedCount == 0
+                        ? ""
+                        : "Not shown: " + Amounts.count(omittedCount, "event") + ". Add --all to see them.\n");
     }
 }

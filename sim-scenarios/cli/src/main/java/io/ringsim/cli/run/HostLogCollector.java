@@ -12,8 +12,8 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
 /**
- * Copies what the hosts of a run log, at INFO and above, to the run's folder. Logging does not affect a run. Only one
- * run may be in progress while a collector is open.
+ * Copies the log messages of the simulated hosts, at INFO and above, to the run folder. Logging does not affect a run.
+ * All runs share one logger, so only one run may be in progress while a collector is open.
  */
 final class HostLogCollector implements RunListener, AutoCloseable {
     private final RunFolder folder;
@@ -31,7 +31,7 @@ final class HostLogCollector implements RunListener, AutoCloseable {
         var appender = new AppenderBase<ILoggingEvent>() {
             @Override
             protected void append(ILoggingEvent event) {
-                folder.hostLogged(ring.now(), text(event));
+                folder.onHostLog(ring.now(), text(event));
             }
         };
         appender.setContext(logger.getLoggerContext());
@@ -40,7 +40,7 @@ final class HostLogCollector implements RunListener, AutoCloseable {
         @Nullable Level level = logger.getLevel();
         if (!logger.isInfoEnabled()) {
             logger.setLevel(Level.INFO);
-            logger.setAdditive(false); // the console has not asked for these lines
+            logger.setAdditive(false); // keeps the INFO lines away from the console, whose level is higher
         }
         detach = () -> {
             logger.detachAppender(appender);

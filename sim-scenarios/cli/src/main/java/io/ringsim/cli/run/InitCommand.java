@@ -81,21 +81,21 @@ public final class InitCommand implements Callable<Integer> {
         if (Files.exists(scenario, LinkOption.NOFOLLOW_LINKS)) {
             throw BadInputException.in(file, "the file already exists", "name a new file: ringsim init FILE");
         }
-        Outputs.write(scenario, SCENARIO, false);
+        Outputs.create(scenario, SCENARIO);
         Path schema = scenario.resolveSibling(SCHEMA);
         if (Files.exists(schema, LinkOption.NOFOLLOW_LINKS)) {
             shell.printErr("Wrote " + scenario + ". Kept " + schema
                     + "; ringsim validate --schema prints the current schema.");
         } else {
             try {
-                Outputs.write(schema, ScenarioSchema.text(), false);
+                Outputs.create(schema, ScenarioSchema.text());
             } catch (UncheckedIOException failure) {
                 Outputs.discard(scenario, failure);
                 throw failure;
             }
             shell.printErr("Wrote " + scenario + ", and " + schema + " for your editor.");
         }
-        shell.printErr("Next: ringsim run " + ShellWord.quoted(file));
+        shell.printErr("Next: ringsim run " + ShellWord.quote(file));
         return ExitCode.OK;
     }
 }

@@ -15,23 +15,24 @@ final class KeyExplanations {
     private KeyExplanations() {}
 
     /**
-     * Replays a run whose data check has failed, even as expected, and saves the history of the offending key. Does nothing
-     * for other runs, or after an interrupt.
+     * Replays a run in which a data check has failed, and saves the history of the offending key. This includes a
+     * failure that the scenario expects. Does nothing if no data check has failed, or after an interrupt.
      */
-    static void save(
+    static void maybeSave(
             Shell shell, Scenario scenario, RunResult result, RunFolder folder, BooleanSupplier isInterrupted) {
         if (Offender.first(result).isEmpty() || isInterrupted.getAsBoolean()) {
             return;
         }
+        // An empty key and an empty table name select the key and the table of the failed check.
         var recorder = new HistoryRecorder(result, "", "");
         var replay = shell.runner()
                 .get()
                 .run(
                         scenario,
                         result.seed(),
-                        new CompositeRunListener(List.of(recorder, RunListener.until(isInterrupted))));
+                        new CompositeRunListener(List.of(recorder, RunListener.stoppingWhen(isInterrupted))));
         if (replay.traceHash().equals(result.traceHash())) {
-            folder.explain(recorder.history(replay));
+            folder.saveKeyHistory(recorder.history(replay));
         } else if (!isInterrupted.getAsBoolean()) {
             shell.printErr(
                     "The report does not show the history of the offending key. " + describeDifference(result, replay));

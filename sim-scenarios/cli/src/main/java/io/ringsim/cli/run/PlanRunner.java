@@ -37,31 +37,36 @@ public final class PlanRunner implements Rehearsal.Runner, AutoCloseable {
         RunCommand.silenceNodes();
         this.shell = shell;
         this.style = style;
-        this.out = out.filter(this::isWritable);
+        this.out = out.filter(this::probeWritableOrWarn);
     }
 
     @Override
     public RunResult run(Scenario scenario, RunListener listener, String purpose, boolean isReported) {
         LauncherAgent.installFor(scenario);
-        var line = new ProgressLine(shell, style, scenario, interrupt);
-        line.continuing("plan, " + purpose, startNanos);
+        var progressLine = new ProgressLine(shell, style, scenario, interrupt);
+        progressLine.continueCommand("plan, " + purpose, startNanos);
         try {
             long seed = scenario.seed();
-            var listeners = new CompositeRunListener(List.of(listener, line));
+            var listeners = new CompositeRunListener(List.of(listener, progressLine));
             if (!isReported || out.isEmpty()) {
                 return shell.runner().get().run(scenario, seed, listeners);
             }
-            var folder = out.get().resolve(FolderFiles.name(scenario.name())).resolve(Long.toString(seed));
+            var folder = out.get()
+                    .resolve(FolderFiles.toDirectoryName(scenario.name()))
+                    .resolve(Long.toString(seed));
             report = Optional.of(folder.resolve("report.html"));
             return new RecordingRunner(shell, out.get(), interrupt::isRequested)
-                    .run(scenario, folder, seed, listeners, false);
+                    .runWithoutKeyHistory(scenario, folder, seed, listeners);
         } finally {
-            line.close();
+            progressLine.close();
         }
     }
 
-    /** The answer matters more than its report. */
-    private boolean isWritable(Path folder) {
+    /**
+     * Creates the folder and a temporary file in it, and returns whether that succeeded. A failure only prints a
+     * warning, because the plan is useful without a report.
+     */
+    private boolean probeWritableOrWarn(Path folder) {
         try {
             Files.delete(Files.createTempFile(Files.createDirectories(folder), "plan", null));
             return true;

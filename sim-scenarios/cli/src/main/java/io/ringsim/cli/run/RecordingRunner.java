@@ -21,14 +21,25 @@ import java.util.stream.Stream;
 
 /** Runs one seed of a variant and writes its run folder below {@code out}. */
 record RecordingRunner(Shell shell, Path out, BooleanSupplier isInterrupted) {
-    /** Blocks until the run has ended. No other run may be in progress if the scenario has hosts; see {@link HostLogCollector}. */
+    /**
+     * Runs a seed, writes its run folder, and returns the result. Blocks until the run has ended. No other run may be
+     * in progress if the scenario simulates hosts; see {@link HostLogCollector}.
+     */
     RunResult run(VariantFolder variant, long seed, RunListener listener) {
-        return run(variant.scenario(), variant.run(seed), seed, listener, true);
+        return runAndRecord(variant.scenario(), variant.runFolder(seed), seed, listener, /* explainsFailure= */ true);
     }
 
-    /** With {@code explainsFailure}, a failed data check costs a second simulation; see {@link KeyExplanations}. */
-    RunResult run(Scenario written, Path path, long seed, RunListener listener, boolean explainsFailure) {
-        var scenario = ConfigurationGenerator.of(written, seed);
+    /**
+     * Runs a seed and writes the given run folder. Unlike {@link #run}, this method does not simulate the scenario a
+     * second time to explain a failed data check; see {@link KeyExplanations}.
+     */
+    RunResult runWithoutKeyHistory(Scenario written, Path path, long seed, RunListener listener) {
+        return runAndRecord(written, path, seed, listener, /* explainsFailure= */ false);
+    }
+
+    private RunResult runAndRecord(
+            Scenario written, Path path, long seed, RunListener listener, boolean explainsFailure) {
+        var scenario = ConfigurationGenerator.generate(written, seed);
         try (var folder = open(written, path, seed, listener);
                 var logs = new HostLogCollector(folder)) {
             try {
@@ -36,7 +47,7 @@ record RecordingRunner(Shell shell, Path out, BooleanSupplier isInterrupted) {
                         .get()
                         .run(scenario, seed, new CompositeRunListener(List.of(folder, logs, listener)));
                 if (explainsFailure) {
-                    KeyExplanations.save(shell, scenario, result, folder, isInterrupted);
+                    KeyExplanations.maybeSave(shell, scenario, result, folder, isInterrupted);
                 }
                 folder.finish(result);
                 return result;
@@ -48,42 +59,52 @@ record RecordingRunner(Shell shell, Path out, BooleanSupplier isInterrupted) {
     }
 
     /**
-     * Runs a seed again to record its events, unless it has a run folder. After an interrupt nothing runs again, so
-     * that the user does not have to wait; an interrupted run is saved without events.
+     * Provides the run folder for a result. If the folder exists, the link {@code latest} is pointed at it. The folder
+     * of an interrupted run is written without events. Any other seed runs again to record its events, except after an
+     * interrupt, so that the user does not have to wait.
      */
-    void save(VariantFolder variant, RunResult result) {
-        if (variant.holds(result)) {
-            FolderFiles.pointLatest(out, variant.run(result.seed()));
+    void ensureRunFolder(VariantFolder variant, RunResult result) {
+        if (variant.hasReportOf(result)) {
+            FolderFiles.pointLatest(out, variant.runFolder(result.seed()));
         } else if (result.isPartial()) {
             try (var folder = open(
-                    variant.scenario(), variant.run(result.seed()), result.seed(), RunListener.until(isInterrupted))) {
+                    variant.scenario(),
+                    variant.runFolder(result.seed()),
+                    result.seed(),
+                    RunListener.stoppingWhen(isInterrupted))) {
                 folder.finish(result);
             }
         } else if (!isInterrupted.getAsBoolean()) {
-            run(variant, result.seed(), RunListener.until(isInterrupted));
+            run(variant, result.seed(), RunListener.stoppingWhen(isInterrupted));
         }
     }
 
-    /** Returns the result of a run that has thrown. Rethrows a lack of memory or disk space, which affects all runs. */
+    /**
+     * Returns the result of a run that has thrown an exception. Rethrows the exception if it is caused by a lack of
+     * memory or by an unusable run folder, because such a problem affects all runs.
+     */
     static RunResult errorResult(Scenario scenario, long seed, Throwable thrown) {
-        if (thrown instanceof RuntimeException failure
-                && Stream.iterate(thrown, Objects::nonNull, Throwable::getCause)
-                        .anyMatch(cause -> cause instanceof OutOfMemoryError || cause instanceof RunFolderException)) {
+        if (thrown instanceof RuntimeException failure && affectsAllRuns(failure)) {
             throw failure;
         }
         return RunResult.error(scenario.name(), seed, inputError(thrown).orElse("internal error: " + thrown), thrown);
+    }
+
+    private static boolean affectsAllRuns(Throwable thrown) {
+        return Stream.iterate(thrown, Objects::nonNull, Throwable::getCause)
+                .anyMatch(cause -> cause instanceof OutOfMemoryError || cause instanceof RunFolderException);
     }
 
     /** Returns the message of an exception that the scenario or a plug-in has caused, or empty for a bug in RingSim. */
     static Optional<String> inputError(Throwable thrown) {
         return thrown instanceof BadInputException bad
                 ? Optional.of(bad.problems().get(0).headline())
-                : PluginException.in(thrown).map(Throwable::getMessage);
+                : PluginException.findInCauses(thrown).map(Throwable::getMessage);
     }
 
     private RunFolder open(Scenario scenario, Path path, long seed, RunListener listener) {
-        var allocated = RunListener.SetUp.ALLOCATING_TOKENS.reportingTo(
+        var allocationProgress = RunListener.SetUp.ALLOCATING_TOKENS.progressCallback(
                 listener, scenario.ring().nodes().size());
-        return RunFolder.open(out, path, scenario.name(), seed, ScenarioLock.text(scenario, seed, allocated));
+        return RunFolder.open(out, path, scenario.name(), seed, ScenarioLock.text(scenario, seed, allocationProgress));
     }
 }

@@ -15,27 +15,33 @@ final class RemainingTime {
     /** The factor by which the speeds in the last two thirds of the elapsed time may differ. */
     private static final double SPEED_CHANGE_MAX = 1.3;
 
-    /** The completed fraction by the elapsed nanoseconds, at most one entry for each percent of that time. */
-    private final NavigableMap<Long, Double> progress = new TreeMap<>();
+    /**
+     * The completed fraction by elapsed time. To limit the size, a sample is added only when 1% of the elapsed time has
+     * passed since the previous sample.
+     */
+    private final NavigableMap<Long, Double> fractionByNanos = new TreeMap<>();
 
     RemainingTime() {
-        progress.put(0L, 0.0);
+        fractionByNanos.put(0L, 0.0);
     }
 
     /** Records the completed fraction, from 0 to 1, and returns the estimate if there is one. */
     Optional<Duration> update(Duration elapsed, double fraction) {
-        long now = elapsed.toNanos();
-        if (now - progress.lastKey() > now / 100) {
-            progress.put(now, fraction);
+        long elapsedNanos = elapsed.toNanos();
+        if (elapsedNanos - fractionByNanos.lastKey() > elapsedNanos / 100) {
+            fractionByNanos.put(elapsedNanos, fraction);
         }
-        var first = progress.floorEntry(now / 3);
-        var second = progress.floorEntry(now / 3 * 2);
-        if (elapsed.compareTo(ELAPSED_MIN) < 0 || first.getKey().equals(second.getKey())) {
+        var firstThird = fractionByNanos.floorEntry(elapsedNanos / 3);
+        var secondThird = fractionByNanos.floorEntry(elapsedNanos / 3 * 2);
+        if (elapsed.compareTo(ELAPSED_MIN) < 0 || firstThird.getKey().equals(secondThird.getKey())) {
             return Optional.empty();
         }
-        double earlier = (second.getValue() - first.getValue()) / (second.getKey() - first.getKey());
-        double recent = (fraction - second.getValue()) / (now - second.getKey());
-        boolean isSteady = recent > 0 && recent <= SPEED_CHANGE_MAX * earlier && earlier <= SPEED_CHANGE_MAX * recent;
-        return isSteady ? Optional.of(Duration.ofNanos((long) ((1 - fraction) / recent))) : Optional.empty();
+        double earlierSpeed =
+                (secondThird.getValue() - firstThird.getValue()) / (secondThird.getKey() - firstThird.getKey());
+        double recentSpeed = (fraction - secondThird.getValue()) / (elapsedNanos - secondThird.getKey());
+        boolean isSteady = recentSpeed > 0
+                && recentSpeed <= SPEED_CHANGE_MAX * earlierSpeed
+                && earlierSpeed <= SPEED_CHANGE_MAX * recentSpeed;
+        return isSteady ? Optional.of(Duration.ofNanos((long) ((1 - fraction) / recentSpeed))) : Optional.empty();
     }
 }

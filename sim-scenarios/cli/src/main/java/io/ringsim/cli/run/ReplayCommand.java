@@ -59,12 +59,12 @@ public final class ReplayCommand implements Callable<Integer> {
             RunResult result = replayed.get();
             replay.finish(result);
             new DiffPrinter(shell, output.format(), "stored", "now").print(replay.diff());
-            boolean hasOtherMessages = replay.hasDifferentTrace(result);
-            if (hasOtherMessages) {
+            boolean hasDifferentMessages = replay.hasDifferentTrace(result);
+            if (hasDifferentMessages) {
                 shell.printErr("The messages between actors differ: the trace hash was "
                         + stored.result().traceHash() + " and is now " + result.traceHash() + ".");
             }
-            return replay.diff().first().isEmpty() && !hasOtherMessages ? ExitCode.OK : ExitCode.NOT_DETERMINISTIC;
+            return replay.diff().first().isEmpty() && !hasDifferentMessages ? ExitCode.OK : ExitCode.NOT_DETERMINISTIC;
         }
     }
 }

@@ -41,14 +41,15 @@ final class Replays {
      * @return false if the user interrupted the replay
      */
     static boolean observe(Shell shell, String run, StoredRun stored, Scenario scenario, RunListener view) {
-        var hash = run(shell, ProgressStyle.auto(shell.terminal()), stored, scenario, view)
-                .map(RunResult::traceHash);
-        if (hash.isPresent()
-                && !stored.isPartial()
-                && !hash.get().equals(stored.result().traceHash())) {
-            shell.printErr("This output is from a replay that differs from the stored run. To see where, run:"
-                    + " ringsim replay " + ShellWord.quoted(run) + StoredRun.pluginOptions());
+        var replay = run(shell, ProgressStyle.auto(shell.terminal()), stored, scenario, view);
+        if (replay.isEmpty()) {
+            return false;
         }
-        return hash.isPresent();
+        if (!stored.isPartial()
+                && !replay.get().traceHash().equals(stored.result().traceHash())) {
+            shell.printErr("This output is from a replay that differs from the stored run. To see where, run:"
+                    + " ringsim replay " + ShellWord.quote(run) + StoredRun.pluginOptions());
+        }
+        return true;
     }
 }

@@ -15,7 +15,7 @@ import io.ringsim.history.RequestCounts;
 import io.ringsim.host.setting.Profile;
 import io.ringsim.probe.Assertion;
 import io.ringsim.probe.Probe;
-import io.ringsim.report.Answer;
+import io.ringsim.report.CalibrationCaveat;
 import io.ringsim.report.DataTable;
 import io.ringsim.report.RunJson;
 import io.ringsim.scenario.Scenario;
@@ -51,31 +51,31 @@ final class ResultsPrinter {
 
     /** Prints the line with which a suite reports that a scenario has ended. */
     void printLine(ScenarioResult scenario, Optional<Baseline> baseline) {
-        var status =
-                SuiteResult.of(List.of(scenario), List.of(), false, baseline).status(scenario);
-        String word = String.format(Locale.ROOT, "%-10s", RunJson.word(status));
-        String runs = scenario.runs() > 1 ? scenario.outcomes() + ", " : "";
+        var status = SuiteResult.of(List.of(scenario), List.of(), /* interrupted= */ false, baseline)
+                .status(scenario);
+        String word = String.format(Locale.ROOT, "%-10s", RunJson.lowerCaseName(status));
+        String runs = scenario.runs() > 1 ? scenario.formatOutcomes() + ", " : "";
         out.print(paint(word, status == Status.PASSED, List.of()) + scenario.name() + " (" + runs
                 + Amounts.duration(scenario.wallTime()) + ")\n");
         out.flush();
     }
 
     private String paint(String text, boolean passed, List<Warning> warnings) {
-        var good = warnings.isEmpty() ? Color.GREEN : Color.YELLOW;
-        return terminal.paint(passed ? good : Color.RED, text);
+        var passedColor = warnings.isEmpty() ? Color.GREEN : Color.YELLOW;
+        return terminal.paint(passed ? passedColor : Color.RED, text);
     }
 
     private String outcomes(ScenarioResult scenario) {
-        return paint(scenario.outcomes(), scenario.outcome() == Status.PASSED, scenario.warnings());
+        return paint(scenario.formatOutcomes(), scenario.outcome() == Status.PASSED, scenario.warnings());
     }
 
     /** Prints the number of runs of one file with each outcome. */
     void printHeadline(SuiteResult sweep) {
-        String totals = paint(sweep.sweepTotals(), sweep.passed(), sweep.warnings());
+        String totals = paint(sweep.sweepTotals(), sweep.hasPassed(), sweep.warnings());
         out.print(sweep.scenarios().get(0).scenario() + ": " + totals + "\n");
     }
 
-    /** Prints which parts of the scenarios' results no real cluster has confirmed, if there are any. */
+    /** Prints a note if the results rely on parts of the model that were not validated against a real cluster. */
     void printCaveat(List<Scenario> scenarios) {
         var profiles = scenarios.stream()
                 .flatMap(scenario -> scenario.profiles().stream())
@@ -83,69 +83,85 @@ final class ResultsPrinter {
                 .toList();
         boolean hasLatencies = scenarios.stream()
                 .anyMatch(scenario -> !scenario.workloads().isEmpty() || scenario.hasBackgroundTraffic());
-        Answer.caveat(profiles, hasLatencies).ifPresent(caveat -> out.print(caveat + "\n"));
+        CalibrationCaveat.of(profiles, hasLatencies).ifPresent(caveat -> out.print(caveat + "\n"));
     }
 
     /** Prints what the seeds of a variant covered: probes, assertions, requests and checks. */
     void printCoverage(ScenarioResult variant, SweepResult sweep) {
         var text = new StringBuilder(variant.name() + ": " + outcomes(variant) + "\n\n");
-        if (!sweep.unreached().isEmpty()) {
+        if (!sweep.unreachedProbes().isEmpty()) {
             int probeCount = Probe.values().length;
-            text.append("Probes: " + (probeCount - sweep.unreached().size()) + " of " + probeCount
+            text.append("Probes: " + (probeCount - sweep.unreachedProbes().size()) + " of " + probeCount
                     + " reached. Not reached:\n");
-            sweep.unreached().forEach(probe -> text.append("  " + probe + ": " + probe.description() + "\n"));
+            sweep.unreachedProbes().forEach(probe -> text.append("  " + probe + ": " + probe.description() + "\n"));
             text.append("\n");
         }
-        if (!sweep.unreachedMoves().isEmpty()) {
+        if (!sweep.unreachedStagesByAction().isEmpty()) {
             text.append("Moves, with the states of their node that no seed reached:\n");
-            sweep.unreachedMoves().forEach((move, stages) -> text.append("  " + move + ": " + stages + "\n"));
+            sweep.unreachedStagesByAction().forEach((move, stages) -> text.append("  " + move + ": " + stages + "\n"));
             text.append("\n");
         }
-        int assertions = Assertion.values().length;
-        text.append("Assertions: " + (assertions - sweep.unevaluated().size()) + " of " + assertions + " evaluated.");
-        text.append(sweep.unevaluated().isEmpty() ? "\n" : " Not evaluated:\n");
-        sweep.unevaluated().forEach(rule -> text.append("  " + rule + ": " + rule.sentence() + "\n"));
+        int assertionCount = Assertion.values().length;
+        text.append("Assertions: "
+                + (assertionCount - sweep.unevaluatedAssertions().size()) + " of " + assertionCount + " evaluated.");
+        text.append(sweep.unevaluatedAssertions().isEmpty() ? "\n" : " Not evaluated:\n");
+        sweep.unevaluatedAssertions().forEach(rule -> text.append("  " + rule + ": " + rule.sentence() + "\n"));
         text.append("\n");
-        text.append(sweep.requests().isEmpty() ? "" : requests(sweep) + REQUESTS_NOTE);
+        text.append(sweep.requests().isEmpty() ? "" : requestTable(sweep) + REQUESTS_NOTE);
         out.print(terminal.fit(text + CheckTables.ofSweep(sweep.checks())));
     }
 
-    /** Prints the failures and regressions, the table, the notes and, if asked, the totals. */
-    void print(SuiteResult suite, ResultTable table, boolean hasTotals) {
+    /** Prints the failures and regressions, the table and the notes. */
+    void print(SuiteResult suite, ResultTable table) {
         var boundaries = table.boundaries();
         boundaries.forEach(boundary -> out.print(boundary + "\n"));
-        printFindings(suite, !boundaries.isEmpty());
+        printFindings(suite, /* isSearch= */ !boundaries.isEmpty());
         printTable(table);
         suite.notes().forEach(note -> out.print(note + "\n"));
-        out.print(hasTotals ? suite.totals() + "\n" : "");
     }
 
-    /** Prints the failures and regressions. Those of one scenario are limited, so that they do not bury the others. In a search, a missed bound is a result. */
+    void printTotals(SuiteResult suite) {
+        out.print(suite.totals() + "\n");
+    }
+
+    /**
+     * Prints the failures and regressions. At most {@link #FAILURES_SHOWN} failures are printed for each scenario, so
+     * that one scenario does not hide the others.
+     *
+     * @param isSearch whether the sweep looks for the value at which runs begin to fail. A run that only misses a bound
+     *     is then an expected result, and is not printed.
+     */
     private void printFindings(SuiteResult suite, boolean isSearch) {
-        var counts = new LinkedHashMap<String, Integer>();
+        var failureCounts = new LinkedHashMap<String, Integer>();
         for (var finding : suite.findings()) {
             String heading = "\n" + terminal.paint(Color.RED, finding.heading());
             var failure = finding.failure();
             if (failure.isEmpty()) {
                 out.print(heading + "\n" + finding.text().indent(2));
-            } else if (!(isSearch && failure.get().missedBound().isPresent())
-                    && counts.merge(finding.scenario().name(), 1, Integer::sum) <= FAILURES_SHOWN) {
+                continue;
+            }
+            if (isSearch && failure.get().missedBound().isPresent()) {
+                continue;
+            }
+            int failureCount = failureCounts.merge(finding.scenario().name(), 1, Integer::sum);
+            if (failureCount <= FAILURES_SHOWN) {
                 out.print(heading + ", " + finding.text() + "\n"
                         + String.join("\n", failure.get().commands()).indent(2)
-                        + others(failure.get().seeds()));
+                        + formatOtherSeeds(failure.get().seeds()));
             }
         }
-        counts.forEach((name, count) -> {
-            if (count > FAILURES_SHOWN) {
-                out.print("\n" + name + " has " + Amounts.count(count - FAILURES_SHOWN, "more distinct failure")
+        for (var scenario : failureCounts.entrySet()) {
+            int omittedCount = scenario.getValue() - FAILURES_SHOWN;
+            if (omittedCount > 0) {
+                out.print("\n" + scenario.getKey() + " has " + Amounts.count(omittedCount, "more distinct failure")
                         + "; --format json lists all of them\n");
             }
-        });
+        }
     }
 
     void printTable(ResultTable table) {
         if (isText && !table.isEmpty()) {
-            out.print("\n" + terminal.fit(TextTable.of(table.text(this::outcomes))) + "\n");
+            out.print("\n" + terminal.fit(TextTable.of(table.toTextTable(this::outcomes))) + "\n");
             table.legend().forEach(line -> out.print(line + "\n"));
         } else if (isText) {
             out.print("\n");
@@ -156,7 +172,7 @@ final class ResultsPrinter {
         out.print("Report: " + page + "\n");
     }
 
-    private static String requests(SweepResult sweep) {
+    private static String requestTable(SweepResult sweep) {
         return TextTable.of(DataTable.of(sweep.requests())
                 .text("Request", RequestCounts::kind)
                 .count("Sent to a node", RequestCounts::sent)
@@ -167,7 +183,7 @@ final class ResultsPrinter {
     }
 
     /** Lists the other seeds of a failure, so that a fix can be tested on them without another sweep. */
-    private static String others(List<Long> seeds) {
+    private static String formatOtherSeeds(List<Long> seeds) {
         if (seeds.size() == 1) {
             return "";
         }

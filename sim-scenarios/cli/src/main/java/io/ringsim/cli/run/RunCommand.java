@@ -2,7 +2,6 @@ package io.ringsim.cli.run;
 
 import io.ringsim.check.expectation.ScenarioMetrics;
 import io.ringsim.cli.terminal.ExitCode;
-import io.ringsim.cli.terminal.Format;
 import io.ringsim.cli.terminal.Interrupt;
 import io.ringsim.cli.terminal.OutputOptions;
 import io.ringsim.cli.terminal.ProgressOption;
@@ -34,6 +33,7 @@ import java.util.concurrent.Callable;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Help;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
@@ -88,9 +88,9 @@ public final class RunCommand implements Callable<Integer> {
     static final String METRIC =
             "The metrics to show, for example bootstrap.duration or 'clients.*.p99'. '*' selects all.";
 
-    private static final String LOG = "ringsim.log";
+    private static final String LOG_PROPERTY = "ringsim.log";
 
-    private static final List<Map.Entry<String, String>> TASKS = List.of(
+    private static final List<Map.Entry<String, String>> OPTIONS_BY_TASK = List.of(
             Map.entry("Select scenarios", "--name --tag --exclude-tag"),
             Map.entry("Change a scenario", "--seed --set --until --dry-run"),
             Map.entry("Try many values or seeds", "--vary --any-pass --seeds --stop-at-first --fresh --keep"),
@@ -100,10 +100,10 @@ public final class RunCommand implements Callable<Integer> {
     private final Shell shell;
 
     @Mixin
-    private ScenarioOptions scenarios = new ScenarioOptions();
+    private ScenarioOptions scenarioOptions = new ScenarioOptions();
 
     @Mixin
-    private SweepOptions sweep = new SweepOptions();
+    private SweepOptions sweepOptions = new SweepOptions();
 
     @Mixin
     private ScenarioFilter filter = new ScenarioFilter();
@@ -158,27 +158,31 @@ public final class RunCommand implements Callable<Integer> {
     /** Groups the options in the help by task. */
     @Spec
     void setSpec(CommandSpec command) {
-        command.usageMessage().sectionMap().put(UsageMessageSpec.SECTION_KEY_OPTION_LIST, help -> {
-            var text = new StringBuilder();
-            var others = new ArrayList<>(command.options());
-            for (var task : TASKS) {
-                var options = Stream.of(task.getValue().split(" ", -1))
-                        .map(command::findOption)
-                        .toList();
-                others.removeAll(options);
-                text.append("\n" + task.getKey() + ":\n" + help.optionListExcludingGroups(options));
-            }
-            others.removeIf(OptionSpec::hidden);
-            return text + "\nControl the output:\n" + help.optionListExcludingGroups(others);
-        });
+        command.usageMessage()
+                .sectionMap()
+                .put(UsageMessageSpec.SECTION_KEY_OPTION_LIST, help -> formatOptions(command, help));
+    }
+
+    private static String formatOptions(CommandSpec command, Help help) {
+        var text = new StringBuilder();
+        var outputOptions = new ArrayList<>(command.options());
+        for (var task : OPTIONS_BY_TASK) {
+            var options = Stream.of(task.getValue().split(" ", -1))
+                    .map(command::findOption)
+                    .toList();
+            outputOptions.removeAll(options);
+            text.append("\n" + task.getKey() + ":\n" + help.optionListExcludingGroups(options));
+        }
+        outputOptions.removeIf(OptionSpec::hidden);
+        return text + "\nControl the output:\n" + help.optionListExcludingGroups(outputOptions);
     }
 
     @Override
     public Integer call() {
         silenceNodes();
-        var loadedFiles = scenarios.load(shell, Path.of(out), dryRun);
+        var loadedFiles = scenarioOptions.load(shell, Path.of(out), dryRun);
         var files = filter.select(loadedFiles, shell);
-        boolean isSuite = scenarios.isSuite();
+        boolean isSuite = scenarioOptions.isSuite();
         boolean isSweep = isSuite || files.get(0).experiment().isSweep();
         ProgressStyle style = progress.style(shell.terminal());
         checkOptions(files);
@@ -191,64 +195,68 @@ public final class RunCommand implements Callable<Integer> {
                             .toList());
             return ExitCode.OK;
         }
-        // The replay of a failure must not replace the results of its suite.
-        boolean writesResults = !scenarios.isReplay() || baseline.isPresent();
-        if (writesResults) {
+        if (writesSuiteFiles(baseline)) {
             SuiteFiles.remove(Path.of(out));
         }
         try (var interrupt = Interrupt.watch()) {
             var recorder = new RecordingRunner(shell, Path.of(out), interrupt::isRequested);
-            var pool = isSweep || sweep.needsPool()
-                    ? Optional.of(new ScenarioSweep(recorder, sweep, files, isSuite))
-                    : Optional.<ScenarioSweep>empty();
-            var results = pool.map(runs -> runAll(runs, style, baseline))
-                    .orElseGet(() -> List.of(runSingle(files.get(0).variants().get(0), recorder, style, interrupt)));
-            var summaries = results.stream()
-                    .map(variant -> ScenarioResult.of(variant, Path.of(out), results.size()))
-                    .toList();
-            var suite = SuiteResult.of(summaries, VariantResult.warningsOf(results), interrupt.isRequested(), baseline);
+            List<VariantResult> results;
+            int errorCode = ExitCode.OK;
+            if (isSweep || sweepOptions.needsPool()) {
+                var scenarioSweep = new ScenarioSweep(recorder, sweepOptions, files, isSuite);
+                results = runAll(scenarioSweep, style, baseline);
+                errorCode = scenarioSweep.errorCode();
+            } else {
+                results = List.of(runSingle(files.get(0).variants().get(0), recorder, style, interrupt));
+            }
+
+            SuiteResult suite = summarize(results, interrupt, baseline);
             var table = new ResultTable(suite, baseline, new MetricSelection(metrics));
-            if (writesResults) {
-                SuiteFiles.write(Path.of(out), table, results);
-            }
-            var pages = writePages(files, results, suite, baseline);
-            print(results, suite, table, isSweep);
-            var printer = new ResultsPrinter(shell, output.format());
-            pages.forEach(printer::printReport);
-            if (isSuite || baseline.isPresent()) {
-                printer.printReport(Path.of(out, SuiteFiles.PAGE));
-            }
-            int errorCode = pool.map(ScenarioSweep::errorCode).orElse(ExitCode.OK);
+            List<Path> pages = writeReports(files, results, suite, table, baseline);
+            new RunOutput(shell, output.format(), metrics, isVerbose, isSuite, isSweep)
+                    .print(results, suite, table, pages);
             if (errorCode == ExitCode.BUG) {
                 shell.printErr("Please report the internal error. Its stack trace is in "
                         + Path.of(out, SuiteFiles.JUNIT) + ".");
             }
-            if (suite.interrupted()) {
-                return ExitCode.INTERRUPTED;
-            }
-            return errorCode == ExitCode.OK ? exitCode(suite, results) : errorCode;
+            return exitCode(suite, results, errorCode);
         }
     }
 
+    /**
+     * Returns whether to replace the {@link SuiteFiles} in the output directory. The replay of one failure keeps the
+     * files of the suite that found the failure, unless the replay is compared with a baseline.
+     */
+    private boolean writesSuiteFiles(Optional<Baseline> baseline) {
+        return !scenarioOptions.isReplay() || baseline.isPresent();
+    }
+
+    private SuiteResult summarize(List<VariantResult> results, Interrupt interrupt, Optional<Baseline> baseline) {
+        var summaries = results.stream()
+                .map(variant -> ScenarioResult.of(variant, Path.of(out), results.size()))
+                .toList();
+        return SuiteResult.of(summaries, VariantResult.warningsOf(results), interrupt.isRequested(), baseline);
+    }
+
     private void checkOptions(List<ScenarioOptions.Loaded> files) {
-        sweep.check();
-        if (needsOnePass
-                && (sweep.stopsAtFirst
-                        || files.stream().allMatch(file -> file.variants().size() == 1))) {
+        sweepOptions.check();
+        boolean comparesValues = !sweepOptions.stopsAtFirst
+                && files.stream().anyMatch(file -> file.variants().size() != 1);
+        if (needsOnePass && !comparesValues) {
             throw BadInputException.in(
                     "--any-pass",
                     "this option needs a run of each of several values",
                     "add --vary KEY=FROM..TO, and omit --stop-at-first");
         }
         if (!metrics.isEmpty()) {
-            new MetricSelection(metrics).requireAmong(possibleMetrics(files), "--metric");
+            new MetricSelection(metrics).requireMatches(possibleMetrics(files), "--metric");
         }
     }
 
-    /** The events of a run already record the faults that nodes log. */
+    /** Turns off the nodes' logging, unless the user has configured it. The events of a run already record the faults. */
     static void silenceNodes() {
-        if (System.getProperty(LOG) == null) {
-            System.setProperty(LOG, "OFF");
+        if (System.getProperty(LOG_PROPERTY) == null) {
+            System.setProperty(LOG_PROPERTY, "OFF");
         }
     }
 
@@ -271,12 +279,20 @@ public final class RunCommand implements Callable<Integer> {
                 files.stream().map(ScenarioOptions.Loaded::path).toList()));
     }
 
-    /** Writes the page of each file that is a sweep. Returns the pages that add something to the page of a suite. */
-    private List<Path> writePages(
+    /**
+     * Writes the {@link SuiteFiles}, and an HTML page for each scenario file that is a sweep. Returns the pages whose
+     * paths are printed for the user.
+     */
+    private List<Path> writeReports(
             List<ScenarioOptions.Loaded> files,
             List<VariantResult> results,
             SuiteResult suite,
+            ResultTable table,
             Optional<Baseline> baseline) {
+        if (writesSuiteFiles(baseline)) {
+            SuiteFiles.write(Path.of(out), table, results);
+        }
+
         var pages = new ArrayList<Path>();
         for (var file : files) {
             if (!file.experiment().isSweep()) {
@@ -289,66 +305,23 @@ public final class RunCommand implements Callable<Integer> {
                     .filter(variant -> variant.folder().file().equals(file.path()))
                     .toList();
             var fileResult = SuiteResult.of(rows, VariantResult.warningsOf(runs), suite.interrupted(), baseline);
-            Path page = Path.of(out, FolderFiles.name(rows.get(0).scenario()), "experiment.html");
+            Path page = Path.of(out, FolderFiles.toDirectoryName(rows.get(0).scenario()), "experiment.html");
             FolderFiles.write(
                     page, ResultsPage.html(new ResultTable(fileResult, baseline, new MetricSelection(metrics)), "../"));
-            if (!scenarios.isSuite() || rows.size() > 1) {
+            if (!scenarioOptions.isSuite() || rows.size() > 1) {
                 pages.add(page);
             }
         }
+        if (scenarioOptions.isSuite() || baseline.isPresent()) {
+            pages.add(Path.of(out, SuiteFiles.PAGE));
+        }
         return pages;
-    }
-
-    private void print(List<VariantResult> results, SuiteResult suite, ResultTable table, boolean isSweep) {
-        table.unmatched().forEach(name -> shell.printErr("warning: no run has a value for " + name));
-        var data = new RunData(shell, output.format(), results, suite, new MetricSelection(metrics));
-        var printer = new ResultsPrinter(shell, output.format());
-        var first = results.get(0);
-        boolean isText = output.format() == Format.TEXT;
-        if (isSweep && isText) {
-            printOpening(results, suite, printer);
-        } else if (isSweep) {
-            data.print(true);
-        } else if (isText || (metrics.isEmpty() && output.format() != Format.CSV)) {
-            first.runs().forEach(runPrinter(first)::print);
-        } else {
-            data.print(false);
-            first.runs().forEach(runPrinter(first)::printSummary);
-        }
-        if (isSweep || suite.baseline().isPresent()) {
-            printer.print(suite, table, scenarios.isSuite() || suite.baseline().isPresent());
-        } else if (!metrics.isEmpty()) {
-            printer.printTable(table);
-        }
-    }
-
-    /** Prints the checks of each variant if asked to, and then the headline, which a suite does not have. */
-    private void printOpening(List<VariantResult> variants, SuiteResult suite, ResultsPrinter printer) {
-        for (int i = 0; isVerbose && i < variants.size(); i++) {
-            var variant = variants.get(i);
-            var summary = suite.scenarios().get(i);
-            if (summary.runs() == 1 && summary.variant().isEmpty()) {
-                variant.runs().forEach(runPrinter(variant)::print);
-            } else {
-                printer.printCoverage(summary, variant.totals());
-            }
-        }
-        if (!scenarios.isSuite()) {
-            printer.printHeadline(suite);
-        }
-        printer.printCaveat(
-                variants.stream().map(variant -> variant.folder().scenario()).toList());
-    }
-
-    private RunPrinter runPrinter(VariantResult variant) {
-        return new RunPrinter(
-                shell, output.format(), isVerbose, run -> variant.folder().run(run.seed()));
     }
 
     private VariantResult runSingle(
             VariantFolder variant, RecordingRunner recorder, ProgressStyle style, Interrupt interrupt) {
         long seed = variant.scenario().seed();
-        Scenario scenario = ConfigurationGenerator.of(variant.scenario(), seed);
+        Scenario scenario = ConfigurationGenerator.generate(variant.scenario(), seed);
         shell.printErr(scenario.name() + ": seed " + seed + ", profile " + scenario.profile() + ", membership "
                 + scenario.membership());
         try (var line = new ProgressLine(shell, style, scenario, interrupt)) {
@@ -357,30 +330,43 @@ public final class RunCommand implements Callable<Integer> {
         }
     }
 
-    private List<VariantResult> runAll(ScenarioSweep runs, ProgressStyle style, Optional<Baseline> baseline) {
+    private List<VariantResult> runAll(ScenarioSweep scenarioSweep, ProgressStyle style, Optional<Baseline> baseline) {
         var printer = new ResultsPrinter(shell, output.format());
-        Consumer<VariantResult> ended =
-                variant -> printer.printLine(ScenarioResult.of(variant, Path.of(out), runs.variants()), baseline);
-        if (sweep.listen.isEmpty()) {
-            return runs.run(style, queue -> {}, ended);
+        Consumer<VariantResult> onVariantEnded = variant ->
+                printer.printLine(ScenarioResult.of(variant, Path.of(out), scenarioSweep.variantCount()), baseline);
+        if (sweepOptions.listen.isEmpty()) {
+            return scenarioSweep.run(style, queue -> {}, onVariantEnded);
         }
-        try (var host = SweepWorkers.listen(shell, sweep.listen, sweep.secretFile)) {
-            var results = runs.run(style, host::share, ended);
-            shell.printErr("workers ran " + Amounts.count(host.resultsOfWorkers(), "seed"));
+        try (var host = SweepWorkers.listen(shell, sweepOptions.listen, sweepOptions.secretFile)) {
+            var results = scenarioSweep.run(style, host::share, onVariantEnded);
+            shell.printErr("workers ran " + Amounts.count(host.workerResultCount(), "seed"));
             return results;
         }
     }
 
-    private int exitCode(SuiteResult suite, List<VariantResult> results) {
+    /**
+     * Returns the exit code of the command. An interrupt has the highest precedence, then an exception, and then the
+     * outcomes of the runs.
+     *
+     * @param errorCode the exit code for the exceptions that runs have thrown, or {@link ExitCode#OK}
+     */
+    private int exitCode(SuiteResult suite, List<VariantResult> results, int errorCode) {
+        if (suite.interrupted()) {
+            return ExitCode.INTERRUPTED;
+        }
+        if (errorCode != ExitCode.OK) {
+            return errorCode;
+        }
         boolean losesData = results.stream()
                 .flatMap(variant -> variant.totals().failures().stream())
                 .anyMatch(group -> group.first().dataLoss().isPresent());
-        if (needsOnePass && !losesData && suite.hasPassInEachFile() && !suite.hasRegression()) {
+        boolean hasSearchSucceeded = needsOnePass && !losesData && suite.hasPassInEachFile();
+        if (hasSearchSucceeded && !suite.hasRegression()) {
             return ExitCode.OK;
         }
         if (suite.hasFailure() || suite.hasRegression()) {
             return ExitCode.FAILED;
         }
-        return suite.passed() ? ExitCode.OK : ExitCode.UNDECIDED;
+        return suite.hasPassed() ? ExitCode.OK : ExitCode.UNDECIDED;
     }
 }

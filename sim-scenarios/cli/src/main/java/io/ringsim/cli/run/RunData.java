@@ -28,14 +28,15 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
 import java.util.function.IntFunction;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
 /** Prints the results of {@code run} as JSON, NDJSON or CSV, with one row of data for each run. */
 final class RunData {
     private static final int SEEDS_LISTED = 100;
 
-    /** The metrics of the field {@code figures}. */
-    private static final Pattern FIGURE =
+    /** Matches the names of the metrics whose percentiles are listed in the JSON field {@code figures}. */
+    private static final Pattern SUMMARIZED_METRICS =
             Pattern.compile("[^.]+\\.duration|clients\\.type\\.(read|write)\\.p99|run_time|streamed|file_retries");
 
     private final Shell shell;
@@ -49,21 +50,30 @@ final class RunData {
         this.format = format;
         this.variants = variants;
         this.suite = suite;
-        metrics = selection.orAll(suite.metrics());
+        metrics = selection.select(suite.metrics());
     }
 
-    /** Prints all runs, unless the format is text. */
-    void print(boolean isSweep) {
+    /** Prints all runs and, in JSON, the totals of each variant. Prints nothing if the format is text. */
+    void printSweep() {
+        print(() -> Optional.of(variants.stream().map(this::json).toList()));
+    }
+
+    /** Prints all runs. Prints nothing if the format is text. */
+    void printRuns() {
+        print(Optional::empty);
+    }
+
+    private void print(Supplier<Optional<List<SweepJson>>> sweeps) {
         switch (format) {
             case TEXT -> {}
-            case JSON -> json(isSweep);
-            case NDJSON -> forEachRun((variant, run) -> shell.out().print(line(variant, run) + "\n"));
-            case CSV -> csv();
+            case JSON -> printJson(sweeps.get());
+            case NDJSON -> forEachRun((variant, run) -> shell.out().print(jsonLine(variant, run) + "\n"));
+            case CSV -> printCsv();
         }
     }
 
     /** Prints a line for each run. Only one run at a time is in memory. */
-    private void csv() {
+    private void printCsv() {
         var table = csvFields();
         shell.out().print(Csv.header(table));
         forEachRun((variant, run) -> shell.out().print(Csv.line(table, new Row(variant, run, variant.metricsOf(run)))));
@@ -75,7 +85,7 @@ final class RunData {
         var table = DataTable.<Row>of(List.of())
                 .csv("scenario", row -> row.variant.folder().name())
                 .csv("seed", row -> row.run.seed())
-                .csv("outcome", row -> RunJson.word(row.run.outcome()))
+                .csv("outcome", row -> RunJson.lowerCaseName(row.run.outcome()))
                 .csv("reason", row -> row.run.reason())
                 .csv("virtual_time", row -> row.run.virtualTime())
                 .csv("wall_time", row -> row.run.wallTime())
@@ -88,39 +98,41 @@ final class RunData {
         for (var metric : metrics) {
             table = table.csv(
                     metric.column(),
-                    row -> Optional.ofNullable(row.values.get(metric)).map(Metric::plain));
+                    row -> Optional.ofNullable(row.values.get(metric)).map(Metric::formatPlain));
         }
         return table;
     }
 
     /** Prints an indented document in which each run takes one line. Only one run at a time is in memory. */
-    private void json(boolean isSweep) {
+    private void printJson(Optional<List<SweepJson>> sweeps) {
         record Head(String schema, List<Warning> warnings, SuiteResult suite, Optional<List<SweepJson>> sweeps) {}
-        var sweeps =
-                isSweep ? Optional.of(variants.stream().map(this::json).toList()) : Optional.<List<SweepJson>>empty();
+
         var head = new Head("ringsim/runs/1", suite.warnings(), suite, sweeps);
-        shell.out().print(unclosed(Json.pretty(head)) + ",\n  \"runs\": [");
+        shell.out().print(withoutClosingBrace(Json.pretty(head)) + ",\n  \"runs\": [");
         var isFirst = new AtomicBoolean(true);
         forEachRun((variant, run) ->
-                shell.out().print((isFirst.getAndSet(false) ? "" : ",") + "\n    " + line(variant, run)));
+                shell.out().print((isFirst.getAndSet(false) ? "" : ",") + "\n    " + jsonLine(variant, run)));
         shell.out().print("\n  ]\n}\n");
     }
 
-    private String line(VariantResult variant, RunResult run) {
-        return unclosed(RunJson.compact(run)) + ",\"variant\":"
+    private String jsonLine(VariantResult variant, RunResult run) {
+        return withoutClosingBrace(RunJson.compact(run)) + ",\"variant\":"
                 + Json.compact(variant.folder().variant().values()) + ",\"metrics\":"
                 + Json.compact(byColumn(variant.metricsOf(run))) + "}";
     }
 
-    private static String unclosed(String object) {
+    /** Removes the closing brace of a JSON object, so that the caller can append more fields. */
+    private static String withoutClosingBrace(String object) {
         return object.substring(0, object.lastIndexOf('}')).stripTrailing();
     }
 
     private <T> Map<String, T> byColumn(Map<Metric, T> values) {
         var columns = new LinkedHashMap<String, T>();
-        metrics.stream()
-                .filter(values::containsKey)
-                .forEach(metric -> columns.put(metric.column(), values.get(metric)));
+        for (Metric metric : metrics) {
+            if (values.containsKey(metric)) {
+                columns.put(metric.column(), values.get(metric));
+            }
+        }
         return columns;
     }
 
@@ -128,6 +140,7 @@ final class RunData {
         variants.forEach(variant -> variant.runs().forEach(run -> action.accept(variant, run)));
     }
 
+    /** The totals of one variant over all its seeds. */
     record SweepJson(
             String scenario,
             Map<String, String> variant,
@@ -165,6 +178,7 @@ final class RunData {
         }
     }
 
+    /** A group of seeds that fail in the same way. {@code seeds} lists only the first ones. */
     record FailureJson(
             RunResult.Verdict outcome,
             Optional<String> headline,
@@ -173,7 +187,10 @@ final class RunData {
             List<Long> seeds,
             String replay) {}
 
-    /** The percentiles are durations or numbers, depending on the unit of the metric. */
+    /**
+     * The distribution of a metric over the seeds. The percentiles are durations or numbers, depending on the unit of
+     * the metric.
+     */
     record MetricJson(String name, int count, Object p50, Object p90, Object p99, Object max) {}
 
     private SweepJson json(VariantResult variant) {
@@ -187,51 +204,61 @@ final class RunData {
                 sweep.count(RunResult.Verdict.UNDECIDED),
                 sweep.failures().stream().map(group -> json(variant, group)).toList(),
                 variant.warnings(),
-                sweep.unreached().stream().map(Probe::toString).toList(),
-                sweep.unevaluated().stream().map(Assertion::toString).toList(),
+                sweep.unreachedProbes().stream().map(Probe::toString).toList(),
+                sweep.unevaluatedAssertions().stream().map(Assertion::toString).toList(),
                 sweep.requests().stream().map(RequestsJson::of).toList(),
                 sweep.checks(),
-                figures(variant),
+                summarizeMetrics(variant),
                 byColumn(variant.means()));
     }
 
     private static FailureJson json(VariantResult variant, FailureGroup group) {
         var first = group.first();
-        var listed = group.seeds().stream().limit(SEEDS_LISTED).toList();
+        var listedSeeds = group.seeds().stream().limit(SEEDS_LISTED).toList();
         return new FailureJson(
                 first.outcome(),
                 first.headline(),
                 first.reason(),
                 group.seeds().size(),
-                listed,
-                variant.folder().replay(first));
+                listedSeeds,
+                variant.folder().replayCommand(first));
     }
 
     /** Returns the percentiles of a few metrics over the seeds, under names such as {@code bootstrap time}. */
-    private static List<MetricJson> figures(VariantResult variant) {
+    private static List<MetricJson> summarizeMetrics(VariantResult variant) {
         var samples = new LinkedHashMap<Metric, List<Double>>();
-        variant.runs()
-                .map(variant::metricsOf)
-                .forEach(values -> values.forEach((metric, value) -> {
-                    if (FIGURE.matcher(metric.name()).matches()) {
-                        samples.computeIfAbsent(metric, any -> new ArrayList<>())
-                                .add(value);
-                    }
-                }));
-        var figures = new ArrayList<MetricJson>();
-        samples.forEach((metric, values) -> {
-            String name = metric.name()
-                    .replace("clients.type.", "")
-                    .replace("duration", "time")
-                    .replaceAll("[._]", " ");
-            var percentiles = new Percentiles<>(values);
-            IntFunction<Object> at = percent -> typed(metric, percentiles.at(percent));
-            figures.add(new MetricJson(name, values.size(), at.apply(50), at.apply(90), at.apply(99), at.apply(100)));
-        });
-        return figures;
+        variant.runs().forEach(run -> addSamples(variant.metricsOf(run), samples));
+        return samples.entrySet().stream()
+                .map(entry -> summarize(entry.getKey(), entry.getValue()))
+                .toList();
     }
 
-    private static Object typed(Metric metric, double value) {
+    private static void addSamples(Map<Metric, Double> values, Map<Metric, List<Double>> samples) {
+        for (var entry : values.entrySet()) {
+            if (SUMMARIZED_METRICS.matcher(entry.getKey().name()).matches()) {
+                samples.computeIfAbsent(entry.getKey(), any -> new ArrayList<>())
+                        .add(entry.getValue());
+            }
+        }
+    }
+
+    private static MetricJson summarize(Metric metric, List<Double> values) {
+        String name = metric.name()
+                .replace("clients.type.", "")
+                .replace("duration", "time")
+                .replaceAll("[._]", " ");
+        var percentiles = new Percentiles<>(values);
+        IntFunction<Object> percentile = percent -> toJsonValue(metric, percentiles.at(percent));
+        return new MetricJson(
+                name,
+                values.size(),
+                percentile.apply(50),
+                percentile.apply(90),
+                percentile.apply(99),
+                percentile.apply(100));
+    }
+
+    private static Object toJsonValue(Metric metric, double value) {
         return switch (metric.unit()) {
             case SECONDS -> Duration.ofNanos(Math.round(value * 1e9));
             case MILLISECONDS -> Duration.ofNanos(Math.round(value * 1e6));

@@ -12,8 +12,12 @@ import io.ringsim.history.RunResult.ExpectationRun;
 import io.ringsim.history.RunResult.SessionRun;
 import io.ringsim.host.setting.Profile;
 import io.ringsim.report.Answer;
+import io.ringsim.report.CalibrationCaveat;
 import io.ringsim.report.DataTable;
+import io.ringsim.report.ExpectationSummary;
 import io.ringsim.report.LoadTables;
+import io.ringsim.report.OperationLimits;
+import io.ringsim.report.OtherWarnings;
 import io.ringsim.report.PhaseTable;
 import io.ringsim.report.RunJson;
 import io.ringsim.report.StoredRun;
@@ -28,31 +32,37 @@ import java.util.stream.Collectors;
 
 /** Prints the result of a single run. */
 final class RunPrinter {
-    /** The size of a summary. One with more lines has no blank ones. */
-    private static final int LINES = 20;
+    /** The number of lines above which a summary omits the blank lines between its blocks. */
+    private static final int MAX_SPACED_LINES = 20;
 
-    private static final int COLUMNS = 100;
+    private static final int WRAP_WIDTH = 100;
 
-    /** Times of a minute or more are printed in whole seconds, which hide the length of a shorter operation. */
-    private static final Duration BRIEF = Duration.ofSeconds(10);
+    /** The spaces before each column of the list of expectations. */
+    private static final int COLUMN_GAP = 2;
+
+    /**
+     * The length below which the duration of an operation is printed in addition to its start and end. Times of a
+     * minute or more are printed in whole seconds, which is too coarse for such an operation.
+     */
+    private static final Duration BRIEF_OPERATION = Duration.ofSeconds(10);
 
     private final Shell shell;
     private final Format format;
     private final boolean isVerbose;
-    private final Function<RunResult, Path> folder;
+    private final Function<RunResult, Path> folderOf;
 
     /** Creates a printer that looks up the folder of each run with the given function. */
-    RunPrinter(Shell shell, Format format, boolean isVerbose, Function<RunResult, Path> folder) {
+    RunPrinter(Shell shell, Format format, boolean isVerbose, Function<RunResult, Path> folderOf) {
         this.isVerbose = isVerbose;
         this.shell = shell;
         this.format = format;
-        this.folder = folder;
+        this.folderOf = folderOf;
     }
 
     /** Prints a run as text, JSON or NDJSON. */
     void print(RunResult result) {
         if (format == Format.TEXT) {
-            text(result);
+            printText(result);
             return;
         }
         shell.out().print(format == Format.JSON ? RunJson.pretty(result) : RunJson.compact(result) + "\n");
@@ -65,21 +75,20 @@ final class RunPrinter {
         shell.printErr(summaryLine(result, Terminal.NONE));
     }
 
-    private void text(RunResult result) {
+    private void printText(RunResult result) {
         var blocks = new ArrayList<String>();
         blocks.add(headline(result));
         blocks.add(expectations(result));
         var phases = PhaseTable.of(result);
         blocks.add(phases.rows().isEmpty() ? "" : TextTable.of(phases).indent(2));
-        var lines = isVerbose ? Answer.of(result) : Answer.brief(result);
+        var lines = isVerbose ? Answer.of(result) : Answer.briefLinesOf(result);
         blocks.add(lines.stream().map(this::answerLine).collect(Collectors.joining()));
         blocks.add(isVerbose ? details(result) : "");
-        blocks.add(closing(result));
+        blocks.add(footer(result));
         blocks.removeIf(String::isEmpty);
-        var spaced = String.join("\n", blocks);
-        shell.out()
-                .print(shell.terminal()
-                        .fit(isVerbose || spaced.lines().count() <= LINES ? spaced : String.join("", blocks)));
+        String spacedText = String.join("\n", blocks);
+        boolean keepsBlankLines = isVerbose || spacedText.lines().count() <= MAX_SPACED_LINES;
+        shell.out().print(shell.terminal().fit(keepsBlankLines ? spacedText : String.join("", blocks)));
     }
 
     private String headline(RunResult result) {
@@ -92,30 +101,31 @@ final class RunPrinter {
 
     /** Lists the expectations, and the failed invariants that the headline does not name. */
     private String expectations(RunResult run) {
-        var rows = new ArrayList<>(Answer.expectations(run));
+        var rows = new ArrayList<>(ExpectationSummary.of(run));
         for (var check : run.invariants()) {
             if (check.failsRun() && !run.failedCheck().equals(Optional.of(check))) {
                 rows.add(new ExpectationRun(
-                        check.name(), false, check.findings().get(0).headline(), Optional.empty()));
+                        check.name(),
+                        /* passed= */ false,
+                        check.findings().get(0).headline(),
+                        Optional.empty()));
             }
         }
         int statusWidth =
                 rows.stream().mapToInt(row -> status(row).length()).max().orElse(0);
+        // A very long name does not widen the column.
         int titleWidth = rows.stream()
                 .mapToInt(row -> row.name().length())
-                .filter(length -> length < COLUMNS / 2)
+                .filter(length -> length < WRAP_WIDTH / 2)
                 .max()
                 .orElse(1);
         var text = new StringBuilder();
         for (var row : rows) {
-            var status = shell.terminal()
-                    .paint(
-                            row.passed() ? Color.GREEN : Color.RED,
-                            String.format("%-" + statusWidth + "s", status(row)));
-            text.append(wrapped(
-                    String.format("  %s  %-" + titleWidth + "s  %s", status, row.name(), row.detail())
-                            .stripTrailing(),
-                    statusWidth + titleWidth + 6));
+            String paddedStatus = String.format("%-" + statusWidth + "s", status(row));
+            String status = shell.terminal().paint(row.passed() ? Color.GREEN : Color.RED, paddedStatus);
+            String line = String.format("  %s  %-" + titleWidth + "s  %s", status, row.name(), row.detail());
+            int detailColumn = statusWidth + titleWidth + 3 * COLUMN_GAP;
+            text.append(wrapLine(line.stripTrailing(), detailColumn));
         }
         return text.toString();
     }
@@ -129,17 +139,17 @@ final class RunPrinter {
 
     private String answerLine(Answer.Line line) {
         var label = String.format("  %-14s", line.label());
-        return wrapped(
+        return wrapLine(
                 (line.isWarning() ? shell.terminal().paint(Color.YELLOW, label) : label) + line.text(), label.length());
     }
 
-    private String wrapped(String line, int indent) {
-        return shell.terminal().wrap(line, " ".repeat(indent), isVerbose ? Integer.MAX_VALUE : COLUMNS) + "\n";
+    private String wrapLine(String line, int indent) {
+        return shell.terminal().wrap(line, " ".repeat(indent), isVerbose ? Integer.MAX_VALUE : WRAP_WIDTH) + "\n";
     }
 
     private String details(RunResult result) {
         var text = new StringBuilder();
-        result.operations().forEach(operation -> operation(operation, result, text));
+        result.operations().forEach(operation -> appendOperation(operation, result, text));
         result.clients().ifPresent(clients -> text.append(ClientTable.of(clients)));
         text.append(result.resources().isEmpty() ? "" : TextTable.of(LoadTables.resources(result.resources())) + "\n");
         return text + CheckTables.ofRun(result, shell.terminal()) + "Virtual time "
@@ -148,24 +158,24 @@ final class RunPrinter {
                 + (result.traceHash().isEmpty() ? "" : ", trace " + result.traceHash()) + "\n";
     }
 
-    private String closing(RunResult result) {
+    private String footer(RunResult result) {
         var text = new StringBuilder();
-        Answer.otherWarnings(result).forEach(warning -> text.append(wrapped("Warning: " + warning, 2)));
-        Answer.caveat(result).ifPresent(caveat -> text.append(wrapped(caveat, 2)));
-        Path report = folder.apply(result).resolve("report.html");
-        text.append(Files.exists(report) ? "Report: " + report : "No HTML report in " + folder.apply(result))
+        OtherWarnings.of(result).forEach(warning -> text.append(wrapLine("Warning: " + warning, /* indent= */ 2)));
+        CalibrationCaveat.of(result).ifPresent(caveat -> text.append(wrapLine(caveat, /* indent= */ 2)));
+        Path report = folderOf.apply(result).resolve("report.html");
+        text.append(Files.exists(report) ? "Report: " + report : "No HTML report in " + folderOf.apply(result))
                 .append('\n');
         explainCommand(result).ifPresent(command -> text.append("Explain: " + command + "\n"));
         return text
                 + (result.outcome() == RunResult.Verdict.PASSED ? "" : summaryLine(result, shell.terminal()) + "\n");
     }
 
-    private void operation(RunResult.OperationRun operation, RunResult run, StringBuilder text) {
+    private void appendOperation(RunResult.OperationRun operation, RunResult run, StringBuilder text) {
         text.append(operation.operation())
                 .append(' ')
                 .append(operation.node())
                 .append(' ')
-                .append(shell.terminal().paint(color(operation), RunJson.word(operation.outcome())))
+                .append(shell.terminal().paint(color(operation), RunJson.lowerCaseName(operation.outcome())))
                 .append(isAsExpected(operation, run) ? " as expected" : "")
                 .append(isAdded(operation, run) ? " (added by RingSim)" : "");
         text.append(", ")
@@ -173,7 +183,7 @@ final class RunPrinter {
                 .append(" to ")
                 .append(Amounts.duration(operation.ended()));
         var length = operation.ended().minus(operation.started());
-        if (length.compareTo(BRIEF) < 0 && operation.ended().toMinutes() > 0) {
+        if (length.compareTo(BRIEF_OPERATION) < 0 && operation.ended().toMinutes() > 0) {
             text.append(" (").append(Amounts.duration(length)).append(')');
         }
         if (!operation.reason().isEmpty()) {
@@ -182,22 +192,28 @@ final class RunPrinter {
         text.append('\n');
 
         if (!operation.limits().isEmpty()) {
-            text.append("  Limited by ").append(Answer.limits(operation, run)).append('\n');
+            text.append("  Limited by ")
+                    .append(OperationLimits.describe(operation, run))
+                    .append('\n');
         }
         if (!operation.sessions().isEmpty()) {
-            text.append(TextTable.of(DataTable.of(operation.sessions())
-                    .text(
-                            "  Peer",
-                            session -> "  " + (session.node().equals(operation.node()) ? "" : session.node() + " with ")
-                                    + session.peer())
-                    .text("State", SessionRun::state)
-                    .bytes("Received", SessionRun::bytesReceived)
-                    .count("Files", SessionRun::filesReceived)
-                    .bytes("Sent", SessionRun::bytesSent)
-                    .count("Files", SessionRun::filesSent)
-                    .count("Retries", SessionRun::retries)));
+            text.append(sessionTable(operation));
         }
         text.append('\n');
+    }
+
+    private static String sessionTable(RunResult.OperationRun operation) {
+        return TextTable.of(DataTable.of(operation.sessions())
+                .text(
+                        "  Peer",
+                        session -> "  " + (session.node().equals(operation.node()) ? "" : session.node() + " with ")
+                                + session.peer())
+                .text("State", SessionRun::state)
+                .bytes("Received", SessionRun::bytesReceived)
+                .count("Files", SessionRun::filesReceived)
+                .bytes("Sent", SessionRun::bytesSent)
+                .count("Files", SessionRun::filesSent)
+                .count("Retries", SessionRun::retries));
     }
 
     private static Color color(RunResult.OperationRun operation) {
@@ -207,17 +223,21 @@ final class RunPrinter {
         return operation.expected() ? Color.YELLOW : Color.RED;
     }
 
-    /** An attempt that was repeated is acceptable too, but the scenario has not asked for its failure. */
+    /**
+     * Returns whether the operation did not complete, and the scenario expects that outcome. A failure that RingSim has
+     * retried is also marked as expected, but is excluded here because the scenario did not ask for it.
+     */
     private static boolean isAsExpected(RunResult.OperationRun operation, RunResult run) {
-        var later = run.operations()
+        var laterOperations = run.operations()
                 .subList(
                         run.operations().indexOf(operation) + 1,
                         run.operations().size());
-        boolean isRetried =
-                later.stream().anyMatch(other -> other.node().equals(operation.node()) && isAdded(other, run));
+        boolean isRetried = laterOperations.stream()
+                .anyMatch(other -> other.node().equals(operation.node()) && isAdded(other, run));
         return operation.expected() && operation.outcome() != Expectation.Outcome.COMPLETED && !isRetried;
     }
 
+    /** Returns whether RingSim added the operation to the timeline, for example as a retry. */
     private static boolean isAdded(RunResult.OperationRun operation, RunResult run) {
         var label = operation.operation() + " " + operation.node();
         return run.deviations().stream()
@@ -230,10 +250,12 @@ final class RunPrinter {
         return "seed " + result.seed() + ": " + terminal.verdict(result.outcome())
                 + (result.outcome() == RunResult.Verdict.PASSED
                         ? ""
-                        : "; reproduce with " + StoredRun.replay(folder.apply(result), result.seed()));
+                        : "; reproduce with " + StoredRun.replayCommand(folderOf.apply(result), result.seed()));
     }
 
-    Optional<String> explainCommand(RunResult result) {
-        return Optional.of(result).filter(Offender::hasExplanation).map(folder).map(StoredRun::explain);
+    private Optional<String> explainCommand(RunResult result) {
+        return Offender.hasExplanation(result)
+                ? Optional.of(StoredRun.explainCommand(folderOf.apply(result)))
+                : Optional.empty();
     }
 }

@@ -15,28 +15,31 @@ import io.ringsim.scenario.Scenario;
 import io.ringsim.storage.disk.PlatformFiles;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
-import java.util.stream.Collectors;
 
 /** Loads scenarios from files by path, and built-in scenarios by name. */
 public final class ScenarioFiles {
-    private static final String SUITES = "suites/";
+    private static final String SUITE_PREFIX = "suites/";
 
     private ScenarioFiles() {}
 
     /** Reads a scenario file or a built-in scenario. The name {@code -} reads standard input. */
     public static Scenario read(String name, List<String> overrides, Problems problems, Shell shell) {
-        return LauncherAgent.installFor(
-                find(name, shell, (source, folder) -> ScenarioReader.read(source, folder, overrides, problems)));
+        return LauncherAgent.installFor(locateAndRead(
+                name, shell, (source, folder) -> ScenarioReader.read(source, folder, overrides, problems)));
     }
 
     /** Reads all variants of a scenario file or a built-in scenario. */
     static Experiment readExperiment(
             String name, List<String> overrides, List<String> varied, Problems problems, Shell shell) {
-        return find(name, shell, (source, folder) -> ExperimentReader.read(source, folder, overrides, varied, problems))
-                .map(LauncherAgent::installFor);
+        return locateAndRead(
+                        name,
+                        shell,
+                        (source, folder) -> ExperimentReader.read(source, folder, overrides, varied, problems))
+                .mapScenarios(LauncherAgent::installFor);
     }
 
     /**
@@ -61,35 +64,48 @@ public final class ScenarioFiles {
         return files.isEmpty() ? builtIn : files;
     }
 
-    /** Leaves out the base files that a shell pattern has matched along with scenarios, and says so. */
+    /**
+     * Returns the names without the base files, which other scenarios extend and which a shell pattern can match by
+     * accident. Prints a note for each omitted file. Returns all names if all of them are base files.
+     */
     static List<String> withoutBases(List<String> names, Shell shell) {
-        var isBase = names.stream()
-                .collect(Collectors.partitioningBy(
-                        name -> ScenarioReader.isBase(Path.of(name)) && !Files.isDirectory(Path.of(name))));
-        var scenarios = isBase.getOrDefault(false, List.of());
+        var bases = new ArrayList<String>();
+        var scenarios = new ArrayList<String>();
+        for (String name : names) {
+            if (ScenarioReader.isBase(Path.of(name)) && !Files.isDirectory(Path.of(name))) {
+                bases.add(name);
+            } else {
+                scenarios.add(name);
+            }
+        }
         if (scenarios.isEmpty()) {
             return names;
         }
-        isBase.getOrDefault(true, List.of())
-                .forEach(
-                        base -> shell.printErr(base + ": a base, which is read only through the files that extend it"));
+        bases.forEach(base -> shell.printErr(base + ": a base, which is read only through the files that extend it"));
         return scenarios;
     }
 
     /** Returns the scenario of a stored run. */
     static Scenario read(StoredRun stored) {
-        System.getProperties().putIfAbsent("ringsim.log", "OFF"); // as in the run that is repeated
-        return LauncherAgent.installFor(ScenarioReader.read(stored.lock()));
+        System.getProperties().putIfAbsent("ringsim.log", "OFF"); // the nodes did not log in the original run either
+        return LauncherAgent.installFor(ScenarioReader.read(stored.lockFile()));
     }
 
-    private static <T> T find(String name, Shell shell, BiFunction<Source, Path, T> reader) {
+    /**
+     * Passes the text of a file or of a built-in scenario to the reader, along with the directory for relative paths. A
+     * file takes precedence over a built-in scenario of the same name.
+     */
+    private static <T> T locateAndRead(String name, Shell shell, BiFunction<Source, Path, T> reader) {
         Path file = FolderFiles.followLatest(Path.of(name));
         Optional<Source> suite = Suites.source(withoutPrefix(name));
         // A directory with the same name may just hold earlier runs of the built-in scenario.
-        if (suite.isPresent() && (!Files.exists(file) || Files.isDirectory(file))) {
+        boolean isFile = Files.exists(file) && !Files.isDirectory(file);
+        if (suite.isPresent() && !isFile) {
             return reader.apply(suite.get(), Path.of("."));
         }
-        if (!name.equals("-") && !Files.exists(file) && !file.isAbsolute() && !name.matches(".*\\.[A-Za-z]+")) {
+        boolean hasExtension = name.matches(".*\\.[A-Za-z]+");
+        boolean looksLikeBuiltIn = !name.equals("-") && !file.isAbsolute() && !hasExtension;
+        if (looksLikeBuiltIn && !Files.exists(file)) {
             throw BadInputException.in(
                     name,
                     "no such file or built-in scenario",
@@ -102,6 +118,6 @@ public final class ScenarioFiles {
     }
 
     private static String withoutPrefix(String name) {
-        return name.startsWith(SUITES) ? name.substring(SUITES.length()) : name;
+        return name.startsWith(SUITE_PREFIX) ? name.substring(SUITE_PREFIX.length()) : name;
     }
 }

@@ -11,45 +11,64 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Names the scenarios of one command. The names differ, because each scenario needs its own folder and test case. */
+/**
+ * Assigns unique names to the scenarios of one command, because each scenario needs its own run folder and JUnit test
+ * case.
+ */
 final class ScenarioNames {
-    private final Map<String, String> byFile = new LinkedHashMap<>();
+    private static final int HASH_LENGTH = 6;
 
-    /** Adds a file that an argument stands for. The name gets the subdirectories below the argument as a prefix. */
+    private final Map<String, String> namesByFile = new LinkedHashMap<>();
+
+    /**
+     * Adds a scenario file. If the file was found in a subdirectory of the argument, the path of that subdirectory
+     * becomes a prefix of the name.
+     *
+     * @param argument the file or directory that the user gave
+     * @param name the name that the scenario declares
+     */
     void add(String argument, String file, String name) {
         Path parent = absolute(file).resolveSibling("");
         boolean isNested = Files.isDirectory(Path.of(argument)) && parent.startsWith(absolute(argument));
-        byFile.put(file, isNested ? dotted(absolute(argument).relativize(parent).resolve(name + ".yaml")) : name);
+        namesByFile.put(
+                file,
+                isNested ? toDottedName(absolute(argument).relativize(parent).resolve(name + ".yaml")) : name);
     }
 
-    /** Returns the name of each file. Equal names are replaced by paths, and if those are equal too, a hash is appended. */
-    Map<String, String> unique() {
+    /**
+     * Returns the unique name of each file. Files with equal names are named after their paths below their common
+     * parent. If these names are equal too, a hash of the path is appended.
+     */
+    Map<String, String> assignUniqueNames() {
         for (var files : duplicateNames()) {
-            Path common = absolute(files.get(0));
+            Path commonParent = absolute(files.get(0));
             for (String file : files) {
-                while (!absolute(file).startsWith(common)) {
-                    common = common.resolveSibling("");
+                while (!absolute(file).startsWith(commonParent)) {
+                    commonParent = commonParent.resolveSibling("");
                 }
             }
             for (String file : files) {
-                byFile.put(file, dotted(common.relativize(absolute(file))));
+                namesByFile.put(file, toDottedName(commonParent.relativize(absolute(file))));
             }
         }
-        duplicateNames()
-                .forEach(files -> files.forEach(file ->
-                        byFile.merge(file, "-" + FolderFiles.digest(file).substring(0, 6), String::concat)));
-        return byFile;
+        for (var files : duplicateNames()) {
+            for (String file : files) {
+                namesByFile.merge(file, "-" + FolderFiles.digest(file).substring(0, HASH_LENGTH), String::concat);
+            }
+        }
+        return namesByFile;
     }
 
     /** Returns the groups of files that would share a folder, on a file system that ignores case. */
     private List<List<String>> duplicateNames() {
         var groups = new TreeMap<String, List<String>>(String.CASE_INSENSITIVE_ORDER);
-        byFile.forEach((file, name) -> groups.computeIfAbsent(FolderFiles.name(name), any -> new ArrayList<>())
-                .add(file));
+        namesByFile.forEach(
+                (file, name) -> groups.computeIfAbsent(FolderFiles.toDirectoryName(name), any -> new ArrayList<>())
+                        .add(file));
         return groups.values().stream().filter(files -> files.size() > 1).toList();
     }
 
-    private static String dotted(Path relative) {
+    private static String toDottedName(Path relative) {
         return ScenarioReader.nameOf(Path.of(PlatformFiles.withSlashes(relative).replace('/', '.')));
     }
 

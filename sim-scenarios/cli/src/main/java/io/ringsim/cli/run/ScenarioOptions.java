@@ -25,8 +25,10 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -60,7 +62,7 @@ final class ScenarioOptions {
             paramLabel = "KEY=A,B,C",
             description =
                     "Runs a sweep: one variant for each value, all with the same seeds. A value can be a range: 1..7, or 100GiB..200GiB:20GiB with a step. Repeat it to run every combination.")
-    private List<String> varied = new ArrayList<>();
+    private List<String> variedSettings = new ArrayList<>();
 
     @Option(names = "--until", paramLabel = "TIME", description = "Stops the run at this virtual time.")
     private String until = "";
@@ -89,20 +91,21 @@ final class ScenarioOptions {
         }
         var errors = new LinkedHashSet<Problem>();
         var warnings = new LinkedHashSet<Problem>();
-        var seen = new HashSet<Path>();
+        var seenFiles = new HashSet<Path>();
         var experiments = new LinkedHashMap<String, Experiment>();
-        var naming = new ScenarioNames();
+        var scenarioNames = new ScenarioNames();
         for (String name : ScenarioFiles.withoutBases(names, shell)) {
             for (String file : ScenarioFiles.expand(name)) {
-                if (!seen.add(ScenarioNames.absolute(file))) {
+                if (!seenFiles.add(ScenarioNames.absolute(file))) {
                     continue;
                 }
                 var problems = new Problems();
                 try {
-                    var experiment = adjusted(ScenarioFiles.readExperiment(file, settings, varied, problems, shell));
+                    var experiment = withSeedsAndLimit(
+                            ScenarioFiles.readExperiment(file, settings, variedSettings, problems, shell));
                     check(file, experiment, isDryRun);
                     experiments.put(file, experiment);
-                    naming.add(name, file, experiment.first().name());
+                    scenarioNames.add(name, file, experiment.firstScenario().name());
                 } catch (BadInputException bad) {
                     errors.addAll(bad.problems());
                 }
@@ -110,37 +113,46 @@ final class ScenarioOptions {
             }
         }
         shell.warn(List.copyOf(warnings));
-        var problems = new Problems();
-        errors.stream().map(ScenarioOptions::suggestingVary).forEach(problems::add);
-        problems.throwIfAny();
-        var loaded = new ArrayList<Loaded>();
-        naming.unique().forEach((file, name) -> {
-            var experiment = Objects.requireNonNull(experiments.get(file)).map(scenario -> scenario.withName(name));
-            loaded.add(new Loaded(
-                    experiment,
-                    experiment.variants().stream()
-                            .map(variant -> folder(out, file, variant, experiment.seedRange()))
-                            .toList()));
-        });
-        return loaded;
+        throwIfAny(errors);
+
+        return scenarioNames.assignUniqueNames().entrySet().stream()
+                .map(entry -> withFolders(out, entry.getKey(), entry.getValue(), experiments))
+                .toList();
     }
 
-    private Experiment adjusted(Experiment written) {
+    private static void throwIfAny(Set<Problem> errors) {
+        var problems = new Problems();
+        errors.forEach(error -> problems.add(withVaryRemedy(error)));
+        problems.throwIfAny();
+    }
+
+    /** Gives the experiment of a file its final name, which determines the folders of its variants. */
+    private Loaded withFolders(Path out, String file, String name, Map<String, Experiment> experiments) {
+        var experiment =
+                Objects.requireNonNull(experiments.get(file)).mapScenarios(scenario -> scenario.withName(name));
+        var folders = experiment.variants().stream()
+                .map(variant -> folder(out, file, variant, experiment.seedRange()))
+                .toList();
+        return new Loaded(experiment, folders);
+    }
+
+    /** Applies {@code --seed}, {@code --seeds} and {@code --until}. Either seed option replaces the file's seed range. */
+    private Experiment withSeedsAndLimit(Experiment written) {
         var range = seeds.isEmpty()
                 ? written.seeds().filter(any -> seed.isEmpty())
-                : Optional.of(Arguments.read("--seeds", seeds, ExperimentReader::seedRange));
+                : Optional.of(Arguments.read("--seeds", seeds, ExperimentReader::parseSeedRange));
         var experiment = new Experiment(written.variants(), range)
-                .map(scenario -> seed.map(scenario::withSeed).orElse(scenario));
+                .mapScenarios(scenario -> seed.map(scenario::withSeed).orElse(scenario));
         if (until.isEmpty()) {
             return experiment;
         }
         Duration end = Arguments.read("--until", until, ScenarioOptions::endTime);
-        return experiment.map(scenario -> scenario.withLimits(
-                scenario.limits().with(end, scenario.limits().events())));
+        return experiment.mapScenarios(scenario -> scenario.withLimits(
+                scenario.limits().withTimeAndEvents(end, scenario.limits().events())));
     }
 
     private static void check(String file, Experiment experiment, boolean isDryRun) {
-        if (experiment.runs() > Experiment.MAX_RUNS) {
+        if (experiment.runCount() > Experiment.MAX_RUNS) {
             throw BadInputException.in(
                     file, "the sweep has more than " + Experiment.MAX_RUNS + " runs", "use fewer seeds or values");
         }
@@ -154,23 +166,27 @@ final class ScenarioOptions {
         }
     }
 
-    private static Problem suggestingVary(Problem error) {
+    /** Suggests {@code --vary} for an error in a {@code --set} whose value looks like a comma-separated list. */
+    private static Problem withVaryRemedy(Problem error) {
         return error.file().matches("--set [^\\[{(]*,.*")
-                ? error.reworded(error.what(), "to compare several values, use --vary instead of --set")
+                ? error.withWording(error.what(), "to compare several values, use --vary instead of --set")
                 : error;
     }
 
+    /** Returns the directory for the runs of a variant, together with the command that repeats them. */
     private VariantFolder folder(Path out, String file, Variant variant, SeedRange range) {
         String name = variant.scenario().name();
         var combinedSettings = new ArrayList<>(settings);
-        variant.settings().stream()
-                .filter(setting -> !settings.contains(setting))
-                .forEach(combinedSettings::add);
-        String command = StoredRun.launcher() + " run " + ShellWord.quoted(file)
+        for (String setting : variant.settings()) {
+            if (!settings.contains(setting)) {
+                combinedSettings.add(setting);
+            }
+        }
+        String command = StoredRun.launcher() + " run " + ShellWord.quote(file)
                 + combinedSettings.stream()
-                        .map(setting -> " --set " + ShellWord.quoted(setting))
+                        .map(setting -> " --set " + ShellWord.quote(setting))
                         .collect(Collectors.joining())
-                + (until.isEmpty() ? "" : " --until " + ShellWord.quoted(until))
+                + (until.isEmpty() ? "" : " --until " + ShellWord.quote(until))
                 + StoredRun.pluginOptions();
 
         String directory = combinedSettings.isEmpty()
@@ -180,11 +196,14 @@ final class ScenarioOptions {
                 PlatformFiles.withSlashes(Path.of(file).normalize()),
                 variant,
                 range,
-                out.resolve(FolderFiles.name(name)).resolve(directory),
+                out.resolve(FolderFiles.toDirectoryName(name)).resolve(directory),
                 command);
     }
 
-    /** Returns the variant directory of a lock file, or an empty name. Repeating a variant must not replace the plain run. */
+    /**
+     * Returns the name of the variant directory that contains a lock file, or an empty string for any other file. The
+     * replay of a variant is written to that directory, so that it does not replace the run of the unmodified scenario.
+     */
     private static String variantOfLock(Path file) {
         if (!file.endsWith("scenario.lock.yaml")) {
             return "";

@@ -46,46 +46,47 @@ final class ScenarioSweep {
     private final RecordingRunner recorder;
     private final SweepOptions options;
     private final boolean isSuite;
-    private final List<Member> members = new ArrayList<>();
-    private final IdentityHashMap<Scenario, Member> memberOf = new IdentityHashMap<>();
+    private final List<VariantState> states = new ArrayList<>();
+    private final IdentityHashMap<Scenario, VariantState> stateByScenario = new IdentityHashMap<>();
     private final List<Run> runs = new ArrayList<>();
 
     /** Hosts share one logger, so a run that records their logs excludes all other runs. */
-    private final ReadWriteLock logger = new ReentrantReadWriteLock();
+    private final ReadWriteLock loggerLock = new ReentrantReadWriteLock();
 
     private final AtomicInteger errorCode = new AtomicInteger(ExitCode.OK);
 
     /** A variant, and the results that it has so far. */
-    private static final class Member {
+    private static final class VariantState {
         final VariantFolder folder;
         final ResultStore store;
-        final SortedSet<Long> finished = new TreeSet<>();
+        final SortedSet<Long> finishedSeeds = new TreeSet<>();
 
         /** The results that arrived after an interrupt. They may be partial, so they are reported but never saved for reuse. */
-        final Map<Long, RunResult> interrupted = new TreeMap<>();
+        final Map<Long, RunResult> resultsAfterInterrupt = new TreeMap<>();
 
-        Member(VariantFolder folder, String build) {
+        VariantState(VariantFolder folder, String buildFingerprint) {
             this.folder = folder;
-            store = new ResultStore(folder, build);
+            store = new ResultStore(folder, buildFingerprint);
         }
 
         RunResult result(long seed) {
-            var partial = interrupted.get(seed);
+            var partial = resultsAfterInterrupt.get(seed);
             return partial != null ? partial : store.get(seed);
         }
 
         VariantResult results() {
-            return new VariantResult(folder, List.copyOf(finished), this::result);
+            return new VariantResult(folder, List.copyOf(finishedSeeds), this::result);
         }
 
         boolean isComplete() {
-            return finished.size() == folder.seeds().count() && interrupted.isEmpty();
+            return finishedSeeds.size() == folder.seeds().count() && resultsAfterInterrupt.isEmpty();
         }
     }
 
-    private record Run(Member member, long seed) {
+    /** One seed of one variant. */
+    private record Run(VariantState state, long seed) {
         boolean isFinished() {
-            return member.finished.contains(seed);
+            return state.finishedSeeds.contains(seed);
         }
     }
 
@@ -94,47 +95,55 @@ final class ScenarioSweep {
         this.recorder = recorder;
         this.options = options;
         this.isSuite = isSuite;
-        String build = ResultStore.build();
+        String buildFingerprint = ResultStore.buildFingerprint();
         for (var file : files) {
             var variants = file.variants().stream()
-                    .map(variant -> new Member(variant, build))
+                    .map(variant -> new VariantState(variant, buildFingerprint))
                     .toList();
-            members.addAll(variants);
-            file.experiment().seedRange().stream()
-                    .forEach(seed -> variants.forEach(member -> runs.add(new Run(member, seed))));
+            states.addAll(variants);
+            file.experiment().seedRange().stream().forEach(seed -> addRuns(variants, seed));
         }
-        members.forEach(member -> memberOf.put(member.folder.scenario(), member));
+        states.forEach(state -> stateByScenario.put(state.folder.scenario(), state));
+    }
+
+    private void addRuns(List<VariantState> variants, long seed) {
+        variants.forEach(state -> runs.add(new Run(state, seed)));
     }
 
     /**
      * Runs the sweep and blocks until it ends.
      *
-     * @param workers offers the trials to remote workers
-     * @param ended receives each variant as soon as all its seeds have a result; calls are never concurrent
+     * @param offerToWorkers offers the trials to remote workers
+     * @param onVariantEnded receives each variant as soon as all its seeds have a result; calls are never concurrent
      */
-    List<VariantResult> run(ProgressStyle style, Consumer<TrialQueue> workers, Consumer<VariantResult> ended) {
-        boolean isIdentified = members.stream().allMatch(this::readsBack);
+    List<VariantResult> run(
+            ProgressStyle style, Consumer<TrialQueue> offerToWorkers, Consumer<VariantResult> onVariantEnded) {
+        boolean isSerializable = states.stream().allMatch(this::checkRoundTripOrWarn);
         var executor = new TrialExecutor(() -> this::runLocally, options.jobs(), recorder.isInterrupted())
-                .sharedWith(isIdentified ? workers : queue -> {});
-        log(describe(executor.jobs()));
-        int count = options.isFresh || !isIdentified ? runs.size() : resume();
-        members.forEach(this::removeEarlierRuns);
-        members.stream()
-                .filter(member -> isSuite && member.isComplete())
-                .forEach(member -> ended.accept(member.results()));
+                .withRemoteWorkers(isSerializable ? offerToWorkers : queue -> {});
+        log(describeSweep(executor.jobs()));
+        // The saved results are loaded first, because the folders of the reused runs must not be removed.
+        int runCount = options.isFresh || !isSerializable ? runs.size() : reuseSavedResults();
+        states.forEach(this::removeEarlierRuns);
+        for (VariantState state : states) {
+            if (isSuite && state.isComplete()) {
+                onVariantEnded.accept(state.results());
+            }
+        }
+
         var pending =
-                runs.stream().limit(count).filter(run -> !run.isFinished()).toList();
+                runs.stream().limit(runCount).filter(run -> !run.isFinished()).toList();
         try (var progress = new SweepProgress(shell, style, name(), pending.size())) {
-            int last = (int) executor.stream(
+            int lastIndex = (int) executor.stream(
                     number -> trial(pending.get((int) number)),
                     pending.size(),
                     (number, result) -> endsSweep(result),
-                    (number, result) -> onResult(pending.get(number.intValue()), result, progress, ended));
-            if (last >= 0) {
-                discardAfterFailure(pending.get(last));
+                    (number, result) -> onResult(pending.get(number.intValue()), result, progress, onVariantEnded));
+            if (lastIndex >= 0) {
+                maybeDiscardAfterFailure(pending.get(lastIndex));
             }
         }
-        var results = members.stream().map(Member::results).toList();
+        var results = states.stream().map(VariantState::results).toList();
         saveFolders(results);
         if (executor.isInterrupted()) {
             log("interrupted; to resume, run the same command again" + (options.isFresh ? " without --fresh" : ""));
@@ -142,17 +151,21 @@ final class ScenarioSweep {
         return results;
     }
 
-    private boolean readsBack(Member member) {
-        boolean isEqual = ScenarioWriter.readsBack(member.folder.scenario());
+    /**
+     * Returns whether the scenario is unchanged after it is written as YAML and read back, and prints a warning
+     * otherwise. Remote workers and saved results both rely on the written form.
+     */
+    private boolean checkRoundTripOrWarn(VariantState state) {
+        boolean isEqual = ScenarioWriter.readsBack(state.folder.scenario());
         if (!isEqual) {
-            log("RingSim writes " + member.folder.label() + " as another scenario, which is a bug; please report it."
+            log("RingSim writes " + state.folder.label() + " as another scenario, which is a bug; please report it."
                     + " This sweep uses neither workers nor saved results");
         }
         return isEqual;
     }
 
-    int variants() {
-        return members.size();
+    int variantCount() {
+        return states.size();
     }
 
     /** Returns the exit code for the exceptions that runs have thrown, or 0 if none has. */
@@ -160,114 +173,135 @@ final class ScenarioSweep {
         return errorCode.get();
     }
 
-    /** Marks the runs with a saved result as finished. Returns the number of runs up to the end of the sweep. */
-    private int resume() {
-        int reused = 0;
-        int outdated = 0;
-        int damaged = 0;
-        int count = 0;
-        for (boolean hasEnded = false; count < runs.size() && !hasEnded; count++) {
-            var run = runs.get(count);
-            if (!run.member().store.hasFile(run.seed())) {
+    /**
+     * Marks the runs that have a usable saved result as finished, and reports how many results were reused.
+     *
+     * @return the number of runs that belong to the sweep. This is less than the total if a saved failure ends the
+     *     sweep because of {@code --stop-at-first}.
+     */
+    private int reuseSavedResults() {
+        int reusedCount = 0;
+        int outdatedCount = 0;
+        int damagedCount = 0;
+        int runCount = 0;
+        for (Run run : runs) {
+            runCount++;
+            if (!run.state().store.hasFile(run.seed())) {
                 continue;
             }
-            var saved = run.member().store.find(run.seed());
-            if (saved.isEmpty() && run.member().store.isOutdated(run.seed())) {
-                outdated++;
-            } else if (saved.isEmpty()) {
-                damaged++;
-            } else if (!saved.get().isPartial() && !lacksFolder(run.member(), saved.get())) {
-                run.member().finished.add(run.seed());
-                reused++;
-                hasEnded = endsSweep(saved.get());
+            var savedResult = run.state().store.find(run.seed());
+            if (savedResult.isEmpty() && run.state().store.isOutdated(run.seed())) {
+                outdatedCount++;
+            } else if (savedResult.isEmpty()) {
+                damagedCount++;
+            } else if (!savedResult.get().isPartial() && !lacksFolder(run.state(), savedResult.get())) {
+                run.state().finishedSeeds.add(run.seed());
+                reusedCount++;
+                if (endsSweep(savedResult.get())) {
+                    break;
+                }
             }
         }
-        if (reused > 0) {
-            log("reusing " + reused + " of " + count + " results from an earlier sweep; --fresh runs them again");
+        if (reusedCount > 0) {
+            log("reusing " + reusedCount + " of " + runCount
+                    + " results from an earlier sweep; --fresh runs them again");
         }
-        if (outdated > 0) {
-            log("not reusing " + Amounts.count(outdated, "result")
+        if (outdatedCount > 0) {
+            log("not reusing " + Amounts.count(outdatedCount, "result")
                     + " from an earlier sweep: the scenario, a plug-in or the build has changed");
         }
-        if (damaged > 0) {
-            log("not reusing " + Amounts.count(damaged, "result") + ": the saved file is damaged");
+        if (damagedCount > 0) {
+            log("not reusing " + Amounts.count(damagedCount, "result") + ": the saved file is damaged");
         }
-        return count;
+        return runCount;
     }
 
-    /** Keeps only the folders of reused results. A sweep of a lock file removes nothing, because its input is in such a folder. */
-    private void removeEarlierRuns(Member member) {
-        if (!member.folder.file().endsWith("scenario.lock.yaml")) {
-            var reused = member.finished.stream().map(member.folder::run).collect(Collectors.toSet());
-            FolderFiles.removeRuns(member.folder.path(), reused::contains);
+    /**
+     * Deletes the run folders that earlier sweeps wrote for a variant, except the folders of reused results. Deletes
+     * nothing if the input is a lock file, because that file is itself in a run folder.
+     */
+    private void removeEarlierRuns(VariantState state) {
+        if (!state.folder.file().endsWith("scenario.lock.yaml")) {
+            var reusedFolders =
+                    state.finishedSeeds.stream().map(state.folder::runFolder).collect(Collectors.toSet());
+            FolderFiles.removeRuns(state.folder.path(), reusedFolders::contains);
         }
     }
 
-    /** Runs a seed, and records it if it is kept. */
+    /** Runs a seed in this process, and writes its run folder if {@link #isKept} selects the seed. */
     private RunResult runLocally(Scenario scenario, long seed, RunListener listener) {
-        var member = Objects.requireNonNull(memberOf.get(scenario));
-        boolean isKept = isKept(member, seed);
-        var lock = isKept && scenario.membership().writesLogs() ? logger.writeLock() : logger.readLock();
+        var state = Objects.requireNonNull(stateByScenario.get(scenario));
+        boolean isKept = isKept(state, seed);
+        var lock = isKept && scenario.membership().writesLogs() ? loggerLock.writeLock() : loggerLock.readLock();
         lock.lock();
         try {
             return isKept
-                    ? recorder.run(member.folder, seed, listener)
+                    ? recorder.run(state.folder, seed, listener)
                     : shell.runner().get().run(scenario, seed, listener);
         } catch (RuntimeException | AssertionError | StackOverflowError | LinkageError thrown) {
-            return onError(scenario, seed, thrown);
+            return recordError(scenario, seed, thrown);
         } finally {
             lock.unlock();
         }
     }
 
-    private RunResult onError(Scenario scenario, long seed, Throwable thrown) {
+    /** Raises the exit code of the sweep for an exception that a run has thrown, and returns the run's result. */
+    private RunResult recordError(Scenario scenario, long seed, Throwable thrown) {
         int code = RecordingRunner.inputError(thrown).isPresent() ? ExitCode.BAD_INPUT : ExitCode.BUG;
         errorCode.accumulateAndGet(code, Math::max);
         return RecordingRunner.errorResult(scenario, seed, thrown);
     }
 
-    private void onResult(Run run, RunResult result, SweepProgress progress, Consumer<VariantResult> ended) {
-        var member = run.member();
+    private void onResult(Run run, RunResult result, SweepProgress progress, Consumer<VariantResult> onVariantEnded) {
+        var state = run.state();
         if (recorder.isInterrupted().getAsBoolean()) {
-            member.interrupted.put(run.seed(), result);
+            state.resultsAfterInterrupt.put(run.seed(), result);
         } else {
-            member.store.save(result);
+            state.store.save(result);
         }
-        member.finished.add(run.seed());
-        if (isSuite && member.isComplete()) {
+        state.finishedSeeds.add(run.seed());
+        if (isSuite && state.isComplete()) {
             progress.erase();
-            ended.accept(member.results());
+            onVariantEnded.accept(state.results());
             progress.onResult(Optional.empty(), result);
         } else {
-            String label = (isSuite ? member.folder.name() + ", seed " : "seed ") + run.seed();
-            progress.onResult(Optional.of(member.folder.variant().label(label)), result);
+            String label = (isSuite ? state.folder.name() + ", seed " : "seed ") + run.seed();
+            progress.onResult(Optional.of(state.folder.variant().label(label)), result);
         }
     }
 
-    /** Discards the results of a file that follow the failure at which the sweep stopped, because they depend on {@code --jobs}. */
-    private void discardAfterFailure(Run last) {
-        if (last.isFinished() && endsSweep(last.member().result(last.seed()))) {
-            runs.stream()
-                    .skip(runs.indexOf(last) + 1L)
-                    .filter(run -> run.member()
-                            .folder
-                            .file()
-                            .equals(last.member().folder.file()))
-                    .forEach(run -> run.member().finished.remove(run.seed()));
+    /**
+     * If the last run stopped the sweep with a failure, discards the results of the later runs of the same file. Which
+     * of those runs have finished depends on {@code --jobs}, and the output must not.
+     */
+    private void maybeDiscardAfterFailure(Run last) {
+        if (last.isFinished() && endsSweep(last.state().result(last.seed()))) {
+            String file = last.state().folder.file();
+            for (Run run : runs.subList(runs.indexOf(last) + 1, runs.size())) {
+                if (run.state().folder.file().equals(file)) {
+                    run.state().finishedSeeds.remove(run.seed());
+                }
+            }
         }
     }
 
+    /** Writes the missing run folders of the kept seeds, and then those of the first seed of each distinct failure. */
     private void saveFolders(List<VariantResult> results) {
-        runs.stream()
-                .filter(run -> run.isFinished()
-                        && isKept(run.member(), run.seed())
-                        && !recorder.isInterrupted().getAsBoolean())
-                .filter(run -> lacksFolder(run.member(), run.member().result(run.seed())))
-                .forEach(run -> save(run.member().folder, run.member().result(run.seed())));
-        var saved = new HashMap<String, Integer>();
+        for (Run run : runs) {
+            boolean needsFolder = run.isFinished() && isKept(run.state(), run.seed());
+            if (needsFolder && !recorder.isInterrupted().getAsBoolean()) {
+                RunResult result = run.state().result(run.seed());
+                if (lacksFolder(run.state(), result)) {
+                    save(run.state().folder, result);
+                }
+            }
+        }
+
+        var failuresByFile = new HashMap<String, Integer>();
         for (var variant : results) {
             for (var group : variant.totals().failures()) {
-                if (saved.merge(variant.folder().file(), 1, Integer::sum) <= MAX_SAVED_FAILURES) {
+                int failureCount = failuresByFile.merge(variant.folder().file(), 1, Integer::sum);
+                if (failureCount <= MAX_SAVED_FAILURES) {
                     save(variant.folder(), group.first());
                 }
             }
@@ -276,10 +310,10 @@ final class ScenarioSweep {
 
     private void save(VariantFolder variant, RunResult result) {
         try {
-            recorder.save(variant, result);
+            recorder.ensureRunFolder(variant, result);
         } catch (RuntimeException thrown) {
-            log("cannot write " + variant.run(result.seed()) + ": "
-                    + onError(variant.scenario(), result.seed(), thrown).reason());
+            log("cannot write " + variant.runFolder(result.seed()) + ": "
+                    + recordError(variant.scenario(), result.seed(), thrown).reason());
         }
     }
 
@@ -287,37 +321,41 @@ final class ScenarioSweep {
         return options.stopsAtFirst && result.outcome() == RunResult.Verdict.FAILED;
     }
 
-    private boolean isKept(Member member, long seed) {
-        return seed - member.folder.seeds().first() < options.keptSeeds(member.folder.scenario(), members.size());
+    /** Returns whether the seed gets a run folder even if it passes; see {@code --keep}. */
+    private boolean isKept(VariantState state, long seed) {
+        return seed - state.folder.seeds().first() < options.keptSeeds(state.folder.scenario(), states.size());
     }
 
-    private boolean lacksFolder(Member member, RunResult result) {
-        return options.repeatsKeptSeeds() && isKept(member, result.seed()) && !member.folder.holds(result);
+    /** Returns whether a seed must run again, because it should have a run folder and has none. */
+    private boolean lacksFolder(VariantState state, RunResult result) {
+        return options.repeatsKeptSeeds() && isKept(state, result.seed()) && !state.folder.hasReportOf(result);
     }
 
     private static Trial trial(Run run) {
-        return new Trial(run.member().folder.scenario(), run.seed());
+        return new Trial(run.state().folder.scenario(), run.seed());
     }
 
-    private String describe(int jobs) {
+    private String describeSweep(int jobs) {
         if (isSuite) {
-            return Amounts.count(members.size(), "scenario") + ", " + Amounts.count(runs.size(), "run") + ", " + jobs
+            return Amounts.count(states.size(), "scenario") + ", " + Amounts.count(runs.size(), "run") + ", " + jobs
                     + " in parallel";
         }
-        var first = members.get(0).folder;
+        var first = states.get(0).folder;
         var seeds = first.seeds();
-        return (members.size() > 1 ? members.size() + " variants, " : "")
-                + (seeds.count() == 1 ? "seed " + seeds.first() : "seeds " + seeds.first() + ".." + seeds.last()) + ", "
-                + jobs + " in parallel, " + (first.scenario().profiles().size() == 1 ? "profile " : "profile by seed: ")
-                + members.stream()
-                        .flatMap(member -> member.folder.scenario().profiles().stream())
-                        .map(Profile::toString)
-                        .distinct()
-                        .collect(Collectors.joining(", "));
+        String profiles = states.stream()
+                .flatMap(state -> state.folder.scenario().profiles().stream())
+                .map(Profile::toString)
+                .distinct()
+                .collect(Collectors.joining(", "));
+        String seedRange =
+                seeds.count() == 1 ? "seed " + seeds.first() : "seeds " + seeds.first() + ".." + seeds.last();
+        String profileLabel = first.scenario().profiles().size() == 1 ? "profile " : "profile by seed: ";
+        return (states.size() > 1 ? states.size() + " variants, " : "") + seedRange + ", " + jobs + " in parallel, "
+                + profileLabel + profiles;
     }
 
     private String name() {
-        return isSuite ? "suite" : members.get(0).folder.name();
+        return isSuite ? "suite" : states.get(0).folder.name();
     }
 
     private void log(String message) {

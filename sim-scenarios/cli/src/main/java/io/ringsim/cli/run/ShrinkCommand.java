@@ -81,40 +81,43 @@ public final class ShrinkCommand implements Callable<Integer> {
         Scenario original = ScenarioFiles.read(stored).withSeed(stored.result().seed());
         shell.printErr(original.name() + ": seed " + original.seed() + ", " + describeSize(original));
         try (var interrupt = Interrupt.watch()) {
-            var worlds = new TrialExecutor(shell.runner(), jobs, interrupt::isRequested);
-            var line = new ShrinkProgress(shell, style, original.name());
-            Optional<Shrinker.Progress> shrunk = Shrinker.shrink(original, worlds, line);
-            line.clear();
+            var executor = new TrialExecutor(shell.runner(), jobs, interrupt::isRequested);
+            var progressLine = new ShrinkProgress(shell, style, original.name());
+            Optional<Shrinker.Progress> shrunk = Shrinker.shrink(original, executor, progressLine);
+            progressLine.clear();
             if (shrunk.isEmpty()) {
                 shell.printErr("The scenario no longer fails. To see what changed, run: ringsim replay "
-                        + ShellWord.quoted(run) + StoredRun.pluginOptions());
+                        + ShellWord.quote(run) + StoredRun.pluginOptions());
                 return interrupt.isRequested() ? ExitCode.INTERRUPTED : ExitCode.NOT_DETERMINISTIC;
             }
-            write(original, shrunk.get(), target);
+            saveAndPrint(original, shrunk.get(), target);
             return interrupt.isRequested() ? ExitCode.INTERRUPTED : ExitCode.OK;
         }
     }
 
-    private void write(Scenario original, Shrinker.Progress smallest, Path target) {
-        Scenario small = smallest.scenario()
-                .withName(
-                        ScenarioReader.nameOf(target).equals("shrunk")
-                                ? original.name() + "-shrunk"
-                                : ScenarioReader.nameOf(target));
-        String reason = smallest.failure().reason();
+    private void saveAndPrint(Scenario original, Shrinker.Progress smallest, Path target) {
+        String fileName = ScenarioReader.nameOf(target);
+        Scenario shrunkScenario =
+                smallest.scenario().withName(fileName.equals("shrunk") ? original.name() + "-shrunk" : fileName);
         String summary = smallest.failure().summary();
-        Outputs.write(
-                target, "# Fails: " + summary.lines().findFirst().orElse("") + "\n" + BriefScenario.write(small), true);
+        String header = "# Fails: " + summary.lines().findFirst().orElse("") + "\n";
+        Outputs.write(target, header + BriefScenario.write(shrunkScenario), /* force= */ true);
+
         if (output.format() == Format.TEXT) {
             shell.out()
-                    .print("Shrunk from " + describeSize(original) + " to " + describeSize(small) + ", in "
+                    .print("Shrunk from " + describeSize(original) + " to " + describeSize(shrunkScenario) + ", in "
                             + Amounts.count(smallest.runs(), "run")
-                            + ".\n" + describeExcluded(smallest) + "seed " + small.seed() + ": failed, " + summary
+                            + ".\n" + describeExcluded(smallest) + "seed " + shrunkScenario.seed() + ": failed, "
+                            + summary
                             + "\nreproduce with " + StoredRun.launcher() + " run "
-                            + StoredRun.quoted(target) + StoredRun.pluginOptions()
+                            + StoredRun.quoteForShell(target) + StoredRun.pluginOptions()
                             + "\n");
-            return;
+        } else {
+            printJson(original, shrunkScenario, smallest, target);
         }
+    }
+
+    private void printJson(Scenario original, Scenario shrunkScenario, Shrinker.Progress smallest, Path target) {
         record Shrunk(
                 String schema,
                 String file,
@@ -129,22 +132,22 @@ public final class ShrinkCommand implements Callable<Integer> {
         var shrunk = new Shrunk(
                 "ringsim/shrink/1",
                 target.toString(),
-                small.seed(),
-                reason,
+                shrunkScenario.seed(),
+                smallest.failure().reason(),
                 smallest.runs(),
                 original.timeline().size(),
-                small.timeline().size(),
+                shrunkScenario.timeline().size(),
                 original.ring().nodes().size(),
-                small.ring().nodes().size(),
-                smallest.excluded());
+                shrunkScenario.ring().nodes().size(),
+                smallest.exclusionReasons());
         shell.out().print(output.format().json(shrunk));
     }
 
     private static String describeExcluded(Shrinker.Progress shrunk) {
-        return shrunk.excluded().isEmpty()
+        return shrunk.exclusionReasons().isEmpty()
                 ? ""
                 : "Not tried, because they could fail without a bug: smaller scenarios in which "
-                        + String.join(", or ", shrunk.excluded()) + ".\n";
+                        + String.join(", or ", shrunk.exclusionReasons()) + ".\n";
     }
 
     static String describeSize(Scenario scenario) {

@@ -10,7 +10,8 @@ import java.time.Duration;
 /** Prints the current size of a scenario that is being shrunk, and an estimate of the remaining time. */
 @RealWorld("progress is shown in wall-clock time")
 final class ShrinkProgress implements Shrinker.Watcher {
-    private static final long NANOS_PER_SECOND = 1_000_000_000;
+    private static final long BAR_INTERVAL_NANOS = Duration.ofMillis(200).toNanos();
+    private static final long PLAIN_INTERVAL_NANOS = Duration.ofSeconds(5).toNanos();
 
     private final Shell shell;
     private final StatusLine status;
@@ -27,18 +28,18 @@ final class ShrinkProgress implements Shrinker.Watcher {
     }
 
     @Override
-    public void now(Shrinker.Progress progress) {
+    public void onProgress(Shrinker.Progress progress) {
         long now = System.nanoTime();
-        long pause = style == ProgressStyle.BAR ? NANOS_PER_SECOND / 5 : 5 * NANOS_PER_SECOND;
-        if (style == ProgressStyle.NONE || now - lastPrintNanos < pause) {
+        long intervalNanos = style == ProgressStyle.BAR ? BAR_INTERVAL_NANOS : PLAIN_INTERVAL_NANOS;
+        if (style == ProgressStyle.NONE || now - lastPrintNanos < intervalNanos) {
             return;
         }
         lastPrintNanos = now;
-        var left = Duration.ofNanos((now - startNanos) / progress.runs() * progress.ahead());
+        var remaining = Duration.ofNanos((now - startNanos) / progress.runs() * progress.remainingRuns());
         String line = name + ": " + ShrinkCommand.describeSize(progress.scenario()) + " after "
-                + Amounts.count(progress.runs(), "run") + "; at most " + Amounts.count(progress.ahead())
+                + Amounts.count(progress.runs(), "run") + "; at most " + Amounts.count(progress.remainingRuns())
                 + " more in this round, about "
-                + Amounts.duration(left);
+                + Amounts.duration(remaining);
         if (style == ProgressStyle.BAR) {
             status.draw(line);
         } else {

@@ -18,7 +18,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -38,23 +37,23 @@ final class StartupTrace implements RunListener, RingObserver {
     private record Start(NodeId node, int number, List<StartupLog.Entry> steps) {}
 
     private final List<Start> starts = new ArrayList<>();
-    private final SortedMap<NodeId, Start> latest = new TreeMap<>();
+    private final SortedMap<NodeId, Start> latestStarts = new TreeMap<>();
+    /** The reading of the simulated clock at time 0 of the scenario's timeline. */
     private Duration timelineStart = Duration.ZERO;
 
     private StartupTrace() {}
 
     /** Replays the run, prints the steps of the given nodes or else of all, and returns the exit code. */
-    static int show(Shell shell, String run, List<String> nodes, Duration until, Format format) {
-
-        var stored = Replays.read(run);
+    static int show(Shell shell, String runFolder, List<String> nodes, Duration until, Format format) {
+        var stored = Replays.read(runFolder);
         var scenario = ScenarioFiles.read(stored);
 
         var trace = new StartupTrace();
-        if (!Replays.observe(shell, run, stored, scenario, trace)) {
+        if (!Replays.observe(shell, runFolder, stored, scenario, trace)) {
             return ExitCode.INTERRUPTED;
         }
         var nodeNames = new TreeSet<String>();
-        trace.latest.keySet().forEach(node -> nodeNames.add(node.value()));
+        trace.latestStarts.keySet().forEach(node -> nodeNames.add(node.value()));
         for (var node : nodes) {
             if (!nodeNames.contains(node)) {
                 throw BadInputException.in(
@@ -83,13 +82,14 @@ final class StartupTrace implements RunListener, RingObserver {
 
     @Override
     public void onStartupStep(StartupLog.Entry entry) {
-        var start = Optional.ofNullable(latest.get(entry.node()));
-        if (start.isEmpty() || entry.step() == StartupLog.Step.CONFIGURATION) {
-            start = Optional.of(new Start(entry.node(), start.map(Start::number).orElse(0) + 1, new ArrayList<>()));
-            starts.add(start.get());
-            latest.put(entry.node(), start.get());
+        Start start = latestStarts.get(entry.node());
+        // Every start begins with the configuration step.
+        if (start == null || entry.step() == StartupLog.Step.CONFIGURATION) {
+            start = new Start(entry.node(), start == null ? 1 : start.number() + 1, new ArrayList<>());
+            starts.add(start);
+            latestStarts.put(entry.node(), start);
         }
-        start.get().steps().add(entry);
+        start.steps().add(entry);
     }
 
     private void print(Shell shell, List<Start> selected, Duration until, Format format) {
@@ -97,14 +97,7 @@ final class StartupTrace implements RunListener, RingObserver {
                 .sorted(Comparator.comparing(
                                 (Start start) -> start.steps().get(0).ended())
                         .thenComparing(Start::node))
-                .flatMap(start -> start.steps().stream()
-                        .map(entry -> new Row(
-                                entry.node(),
-                                start.number(),
-                                entry.step().title(),
-                                entry.ended().minus(timelineStart),
-                                entry.duration(),
-                                entry.detail())))
+                .flatMap(start -> start.steps().stream().map(entry -> toRow(start, entry)))
                 .toList();
         var rows = sortedRows.stream()
                 .filter(row -> row.ended().compareTo(until) <= 0)
@@ -117,12 +110,22 @@ final class StartupTrace implements RunListener, RingObserver {
             shell.printErr("Omitted " + Amounts.count(sortedRows.size() - rows.size(), "step") + " after --until.");
         }
         for (var start : selected) {
-            var last = start.steps().get(start.steps().size() - 1).step();
-            if (last != StartupLog.Step.CLIENT_SERVER) {
+            var lastStep = start.steps().get(start.steps().size() - 1).step();
+            if (lastStep != StartupLog.Step.CLIENT_SERVER) {
                 shell.printErr("Start " + start.number() + " of " + start.node() + " did not get past the step '"
-                        + last.title() + "' before the node stopped or the run ended.");
+                        + lastStep.title() + "' before the node stopped or the run ended.");
             }
         }
+    }
+
+    private Row toRow(Start start, StartupLog.Entry entry) {
+        return new Row(
+                entry.node(),
+                start.number(),
+                entry.step().title(),
+                entry.ended().minus(timelineStart),
+                entry.duration(),
+                entry.detail());
     }
 
     private static DataTable<Row> table(List<Row> rows) {

@@ -12,14 +12,15 @@ final class StatusLine {
     }
 
     void draw(String line) {
-        String cut = line.substring(0, Math.min(line.length(), shell.terminal().columns()));
-        shell.err().write('\r');
-        shell.err().print(cut + " ".repeat(Math.max(0, drawnWidth - cut.length())));
-        if (cut.isEmpty()) {
+        String visibleText =
+                line.substring(0, Math.min(line.length(), shell.terminal().columns()));
+        shell.err().write('\r'); // print would escape the control character
+        shell.err().print(visibleText + " ".repeat(Math.max(0, drawnWidth - visibleText.length())));
+        if (visibleText.isEmpty()) {
             shell.err().write('\r');
         }
         shell.err().flush();
-        drawnWidth = cut.length();
+        drawnWidth = visibleText.length();
     }
 
     void erase() {

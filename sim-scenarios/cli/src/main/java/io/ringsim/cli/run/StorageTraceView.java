@@ -23,12 +23,11 @@ record StorageTraceView(Shell shell, Format format, String run) {
      *
      * @param names the nodes to show; empty for all nodes
      */
-    int show(List<String> names, Duration until, int last) {
-
+    int show(List<String> names, Duration until, int maxEvents) {
         var stored = Replays.read(run);
         var scenario = ScenarioFiles.read(stored);
         var trace = new StorageTrace(
-                names.stream().map(name -> node(name, scenario, stored)).toList(), until, last);
+                names.stream().map(name -> requireNode(name, scenario, stored)).toList(), until, maxEvents);
         if (!Replays.observe(shell, run, stored, scenario, trace)) {
             return ExitCode.INTERRUPTED;
         }
@@ -48,15 +47,15 @@ record StorageTraceView(Shell shell, Format format, String run) {
         Printout.of(table)
                 .withDocument(() -> new Document("ringsim/storage-trace/1", entries))
                 .print(shell, format);
-        if (trace.count() > entries.size()) {
-            shell.printErr("Showing the last " + entries.size() + " of " + trace.count()
+        if (trace.matchCount() > entries.size()) {
+            shell.printErr("Showing the last " + entries.size() + " of " + trace.matchCount()
                     + " events; use --last to show more.");
         }
         shell.printErr("Not shown: the initial rows, size-only tables, and the commit log replay before each open.");
         return ExitCode.OK;
     }
 
-    private static NodeId node(String name, Scenario scenario, StoredRun stored) {
+    private static NodeId requireNode(String name, Scenario scenario, StoredRun stored) {
         var nodeNames = new TreeSet<String>();
         scenario.nodes().forEach(node -> nodeNames.add(node.value()));
         stored.result()

@@ -27,26 +27,32 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 
-/** Shows a status page for one node of a stored run, at one virtual time. */
+/**
+ * Shows a status page for one node of a stored run, at one virtual time. It replays the run, follows the membership and
+ * streaming events of the nodes, and captures the view of one node when the time is reached.
+ */
 public final class StoredRunStatus implements RunListener, RingObserver {
     private record View(NodeId node, Duration at, LiveRing ring) {}
 
     private final StatusPage page;
-    private final Optional<String> wanted;
+    private final Optional<String> requestedNode;
 
-    /** Empty for the end of the replay. */
+    /** The virtual time at which the view is captured, or empty for the end of the replay. */
     private final Optional<Duration> time;
 
-    private final SortedMap<NodeId, ObservedNode> processes = new TreeMap<>();
+    private final SortedMap<NodeId, ObservedNode> observedNodes = new TreeMap<>();
     private boolean isCaptured;
 
-    /** Returns the captured view, or throws the reason why there is none. The replay must not throw that reason. */
-    private Supplier<View> result =
+    /**
+     * Returns the captured view, or throws a {@link BadInputException} that says why there is none. The exception is
+     * deferred until the replay has ended, because it must not be thrown inside the simulation.
+     */
+    private Supplier<View> capturedView =
             failure("RUN", "the replay was abandoned before this time", "choose an earlier time with --at");
 
-    private StoredRunStatus(StatusPage page, Optional<String> wanted, Optional<Duration> time) {
+    private StoredRunStatus(StatusPage page, Optional<String> requestedNode, Optional<Duration> time) {
         this.page = page;
-        this.wanted = wanted;
+        this.requestedNode = requestedNode;
         this.time = time;
     }
 
@@ -77,7 +83,7 @@ public final class StoredRunStatus implements RunListener, RingObserver {
         if (!Replays.observe(shell, run, stored, scenario, status)) {
             return ExitCode.INTERRUPTED;
         }
-        var view = status.result.get();
+        var view = status.capturedView.get();
         shell.out().print(format == Format.TEXT ? page.text(view.ring()) : page.json(view.ring()));
         shell.out().flush();
         shell.printErr("As seen by " + view.node() + " at " + Amounts.timestamp(view.at()) + "."
@@ -93,7 +99,7 @@ public final class StoredRunStatus implements RunListener, RingObserver {
     @Override
     public void onRing(RingInspector ring) {
         ring.probes().inspectAt(time, now -> {
-            result = capture(ring, now);
+            capturedView = capture(ring, now);
             isCaptured = true;
         });
     }
@@ -101,69 +107,81 @@ public final class StoredRunStatus implements RunListener, RingObserver {
     @Override
     public void onEvent(Duration now, Node.Event event) {
         if (event instanceof Node.Streamed streamed && isObserved(streamed.node())) {
-            processOf(streamed.node()).onStreamed(streamed);
+            getOrCreateObservedNode(streamed.node()).onStreamed(streamed);
         }
     }
 
     @Override
     public void onMembershipEvent(Duration now, NodeId node, Membership.Event event) {
         if (isObserved(node)) {
-            processOf(node).onMembershipEvent(event);
+            getOrCreateObservedNode(node).onMembershipEvent(event);
         }
     }
 
     @Override
     public void onStartupStep(StartupLog.Entry entry) {
+        // Every start begins with the configuration step. A restarted node has lost the state that was observed so far.
         if (entry.step() == StartupLog.Step.CONFIGURATION) {
-            processes.remove(entry.node());
+            observedNodes.remove(entry.node());
         }
     }
 
+    /** Returns whether the view is yet to be captured, and the node can be the one that is shown. */
     private boolean isObserved(NodeId node) {
-        return !isCaptured && wanted.map(node.value()::equals).orElse(true);
+        return !isCaptured && requestedNode.map(node.value()::equals).orElse(true);
     }
 
-    private ObservedNode processOf(NodeId node) {
-        return processes.computeIfAbsent(node, any -> new ObservedNode());
+    private ObservedNode getOrCreateObservedNode(NodeId node) {
+        return observedNodes.computeIfAbsent(node, any -> new ObservedNode());
     }
 
+    /** Returns the view of the most preferred node that has a state, or a deferred failure if there is none. */
     private Supplier<View> capture(RingInspector ring, Duration now) {
-        var when = " at " + Amounts.timestamp(now);
+        var atTime = " at " + Amounts.timestamp(now);
         var candidates = ring.nodes().stream()
                 .filter(node -> isObserved(node.id()))
                 .sorted(preference())
                 .toList();
         if (candidates.isEmpty()) {
             var names = ring.nodes().stream().map(node -> node.id().value()).toList();
-            var name = wanted.orElseThrow();
-            return failure("--node", "there is no node " + name + when, Suggestion.remedy(name, names));
+            var name = requestedNode.orElseThrow();
+            return failure("--node", "there is no node " + name + atTime, Suggestion.remedy(name, names));
         }
         for (var node : candidates) {
-            var state = ring.peek(node);
+            var state = ring.peekState(node);
             if (state.isPresent()) {
                 var gossip = ring.deployment().gossipStates(node.id());
-                var view = new View(node.id(), now, processOf(node.id()).ring(state.get(), gossip));
+                var view = new View(
+                        node.id(), now, getOrCreateObservedNode(node.id()).ring(state.get(), gossip));
                 return () -> view;
             }
         }
-        if (wanted.isEmpty()) {
-            return failure("--at", "no node is running" + when, "choose another time");
+        if (requestedNode.isEmpty()) {
+            return failure("--at", "no node is running" + atTime, "choose another time");
         }
         var node = candidates.get(0);
         return failure(
                 "--node",
-                node + (node.isRunning() ? " is still opening its storage" : " is down") + when,
+                node + (node.isRunning() ? " is still opening its storage" : " is down") + atTime,
                 "choose another node, or another time with --at");
     }
 
     /** Prefers members that are not paused, in name order. For netstats, the node with the most sessions comes first. */
     private Comparator<NodeInspector> preference() {
-        return Comparator.comparing((NodeInspector node) ->
-                        page == StatusPage.NETSTATS ? -processOf(node.id()).activeSessions() : 0)
-                .thenComparing(node -> page == StatusPage.NETSTATS
-                        && node.operation().filter(last -> !last.isDone()).isEmpty())
-                .thenComparing(node -> node.mode() != Mode.NORMAL || !node.isPresent())
+        Comparator<NodeInspector> membersFirst = Comparator.comparing(
+                        (NodeInspector node) -> node.mode() != Mode.NORMAL || !node.isPresent())
                 .thenComparing(NodeInspector::isPaused);
+        if (page != StatusPage.NETSTATS) {
+            return membersFirst;
+        }
+        return Comparator.comparing((NodeInspector node) ->
+                        -getOrCreateObservedNode(node.id()).activeSessions())
+                .thenComparing(StoredRunStatus::isIdle)
+                .thenComparing(membersFirst);
+    }
+
+    private static boolean isIdle(NodeInspector node) {
+        return node.operation().filter(operation -> !operation.isDone()).isEmpty();
     }
 
     private static Supplier<View> failure(String place, String problem, String remedy) {

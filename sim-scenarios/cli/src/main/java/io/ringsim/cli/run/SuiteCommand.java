@@ -34,7 +34,7 @@ import picocli.CommandLine.Parameters;
             "  ringsim suite copy bootstrap mine.yaml && ringsim run mine.yaml"
         })
 public final class SuiteCommand {
-    private static Source named(String name) {
+    private static Source requireSource(String name) {
         return Suites.source(name)
                 .orElseThrow(
                         () -> BadInputException.in("NAME", "unknown built-in scenario " + name, Suites.remedy(name)));
@@ -95,7 +95,7 @@ public final class SuiteCommand {
         public Integer call() {
             shell.out()
                     .print(Suites.members(name).stream()
-                            .map(member -> named(member).text())
+                            .map(member -> requireSource(member).text())
                             .collect(Collectors.joining("---\n")));
             return ExitCode.OK;
         }
@@ -134,11 +134,11 @@ public final class SuiteCommand {
         @Override
         public Integer call() {
             Outputs.requireYaml("FILE", file);
-            Source suite = named(name);
-            Path to = Path.of(file.isEmpty() ? name.replaceFirst(".*/", "") + ".yaml" : file);
-            var copy = Suites.renamed(suite, ScenarioReader.nameOf(to));
-            Outputs.write(to, copy, force);
-            shell.printErr("Wrote " + to + ".");
+            Source suite = requireSource(name);
+            Path target = Path.of(file.isEmpty() ? name.replaceFirst(".*/", "") + ".yaml" : file);
+            var copy = Suites.textWithName(suite, ScenarioReader.nameOf(target));
+            Outputs.write(target, copy, force);
+            shell.printErr("Wrote " + target + ".");
             return ExitCode.OK;
         }
     }

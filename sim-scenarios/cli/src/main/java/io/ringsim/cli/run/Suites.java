@@ -8,12 +8,13 @@ import java.io.UncheckedIOException;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** The catalog of the built-in scenarios, which are resources in the jar. */
 final class Suites {
     private static final String FOLDER = "/suites/";
-    private static final List<String> NAMES = List.of(
+    private static final List<String> SINGLE_SCENARIOS = List.of(
             "bootstrap",
             "decommission",
             "remove",
@@ -39,7 +40,7 @@ final class Suites {
             "story-gossip");
 
     /** The scenarios that belong to a multi-scenario suite, as {@code suite/scenario}. */
-    private static final List<String> IN_FOLDERS = List.of(
+    private static final List<String> SUITE_MEMBERS = List.of(
             "stress/batches",
             "stress/disks",
             "stress/gossip",
@@ -114,12 +115,12 @@ final class Suites {
     private Suites() {}
 
     static List<String> names() {
-        return Stream.concat(NAMES.stream(), IN_FOLDERS.stream()).toList();
+        return Stream.concat(SINGLE_SCENARIOS.stream(), SUITE_MEMBERS.stream()).toList();
     }
 
     /** Returns the scenarios of the multi-scenario suite with this name, or just the name if there is no such suite. */
     static List<String> members(String name) {
-        var members = IN_FOLDERS.stream()
+        var members = SUITE_MEMBERS.stream()
                 .filter(member -> member.startsWith(name + "/"))
                 .toList();
         return members.isEmpty() ? List.of(name) : members;
@@ -127,20 +128,23 @@ final class Suites {
 
     /** Suggests a scenario or suite for an unknown name, which may be misspelled or lack its suite. */
     static String remedy(String name) {
-        var suites = IN_FOLDERS.stream().map(member -> member.replaceFirst("/.*", ""));
-        return IN_FOLDERS.stream()
-                .filter(member -> member.endsWith("/" + name))
-                .findFirst()
-                .or(() -> Suggestion.closest(
-                        name,
-                        Stream.concat(names().stream(), suites)
-                                .filter(candidate -> !candidate.equals(name))
-                                .toList()))
-                .or(() -> IN_FOLDERS.stream()
-                        .filter(member -> member.startsWith(name + "/"))
-                        .findFirst())
+        return firstMember(member -> member.endsWith("/" + name))
+                .or(() -> closestName(name))
+                .or(() -> firstMember(member -> member.startsWith(name + "/")))
                 .map(suggestion -> "did you mean " + suggestion + "?")
                 .orElse("ringsim suite list shows the built-in scenarios");
+    }
+
+    private static Optional<String> firstMember(Predicate<String> matches) {
+        return SUITE_MEMBERS.stream().filter(matches).findFirst();
+    }
+
+    private static Optional<String> closestName(String name) {
+        var suites = SUITE_MEMBERS.stream().map(member -> member.replaceFirst("/.*", ""));
+        var candidates = Stream.concat(names().stream(), suites)
+                .filter(candidate -> !candidate.equals(name))
+                .toList();
+        return Suggestion.findClosest(name, candidates);
     }
 
     static Optional<Source> source(String name) {
@@ -151,7 +155,7 @@ final class Suites {
             if (stream == null) {
                 throw new IllegalStateException("suite " + name + " is missing from the jar");
             }
-            return Optional.of(Source.decoded(name + ".yaml", stream.readAllBytes()));
+            return Optional.of(Source.fromBytes(name + ".yaml", stream.readAllBytes()));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -161,8 +165,8 @@ final class Suites {
      * Returns the scenario's text with a new name. A built-in name gets the prefix {@code my-}, so that the copy does
      * not overwrite the runs of the built-in scenario.
      */
-    static String renamed(Source suite, String name) {
-        var copyName = NAMES.contains(name) ? "my-" + name : name;
+    static String textWithName(Source suite, String name) {
+        var copyName = SINGLE_SCENARIOS.contains(name) ? "my-" + name : name;
         return suite.text().replaceFirst("(?m)^name: .*$", "name: " + copyName);
     }
 

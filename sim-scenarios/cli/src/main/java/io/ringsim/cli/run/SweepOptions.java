@@ -5,9 +5,14 @@ import io.ringsim.scenario.Scenario;
 import java.util.Optional;
 import picocli.CommandLine.Option;
 
-/** The options of {@code run} that control many runs. A single run accepts them too, so that one command serves a file and a directory. */
+/**
+ * The options of {@code run} that control sweeps and suites. A single run accepts them too, so that the same command
+ * line works for a file and for a directory.
+ */
 final class SweepOptions {
+    /** The maximum number of seeds of one variant that get a run folder by default. */
     private static final int KEPT_SEEDS = 20;
+    /** The default budget of run folders, which the variants share. Each variant gets at least one folder. */
     private static final int KEPT_RUNS = 240;
 
     @Option(
@@ -71,12 +76,16 @@ final class SweepOptions {
     }
 
     /** Returns the number of seeds of each variant that get a run folder even if they pass. */
-    int keptSeeds(Scenario scenario, int variants) {
-        int defaultCount = scenario.membership().isSlow() ? 1 : Math.max(1, Math.min(KEPT_SEEDS, KEPT_RUNS / variants));
+    int keptSeeds(Scenario scenario, int variantCount) {
+        int defaultCount =
+                scenario.membership().isSlow() ? 1 : Math.max(1, Math.min(KEPT_SEEDS, KEPT_RUNS / variantCount));
         return keep.orElse(stopsAtFirst ? 0 : defaultCount);
     }
 
-    /** Returns whether a kept seed runs again if it has no folder. By default, the work of remote workers is not repeated. */
+    /**
+     * Returns whether a seed that should have a run folder runs again if the folder is missing. Remote workers write no
+     * folders, so with {@code --listen} their seeds run again only if the user has given {@code --keep}.
+     */
     boolean repeatsKeptSeeds() {
         return keep.isPresent() || listen.isEmpty();
     }

@@ -40,13 +40,13 @@ public final class SweepWorkers {
     static SweepHost listen(Shell shell, String address, String secretFile) {
         try {
             var self = Arguments.read("--listen", address, SweepWorkers::address);
-            var secret = secret(secretFile);
+            var secret = readSecret(secretFile);
             var host = new SweepHost(requireFreePort(self), secret, buildId(), shell::printErr);
             shell.printErr("add workers on other machines, with the same secret: ringsim node --worker "
-                    + ShellWord.quoted(address));
+                    + ShellWord.quote(address));
             return host;
-        } catch (IOException failed) {
-            throw new UncheckedIOException(failed.getMessage(), failed);
+        } catch (IOException failure) {
+            throw new UncheckedIOException(failure.getMessage(), failure);
         }
     }
 
@@ -56,28 +56,28 @@ public final class SweepWorkers {
      * @param workerAddress the worker's address, or empty for a free port on the interface that reaches the sweep
      */
     public static void work(Shell shell, String address, String workerAddress, String secretFile, int jobs) {
-        var sweep = Arguments.read("--worker", address, SweepWorkers::address);
+        var sweepAddress = Arguments.read("--worker", address, SweepWorkers::address);
         SweepOptions.checkJobs(jobs);
-        var secret = secret(secretFile);
+        var secret = readSecret(secretFile);
         LauncherAgent.install(); // Akka starts before the worker learns which scenarios it will run.
         try (var interrupt = Interrupt.watch()) {
             var self = workerAddress.isEmpty()
-                    ? localAddressFor(sweep)
+                    ? localAddressFor(sweepAddress)
                     : requireFreePort(Arguments.read("--listen", workerAddress, SweepWorkers::address));
             String buildId = buildId();
             while (!interrupt.isRequested()) {
                 shell.printErr("waiting for a sweep at " + address + ", with " + Amounts.count(jobs, "job"));
                 var worker = new SweepWorker(shell.runner().get(), buildId, shell::printErr);
                 interrupt.onInterrupt(worker::stop);
-                shell.printErr("ran " + Amounts.count(worker.work(self, sweep, secret, jobs), "seed"));
+                shell.printErr("ran " + Amounts.count(worker.work(self, sweepAddress, secret, jobs), "seed"));
             }
-        } catch (IOException failed) {
-            throw new UncheckedIOException(failed.getMessage(), failed);
+        } catch (IOException failure) {
+            throw new UncheckedIOException(failure.getMessage(), failure);
         }
     }
 
     /** Reads the shared secret. No option takes the secret itself, because other users can see a process's arguments. */
-    private static SharedSecret secret(String file) {
+    private static SharedSecret readSecret(String file) {
         var secret = file.isEmpty()
                 ? System.getenv().getOrDefault(SECRET_VARIABLE, "")
                 : Source.read(Path.of(file)).text();
@@ -115,25 +115,25 @@ public final class SweepWorkers {
         return address;
     }
 
-    /** Returns the local address that routes to {@code other}. No packet is sent. */
-    private static InetSocketAddress localAddressFor(InetSocketAddress other) throws IOException {
+    /** Returns the local address that routes to {@code remote}. No packet is sent. */
+    private static InetSocketAddress localAddressFor(InetSocketAddress remote) throws IOException {
         try (var socket = new DatagramSocket()) {
-            socket.connect(other);
+            socket.connect(remote);
             return new InetSocketAddress(socket.getLocalAddress(), 0);
         }
     }
 
     /** Returns the CRC32 of the running jar and of the plug-in jars, which identify the build. */
     private static String buildId() throws IOException {
-        var code = Path.of(URI.create(SweepWorkers.class
+        var jar = Path.of(URI.create(SweepWorkers.class
                 .getProtectionDomain()
                 .getCodeSource()
                 .getLocation()
                 .toString()));
-        var sum = new CRC32();
-        if (Files.isRegularFile(code)) {
-            sum.update(Files.readAllBytes(code));
+        var checksum = new CRC32();
+        if (Files.isRegularFile(jar)) {
+            checksum.update(Files.readAllBytes(jar));
         }
-        return Long.toHexString(sum.getValue()) + PluginJars.fingerprint();
+        return Long.toHexString(checksum.getValue()) + PluginJars.fingerprint();
     }
 }

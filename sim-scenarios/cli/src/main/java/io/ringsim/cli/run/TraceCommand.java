@@ -60,7 +60,7 @@ public final class TraceCommand implements Callable<Integer> {
     private final Shell shell;
 
     @Parameters(index = "0", paramLabel = "RUN", description = "A run folder, such as out/latest.")
-    private String run = "";
+    private String runFolder = "";
 
     @Parameters(
             index = "1..*",
@@ -71,7 +71,7 @@ public final class TraceCommand implements Callable<Integer> {
     private List<String> subjects = new ArrayList<>();
 
     @Option(names = "--last", paramLabel = "N", description = "Shows only the last N messages (default: 200).")
-    private int last = 200;
+    private int maxMessages = 200;
 
     @Option(
             names = "--until",
@@ -80,41 +80,41 @@ public final class TraceCommand implements Callable<Integer> {
     private String until = "";
 
     @Option(names = "--all", description = "Includes gossip and streamed file data.")
-    private boolean all;
+    private boolean includesAll;
 
     @Option(
             names = "--full",
             description = "Prints long lists and values without abbreviation, as all formats except text do.")
-    private boolean full;
+    private boolean printsFullValues;
 
     @Option(
             names = "--round",
             description = "Shows one gossip round: the last Syn up to --until, with its Ack and Ack2. The first node"
                     + " among the subjects is the sender of the Syn, and the second is its receiver.")
-    private boolean round;
+    private boolean showsRound;
 
     @Option(
             names = "--wire",
             description = "Shows the header fields and the bytes of each packet. Requires a run of profile 0.6.")
-    private boolean wire;
+    private boolean showsPackets;
 
     @Option(
             names = {"-o", "--output"},
             paramLabel = "FILE",
             description = "Writes a sequence diagram to this .svg file instead of printing the messages.")
-    private String file = "";
+    private String diagramFile = "";
 
     @Option(
             names = "--storage",
             description =
                     "Shows the storage engine's work instead of messages: commit log allocations and syncs, memtable"
                             + " merges, and the steps of each flush. The subjects must be nodes.")
-    private boolean storage;
+    private boolean showsStorage;
 
     @Option(
             names = "--startup",
             description = "Shows the start-up steps of the given nodes, or of all, with their virtual durations.")
-    private boolean startup;
+    private boolean showsStartup;
 
     @Spec
     private @Nullable CommandSpec spec;
@@ -128,43 +128,54 @@ public final class TraceCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        if (last < 1) {
+        checkOptions();
+        var end = until.isEmpty() ? Duration.ofSeconds(Long.MAX_VALUE) : Arguments.read("--until", until, Units::time);
+        if (showsStartup) {
+            requireOnly("--startup");
+            return StartupTrace.show(shell, runFolder, subjects, end, output.format());
+        }
+        if (showsStorage) {
+            requireOnly("--storage", "--last");
+            return new StorageTraceView(shell, output.format(), runFolder).show(subjects, end, maxMessages);
+        }
+        return showMessages(end);
+    }
+
+    private void checkOptions() {
+        if (maxMessages < 1) {
             throw BadInputException.in(
                     "--last",
-                    "'" + last + "' is not a valid number of messages",
+                    "'" + maxMessages + "' is not a valid number of messages",
                     "use a positive number, for example --last 200");
         }
-        if (!file.isEmpty() && !file.toLowerCase(Locale.ROOT).endsWith(".svg")) {
-            throw BadInputException.in("--output", "unsupported file extension in " + file, "use .svg");
+        if (!diagramFile.isEmpty() && !diagramFile.toLowerCase(Locale.ROOT).endsWith(".svg")) {
+            throw BadInputException.in("--output", "unsupported file extension in " + diagramFile, "use .svg");
         }
-        if (wire && !file.isEmpty()) {
+        if (showsPackets && !diagramFile.isEmpty()) {
             throw BadInputException.in("--wire", "a sequence diagram cannot show packets", "omit --wire or --output");
         }
-        var end = until.isEmpty() ? Duration.ofSeconds(Long.MAX_VALUE) : Arguments.read("--until", until, Units::time);
-        if (startup) {
-            requireOnly("--startup");
-            return StartupTrace.show(shell, run, subjects, end, output.format());
-        }
-        if (storage) {
-            requireOnly("--storage", "--last");
-            return new StorageTraceView(shell, output.format(), run).show(subjects, end, last);
-        }
-        StoredRun stored = Replays.read(run);
+    }
+
+    /** Replays the run, prints or draws its messages up to a virtual time, and returns the exit code. */
+    private int showMessages(Duration end) {
+        StoredRun stored = Replays.read(runFolder);
         Scenario scenario = ScenarioFiles.read(stored);
-        boolean isFull = full || output.format() != Format.TEXT;
+        boolean isFull = printsFullValues || output.format() != Format.TEXT;
         var trace = new MessageTrace(
-                scenario, stored.result(), new MessageTrace.Query(subjects, end, last, all, isFull, round, wire));
-        if (!Replays.observe(shell, run, stored, scenario, trace)) {
+                scenario,
+                stored.result(),
+                new MessageTrace.Query(subjects, end, maxMessages, includesAll, isFull, showsRound, showsPackets));
+        if (!Replays.observe(shell, runFolder, stored, scenario, trace)) {
             return ExitCode.INTERRUPTED;
         }
         var messages = trace.rows();
-        if (file.isEmpty()) {
+        if (diagramFile.isEmpty()) {
             print(messages);
         } else {
             String title = scenario.name() + ", seed " + stored.result().seed()
                     + (subjects.isEmpty() ? "" : ": " + String.join(" ", subjects));
-            Report.writeTrace(title, messages, Arguments.read("--output", file, Path::of));
-            shell.printErr("Wrote " + file + ".");
+            Report.writeTrace(title, messages, Arguments.read("--output", diagramFile, Path::of));
+            shell.printErr("Wrote " + diagramFile + ".");
         }
 
         printOmissions(trace, messages.size());
@@ -172,10 +183,13 @@ public final class TraceCommand implements Callable<Integer> {
         return ExitCode.OK;
     }
 
-    /** Rejects the options that apply neither to all views nor to the given one. */
-    private void requireOnly(String view, String... ownOptions) {
+    /**
+     * Rejects every option except the option that selects the view, the options of that view, and the options that all
+     * views share.
+     */
+    private void requireOnly(String view, String... viewOptions) {
         var allowed = new ArrayList<>(List.of(view, "--until", "--format", PluginJars.OPTION));
-        allowed.addAll(List.of(ownOptions));
+        allowed.addAll(List.of(viewOptions));
         for (var option : requireNonNull(spec).commandLine().getParseResult().matchedOptions()) {
             if (!allowed.contains(option.longestName())) {
                 throw BadInputException.in(option.longestName(), "this option does not apply to " + view, "omit it");
@@ -184,23 +198,23 @@ public final class TraceCommand implements Callable<Integer> {
     }
 
     /** Says what the output leaves out, and which option shows it. */
-    private void printOmissions(MessageTrace trace, int shown) {
-        if (shown == 0 && round) {
+    private void printOmissions(MessageTrace trace, int shownCount) {
+        if (shownCount == 0 && showsRound) {
             shell.printErr("No gossip round"
                     + (subjects.isEmpty() ? "" : " from " + String.join(" to ", subjects))
                     + (until.isEmpty()
                             ? " has happened in this run."
                             : " has happened by " + until + "; use a later --until, or omit it."));
-        } else if (shown == 0) {
+        } else if (shownCount == 0) {
             shell.printErr("No message matches. Heartbeats, Akka Cluster's own messages, and requests that a"
                     + " coordinator serves from its own store are not traced.");
         }
-        if (trace.count() > shown) {
-            shell.printErr(
-                    "Showing the last " + shown + " of " + trace.count() + " messages; use --last to show more.");
+        if (trace.matchCount() > shownCount) {
+            shell.printErr("Showing the last " + shownCount + " of " + trace.matchCount()
+                    + " messages; use --last to show more.");
         }
-        if (trace.omitted() > 0) {
-            shell.printErr("Omitted " + Amounts.count(trace.omitted(), "message")
+        if (trace.omittedCount() > 0) {
+            shell.printErr("Omitted " + Amounts.count(trace.omittedCount(), "message")
                     + " of gossip and streamed file data; use --all to include them.");
         }
         if (trace.isAbbreviated()) {
@@ -209,8 +223,8 @@ public final class TraceCommand implements Callable<Integer> {
     }
 
     private void print(List<TraceRow> rows) {
-        var messages = only(TracedMessage.class, rows);
-        var steps = only(TraceRow.Step.class, rows);
+        var messages = rowsOfType(TracedMessage.class, rows);
+        var steps = rowsOfType(TraceRow.Step.class, rows);
         if (!steps.isEmpty() && output.format().hasOnlyRows()) {
             shell.printErr("Omitted " + Amounts.count(steps.size(), "state change")
                     + " and task results; use --format text or json to include them.");
@@ -228,12 +242,12 @@ public final class TraceCommand implements Callable<Integer> {
                 .csv("phase", TracedMessage::phase)
                 .csv("packet", message -> message.packet().map(PacketFields::hex));
         Printout.of(table)
-                .withText(() -> TraceText.of(rows, full))
+                .withText(() -> TraceText.of(rows, printsFullValues))
                 .withDocument(() -> new Document("ringsim/trace/1", messages, steps))
                 .print(shell, output.format());
     }
 
-    private static <T> List<T> only(Class<T> type, List<TraceRow> rows) {
+    private static <T> List<T> rowsOfType(Class<T> type, List<TraceRow> rows) {
         return rows.stream().filter(type::isInstance).map(type::cast).toList();
     }
 }

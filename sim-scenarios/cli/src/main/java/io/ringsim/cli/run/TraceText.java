@@ -14,7 +14,10 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** Formats a trace as a table. Phase headings, the lines of a gossip round, and packets go between its rows. */
+/**
+ * Formats a trace as a table. The headings of phases, the text of multi-line messages and the dumps of packets are
+ * inserted between the rows.
+ */
 final class TraceText {
     private static final String INDENT = "    ";
     private static final int BYTES_PER_LINE = 16;
@@ -22,7 +25,11 @@ final class TraceText {
 
     private TraceText() {}
 
-    /** @param isFull whether to print all bytes of a long packet */
+    /**
+     * Returns the text of a trace.
+     *
+     * @param isFull whether to print all bytes of a long packet
+     */
     static String of(List<TraceRow> rows, boolean isFull) {
         var table = DataTable.of(rows.stream().map(TraceText::line).toList())
                 .timestamp("Sent", Line::at)
@@ -41,17 +48,18 @@ final class TraceText {
             }
             text.append(lines.get(i + 1)).append('\n');
             if (row instanceof TracedMessage message) {
-                if (hasLines(message)) {
+                if (isMultiLine(message)) {
                     text.append(message.text().indent(INDENT.length()));
                 }
                 message.packet()
-                        .ifPresent(packet -> text.append(packet(packet, isFull).indent(INDENT.length())));
+                        .ifPresent(packet ->
+                                text.append(formatPacket(packet, isFull).indent(INDENT.length())));
             }
         }
         return text.toString();
     }
 
-    private static boolean hasLines(TracedMessage message) {
+    private static boolean isMultiLine(TracedMessage message) {
         return message.text().lines().count() > 1;
     }
 
@@ -60,7 +68,7 @@ final class TraceText {
     private static Line line(TraceRow row) {
         if (row instanceof TracedMessage message) {
             String text = message.verb()
-                    + (hasLines(message) ? "" : " " + message.text().replaceAll("\\R", " "));
+                    + (isMultiLine(message) ? "" : " " + message.text().replaceAll("\\R", " "));
             return new Line(message.sent(), message.from(), message.to().value(), latency(message), text);
         }
         var step = (TraceRow.Step) row;
@@ -75,7 +83,7 @@ final class TraceText {
         return message.trouble().isEmpty() ? time : time + " (" + message.trouble() + ")";
     }
 
-    private static String packet(PacketFields packet, boolean isFull) {
+    private static String formatPacket(PacketFields packet, boolean isFull) {
         String details = packet.details().entrySet().stream()
                 .map(detail -> detail.getKey() + "=" + detail.getValue())
                 .collect(Collectors.joining(", "));
@@ -85,14 +93,14 @@ final class TraceText {
                 + "\nheader  id " + packet.id() + ", from " + packet.from() + ", type \"" + packet.type() + "\", verb "
                 + packet.verb() + " (" + packet.verbName() + "), details {" + details + "}"
                 + "\nbody    " + Amounts.count(packet.bodyLength(), "byte") + " in " + packet.bodyFormat() + " format\n"
-                + dump(HexFormat.of().parseHex(packet.hex()), isFull);
+                + hexDump(HexFormat.of().parseHex(packet.hex()), isFull);
     }
 
-    private static String dump(byte[] bytes, boolean isFull) {
+    private static String hexDump(byte[] bytes, boolean isFull) {
         var text = new StringBuilder();
-        int shown = isFull ? bytes.length : Math.min(bytes.length, BYTES_MAX);
-        for (int from = 0; from < shown; from += BYTES_PER_LINE) {
-            int to = Math.min(shown, from + BYTES_PER_LINE);
+        int shownBytes = isFull ? bytes.length : Math.min(bytes.length, BYTES_MAX);
+        for (int from = 0; from < shownBytes; from += BYTES_PER_LINE) {
+            int to = Math.min(shownBytes, from + BYTES_PER_LINE);
             text.append(String.format(
                     Locale.ROOT,
                     "%06x  %-47s  ",
@@ -103,9 +111,9 @@ final class TraceText {
             }
             text.append('\n');
         }
-        if (shown < bytes.length) {
+        if (shownBytes < bytes.length) {
             text.append("and ")
-                    .append(Amounts.count(bytes.length - shown))
+                    .append(Amounts.count(bytes.length - shownBytes))
                     .append(" more; use --full to print all bytes\n");
         }
         return text.toString();

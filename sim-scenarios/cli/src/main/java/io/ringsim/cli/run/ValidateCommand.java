@@ -42,8 +42,8 @@ import picocli.CommandLine.Parameters;
 public final class ValidateCommand implements Callable<Integer> {
     private final Shell shell;
 
-    /** The problems printed so far. Several files can have the same problem in their base. */
-    private final Set<Problem> printed = new HashSet<>();
+    /** The problems printed so far. Files that extend the same base file all report the problems of that base. */
+    private final Set<Problem> printedProblems = new HashSet<>();
 
     @Parameters(
             arity = "0..*",
@@ -52,7 +52,7 @@ public final class ValidateCommand implements Callable<Integer> {
     private List<String> files = new ArrayList<>();
 
     @Option(names = "--schema", description = "Prints the JSON Schema of scenario files, for use in editors.")
-    private boolean schema;
+    private boolean printsSchema;
 
     @Mixin
     private OutputOptions output = new OutputOptions();
@@ -61,12 +61,14 @@ public final class ValidateCommand implements Callable<Integer> {
         this.shell = shell;
     }
 
+    /** The result for one file. The experiment is empty if the file has errors. */
     private record Checked(String file, Optional<Experiment> experiment, List<Problem> errors, List<Problem> warnings) {
         CheckedJson json() {
             return new CheckedJson("ringsim/validate/1", file, experiment.isPresent(), errors, warnings);
         }
     }
 
+    /** The JSON form of the result for one file. */
     record CheckedJson(
             String schema,
             String file,
@@ -80,18 +82,18 @@ public final class ValidateCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        if (schema) {
+        if (printsSchema) {
             shell.out().print(ScenarioSchema.text());
             return ExitCode.OK;
         }
         if (files.isEmpty()) {
             throw BadInputException.in("--schema", "no file was given", "specify scenario files, or use --schema");
         }
-        var checked = ScenarioFiles.withoutBases(files, shell).stream()
+        var results = ScenarioFiles.withoutBases(files, shell).stream()
                 .flatMap(name -> ScenarioFiles.expand(name).stream())
                 .map(this::check)
                 .toList();
-        var errors = DataTable.of(checked.stream()
+        var errors = DataTable.of(results.stream()
                         .flatMap(file -> file.errors().stream())
                         .distinct()
                         .toList())
@@ -101,13 +103,13 @@ public final class ValidateCommand implements Callable<Integer> {
                 .csv("what", Problem::what)
                 .csv("remedy", Problem::remedy);
         switch (output.format()) {
-            case TEXT -> checked.forEach(this::text);
+            case TEXT -> results.forEach(this::printText);
             case CSV -> errors.rows().forEach(error -> shell.out().print(Csv.line(errors, error)));
             case JSON, NDJSON ->
-                Printout.of(DataTable.of(checked.stream().map(Checked::json).toList()))
+                Printout.of(DataTable.of(results.stream().map(Checked::json).toList()))
                         .print(shell, output.format());
         }
-        return checked.stream().allMatch(file -> file.experiment().isPresent()) ? ExitCode.OK : ExitCode.BAD_INPUT;
+        return results.stream().allMatch(file -> file.experiment().isPresent()) ? ExitCode.OK : ExitCode.BAD_INPUT;
     }
 
     private Checked check(String file) {
@@ -121,6 +123,7 @@ public final class ValidateCommand implements Callable<Integer> {
         }
     }
 
+    /** Checks that the scenario's plug-ins accept its initial ring, and that its data fits on the disks. */
     static void checkPlugins(String file, Scenario scenario) {
         try {
             PluginChecks.checkInitialRing(scenario);
@@ -134,21 +137,28 @@ public final class ValidateCommand implements Callable<Integer> {
         }
     }
 
-    private void text(Checked checked) {
-        shell.warn(checked.warnings().stream().filter(printed::add).toList());
-        checked.errors().stream().filter(printed::add).forEach(error -> shell.printErr(error.toString()));
-        checked.experiment()
-                .ifPresent(experiment -> shell.out()
-                        .print(shell.terminal().paint(Color.GREEN, checked.file()) + ": " + describe(experiment)
-                                + "\n"));
-        if (checked.experiment().isEmpty()) {
-            int count = checked.errors().size();
-            shell.printErr(checked.file() + ": " + count + " error" + (count == 1 ? "" : "s"));
+    private void printText(Checked result) {
+        printNew(result.warnings());
+        printNew(result.errors());
+        if (result.experiment().isPresent()) {
+            String file = shell.terminal().paint(Color.GREEN, result.file());
+            shell.out().print(file + ": " + describe(result.experiment().get()) + "\n");
+        } else {
+            int count = result.errors().size();
+            shell.printErr(result.file() + ": " + count + " error" + (count == 1 ? "" : "s"));
+        }
+    }
+
+    private void printNew(List<Problem> problems) {
+        for (Problem problem : problems) {
+            if (printedProblems.add(problem)) {
+                shell.printErr(problem.toString());
+            }
         }
     }
 
     private static String describe(Experiment experiment) {
-        var scenario = experiment.first();
+        var scenario = experiment.firstScenario();
         return scenario.name() + ", " + Amounts.count(scenario.ring().nodes().size(), "node") + ", "
                 + Amounts.count(scenario.timeline().size(), "step") + ", "
                 + Amounts.count(scenario.expect().size(), "expectation")

@@ -9,10 +9,12 @@ import java.util.function.Function;
 public final class Arguments {
     private Arguments() {}
 
+    /** Returns the partitioner that the value of {@code --partitioner} names. */
     public static Partitioner partitioner(String name) {
-        return read("--partitioner", name, Partitioner::named);
+        return read("--partitioner", name, Partitioner::forName);
     }
 
+    /** Parses the value of an option. The parser rejects a value with an {@link IllegalArgumentException} or a {@link MalformedTextException}. */
     public static <T> T read(String option, String text, Function<String, T> parser) {
         try {
             return parser.apply(text);

@@ -13,23 +13,29 @@ import org.jspecify.annotations.Nullable;
 public final class FatalErrors {
     /** Released to make room for the message when the heap is exhausted. */
     @SuppressWarnings("UnusedVariable")
-    private static volatile byte @Nullable [] reserve;
+    private static volatile byte @Nullable [] memoryReserve;
 
     private static final int RESERVE_BYTES = 256 << 10;
 
     private static volatile boolean isInstalled;
 
-    /** Built in advance, while there is memory. It suggests at least twice the current limit. */
+    /**
+     * The message for an exhausted heap. It is built in advance, while memory is still available, and suggests at least
+     * twice the current heap limit, in GiB.
+     */
     private static final String HEAP_EXHAUSTED =
             "ringsim: out of memory; allow a larger heap, for example with RINGSIM_JAVA_OPTS=-Xmx"
                     + 2 * ((Runtime.getRuntime().maxMemory() >> 30) + 1) + "g";
 
     private FatalErrors() {}
 
-    /** Makes an uncaught {@link Error} on any thread fatal. */
+    /**
+     * Makes an uncaught {@link Error} on any thread fatal. Also replaces {@code System.err} with an
+     * {@link AkkaErrorFilter}, because Akka's threads do not use the default exception handler.
+     */
     public static void install() {
         isInstalled = true;
-        reserve = new byte[RESERVE_BYTES];
+        memoryReserve = new byte[RESERVE_BYTES];
         var err = System.err;
         Thread.setDefaultUncaughtExceptionHandler((thread, failure) -> onUncaught(thread, failure, err));
         System.setErr(new AkkaErrorFilter(err));
@@ -39,7 +45,7 @@ public final class FatalErrors {
     public static boolean reportIfOutOfMemory(Throwable failure, PrintStream err) {
         for (var cause = failure; cause != null; cause = cause.getCause()) {
             if (cause instanceof OutOfMemoryError) {
-                reserve = null;
+                memoryReserve = null;
                 var reason = cause.getMessage();
                 boolean isNative = reason != null && (reason.contains("native") || reason.contains("Metaspace"));
                 err.println(
@@ -53,9 +59,12 @@ public final class FatalErrors {
         return false;
     }
 
-    /** Synchronized, because several threads usually run out of memory together. */
+    /**
+     * Prints a message and ends the process if the failure was caused by a lack of memory. The method is synchronized so
+     * that the message appears only once, because several threads usually run out of memory together.
+     */
     private static synchronized void haltIfOutOfMemory(Throwable failure, PrintStream err) {
-        boolean halts = true; // also if printing fails
+        boolean halts = true; // stays true if printing the message throws
         try {
             halts = reportIfOutOfMemory(failure, err);
         } finally {
@@ -96,7 +105,7 @@ public final class FatalErrors {
         @Override
         public void print(@Nullable String text) {
             if ("Uncaught error from thread [".equals(text)) {
-                reserve = null;
+                memoryReserve = null;
                 isInHeadline = true;
             } else if (!isInHeadline) {
                 err.print(text);
@@ -121,26 +130,33 @@ public final class FatalErrors {
     }
 
     /**
-     * Ends the process if a thread other than {@code command} is in {@code System.exit}, which Akka calls after it has
-     * printed a fatal error. A signal runs the same shutdown hooks, and only the stack of the exiting thread differs.
+     * Ends the process if a thread other than {@code commandThread} is in {@code System.exit}, which Akka calls after it has
+     * printed a fatal error. A shutdown hook calls this method to distinguish such an exit from a signal. Both run the
+     * same hooks, so the stack traces of the threads are the only evidence.
      */
-    static void haltIfExitWasCalled(Thread command) {
+    static void haltIfExitWasCalled(Thread commandThread) {
         if (!isInstalled) {
-            return; // another program runs the command, and may exit for its own reasons
+            return; // the command is embedded in another program, which may call System.exit for its own reasons
         }
         try {
             for (var thread : Thread.getAllStackTraces().entrySet()) {
-                for (var frame : thread.getValue()) {
-                    if (thread.getKey() != command
-                            && frame.getClassName().equals("java.lang.Runtime")
-                            && frame.getMethodName().equals("exit")) {
-                        System.err.println("ringsim: exiting after a fatal error of the JVM");
-                        Runtime.getRuntime().halt(ExitCode.ENVIRONMENT);
-                    }
+                if (thread.getKey() != commandThread && isExiting(thread.getValue())) {
+                    System.err.println("ringsim: exiting after a fatal error of the JVM");
+                    Runtime.getRuntime().halt(ExitCode.ENVIRONMENT);
                 }
             }
         } catch (OutOfMemoryError exhausted) {
             Runtime.getRuntime().halt(ExitCode.ENVIRONMENT);
         }
+    }
+
+    private static boolean isExiting(StackTraceElement[] stack) {
+        for (var frame : stack) {
+            if (frame.getClassName().equals("java.lang.Runtime")
+                    && frame.getMethodName().equals("exit")) {
+                return true;
+            }
+        }
+        return false;
     }
 }

@@ -30,40 +30,44 @@ public final class HelpText {
     public static void wrapAt(int width, CommandLine line) {
         var sections = line.getHelpSectionKeys();
         var renderers = line.getHelpSectionMap();
-        IHelpSectionRenderer whole = help -> sections.stream()
-                .map(section -> renderers.getOrDefault(section, none -> "").render(help))
+        IHelpSectionRenderer wrappingRenderer = help -> sections.stream()
+                .map(section -> renderers.getOrDefault(section, any -> "").render(help))
                 .collect(Collectors.joining())
                 .lines()
-                .map(text -> wrapped(text, width) + System.lineSeparator())
+                .map(text -> wrapLine(text, width) + System.lineSeparator())
                 .collect(Collectors.joining());
+        // Replace picocli's sections with a single section that renders all of them and wraps the result.
         line.setUsageHelpWidth(UNLIMITED_WIDTH);
         line.setHelpSectionKeys(List.of("whole"));
-        line.setHelpSectionMap(Collections.singletonMap("whole", whole));
+        line.setHelpSectionMap(Collections.singletonMap("whole", wrappingRenderer));
     }
 
-    private static String wrapped(String line, int width) {
+    private static String wrapLine(String line, int width) {
         var plain = Color.strip(line);
         if (plain.length() <= width) {
             return line;
         }
         boolean isExample =
                 !TABLE_ROW.matcher(plain).lookingAt() && EXAMPLE.matcher(plain).matches();
-        var end = isExample ? LINE_CONTINUATION : "";
+        var lineEnd = isExample ? LINE_CONTINUATION : "";
+        // Only single spaces separate words, so that the gap between the columns of a table row is preserved.
         var words = line.strip().split("(?<=\\S) (?=\\S)", -1);
-        int longest =
+        // On a narrow terminal, the indents shrink so that the longest word still fits.
+        int longestWord =
                 Stream.of(plain.split(" +")).mapToInt(String::length).max().orElse(0);
-        int room = Math.max(0, width - longest);
-        var next = " ".repeat(Math.min(room, isExample ? EXAMPLE_INDENT : indentation(plain)));
-        var wrapped = new StringBuilder(" ".repeat(Math.min(room, start(plain))));
+        int maxIndent = Math.max(0, width - longestWord);
+        var continuationIndent =
+                " ".repeat(Math.min(maxIndent, isExample ? EXAMPLE_INDENT : continuationColumn(plain)));
+        var wrapped = new StringBuilder(" ".repeat(Math.min(maxIndent, leadingSpaces(plain))));
         int column = wrapped.length();
         for (int i = 0; i < words.length; i++) {
             int length = Color.strip(words[i]).length();
-            if (i > 0 && column + 1 + length + end.length() <= width) {
+            if (i > 0 && column + 1 + length + lineEnd.length() <= width) {
                 wrapped.append(' ');
                 column++;
             } else if (i > 0) {
-                wrapped.append(end).append(System.lineSeparator()).append(next);
-                column = next.length();
+                wrapped.append(lineEnd).append(System.lineSeparator()).append(continuationIndent);
+                column = continuationIndent.length();
             }
             wrapped.append(words[i]);
             column += length;
@@ -71,12 +75,12 @@ public final class HelpText {
         return wrapped.toString();
     }
 
-    private static int start(String line) {
+    private static int leadingSpaces(String line) {
         return line.length() - line.stripLeading().length();
     }
 
     /** Returns the column at which the continuation of a wrapped line starts. */
-    private static int indentation(String line) {
+    private static int continuationColumn(String line) {
         var synopsis = SYNOPSIS.matcher(line);
         if (synopsis.lookingAt()) {
             return synopsis.end();
@@ -85,6 +89,6 @@ public final class HelpText {
         if (row.lookingAt()) {
             return row.end() + INDENT;
         }
-        return start(line) > 0 ? start(line) + INDENT : 0;
+        return leadingSpaces(line) > 0 ? leadingSpaces(line) + INDENT : 0;
     }
 }

@@ -24,7 +24,8 @@ import javax.net.ssl.SSLException;
 
 /**
  * An HTTP client for the admin server of a running host. Queries use {@link HttpURLConnection}, which starts much
- * faster than {@link HttpClient}. Operations use {@code HttpClient}, because it never sends such a request twice.
+ * faster than {@link HttpClient}. Operations use {@code HttpClient}, because {@code HttpURLConnection} may silently
+ * retry a POST request, which would run the operation twice.
  */
 @RealWorld("connects to another process")
 public final class HostAdminClient {
@@ -60,7 +61,7 @@ public final class HostAdminClient {
         return Integer.parseInt(address.substring(address.indexOf(':') + 1));
     }
 
-    /** Throws {@link BadInputException} unless a running host supports the format. */
+    /** Throws {@link BadInputException} unless the format is text or JSON, the only formats that a host serves. */
     public static void requireTextOrJson(Format format) {
         if (format.hasOnlyRows()) {
             throw BadInputException.in("--format", "a running host supports only text and json", "use --format json");
@@ -80,8 +81,8 @@ public final class HostAdminClient {
             }
             shell.out().print(text);
             return ExitCode.OK;
-        } catch (IOException failed) {
-            throw noResponse(failed);
+        } catch (IOException failure) {
+            throw noResponse(failure);
         }
     }
 
@@ -92,8 +93,8 @@ public final class HostAdminClient {
         try (var body = body(connection)) {
             body.readAllBytes();
             return uri("/");
-        } catch (IOException failed) {
-            throw noResponse(failed);
+        } catch (IOException failure) {
+            throw noResponse(failure);
         }
     }
 
@@ -111,8 +112,8 @@ public final class HostAdminClient {
                 .build();
         try {
             return client.build().send(request, HttpResponse.BodyHandlers.ofLines());
-        } catch (IOException failed) {
-            throw noResponse(failed);
+        } catch (IOException failure) {
+            throw noResponse(failure);
         } catch (InterruptedException stopped) {
             var interrupted = new InterruptedIOException("interrupted while waiting");
             interrupted.initCause(stopped);
@@ -132,8 +133,8 @@ public final class HostAdminClient {
             }
             connection.setConnectTimeout((int) TIMEOUT.toMillis());
             return connection;
-        } catch (IOException failed) {
-            throw noResponse(failed);
+        } catch (IOException failure) {
+            throw noResponse(failure);
         }
     }
 
@@ -143,21 +144,22 @@ public final class HostAdminClient {
                 : Objects.requireNonNullElseGet(connection.getErrorStream(), InputStream::nullInputStream);
     }
 
-    private UncheckedIOException noResponse(IOException failed) {
-        var reason = failed.getMessage() == null ? "connection refused" : failed.getMessage();
-        return new UncheckedIOException("no response from " + address + " (" + reason + "); " + remedy(failed), failed);
+    private UncheckedIOException noResponse(IOException failure) {
+        var reason = failure.getMessage() == null ? "connection refused" : failure.getMessage();
+        return new UncheckedIOException(
+                "no response from " + address + " (" + reason + "); " + remedy(failure), failure);
     }
 
-    private String remedy(IOException failed) {
-        if (failed instanceof SSLException) {
+    private String remedy(IOException failure) {
+        if (failure instanceof SSLException) {
             return "check that the host has admin.tls, with a certificate for this address that --trust covers";
         }
-        return isTls || failed instanceof ConnectException
+        return isTls || failure instanceof ConnectException
                 ? "check that the host is running"
                 : "check that the host is running and that this is its admin port, and use --trust if it has admin.tls";
     }
 
-    public static String encoded(String text) {
+    public static String urlEncode(String text) {
         return URLEncoder.encode(text, StandardCharsets.UTF_8);
     }
 }

@@ -18,16 +18,17 @@ public final class Interrupt implements AutoCloseable {
     private static final CountDownLatch FINISHED = new CountDownLatch(1);
     private static volatile int exitCode = ExitCode.INTERRUPTED;
 
-    private final CompletableFuture<Boolean> request = new CompletableFuture<>();
+    private final CompletableFuture<Boolean> stopRequest = new CompletableFuture<>();
     private final Duration timeout;
     private final Thread hook;
-    private final Thread command = Thread.currentThread();
+    private final Thread commandThread = Thread.currentThread();
 
     private Interrupt(Duration timeout) {
         this.timeout = timeout;
-        this.hook = new Thread(this::interrupted, "ringsim-interrupt");
+        this.hook = new Thread(this::onShutdown, "ringsim-interrupt");
     }
 
+    /** Installs the hook, until {@link #close}. */
     public static Interrupt watch() {
         return watch(DEFAULT_TIMEOUT);
     }
@@ -46,22 +47,22 @@ public final class Interrupt implements AutoCloseable {
     }
 
     public boolean isRequested() {
-        return request.isDone();
+        return stopRequest.isDone();
     }
 
     /** Runs the action when an interrupt arrives, or immediately if one has already arrived. */
     @SuppressWarnings("FutureReturnValueIgnored") // no stage depends on the action
-    public void onInterrupt(Runnable end) {
-        request.thenRun(end);
+    public void onInterrupt(Runnable action) {
+        stopRequest.thenRun(action);
     }
 
-    private void interrupted() {
-        FatalErrors.haltIfExitWasCalled(command);
-        request.complete(true);
+    private void onShutdown() {
+        FatalErrors.haltIfExitWasCalled(commandThread);
+        stopRequest.complete(true);
         try {
-            boolean inTime = FINISHED.await(timeout.toMillis(), TimeUnit.MILLISECONDS);
-            FatalErrors.haltIfExitWasCalled(command); // a fatal error during the shutdown
-            Runtime.getRuntime().halt(inTime ? exitCode : ExitCode.INTERRUPTED);
+            boolean finishedInTime = FINISHED.await(timeout.toMillis(), TimeUnit.MILLISECONDS);
+            FatalErrors.haltIfExitWasCalled(commandThread); // a fatal error during the shutdown
+            Runtime.getRuntime().halt(finishedInTime ? exitCode : ExitCode.INTERRUPTED);
         } catch (InterruptedException alsoInterrupted) {
             Thread.currentThread().interrupt();
         }
@@ -73,7 +74,7 @@ public final class Interrupt implements AutoCloseable {
             try {
                 Runtime.getRuntime().removeShutdownHook(hook);
             } catch (IllegalStateException shutdownInProgress) {
-                request.complete(true);
+                stopRequest.complete(true);
             }
         }
     }

@@ -17,8 +17,8 @@ public final class LauncherAgent {
     private LauncherAgent() {}
 
     /** Called by {@code java -jar} before {@code main}. */
-    public static void agentmain(String arguments, Instrumentation provided) {
-        instrumentation = provided;
+    public static void agentmain(String arguments, Instrumentation jvmInstrumentation) {
+        instrumentation = jvmInstrumentation;
     }
 
     /** Installs the agent if the scenario needs it, and returns the scenario. */
@@ -33,7 +33,8 @@ public final class LauncherAgent {
     public static void install() {
         var available = instrumentation;
         if (available != null) {
-            Agent.premain("", available); // the classes that have read the scenario need no rewriting
+            // The classes that are loaded already, such as the scenario reader, do not need to be rewritten.
+            Agent.premain("", available);
         }
     }
 }

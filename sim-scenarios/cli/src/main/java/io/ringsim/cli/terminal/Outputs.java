@@ -12,7 +12,7 @@ import java.nio.file.Path;
 public final class Outputs {
     private Outputs() {}
 
-    /** Rejects the name of a scenario file to write if its extension stands for another format. */
+    /** Checks the name of a scenario file that is to be written. The name must have a YAML extension, or none. */
     public static void requireYaml(String option, String file) {
         if (file.matches("(?i).*\\.(?!ya?ml$)[a-z][a-z0-9]*")) {
             throw BadInputException.in(
@@ -20,6 +20,11 @@ public final class Outputs {
                     "unsupported file extension in " + file + ", which would be a scenario in YAML",
                     "use .yaml; for an HTML report, pass that file to ringsim run");
         }
+    }
+
+    /** Writes text to a new file, and throws {@link BadInputException} if the file exists. */
+    public static void create(Path path, String text) {
+        write(path, text, /* force= */ false);
     }
 
     /** Writes text to a file. An existing file is overwritten only if {@code force} is true. */

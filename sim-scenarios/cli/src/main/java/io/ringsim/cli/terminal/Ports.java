@@ -27,14 +27,14 @@ public final class Ports {
         }
         try (var socket = new ServerSocket()) {
             socket.bind(new InetSocketAddress(host, port));
-        } catch (IOException failed) {
-            var reason = String.valueOf(failed.getMessage());
+        } catch (IOException failure) {
+            var reason = String.valueOf(failure.getMessage());
             throw new UncheckedIOException(
                     "cannot listen on " + host + ":" + port + " (" + reason + "); "
                             + (reason.contains("in use")
                                     ? "choose another " + setting + ", or stop the process that uses the port"
                                     : "use an address of this machine and a port above 1023"),
-                    failed);
+                    failure);
         }
     }
 }

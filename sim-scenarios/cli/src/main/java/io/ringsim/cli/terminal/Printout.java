@@ -9,9 +9,10 @@ import java.util.stream.Collectors;
 /**
  * The standard output of a command, in every {@link Format}. Only the requested format is computed.
  *
- * @param table the rows and fields of CSV
- * @param document the value of JSON
- * @param lines the values of NDJSON
+ * @param table the table that is printed as CSV
+ * @param text computes the output in the text format
+ * @param document computes the value that is printed as JSON
+ * @param lines computes the values that are printed as NDJSON, one per line
  */
 public record Printout(DataTable<?> table, Supplier<String> text, Supplier<?> document, Supplier<List<?>> lines) {
     /** Returns the output that consists of one table. JSON is an array of its rows, and NDJSON has a line for each. */

@@ -21,10 +21,13 @@ import java.util.function.Supplier;
  */
 public record Shell(
         PrintStream out, PrintStream err, InputStream in, Terminal terminal, Supplier<ScenarioRunner> runner) {
-    /** Makes both output streams escape control characters. A command writes its own control sequences as bytes. */
+    /**
+     * Wraps both output streams so that they escape control characters in printed text. A command that needs to send a
+     * control sequence to the terminal writes it as bytes, which are not escaped.
+     */
     public Shell {
         out = new EscapingPrintStream(out, terminal.outIsTerminal() && terminal.color());
-        err = new EscapingPrintStream(err, false);
+        err = new EscapingPrintStream(err, /* allowsColors= */ false);
     }
 
     /** Reads a file, or standard input if the name is {@code -}. */
@@ -33,7 +36,7 @@ public record Shell(
             return Source.read(FolderFiles.followLatest(Path.of(file)));
         }
         try {
-            return Source.decoded("standard input", Source.bytes("standard input", in, Source.MAX_BYTES));
+            return Source.fromBytes("standard input", Source.readBytes("standard input", in, Source.MAX_BYTES));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -22,13 +22,20 @@ import java.util.stream.Stream;
 public record Terminal(boolean outIsTerminal, boolean errIsTerminal, int columns, boolean color) {
     private static final int DEFAULT_COLUMNS = 100;
 
+    /** A reported width below this number of columns is implausible, and is replaced by the default. */
+    private static final int MIN_COLUMNS = 20;
+
+    /** A reported width with more digits than this is implausible, and is replaced by the default. */
+    private static final int MAX_COLUMN_DIGITS = 4;
+
     /** The properties used when no terminal is attached, for example in a pipe. */
     public static final Terminal NONE = new Terminal(false, false, DEFAULT_COLUMNS, false);
 
     /**
      * Returns the terminal that the launcher describes.
      *
-     * @param hasConsole decides for a stream that the launcher does not describe, as on Windows or with {@code java -jar}
+     * @param hasConsole the fallback for a stream whose system property is not set, which is the case on Windows and
+     *     with {@code java -jar}
      */
     public static Terminal of(Properties properties, Map<String, String> environment, BooleanSupplier hasConsole) {
         // Windows Terminal sets no TERM. The older Windows console would print the escape codes literally.
@@ -38,11 +45,14 @@ public record Terminal(boolean outIsTerminal, boolean errIsTerminal, int columns
         return new Terminal(
                 isTerminal.test("ringsim.stdout.tty"),
                 isTerminal.test("ringsim.stderr.tty"),
-                columns(properties.getProperty("ringsim.columns", environment.getOrDefault("COLUMNS", ""))),
+                parseColumns(properties.getProperty("ringsim.columns", environment.getOrDefault("COLUMNS", ""))),
                 !environment.containsKey("NO_COLOR") && !term.equals("dumb"));
     }
 
-    /** Returns whether standard input and output are both a terminal. JDK 22 to 24 also have a console in a pipe. */
+    /**
+     * Returns whether standard input and output are both a terminal. JDK 22 to 24 return a console even if the streams
+     * are redirected, so {@code Console.isTerminal} is called where it exists.
+     */
     @SuppressWarnings("SystemConsoleNull")
     public static boolean hasConsole() {
         var console = System.console();
@@ -54,24 +64,27 @@ public record Terminal(boolean outIsTerminal, boolean errIsTerminal, int columns
         }
     }
 
-    /** Returns text for standard output, in colour if that is a terminal that allows it. */
+    /** Returns the text in colour if standard output is a terminal that allows colours, and unchanged otherwise. */
     public String paint(Color shade, String text) {
         return outIsTerminal && color ? shade.apply(text) : text;
     }
 
     /** Returns the word for a verdict, for standard output. */
     public String verdict(RunResult.Verdict verdict) {
-        return paint(Color.of(verdict), RunJson.word(verdict));
+        return paint(Color.of(verdict), RunJson.lowerCaseName(verdict));
     }
 
-    /** Wraps the table rows of a text between words, if standard output is a terminal. Other lines stay whole, so that commands and paths can be copied. */
+    /**
+     * Wraps the table rows of a text between words, if standard output is a terminal. A table row is recognized by the
+     * two spaces between its columns. Other lines stay whole, so that commands and paths can be copied.
+     */
     public String fit(CharSequence text) {
         return Stream.of(text.toString().split("\n", -1))
                 .map(line -> line.strip().contains("  ") ? wrap(line, "    ") : line)
                 .collect(Collectors.joining("\n"));
     }
 
-    /** Returns whether no line of the text is too wide for standard output. */
+    /** Returns whether no table row in the text is too wide for standard output. */
     public boolean fits(String text) {
         return fit(text).equals(text);
     }
@@ -81,9 +94,9 @@ public record Terminal(boolean outIsTerminal, boolean errIsTerminal, int columns
         return wrap(row, indent, Integer.MAX_VALUE);
     }
 
-    /** Like {@link #wrap(String, String)}, but any output has at most the given number of columns. */
-    public String wrap(String row, String indent, int columnsMax) {
-        int width = outIsTerminal ? Math.min(columns, columnsMax) : columnsMax;
+    /** Like {@link #wrap(String, String)}, but also wraps at {@code maxColumns}, even if there is no terminal. */
+    public String wrap(String row, String indent, int maxColumns) {
+        int width = outIsTerminal ? Math.min(columns, maxColumns) : maxColumns;
         var text = new StringBuilder();
         int column = 0;
         for (var word : row.split("(?<=\\S)(?= )", -1)) {
@@ -98,9 +111,10 @@ public record Terminal(boolean outIsTerminal, boolean errIsTerminal, int columns
         return text.toString();
     }
 
-    private static int columns(String text) {
-        boolean isNumber = !text.isEmpty() && text.length() <= 4 && text.chars().allMatch(c -> c >= '0' && c <= '9');
+    private static int parseColumns(String text) {
+        boolean hasValidLength = !text.isEmpty() && text.length() <= MAX_COLUMN_DIGITS;
+        boolean isNumber = hasValidLength && text.chars().allMatch(c -> c >= '0' && c <= '9');
         int columns = isNumber ? Integer.parseInt(text) : DEFAULT_COLUMNS;
-        return columns < 20 ? DEFAULT_COLUMNS : columns;
+        return columns < MIN_COLUMNS ? DEFAULT_COLUMNS : columns;
     }
 }

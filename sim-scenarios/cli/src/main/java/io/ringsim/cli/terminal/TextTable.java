@@ -8,11 +8,12 @@ import java.util.stream.IntStream;
 /** Renders a {@link DataTable} as text. Each column is as wide as its widest value, and columns are separated by two spaces. */
 public final class TextTable {
     private final List<List<String>> rows = new ArrayList<>();
-    private final List<Boolean> right;
+    private final List<Boolean> isRightAligned;
 
     /** Formats the heading and all rows of a table. */
     public <R> TextTable(DataTable<R> table) {
-        right = table.columns().stream().map(DataTable.Column::isNumber).toList();
+        isRightAligned =
+                table.columns().stream().map(DataTable.Column::isNumber).toList();
         rows.add(table.columns().stream().map(DataTable.Column::heading).toList());
         for (R row : table.rows()) {
             rows.add(table.columns().stream()
@@ -34,12 +35,13 @@ public final class TextTable {
     @Override
     public String toString() {
         var text = new StringBuilder();
-        int[] widths = IntStream.range(0, right.size()).map(this::width).toArray();
+        int[] widths =
+                IntStream.range(0, isRightAligned.size()).map(this::width).toArray();
         for (List<String> row : rows) {
             var line = new StringBuilder();
             for (int i = 0; i < row.size(); i++) {
                 String padding = " ".repeat(widths[i] - Color.strip(row.get(i)).length());
-                line.append(right.get(i) ? padding + row.get(i) : row.get(i) + padding)
+                line.append(isRightAligned.get(i) ? padding + row.get(i) : row.get(i) + padding)
                         .append("  ");
             }
             text.append(line.toString().stripTrailing()).append('\n');

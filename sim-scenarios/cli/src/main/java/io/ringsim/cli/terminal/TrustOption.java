@@ -20,20 +20,20 @@ public final class TrustOption {
                     "Connects to the admin port with TLS, and trusts the certificates in this PEM file. For an address"
                             + " that starts with https://, the default is the file in " + VARIABLE
                             + ", or else the JDK's trust store.")
-    private @Nullable Path trusted;
+    private @Nullable Path trustFile;
 
     /** Returns a client for an admin address. */
     public HostAdminClient client(String address) {
         boolean isHttps = address.startsWith(HostAdminClient.HTTPS);
-        if (trusted != null) {
+        if (trustFile != null) {
             return new HostAdminClient(
-                    isHttps ? address : HostAdminClient.HTTPS + address, Optional.of(trusting("--trust", trusted)));
+                    isHttps ? address : HostAdminClient.HTTPS + address, Optional.of(loadTrust("--trust", trustFile)));
         }
         return new HostAdminClient(
                 address,
                 Optional.ofNullable(System.getenv(VARIABLE))
                         .filter(file -> isHttps && !file.isEmpty())
-                        .map(file -> trusting(VARIABLE, Path.of(file))));
+                        .map(file -> loadTrust(VARIABLE, Path.of(file))));
     }
 
     /**
@@ -42,14 +42,14 @@ public final class TrustOption {
      * @throws BadInputException if it was
      */
     public void checkAbsent() {
-        if (trusted != null) {
+        if (trustFile != null) {
             throw BadInputException.in("--trust", "this option applies only to the admin address of a host", "omit it");
         }
     }
 
-    private static SSLContext trusting(String source, Path file) {
+    private static SSLContext loadTrust(String source, Path file) {
         try {
-            return Tls.trusting(file);
+            return Tls.ofTrustedPem(file);
         } catch (IOException unreadable) {
             throw BadInputException.in(
                     source, String.valueOf(unreadable.getMessage()), "specify a PEM file of certificates", unreadable);

@@ -41,7 +41,7 @@ class DumpCommandTest {
 
     private void write(long generation, Compression compression, String... keys) throws IOException {
         var metadata = TableMetadata.standard(new TableId("shop", "orders"))
-                .with(TableOptions.defaults().withCompression(compression, 4096));
+                .withOptions(TableOptions.defaults().withCompression(compression, 4096));
         try (var writer = SSTableWriter.create(
                 RealDisk.at(folder),
                 "orders",

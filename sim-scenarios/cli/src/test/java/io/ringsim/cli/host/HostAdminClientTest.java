@@ -272,7 +272,8 @@ class HostAdminClientTest {
         var shop = schema.keyspace("shop").orElseThrow();
         var app = new KeyspaceDefinition(new Keyspace("app", shop.keyspace().replication()), true, shop.replication());
 
-        SchemaOutcome created = ask(node, replyTo -> new Node.ChangeSchema(schema, schema.with(app), replyTo));
+        SchemaOutcome created =
+                ask(node, replyTo -> new Node.ChangeSchema(schema, schema.withDefinition(app), replyTo));
 
         assertThat(created).isInstanceOf(SchemaOutcome.Changed.class);
         var repair = admin("token", "repair", "--node", "h1-1", "--keyspace", "app");

@@ -82,7 +82,7 @@ class ConfiguredTablesTest {
     void tokenRangesUseTheRingsPartitioner(String name, String minimum) throws IOException {
         var keys = Stream.of("k1", "k2", "k3", "k4")
                 .sorted(Comparator.comparing(
-                        key -> Partitioner.named(name).token(key.getBytes(StandardCharsets.UTF_8))))
+                        key -> Partitioner.forName(name).token(key.getBytes(StandardCharsets.UTF_8))))
                 .toList();
 
         var ran = cql(name, """

@@ -24,7 +24,7 @@ class ClientTableTest {
     }
 
     private static List<String> warnings(RequestCounts... requests) {
-        return RunWarnings.addedTo(
+        return RunWarnings.withDerivedWarnings(
                         RunResult.of("s", 1, RunResult.Verdict.PASSED).withClients(Optional.of(clients(requests))))
                 .warnings()
                 .stream()

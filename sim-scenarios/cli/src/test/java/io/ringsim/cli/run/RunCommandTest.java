@@ -50,7 +50,7 @@ class RunCommandTest {
                             check(
                                     Check.VIEWS_AGREE,
                                     new CheckTally()
-                                            .examined(3)
+                                            .addExamined(3)
                                             .tolerate(
                                                     ViolationKind.WRITE_NOT_DELIVERED,
                                                     "n1 lags",

@@ -20,25 +20,25 @@ final class AkkaField {
             var field = type.getDeclaredField(name);
             field.setAccessible(true);
             return new AkkaField(field);
-        } catch (NoSuchFieldException changed) {
+        } catch (NoSuchFieldException missing) {
             throw new IllegalStateException(
-                    "this version of Akka is not supported: " + type.getName() + " has no field " + name, changed);
+                    "this version of Akka is not supported: " + type.getName() + " has no field " + name, missing);
         }
     }
 
     Object get(Object owner) {
         try {
             return field.get(owner);
-        } catch (IllegalAccessException refused) {
-            throw new IllegalStateException(refused);
+        } catch (IllegalAccessException inaccessible) {
+            throw new IllegalStateException(inaccessible);
         }
     }
 
     void set(Object owner, Object value) {
         try {
             field.set(owner, value);
-        } catch (IllegalAccessException refused) {
-            throw new IllegalStateException(refused);
+        } catch (IllegalAccessException inaccessible) {
+            throw new IllegalStateException(inaccessible);
         }
     }
 }

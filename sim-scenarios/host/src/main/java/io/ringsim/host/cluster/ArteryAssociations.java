@@ -42,10 +42,11 @@ final class ArteryAssociations {
 
     /** Returns the associations of an actor system, or empty if it does not use Artery. */
     static Optional<ArteryAssociations> of(ExtendedActorSystem system) {
-        return system.provider() instanceof RemoteActorRefProvider remote
-                        && remote.transport() instanceof ArteryTransport artery
-                ? Optional.of(new ArteryAssociations(artery))
-                : Optional.empty();
+        if (system.provider() instanceof RemoteActorRefProvider remote
+                && remote.transport() instanceof ArteryTransport artery) {
+            return Optional.of(new ArteryAssociations(artery));
+        }
+        return Optional.empty();
     }
 
     boolean contains(Address address) {
@@ -53,9 +54,9 @@ final class ArteryAssociations {
     }
 
     /**
-     * Closes the connections to an address if they belong to an earlier incarnation than the given one; Artery reconnects
-     * on the next message. After a power loss nothing resets them, and TCP would retransmit on them for as long again as
-     * the host was down.
+     * Closes the connections to the peer's address if they belong to an earlier incarnation of the peer. Artery
+     * reconnects on the next message. After the peer has lost power, nothing resets these connections, and TCP would
+     * keep retransmitting on them for as long again as the peer was down.
      */
     void reconnectIfRestarted(UniqueAddress peer) {
         var association = Objects.requireNonNull(byAddress.get()).get(peer.address());
@@ -64,28 +65,32 @@ final class ArteryAssociations {
         }
         var previous = association.get().associationState().uniqueRemoteAddress();
         if (previous.isDefined() && !previous.get().equals(peer)) {
-            call(association.get(), "abortQuarantined");
+            invokePrivate(association.get(), "abortQuarantined");
             restartControlStream(association.get());
         }
     }
 
     /**
-     * Restarts the control stream of an association after it has stopped. Akka does that for the next control message,
-     * but misses one that is sent during the stop ({@code Association.lazyRestart}), such as the reply to the handshake.
-     * The inbound stream then blocks, and fails after 10 s unless another message restarts the control stream. A host that
-     * is not a member yet gets no heartbeats that would.
+     * Schedules several attempts to restart the control stream of an association, which is stopping.
+     *
+     * <p>Akka restarts the stream for the next control message, but misses a message that is sent during the stop
+     * ({@code Association.lazyRestart}), such as the reply to a handshake. The inbound stream then blocks, and fails
+     * after 10 s unless another message restarts the control stream. Heartbeats would restart it, but a host that is
+     * not yet a member gets none.
      */
     private void restartControlStream(Association association) {
         var system = transport.system();
-        Runnable restart = () -> {
-            if (!transport.isShutdown()
-                    && call(association, "controlQueue") instanceof Association.LazyQueueWrapper stopped) {
-                stopped.runMaterialize();
-            }
-        };
+
         // Nothing signals the end of the stop, which can take seconds on a busy machine.
         for (var delay : RESTART_DELAYS) {
-            system.scheduler().scheduleOnce(delay, restart, system.dispatcher());
+            system.scheduler().scheduleOnce(delay, () -> startControlStreamIfStopped(association), system.dispatcher());
+        }
+    }
+
+    private void startControlStreamIfStopped(Association association) {
+        if (!transport.isShutdown()
+                && invokePrivate(association, "controlQueue") instanceof Association.LazyQueueWrapper stoppedQueue) {
+            stoppedQueue.runMaterialize();
         }
     }
 
@@ -96,22 +101,25 @@ final class ArteryAssociations {
     @SuppressWarnings("unchecked")
     void reconnect(Address address) {
         var association = transport.association(address);
-        var idle = Association.OutboundStreamStopIdleSignal$.MODULE$;
+
         var streams = (AtomicReference<Map<Integer, Association.OutboundStreamMatValues>>) STREAMS.get(association);
-        new TreeMap<>(CollectionConverters.asJava(Objects.requireNonNull(streams.get()))).forEach((queue, stream) -> {
-            boolean isControl = queue == Association.ControlQueueIndex();
-            var killSwitch =
-                    isControl ? association.associationState().controlIdleKillSwitch() : stream.streamKillSwitch();
-            if (killSwitch != null) {
-                if (!isControl) {
-                    call(association, "setStopReason", queue, idle);
-                }
-                killSwitch.abort(idle);
-            }
-        });
+        var streamsByQueue = new TreeMap<>(CollectionConverters.asJava(Objects.requireNonNull(streams.get())));
+        streamsByQueue.forEach((queue, stream) -> stopAsIdle(association, queue, stream));
     }
 
-    private static @Nullable Object call(Association association, String name, Object... arguments) {
+    private static void stopAsIdle(Association association, int queue, Association.OutboundStreamMatValues stream) {
+        var idleSignal = Association.OutboundStreamStopIdleSignal$.MODULE$;
+        boolean isControl = queue == Association.ControlQueueIndex();
+        var killSwitch = isControl ? association.associationState().controlIdleKillSwitch() : stream.streamKillSwitch();
+        if (killSwitch != null) {
+            if (!isControl) {
+                invokePrivate(association, "setStopReason", queue, idleSignal);
+            }
+            killSwitch.abort(idleSignal);
+        }
+    }
+
+    private static @Nullable Object invokePrivate(Association association, String name, Object... arguments) {
         try {
             var method = Stream.of(Association.class.getDeclaredMethods())
                     .filter(candidate -> candidate.getName().equals(name))
@@ -119,8 +127,8 @@ final class ArteryAssociations {
                     .orElseThrow(() -> new NoSuchMethodException(name));
             method.setAccessible(true);
             return method.invoke(association, arguments);
-        } catch (ReflectiveOperationException changed) {
-            throw new IllegalStateException("this version of Akka is not supported", changed);
+        } catch (ReflectiveOperationException failure) {
+            throw new IllegalStateException("this version of Akka is not supported", failure);
         }
     }
 

@@ -48,11 +48,12 @@ record ArteryEnvelope(
         try {
             if (hasMetadata) {
                 int length = bytes.getInt();
+                // Skips the metadata. For a negative length, position(-1) throws, which rejects the frame.
                 bytes.position(length < 0 ? -1 : bytes.position() + length);
             }
-            var sender = literal(senderTag, bytes);
-            var recipient = literal(recipientTag, bytes);
-            var manifest = literal(manifestTag, bytes);
+            var sender = readLiteral(senderTag, bytes);
+            var recipient = readLiteral(recipientTag, bytes);
+            var manifest = readLiteral(manifestTag, bytes);
             return Optional.of(
                     new ArteryEnvelope(uid, serializer, sender, recipient, manifest, frame.drop(bytes.position())));
         } catch (BufferUnderflowException | IllegalArgumentException truncated) {
@@ -60,7 +61,7 @@ record ArteryEnvelope(
         }
     }
 
-    private static Optional<String> literal(int tag, ByteBuffer bytes) {
+    private static Optional<String> readLiteral(int tag, ByteBuffer bytes) {
         if ((tag & COMPRESSED) != 0) {
             return Optional.empty();
         }

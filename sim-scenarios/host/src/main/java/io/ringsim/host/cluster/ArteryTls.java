@@ -10,21 +10,21 @@ import scala.Option;
 record ArteryTls(SSLContext context) implements SSLEngineProvider {
     @Override
     public SSLEngine createServerSSLEngine(String hostname, int port) {
-        var engine = engine(hostname, port, false);
+        var engine = createEngine(hostname, port, /* isClient= */ false);
         engine.setNeedClientAuth(true);
         return engine;
     }
 
     @Override
     public SSLEngine createClientSSLEngine(String hostname, int port) {
-        var engine = engine(hostname, port, true);
+        var engine = createEngine(hostname, port, /* isClient= */ true);
         var parameters = engine.getSSLParameters();
         parameters.setEndpointIdentificationAlgorithm("HTTPS");
         engine.setSSLParameters(parameters);
         return engine;
     }
 
-    private SSLEngine engine(String hostname, int port, boolean isClient) {
+    private SSLEngine createEngine(String hostname, int port, boolean isClient) {
         var engine = context.createSSLEngine(hostname, port);
         engine.setUseClientMode(isClient);
         engine.setEnabledProtocols(new String[] {"TLSv1.3"});

@@ -16,18 +16,27 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/** The steps by which a host founds or adopts a ring, and starts or joins its cluster. Runs in the {@link ClusterFormation}. */
+/**
+ * The steps by which a host founds or adopts a ring, and starts or joins the Akka cluster of that ring. Runs in the
+ * {@link ClusterFormation} actor, whose Javadoc defines the terms.
+ *
+ * <p>A <i>guide</i> is a host of this ring that is already in a cluster. A new host adopts the identity of its guide's
+ * ring, and joins its guide's cluster.
+ */
 final class ClusterEntry {
     private static final String NO_GUIDE =
             "no host that has the ring's data serves yet; start those hosts, or correct the seeds";
 
-    /** How long a host with members that reaches no other such host waits before it starts a cluster. */
+    /** How long a host with ring members waits before it starts a cluster, if it reaches no other host with members. */
     private static final Duration ALONE_AFTER = Duration.ofSeconds(15);
 
     /** How long a host waits for further greetings before it acts on those that it has. */
     private static final Duration GREETINGS_TIMEOUT = Duration.ofSeconds(5);
 
-    /** The first attempt of a restarted host only removes its previous incarnation from the cluster. */
+    /**
+     * The time between two attempts to join a cluster. A restarted host needs several, because its first attempt only
+     * removes its previous incarnation from the cluster.
+     */
     private static final Duration JOIN_RETRY = Duration.ofSeconds(3);
 
     private final ActorContext<?> context;
@@ -36,14 +45,19 @@ final class ClusterEntry {
     private final FormationSettings settings;
     private final RingFounder founder;
     private final SeedList seeds;
-    private final HeardHosts heard;
+    private final HeardHosts heardHosts;
     private final FormationConflicts conflicts;
     private final FoundingRound round;
 
+    /** The addresses of the cluster members that have used a ring, sorted. */
     private List<String> clients = List.of();
+
     private boolean hasStartedCluster;
+
+    /** When this host started, founded its ring, or last saw a cluster that it could join. */
     private Duration aloneSince;
-    private Duration nextJoin = Duration.ZERO;
+
+    private Duration nextJoinAt = Duration.ZERO;
     private Optional<Duration> upSince = Optional.empty();
 
     ClusterEntry(ActorContext<?> context, FormationPeers peers, FormationConflicts conflicts) {
@@ -53,11 +67,11 @@ final class ClusterEntry {
         this.settings = peers.settings();
         this.founder = peers.founder();
         this.seeds = peers.seeds();
-        this.heard = peers.heard();
+        this.heardHosts = peers.heardHosts();
         this.conflicts = conflicts;
         this.aloneSince = clock.now();
-        var listening = context.getSystem().settings().config().getDuration("akka.cluster.seed-node-timeout");
-        this.round = new FoundingRound(founder, heard, peers.self(), clock.now(), listening);
+        var listeningTime = context.getSystem().settings().config().getDuration("akka.cluster.seed-node-timeout");
+        this.round = new FoundingRound(founder, heardHosts, peers.self(), clock.now(), listeningTime);
     }
 
     /** Returns whether this host has started a cluster, but is not a member of it. */
@@ -74,28 +88,40 @@ final class ClusterEntry {
                 .toList();
     }
 
-    /** Returns how long {@link #init} must wait for greetings, which is not positive if it need not. */
+    /**
+     * Returns how long the caller must wait for greetings before it calls {@link #init}; zero or negative if not at
+     * all.
+     */
     Duration initDelay() {
-        return settings.isGuest() && !hasHadTimeToHear() ? ClusterFormation.INTERVAL : round.listensFor(clock.now());
+        return settings.isGuest() && !hasWaitedForGreetings()
+                ? ClusterFormation.INTERVAL
+                : round.remainingListeningTime(clock.now());
     }
 
-    /** Founds a ring with all hosts without one that have met. */
+    /**
+     * Proposes a ring, at an operator's request. The founders are this host and all ringless hosts that it has heard.
+     */
     void init(ActorRef<? super Operation.Outcome> replyTo) {
         try {
             round.init(replyTo, clock.now());
-        } catch (IOException failed) {
-            replyTo.tell(new Operation.Failed(cannotWrite(failed), List.of()));
+        } catch (IOException failure) {
+            replyTo.tell(new Operation.Failed(describeWriteFailure(failure), List.of()));
         }
         if (!founder.ring().isEmpty()) {
             onFounded();
         }
     }
 
-    static String cannotWrite(IOException failed) {
-        return "cannot write to the data directory: " + failed.getMessage();
+    static String describeWriteFailure(IOException failure) {
+        return "cannot write to the data directory: " + failure.getMessage();
     }
 
-    /** Takes the steps that precede the start of the nodes. Returns why they cannot start, or empty if they can. */
+    /**
+     * Takes as many of these steps as are possible now: founds or adopts a ring, joins or starts its cluster, and waits
+     * until this host is up. The caller repeats the call until it returns empty.
+     *
+     * @return why the host's nodes cannot start yet, or empty if they can
+     */
     Optional<String> enter() throws IOException {
         if (peers.isUp()) {
             upSince = upSince.or(() -> Optional.of(clock.now()));
@@ -103,45 +129,52 @@ final class ClusterEntry {
             return Optional.of(
                     "this actor system is not up in an Akka cluster; the application must join one, for example with akka.cluster.seed-nodes");
         }
-        var notFounder = founder.offer().isPresent() ? found() : Optional.<String>empty();
-        var guide = guide();
+        var foundingObstacle = founder.offer().isPresent() ? tryToFoundRing() : Optional.<String>empty();
+        var guide = findGuide();
         if (!founder.hasMembers()) {
             if (guide.isEmpty()) {
-                var reason = notFounder.or(heard::refusal).orElse(NO_GUIDE);
-                return Optional.of(reason + unresolved());
+                var reason = foundingObstacle.or(heardHosts::refusal).orElse(NO_GUIDE);
+                return Optional.of(reason + describeUnresolvedSeeds());
             } else if (founder.ring().isEmpty()) {
                 founder.settle(guide.get().ring());
             }
         }
         if (peers.isMember()) {
-            return lastObstacle();
-        } else if (guide.isPresent() && !peers.isApplication() && !hasStartedCluster) {
-            joinClusterOf(guide.get());
-        } else if (founder.hasMembers() && !hasStartedCluster && isTimeToStartCluster()) {
-            if (!conflicts.refusesForeignSeed()) {
+            return advanceAsMember();
+        }
+        if (!hasStartedCluster) {
+            joinOrStartCluster(guide);
+        }
+        return Optional.of(
+                heardHosts.refusal().orElse("joining the other hosts of the ring") + describeUnresolvedSeeds());
+    }
+
+    private void joinOrStartCluster(Optional<HostGreeting> guide) {
+        if (guide.isPresent() && !peers.isApplication()) {
+            maybeJoinClusterOf(guide.get());
+        } else if (founder.hasMembers() && isTimeToStartCluster()) {
+            boolean hasForeignSeed = conflicts.exitIfSeedIsForeign();
+            if (!hasForeignSeed) {
                 startCluster();
             }
         }
-        return Optional.of(heard.refusal().orElse("joining the other hosts of the ring") + unresolved());
     }
 
-    private String unresolved() {
-        var names = seeds.unresolved();
+    private String describeUnresolvedSeeds() {
+        var names = seeds.unresolvedEntries();
         return names.isEmpty() ? "" : ". These seeds do not resolve: " + String.join(", ", names);
     }
 
-    private Optional<String> found() throws IOException {
+    /** Advances the founding round. Returns why the ring is not founded yet, or empty if it is. */
+    private Optional<String> tryToFoundRing() throws IOException {
         if (!seeds.isResolved()) {
             return Optional.of("looking up the seeds");
         }
-        var doubt = settings.isGuest()
-                        && founder.accepted().isEmpty()
-                        && heard.offers().values().stream()
-                                .allMatch(offer -> offer.accepted().isEmpty())
-                ? signOfExistingRing()
-                : Optional.<String>empty();
-        if (doubt.isPresent()) {
-            return doubt;
+        if (settings.isGuest() && !isProposalPending()) {
+            var existingRingSign = signOfExistingRing();
+            if (existingRingSign.isPresent()) {
+                return existingRingSign;
+            }
         }
         var reason = round.advance(foundingRule(), clock.now());
         if (reason.isEmpty()) {
@@ -150,7 +183,19 @@ final class ClusterEntry {
         return reason;
     }
 
-    /** Returns why a guest must not propose a ring, because its cluster may have one whose hosts are not running. */
+    private boolean isProposalPending() {
+        return founder.acceptedProposal().isPresent() || hasPeerAcceptedProposal();
+    }
+
+    private boolean hasPeerAcceptedProposal() {
+        return heardHosts.offers().values().stream()
+                .anyMatch(offer -> offer.accepted().isPresent());
+    }
+
+    /**
+     * Returns why a guest must not propose a ring, or empty if it may. The application's cluster may already have a
+     * ring whose hosts are not running.
+     */
     private Optional<String> signOfExistingRing() {
         if (!clients.isEmpty()) {
             return Optional.of(
@@ -158,65 +203,81 @@ final class ClusterEntry {
                             + " has used it; start the hosts that have its data. If all of that data is lost, call RingHost.foundRing()");
         }
         var candidates = peers.otherMembers();
-        var silent =
-                candidates.stream().filter(member -> !heard.contains(member)).toList();
-        boolean mayRunNoHost = settings.initialHosts().isPresent()
+        var silent = candidates.stream()
+                .filter(member -> !heardHosts.contains(member))
+                .toList();
+        // With initial-hosts, silent members are assumed to run no host, provided that all of them are reachable. If a
+        // role marks the members that may run hosts, at most half of those members may be silent.
+        boolean canIgnoreSilent = settings.initialHosts().isPresent()
                 && (settings.role().isEmpty() || silent.size() * 2 <= candidates.size())
                 && Collections.disjoint(
                         silent, peers.othersAmong(peers.cluster().state().getUnreachable(), peers::hasRole));
-        if (!silent.isEmpty() && !mayRunNoHost) {
+        if (!silent.isEmpty() && !canIgnoreSilent) {
             return Optional.of(
                     "these members may have the data of an existing ring, but are unreachable or run no host: "
                             + String.join(", ", silent)
                             + "; call Ring.init there, or set ringsim.host.role and initial-hosts");
         }
-        return hasHadTimeToHear()
-                        || peers.othersAmong(peers.cluster().state().getMembers(), any -> true)
-                                .isEmpty()
+        return hasWaitedForGreetings() || isOnlyMember()
                 ? Optional.empty()
                 : Optional.of("looking for an existing ring in the cluster");
     }
 
-    /** The seed nodes of an application need not run hosts, so they count only by default, and only if they have the role. */
+    private boolean isOnlyMember() {
+        return peers.othersAmong(peers.cluster().state().getMembers(), any -> true)
+                .isEmpty();
+    }
+
+    /**
+     * Returns the founding rule for the current seeds. The seed nodes of an application need not run hosts. They are
+     * therefore required as founders only if {@code initial-hosts} is not set, and members without the role never are.
+     */
     private FoundingRule foundingRule() {
         var hosts = seeds.hosts();
         hosts.removeAll(peers.othersAmong(peers.cluster().state().getMembers(), member -> !peers.hasRole(member)));
-        int written = settings.isGuest() ? hosts.size() : seeds.entries().size();
+        int seedEntryCount = settings.isGuest() ? hosts.size() : seeds.entries().size();
         if (peers.isApplication() && settings.initialHosts().isPresent()) {
             hosts.clear();
         }
-        return new FoundingRule(settings.initialHosts(), written, hosts, seeds.openName(), settings.isGuest());
+        return new FoundingRule(settings.initialHosts(), seedEntryCount, hosts, seeds.openName(), settings.isGuest());
     }
 
-    /** The proposer, which is the first host with members, starts the cluster. */
+    /**
+     * Starts the cluster, unless the application forms it or another founder already has members. The proposer learns
+     * first that the ring is founded, so it is the founder that starts the cluster.
+     */
     private void onFounded() {
         context.getLog().info("founded the ring {}", founder.ring());
         aloneSince = clock.now();
-        if (!peers.isApplication() && peers.ofThisRing().noneMatch(HostGreeting::hasMembers)) {
+        if (!peers.isApplication() && peers.greetingsOfThisRing().noneMatch(HostGreeting::hasMembers)) {
             startCluster();
         }
     }
 
     /**
-     * Returns a host of the largest cluster of this ring. A host without members needs one that serves, because its nodes
-     * would otherwise take an empty view for the whole ring.
+     * Returns the greeting of a host in the largest cluster of this ring, or of this host's cluster if it is in one. A
+     * host without members accepts only a guide that serves, because its nodes would otherwise mistake an empty view
+     * for the whole ring.
      */
-    private Optional<HostGreeting> guide() {
-        return peers.ofThisRing()
+    private Optional<HostGreeting> findGuide() {
+        return peers.greetingsOfThisRing()
                 .filter(greeting -> !greeting.members().isEmpty())
-                .filter(greeting -> founder.hasMembers()
-                        || (greeting.standing() == Standing.SERVING
-                                && !greeting.ring().isEmpty()))
-                .filter(greeting -> !peers.isMember() || greeting.counts(peers.process()))
+                .filter(greeting -> founder.hasMembers() || isServingRing(greeting))
+                .filter(greeting -> !peers.isMember() || greeting.listsMember(peers.process()))
                 .max(Comparator.comparingInt(HostGreeting::reachable));
     }
 
-    private void joinClusterOf(HostGreeting guide) {
+    private static boolean isServingRing(HostGreeting greeting) {
+        return greeting.standing() == Standing.SERVING && !greeting.ring().isEmpty();
+    }
+
+    /** Asks the hosts in the guide's cluster to admit this host, at most once in {@link #JOIN_RETRY}. */
+    private void maybeJoinClusterOf(HostGreeting guide) {
         aloneSince = clock.now();
-        if (clock.now().compareTo(nextJoin) >= 0) {
-            nextJoin = clock.now().plus(JOIN_RETRY);
-            var hosts = peers.ofThisRing()
-                    .filter(greeting -> guide.counts(greeting.from()) && greeting.counts(guide.from()))
+        if (clock.now().compareTo(nextJoinAt) >= 0) {
+            nextJoinAt = clock.now().plus(JOIN_RETRY);
+            var hosts = peers.greetingsOfThisRing()
+                    .filter(greeting -> guide.listsMember(greeting.from()) && greeting.listsMember(guide.from()))
                     .map(greeting -> peers.akkaAddress(greeting.from()))
                     .toList();
             peers.cluster().manager().tell(new JoinSeedNodes(hosts));
@@ -224,26 +285,26 @@ final class ClusterEntry {
     }
 
     /**
-     * Returns whether this host must start the cluster. Of the hosts with members that have met, the one with the lowest
-     * address does. In an application's cluster, the n-th seed does so only after Akka's first seed has failed to.
+     * Returns whether this host must start the cluster. Among the hosts with members that have heard each other, the
+     * host with the lowest address starts it. In an application's cluster, the n-th seed waits n times {@link
+     * #ALONE_AFTER}, so that Akka's first seed node and the earlier seeds can start the cluster first.
      */
     private boolean isTimeToStartCluster() {
         var waited = clock.now().minus(aloneSince);
         if (peers.isApplication()) {
-            int place = seeds.entries().indexOf(peers.self());
-            return place >= 0 && waited.compareTo(ALONE_AFTER.multipliedBy(place + 1L)) >= 0;
+            int seedIndex = seeds.entries().indexOf(peers.self());
+            return seedIndex >= 0 && waited.compareTo(ALONE_AFTER.multipliedBy(seedIndex + 1L)) >= 0;
         }
-        var first = peers.ofThisRing().filter(HostGreeting::hasMembers).findFirst();
-        if (first.filter(greeting -> greeting.from().compareTo(peers.self()) < 0)
-                .isPresent()) {
+        var lowestPeer =
+                peers.greetingsOfThisRing().filter(HostGreeting::hasMembers).findFirst();
+        if (lowestPeer.isPresent() && lowestPeer.get().from().compareTo(peers.self()) < 0) {
             return false;
         }
-        // The last greeting of a founder that still shows its proposal is out of date: it may have a cluster by now.
+        // A greeting that still shows a proposal is out of date, because its sender may have started a cluster since.
         boolean hasHeardAll = seeds.isResolved()
-                && peers.contacts().stream().allMatch(heard::contains)
-                && heard.offers().values().stream()
-                        .allMatch(offer -> offer.accepted().isEmpty());
-        return hasHeardAll || waited.compareTo(first.isPresent() ? GREETINGS_TIMEOUT : ALONE_AFTER) >= 0;
+                && peers.contacts().stream().allMatch(heardHosts::contains)
+                && !hasPeerAcceptedProposal();
+        return hasHeardAll || waited.compareTo(lowestPeer.isPresent() ? GREETINGS_TIMEOUT : ALONE_AFTER) >= 0;
     }
 
     private void startCluster() {
@@ -252,58 +313,67 @@ final class ClusterEntry {
         peers.cluster().manager().tell(Join.create(peers.process().address()));
     }
 
-    /** Returns empty once this host is up, and has had the time to notice a member that belongs to another ring. */
-    private Optional<String> lastObstacle() {
+    /**
+     * Returns why the nodes of this cluster member cannot start, or empty if they can. The host must be up, and must
+     * have had the time to notice a member that belongs to another ring. If there is such a member, this host may exit.
+     */
+    private Optional<String> advanceAsMember() {
         var joining = Optional.of("joining the other hosts of the ring");
         if (upSince.isEmpty() || !peers.isUp()) {
             return joining;
         }
-        var foreign = heard.greetings()
-                .filter(greeting -> greeting.excludes(founder.ring()) && greeting.counts(peers.process()))
+        var foreign = heardHosts
+                .greetings()
+                .filter(greeting -> greeting.hasOtherRingThan(founder.ring()) && greeting.listsMember(peers.process()))
                 .findFirst();
         if (foreign.isPresent()) {
             if (settings.isGuest()) {
                 conflicts.yieldToOtherRing(upSince.get());
             } else {
-                conflicts.refusesForeignSeed();
+                conflicts.exitIfSeedIsForeign();
             }
-            return foreign.map(peers::differentRings);
-        } else if (settings.isGuest() && guide().isEmpty() && heard.refusal().isPresent()) {
-            return heard.refusal();
-        } else if (peers.isApplication()
-                && !peers.otherMembers().isEmpty()
-                && guide().isEmpty()
-                && !hasHadTimeToHear()) {
-            return joining;
+            return foreign.map(peers::describeRingMismatch);
         }
-        return Optional.empty();
+
+        if (findGuide().isPresent()) {
+            return Optional.empty();
+        }
+        if (settings.isGuest() && heardHosts.refusal().isPresent()) {
+            return heardHosts.refusal();
+        }
+        boolean mayStillBeGreeted =
+                peers.isApplication() && !peers.otherMembers().isEmpty() && !hasWaitedForGreetings();
+        return mayStillBeGreeted ? joining : Optional.empty();
     }
 
-    private boolean hasHadTimeToHear() {
+    private boolean hasWaitedForGreetings() {
         return upSince.filter(since -> clock.now().minus(since).compareTo(GREETINGS_TIMEOUT) >= 0)
                 .isPresent();
     }
 
     /**
-     * Restores the identity of a host that has members but has lost the file. If no host has it, the cluster with most
-     * seeds generates another, so there is only one.
+     * Restores the ring's identity on a host that has members but has lost the identity file. The host copies the
+     * identity from another member of its cluster. If no member has one, the oldest member generates a new identity,
+     * but only in a cluster that has a majority of the seeds, so that two clusters cannot both do so.
      */
     void recoverIdentity() throws IOException {
         if (!founder.ring().isEmpty()) {
             return;
         }
-        var named = heard.greetings()
-                .filter(greeting ->
-                        greeting.counts(peers.process()) && !greeting.ring().isEmpty())
+        var ringGreeting = heardHosts
+                .greetings()
+                .filter(greeting -> greeting.listsMember(peers.process())
+                        && !greeting.ring().isEmpty())
                 .findFirst();
-        var absent = foundingRule().seeds();
-        int namedCount = absent.size();
-        absent.removeAll(peers.otherMembers());
-        absent.remove(peers.self());
-        if (named.isPresent()) {
-            founder.settle(named.get().ring());
-        } else if (peers.isOldest() && hasHadTimeToHear() && absent.size() * 2 < Math.max(1, namedCount)) {
-            founder.rename();
+        var absentSeeds = foundingRule().seeds();
+        int seedCount = absentSeeds.size();
+        absentSeeds.removeAll(peers.otherMembers());
+        absentSeeds.remove(peers.self());
+        boolean hasMostSeeds = absentSeeds.size() * 2 < Math.max(1, seedCount);
+        if (ringGreeting.isPresent()) {
+            founder.settle(ringGreeting.get().ring());
+        } else if (peers.isOldest() && hasWaitedForGreetings() && hasMostSeeds) {
+            founder.generateIdentity();
         }
     }
 }

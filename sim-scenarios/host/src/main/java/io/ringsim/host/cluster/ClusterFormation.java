@@ -37,10 +37,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
  * Brings the hosts of a ring into one Akka cluster, regardless of their start order. Hosts find each other with {@link
  * HostGreeting}s, which go to every seed that is not in the sender's cluster.
+ *
+ * <p>A host <i>has members</i> if one of its nodes is a member of the ring, and it <i>serves</i> once one of its nodes has
+ * become NORMAL. A <i>guest</i> is a host that runs in the actor system and the cluster of an application.
  *
  * <ol>
  *   <li>A host without a ring takes part in a {@link FoundingRound}, or adopts the ring of a host that serves.
@@ -49,10 +53,10 @@ import java.util.function.Function;
  *   <li>Once the host is up in the cluster, its nodes start.
  * </ol>
  *
- * <p>A partition downs no host: see {@link UnreachableHosts}. Hosts that start during one can form a second cluster. That is
- * no worse than the partition, because nodes persist the ring's members. When the clusters meet, the hosts of the smaller one terminate their actor systems, to restart and
- * join the larger one. Hosts of different rings never join each other, and no host joins a ring whose format it does not
- * support.
+ * <p>A partition downs no host: see {@link UnreachableHosts}. Hosts that start during a partition can form a second
+ * cluster. That is no worse than the partition itself, because nodes persist the ring's members. When the clusters meet,
+ * the hosts of the smaller cluster terminate their actor systems, in order to restart and join the larger cluster. Hosts
+ * of different rings never join each other, and no host joins a ring whose format it does not support.
  *
  * <p>A {@linkplain FormationSettings#isGuest guest} only greets the members of its application's cluster that have the
  * role, and reports an {@link Exit} to its host instead of terminating the actor system.
@@ -60,8 +64,9 @@ import java.util.function.Function;
  * <p>This actor exchanges the greetings. {@link ClusterEntry} takes the steps above, and {@link FormationConflicts} decides
  * when the host must exit.
  *
- * <p>A guest founds or joins a ring only when its member is up. It founds none while a member with the role is
- * unreachable, half of them run no host, or any other member has used a ring.
+ * <p>A guest founds or joins a ring only when its member is up. It founds no ring while there is a sign
+ * that one exists: a member with the role is unreachable, too many such members run no host, or another member has used
+ * a ring.
  */
 public final class ClusterFormation {
     /** The messages that the actor accepts. Other hosts keep greeting a host that has stopped. */
@@ -80,7 +85,7 @@ public final class ClusterFormation {
                     ClientsListed,
                     Removed {}
 
-    /** Founds a ring with all hosts without one that have met, whatever their number. */
+    /** Founds a ring with this host and all ringless hosts that it has heard, regardless of their number. */
     public record Init(ActorRef<? super Operation.Outcome> replyTo) implements Command {}
 
     /** Makes the peers forget the absences of this host so far. */
@@ -114,7 +119,7 @@ public final class ClusterFormation {
     /** What the actor reports to its host. */
     public sealed interface Progress {}
 
-    /** The host's nodes cannot start yet, for a reason that differs from the last one. */
+    /** The host's nodes cannot start yet. The same reason is not reported twice in a row. */
     public record Waiting(String reason) implements Progress {}
 
     /** The host has joined the cluster of its ring, so its nodes can start. */
@@ -125,7 +130,8 @@ public final class ClusterFormation {
     /**
      * The time for which another host has run without this one.
      *
-     * @param withHalf the part of the time in which at least half of the ring's hosts ran together. Only that part locks a host out
+     * @param withHalf the part of that time in which at least half of the ring's hosts ran together. Only this part can
+     *     lock a returning host out
      */
     public record Absent(Duration time, Duration withHalf) implements Progress {
         public static final Absent NONE = new Absent(Duration.ZERO, Duration.ZERO);
@@ -162,7 +168,8 @@ public final class ClusterFormation {
      * @param isServing whether one of them has become NORMAL
      */
     private record Nodes(RingSeen ring, boolean isServing) {
-        static final Nodes NOT_STARTED = new Nodes(new RingSeen(Optional.empty(), RingFormat.FIRST), false);
+        static final Nodes NOT_STARTED =
+                new Nodes(new RingSeen(Optional.empty(), RingFormat.FIRST), /* isServing= */ false);
     }
 
     /** The time between two ticks. */
@@ -175,6 +182,7 @@ public final class ClusterFormation {
     public static final ServiceKey<Void> CLIENTS = ServiceKey.create(Void.class, "ringsim-clients");
 
     private static final String NAME = "ring-formation";
+    private static final String NO_ALIAS = "";
 
     private final ActorContext<Command> context;
     private final TimerScheduler<Command> timers;
@@ -196,7 +204,7 @@ public final class ClusterFormation {
      *
      * @param disk the host's disk, which stores the identity of its ring
      * @param hosts the host of each node
-     * @param nodes subscribes the given actor to the events of the host's nodes
+     * @param subscribeToNodes subscribes the given actor to the events of the host's nodes
      * @throws akka.actor.InvalidActorNameException if the actor of the previous host has not terminated yet
      */
     public static ActorRef<Command> start(
@@ -205,11 +213,11 @@ public final class ClusterFormation {
             FormationSettings settings,
             Hosts hosts,
             ActorRef<Progress> host,
-            Consumer<ActorRef<Node.Event>> nodes)
+            Consumer<ActorRef<Node.Event>> subscribeToNodes)
             throws IOException {
         var peers = FormationPeers.of(system, settings, disk);
         Behavior<Command> formation = Behaviors.setup(context -> Behaviors.withTimers(timers -> {
-            nodes.accept(context.messageAdapter(Node.Event.class, NodeEvent::new));
+            subscribeToNodes.accept(context.messageAdapter(Node.Event.class, NodeEvent::new));
             return new ClusterFormation(context, timers, peers, hosts, host).entering(Nodes.NOT_STARTED);
         }));
         return system.systemActorOf(formation, NAME, BlockingIo.DISPATCHER);
@@ -233,14 +241,14 @@ public final class ClusterFormation {
         this.conflicts = new FormationConflicts(context, peers, host);
         this.entry = new ClusterEntry(context, peers, conflicts);
         if (peers.seeds().needsLookups()) {
-            context.spawn(lookingUp(peers.seeds(), context.getSelf()), "dns", BlockingIo.DISPATCHER);
+            context.spawn(seedLookups(peers.seeds(), context.getSelf()), "dns", BlockingIo.DISPATCHER);
         }
         subscribe();
         timers.startTimerWithFixedDelay(Tick.INSTANCE, INTERVAL);
         context.getSelf().tell(Tick.INSTANCE);
     }
 
-    private static Behavior<Tick> lookingUp(SeedList seeds, ActorRef<Command> formation) {
+    private static Behavior<Tick> seedLookups(SeedList seeds, ActorRef<Command> formation) {
         return Behaviors.withTimers(timers -> {
             timers.startSingleTimer(Tick.INSTANCE, Duration.ZERO);
             return Behaviors.receiveMessage(tick -> {
@@ -272,7 +280,7 @@ public final class ClusterFormation {
     private Behavior<Command> entering(Nodes nodes) {
         return inAnyState(nodes, this::entering)
                 .onMessageEquals(Tick.INSTANCE, () -> onTickEntering(nodes))
-                .onMessage(SeedList.Lookup.class, lookup -> resolve(lookup) ? onTickEntering(nodes) : Behaviors.same())
+                .onMessage(SeedList.Lookup.class, lookup -> onLookup(lookup, () -> onTickEntering(nodes)))
                 .onMessage(HostGreeting.class, greeting -> onGreetingEntering(greeting, nodes))
                 .build();
     }
@@ -281,11 +289,16 @@ public final class ClusterFormation {
     private Behavior<Command> joined(Nodes nodes) {
         return inAnyState(nodes, this::joined)
                 .onMessageEquals(Tick.INSTANCE, () -> onTickJoined(nodes))
-                .onMessage(SeedList.Lookup.class, lookup -> resolve(lookup) ? onTickJoined(nodes) : Behaviors.same())
+                .onMessage(SeedList.Lookup.class, lookup -> onLookup(lookup, () -> onTickJoined(nodes)))
                 .onMessage(HostGreeting.class, greeting -> onGreetingJoined(greeting, nodes))
                 .build();
     }
 
+    /**
+     * Returns the handlers that both states share.
+     *
+     * @param state creates the behavior of the current state, when the nodes have reported a change
+     */
     private BehaviorBuilder<Command> inAnyState(Nodes nodes, Function<Nodes, Behavior<Command>> state) {
         return Behaviors.receive(Command.class)
                 .onMessageEquals(Stop.INSTANCE, Behaviors::stopped)
@@ -303,22 +316,21 @@ public final class ClusterFormation {
 
     private Behavior<Command> onTickEntering(Nodes nodes) {
         peers.expire(clock.now());
-        boolean hasJoined = enter(nodes);
+        boolean hasJoined = tryEnter(nodes);
         checkAndGreet(nodes, hasJoined);
         return hasJoined ? joined(nodes) : Behaviors.same();
     }
 
     private Behavior<Command> onTickJoined(Nodes nodes) {
         peers.expire(clock.now());
-        savePeers(nodes, founder.offer());
-        checkAndGreet(nodes, true);
-        if (nodes.ring().view().isPresent() && countTick(nodes.ring().view().get())) {
-            announceRunTime(nodes);
-        }
+        savePeersAndIdentity(nodes, founder.offer());
+        checkAndGreet(nodes, /* hasJoined= */ true);
+        nodes.ring().view().ifPresent(view -> advanceRunTime(view, nodes));
         return Behaviors.same();
     }
 
-    private boolean countTick(RingView view) {
+    /** Advances the run-time counter by one tick, and saves and announces it if that is due. */
+    private void advanceRunTime(RingView view, Nodes nodes) {
         var detector = akka.cluster.Cluster.get(context.getSystem()).failureDetector();
         var reachable = new ArrayList<String>();
         for (var member : peers.cluster().state().getMembers()) {
@@ -326,16 +338,18 @@ public final class ClusterFormation {
                 reachable.add(HostGreeting.nameOf(member.uniqueAddress()));
             }
         }
-        return peers.runTimes()
-                .tick(
-                        reachable,
-                        view.ring().nodes().stream()
-                                .map(this::hostOf)
-                                .distinct()
-                                .count());
+        long hostCount =
+                view.ring().nodes().stream().map(this::hostOf).distinct().count();
+        boolean isSaveDue = peers.runTimes().tick(reachable, hostCount);
+        if (isSaveDue) {
+            announceRunTime(nodes);
+        }
     }
 
-    /** The address of a host that has been down since this one started is unknown, but its nodes are named after it. */
+    /**
+     * Returns a name for the host of a node. That is normally its address. The address of a host that has been down
+     * since this host started is unknown, so the host's name is then derived from the name of the node.
+     */
     private String hostOf(NodeId node) {
         return hosts.hostOf(node)
                 .map(SeedList::addressOf)
@@ -346,58 +360,66 @@ public final class ClusterFormation {
         try {
             peers.runTimes().renew();
             announceRunTime(nodes);
-        } catch (IOException failed) {
-            report(ClusterEntry.cannotWrite(failed));
+        } catch (IOException failure) {
+            reportWaiting(ClusterEntry.describeWriteFailure(failure));
         }
         return Behaviors.same();
     }
 
-    /** A host that is refused must not advance its counter, or its next start could pass. */
+    /**
+     * Saves this host's run-time counter, and sends it to the other hosts. Does nothing if the host is exiting: a host
+     * that was refused as an old copy must not advance its counter, or its next start could pass the check.
+     */
     private void announceRunTime(Nodes nodes) {
         if (conflicts.isExiting()) {
             return;
         }
         try {
             peers.runTimes().save();
-        } catch (IOException failed) {
-            report(ClusterEntry.cannotWrite(failed));
+        } catch (IOException failure) {
+            reportWaiting(ClusterEntry.describeWriteFailure(failure));
         }
         var recipients = peers.otherMembers();
         if (peers.settings().isGuest()) {
-            recipients.retainAll(peers.known().addresses()); // The other members may run no host.
+            recipients.retainAll(peers.knownHosts().addresses()); // The other members may run no host.
         }
-        recipients.forEach(other -> greet(other, true, "", nodes));
+        recipients.forEach(other -> sendAnswer(other, nodes));
     }
 
     private Behavior<Command> onGreetingEntering(HostGreeting greeting, Nodes nodes) {
-        boolean hasJoined = accept(greeting, nodes) && enter(nodes);
-        answer(greeting, nodes);
+        boolean hasJoined = acceptGreeting(greeting, nodes) && tryEnter(nodes);
+        maybeAnswer(greeting, nodes);
         return hasJoined ? joined(nodes) : Behaviors.same();
     }
 
     private Behavior<Command> onGreetingJoined(HostGreeting greeting, Nodes nodes) {
-        if (accept(greeting, nodes)) {
-            savePeers(nodes, founder.offer());
+        if (acceptGreeting(greeting, nodes)) {
+            savePeersAndIdentity(nodes, founder.offer());
         }
-        answer(greeting, nodes);
+        maybeAnswer(greeting, nodes);
         return Behaviors.same();
     }
 
-    /** Takes the steps that are possible now, and returns whether the host has joined. A failed write is repeated at the next tick. */
-    private boolean enter(Nodes nodes) {
+    /**
+     * Takes the steps of {@link ClusterEntry} that are possible now, and reports {@link Waiting} or {@link Joined} to
+     * the host. A step whose write fails is repeated at the next tick.
+     *
+     * @return whether the host has joined
+     */
+    private boolean tryEnter(Nodes nodes) {
         if (conflicts.isExiting()) {
             return false;
         }
-        var offered = founder.offer();
+        var previousOffer = founder.offer();
         Optional<String> obstacle;
         try {
             obstacle = entry.enter();
-        } catch (IOException failed) {
-            obstacle = Optional.of(ClusterEntry.cannotWrite(failed));
+        } catch (IOException failure) {
+            obstacle = Optional.of(ClusterEntry.describeWriteFailure(failure));
         }
         if (obstacle.isPresent()) {
-            report(obstacle.get());
-            announceChangeOf(offered, nodes);
+            reportWaiting(obstacle.get());
+            announceOfferIfChanged(previousOffer, nodes);
             return false;
         }
         Adapter.toClassic(context.getSystem())
@@ -405,30 +427,34 @@ public final class ClusterFormation {
                 .unsubscribe(Adapter.toClassic(context.getSelf()), Contacted.class);
         context.getLog().info("joined the ring {}", founder.ring());
         host.tell(Joined.INSTANCE);
-        savePeers(nodes, offered);
+        savePeersAndIdentity(nodes, previousOffer);
         return true;
     }
 
-    /** Saves the hosts and the identity by which this host finds its ring after a restart. */
-    private void savePeers(Nodes nodes, Optional<FoundingOffer> offered) {
+    /**
+     * Saves the addresses of the other hosts and, if it was lost, the ring's identity. This host needs both to find its
+     * ring after a restart.
+     */
+    private void savePeersAndIdentity(Nodes nodes, Optional<FoundingOffer> previousOffer) {
         try {
             if (peers.isMember()) {
-                peers.known().remember(peers.otherHosts());
+                peers.knownHosts().remember(peers.otherHosts());
                 entry.recoverIdentity();
             }
-        } catch (IOException failed) {
-            report(ClusterEntry.cannotWrite(failed));
+        } catch (IOException failure) {
+            reportWaiting(ClusterEntry.describeWriteFailure(failure));
         }
-        announceChangeOf(offered, nodes);
+        announceOfferIfChanged(previousOffer, nodes);
     }
 
-    private void announceChangeOf(Optional<FoundingOffer> offered, Nodes nodes) {
-        if (!founder.offer().equals(offered)) {
-            greetHeard(nodes);
+    /** Greets all hosts that were heard recently, if this host's offer differs from the given one. */
+    private void announceOfferIfChanged(Optional<FoundingOffer> previousOffer, Nodes nodes) {
+        if (!founder.offer().equals(previousOffer)) {
+            greetHeardHosts(nodes);
         }
     }
 
-    private void report(String reason) {
+    private void reportWaiting(String reason) {
         if (!reason.equals(lastReason)) {
             lastReason = reason;
             context.getLog().info("waiting: {}", reason);
@@ -436,61 +462,64 @@ public final class ClusterFormation {
         }
     }
 
+    /** Handles unreachable members and previous incarnations of this host, and sends the periodic greetings. */
     private void checkAndGreet(Nodes nodes, boolean hasJoined) {
         if (!peers.settings().isGuest() && peers.isMember()) {
             unreachable.check(nodes.ring().view(), clock.now());
             peers.cluster().state().getMembers().forEach(conflicts::rejoinIfPredecessor);
-            for (var peerGreeting : peers.ofThisRing().toList()) {
+            for (var peerGreeting : peers.greetingsOfThisRing().toList()) {
                 if (unreachable.introduceIfUnknown(peerGreeting)) {
-                    greet(peerGreeting.from(), false, "", nodes);
+                    greet(peerGreeting.from(), nodes);
                 }
             }
         }
-        peers.toGreet(hasJoined).forEach(other -> greet(other, false, "", nodes));
+        peers.greetingRecipients(hasJoined).forEach(other -> greet(other, nodes));
     }
 
-    /** Updates the addresses of the seeds, and returns whether this is their first lookup. */
-    private boolean resolve(SeedList.Lookup lookup) {
+    /** Updates the addresses of the seeds. After their first lookup, runs a tick at once to greet them. */
+    private Behavior<Command> onLookup(SeedList.Lookup lookup, Supplier<Behavior<Command>> onTick) {
         boolean isFirst = !peers.seeds().isResolved();
         peers.seeds().update(lookup);
-        return isFirst;
+        return isFirst ? onTick.get() : Behaviors.same();
     }
 
     private boolean hasNoPeerAddress(HostGreeting greeting) {
         return !SeedList.isAddress(greeting.from()) || greeting.from().equals(peers.self());
     }
 
-    private void answer(HostGreeting peerGreeting, Nodes nodes) {
+    private void maybeAnswer(HostGreeting peerGreeting, Nodes nodes) {
         if (!peerGreeting.isAnswer()) {
-            greet(peerGreeting.from(), true, "", nodes);
+            sendAnswer(peerGreeting.from(), nodes);
         }
     }
 
-    /** Records a greeting. Returns false if its sender is refused, because of its format or its cluster name. */
-    private boolean accept(HostGreeting peerGreeting, Nodes nodes) {
-        peers.seeds().alias(peerGreeting.alias(), peerGreeting.from());
-        var localGreeting = greeting(peerGreeting.from(), true, "", nodes);
+    /**
+     * Records a greeting, and checks it for conflicts that make this host exit.
+     *
+     * @return false if the sender is refused, because of its format or its cluster name
+     */
+    private boolean acceptGreeting(HostGreeting peerGreeting, Nodes nodes) {
+        peers.seeds().recordAlias(peerGreeting.alias(), peerGreeting.from());
+        var localGreeting = answerFor(peerGreeting.from(), nodes);
         var refusal =
                 peerGreeting.formatConflictWith(localGreeting).or(() -> peerGreeting.nameConflictWith(localGreeting));
         if (refusal.isEmpty()) {
-            peers.heard().add(peerGreeting, clock.now());
+            peers.heardHosts().add(peerGreeting, clock.now());
             conflicts.compareWith(peerGreeting, localGreeting);
             compareRunTimes(peerGreeting, nodes);
-        } else if (peers.heard().refuse(peerGreeting.from(), refusal.get(), clock.now())) {
+        } else if (peers.heardHosts().refuse(peerGreeting.from(), refusal.get(), clock.now())) {
             context.getLog().error("refusing a host: {}", refusal.get());
         }
         return refusal.isEmpty();
     }
 
+    /**
+     * Records the sender's run-time counter if it serves, and reports to the host how long the sender has run without
+     * it.
+     */
     private void compareRunTimes(HostGreeting greeting, Nodes nodes) {
-        if (greeting.standing() == Standing.SERVING && !greeting.excludes(founder.ring())) {
-            greeting.process().ifPresent(process -> {
-                // A process that was paused does not ask for a report, as one that starts does.
-                if (greeting.isAnswer() && peers.runTimes().isReturning(process, greeting.runTimes())) {
-                    greet(greeting.from(), true, "", nodes);
-                }
-                peers.runTimes().onServing(process, greeting.runTimes());
-            });
+        if (greeting.standing() == Standing.SERVING && !greeting.hasOtherRingThan(founder.ring())) {
+            greeting.process().ifPresent(process -> recordServingPeer(process, greeting, nodes));
         }
         var absence = peers.runTimes().absence(greeting.runTimes());
         if (!absence.equals(Absent.NONE)) {
@@ -498,6 +527,16 @@ public final class ClusterFormation {
         }
     }
 
+    private void recordServingPeer(String process, HostGreeting greeting, Nodes nodes) {
+        // A host that starts sends a greeting, whose answer reports its absence. A host that resumes from a pause only
+        // announces its counter, so it must be sent the report without having asked.
+        if (greeting.isAnswer() && peers.runTimes().isReturning(process, greeting.runTimes())) {
+            sendAnswer(greeting.from(), nodes);
+        }
+        peers.runTimes().onServing(process, greeting.runTimes());
+    }
+
+    /** Refuses the request, postpones it while the host still waits for greetings, or proposes a ring. */
     private Behavior<Command> onInit(Init init, Nodes nodes) {
         var delay = entry.initDelay();
         if (founder.offer().isEmpty()) {
@@ -509,30 +548,31 @@ public final class ClusterFormation {
             timers.startSingleTimer(init, delay);
         } else {
             entry.init(init.replyTo());
-            greetHeard(nodes);
+            greetHeardHosts(nodes);
         }
         return Behaviors.same();
     }
 
     /** Greets a host that connects to this one. It may belong to a ring that still counts this address as a member. */
     private Behavior<Command> onContacted(Contacted contacted, Nodes nodes) {
-        if (founder.offer().isPresent() && !peers.heard().contains(contacted.from())) {
-            greet(contacted.from(), false, "", nodes);
+        if (founder.offer().isPresent() && !peers.heardHosts().contains(contacted.from())) {
+            greet(contacted.from(), nodes);
         }
         return Behaviors.same();
     }
 
+    /** Tells the requesting host that the address it has used is an alias of this host's listen address. */
     private Behavior<Command> onMisaddressed(Misaddressed request, Nodes nodes) {
         if (request.from().equals(peers.self())) {
-            peers.seeds().alias(request.to(), peers.self());
+            peers.seeds().recordAlias(request.to(), peers.self());
         } else {
-            greet(request.from(), false, request.to(), nodes);
+            send(request.from(), /* isAnswer= */ false, request.to(), nodes);
         }
         return Behaviors.same();
     }
 
     private Behavior<Command> onQuarantined(QuarantinedBy other, Nodes nodes) {
-        conflicts.onQuarantined(other, greeting(other.from(), true, "", nodes));
+        conflicts.onQuarantined(other, answerFor(other.from(), nodes));
         return Behaviors.same();
     }
 
@@ -546,30 +586,48 @@ public final class ClusterFormation {
         return Behaviors.same();
     }
 
+    /** Announces that this host serves, when the first of its nodes becomes NORMAL. */
     private Behavior<Command> onNodeEvent(Node.Event event, Nodes nodes, Function<Nodes, Behavior<Command>> state) {
         if (!nodes.isServing() && event instanceof Node.ModeChanged changed && changed.mode() == Mode.NORMAL) {
-            var serving = new Nodes(nodes.ring(), true);
+            var serving = new Nodes(nodes.ring(), /* isServing= */ true);
             announceRunTime(serving);
-            greetHeard(serving);
+            greetHeardHosts(serving);
             return state.apply(serving);
         }
         return Behaviors.same();
     }
 
-    private void greetHeard(Nodes nodes) {
-        peers.heard().greetings().forEach(peerGreeting -> greet(peerGreeting.from(), false, "", nodes));
+    private void greetHeardHosts(Nodes nodes) {
+        peers.heardHosts().greetings().forEach(peerGreeting -> greet(peerGreeting.from(), nodes));
     }
 
-    /** Sends a greeting, unless it would hide that this host has just started a cluster. */
-    private void greet(String other, boolean isAnswer, String alias, Nodes nodes) {
-        if (SeedList.isAddress(other) && !entry.isStartingCluster()) {
+    /** Sends a greeting that the recipient answers. */
+    private void greet(String recipient, Nodes nodes) {
+        send(recipient, /* isAnswer= */ false, NO_ALIAS, nodes);
+    }
+
+    /** Sends a greeting that needs no reply. */
+    private void sendAnswer(String recipient, Nodes nodes) {
+        send(recipient, /* isAnswer= */ true, NO_ALIAS, nodes);
+    }
+
+    /**
+     * Sends a greeting, unless this host is in the middle of starting a cluster. Such a greeting would list no members,
+     * so the recipient would conclude that this host has no cluster.
+     */
+    private void send(String recipient, boolean isAnswer, String alias, Nodes nodes) {
+        if (SeedList.isAddress(recipient) && !entry.isStartingCluster()) {
             Adapter.toClassic(context.getSystem())
-                    .actorSelection(peers.akkaAddress(other) + "/system/" + NAME)
-                    .tell(greeting(other, isAnswer, alias, nodes), akka.actor.ActorRef.noSender());
+                    .actorSelection(peers.akkaAddress(recipient) + "/system/" + NAME)
+                    .tell(createGreeting(recipient, isAnswer, alias, nodes), akka.actor.ActorRef.noSender());
         }
     }
 
-    private HostGreeting greeting(String recipient, boolean isAnswer, String alias, Nodes nodes) {
+    private HostGreeting answerFor(String recipient, Nodes nodes) {
+        return createGreeting(recipient, /* isAnswer= */ true, NO_ALIAS, nodes);
+    }
+
+    private HostGreeting createGreeting(String recipient, boolean isAnswer, String alias, Nodes nodes) {
         var members = new ArrayList<String>();
         int reachable = 0;
         if (peers.isMember()) {
@@ -579,7 +637,7 @@ public final class ClusterFormation {
                 reachable += state.getUnreachable().contains(member) ? 0 : 1;
             }
         }
-        members.sort(null);
+        Collections.sort(members);
         return new HostGreeting(
                 peers.self(),
                 isAnswer,
@@ -589,11 +647,11 @@ public final class ClusterFormation {
                 peers.settings().cluster(),
                 founder.ring(),
                 standing(nodes),
-                peers.known().addresses().contains(recipient),
+                peers.knownHosts().addresses().contains(recipient),
                 founder.offer(),
                 RingFormat.supported(),
                 nodes.ring().format(),
-                peers.runTimes().reportFor(peers.heard().directoryIdOf(recipient)));
+                peers.runTimes().reportFor(peers.heardHosts().directoryIdOf(recipient)));
     }
 
     private Standing standing(Nodes nodes) {

@@ -17,18 +17,19 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * Ends a host that belongs to another ring than its peers or runs on an old copy of its directory, and restarts one that is cut off from the cluster of its ring. Runs in
- * the {@link ClusterFormation}.
+ * Decides when a host must exit. A host stops for good if it belongs to another ring than its peers, or runs on an old
+ * copy of its directory. It restarts if it is cut off from the cluster of its ring. Runs in the {@link
+ * ClusterFormation} actor, whose Javadoc defines the terms.
  *
  * <p>A quarantined host restarts after it has received quarantine notices for 8 s, or for 30 s if it reaches a
  * majority. A downed host whose quarantine was forgotten restarts after 30 s, because the replies to its greetings do
  * not list it.
  */
 final class FormationConflicts {
-    /** The first and the last time at which a second cluster was observed without a longer silence. */
-    private record Observed(Duration since, Duration last) {}
+    /** The first and the latest time of a series of signs that this host is cut off from its ring's cluster. */
+    private record Observation(Duration since, Duration last) {}
 
-    private static final String TO_JOIN =
+    private static final String JOIN_OTHER_RING_HINT =
             ". To join the other ring instead, use another data-directory, and keep this one";
 
     /**
@@ -40,8 +41,8 @@ final class FormationConflicts {
     /** Replaces {@link #CERTAIN_AFTER} while gossip, or the restart of a smaller side, may still reunite the hosts. */
     private static final Duration LAST_RESORT_AFTER = Duration.ofSeconds(30);
 
-    /** The silence after which a second cluster no longer counts as observed. */
-    private static final Duration OTHER_EXPIRY = Duration.ofSeconds(6);
+    /** The longest gap between two signs of one {@link Observation}. A later sign starts a new observation. */
+    private static final Duration OBSERVATION_EXPIRY = Duration.ofSeconds(6);
 
     /** Limits the log and the memory that greetings of invented rings can use. */
     private static final int OTHER_RINGS_MAX = 16;
@@ -52,7 +53,7 @@ final class FormationConflicts {
     private final ActorRef<Progress> host;
     private final SortedSet<String> otherRings = new TreeSet<>();
 
-    private Optional<Observed> otherCluster = Optional.empty();
+    private Optional<Observation> otherCluster = Optional.empty();
     private boolean isExiting;
 
     FormationConflicts(ActorContext<?> context, FormationPeers peers, ActorRef<Progress> host) {
@@ -67,42 +68,49 @@ final class FormationConflicts {
     }
 
     /**
-     * Terminates the host if it was given the seeds of another ring. A seed that has been in this host's ring is no such
-     * evidence: that seed has lost its directory.
+     * Terminates the host if one of its seeds belongs to another ring, and no host with members of its own ring has
+     * greeted it. A seed that was once in this host's ring does not count, because that seed has lost its directory.
+     *
+     * @return whether the host terminates
      */
-    boolean refusesForeignSeed() {
-        var foreign = peers.heard()
-                .greetings()
-                .filter(greeting ->
-                        greeting.excludes(ring()) && !peers.known().addresses().contains(greeting.from()))
-                .filter(greeting -> peers.seeds().hosts().contains(greeting.from()) || greeting.counts(peers.process()))
-                .findFirst()
-                .filter(any -> peers.ofThisRing().noneMatch(HostGreeting::hasMembers));
-        foreign.ifPresent(greeting ->
-                refuse(peers.differentRings(greeting) + "; give this host the seeds of its own ring" + TO_JOIN));
-        return foreign.isPresent();
+    boolean exitIfSeedIsForeign() {
+        var foreignSeed =
+                peers.heardHosts().greetings().filter(this::isForeignSeed).findFirst();
+        if (foreignSeed.isEmpty() || peers.greetingsOfThisRing().anyMatch(HostGreeting::hasMembers)) {
+            return false;
+        }
+        refuse(peers.describeRingMismatch(foreignSeed.get()) + "; give this host the seeds of its own ring"
+                + JOIN_OTHER_RING_HINT);
+        return true;
+    }
+
+    private boolean isForeignSeed(HostGreeting greeting) {
+        boolean isForeign = greeting.hasOtherRingThan(ring())
+                && !peers.knownHosts().addresses().contains(greeting.from());
+        return isForeign && (peers.seeds().hosts().contains(greeting.from()) || greeting.listsMember(peers.process()));
     }
 
     /**
-     * Ends a guest if its cluster has another ring that serves already, or that has more hosts. The delay lets a ring that
-     * must give way to this host do so first.
+     * Makes a guest exit if its cluster contains another ring that already serves, or that has more hosts. The guest
+     * first waits until it has been up for {@link #CERTAIN_AFTER}, so that the other ring can exit first if it must.
      */
     void yieldToOtherRing(Duration upSince) {
-        var foreign = peers.heard()
+        var foreign = peers.heardHosts()
                 .greetings()
-                .filter(greeting -> greeting.excludes(ring()))
+                .filter(greeting -> greeting.hasOtherRingThan(ring()))
                 .toList();
-        boolean prevails = foreign.size() > peers.otherHosts().size() + 1
+        boolean isOtherRingStronger = foreign.size() > peers.otherHosts().size() + 1
                 || foreign.stream().anyMatch(greeting -> greeting.standing() == Standing.SERVING);
-        if (prevails && clock.now().minus(upSince).compareTo(CERTAIN_AFTER) >= 0) {
-            refuse(peers.differentRings(foreign.get(0)) + "; restore this host's own data-directory" + TO_JOIN);
+        if (isOtherRingStronger && clock.now().minus(upSince).compareTo(CERTAIN_AFTER) >= 0) {
+            refuse(peers.describeRingMismatch(foreign.get(0)) + "; restore this host's own data-directory"
+                    + JOIN_OTHER_RING_HINT);
         }
     }
 
     /**
-     * Restarts this host if the member is a previous incarnation of it. After a partition, both incarnations can be members.
-     * Akka compares only addresses, so it applies the removal of the previous one to this process too: its cluster state
-     * stays empty, and Distributed Data stops.
+     * Restarts this host if the member is a previous incarnation of this host. After a partition, both incarnations can
+     * be members. Akka compares only addresses, so it applies the removal of the previous incarnation to this process
+     * too. The cluster state of this process then stays empty, and Distributed Data stops.
      */
     void rejoinIfPredecessor(Member member) {
         if (member.address().equals(peers.process().address())
@@ -111,10 +119,12 @@ final class FormationConflicts {
         }
     }
 
-    /** Only a restart ends a quarantine. If it is mutual, the side that reaches no majority restarts first. */
+    /**
+     * Restarts this host if a member keeps it quarantined, because only a restart ends a quarantine. If two sides have
+     * quarantined each other, the side that reaches no majority restarts first.
+     */
     void onQuarantined(QuarantinedBy other, HostGreeting localGreeting) {
         if (!peers.settings().isGuest() && peers.otherMembers().contains(other.from())) {
-
             boolean isMajority =
                     2 * localGreeting.reachable() > localGreeting.members().size();
             rejoinOnceCertain(
@@ -122,44 +132,44 @@ final class FormationConflicts {
         }
     }
 
-    /** Checks whether the sender of a greeting has another ring, or another cluster of this ring. */
+    /**
+     * Makes this host exit if a greeting shows that it must yield to another ring, that its directory is an old copy,
+     * or that it must yield to another cluster of its ring.
+     */
     void compareWith(HostGreeting peerGreeting, HostGreeting localGreeting) {
-        if (peerGreeting.excludes(ring())) {
+        if (peerGreeting.hasOtherRingThan(ring())) {
             onOtherRing(peerGreeting);
-            return;
         } else if (peers.runTimes().isOldCopy(peerGreeting.runTimes())) {
             refuse("the data directory of this host is an old copy, and lacks acknowledged writes: "
                     + peerGreeting.from()
                     + " has seen the host run on a later state. Start it on its latest directory, or empty its directories and"
                     + " replace its nodes. To start without the lost writes instead, create the file accept-directories in the"
                     + " data directory, and then repair the nodes");
-            return;
-        } else if (peers.settings().isGuest()) {
-            return; // only the application can change its cluster
+        } else if (!peers.settings().isGuest()) { // only the application can change the cluster of a guest
+            compareClusters(peerGreeting, localGreeting);
         }
+    }
 
-        // A host that started a cluster while another cluster admitted it is listed by both, but is a member of only
-        // one.
-        boolean isSameCluster = peerGreeting.counts(peers.process()) && localGreeting.countsSenderOf(peerGreeting);
-        if (isSameCluster
-                || localGreeting.members().isEmpty()
-                || peerGreeting.members().isEmpty()) {
+    /** Restarts this host if the sender stays in another cluster of this ring, to which this host's cluster must yield. */
+    private void compareClusters(HostGreeting peerGreeting, HostGreeting localGreeting) {
+        // A host that started a cluster while another cluster admitted it is listed by both, but is a member of one.
+        boolean isSameCluster = peerGreeting.listsMember(peers.process()) && localGreeting.listsSenderOf(peerGreeting);
+        boolean areBothInCluster =
+                !localGreeting.members().isEmpty() && !peerGreeting.members().isEmpty();
+        if (isSameCluster || !areBothInCluster) {
             return;
         }
         // Lists with common members come from one cluster. If only one host lists the other, then the other was
         // removed, or its join is still spreading. A removed host can reach all members, but none of them accepts
         // its gossip.
-        boolean hasCommonMembers = localGreeting.members().stream()
-                        .filter(peerGreeting.members()::contains)
-                        .count()
-                > 1;
-        boolean isOneSided =
-                hasCommonMembers && localGreeting.countsSenderOf(peerGreeting) != peerGreeting.counts(peers.process());
-        boolean yields = isOneSided
-                ? !peerGreeting.counts(peers.process())
-                        && peers.cluster().state().getSeenBy().size() <= peerGreeting.reachable()
-                : localGreeting.yieldsTo(peerGreeting);
-        if (yields) {
+        long commonMemberCount = localGreeting.members().stream()
+                .filter(peerGreeting.members()::contains)
+                .count();
+        boolean hasCommonMembers = commonMemberCount > 1;
+        boolean isOneSided = hasCommonMembers
+                && localGreeting.listsSenderOf(peerGreeting) != peerGreeting.listsMember(peers.process());
+        boolean mustYield = isOneSided ? appearsRemovedBy(peerGreeting) : localGreeting.yieldsTo(peerGreeting);
+        if (mustYield) {
             rejoinOnceCertain(
                     peerGreeting.from() + " is in another cluster of this ring, with " + peerGreeting.reachable()
                             + " hosts",
@@ -167,19 +177,27 @@ final class FormationConflicts {
         }
     }
 
+    /** Returns whether the sender does not list this host, and reaches as many members as have seen this host's gossip. */
+    private boolean appearsRemovedBy(HostGreeting peerGreeting) {
+        return !peerGreeting.listsMember(peers.process())
+                && peers.cluster().state().getSeenBy().size() <= peerGreeting.reachable();
+    }
+
     /**
-     * A sole seed that has lost its directory founds a ring if no other host runs. It gives way when the hosts with the data
-     * return, unless it has met more hosts since.
+     * Handles a greeting from another ring. Normally the rings stay separate, and this is logged once.
+     *
+     * <p>However, a sole seed that has lost its directory founds a new ring if no other host runs. When the hosts with
+     * the data return, they remember its address, and the seed exits unless its new ring has become as large as theirs.
      */
     private void onOtherRing(HostGreeting greeting) {
         boolean isSoleFounder = peers.founder()
-                .accepted()
+                .acceptedProposal()
                 .filter(proposal -> proposal.founders().size() == 1)
                 .isPresent();
-        boolean isSmaller = peers.known().addresses().isEmpty()
-                || (isSoleFounder && peers.known().addresses().size() < greeting.reachable());
+        boolean isSmaller = peers.knownHosts().addresses().isEmpty()
+                || (isSoleFounder && peers.knownHosts().addresses().size() < greeting.reachable());
         if (greeting.remembersRecipient() && greeting.hasMembers() && isSmaller) {
-            refuse(peers.differentRings(greeting)
+            refuse(peers.describeRingMismatch(greeting)
                     + ", and had a host at this address. If this host lost its data directory,"
                     + " start it with a new data-directory and with ringsim.host.replace; the current directory has"
                     + " only what clients wrote since. Otherwise remove this address from the seeds of that ring");
@@ -188,17 +206,18 @@ final class FormationConflicts {
                     .error(
                             "{}: the rings stay separate. Give each ring its own seeds. To move a host to the other"
                                     + " ring, give it a new data-directory, and keep the old one",
-                            peers.differentRings(greeting));
+                            peers.describeRingMismatch(greeting));
         }
     }
 
+    /** Records a sign that this host is cut off, and restarts the host once such signs have lasted for the delay. */
     private void rejoinOnceCertain(String reason, Duration delay) {
         var now = clock.now();
         var since = otherCluster
-                .filter(seen -> now.minus(seen.last()).compareTo(OTHER_EXPIRY) <= 0)
-                .map(Observed::since)
+                .filter(observation -> now.minus(observation.last()).compareTo(OBSERVATION_EXPIRY) <= 0)
+                .map(Observation::since)
                 .orElse(now);
-        otherCluster = Optional.of(new Observed(since, now));
+        otherCluster = Optional.of(new Observation(since, now));
         if (now.minus(since).compareTo(delay) >= 0) {
             rejoin(reason);
         }

@@ -23,6 +23,8 @@ import java.util.stream.Stream;
  * What a host knows about the other hosts: the members of its Akka cluster, its seeds, the hosts that it has met before, and their
  * recent greetings. All hosts are named by address, as {@code host:port}. The components belong to the {@link ClusterFormation}.
  *
+ * @param process the address and uid of this actor system
+ * @param self the address of this host
  * @param founder has the ring of this host
  * @param isApplication whether an application forms the cluster, with Akka's seed nodes or otherwise
  */
@@ -33,8 +35,8 @@ record FormationPeers(
         String self,
         RingFounder founder,
         SeedList seeds,
-        KnownHosts known,
-        HeardHosts heard,
+        KnownHosts knownHosts,
+        HeardHosts heardHosts,
         RunTimes runTimes,
         boolean isApplication) {
     static FormationPeers of(ActorSystem<?> system, FormationSettings settings, Disk disk) throws IOException {
@@ -47,10 +49,10 @@ record FormationPeers(
         var akkaSeeds = config.getStringList("akka.cluster.seed-nodes").stream()
                 .map(seed -> SeedList.addressOf(AddressFromURIString.parse(seed)))
                 .toList();
-        var ownSeeds = config.getStringList("ringsim.host.seeds");
-        boolean isApplication = settings.isGuest() || !akkaSeeds.isEmpty() || ownSeeds.isEmpty();
+        var hostSeeds = config.getStringList("ringsim.host.seeds");
+        boolean isApplication = settings.isGuest() || !akkaSeeds.isEmpty() || hostSeeds.isEmpty();
         var self = SeedList.addressOf(process.address());
-        var seeds = new SeedList(isApplication ? akkaSeeds : ownSeeds, self);
+        var seeds = new SeedList(isApplication ? akkaSeeds : hostSeeds, self);
         var knownHosts = new KnownHosts(disk);
         var runTimes = new RunTimes(
                 disk, settings.name(), Long.toHexString(random.fork("run times").nextLong()));
@@ -67,15 +69,15 @@ record FormationPeers(
                 isApplication);
     }
 
-    /** Forgets the hosts that have been silent for too long. */
+    /** Forgets the hosts that have been silent for too long, and their aliases. */
     void expire(Duration now) {
         var members = otherMembers();
-        heard.expire(now);
-        seeds.retainAliases(other -> members.contains(other) || heard.contains(other));
+        heardHosts.expire(now);
+        seeds.retainAliases(other -> members.contains(other) || heardHosts.contains(other));
     }
 
     /** Returns the hosts that receive a greeting at every tick. */
-    Collection<String> toGreet(boolean hasJoined) {
+    Collection<String> greetingRecipients(boolean hasJoined) {
         var members = otherMembers();
         boolean isSearching = !hasJoined || founder.ring().isEmpty();
         if (settings.isGuest()) {
@@ -86,7 +88,7 @@ record FormationPeers(
         }
         var recipients = contacts();
         recipients.removeAll(members);
-        recipients.removeAll(seeds.isResolved() ? seeds.unresolved() : seeds.entries());
+        recipients.removeAll(seeds.isResolved() ? seeds.unresolvedEntries() : seeds.entries());
         // A member that takes no part in gossip may have restarted in another cluster, or may have removed this host.
         var state = cluster.state();
         recipients.addAll(othersAmong(
@@ -95,23 +97,27 @@ record FormationPeers(
                         || !state.getSeenBy().contains(member.address())));
         if (isSearching) {
             recipients.addAll(members);
-            heard.greetings().forEach(greeting -> recipients.add(greeting.from()));
+            heardHosts.greetings().forEach(greeting -> recipients.add(greeting.from()));
         }
         return recipients;
     }
 
     private boolean lacksRing(String member) {
-        return heard.greetings()
+        return heardHosts
+                .greetings()
                 .anyMatch(greeting ->
                         greeting.from().equals(member) && greeting.ring().isEmpty());
     }
 
-    /** Returns the other hosts that this one looks for. The known hosts find a cluster that has a seed by themselves. */
+    /**
+     * Returns the other hosts that this host looks for: its seeds, and the hosts that it knows from earlier runs. The
+     * known hosts are omitted once this host's cluster contains a seed, because they find that seed by themselves.
+     */
     SortedSet<String> contacts() {
         var contacts = seeds.hosts();
         boolean hasSeed = isMember() && (contacts.contains(self) || !Collections.disjoint(contacts, otherMembers()));
         if (!hasSeed && !isApplication) {
-            contacts.addAll(known.addresses());
+            contacts.addAll(knownHosts.addresses());
         }
         contacts.remove(self);
         return contacts;
@@ -137,21 +143,26 @@ record FormationPeers(
         return settings.role().map(member::hasRole).orElse(true);
     }
 
-    /** Returns the members that are known to run a host of this ring. In a cluster of hosts, all do. */
+    /**
+     * Returns the other members that are known to run a host of this ring. Unless this host is a guest, all members do.
+     */
     Collection<String> otherHosts() {
         return settings.isGuest()
-                ? ofThisRing()
+                ? greetingsOfThisRing()
                         .filter(greeting -> !greeting.ring().isEmpty())
                         .map(HostGreeting::from)
                         .toList()
                 : otherMembers();
     }
 
-    Stream<HostGreeting> ofThisRing() {
-        return heard.greetings().filter(greeting -> !greeting.excludes(founder.ring()));
+    Stream<HostGreeting> greetingsOfThisRing() {
+        return heardHosts.greetings().filter(greeting -> !greeting.hasOtherRingThan(founder.ring()));
     }
 
-    /** Without downing, one unreachable member keeps every new member of an application's cluster weakly up. */
+    /**
+     * Returns whether this host is up in its cluster. For a guest, weakly up suffices: if the application downs no
+     * member, one unreachable member keeps every new member weakly up.
+     */
     boolean isUp() {
         var status = cluster.selfMember().status();
         return status.equals(MemberStatus.up()) || (settings.isGuest() && status.equals(MemberStatus.weaklyUp()));
@@ -164,7 +175,7 @@ record FormationPeers(
     boolean isOldest() {
         var selfMember = cluster.selfMember();
         for (var member : cluster.state().getMembers()) {
-            boolean isHost = !settings.isGuest() || heard.contains(SeedList.addressOf(member.address()));
+            boolean isHost = !settings.isGuest() || heardHosts.contains(SeedList.addressOf(member.address()));
             if (isHost && !member.equals(selfMember) && member.isOlderThan(selfMember)) {
                 return false;
             }
@@ -181,7 +192,7 @@ record FormationPeers(
                 Integer.parseInt(other.substring(colon + 1)));
     }
 
-    String differentRings(HostGreeting greeting) {
+    String describeRingMismatch(HostGreeting greeting) {
         return "the directory of this host belongs to the ring " + founder.ring() + ", but " + greeting.from()
                 + " belongs to the ring " + greeting.ring() + ", which has the same cluster-name";
     }

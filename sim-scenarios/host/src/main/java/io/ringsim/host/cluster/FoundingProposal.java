@@ -46,7 +46,7 @@ public record FoundingProposal(String ring, int attempt, List<FoundingHost> foun
         return founders.get(0);
     }
 
-    boolean names(String directory) {
+    boolean hasFounder(String directory) {
         return founders.stream().anyMatch(founder -> founder.directory().equals(directory));
     }
 }

@@ -14,43 +14,52 @@ final class FoundingRound {
     /** How long a proposer waits for the other founders. After that, other hosts may take the place of an absent one. */
     private static final Duration PROPOSAL_TIMEOUT = Duration.ofSeconds(10);
 
-    private static final String IF_LOST = ". If this host has lost its data directory, start the hosts that have the"
-            + " ring's data, and set ringsim.host.replace on this host";
+    private static final String LOST_DIRECTORY_HINT =
+            ". If this host has lost its data directory, start the hosts that have the"
+                    + " ring's data, and set ringsim.host.replace on this host";
 
     private final RingFounder founder;
-    private final HeardHosts heard;
+    private final HeardHosts heardHosts;
     private final String self;
     private final Duration listensUntil;
+    /** The senders of {@link #init} requests that await the outcome. */
     private final List<ActorRef<? super Operation.Outcome>> operators = new ArrayList<>();
+
     private Duration proposedAt;
 
-    /** A host that belongs to a ring. This host remembers it, and founds no ring if that host falls silent. */
+    /**
+     * The address of a host that was heard to belong to a ring. It proves that a ring exists, so it is kept even after
+     * that host falls silent.
+     */
     private Optional<String> witness = Optional.empty();
 
     /**
      * Starts the round.
      *
-     * @param listening how long the host proposes nothing, so that the hosts of an existing ring can greet it
+     * @param listeningTime how long the host proposes nothing, so that the hosts of an existing ring can greet it
      */
-    FoundingRound(RingFounder founder, HeardHosts heard, String self, Duration now, Duration listening) {
+    FoundingRound(RingFounder founder, HeardHosts heardHosts, String self, Duration now, Duration listeningTime) {
         this.founder = founder;
-        this.heard = heard;
+        this.heardHosts = heardHosts;
         this.self = self;
-        this.listensUntil = now.plus(listening);
+        this.listensUntil = now.plus(listeningTime);
         this.proposedAt = now;
     }
 
-    /** Takes the steps that are possible now. Returns why the host founds no ring, or empty if it is a founder now. */
+    /**
+     * Takes the steps of the founding that are possible now.
+     *
+     * @return why this host has not founded a ring yet, or empty if it has
+     */
     Optional<String> advance(FoundingRule rule, Duration now) throws IOException {
-        var founded = founder.accepted()
-                .map(FoundingProposal::ring)
-                .filter(ring ->
-                        heard.greetings().anyMatch(greeting -> greeting.ring().equals(ring)));
-        if (founded.isPresent()) {
-            founder.settle(founded.get());
+        var proposedRing = founder.acceptedProposal().map(FoundingProposal::ring);
+        if (proposedRing.isPresent() && hasPeerInRing(proposedRing.get())) {
+            founder.settle(proposedRing.get());
             return Optional.empty();
         }
-        var veto = veto();
+
+        updateWitness();
+        var veto = findVeto();
         if (veto.isPresent()) {
             withdraw(veto.get());
             return veto;
@@ -58,62 +67,78 @@ final class FoundingRound {
         if (now.minus(proposedAt).compareTo(PROPOSAL_TIMEOUT) > 0) {
             withdraw("not all hosts accepted the proposal in time; check that they run, and try again");
         }
-        founder.meet(heard.offers().values());
-        if (founder.accepted().isEmpty()) {
-            var met = met();
-            var obstacle = rule.obstacle(met);
+        founder.processOffers(heardHosts.offers().values());
+        if (founder.acceptedProposal().isEmpty()) {
+            var offers = allOffers();
+            var obstacle = rule.obstacle(offers);
             if (obstacle.isPresent()) {
-                return Optional.of(obstacle.get() + IF_LOST);
-            } else if (now.compareTo(listensUntil) < 0 || !rule.proposer(met).equals(Optional.of(self))) {
+                return Optional.of(obstacle.get() + LOST_DIRECTORY_HINT);
+            } else if (now.compareTo(listensUntil) < 0 || !rule.proposer(offers).equals(Optional.of(self))) {
                 return Optional.of("enough hosts have met, and are about to found the ring");
             }
-            propose(rule.founders(met), now);
+            propose(rule.founders(offers), now);
         }
         if (founder.ring().isEmpty()) {
-            return Optional.of(pending());
+            return Optional.of(describePendingProposal());
         }
         reply(new Operation.Completed(List.of()));
         return Optional.empty();
     }
 
-    /** Returns why no ring may be founded, whatever the number of hosts. */
-    private Optional<String> veto() {
-        witness = heard.greetings()
-                .filter(greeting -> greeting.hasMembers() || !greeting.ring().isEmpty())
-                .map(HostGreeting::from)
-                .findFirst()
-                .or(() -> witness);
-        return witness.map(host -> "the ring exists already: " + host
-                        + " belongs to it, and this host joins once a host with data serves")
-                .or(heard::refusal)
-                .or(() -> heard.greetings()
-                        .filter(greeting -> greeting.offer().isEmpty())
-                        .map(
-                                greeting ->
-                                        greeting.from() + " is set to replace nodes, so the ring exists already; start"
-                                                + " the hosts that have its data. If the ring was never founded, unset ringsim.host.replace there")
-                        .findFirst());
+    private boolean hasPeerInRing(String ring) {
+        return heardHosts.greetings().anyMatch(greeting -> greeting.ring().equals(ring));
     }
 
-    private SortedMap<String, FoundingOffer> met() {
-        var met = heard.offers();
-        founder.offer().ifPresent(localOffer -> met.put(self, localOffer));
-        return met;
+    private void updateWitness() {
+        var hostWithRing = heardHosts
+                .greetings()
+                .filter(greeting -> greeting.hasMembers() || !greeting.ring().isEmpty())
+                .findFirst();
+        if (hostWithRing.isPresent()) {
+            witness = Optional.of(hostWithRing.get().from());
+        }
+    }
+
+    /** Returns why no ring may be founded, whatever the number of hosts. */
+    private Optional<String> findVeto() {
+        if (witness.isPresent()) {
+            return Optional.of("the ring exists already: " + witness.get()
+                    + " belongs to it, and this host joins once a host with data serves");
+        }
+        var refusal = heardHosts.refusal();
+        if (refusal.isPresent()) {
+            return refusal;
+        }
+        var replacingHost = heardHosts
+                .greetings()
+                .filter(greeting -> greeting.offer().isEmpty())
+                .findFirst();
+        return replacingHost.map(
+                greeting -> greeting.from() + " is set to replace nodes, so the ring exists already; start"
+                        + " the hosts that have its data. If the ring was never founded, unset ringsim.host.replace there");
+    }
+
+    /** Returns the offers of the hosts that have met, including this one, by address. */
+    private SortedMap<String, FoundingOffer> allOffers() {
+        var offers = heardHosts.offers();
+        founder.offer().ifPresent(localOffer -> offers.put(self, localOffer));
+        return offers;
     }
 
     private void propose(List<FoundingOffer> founders, Duration now) throws IOException {
         founder.propose(founders);
         proposedAt = now;
-        founder.meet(heard.offers().values());
+        founder.processOffers(heardHosts.offers().values());
     }
 
-    private String pending() {
-        var proposal = founder.accepted().orElseThrow();
+    private String describePendingProposal() {
+        var proposal = founder.acceptedProposal().orElseThrow();
         var names = proposal.founders().stream().map(host -> host.name()).toList();
         return proposal.proposer().name() + " is founding the ring with " + String.join(", ", names)
                 + ", and all of them must run";
     }
 
+    /** Withdraws this host's own proposal, if it has one, and reports the failure to the waiting operators. */
     private void withdraw(String reason) throws IOException {
         founder.withdraw();
         reply(new Operation.Failed(reason, List.of()));
@@ -125,15 +150,23 @@ final class FoundingRound {
     }
 
     /** Returns how much longer the host waits for greetings before it may propose a ring; not positive afterwards. */
-    Duration listensFor(Duration now) {
+    Duration remainingListeningTime(Duration now) {
         return listensUntil.minus(now);
     }
 
-    /** Proposes a ring of all hosts that have met, at an operator's request. {@link #advance} sends the outcome. */
+    /**
+     * Proposes a ring of all hosts that have met, at an operator's request. A refusal, or the founding of a ring
+     * without other hosts, is reported at once. Otherwise a later call of {@link #advance} reports the outcome.
+     */
     void init(ActorRef<? super Operation.Outcome> replyTo, Duration now) throws IOException {
-        var founders = List.copyOf(met().values());
-        var refusal =
-                veto().or(() -> founder.accepted().map(held -> pending())).or(() -> FoundingRule.conflict(founders));
+        var founders = List.copyOf(allOffers().values());
+        updateWitness();
+        var refusal = findVeto();
+        if (refusal.isEmpty()) {
+            refusal = founder.acceptedProposal().isPresent()
+                    ? Optional.of(describePendingProposal())
+                    : FoundingRule.conflict(founders);
+        }
         if (refusal.isPresent()) {
             replyTo.tell(new Operation.Refused(refusal.get()));
             return;

@@ -17,48 +17,75 @@ import java.util.TreeSet;
  * {@code initialHosts} only beyond the number of seeds.
  *
  * @param initialHosts see {@link FormationSettings#initialHosts()}
- * @param written the number of entries in the seed list
+ * @param seedEntryCount the number of entries in the seed list
  * @param seeds the addresses of the hosts that the entries stand for
- * @param openName an entry that may stand for more hosts than it does now
+ * @param openName an entry of the seed list that may stand for more hosts than it does now
  * @param isGuest whether the hosts are embedded in an application, which changes the remedies
  */
 record FoundingRule(
-        OptionalInt initialHosts, int written, SortedSet<String> seeds, Optional<String> openName, boolean isGuest) {
-    /** A greeting has the tokens of the sender and of its proposal, and hosts outside a cluster may send 128 KiB. */
+        OptionalInt initialHosts,
+        int seedEntryCount,
+        SortedSet<String> seeds,
+        Optional<String> openName,
+        boolean isGuest) {
+    /**
+     * The maximum total length of the founders' tokens. A greeting contains the sender's tokens and those of its
+     * proposal, and must fit into the 128 KiB that {@link FrameGuard} accepts from a host outside the cluster.
+     */
     private static final int TOKEN_CHARS_MAX = 60_000;
 
     /**
      * Returns why the hosts must not found a ring by themselves yet, or empty if they may.
      *
-     * @param met the offers by address, including the local one
+     * @param offers the offers by address, including the local one
      */
-    Optional<String> obstacle(SortedMap<String, FoundingOffer> met) {
-        var init = isGuest ? "call RingHost.foundRing()" : "run 'ringsim admin init'";
+    Optional<String> obstacle(SortedMap<String, FoundingOffer> offers) {
+        var initAdvice = isGuest ? "call RingHost.foundRing()" : "run 'ringsim admin init'";
         if (initialHosts.equals(OptionalInt.of(0))) {
-            return Optional.of("initial-hosts is manual, so " + init + " to found the ring with the hosts"
-                    + " that have met: " + names(met));
+            return Optional.of("initial-hosts is manual, so " + initAdvice + " to found the ring with the hosts"
+                    + " that have met: " + joinHostNames(offers));
         }
-        if (initialHosts.isEmpty() && (written == 0 || openName.isPresent())) {
-            return Optional.of(openName.map(name -> "the name " + name + " in seeds is not the listen-address of one"
-                                    + " host, so it may stand for several")
-                            .orElse(isGuest ? "no seed node of the cluster can run a host" : "there is no seed list")
-                    + "; set initial-hosts to the number of hosts that found the ring, or " + init);
+        if (initialHosts.isEmpty() && (seedEntryCount == 0 || openName.isPresent())) {
+            return Optional.of(describeUnknownHostCount()
+                    + "; set initial-hosts to the number of hosts that found the ring, or " + initAdvice);
         }
-        var missing = new TreeSet<>(seeds);
-        missing.removeAll(met.keySet());
-        int present = seeds.size() - missing.size();
-        int needed = seeds.isEmpty() ? 0 : Math.max(Math.min(hosts(), seeds.size()), seeds.size() / 2 + 1);
-        int counted = present >= needed ? met.size() : present + Math.min(met.size() - present, others(needed));
-        int required = Math.max(hosts(), needed);
-        if (counted < required) {
-            return Optional.of(counted + " of " + required + " hosts have met"
-                    + describeMissing(missing)
-                    + "; to found a new ring without waiting, " + init);
+        var missingSeeds = new TreeSet<>(seeds);
+        missingSeeds.removeAll(offers.keySet());
+        int presentSeedCount = seeds.size() - missingSeeds.size();
+        int minSeedCount = requiredSeedCount();
+        int countedHostCount = offers.size();
+        if (presentSeedCount < minSeedCount) {
+            // Other hosts cannot stand in for missing seeds.
+            countedHostCount =
+                    presentSeedCount + Math.min(offers.size() - presentSeedCount, nonSeedQuota(minSeedCount));
         }
-        if (proposer(met).isEmpty()) {
-            return Optional.of("none of the hosts that have met is a seed: " + names(met));
+        int minHostCount = Math.max(requiredHostCount(), minSeedCount);
+        if (countedHostCount < minHostCount) {
+            return Optional.of(countedHostCount + " of " + minHostCount + " hosts have met"
+                    + describeMissing(missingSeeds)
+                    + "; to found a new ring without waiting, " + initAdvice);
         }
-        return conflict(founders(met));
+        if (proposer(offers).isEmpty()) {
+            return Optional.of("none of the hosts that have met is a seed: " + joinHostNames(offers));
+        }
+        return conflict(founders(offers));
+    }
+
+    /** Returns how many founders must be seeds, which is at least a majority of the seeds. */
+    private int requiredSeedCount() {
+        if (seeds.isEmpty()) {
+            return 0;
+        }
+        int majority = seeds.size() / 2 + 1;
+        return Math.max(Math.min(requiredHostCount(), seeds.size()), majority);
+    }
+
+    private String describeUnknownHostCount() {
+        if (openName.isPresent()) {
+            return "the name " + openName.get() + " in seeds is not the listen-address of one"
+                    + " host, so it may stand for several";
+        }
+        return isGuest ? "no seed node of the cluster can run a host" : "there is no seed list";
     }
 
     private String describeMissing(SortedSet<String> missingSeeds) {
@@ -69,18 +96,21 @@ record FoundingRule(
                 + (isGuest ? "; if they run no host, set ringsim.host.initial-hosts" : "");
     }
 
-    private int hosts() {
-        return initialHosts.orElse(written);
+    private int requiredHostCount() {
+        return initialHosts.orElse(seedEntryCount);
     }
 
     /** Returns how many founders need not be seeds. */
-    private int others(int seedsNeeded) {
-        return Math.max(0, hosts() - seedsNeeded);
+    private int nonSeedQuota(int minSeedCount) {
+        return Math.max(0, requiredHostCount() - minSeedCount);
     }
 
-    /** Returns the address of the host that makes the proposal. A listed seed comes first, because all hosts contact it. */
-    Optional<String> proposer(SortedMap<String, FoundingOffer> met) {
-        var candidates = seedsAmong(met).keySet();
+    /**
+     * Returns the address of the host that makes the proposal, or empty if no seed has made an offer. A host in the
+     * seed list is preferred to a host that only declares itself a seed, because all hosts contact the listed seeds.
+     */
+    Optional<String> proposer(SortedMap<String, FoundingOffer> offers) {
+        var candidates = seedsAmong(offers).keySet();
         return candidates.stream()
                 .filter(host -> seeds.contains(host))
                 .findFirst()
@@ -88,22 +118,23 @@ record FoundingRule(
     }
 
     /** Returns the founders: all seeds that have met, and as many other hosts as {@code initialHosts} requires. */
-    List<FoundingOffer> founders(SortedMap<String, FoundingOffer> met) {
-        var founders = seedsAmong(met);
-        met.forEach((address, offer) -> {
-            if (founders.size() < hosts()) {
-                founders.put(address, offer);
+    List<FoundingOffer> founders(SortedMap<String, FoundingOffer> offers) {
+        var founders = seedsAmong(offers);
+        for (var offer : offers.entrySet()) {
+            if (founders.size() < requiredHostCount()) {
+                founders.put(offer.getKey(), offer.getValue());
             }
-        });
+        }
         return List.copyOf(founders.values());
     }
 
-    private SortedMap<String, FoundingOffer> seedsAmong(SortedMap<String, FoundingOffer> met) {
-        var among = new TreeMap<>(met);
-        among.entrySet()
+    private SortedMap<String, FoundingOffer> seedsAmong(SortedMap<String, FoundingOffer> offers) {
+        var seedOffers = new TreeMap<>(offers);
+        seedOffers
+                .entrySet()
                 .removeIf(host ->
                         !seeds.contains(host.getKey()) && !host.getValue().isSeed());
-        return among;
+        return seedOffers;
     }
 
     /** Returns why the configurations of the given hosts do not make a ring, or empty if they do. */
@@ -131,6 +162,7 @@ record FoundingRule(
         return problems.stream().findFirst();
     }
 
+    /** Records the node as the owner of its tokens, and adds a problem for each token that another node owns. */
     private static void claimTokens(FoundingNode node, SortedMap<String, String> owners, List<String> problems) {
         for (var token : node.tokens()) {
             var owner = owners.put(token, node.name());
@@ -141,8 +173,8 @@ record FoundingRule(
         }
     }
 
-    private static String names(SortedMap<String, FoundingOffer> met) {
+    private static String joinHostNames(SortedMap<String, FoundingOffer> offers) {
         return String.join(
-                ", ", met.values().stream().map(offer -> offer.host().name()).toList());
+                ", ", offers.values().stream().map(offer -> offer.host().name()).toList());
     }
 }

@@ -32,6 +32,7 @@ import java.util.stream.Stream;
 public record FoundingState(
         String ring, String directory, int attempt, boolean isPrepared, Optional<FoundingProposal> accepted) {
     private static final String FILE = "founding";
+    /** The index of the first token among the fields of a node's line. */
     private static final int TOKENS_FROM = 5;
 
     /** Reads the state. For a directory that has none, returns a new state, which is not yet stored. */
@@ -40,7 +41,7 @@ public record FoundingState(
                 .read().stream().findFirst().orElse("");
         var lines = new LinesFile(disk, FILE).read();
         return lines.isEmpty()
-                ? new FoundingState(ring, randomId(random), 0, false, Optional.empty())
+                ? new FoundingState(ring, randomId(random), /* attempt= */ 0, /* isPrepared= */ false, Optional.empty())
                 : parse(ring, lines);
     }
 
@@ -52,45 +53,55 @@ public record FoundingState(
     public static void check(Disk disk) throws IOException {
         var lines = new LinesFile(disk, FILE).read();
         if (!lines.isEmpty()) {
-            parse("", lines);
+            parse(/* ring= */ "", lines);
         }
     }
 
     private static FoundingState parse(String ring, List<String> lines) throws CorruptFileException {
         try {
-            var rows = lines.stream().map(FoundingState::fields).toList();
-            var head = rows.get(0);
-            return new FoundingState(
-                    ring,
-                    head.get(0),
-                    Integer.parseInt(head.get(1)),
-                    !head.get(2).equals("false"),
-                    rows.size() == 1 ? Optional.empty() : Optional.of(proposal(rows.subList(1, rows.size()))));
+            var rows = lines.stream().map(FoundingState::decodeLine).toList();
+            var header = rows.get(0);
+            var directory = header.get(0);
+            int attempt = Integer.parseInt(header.get(1));
+            boolean isPrepared = !header.get(2).equals("false");
+            Optional<FoundingProposal> proposal =
+                    rows.size() == 1 ? Optional.empty() : Optional.of(parseProposal(rows.subList(1, rows.size())));
+            return new FoundingState(ring, directory, attempt, isPrepared, proposal);
         } catch (IllegalArgumentException | IndexOutOfBoundsException malformed) {
             throw new CorruptFileException(FILE, 0, "the file is malformed", "restore it from a backup", malformed);
         }
     }
 
-    private static FoundingProposal proposal(List<List<String>> rows) {
-        var nodes = new LinkedHashMap<String, List<FoundingNode>>();
+    private static FoundingProposal parseProposal(List<List<String>> rows) {
+        var nodesByDirectory = new LinkedHashMap<String, List<FoundingNode>>();
         for (var row : rows.subList(1, rows.size())) {
-            nodes.computeIfAbsent(row.get(0), any -> new ArrayList<>())
-                    .add(new FoundingNode(
-                            row.get(1), row.get(2), row.get(3), row.get(4), row.subList(TOKENS_FROM, row.size()), 0));
+            nodesByDirectory
+                    .computeIfAbsent(row.get(0), any -> new ArrayList<>())
+                    .add(parseNode(row));
         }
         var founders = new ArrayList<FoundingHost>();
-        nodes.forEach((directory, hostNodes) -> founders.add(new FoundingHost(directory, hostNodes)));
-        return new FoundingProposal(
-                rows.get(0).get(0), Integer.parseInt(rows.get(0).get(1)), founders);
+        nodesByDirectory.forEach((directory, nodes) -> founders.add(new FoundingHost(directory, nodes)));
+        var header = rows.get(0);
+        return new FoundingProposal(header.get(0), Integer.parseInt(header.get(1)), founders);
     }
 
-    private static List<String> fields(String line) {
+    private static FoundingNode parseNode(List<String> row) {
+        return new FoundingNode(
+                row.get(1),
+                row.get(2),
+                row.get(3),
+                row.get(4),
+                row.subList(TOKENS_FROM, row.size()),
+                /* allocateFor= */ 0);
+    }
+
+    private static List<String> decodeLine(String line) {
         return Arrays.stream(line.split(" ", -1))
                 .map(field -> URLDecoder.decode(field, StandardCharsets.UTF_8))
                 .toList();
     }
 
-    private static String line(Stream<?> fields) {
+    private static String encodeLine(Stream<?> fields) {
         return fields.map(field -> URLEncoder.encode(field.toString(), StandardCharsets.UTF_8))
                 .collect(Collectors.joining(" "));
     }
@@ -99,7 +110,7 @@ public record FoundingState(
         return String.format("%016x", random.nextLong());
     }
 
-    /** Returns the founding of the host's ring, if the host is one of the founders. */
+    /** Returns the proposal that founded the host's ring, or empty if the host is not one of the founders. */
     public Optional<FoundingProposal> founding() {
         return accepted.filter(proposal -> proposal.ring().equals(ring));
     }
@@ -115,19 +126,21 @@ public record FoundingState(
     }
 
     /** Stores that the first records of the founding nodes are written, and returns the stored state. */
-    public FoundingState prepared(Disk disk) throws IOException {
-        return new FoundingState(ring, directory, attempt, true, accepted).write(disk);
+    public FoundingState markPrepared(Disk disk) throws IOException {
+        return new FoundingState(ring, directory, attempt, /* isPrepared= */ true, accepted).write(disk);
     }
 
+    /** Stores the proposal that the host has accepted, or that it holds none, and returns the stored state. */
     FoundingState accept(Disk disk, Optional<FoundingProposal> proposal) throws IOException {
-        return new FoundingState(ring, directory, attempt, false, proposal).write(disk);
+        return new FoundingState(ring, directory, attempt, /* isPrepared= */ false, proposal).write(disk);
     }
 
+    /** Discards the host's own proposal, counts the attempt, and returns the stored state. */
     FoundingState withdraw(Disk disk) throws IOException {
-        return new FoundingState(ring, directory, attempt + 1, false, Optional.empty()).write(disk);
+        return new FoundingState(ring, directory, attempt + 1, /* isPrepared= */ false, Optional.empty()).write(disk);
     }
 
-    /** Stores the host's ring, which is final. */
+    /** Stores the identity of the host's ring, which never changes afterwards, and returns the stored state. */
     FoundingState settle(Disk disk, String identity) throws IOException {
         new LinesFile(disk, ClusterFormation.IDENTITY).write(List.of(identity));
         return new FoundingState(identity, directory, attempt, isPrepared, accepted);
@@ -135,16 +148,17 @@ public record FoundingState(
 
     FoundingState write(Disk disk) throws IOException {
         var lines = new ArrayList<String>();
-        lines.add(line(Stream.of(directory, attempt, isPrepared)));
-        accepted.ifPresent(proposal -> {
-            lines.add(line(Stream.of(proposal.ring(), proposal.attempt())));
+        lines.add(encodeLine(Stream.of(directory, attempt, isPrepared)));
+        if (accepted.isPresent()) {
+            var proposal = accepted.get();
+            lines.add(encodeLine(Stream.of(proposal.ring(), proposal.attempt())));
             for (var founder : proposal.founders()) {
                 for (var node : founder.nodes()) {
                     var head = Stream.of(founder.directory(), node.host(), node.name(), node.datacenter(), node.rack());
-                    lines.add(line(Stream.concat(head, node.tokens().stream())));
+                    lines.add(encodeLine(Stream.concat(head, node.tokens().stream())));
                 }
             }
-        });
+        }
         new LinesFile(disk, FILE).write(lines);
         return this;
     }

@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 
 /** The token allocation for all nodes of a new ring. The proposer runs it, so the tokens are distinct and balanced. */
 final class FoundingTokens {
@@ -34,30 +35,37 @@ final class FoundingTokens {
             }
         }
         var allocated = new LinkedHashMap<FoundingNode, FoundingNode>();
-        for (var node : alternatingRacks(pending)) {
+        for (var node : interleaveRacks(pending)) {
             var tokens = CassandraTokenAllocator.forLocalReplicationFactor(node.allocateFor())
                     .lenient()
                     .allocate(ring, locationOf(node), node.tokens().size(), random);
             ring = ring.with(new NodeId(node.name()), locationOf(node), tokens);
             var texts = tokens.stream().map(Token::toString).toList();
-            allocated.put(node, new FoundingNode(node.host(), node.name(), node.datacenter(), node.rack(), texts, 0));
+            allocated.put(
+                    node,
+                    new FoundingNode(
+                            node.host(), node.name(), node.datacenter(), node.rack(), texts, /* allocateFor= */ 0));
         }
-        return hosts.stream()
-                .map(host -> new FoundingHost(
-                        host.directory(),
-                        host.nodes().stream()
-                                .map(node -> allocated.getOrDefault(node, node))
-                                .toList()))
+        return hosts.stream().map(host -> replaceNodes(host, allocated)).toList();
+    }
+
+    private static FoundingHost replaceNodes(FoundingHost host, Map<FoundingNode, FoundingNode> replacements) {
+        var nodes = host.nodes().stream()
+                .map(node -> replacements.getOrDefault(node, node))
                 .toList();
+        return new FoundingHost(host.directory(), nodes);
     }
 
     /** The allocator's method depends on the number of racks, so each rack gets one node before any gets a second. */
-    private static List<FoundingNode> alternatingRacks(List<FoundingNode> nodes) {
-        var counts = new LinkedHashMap<Location, Integer>();
-        var rounds = new LinkedHashMap<FoundingNode, Integer>();
-        nodes.forEach(node -> rounds.put(node, counts.merge(locationOf(node), 1, Integer::sum)));
+    private static List<FoundingNode> interleaveRacks(List<FoundingNode> nodes) {
+        var nodeCountByRack = new LinkedHashMap<Location, Integer>();
+        var positionByNode = new LinkedHashMap<FoundingNode, Integer>();
+        for (var node : nodes) {
+            int positionInRack = nodeCountByRack.merge(locationOf(node), 1, Integer::sum);
+            positionByNode.put(node, positionInRack);
+        }
         var ordered = new ArrayList<>(nodes);
-        ordered.sort(Comparator.comparingInt(node -> rounds.getOrDefault(node, 0)));
+        ordered.sort(Comparator.comparingInt(node -> positionByNode.getOrDefault(node, 0)));
         return ordered;
     }
 

@@ -37,11 +37,17 @@ final class FrameGuard extends GraphStage<FlowShape<ByteString, ByteString>> {
 
     private static final int CONTROL_STREAM = 1;
 
-    /** Half of the interval at which Artery repeats a handshake. */
+    private static final String HEADER_TIMER = "header";
+    private static final String RETRY_TIMER = "retry";
+
+    /**
+     * The age from which the frames of a connection count as retries. It is half of the interval at which Artery
+     * repeats a handshake.
+     */
     private static final Duration RETRY_AGE = Duration.ofMillis(500);
 
     /** The size of the little-endian length that precedes each frame. */
-    private static final int LENGTH = Integer.BYTES;
+    private static final int LENGTH_BYTES = Integer.BYTES;
 
     /** The size of Artery's header, which is the smallest possible frame. */
     private static final int MIN_FRAME_BYTES = ArteryEnvelope.HEADER_BYTES;
@@ -60,7 +66,7 @@ final class FrameGuard extends GraphStage<FlowShape<ByteString, ByteString>> {
          * Returns true if a frame of a peer that is not trusted may pass.
          *
          * @param isControl whether the frame arrived on Artery's control stream
-         * @param isRetry whether the connection has been open for a while, as that of a host that repeats its handshake
+         * @param isRetry whether the connection has been open for so long that the frame may be a repeated handshake
          */
         boolean admits(ByteString frame, boolean isControl, boolean isRetry);
     }
@@ -81,27 +87,27 @@ final class FrameGuard extends GraphStage<FlowShape<ByteString, ByteString>> {
     private final Inlet<ByteString> in = Inlet.create("FrameGuard.in");
     private final Outlet<ByteString> out = Outlet.create("FrameGuard.out");
     private final FlowShape<ByteString, ByteString> shape = FlowShape.of(in, out);
-    private final int streams;
+    private final int maxStreamId;
     private final int maxFrameBytes;
     private final Duration headerTimeout;
     private final Screen screen;
-    private final Consumer<String> refused;
-    private final ConnectionSlots screened = new ConnectionSlots(MAX_SCREENED_CONNECTIONS);
+    private final Consumer<String> onRefused;
+    private final ConnectionSlots screenedConnections = new ConnectionSlots(MAX_SCREENED_CONNECTIONS);
 
     /**
      * Creates a stage for all connections of a port.
      *
-     * @param streams the highest stream id: 2, or 3 if the stream for large messages is enabled
+     * @param maxStreamId the highest stream id: 2, or 3 if the stream for large messages is enabled
      * @param maxFrameBytes the maximum frame size in bytes
      * @param headerTimeout the time within which a connection must deliver its first acceptable frame
-     * @param refused receives the reason when a connection is closed
+     * @param onRefused receives the reason when a connection is closed
      */
-    FrameGuard(int streams, int maxFrameBytes, Duration headerTimeout, Screen screen, Consumer<String> refused) {
-        this.streams = streams;
+    FrameGuard(int maxStreamId, int maxFrameBytes, Duration headerTimeout, Screen screen, Consumer<String> onRefused) {
+        this.maxStreamId = maxStreamId;
         this.screen = screen;
         this.maxFrameBytes = maxFrameBytes;
         this.headerTimeout = headerTimeout;
-        this.refused = refused;
+        this.onRefused = onRefused;
     }
 
     @Override
@@ -114,18 +120,25 @@ final class FrameGuard extends GraphStage<FlowShape<ByteString, ByteString>> {
         return new Connection();
     }
 
+    /** The state of one connection. Its bytes arrive in chunks that may end anywhere in the header or in a frame. */
     private final class Connection extends TimerGraphStageLogic {
+        /** The bytes of an untrusted peer that do not yet form a complete frame. */
         private final ByteQueue unscreened = new ByteQueue();
+        /** This connection's place among the screened connections. It is released when the peer becomes trusted. */
         private ConnectionSlots.@Nullable Slot slot;
+        /** The remaining bytes of a frame that is discarded, because it exceeds {@link #MAX_SCREENED_BYTES}. */
         private int bytesToSkip;
-        private int stream;
+
+        private int streamId;
         private boolean isRetry;
         private boolean isTrusted;
         private boolean hasPassedFrame;
         private int headerBytesRead;
-        private long left; // bytes remaining in the current frame
-        private int lengthBytes;
-        private int length;
+        private long frameBytesLeft;
+        private int lengthBytesRead;
+
+        /** The length of the next frame, as far as its bytes have been read. */
+        private int nextFrameLength;
 
         private Connection() {
             super(shape);
@@ -135,14 +148,14 @@ final class FrameGuard extends GraphStage<FlowShape<ByteString, ByteString>> {
                     if (isClosed(out)) {
                         completeStage();
                     } else {
-                        check(grab(in));
+                        checkAndForward(grab(in));
                     }
                 }
 
                 @Override
                 public void onUpstreamFailure(Throwable failure) {
                     if (failure instanceof SSLException && !hasPassedFrame) {
-                        refused.accept("failed the TLS handshake (" + failure.getMessage() + ")");
+                        onRefused.accept("failed the TLS handshake (" + failure.getMessage() + ")");
                     }
                     failStage(failure);
                 }
@@ -165,10 +178,11 @@ final class FrameGuard extends GraphStage<FlowShape<ByteString, ByteString>> {
 
         @Override
         public void preStart() {
-            var evicted = this.<String>createAsyncCallback(this::refuse);
-            slot = screened.add("", () -> evicted.invoke("was the oldest of too many connections from unknown peers"));
-            scheduleOnce(MAGIC, headerTimeout);
-            scheduleOnce(RETRY_AGE, RETRY_AGE);
+            var onEvicted = this.<String>createAsyncCallback(this::refuse);
+            slot = screenedConnections.add(
+                    "", () -> onEvicted.invoke("was the oldest of too many connections from unknown peers"));
+            scheduleOnce(HEADER_TIMER, headerTimeout);
+            scheduleOnce(RETRY_TIMER, RETRY_AGE);
         }
 
         @Override
@@ -184,35 +198,39 @@ final class FrameGuard extends GraphStage<FlowShape<ByteString, ByteString>> {
 
         @Override
         public void onTimer(Object key) {
-            isRetry = true;
-            if (key == MAGIC && !hasPassedFrame) {
+            isRetry = true; // Either timer shows that the connection has been open for a while.
+            if (HEADER_TIMER.equals(key) && !hasPassedFrame) {
                 refuse("completed no handshake within " + Amounts.duration(headerTimeout));
             }
         }
 
-        private void check(ByteString bytes) {
-            int header = Math.min(bytes.length(), HEADER_BYTES - headerBytesRead);
-            int at = 0;
-            while (at < bytes.length()) {
+        /** Validates the header bytes and frame lengths in a chunk, and then forwards the bytes that may pass. */
+        private void checkAndForward(ByteString bytes) {
+            int headerLength = Math.min(bytes.length(), HEADER_BYTES - headerBytesRead);
+            int offset = 0;
+            while (offset < bytes.length()) {
                 if (headerBytesRead < HEADER_BYTES) {
-                    if (!isHeaderByte(bytes.apply(at++))) {
+                    if (!readHeaderByte(bytes.apply(offset))) {
                         refuse("did not start with Artery's header");
                         return;
                     }
-                } else if (left > 0) {
-                    long passed = Math.min(left, bytes.length() - at);
-                    left -= passed;
-                    at += (int) passed;
+                    offset++;
+                } else if (frameBytesLeft > 0) {
+                    long passed = Math.min(frameBytesLeft, bytes.length() - offset);
+                    frameBytesLeft -= passed;
+                    offset += (int) passed;
                 } else {
-                    length |= (bytes.apply(at++) & 0xff) << (Byte.SIZE * lengthBytes++);
-                    if (lengthBytes == LENGTH && !beginFrame()) {
-                        refuse("announced a frame of " + Integer.toUnsignedString(length)
+                    nextFrameLength |= Byte.toUnsignedInt(bytes.apply(offset)) << (Byte.SIZE * lengthBytesRead);
+                    offset++;
+                    lengthBytesRead++;
+                    if (lengthBytesRead == LENGTH_BYTES && !tryBeginFrame()) {
+                        refuse("announced a frame of " + Integer.toUnsignedString(nextFrameLength)
                                 + " bytes, but the valid range is " + MIN_FRAME_BYTES + " to " + maxFrameBytes);
                         return;
                     }
                 }
             }
-            forward(isTrusted ? bytes : screen(bytes.drop(header)));
+            forward(isTrusted ? bytes : screen(bytes.drop(headerLength)));
         }
 
         private void forward(ByteString passed) {
@@ -220,35 +238,35 @@ final class FrameGuard extends GraphStage<FlowShape<ByteString, ByteString>> {
                 pull(in);
             } else {
                 // The header waits for the first frame, because Akka logs a stack trace if a connection ends within it.
-                push(
-                        out,
-                        hasPassedFrame
-                                ? passed
-                                : ByteString.fromArray(MAGIC)
-                                        .concat(ByteString.fromInts(stream))
-                                        .concat(passed));
+                push(out, hasPassedFrame ? passed : connectionHeader().concat(passed));
                 hasPassedFrame = true;
             }
+        }
+
+        private ByteString connectionHeader() {
+            return ByteString.fromArray(MAGIC).concat(ByteString.fromInts(streamId));
         }
 
         /** Buffers bytes whose frame lengths are valid, and returns the frames that may pass. */
         private ByteString screen(ByteString bytes) {
             unscreened.add(bytes);
             var passed = ByteString.emptyByteString();
-            while (skip() && unscreened.size() >= LENGTH + MIN_FRAME_BYTES) {
-                var start = unscreened.peek(LENGTH + MIN_FRAME_BYTES);
-                int size = LENGTH + start.iterator().getInt(ByteOrder.LITTLE_ENDIAN);
-                if (screen.isTrusted(ArteryEnvelope.uidOf(start.drop(LENGTH)))) {
+            skipOversizedFrame();
+            while (unscreened.size() >= LENGTH_BYTES + MIN_FRAME_BYTES) {
+                var start = unscreened.peek(LENGTH_BYTES + MIN_FRAME_BYTES);
+                int size = LENGTH_BYTES + start.iterator().getInt(ByteOrder.LITTLE_ENDIAN);
+                if (screen.isTrusted(ArteryEnvelope.uidOf(start.drop(LENGTH_BYTES)))) {
                     isTrusted = true;
                     releaseSlot();
                     return passed.concat(unscreened.take(unscreened.size()));
                 } else if (size > MAX_SCREENED_BYTES) {
                     bytesToSkip = size;
+                    skipOversizedFrame();
                 } else if (unscreened.size() < size) {
                     break;
                 } else {
                     var frame = unscreened.take(size);
-                    if (screen.admits(frame.drop(LENGTH), stream == CONTROL_STREAM, isRetry)) {
+                    if (screen.admits(frame.drop(LENGTH_BYTES), streamId == CONTROL_STREAM, isRetry)) {
                         passed = passed.concat(frame);
                     }
                 }
@@ -256,31 +274,32 @@ final class FrameGuard extends GraphStage<FlowShape<ByteString, ByteString>> {
             return passed;
         }
 
-        /** Discards the buffered part of an oversized frame. Returns true if no part of it has yet to arrive. */
-        private boolean skip() {
+        /** Discards the buffered part of an oversized frame. If more of that frame is to come, the buffer is then empty. */
+        private void skipOversizedFrame() {
             bytesToSkip -=
                     unscreened.take(Math.min(bytesToSkip, unscreened.size())).size();
-            return bytesToSkip == 0;
         }
 
-        private boolean isHeaderByte(byte next) {
-            int place = headerBytesRead++;
-            stream = next; // the last byte of the header
-            return place < MAGIC.length ? next == MAGIC[place] : next >= 1 && next <= streams;
+        /** Consumes the next byte of the connection's header, and returns whether it is valid. */
+        private boolean readHeaderByte(byte next) {
+            int index = headerBytesRead++;
+            streamId = next; // the last byte of the header
+            return index < MAGIC.length ? next == MAGIC[index] : next >= 1 && next <= maxStreamId;
         }
 
-        private boolean beginFrame() {
-            if (length < MIN_FRAME_BYTES || length > maxFrameBytes) {
+        /** Starts the frame whose length has just been read. Returns false if that length is out of range. */
+        private boolean tryBeginFrame() {
+            if (nextFrameLength < MIN_FRAME_BYTES || nextFrameLength > maxFrameBytes) {
                 return false;
             }
-            left = length;
-            length = 0;
-            lengthBytes = 0;
+            frameBytesLeft = nextFrameLength;
+            nextFrameLength = 0;
+            lengthBytesRead = 0;
             return true;
         }
 
         private void refuse(String reason) {
-            refused.accept(reason);
+            onRefused.accept(reason);
             failStage(new FramingException(reason));
         }
     }

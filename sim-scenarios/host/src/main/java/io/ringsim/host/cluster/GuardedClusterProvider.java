@@ -22,16 +22,16 @@ import javax.net.ssl.SSLContext;
  * transport class, and offers no other hook before inbound bytes are parsed.
  */
 public final class GuardedClusterProvider extends ClusterActorRefProvider {
-    private static final AkkaField PARTS = AkkaField.of(RemoteActorRefProvider.class, "_internals");
+    private static final AkkaField INTERNALS = AkkaField.of(RemoteActorRefProvider.class, "_internals");
 
     /** Instantiated by Akka through reflection. */
     GuardedClusterProvider(
             String systemName, ActorSystem.Settings settings, EventStream eventStream, DynamicAccess dynamicAccess) {
-        super(systemName, clustered(settings), eventStream, dynamicAccess);
+        super(systemName, markClustered(settings), eventStream, dynamicAccess);
     }
 
     /** Returns a cluster configuration that uses this provider. */
-    public static Config in(Config config) {
+    public static Config configure(Config config) {
         return config.withValue(
                 "akka.actor.provider", ConfigValueFactory.fromAnyRef(GuardedClusterProvider.class.getName()));
     }
@@ -42,13 +42,13 @@ public final class GuardedClusterProvider extends ClusterActorRefProvider {
      * @param tls the keys for Artery, if its transport is {@code tls-tcp}
      */
     public static ActorSystemSetup setup(Config config, Optional<SSLContext> tls) {
-        var setup = ActorSystemSetup.create(BootstrapSetup.create(in(config)));
+        var setup = ActorSystemSetup.create(BootstrapSetup.create(configure(config)));
         return tls.map(keys -> setup.and(SSLEngineProviderSetup.create(system -> new ArteryTls(keys))))
                 .orElse(setup);
     }
 
     /** Marks the settings as clustered, because Akka assumes that a custom provider has no cluster. */
-    private static ActorSystem.Settings clustered(ActorSystem.Settings settings) {
+    private static ActorSystem.Settings markClustered(ActorSystem.Settings settings) {
         AkkaField.of(ActorSystem.Settings.class, "HasCluster").set(settings, true);
         AkkaField.of(ActorSystem.Settings.class, "ProviderSelectionType").set(settings, ProviderSelection.cluster());
         return settings;
@@ -63,8 +63,8 @@ public final class GuardedClusterProvider extends ClusterActorRefProvider {
         }
         boolean hasTls = plain.settings().Transport() == ArterySettings.TlsTcp$.MODULE$;
         var guarded = new GuardedTransport(plain.system(), this, hasTls);
-        var parts = PARTS.get(this);
-        AkkaField.of(parts.getClass(), "transport").set(parts, guarded);
+        var internals = INTERNALS.get(this);
+        AkkaField.of(internals.getClass(), "transport").set(internals, guarded);
         return guarded;
     }
 }

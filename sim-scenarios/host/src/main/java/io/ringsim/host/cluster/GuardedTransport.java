@@ -22,21 +22,25 @@ final class GuardedTransport extends ArteryTcpTransport {
     private static final AkkaField CONNECTION = AkkaField.of(ArteryTcpTransport.class, "inboundConnectionFlow");
     private static final Duration HEADER_TIMEOUT = Duration.ofSeconds(10);
 
+    // Artery's stream ids.
+    private static final int ORDINARY_STREAM = 2;
+    private static final int LARGE_MESSAGE_STREAM = 3;
+
     private final ThrottledLog rejections = new ThrottledLog(line -> log().warning(line));
     private final Optional<UnknownPeers> unknownPeers;
     private final FrameGuard guard;
 
     GuardedTransport(ExtendedActorSystem system, RemoteActorRefProvider provider, boolean hasTls) {
         super(system, provider, hasTls);
-        var frames = settings().Advanced();
-        int longest = largeMessageChannelEnabled()
-                ? Math.max(frames.MaximumFrameSize(), frames.MaximumLargeFrameSize())
-                : frames.MaximumFrameSize();
+        var advanced = settings().Advanced();
+        int maxFrameBytes = largeMessageChannelEnabled()
+                ? Math.max(advanced.MaximumFrameSize(), advanced.MaximumLargeFrameSize())
+                : advanced.MaximumFrameSize();
         // ArteryTls authenticates every peer.
         this.unknownPeers = hasTls ? Optional.empty() : Optional.of(new UnknownPeers(this, this::onRefused));
         var screen = unknownPeers.<FrameGuard.Screen>map(peers -> peers).orElse(FrameGuard.TRUST_ALL);
-        this.guard =
-                new FrameGuard(largeMessageChannelEnabled() ? 3 : 2, longest, HEADER_TIMEOUT, screen, this::onRefused);
+        int maxStreamId = largeMessageChannelEnabled() ? LARGE_MESSAGE_STREAM : ORDINARY_STREAM;
+        this.guard = new FrameGuard(maxStreamId, maxFrameBytes, HEADER_TIMEOUT, screen, this::onRefused);
         guardConnections(); // connections can arrive before the streams run
     }
 

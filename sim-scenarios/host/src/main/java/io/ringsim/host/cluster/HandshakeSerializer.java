@@ -19,15 +19,15 @@ public final class HandshakeSerializer extends SerializerWithStringManifest {
     /** The Akka setting that installs this class. */
     public static final String SETTING = "akka.actor.serializers.artery";
 
-    /** Another host has an Artery connection to this host. Repeats while the connection is in use. */
+    /** Another host has an Artery connection to this host. Published repeatedly while the connection is in use. */
     record Contacted(String from) implements ClusterFormation.Command {}
 
     /** A host, possibly this one, has tried to reach this host under another address. */
     record Misaddressed(String from, String to) implements ClusterFormation.Command {}
 
     /**
-     * Another host drops all messages of this process. Repeats while this host sends any. Akka's own event is not published
-     * if both hosts have quarantined each other.
+     * Another host drops all messages of this process. Published repeatedly while this host sends messages to that
+     * host. Akka's own event is not sufficient, because it is not published if both hosts have quarantined each other.
      */
     record QuarantinedBy(String from) implements ClusterFormation.Command {}
 
@@ -65,6 +65,7 @@ public final class HandshakeSerializer extends SerializerWithStringManifest {
         return message instanceof OutboundHandshake.HandshakeReq request ? onRequest(request) : message;
     }
 
+    /** Publishes the event for a handshake request, and returns the request that Artery should process in its place. */
     private OutboundHandshake.HandshakeReq onRequest(OutboundHandshake.HandshakeReq request) {
         var self = system.provider().getDefaultAddress();
         var from = request.from().address();

@@ -1,7 +1,6 @@
 package io.ringsim.host.cluster;
 
 import java.time.Duration;
-import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -15,7 +14,7 @@ final class HeardHosts {
     /** Limits the memory that greetings with invented addresses can use. */
     private static final int HOSTS_MAX = 1_024;
 
-    private final SortedMap<String, Duration> times = new TreeMap<>();
+    private final SortedMap<String, Duration> lastHeardAt = new TreeMap<>();
     private final SortedMap<String, HostGreeting> greetings = new TreeMap<>();
     private final SortedMap<String, String> refusals = new TreeMap<>();
 
@@ -26,27 +25,36 @@ final class HeardHosts {
         }
     }
 
-    /** Records that a host cannot be in one ring with this one. Returns whether it is the only such host, and new. */
+    /**
+     * Records that a host cannot be in one ring with this host.
+     *
+     * @return whether the refusal should be logged, which is the case if no host was refused before this call
+     */
     boolean refuse(String host, String reason, Duration now) {
         greetings.remove(host);
-        return touch(host, now) && refusals.put(host, reason) == null && refusals.size() == 1;
+        if (!touch(host, now)) {
+            return false;
+        }
+        boolean isNew = refusals.put(host, reason) == null;
+        return isNew && refusals.size() == 1;
     }
 
+    /** Records the time of a host's greeting. Returns false if the host is new and there is no room for it. */
     private boolean touch(String host, Duration now) {
-        if (times.size() < HOSTS_MAX || times.containsKey(host)) {
-            times.put(host, now);
+        if (lastHeardAt.size() < HOSTS_MAX || lastHeardAt.containsKey(host)) {
+            lastHeardAt.put(host, now);
         }
-        return times.containsKey(host);
+        return lastHeardAt.containsKey(host);
     }
 
     void expire(Duration now) {
-        times.values().removeIf(time -> now.minus(time).compareTo(EXPIRY) > 0);
-        greetings.keySet().retainAll(times.keySet());
-        refusals.keySet().retainAll(times.keySet());
+        lastHeardAt.values().removeIf(time -> now.minus(time).compareTo(EXPIRY) > 0);
+        greetings.keySet().retainAll(lastHeardAt.keySet());
+        refusals.keySet().retainAll(lastHeardAt.keySet());
     }
 
     boolean contains(String host) {
-        return times.containsKey(host);
+        return lastHeardAt.containsKey(host);
     }
 
     /** Returns the greetings of the hosts that were not refused, in the order of their addresses. */
@@ -61,7 +69,7 @@ final class HeardHosts {
     }
 
     Optional<String> refusal() {
-        return refusals.entrySet().stream().map(Map.Entry::getValue).findFirst();
+        return refusals.values().stream().findFirst();
     }
 
     /** Returns a new map of the offers to found a ring, by address. */

@@ -41,7 +41,7 @@ record HostGreeting(
     /** Separates a member's address from its UID. */
     private static final String UID_MARK = "#";
 
-    /** What the nodes of a host are to its ring. */
+    /** The membership of a host's nodes in its ring. */
     enum Standing {
         /** No node is a member. */
         NEW,
@@ -55,7 +55,7 @@ record HostGreeting(
         members = List.copyOf(members);
     }
 
-    /** Creates the greeting of a host that keeps no {@link RunTimes}. */
+    /** Creates the greeting of a host that keeps no {@link RunTimes}. The wire codec calls it for greetings of earlier releases. */
     HostGreeting(
             String from,
             boolean isAnswer,
@@ -85,7 +85,10 @@ record HostGreeting(
                 RunTimes.Report.NONE);
     }
 
-    /** Returns the name of the sender's process, or empty if it is in no cluster, or shares that with a previous incarnation. */
+    /**
+     * Returns the sender's entry in {@link #members}. Returns empty if the sender is in no cluster, or if the entry is
+     * ambiguous because a previous incarnation of the sender is still a member.
+     */
     Optional<String> process() {
         var senderMembers = members.stream()
                 .filter(member -> member.startsWith(from + UID_MARK))
@@ -93,12 +96,13 @@ record HostGreeting(
         return senderMembers.size() == 1 ? Optional.of(senderMembers.get(0)) : Optional.empty();
     }
 
+    /** Returns whether a node of the sender is a member of the ring. This is unrelated to the Akka {@link #members}. */
     boolean hasMembers() {
         return standing != Standing.NEW;
     }
 
     /** Returns whether the sender and a host of the given ring are known to belong to different rings. */
-    boolean excludes(String other) {
+    boolean hasOtherRingThan(String other) {
         return !ring.isEmpty() && !other.isEmpty() && !ring.equals(other);
     }
 
@@ -106,13 +110,13 @@ record HostGreeting(
     Optional<String> formatConflictWith(HostGreeting localGreeting) {
         if (agreedFormat > localGreeting.supportedFormat) {
             return Optional.of("this host cannot join " + from + ": "
-                    + RingFormat.refusal(agreedFormat, localGreeting.supportedFormat));
+                    + RingFormat.refusalMessage(agreedFormat, localGreeting.supportedFormat));
         } else if (localGreeting.agreedFormat > supportedFormat) {
             return Optional.of(from + " cannot join this host: "
-                    + RingFormat.refusal(localGreeting.agreedFormat, supportedFormat));
-        } else if (offer.isPresent()
-                && localGreeting.offer.isPresent()
-                && supportedFormat != localGreeting.supportedFormat) {
+                    + RingFormat.refusalMessage(localGreeting.agreedFormat, supportedFormat));
+        }
+        boolean mayFoundTogether = offer.isPresent() && localGreeting.offer.isPresent();
+        if (mayFoundTogether && supportedFormat != localGreeting.supportedFormat) {
             // Each founder derives the first metadata entry, which contains the format.
             return Optional.of(from + " supports format " + supportedFormat + ", and this host format "
                     + localGreeting.supportedFormat + "; found a ring with one release of RingSim on all hosts");
@@ -130,8 +134,9 @@ record HostGreeting(
     }
 
     /**
-     * Returns whether this cluster must dissolve in favour of the other. The host without members yields, then the
-     * smaller cluster; the member lists break a tie.
+     * Returns whether the sender's cluster must dissolve in favour of the cluster of the other greeting. If only one of
+     * the hosts has ring members, the other host yields. Otherwise the smaller cluster yields, and the member lists
+     * break a tie.
      */
     boolean yieldsTo(HostGreeting other) {
         if (hasMembers() != other.hasMembers()) {
@@ -142,16 +147,16 @@ record HostGreeting(
                 : members.toString().compareTo(other.members.toString()) > 0;
     }
 
-    boolean counts(String host) {
+    boolean listsMember(String host) {
         return members.stream().anyMatch(member -> member.startsWith(host + UID_MARK));
     }
 
-    boolean counts(UniqueAddress process) {
+    boolean listsMember(UniqueAddress process) {
         return members.contains(nameOf(process));
     }
 
     /** Returns whether the process that sent another greeting is a member of this sender's cluster. */
-    boolean countsSenderOf(HostGreeting other) {
+    boolean listsSenderOf(HostGreeting other) {
         return other.members.stream()
                 .anyMatch(member -> member.startsWith(other.from + UID_MARK) && members.contains(member));
     }

@@ -9,7 +9,7 @@ import java.util.List;
 
 /** A small text file that is replaced atomically. */
 public record LinesFile(Disk disk, String name) {
-    private static final int LONGEST = 16 << 20;
+    private static final int MAX_BYTES = 16 << 20;
 
     /** Returns the lines, or an empty list if the file does not exist. */
     public List<String> read() throws IOException {
@@ -19,7 +19,7 @@ public record LinesFile(Disk disk, String name) {
         // The previous process may have ended between the rename and its fsync.
         disk.syncDirectory(name.substring(0, Math.max(0, name.lastIndexOf('/'))));
         try (var file = disk.openRead(name)) {
-            var bytes = ByteBuffer.allocate((int) Math.min(LONGEST, file.size()));
+            var bytes = ByteBuffer.allocate((int) Math.min(MAX_BYTES, file.size()));
             file.readFully(bytes, 0);
             return List.of(new String(bytes.array(), StandardCharsets.UTF_8).split("\r?\n", -1));
         }

@@ -48,45 +48,43 @@ final class RingFounder {
         return settings.hasMembers() || (state.founding().isPresent() && !state.isPrepared());
     }
 
-    Optional<FoundingProposal> accepted() {
+    Optional<FoundingProposal> acceptedProposal() {
         return state.accepted();
     }
 
     /** Returns the host's offer, or empty if it must not found a ring. */
     Optional<FoundingOffer> offer() {
         boolean isNew = state.ring().isEmpty() && !state.isPrepared() && !settings.hasMembers();
-        return isNew && !settings.nodes().isEmpty()
-                ? Optional.of(new FoundingOffer(
-                        new FoundingHost(state.directory(), settings.nodes()),
-                        settings.isSeed(),
-                        settings.schema(),
-                        state.attempt(),
-                        state.accepted()))
-                : Optional.empty();
+        if (!isNew || settings.nodes().isEmpty()) {
+            return Optional.empty();
+        }
+        var host = new FoundingHost(state.directory(), settings.nodes());
+        return Optional.of(
+                new FoundingOffer(host, settings.isSeed(), settings.schema(), state.attempt(), state.accepted()));
     }
 
     /** Returns whether the host has proposed a ring that is not founded yet. */
     boolean isProposing() {
         return state.ring().isEmpty()
                 && state.accepted()
-                        .filter(proposal -> isOwn(proposal.proposer()))
+                        .filter(proposal -> isLocal(proposal.proposer()))
                         .isPresent();
     }
 
-    private boolean isOwn(FoundingHost host) {
+    private boolean isLocal(FoundingHost host) {
         return host.directory().equals(state.directory());
     }
 
     /** Proposes a ring of the given hosts, which include this one. The host must hold no proposal. */
     void propose(List<FoundingOffer> founders) throws IOException {
         var hosts = new ArrayList<FoundingHost>();
-        founders.forEach(offer -> hosts.add(isOwn(offer.host()) ? 0 : hosts.size(), offer.host()));
-        state = state.accept(
-                disk,
-                Optional.of(new FoundingProposal(
-                        FoundingState.randomId(random),
-                        state.attempt(),
-                        FoundingTokens.allocate(hosts, settings.partitioner(), random))));
+        for (var offer : founders) {
+            // The proposer comes first.
+            hosts.add(isLocal(offer.host()) ? 0 : hosts.size(), offer.host());
+        }
+        var ring = FoundingState.randomId(random);
+        var hostsWithTokens = FoundingTokens.allocate(hosts, settings.partitioner(), random);
+        state = state.accept(disk, Optional.of(new FoundingProposal(ring, state.attempt(), hostsWithTokens)));
     }
 
     /** Withdraws the host's own proposal, if it has one. */
@@ -96,48 +94,67 @@ final class RingFounder {
         }
     }
 
-    /** Takes the steps that the offers of the other hosts allow. */
-    void meet(Collection<FoundingOffer> others) throws IOException {
-        if (state.accepted().filter(held -> isGivenUp(held, others)).isPresent()) {
+    /**
+     * Takes the steps that the offers of the other hosts allow: drops an abandoned proposal, accepts a proposal that
+     * names this host, or founds the ring if all founders have accepted this host's own proposal.
+     */
+    void processOffers(Collection<FoundingOffer> peerOffers) throws IOException {
+        if (state.accepted()
+                .filter(proposal -> isAbandoned(proposal, peerOffers))
+                .isPresent()) {
             state = state.accept(disk, Optional.empty());
         }
         if (state.accepted().isEmpty()) {
-            var proposal = others.stream()
-                    .flatMap(offer ->
-                            offer.accepted().filter(peerProposal -> isFrom(offer, peerProposal.proposer())).stream())
-                    .filter(peerProposal -> peerProposal.names(state.directory()))
-                    .findFirst();
+            var proposal = findProposalToAccept(peerOffers);
             if (proposal.isPresent()) {
                 state = state.accept(disk, proposal);
             }
-        } else if (isProposing() && isUnanimous(state.accepted().get(), others)) {
+        } else if (isProposing() && isUnanimous(state.accepted().get(), peerOffers)) {
             settle(state.accepted().get().ring());
         }
     }
 
-    private boolean isUnanimous(FoundingProposal proposal, Collection<FoundingOffer> others) {
+    /** Returns a proposal that names this host as a founder, taken from the offer of its proposer. */
+    private Optional<FoundingProposal> findProposalToAccept(Collection<FoundingOffer> peerOffers) {
+        for (var offer : peerOffers) {
+            var ownProposal = offer.accepted().filter(proposal -> isFrom(offer, proposal.proposer()));
+            if (ownProposal.isPresent() && ownProposal.get().hasFounder(state.directory())) {
+                return ownProposal;
+            }
+        }
+        return Optional.empty();
+    }
+
+    private boolean isUnanimous(FoundingProposal proposal, Collection<FoundingOffer> peerOffers) {
         return proposal.founders().stream()
-                .allMatch(founder -> isOwn(founder)
-                        || others.stream()
-                                .anyMatch(offer -> isFrom(offer, founder)
-                                        && offer.accepted().equals(Optional.of(proposal))));
+                .allMatch(founder -> isLocal(founder) || hasAccepted(founder, proposal, peerOffers));
+    }
+
+    private static boolean hasAccepted(
+            FoundingHost founder, FoundingProposal proposal, Collection<FoundingOffer> peerOffers) {
+        return peerOffers.stream()
+                .anyMatch(offer -> isFrom(offer, founder) && offer.accepted().equals(Optional.of(proposal)));
     }
 
     /**
-     * Returns whether the proposal of another host can no longer become a ring. Either the proposer has withdrawn it, or
-     * the proposer has lost its directory and no other founder has the ring.
+     * Returns whether the proposal of another host can no longer become a ring. Either the proposer has withdrawn the
+     * proposal, or the proposer has lost its directory and no other founder has the ring.
      */
-    private boolean isGivenUp(FoundingProposal held, Collection<FoundingOffer> others) {
-        var proposer = held.proposer();
-        if (isOwn(proposer)) {
+    private boolean isAbandoned(FoundingProposal proposal, Collection<FoundingOffer> peerOffers) {
+        var proposer = proposal.proposer();
+        if (isLocal(proposer)) {
             return false;
         }
-        var latest = others.stream().filter(offer -> isFrom(offer, proposer)).findFirst();
-        return latest.map(offer -> offer.attempt() > held.attempt())
-                .orElseGet(() -> held.founders().stream()
-                        .allMatch(founder -> isOwn(founder)
-                                || others.stream()
-                                        .anyMatch(offer -> offer.host().name().equals(founder.name()))));
+        var proposerOffer =
+                peerOffers.stream().filter(offer -> isFrom(offer, proposer)).findFirst();
+        if (proposerOffer.isPresent()) {
+            return proposerOffer.get().attempt() > proposal.attempt();
+        }
+        // Only a host without a ring makes an offer.
+        var hostsWithoutRing =
+                peerOffers.stream().map(offer -> offer.host().name()).toList();
+        return proposal.founders().stream()
+                .allMatch(founder -> isLocal(founder) || hostsWithoutRing.contains(founder.name()));
     }
 
     private static boolean isFrom(FoundingOffer offer, FoundingHost host) {
@@ -150,7 +167,7 @@ final class RingFounder {
     }
 
     /** Gives a new identity to a ring whose hosts have members but have all lost the file with its identity. */
-    void rename() throws IOException {
+    void generateIdentity() throws IOException {
         settle(FoundingState.randomId(random));
     }
 }

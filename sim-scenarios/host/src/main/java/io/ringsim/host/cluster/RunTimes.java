@@ -12,15 +12,16 @@ import java.util.Comparator;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
  * How long this host and its peers have run on their present data directories, kept on disk. Hosts exchange these counters in
- * their greetings, and need no clocks to tell a host that returns two things:
+ * their greetings. The unit is the tick of {@link ClusterFormation}. Without comparing clocks, a returning host learns:
  *
  * <ul>
- *   <li>Its directory is an old copy, because it has announced a higher counter before.
- *   <li>For how long a peer has run without it, and so for how long it has missed writes and deletions.
+ *   <li>whether its directory is an old copy, which is the case if the host has announced a higher counter before;
+ *   <li>for how long a peer has run without it, and so for how long it has missed writes and deletions.
  * </ul>
  *
  * <p>Not thread-safe.
@@ -33,9 +34,13 @@ public final class RunTimes {
 
     private static final int PEERS_MAX = 1_024;
 
-    /** The counter that no directory reaches, for one whose host has since served from another directory. */
+    /**
+     * A counter that no directory reaches. It is recorded for a directory whose host has since served from another
+     * directory, so that the superseded directory always counts as an old copy.
+     */
     private static final long SUPERSEDED = 999_999_999_999L;
 
+    /** A line of the file: {@code id host saved seenAt [withHalf]}. The first line is this host's, the others are peers'. */
     private static final Pattern LINE = Pattern.compile("(\\w+) (\\S+) (\\d{1,18}) (\\d{1,18})(?: (\\d{1,18}))?");
 
     /**
@@ -56,10 +61,20 @@ public final class RunTimes {
             long recipientSaved,
             long withoutRecipient,
             long withHalf) {
-        static final Report NONE = new Report("", "", 0, "", 0, 0, 0);
+        static final Report NONE = withoutKnownRecipient(/* id= */ "", /* host= */ "", /* saved= */ 0);
+
+        private static Report withoutKnownRecipient(String id, String host, long saved) {
+            return new Report(id, host, saved, "", 0, 0, 0);
+        }
     }
 
-    /** A peer's highest counter, this host's counter when it last reached that peer, and {@link Report#withHalf}. */
+    /**
+     * What this host knows about one directory of a peer.
+     *
+     * @param saved the highest counter that the peer has announced
+     * @param seenAt this host's counter when it last reached the peer
+     * @param withHalf the ticks since then in which this host reached at least half of the ring's hosts
+     */
     private record Peer(String host, long saved, long seenAt, long withHalf) {}
 
     /** A peer's directory id, and this host's counter when it was announced. */
@@ -67,16 +82,25 @@ public final class RunTimes {
 
     private final LinesFile file;
     private final String host;
+    /** The peers by the ids of their directories. */
     private final SortedMap<String, Peer> peers = new TreeMap<>();
 
     /** The latest announcement of each cluster member that serves, by the name of its process. */
     private final SortedMap<String, Announcement> serving = new TreeMap<>();
 
-    /** The ticks that this host has run without a peer that it reaches again, until that peer has noticed the return too. */
+    /**
+     * For each peer that is reachable again, the ticks that this host ran without that peer. An entry is kept until the
+     * peer reports that it reaches this host again, so that {@link #absence} can still recognize a partition.
+     */
     private final SortedMap<String, Long> endedGaps = new TreeMap<>();
 
+    /** The random id of this host's directory. */
     private String id;
+
+    /** The value of {@link #ticks} that is on disk. */
     private long saved;
+
+    /** This host's counter: the ticks for which it has served from its directory. */
     private long ticks;
 
     /** Reads the counters, or starts a new one with the given id. */
@@ -91,16 +115,15 @@ public final class RunTimes {
                 id = line.group(1);
                 saved = Long.parseLong(line.group(3));
             } else if (line.matches()) {
-                peers.put(
-                        line.group(1),
-                        new Peer(
-                                line.group(2),
-                                Long.parseLong(line.group(3)),
-                                Long.parseLong(line.group(4)),
-                                line.group(5) == null ? 0 : Long.parseLong(line.group(5))));
+                peers.put(line.group(1), parsePeer(line));
             }
         }
         this.ticks = saved;
+    }
+
+    private static Peer parsePeer(Matcher line) {
+        long withHalf = line.group(5) == null ? 0 : Long.parseLong(line.group(5));
+        return new Peer(line.group(2), Long.parseLong(line.group(3)), Long.parseLong(line.group(4)), withHalf);
     }
 
     /** Gives a directory a new id at its next start, so that the other hosts accept it as it is. */
@@ -109,19 +132,25 @@ public final class RunTimes {
         disk.syncDirectory("");
     }
 
-    /** Changes the id, so that no peer reports an earlier absence again, not even one that is down now. */
+    /**
+     * Gives this host's directory a new id. No peer knows the new id, so none reports an earlier absence of this host
+     * again, including the peers that are down now.
+     */
     void renew() throws IOException {
-        var former = id;
-        id = Long.toHexString(Randomness.of(ticks).fork(former).nextLong());
+        var previousId = id;
+        id = Long.toHexString(Randomness.of(ticks).fork(previousId).nextLong());
         try {
             save();
-        } catch (IOException failed) {
-            id = former; // An id that is announced but not saved would make the directory an old copy.
-            throw failed;
+        } catch (IOException failure) {
+            id = previousId; // An id that is announced but not saved would make the directory an old copy.
+            throw failure;
         }
     }
 
-    /** Returns whether a process that has been silent serves again. The next tick ends its absence. */
+    /**
+     * Returns whether a report comes from a known peer that serves again after more than {@link #SAVE_INTERVAL} ticks
+     * of absence. The caller must ask before {@link #onServing} records the report.
+     */
     boolean isReturning(String process, Report report) {
         var peer = peers.get(report.id());
         return peer != null
@@ -130,30 +159,36 @@ public final class RunTimes {
                 && ticks - peer.seenAt() > SAVE_INTERVAL;
     }
 
-    /** Returns the report for the host with a directory id, which is empty if it is unknown. */
-    Report reportFor(String theirId) {
-        var peer = peers.get(theirId);
+    /**
+     * Returns the report to send to a host.
+     *
+     * @param recipientId the id of the recipient's directory, or an empty string if the id is unknown
+     */
+    Report reportFor(String recipientId) {
+        var peer = peers.get(recipientId);
         return peer == null
-                ? new Report(id, host, saved, "", 0, 0, 0)
-                : new Report(id, host, saved, theirId, peer.saved(), ticks - peer.seenAt(), peer.withHalf());
+                ? Report.withoutKnownRecipient(id, host, saved)
+                : new Report(id, host, saved, recipientId, peer.saved(), ticks - peer.seenAt(), peer.withHalf());
     }
 
     /** Records the counter of a host that serves. Only such a host can acknowledge writes. */
     void onServing(String process, Report report) {
-        var previous = peers.getOrDefault(report.id(), new Peer(report.host(), 0, ticks, 0));
+        var previous =
+                peers.getOrDefault(report.id(), new Peer(report.host(), /* saved= */ 0, ticks, /* withHalf= */ 0));
         if (report.id().isEmpty() || report.saved() < previous.saved()) {
             return; // An old copy that has started alone must not supersede its successor.
         }
-        peers.replaceAll((other, peer) -> peer.host().equals(report.host()) && !other.equals(report.id())
+        // The host's other directories are old from now on.
+        peers.replaceAll((peerId, peer) -> peer.host().equals(report.host()) && !peerId.equals(report.id())
                 ? new Peer(peer.host(), SUPERSEDED, peer.seenAt(), peer.withHalf())
                 : peer);
         peers.put(report.id(), new Peer(report.host(), report.saved(), previous.seenAt(), previous.withHalf()));
         serving.put(process, new Announcement(report.id(), ticks));
         if (peers.size() > PEERS_MAX) {
-            peers.remove(Collections.min(
-                            peers.entrySet(),
-                            Comparator.comparingLong(entry -> entry.getValue().seenAt()))
-                    .getKey());
+            var stalest = Collections.min(
+                    peers.entrySet(),
+                    Comparator.comparingLong(entry -> entry.getValue().seenAt()));
+            peers.remove(stalest.getKey());
         }
     }
 
@@ -163,8 +198,9 @@ public final class RunTimes {
     }
 
     /**
-     * Returns for how long the sender of a report has run while this host did not. A partition is no absence: each side would
-     * blame itself. The tick in progress does not count.
+     * Returns for how long the sender of a report has run while this host did not run. The time that this host has run
+     * without the sender is subtracted, because both sides of a partition would otherwise count as absent. The tick in
+     * progress does not count.
      */
     Absent absence(Report report) {
         if (!report.recipientId().equals(id)) {
@@ -172,15 +208,16 @@ public final class RunTimes {
         }
         var peer = peers.get(report.id());
         long withoutSender = peer == null ? 0 : ticks - peer.seenAt();
-        if (report.withoutRecipient() <= 1) {
+        boolean isReachedBySender = report.withoutRecipient() <= 1;
+        if (isReachedBySender) {
             endedGaps.remove(report.id());
         }
         withoutSender += endedGaps.getOrDefault(report.id(), 0L);
         long missed = Math.min(report.withoutRecipient(), SUPERSEDED) - withoutSender - 1;
-        return new Absent(duration(missed), duration(Math.min(missed, report.withHalf())));
+        return new Absent(toDuration(missed), toDuration(Math.min(missed, report.withHalf())));
     }
 
-    private static Duration duration(long ticks) {
+    private static Duration toDuration(long ticks) {
         return ClusterFormation.INTERVAL.multipliedBy(Math.max(0, ticks));
     }
 
@@ -188,25 +225,26 @@ public final class RunTimes {
      * Counts one tick of a host that serves.
      *
      * @param reachable the processes in the cluster that this host reaches
-     * @param hosts the number of hosts in the ring
+     * @param hostCount the number of hosts in the ring
      * @return whether the counter is due to be saved and announced
      */
-    boolean tick(Collection<String> reachable, long hosts) {
+    boolean tick(Collection<String> reachable, long hostCount) {
         ticks++;
-        // An application stays in its cluster after its host has stopped.
-        serving.values().removeIf(last -> ticks - last.at() > 2 * SAVE_INTERVAL);
+        // Announcements expire, because an application remains a reachable member after its host has stopped.
+        serving.values().removeIf(announcement -> ticks - announcement.at() > 2 * SAVE_INTERVAL);
         var reached = new TreeSet<String>();
         for (var process : reachable) {
-            var last = serving.get(process);
-            var peer = last == null ? null : peers.get(last.id());
-            if (last != null && peer != null) {
-                endedGaps.merge(last.id(), ticks - peer.seenAt() - 1, Long::sum);
-                peers.put(last.id(), new Peer(peer.host(), peer.saved(), ticks, 0));
-                reached.add(last.id());
+            var announcement = serving.get(process);
+            var peer = announcement == null ? null : peers.get(announcement.id());
+            if (announcement != null && peer != null) {
+                endedGaps.merge(announcement.id(), ticks - peer.seenAt() - 1, Long::sum);
+                peers.put(announcement.id(), new Peer(peer.host(), peer.saved(), ticks, /* withHalf= */ 0));
+                reached.add(announcement.id());
             }
         }
-        if (2L * (reached.size() + 1) >= hosts) {
-            peers.replaceAll((other, peer) -> reached.contains(other)
+        boolean reachesHalf = 2L * (reached.size() + 1) >= hostCount;
+        if (reachesHalf) {
+            peers.replaceAll((peerId, peer) -> reached.contains(peerId)
                     ? peer
                     : new Peer(peer.host(), peer.saved(), peer.seenAt(), peer.withHalf() + 1));
         }
@@ -219,8 +257,8 @@ public final class RunTimes {
         ticks = Math.max(ticks, saved + 1);
         var lines = new ArrayList<String>();
         lines.add(id + " " + host + " " + ticks + " 0");
-        peers.forEach((other, peer) -> lines.add(
-                other + " " + peer.host() + " " + peer.saved() + " " + peer.seenAt() + " " + peer.withHalf()));
+        peers.forEach((peerId, peer) -> lines.add(
+                peerId + " " + peer.host() + " " + peer.saved() + " " + peer.seenAt() + " " + peer.withHalf()));
         file.write(lines);
         saved = ticks;
     }

@@ -64,6 +64,7 @@ public final class SeedList {
         return address.substring(0, address.lastIndexOf(':'));
     }
 
+    /** Returns the port of an address with its leading colon. */
     private static String portOf(String address) {
         return address.substring(address.lastIndexOf(':'));
     }
@@ -77,7 +78,10 @@ public final class SeedList {
         return isAddress(entry) && isName(entry) && lookUp(entry).size() > 1;
     }
 
-    /** Returns the IP addresses of a name, or none if it does not resolve. A host that has IPv4 is not counted twice. */
+    /**
+     * Returns the IP addresses of a name, or none if it does not resolve. If the name has IPv4 addresses, its IPv6
+     * addresses are ignored, so that no host is counted twice.
+     */
     private static List<InetAddress> lookUp(String address) {
         try {
             var resolved = Arrays.asList(InetAddress.getAllByName(hostOf(address)));
@@ -86,7 +90,7 @@ public final class SeedList {
                     .filter(ip -> !hasV4 || ip instanceof Inet4Address)
                     .distinct()
                     .toList();
-        } catch (UnknownHostException notYet) {
+        } catch (UnknownHostException unresolvable) {
             return List.of();
         }
     }
@@ -102,7 +106,7 @@ public final class SeedList {
         for (var entry : entries) {
             var ips = entry.equals(self) ? List.<InetAddress>of() : lookUp(entry);
             if (ips.isEmpty()) {
-                contacts.add(new Contact(entry, entry, ""));
+                contacts.add(new Contact(entry, entry, /* ip= */ ""));
             }
             for (var ip : ips) {
                 boolean isSelf = localIps.contains(ip) && portOf(entry).equals(portOf(self));
@@ -117,7 +121,10 @@ public final class SeedList {
         return ipCount == 1 ? entry : hostAt(ip) + portOf(entry);
     }
 
-    /** Guesses the listen address of a host from the form of the local one, because TLS may verify it. */
+    /**
+     * Guesses the host part of a peer's listen address, which TLS may verify. The guess is a DNS name if this host
+     * listens under a name, and otherwise the IP address.
+     */
     private String hostAt(InetAddress ip) {
         var host = isName(self) ? reverseName(ip) : ip.getHostAddress();
         return host.contains(":") ? "[" + host + "]" : host;
@@ -132,15 +139,17 @@ public final class SeedList {
     }
 
     void update(Lookup lookup) {
-        contacts.stream()
-                .filter(contact -> !lookup.contacts().contains(contact))
-                .forEach(changed -> aliases.remove(changed.address()));
+        for (var contact : contacts) {
+            if (!lookup.contacts().contains(contact)) {
+                aliases.remove(contact.address());
+            }
+        }
         contacts = lookup.contacts();
         isResolved = true;
     }
 
     /** Records that the host with the given listen address has answered at another address. */
-    void alias(String contacted, String host) {
+    void recordAlias(String contacted, String host) {
         if (contacts.stream().anyMatch(contact -> contact.address().equals(contacted))) {
             aliases.put(contacted, host);
         }
@@ -168,7 +177,7 @@ public final class SeedList {
     }
 
     /** Returns the entries that have no IP address. */
-    List<String> unresolved() {
+    List<String> unresolvedEntries() {
         return contacts.stream()
                 .filter(contact -> contact.ip().isEmpty() && !contact.entry().equals(self))
                 .map(Contact::entry)
@@ -180,20 +189,24 @@ public final class SeedList {
     }
 
     /**
-     * Returns an entry that does not name one fixed host. A lone name counts even while it has one address, because that
-     * is what the first host of a Kubernetes Service sees.
+     * Returns an <i>open name</i>: an entry that may stand for several hosts. The only entry of a list is open even
+     * while it has one address, unless it is a host's listen address. The first host behind a Kubernetes Service sees
+     * just one address, although more hosts follow.
      */
     Optional<String> openName() {
-        return contacts.stream()
-                .filter(contact ->
-                        isName(contact.entry()) && !hostOf(contact.entry()).equals("localhost"))
-                .filter(contact -> entries.size() == 1
-                        ? !listenAddress(contact).equals(contact.entry())
-                        : contacts.stream()
-                                        .filter(other -> other.entry().equals(contact.entry()))
-                                        .count()
-                                > 1)
-                .map(Contact::entry)
-                .findFirst();
+        return contacts.stream().filter(this::hasOpenName).map(Contact::entry).findFirst();
+    }
+
+    private boolean hasOpenName(Contact contact) {
+        var entry = contact.entry();
+        if (!isName(entry) || hostOf(entry).equals("localhost")) {
+            return false;
+        }
+        if (entries.size() == 1) {
+            return !listenAddress(contact).equals(entry);
+        }
+        long addressCount =
+                contacts.stream().filter(other -> other.entry().equals(entry)).count();
+        return addressCount > 1;
     }
 }

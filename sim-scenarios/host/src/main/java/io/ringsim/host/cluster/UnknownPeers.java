@@ -48,45 +48,53 @@ final class UnknownPeers implements FrameGuard.Screen {
     private static final int MAX_RESPONSIVE = 64;
 
     private static final int MAX_FRAMES_PER_TICK = 200;
+    /** The age in ticks above which a peer that has not responded is evicted. */
     private static final int SILENT_TICKS = 10;
 
     /** The age in ticks below which a peer is not evicted, so that a host has time to respond. */
     private static final int GRACE_TICKS = 3;
 
-    private static final int JAVA_SERIALIZER = 1;
+    private static final int NOT_EVICTED = -1;
 
+    /** The ticks between the eviction of a peer and the removal of Akka's state, in which its queued frames drain. */
+    private static final int REMOVAL_TICKS = 2;
+
+    private static final int JAVA_SERIALIZER = 1;
+    private static final int MAX_PORT = 0xFFFF;
+
+    /** An admitted actor system, with its age in ticks and the number of its frames in the current tick. */
     private static final class Peer {
         private final UniqueAddress address;
-        private int ticks;
-        private int frames;
+        private int ageTicks;
+        private int framesInTick;
         private boolean hasResponded;
 
-        /** The ticks since the eviction, or -1. Akka's state is removed later, when no frame of the peer is queued. */
-        private int evictedTicks = -1;
+        /** The ticks since the peer was evicted, or {@link #NOT_EVICTED}. */
+        private int evictedTicks = NOT_EVICTED;
 
         private Peer(UniqueAddress address) {
             this.address = address;
         }
 
         private boolean isEvicted() {
-            return evictedTicks >= 0;
+            return evictedTicks != NOT_EVICTED;
         }
     }
 
     private final ArteryTransport transport;
     private final ArteryAssociations associations;
-    private final Consumer<String> refused;
+    private final Consumer<String> onRefused;
 
     /** The peers by uid, oldest first. */
     private final Map<Long, Peer> peers = new LinkedHashMap<>();
 
-    /** The addresses that Akka knows only from the handshakes of these peers. */
+    /** The addresses that Akka knows only from the handshakes of unknown peers. Only these may be removed from Akka. */
     private final Set<Address> introduced = new LinkedHashSet<>();
 
-    UnknownPeers(ArteryTransport transport, Consumer<String> refused) {
+    UnknownPeers(ArteryTransport transport, Consumer<String> onRefused) {
         this.transport = transport;
         this.associations = new ArteryAssociations(transport);
-        this.refused = refused;
+        this.onRefused = onRefused;
     }
 
     @Override
@@ -110,41 +118,48 @@ final class UnknownPeers implements FrameGuard.Screen {
     public boolean admits(ByteString frame, boolean isControl, boolean isRetry) {
         var envelope = ArteryEnvelope.parse(frame);
         if (envelope.isEmpty()) {
-            refused.accept("sent a malformed frame");
+            onRefused.accept("sent a malformed frame");
         }
-        return envelope.isPresent() && admits(envelope.get(), isControl, isRetry);
+        return envelope.isPresent() && tryAdmit(envelope.get(), isControl, isRetry);
     }
 
-    private synchronized boolean admits(ArteryEnvelope envelope, boolean isControl, boolean isRetry) {
+    /** Returns whether a frame may pass. Also records a new peer, counts the frame, and notes a handshake response. */
+    private synchronized boolean tryAdmit(ArteryEnvelope envelope, boolean isControl, boolean isRetry) {
         var peer = peers.get(envelope.uid());
         if (peer == null) {
             // A host sends other frames first if this host has restarted, so they are not worth a warning.
-            return !envelope.hasRecipient() && !envelope.isCompressed() && introduces(envelope, isControl, isRetry);
+            return !envelope.hasRecipient() && !envelope.isCompressed() && tryIntroduce(envelope, isControl, isRetry);
         }
-        if (peer.isEvicted()
-                || ++peer.frames > MAX_FRAMES_PER_TICK
-                || !hasValidPaths(envelope, peer.address.address())) {
+        if (peer.isEvicted()) {
+            return false;
+        }
+        peer.framesInTick++;
+        if (peer.framesInTick > MAX_FRAMES_PER_TICK || !hasValidPaths(envelope, peer.address.address())) {
             return false;
         }
         if (envelope.isCompressed()) {
-            return envelope.hasRecipient() && peer.hasResponded && peer.ticks >= GRACE_TICKS;
+            // The frame cannot be decoded without Akka's compression tables, so only an established peer may send it.
+            return envelope.hasRecipient() && peer.hasResponded && peer.ageTicks >= GRACE_TICKS;
         }
         var message = decode(envelope);
         if (message.isEmpty() || !isAllowed(message.get(), envelope.hasRecipient(), isControl, peer.address)) {
             return false;
         }
         if (message.get() instanceof HandshakeRsp && !peer.hasResponded) {
-            var responsive = active(true);
-            peer.hasResponded = responsive.size() < MAX_RESPONSIVE || evictsOldest(responsive);
+            var responsive = activePeers(/* hasResponded= */ true);
+            peer.hasResponded = responsive.size() < MAX_RESPONSIVE || tryEvictOldest(responsive);
         }
         return true;
     }
 
     /** Returns true, and records the peer, if the frame is a valid handshake for which there is room. */
-    private boolean introduces(ArteryEnvelope envelope, boolean isControl, boolean isRetry) {
+    private boolean tryIntroduce(ArteryEnvelope envelope, boolean isControl, boolean isRetry) {
         var message = envelope.serializer() == artery().identifier()
-                ? decode(envelope).orElse("")
-                : "";
+                ? decode(envelope).orElse(null)
+                : null;
+        if (message == null) {
+            return false;
+        }
         UniqueAddress from;
         if (message instanceof HandshakeReq request) {
             from = request.from();
@@ -157,17 +172,14 @@ final class UnknownPeers implements FrameGuard.Screen {
         } else {
             return false;
         }
-        if (from.uid() != envelope.uid()
-                || from.uid() == transport.localAddress().uid()
-                || !isPlausible(from.address())
-                || !hasValidPaths(envelope, from.address())
-                || !isAllowed(message, false, isControl, from)) {
-            refused.accept("sent an invalid handshake, or one for another address or actor system: " + message);
+        if (!isValidSender(envelope, from) || !isAllowed(message, /* hasRecipient= */ false, isControl, from)) {
+            onRefused.accept("sent an invalid handshake, or one for another address or actor system: " + message);
             return false;
         }
-        var silent = active(false);
-        if (silent.size() >= MAX_SILENT && !(isRetry && evictsOldest(silent))) {
-            refused.accept("sent a handshake while " + MAX_SILENT + " others were incomplete");
+        var silent = activePeers(/* hasResponded= */ false);
+        boolean hasMadeRoom = silent.size() < MAX_SILENT || (isRetry && tryEvictOldest(silent));
+        if (!hasMadeRoom) {
+            onRefused.accept("sent a handshake while " + MAX_SILENT + " others were incomplete");
             return false;
         }
         if (!associations.contains(from.address())) {
@@ -177,15 +189,22 @@ final class UnknownPeers implements FrameGuard.Screen {
         return true;
     }
 
-    private List<Peer> active(boolean hasResponded) {
+    private boolean isValidSender(ArteryEnvelope envelope, UniqueAddress from) {
+        boolean hasValidUid = from.uid() == envelope.uid()
+                && from.uid() != transport.localAddress().uid();
+        return hasValidUid && isPlausible(from.address()) && hasValidPaths(envelope, from.address());
+    }
+
+    private List<Peer> activePeers(boolean hasResponded) {
         return peers.values().stream()
                 .filter(peer -> !peer.isEvicted() && peer.hasResponded == hasResponded)
                 .toList();
     }
 
-    private boolean evictsOldest(List<Peer> candidates) {
+    /** Evicts the first of the candidates unless it is within its grace period, and returns whether it is evicted. */
+    private boolean tryEvictOldest(List<Peer> candidates) {
         var oldest = candidates.get(0);
-        if (oldest.ticks >= GRACE_TICKS) {
+        if (oldest.ageTicks >= GRACE_TICKS) {
             oldest.evictedTicks = 0;
         }
         return oldest.isEvicted();
@@ -197,7 +216,9 @@ final class UnknownPeers implements FrameGuard.Screen {
                 && address.protocol().equals(self.protocol())
                 && address.system().matches("[\\w-]{1,255}")
                 && address.getHost().orElse("").matches("[\\w.:%\\[\\]-]{1,255}")
-                && address.getPort().filter(port -> port > 0 && port <= 0xFFFF).isPresent();
+                && address.getPort()
+                        .filter(port -> port > 0 && port <= MAX_PORT)
+                        .isPresent();
     }
 
     /** Returns false if a reply would go to a third address, or if Akka would forward or defer the message. */
@@ -205,11 +226,19 @@ final class UnknownPeers implements FrameGuard.Screen {
         var self = transport.localAddress().address();
         var sender = envelope.sender().orElse("");
         var recipient = envelope.recipient().orElse("");
-        return (sender.isEmpty() || sender.startsWith(peer + "/"))
-                && (recipient.isEmpty()
-                        || (recipient.startsWith(self + "/") && !recipient.startsWith(self + "/remote")));
+        boolean isSenderValid = sender.isEmpty() || sender.startsWith(peer + "/");
+        return isSenderValid && (recipient.isEmpty() || isLocalActor(recipient, self));
     }
 
+    /** Returns whether a path is on this host, and not that of a remotely deployed actor. */
+    private static boolean isLocalActor(String path, Address self) {
+        return path.startsWith(self + "/") && !path.startsWith(self + "/remote");
+    }
+
+    /**
+     * Returns whether an unknown peer may send a message. One of Artery's own messages must name the peer as its
+     * origin, and most must arrive on the control stream. Any other message needs a recipient.
+     */
     private boolean isAllowed(Object message, boolean hasRecipient, boolean isControl, UniqueAddress peer) {
         if (message instanceof HandshakeReq request) {
             return request.from().equals(peer) && isAddressedHere(request.to());
@@ -227,19 +256,26 @@ final class UnknownPeers implements FrameGuard.Screen {
         return hasRecipient;
     }
 
-    /** Returns true for this host's address, and for its other names if a custom serializer handles those. */
+    /**
+     * Returns whether a handshake is addressed to this host. Another host name with this host's port also counts, if a
+     * serializer such as {@link HandshakeSerializer} is installed that handles misaddressed handshakes.
+     */
     private boolean isAddressedHere(Address to) {
         var self = transport.localAddress().address();
-        return to.equals(self)
-                || (to.system().equals(self.system())
-                        && to.getPort().equals(self.getPort())
-                        && !(SerializationExtension.get(transport.system())
-                                        .serializerByIdentity()
-                                        .apply(artery().identifier())
-                                instanceof ArteryMessageSerializer));
+        boolean differsAtMostInHost =
+                to.system().equals(self.system()) && to.getPort().equals(self.getPort());
+        return to.equals(self) || (differsAtMostInHost && hasCustomHandshakeSerializer());
     }
 
-    /** Returns Akka's own serializer of control messages. The configured one reports each handshake that it decodes. */
+    private boolean hasCustomHandshakeSerializer() {
+        var serializers = SerializationExtension.get(transport.system()).serializerByIdentity();
+        return !(serializers.apply(artery().identifier()) instanceof ArteryMessageSerializer);
+    }
+
+    /**
+     * Returns Akka's own serializer of control messages. The configured {@link HandshakeSerializer} is unsuitable for
+     * screening, because it publishes each handshake that it decodes.
+     */
     private ArteryMessageSerializer artery() {
         return new ArteryMessageSerializer(transport.system());
     }
@@ -257,7 +293,7 @@ final class UnknownPeers implements FrameGuard.Screen {
                         .get());
             }
         } catch (Exception | StackOverflowError undecodable) { // Scala throws checked exceptions without declaring them
-            refused.accept("sent a message that cannot be decoded (" + undecodable + ")");
+            onRefused.accept("sent a message that cannot be decoded (" + undecodable + ")");
         }
         return Optional.empty();
     }
@@ -267,12 +303,14 @@ final class UnknownPeers implements FrameGuard.Screen {
         introduced.removeIf(address -> isMember(member -> member.address().equals(address)));
         peers.keySet().removeIf(this::isTrusted);
         for (var peer : List.copyOf(peers.values())) {
-            peer.frames = 0;
-            peer.ticks++;
-            if (peer.isEvicted() || (!peer.hasResponded && peer.ticks > SILENT_TICKS)) {
+            peer.framesInTick = 0;
+            peer.ageTicks++;
+            if (peer.isEvicted()) {
                 peer.evictedTicks++;
+            } else if (!peer.hasResponded && peer.ageTicks > SILENT_TICKS) {
+                peer.evictedTicks = 0;
             }
-            if (peer.evictedTicks > 1) {
+            if (peer.evictedTicks >= REMOVAL_TICKS) {
                 remove(peer.address);
             }
         }
@@ -282,8 +320,9 @@ final class UnknownPeers implements FrameGuard.Screen {
         peers.remove(peer.uid());
         associations.remove(peer.uid());
         var address = peer.address();
-        if (peers.values().stream().noneMatch(other -> other.address.address().equals(address))
-                && introduced.remove(address)) {
+        boolean isAddressInUse = peers.values().stream()
+                .anyMatch(other -> other.address.address().equals(address));
+        if (!isAddressInUse && introduced.remove(address)) {
             associations.remove(address);
         }
     }

@@ -7,6 +7,7 @@ import akka.actor.Address;
 import akka.actor.typed.ActorSystem;
 import akka.cluster.Cluster;
 import akka.cluster.ClusterCoreDaemon;
+import akka.cluster.ClusterEvent.CurrentClusterState;
 import akka.cluster.Gossip;
 import akka.cluster.GossipEnvelope;
 import akka.cluster.InternalClusterAction;
@@ -44,7 +45,9 @@ final class UnreachableHosts {
     private final Hosts hosts;
     private final Logger log;
     private final Map<UniqueAddress, Duration> silentSince = new TreeMap<>();
-    private final Set<UniqueAddress> hadMembers = new TreeSet<>();
+    /** The hosts on which the ring has had a node. */
+    private final Set<UniqueAddress> hostsThatHadNodes = new TreeSet<>();
+
     private Duration lastReconnect = Duration.ZERO;
 
     UnreachableHosts(ActorSystem<?> system, Hosts hosts, Logger log) {
@@ -54,9 +57,10 @@ final class UnreachableHosts {
     }
 
     /**
-     * Takes the steps that are due. Must be called about once per second.
+     * Downs the unreachable hosts that have no nodes, reconnects to silent hosts, and runs the leader's actions if Akka
+     * has suspended them. Must be called about once per second.
      *
-     * @param ring the view of a local member of the ring; a host without one downs no other
+     * @param ring the view of a local member of the ring; if empty, no host is downed
      */
     void check(Optional<RingView> ring, Duration now) {
         var state = cluster.state();
@@ -71,26 +75,36 @@ final class UnreachableHosts {
         ring.ifPresent(view -> downUnused(members, view, now));
         if (now.minus(lastReconnect).compareTo(RECONNECT_INTERVAL) >= 0) {
             lastReconnect = now;
-            silent.stream()
-                    .filter(host -> isSilentFor(RECONNECT_INTERVAL, host, now))
-                    .forEach(host -> ArteryAssociations.of(cluster.system())
-                            .ifPresent(associations -> associations.reconnect(host.address())));
+            reconnect(silent, now);
         }
-        if (!state.getUnreachable().isEmpty()
-                && cluster.selfAddress().equals(state.getLeader())
-                && !cluster.selfMember().status().equals(MemberStatus.exiting())) {
+        if (!state.getUnreachable().isEmpty() && isActiveLeader(state)) {
             leadWithoutConvergence();
         }
     }
 
+    private void reconnect(List<UniqueAddress> silentHosts, Duration now) {
+        for (var host : silentHosts) {
+            if (isSilentFor(RECONNECT_INTERVAL, host, now)) {
+                ArteryAssociations.of(cluster.system())
+                        .ifPresent(associations -> associations.reconnect(host.address()));
+            }
+        }
+    }
+
+    private boolean isActiveLeader(CurrentClusterState state) {
+        return cluster.selfAddress().equals(state.getLeader())
+                && !cluster.selfMember().status().equals(MemberStatus.exiting());
+    }
+
     /**
-     * Asks a member to admit this host, if gossip cannot tell it of this host. Akka gossips to no member that any other one
-     * reports as unreachable, so an end of a broken link does not learn of a host that has joined at the other end.
+     * Asks the sender of a greeting to admit this host, if the sender is an unreachable member that does not list this
+     * host. Akka does not gossip to a member that any other member reports as unreachable. If the link between two
+     * hosts is broken, one of them therefore never learns of a host that has joined through the other.
      *
      * @return whether the request was sent
      */
     boolean introduceIfUnknown(HostGreeting greeting) {
-        if (greeting.members().isEmpty() || greeting.counts(cluster.selfUniqueAddress())) {
+        if (greeting.members().isEmpty() || greeting.listsMember(cluster.selfUniqueAddress())) {
             return false;
         }
         for (var member : cluster.state().getUnreachable()) {
@@ -115,18 +129,22 @@ final class UnreachableHosts {
     private void downUnused(Collection<Member> members, RingView ring, Duration now) {
         var owners = hostsOf(ring.ring().nodes());
         var joiners = hostsOf(ring.joining().keySet());
-        hadMembers.retainAll(members.stream().map(Member::uniqueAddress).toList());
+        hostsThatHadNodes.retainAll(members.stream().map(Member::uniqueAddress).toList());
         for (var member : members) {
             var host = member.uniqueAddress();
             if (owners.contains(host.address())) {
-                hadMembers.add(host);
-            } else if (!joiners.contains(host.address())
-                    && !member.status().equals(MemberStatus.down())
-                    && isSilentFor(hadMembers.contains(host) ? Duration.ZERO : EMPTY_HOST_TIMEOUT, host, now)) {
+                hostsThatHadNodes.add(host);
+            } else if (!joiners.contains(host.address()) && isDueForDowning(member, now)) {
                 log.info("downing {}: it is unreachable, and the ring has no node on it", host.address());
                 cluster.down(host.address());
             }
         }
+    }
+
+    private boolean isDueForDowning(Member member, Duration now) {
+        var host = member.uniqueAddress();
+        var timeout = hostsThatHadNodes.contains(host) ? Duration.ZERO : EMPTY_HOST_TIMEOUT;
+        return !member.status().equals(MemberStatus.down()) && isSilentFor(timeout, host, now);
     }
 
     private List<Address> hostsOf(Collection<NodeId> nodes) {
@@ -137,12 +155,12 @@ final class UnreachableHosts {
     }
 
     /**
-     * Runs the leader's actions, which Akka suspends while any member is unreachable. A restarted host could not rejoin until
-     * then, because its previous incarnation must be removed first. Convergence only protects singletons and shards, which
-     * a host does not have; the changes of several leaders merge.
+     * Runs the leader's actions, which Akka suspends while any member is unreachable. Without these actions a restarted
+     * host could not rejoin, because its previous incarnation must be removed first. Skipping convergence is safe: it
+     * only protects singletons and shards, which a host does not have, and the changes of several leaders merge.
      *
-     * <p>Akka has no message for this. Its daemon evaluates the content of a gossip envelope on its own thread, and ignores
-     * an empty result.
+     * <p>Akka has no message that triggers the actions. However, its cluster daemon evaluates the content of a gossip
+     * envelope on the daemon's own thread, and ignores an empty result, so the actions run as that content.
      */
     private void leadWithoutConvergence() {
         var self = cluster.selfUniqueAddress();

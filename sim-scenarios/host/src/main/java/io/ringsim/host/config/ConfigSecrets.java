@@ -2,6 +2,7 @@ package io.ringsim.host.config;
 
 import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigObject;
+import com.typesafe.config.ConfigValue;
 import com.typesafe.config.ConfigValueFactory;
 import java.util.regex.Pattern;
 
@@ -16,21 +17,23 @@ final class ConfigSecrets {
      *
      * @param knownKeys the valid keys of the section; empty if the user chooses the names, as in {@code keyspaces}
      */
-    static ConfigObject masked(ConfigObject section, ConfigObject knownKeys) {
-        var shown = section;
+    static ConfigObject maskSecrets(ConfigObject section, ConfigObject knownKeys) {
+        var result = section;
         for (var entry : section.entrySet()) {
             var key = entry.getKey();
             boolean isUnknown = !knownKeys.isEmpty() && !knownKeys.containsKey(key);
-            if (!isUnknown && entry.getValue() instanceof ConfigObject deeper) {
-                shown = shown.withValue(
-                        key, masked(deeper, knownKeys.get(key) instanceof ConfigObject keys ? keys : knownKeys));
-            } else if (isUnknown
-                    || (SECRET.matcher(key).find()
-                            && !entry.getValue().unwrapped().equals(""))) {
-                shown = shown.withValue(key, ConfigValueFactory.fromAnyRef("***"));
+            if (!isUnknown && entry.getValue() instanceof ConfigObject subsection) {
+                var subsectionKeys = knownKeys.get(key) instanceof ConfigObject keys ? keys : knownKeys;
+                result = result.withValue(key, maskSecrets(subsection, subsectionKeys));
+            } else if (isUnknown || isSecret(key, entry.getValue())) {
+                result = result.withValue(key, ConfigValueFactory.fromAnyRef("***"));
             }
         }
-        return shown;
+        return result;
+    }
+
+    private static boolean isSecret(String key, ConfigValue value) {
+        return SECRET.matcher(key).find() && !value.unwrapped().equals("");
     }
 
     /**
@@ -43,7 +46,9 @@ final class ConfigSecrets {
         } else if (!(invalid instanceof ConfigException.Parse || invalid instanceof ConfigException.BadPath)) {
             return message;
         }
-        var shown = message.replaceFirst("(?s)['\"].*", "...");
-        return shown.equals(message) ? message : shown + " (a value with special characters needs double quotes)";
+        var truncated = message.replaceFirst("(?s)['\"].*", "...");
+        return truncated.equals(message)
+                ? message
+                : truncated + " (a value with special characters needs double quotes)";
     }
 }

@@ -34,12 +34,15 @@ final class HoconExpansion {
     private final ConfigObject root;
 
     /** The substitutions that are being followed, outermost first. */
-    private final List<ConfigValue> following = new ArrayList<>();
+    private final List<ConfigValue> activeSubstitutions = new ArrayList<>();
 
     /** For each value that is defined several times and is being visited, the index of the next older definition. */
     private final IdentityHashMap<ConfigValue, Integer> olderDefinition = new IdentityHashMap<>();
 
-    /** The number of completed visits of each such value. It grows within a definition that refers to its own key. */
+    /**
+     * For each value that is defined several times, the number of completed visits. If the number grows during the
+     * visit of one definition, that definition refers to its own key, and has therefore included the older definitions.
+     */
     private final IdentityHashMap<ConfigValue, Integer> completedVisits = new IdentityHashMap<>();
 
     private long size;
@@ -57,13 +60,18 @@ final class HoconExpansion {
      * @throws com.typesafe.config.ConfigException if a substitution cannot be resolved
      */
     static Config resolve(Path file, Config unresolved) {
-        new HoconExpansion(file, unresolved.root()).visit(unresolved.root(), List.of(), 0, 0);
+        new HoconExpansion(file, unresolved.root()).visit(unresolved.root(), List.of(), /* depth= */ 0, /* steps= */ 0);
         return unresolved.resolve();
     }
 
-    /** Visits the part of a value at a path, or the whole value if the path is empty. */
+    /**
+     * Adds the size of the part of a value at a path, or of the whole value if the path is empty.
+     *
+     * @param depth the nesting depth of the value in the resolved configuration
+     * @param steps the number of nested values and substitutions that have led to the value
+     */
     private void visit(ConfigValue value, List<String> path, int depth, int steps) {
-        count(VALUE_SIZE, value);
+        addSize(VALUE_SIZE, value);
         if (depth > HoconFile.MAX_DEPTH || steps > MAX_STEPS) {
             throw HoconFile.tooDeep(
                     fileOf(offendingValue(value)),
@@ -84,19 +92,20 @@ final class HoconExpansion {
                 visit(child, path.subList(1, path.size()), depth, steps);
             }
         } else if (value instanceof ConfigObject object) {
-            object.forEach((key, child) -> {
-                count(key.length(), child);
-                visit(child, path, depth + 1, steps);
-            });
+            object.forEach((key, child) -> visitField(key, child, depth + 1, steps));
         } else if (value instanceof ConfigList list) {
             list.forEach(item -> visit(item, path, depth + 1, steps));
         } else {
-            count(
-                    value.unwrapped() instanceof String text
-                            ? text.length()
-                            : value.render().length(),
-                    value);
+            int length = value.unwrapped() instanceof String text
+                    ? text.length()
+                    : value.render().length();
+            addSize(length, value);
         }
+    }
+
+    private void visitField(String key, ConfigValue value, int depth, int steps) {
+        addSize(key.length(), value);
+        visit(value, List.of(), depth, steps);
     }
 
     /** Visits the definitions of a key, newest first. In a definition, the key itself stands for the older ones. */
@@ -121,23 +130,24 @@ final class HoconExpansion {
 
     @SuppressWarnings("ReferenceEquality") // equal substitutions in different places are different steps
     private void follow(ConfigValue substitution, List<String> path, int depth, int steps) {
-        if (following.stream().anyMatch(outer -> outer == substitution)) {
+        if (activeSubstitutions.stream().anyMatch(outer -> outer == substitution)) {
             return; // the library reports the cycle
         }
-        following.add(substitution);
+        activeSubstitutions.add(substitution);
+        // Strips the syntax of ${path}, ${?path} and ${path[]}.
         var name = substitution.render(ConfigRenderOptions.concise()).replaceAll("^\\$\\{\\??|(\\[])?}$", "");
         var target = new ArrayList<>(ConfigUtil.splitPath(name));
         target.addAll(path);
         visit(root, target, depth, steps);
         // In an included file, a substitution is looked up below the place of the include, and then from the root.
-        int prefix = (Integer) field(substitution, "prefixLength");
-        if (prefix > 0) {
-            visit(root, target.subList(prefix, target.size()), depth, steps);
+        int prefixLength = (Integer) field(substitution, "prefixLength");
+        if (prefixLength > 0) {
+            visit(root, target.subList(prefixLength, target.size()), depth, steps);
         }
-        following.remove(following.size() - 1);
+        activeSubstitutions.remove(activeSubstitutions.size() - 1);
     }
 
-    private void count(int addedSize, ConfigValue value) {
+    private void addSize(int addedSize, ConfigValue value) {
         size += addedSize;
         if (size > MAX_SIZE) {
             var offendingValue = offendingValue(value);
@@ -149,8 +159,11 @@ final class HoconExpansion {
         }
     }
 
+    /**
+     * Returns the value that an error points to: the outermost substitution being followed, or else the visited value.
+     */
     private ConfigValue offendingValue(ConfigValue visited) {
-        return following.isEmpty() ? visited : following.get(0);
+        return activeSubstitutions.isEmpty() ? visited : activeSubstitutions.get(0);
     }
 
     private String fileOf(ConfigValue value) {
@@ -167,8 +180,8 @@ final class HoconExpansion {
             var field = value.getClass().getDeclaredField(name);
             field.setAccessible(true);
             return field.get(value);
-        } catch (ReflectiveOperationException changed) {
-            throw new IllegalStateException("this version of Typesafe Config is not supported", changed);
+        } catch (ReflectiveOperationException failure) {
+            throw new IllegalStateException("this version of Typesafe Config is not supported", failure);
         }
     }
 }

@@ -51,9 +51,9 @@ public final class HoconFile implements ConfigIncluder, ConfigIncluderFile, Conf
 
     private final Path root;
     private final boolean allowsIncludes;
-    private @Nullable ConfigIncluder library;
-    private int includes;
-    private long characters;
+    private @Nullable ConfigIncluder libraryIncluder;
+    private int includeCount;
+    private long characterCount;
 
     private HoconFile(Path root, boolean allowsIncludes) {
         this.root = root;
@@ -67,8 +67,8 @@ public final class HoconFile implements ConfigIncluder, ConfigIncluderFile, Conf
      * @throws com.typesafe.config.ConfigException if the syntax is invalid
      */
     static Config parse(Path file) {
-        var includer = new HoconFile(file, true);
-        var text = includer.check(file);
+        var includer = new HoconFile(file, /* allowsIncludes= */ true);
+        var text = includer.readChecked(file);
         var options = ConfigParseOptions.defaults()
                 .setOriginDescription(file.toString())
                 .setIncluder(includer);
@@ -91,7 +91,7 @@ public final class HoconFile implements ConfigIncluder, ConfigIncluderFile, Conf
      * @throws com.typesafe.config.ConfigException if the syntax is invalid
      */
     public static Config parseUntrusted(Path name, String text) {
-        var includer = new HoconFile(name, false);
+        var includer = new HoconFile(name, /* allowsIncludes= */ false);
         includer.checkLimits(name, text);
         try {
             var config = ConfigFactory.parseString(
@@ -115,13 +115,13 @@ public final class HoconFile implements ConfigIncluder, ConfigIncluderFile, Conf
     }
 
     private static BadInputException tooDeep(String file, StackOverflowError cause) {
-        return BadInputException.at(file, 0, TOO_DEEP, DEPTH_REMEDY, cause);
+        return BadInputException.at(file, /* line= */ 0, TOO_DEEP, DEPTH_REMEDY, cause);
     }
 
-    private String check(Path file) {
+    private String readChecked(Path file) {
         String text;
         try {
-            text = new String(Source.bytes(file, Source.MAX_SETTINGS_BYTES), StandardCharsets.UTF_8);
+            text = new String(Source.readBytes(file, Source.MAX_SETTINGS_BYTES), StandardCharsets.UTF_8);
         } catch (IOException unreadable) {
             throw BadInputException.in(file.toString(), "cannot be read", "specify a readable HOCON file", unreadable);
         }
@@ -132,9 +132,10 @@ public final class HoconFile implements ConfigIncluder, ConfigIncluderFile, Conf
         return text;
     }
 
+    /** Adds a text to the total length of the configuration, and checks that total and the nesting of the text. */
     private void checkLimits(Path file, String text) {
-        characters += text.length();
-        if (characters > MAX_CHARACTERS) {
+        characterCount += text.length();
+        if (characterCount > MAX_CHARACTERS) {
             throw BadInputException.in(
                     file.toString(),
                     "makes the configuration longer than " + MAX_CHARACTERS + " characters",
@@ -149,8 +150,8 @@ public final class HoconFile implements ConfigIncluder, ConfigIncluderFile, Conf
                 depth--;
             }
             if (depth > MAX_DEPTH) {
-                throw tooDeep(file.toString(), (int)
-                        text.substring(0, token.end()).lines().count());
+                int line = (int) text.substring(0, token.end()).lines().count();
+                throw tooDeep(file.toString(), line);
             }
         }
     }
@@ -165,7 +166,8 @@ public final class HoconFile implements ConfigIncluder, ConfigIncluderFile, Conf
     /** Counts an include, and checks each file that its name can stand for. */
     private void checkInclude(String name, UnaryOperator<String> locate) {
         checkIncludesAreAllowed(name);
-        if (++includes > MAX_INCLUDES) {
+        includeCount++;
+        if (includeCount > MAX_INCLUDES) {
             throw BadInputException.in(
                     root.toString(),
                     "has more than " + MAX_INCLUDES + " includes, the last of " + name,
@@ -178,15 +180,15 @@ public final class HoconFile implements ConfigIncluder, ConfigIncluderFile, Conf
                     throw BadInputException.in(
                             root.toString(), "includes " + file + ", which is not a regular file", "include a file");
                 }
-                check(file.toPath());
+                readChecked(file.toPath());
             }
         }
     }
 
     @Override
     public ConfigIncluder withFallback(ConfigIncluder fallback) {
-        if (library == null) {
-            library = fallback;
+        if (libraryIncluder == null) {
+            libraryIncluder = fallback;
         }
         return this;
     }
@@ -194,15 +196,18 @@ public final class HoconFile implements ConfigIncluder, ConfigIncluderFile, Conf
     @Override
     public ConfigObject include(ConfigIncludeContext context, String name) {
         if (name.matches("(?is)\\s*(url:)?(https?|ftp|file|jar|jrt|jmod|mailto):.*")) {
-            throw urlInclude(name);
+            throw urlIncludeError(name);
         }
-        checkInclude(name, candidate -> {
-            var included = context.relativeTo(candidate);
-            return included == null
-                    ? ""
-                    : Objects.requireNonNullElse(included.origin().filename(), "");
-        });
-        return Objects.requireNonNull(library).include(context, name);
+        checkInclude(name, candidate -> locateInclude(context, candidate));
+        return Objects.requireNonNull(libraryIncluder).include(context, name);
+    }
+
+    /** Returns the path of an included file, or an empty string if the name stands for no file. */
+    private static String locateInclude(ConfigIncludeContext context, String name) {
+        var included = context.relativeTo(name);
+        return included == null
+                ? ""
+                : Objects.requireNonNullElse(included.origin().filename(), "");
     }
 
     @Override
@@ -220,10 +225,11 @@ public final class HoconFile implements ConfigIncluder, ConfigIncluderFile, Conf
 
     @Override
     public ConfigObject includeURL(ConfigIncludeContext context, URL url) {
-        throw urlInclude(url.toString());
+        throw urlIncludeError(url.toString());
     }
 
-    private BadInputException urlInclude(String url) {
+    /** Returns the error for the include of a URL. Throws a more general error if no include is allowed at all. */
+    private BadInputException urlIncludeError(String url) {
         checkIncludesAreAllowed("the URL " + url);
         return BadInputException.in(
                 root.toString(),

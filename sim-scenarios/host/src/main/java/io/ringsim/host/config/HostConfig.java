@@ -12,6 +12,7 @@ import io.ringsim.host.HostKeys;
 import io.ringsim.host.HostSettings;
 import io.ringsim.host.cluster.HandshakeSerializer;
 import io.ringsim.host.disk.DataDirectories;
+import io.ringsim.host.schema.SchemaFileUpdater;
 import io.ringsim.host.security.RenewingTls;
 import io.ringsim.input.BadInputException;
 import io.ringsim.input.Problem;
@@ -31,7 +32,6 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 
 /**
@@ -44,16 +44,16 @@ import javax.net.ssl.SSLContext;
  * @param warnings warnings about unknown keys and unsafe settings
  */
 public record HostConfig(String name, HostSettings settings, Admin admin, Config akka, List<Problem> warnings) {
-    /** The key in {@link #akka} with the path of the {@code storage-conf.xml} that the configuration was made from, if any. */
-    public static final String STORAGE_CONF = "ringsim.storage-conf";
+    /** The name of every host's actor system. */
+    public static final String SYSTEM = "ringsim";
 
     private static final String ROOT = HostKeys.ROOT;
     private static final String ARTERY_TLS = "akka.remote.artery.ssl";
     private static final String DOWNING_PROVIDER = "akka.cluster.downing-provider-class";
 
     private static final Config RECOMMENDED = ConfigFactory.parseResources(HostConfig.class, "standalone.conf")
-            .withFallback(HostNetwork.recommended())
-            .withFallback(ClusterLayer.recommended());
+            .withFallback(HostNetwork.recommendedConfig())
+            .withFallback(ClusterLayer.recommendedConfig());
 
     /**
      * The address of the admin HTTP server, and the file with the token for operations. Without a token, operations are
@@ -82,7 +82,7 @@ public record HostConfig(String name, HostSettings settings, Admin admin, Config
         try {
             return of(file, HoconFile.parse(file));
         } catch (ConfigException invalid) {
-            throw problem(file, line(invalid), plain(invalid), "correct the syntax");
+            throw badInput(file, invalid, "correct the syntax");
         }
     }
 
@@ -92,43 +92,58 @@ public record HostConfig(String name, HostSettings settings, Admin admin, Config
      * @param file the file that it came from, for error messages
      * @throws BadInputException with all errors in the configuration
      */
-    public static HostConfig of(Path file, Config written) {
-        return of(file, written, ConfigFactory::load);
+    public static HostConfig of(Path file, Config parsed) {
+        return of(file, parsed, ConfigFactory::load);
     }
 
     /** Builds a configuration whose unset keys come from the given defaults instead of {@code ConfigFactory.load()}. */
-    public static HostConfig of(Path file, Config written, Supplier<Config> defaults) {
-        var problems = new Problems();
-
-        Config whole;
+    public static HostConfig of(Path file, Config parsed, Supplier<Config> defaults) {
+        Config resolved;
         try {
-            whole = HoconExpansion.resolve(
-                    file, written.withFallback(RECOMMENDED).withFallback(defaults.get()));
+            resolved = HoconExpansion.resolve(
+                    file, parsed.withFallback(RECOMMENDED).withFallback(defaults.get()));
         } catch (ConfigException unresolved) {
-            throw problem(file, line(unresolved), plain(unresolved), "give it a value");
+            throw badInput(file, unresolved, "give it a value");
         }
-        var keys = new HostKeys(file, whole.getConfig(ROOT), problems);
+        var problems = new Problems();
+        // Reading a key records its problems, so every key is read before throwIfAny() reports them together.
+        var keys = new HostKeys(file, resolved.getConfig(ROOT), problems);
         var settings = keys.settings();
         keys.checkGcThresholds();
-        keys.checkInternodeTls(whole.hasPath(STORAGE_CONF) ? "RINGSIM_JAVA_OPTS=-D" + ROOT + "." : "");
-        if (!whole.getString(HostKeys.TRANSPORT).equals("tcp")
-                || !whole.getValue(ARTERY_TLS).equals(defaults.get().getValue(ARTERY_TLS))) {
+        keys.checkInternodeTls(
+                resolved.hasPath(SchemaFileUpdater.STORAGE_CONF) ? "RINGSIM_JAVA_OPTS=-D" + ROOT + "." : "");
+        checkArteryTransport(file, resolved, defaults, problems);
+        var akka = buildAkkaConfig(keys, resolved, tls(settings).isPresent());
+        var admin = new Admin(
+                keys.text("admin.address"), keys.port("admin.port"), keys.file("admin.token-file"), keys.adminTls());
+        keys.directories(); // only to record the problems of these keys
+        OpenPorts.warning(file, settings).ifPresent(problems::add);
+        warnOfDowningSettings(file, resolved, defaults, problems);
+        problems.throwIfAny();
+        return new HostConfig(keys.text("name"), settings, admin, akka, problems.warnings());
+    }
+
+    private static void checkArteryTransport(Path file, Config resolved, Supplier<Config> defaults, Problems problems) {
+        if (!resolved.getString(HostKeys.TRANSPORT).equals("tcp") || isOverridden(ARTERY_TLS, resolved, defaults)) {
             problems.add(Problem.error(
                     file.toString(),
                     "a host sets " + HostKeys.TRANSPORT + " and " + ARTERY_TLS + " itself",
                     "remove them, and set " + ROOT + ".internode-tls, which covers messages and streamed files"));
         }
-        var akka = akka(keys, whole, tls(settings).isPresent());
-        var admin = new Admin(
-                keys.text("admin.address"), keys.port("admin.port"), keys.file("admin.token-file"), keys.adminTls());
-        keys.directories();
-        OpenPorts.warning(file, settings).ifPresent(problems::add);
-        Stream.of(DOWNING_PROVIDER, "akka.cluster.split-brain-resolver")
-                .filter(key -> !whole.getValue(key).equals(defaults.get().getValue(key)))
-                .forEach(key -> problems.add(Problem.warning(
-                        file.toString(), key + " has no effect, because a partition downs no host", "remove it")));
-        problems.throwIfAny();
-        return new HostConfig(keys.text("name"), settings, admin, akka, problems.warnings());
+    }
+
+    private static void warnOfDowningSettings(
+            Path file, Config resolved, Supplier<Config> defaults, Problems problems) {
+        for (var key : List.of(DOWNING_PROVIDER, "akka.cluster.split-brain-resolver")) {
+            if (isOverridden(key, resolved, defaults)) {
+                problems.add(Problem.warning(
+                        file.toString(), key + " has no effect, because a partition downs no host", "remove it"));
+            }
+        }
+    }
+
+    private static boolean isOverridden(String key, Config resolved, Supplier<Config> defaults) {
+        return !resolved.getValue(key).equals(defaults.get().getValue(key));
     }
 
     /** Returns the context for mutual TLS between hosts, which Artery shares with the stream port. */
@@ -154,16 +169,15 @@ public record HostConfig(String name, HostSettings settings, Admin admin, Config
         return settings.channels().flatMap(DataChannelSettings::tls);
     }
 
-    private static Config akka(HostKeys keys, Config whole, boolean hasTls) {
+    private static Config buildAkkaConfig(HostKeys keys, Config resolved, boolean hasTls) {
         Map<String, Object> akkaSettings = new LinkedHashMap<>();
         akkaSettings.put("akka.actor.provider", "cluster");
         akkaSettings.put(HostKeys.TRANSPORT, hasTls ? "tls-tcp" : "tcp");
         akkaSettings.put("akka.remote.artery.canonical.hostname", keys.text("listen-address"));
         akkaSettings.put("akka.remote.artery.canonical.port", keys.port("port"));
         akkaSettings.put("akka.remote.artery.bind.hostname", keys.bindAddress());
-        akkaSettings.put(
-                "akka.cluster.seed-nodes",
-                List.of()); // ClusterFormation joins, because an empty seed must not start a cluster
+        // ClusterFormation joins the cluster instead of Akka, because a seed without data must not start a cluster.
+        akkaSettings.put("akka.cluster.seed-nodes", List.of());
         akkaSettings.put(DOWNING_PROVIDER, ""); // ClusterFormation downs hosts
         akkaSettings.put(HandshakeSerializer.SETTING, HandshakeSerializer.class.getName());
         akkaSettings.put("akka.coordinated-shutdown.phases.before-service-unbind.timeout", "100s");
@@ -171,21 +185,19 @@ public record HostConfig(String name, HostSettings settings, Admin admin, Config
         for (var entry : akkaSettings.entrySet()) {
             config = config.withValue(entry.getKey(), ConfigValueFactory.fromAnyRef(entry.getValue()));
         }
-        return config.withFallback(whole);
+        return config.withFallback(resolved);
     }
 
-    /** The name of every host's actor system. */
-    public static final String SYSTEM = "ringsim";
-
-    private static BadInputException problem(Path file, int line, String description, String remedy) {
-        return BadInputException.at(file.toString(), line, description, remedy);
+    private static BadInputException badInput(Path file, ConfigException cause, String remedy) {
+        return BadInputException.at(file.toString(), lineOf(cause), messageOf(cause), remedy);
     }
 
-    private static int line(ConfigException invalid) {
+    private static int lineOf(ConfigException invalid) {
         return invalid.origin() == null ? 0 : invalid.origin().lineNumber();
     }
 
-    private static String plain(ConfigException invalid) {
+    /** Returns the message of an error without its {@code file: line:} prefix, and without quoted text. */
+    private static String messageOf(ConfigException invalid) {
         return ConfigSecrets.withoutQuotedText(
                 invalid, String.valueOf(invalid.getMessage()).replaceFirst("^[^:]*: \\d+: ", ""));
     }
@@ -209,9 +221,9 @@ public record HostConfig(String name, HostSettings settings, Admin admin, Config
     }
 
     /** Returns the effective settings as JSON, with passwords masked. */
-    public String rendered() {
+    public String render() {
         var effective = HostKeys.keysOf(settings.tuning()).withFallback(akka.getConfig(ROOT));
-        return ConfigSecrets.masked(effective.root(), HostKeys.KNOWN.root())
+        return ConfigSecrets.maskSecrets(effective.root(), HostKeys.DEFAULTS.root())
                 .render(ConfigRenderOptions.concise().setFormatted(true));
     }
 
@@ -221,6 +233,7 @@ public record HostConfig(String name, HostSettings settings, Admin admin, Config
         return "the configuration of " + name;
     }
 
+    /** Returns a key in double quotes, so that it is one element of a HOCON path. */
     public static String quoted(String key) {
         return ConfigUtil.quoteString(key);
     }

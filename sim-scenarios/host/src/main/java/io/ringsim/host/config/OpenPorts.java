@@ -15,10 +15,10 @@ public final class OpenPorts {
 
     /** Returns a warning if authentication is enabled, and the ports between hosts have no TLS. */
     public static Optional<Problem> warning(Path file, HostSettings settings) {
-        if (HostConfig.tls(settings).isPresent()
-                || settings.clients()
-                        .filter(ports -> !ports.admission().allowsAnonymous())
-                        .isEmpty()) {
+        boolean requiresLogin = settings.clients()
+                .filter(ports -> !ports.admission().allowsAnonymous())
+                .isPresent();
+        if (HostConfig.tls(settings).isPresent() || !requiresLogin) {
             return Optional.empty();
         }
         return Optional.of(Problem.warning(

@@ -21,7 +21,7 @@ import java.util.function.Function;
 public final class CqlListener extends AbstractBehavior<CqlListener.Command> {
     sealed interface Command {}
 
-    private record Outcome(CqlServer.BindStatus opened) implements Command {}
+    private record BindAttempted(CqlServer.BindStatus status) implements Command {}
 
     private enum Retry implements Command {
         INSTANCE
@@ -43,32 +43,35 @@ public final class CqlListener extends AbstractBehavior<CqlListener.Command> {
      */
     record Start(boolean isRestart, boolean isAwaited) {}
 
-    static final Duration RETRY = Duration.ofSeconds(5);
+    static final Duration RETRY_DELAY = Duration.ofSeconds(5);
     private static final Duration REBIND_DELAY = Duration.ofMillis(50);
     private static final int REBINDS_MAX = 100;
 
     private final TimerScheduler<Command> timers;
     private final NodeId node;
     private final InetSocketAddress address;
-    private final Function<ActorRef<CqlServer.BindStatus>, Behavior<?>> server;
+    private final Function<ActorRef<CqlServer.BindStatus>, Behavior<?>> serverFactory;
     private final ActorRef<ListenerState> owner;
+    /** The problem that was last logged, or an empty string if there has been none since the server last listened. */
     private String lastProblem = "";
+    /** The remaining quick and silent retries, which wait for the node's previous server to release the port. */
     private int rebindsLeft;
+    /** Whether a caller receives the next result, so that a failure need not be logged. */
     private boolean isAwaited;
 
     /**
      * Returns the supervisor, which starts the server at once.
      *
-     * @param server creates the server's behavior for each start; the server reports whether it is listening
+     * @param serverFactory creates the server's behavior for each start; the server reports whether it is listening
      */
     static Behavior<Command> create(
             NodeId node,
             InetSocketAddress address,
             Start start,
-            Function<ActorRef<CqlServer.BindStatus>, Behavior<?>> server,
+            Function<ActorRef<CqlServer.BindStatus>, Behavior<?>> serverFactory,
             ActorRef<ListenerState> owner) {
-        return Behaviors.setup(context ->
-                Behaviors.withTimers(timers -> new CqlListener(context, timers, node, address, start, server, owner)));
+        return Behaviors.setup(context -> Behaviors.withTimers(
+                timers -> new CqlListener(context, timers, node, address, start, serverFactory, owner)));
     }
 
     private CqlListener(
@@ -77,70 +80,70 @@ public final class CqlListener extends AbstractBehavior<CqlListener.Command> {
             NodeId node,
             InetSocketAddress address,
             Start start,
-            Function<ActorRef<CqlServer.BindStatus>, Behavior<?>> server,
+            Function<ActorRef<CqlServer.BindStatus>, Behavior<?>> serverFactory,
             ActorRef<ListenerState> owner) {
         super(context);
         context.setLoggerName(CqlListener.class);
         this.timers = timers;
         this.node = node;
         this.address = address;
-        this.server = server;
+        this.serverFactory = serverFactory;
         this.owner = owner;
         this.rebindsLeft = start.isRestart() ? REBINDS_MAX : 0;
         this.isAwaited = start.isAwaited();
         owner.tell(new ListenerState(node, Optional.of("its CQL server is starting"), Optional.empty()));
-        open();
+        startServer();
     }
 
     @Override
     public Receive<Command> createReceive() {
         return newReceiveBuilder()
-                .onMessageEquals(Retry.INSTANCE, this::open)
-                .onMessage(Outcome.class, outcome -> onOutcome(outcome.opened()))
+                .onMessageEquals(Retry.INSTANCE, this::startServer)
+                .onMessage(BindAttempted.class, attempt -> onBindAttempted(attempt.status()))
                 .onSignal(ChildFailed.class, this::onFailed)
                 .onSignal(Terminated.class, closed -> this) // The server has already reported the reason.
                 .build();
     }
 
-    private Behavior<Command> open() {
-        var opened = getContext().messageAdapter(CqlServer.BindStatus.class, Outcome::new);
-        getContext().watch(getContext().spawnAnonymous(server.apply(opened)));
+    private Behavior<Command> startServer() {
+        var replyTo = getContext().messageAdapter(CqlServer.BindStatus.class, BindAttempted::new);
+        getContext().watch(getContext().spawnAnonymous(serverFactory.apply(replyTo)));
         return this;
     }
 
-    private Behavior<Command> onOutcome(CqlServer.BindStatus opened) {
-        if (opened instanceof CqlServer.Listening listening) {
+    private Behavior<Command> onBindAttempted(CqlServer.BindStatus status) {
+        if (status instanceof CqlServer.Listening listening) {
             if (!lastProblem.isEmpty()) { // otherwise the start-up log reports the address
                 getContext().getLog().info("{} is listening for CQL clients on {}", node, listening.address());
             }
             lastProblem = "";
             isAwaited = false;
             rebindsLeft = 0;
-            owner.tell(new ListenerState(node, Optional.empty(), Optional.of(opened)));
+            owner.tell(new ListenerState(node, Optional.empty(), Optional.of(status)));
             return this;
         } else if (rebindsLeft > 0) {
             rebindsLeft--;
             timers.startSingleTimer(Retry.INSTANCE, REBIND_DELAY);
             return this;
-        } else if (opened instanceof CqlServer.Closed closed) {
+        } else if (status instanceof CqlServer.Closed closed) {
             return scheduleRetry("clients cannot reach it at " + address + ": " + closed.reason(), closed);
         }
-        throw new IllegalStateException("unknown: " + opened);
+        throw new IllegalStateException("unknown: " + status);
     }
 
     private Behavior<Command> onFailed(ChildFailed failed) {
         var problem = "its CQL server failed: " + failed.cause();
-        return scheduleRetry(problem, new CqlServer.Closed(false, problem));
+        return scheduleRetry(problem, new CqlServer.Closed(/* isBindFailure= */ false, problem));
     }
 
     private Behavior<Command> scheduleRetry(String problem, CqlServer.Closed result) {
         if (!isAwaited && !problem.equals(lastProblem)) {
-            getContext().getLog().error("{}: {}. Retrying every {}", node, problem, Amounts.duration(RETRY));
+            getContext().getLog().error("{}: {}. Retrying every {}", node, problem, Amounts.duration(RETRY_DELAY));
             lastProblem = problem;
         }
         isAwaited = false;
         owner.tell(new ListenerState(node, Optional.of(problem), Optional.of(result)));
-        timers.startSingleTimer(Retry.INSTANCE, RETRY);
+        timers.startSingleTimer(Retry.INSTANCE, RETRY_DELAY);
         return this;
     }
 }

@@ -32,17 +32,17 @@ public final class CqlListeners {
 
     private final ActorContext<?> host;
     private final ClientPorts ports;
-    private final CqlClusterInfo facts;
+    private final CqlClusterInfo clusterInfo;
     private final CqlHooks hooks;
     private final Interceptor interceptor;
     private final ActorRef<CqlListener.ListenerState> owner;
     private final SortedMap<NodeId, ActorRef<?>> listeners = new TreeMap<>();
     private final SortedMap<NodeId, CqlServer.BindStatus> results = new TreeMap<>();
     /** The ports that nodes have listened on. A node keeps its port across restarts. The CQL servers read this map. */
-    private final SortedMap<NodeId, Integer> bound = new ConcurrentSkipListMap<>();
+    private final SortedMap<NodeId, Integer> boundPorts = new ConcurrentSkipListMap<>();
 
     /** The last address that each host name resolved to. The CQL servers read and update this map. */
-    private final SortedMap<String, InetAddress> resolved = new ConcurrentSkipListMap<>();
+    private final SortedMap<String, InetAddress> resolvedAddresses = new ConcurrentSkipListMap<>();
 
     /**
      * Creates the servers as children of the host's actor.
@@ -52,7 +52,7 @@ public final class CqlListeners {
      */
     public CqlListeners(
             ActorContext<?> host,
-            String cluster,
+            String clusterName,
             ClientPorts ports,
             Hosts hosts,
             CqlHooks hooks,
@@ -60,25 +60,29 @@ public final class CqlListeners {
             ActorRef<CqlListener.ListenerState> owner) {
         this.host = host;
         this.ports = ports;
-        this.facts = new CqlClusterInfo(
-                cluster,
-                node -> hooks.addressOf(node)
-                        .or(() -> hosts.hostOf(node)
-                                .filter(hostAddress -> portOf(node) != 0)
-                                .flatMap(hostAddress ->
-                                        resolve(hostAddress.getHost().orElse(ports.bindAddress()), portOf(node)))));
+        this.clusterInfo =
+                new CqlClusterInfo(clusterName, node -> hooks.addressOf(node).or(() -> deriveAddress(node, hosts)));
         this.hooks = hooks;
         this.interceptor = interceptor;
         this.owner = owner;
         var first = new InetSocketAddress(ports.bindAddress(), ports.first());
-        if (ports.admission().allowsAnonymous()
-                && (first.isUnresolved() || !first.getAddress().isLoopbackAddress())) {
+        boolean isLoopback = !first.isUnresolved() && first.getAddress().isLoopbackAddress();
+        if (ports.admission().allowsAnonymous() && !isLoopback) {
             host.getLog()
                     .warn(
                             "Authentication is off: any client that reaches port {} of {} can read and write. Set cql-users",
                             ports.first(),
                             ports.bindAddress());
         }
+    }
+
+    /** Returns the address of a node's host with the node's port, or empty if either is unknown. */
+    private Optional<InetSocketAddress> deriveAddress(NodeId node, Hosts hosts) {
+        var hostAddress = hosts.hostOf(node);
+        if (hostAddress.isEmpty() || portOf(node) == 0) {
+            return Optional.empty();
+        }
+        return resolve(hostAddress.get().getHost().orElse(ports.bindAddress()), portOf(node));
     }
 
     /**
@@ -88,15 +92,15 @@ public final class CqlListeners {
     private Optional<InetSocketAddress> resolve(String name, int port) {
         var current = new InetSocketAddress(name, port);
         if (!current.isUnresolved()) {
-            resolved.put(name, current.getAddress());
+            resolvedAddresses.put(name, current.getAddress());
         }
-        return Optional.ofNullable(resolved.get(name)).map(address -> new InetSocketAddress(address, port));
+        return Optional.ofNullable(resolvedAddresses.get(name)).map(address -> new InetSocketAddress(address, port));
     }
 
     /** Returns the port of a node, or 0 if the node takes any free port and has not listened yet. */
     private int portOf(NodeId node) {
         if (ports.first() == 0) {
-            return bound.getOrDefault(node, 0);
+            return boundPorts.getOrDefault(node, 0);
         }
         return ports.first() + numberOf(node) - 1;
     }
@@ -117,7 +121,7 @@ public final class CqlListeners {
      * @param isAwaited whether a caller waits for the node to serve
      * @param delay wraps the behavior of a server that starts, to delay it
      */
-    public void changed(
+    public void onModeChanged(
             NodeId node,
             Mode mode,
             Optional<ActorRef<Node.Command>> actor,
@@ -125,7 +129,8 @@ public final class CqlListeners {
             BiFunction<ActorRef<Node.Command>, Behavior<?>, Behavior<?>> delay) {
         if (mode == Mode.NORMAL && actor.isPresent()) {
             listeners.computeIfAbsent(
-                    node, any -> host.spawnAnonymous(delay.apply(actor.get(), listener(node, actor.get(), isAwaited))));
+                    node,
+                    any -> host.spawnAnonymous(delay.apply(actor.get(), createListener(node, actor.get(), isAwaited))));
         } else if (mode == Mode.DRAINING || mode.hasLeft()) {
             stop(node);
         }
@@ -136,30 +141,33 @@ public final class CqlListeners {
         return listeners.containsKey(node) && !results.containsKey(node);
     }
 
-    private Behavior<CqlListener.Command> listener(NodeId node, ActorRef<Node.Command> actor, boolean isAwaited) {
+    private Behavior<CqlListener.Command> createListener(NodeId node, ActorRef<Node.Command> actor, boolean isAwaited) {
         var address = hooks.addressOf(node).orElseGet(() -> new InetSocketAddress(ports.bindAddress(), portOf(node)));
         return CqlListener.create(
                 node,
                 address,
-                new CqlListener.Start(bound.containsKey(node), isAwaited),
+                new CqlListener.Start(/* isRestart= */ boundPorts.containsKey(node), isAwaited),
                 opened -> Behaviors.<CqlServer.Command>setup(server -> {
                     hooks.serverStarted(node, server.getSelf());
-                    return CqlServer.create(actor, address, facts, interceptor, ports.admission(), opened);
+                    return CqlServer.create(actor, address, clusterInfo, interceptor, ports.admission(), opened);
                 }),
                 owner);
     }
 
     /** Records the result of a server's attempt to listen, unless the server was stopped in the meantime. */
-    public void attempted(NodeId node, CqlServer.BindStatus result) {
+    public void recordAttempt(NodeId node, CqlServer.BindStatus result) {
         if (listeners.containsKey(node)) {
             results.put(node, result);
             if (result instanceof CqlServer.Listening listening) {
-                bound.put(node, listening.address().getPort());
+                boundPorts.put(node, listening.address().getPort());
             }
         }
     }
 
-    /** Returns whether a node's server listens: completed, failed with the reason, or empty while the server starts. */
+    /**
+     * Returns {@code Completed} if a node's server listens, {@code Failed} if it cannot, and empty if it has no result
+     * yet.
+     */
     public Optional<Operation.Outcome> outcome(NodeId node) {
         var result = results.get(node);
         if (result instanceof CqlServer.Closed closed) {
@@ -172,7 +180,7 @@ public final class CqlListeners {
     /** Returns the address at which clients reach a node whose server listens. */
     public Optional<InetSocketAddress> addressOf(NodeId node) {
         return results.get(node) instanceof CqlServer.Listening
-                ? facts.addresses().apply(node)
+                ? clusterInfo.addresses().apply(node)
                 : Optional.empty();
     }
 

@@ -55,11 +55,13 @@ public final class PeerWait {
     private Behavior<Command> waiting(List<NodeId> missing) {
         return Behaviors.receive(Command.class)
                 .onMessage(StateChanged.class, changed -> onState(changed.state()))
-                .onMessageEquals(TimedOut.INSTANCE, () -> {
-                    context.getLog().info("opening a CQL port although these members are down: {}", missing);
-                    return listening();
-                })
+                .onMessageEquals(TimedOut.INSTANCE, () -> onTimeout(missing))
                 .build();
+    }
+
+    private Behavior<Command> onTimeout(List<NodeId> missing) {
+        context.getLog().info("opening a CQL port although these members are down: {}", missing);
+        return listening();
     }
 
     private Behavior<Command> onState(Node.State state) {

@@ -22,6 +22,7 @@ public final class AddedNodes {
      */
     private static final String FILE = "added-nodes";
 
+    /** The index of the first token among the fields of a line. */
     private static final int TOKENS_FROM = 3;
 
     private AddedNodes() {}
@@ -45,15 +46,15 @@ public final class AddedNodes {
     /** Replaces the list. */
     public static void write(HostDisks disks, Collection<JoinRequest> requests) throws IOException {
         new LinesFile(disks.ofHost(), FILE)
-                .write(requests.stream().map(AddedNodes::line).toList());
+                .write(requests.stream().map(AddedNodes::format).toList());
     }
 
-    private static String line(JoinRequest request) {
+    private static String format(JoinRequest request) {
         var head = new StringJoiner(" ").add(request.node().value());
         if (!(request instanceof Bootstrap)) {
             head.add(request.name());
         }
-        request.dead().ifPresent(dead -> head.add(dead.value()));
+        request.deadNode().ifPresent(dead -> head.add(dead.value()));
         var line = new StringJoiner("\t")
                 .add(head.toString())
                 .add(request.location().datacenter())

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 
 /**
  * The directories of a process, each with a subdirectory for every node. The first data directory is the
- * {@link HostDirectory}. {@link DirectoryIdentities} ties the others to it. In the other data directories, the file {@value #FIRST} of each node leads to the node's first directory,
+ * {@link HostDirectory}. {@link DirectoryIdentities} ties the others to it. In the other data directories, the file {@value #FIRST_DIRECTORY_FILE} of each node leads to the node's first directory,
  * where tools find the schema.
  *
  * @param data the directories for SSTables, at least one
@@ -27,7 +27,7 @@ import java.util.stream.Stream;
  */
 public record DataDirectories(List<Path> data, Optional<Path> commitLog) {
 
-    private static final String FIRST = "first-directory";
+    private static final String FIRST_DIRECTORY_FILE = "first-directory";
 
     public DataDirectories {
         data = List.copyOf(data);
@@ -40,7 +40,7 @@ public record DataDirectories(List<Path> data, Optional<Path> commitLog) {
                 .toList();
     }
 
-    private List<Path> others() {
+    private List<Path> otherDirectories() {
         var paths = absolute();
         return paths.subList(1, paths.size());
     }
@@ -51,7 +51,7 @@ public record DataDirectories(List<Path> data, Optional<Path> commitLog) {
      * @throws IOException if a directory is missing, empty, foreign or older than the others, or the first one is no longer first
      */
     public void check(DirectorySettings settings) throws IOException {
-        for (var other : others()) {
+        for (var other : otherDirectories()) {
             if (Files.exists(other.resolve(DataFormat.FILE))) {
                 throw new DataFormat.Unsupported(
                         other + " is the first data directory of a host, but the configuration starts with "
@@ -69,7 +69,7 @@ public record DataDirectories(List<Path> data, Optional<Path> commitLog) {
      * @throws IOException if the file that names the first directory cannot be read
      */
     public static Optional<Path> firstOf(Path nodeDirectory) throws IOException {
-        var file = nodeDirectory.resolve(FIRST);
+        var file = nodeDirectory.resolve(FIRST_DIRECTORY_FILE);
         if (!Files.isRegularFile(file)) {
             return Optional.empty();
         }
@@ -81,13 +81,16 @@ public record DataDirectories(List<Path> data, Optional<Path> commitLog) {
         }
     }
 
-    /** Writes a relative path if there is one, so that a copy of all directories does not refer to the original. */
+    /**
+     * Records in a node's other directory where its first directory is. The path is relative if possible, so that a
+     * copy of all directories does not refer to the original.
+     */
     private static synchronized void link(Path other, Path first) throws IOException {
         var from = other.toRealPath();
         var to = first.toRealPath();
         if (!firstOf(from).equals(Optional.of(to))) {
             var target = Objects.equals(from.getRoot(), to.getRoot()) ? from.relativize(to) : to;
-            new LinesFile(RealDisk.at(from), FIRST).write(List.of(PlatformFiles.withSlashes(target)));
+            new LinesFile(RealDisk.at(from), FIRST_DIRECTORY_FILE).write(List.of(PlatformFiles.withSlashes(target)));
         }
     }
 
@@ -98,56 +101,63 @@ public record DataDirectories(List<Path> data, Optional<Path> commitLog) {
      * @throws IOException if a directory cannot be created
      */
     public HostDisks open() throws IOException {
-        for (var other : others()) {
-            RealDisk.at(other);
+        for (var other : otherDirectories()) {
+            RealDisk.at(other); // creates the directory
         }
         return disks();
     }
 
     private HostDisks disks() {
-        var first = HostDisks.in(data.get(0));
-        if (others().isEmpty()) {
+        var first = HostDisks.inDirectory(data.get(0));
+        if (otherDirectories().isEmpty()) {
             return first;
         }
-        return new HostDisks() {
-            @Override
-            public List<Root> roots(Path ignored) {
-                var roots = new ArrayList<Root>();
-                data.forEach(path ->
-                        roots.add(new Root(path, HostDisks.in(path), true, roots.isEmpty() && commitLog.isEmpty())));
-                commitLog.ifPresent(path -> roots.add(new Root(path, HostDisks.in(path), false, true)));
-                return roots;
-            }
+        return new MultiDirectoryDisks(data, commitLog, first);
+    }
 
-            @Override
-            public NodeDisk of(NodeId node) throws IOException {
-                var disks = new ArrayList<Disk>();
-                for (var directory : data) {
-                    disks.add(RealDisk.at(directory.resolve(node.value())));
-                }
-                for (var directory : data.subList(1, data.size())) {
-                    link(directory.resolve(node.value()), data.get(0).resolve(node.value()));
-                }
-                Optional<Disk> log = commitLog.isPresent()
-                        ? Optional.of(RealDisk.at(commitLog.get().resolve(node.value())))
-                        : Optional.empty();
-                return new NodeDisk(new MultiDirectoryDisk(disks, log), () -> 0);
+    /** The disks of a host with several directories. The host's own files are in the first one. */
+    private record MultiDirectoryDisks(List<Path> data, Optional<Path> commitLog, HostDisks first)
+            implements HostDisks {
+        @Override
+        public List<Root> roots(Path ignored) {
+            var roots = new ArrayList<Root>();
+            for (var path : data) {
+                boolean hasCommitLog = roots.isEmpty() && commitLog.isEmpty();
+                roots.add(new Root(path, HostDisks.inDirectory(path), /* hasData= */ true, hasCommitLog));
             }
+            commitLog.ifPresent(path -> roots.add(
+                    new Root(path, HostDisks.inDirectory(path), /* hasData= */ false, /* hasCommitLog= */ true)));
+            return roots;
+        }
 
-            @Override
-            public Disk ofHost() throws IOException {
-                return first.ofHost();
+        @Override
+        public NodeDisk of(NodeId node) throws IOException {
+            var disks = new ArrayList<Disk>();
+            for (var directory : data) {
+                disks.add(RealDisk.at(directory.resolve(node.value())));
             }
+            for (var directory : data.subList(1, data.size())) {
+                link(directory.resolve(node.value()), data.get(0).resolve(node.value()));
+            }
+            Optional<Disk> log = commitLog.isPresent()
+                    ? Optional.of(RealDisk.at(commitLog.get().resolve(node.value())))
+                    : Optional.empty();
+            return new NodeDisk(new MultiDirectoryDisk(disks, log), () -> 0);
+        }
 
-            @Override
-            public List<NodeId> nodes() throws IOException {
-                return first.nodes();
-            }
+        @Override
+        public Disk ofHost() throws IOException {
+            return first.ofHost();
+        }
 
-            @Override
-            public void crash(NodeId node) {
-                first.crash(node);
-            }
-        };
+        @Override
+        public List<NodeId> nodes() throws IOException {
+            return first.nodes();
+        }
+
+        @Override
+        public void crash(NodeId node) {
+            first.crash(node);
+        }
     }
 }

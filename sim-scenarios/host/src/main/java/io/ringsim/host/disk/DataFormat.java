@@ -65,9 +65,9 @@ public final class DataFormat {
      * @throws IOException if that directory has a newer or invalid version
      */
     public static void checkEnclosing(Path path) throws IOException {
-        for (var above = path.toRealPath(); above != null; above = above.getParent()) {
-            if (Files.isRegularFile(above.resolve(FILE))) {
-                checkVersion(above);
+        for (var ancestor = path.toRealPath(); ancestor != null; ancestor = ancestor.getParent()) {
+            if (Files.isRegularFile(ancestor.resolve(FILE))) {
+                checkVersion(ancestor);
                 return;
             }
         }
@@ -90,8 +90,8 @@ public final class DataFormat {
         String text;
         try (var in = Files.newInputStream(file)) {
             text = new String(in.readNBytes(BYTES_MAX), StandardCharsets.US_ASCII).strip();
-        } catch (IOException failed) {
-            throw new IOException(file + " cannot be read; check its owner and permissions", failed);
+        } catch (IOException failure) {
+            throw new IOException(file + " cannot be read; check its owner and permissions", failure);
         }
         if (!text.matches("[1-9]\\d{0,17}")) {
             throw new Unsupported(
@@ -107,7 +107,8 @@ public final class DataFormat {
         try (var entries = Files.newDirectoryStream(directory)) {
             for (var entry : entries) {
                 var name = String.valueOf(entry.getFileName());
-                if (!name.startsWith(".") && !NO_DATA.contains(name) && (!Files.isDirectory(entry) || hasData(entry))) {
+                boolean isIgnored = name.startsWith(".") || NO_DATA.contains(name);
+                if (!isIgnored && (!Files.isDirectory(entry) || hasData(entry))) {
                     return true;
                 }
             }

@@ -31,7 +31,9 @@ import org.slf4j.Logger;
  * next start would take a bare mount point for a new host.
  */
 public final class DirectoryKeeper {
-    /** A copy of a directory is recognized as old if the host has run for this long since. */
+    /**
+     * The time between two checks. A copy of a directory is recognized as old once the host has run this much longer.
+     */
     private static final Duration INTERVAL = Duration.ofSeconds(10);
 
     private final DirectorySettings settings;
@@ -41,16 +43,22 @@ public final class DirectoryKeeper {
     private final Randomness random;
 
     /** The nodes that have started before. Their directories may have vanished since the last check. */
-    private final Set<NodeId> prepared = new TreeSet<>();
+    private final Set<NodeId> preparedNodes = new TreeSet<>();
 
+    /** The identities as the latest check has read them; empty before the first check, and if the reading failed. */
     private Optional<DirectoryIdentities> identities = Optional.empty();
-    private DirectoryIdentities.Head head;
-    private boolean isStarting = true;
-    private String failure = "";
+
+    /** The head of the catalog as it was last read; empty if there was no valid head. */
+    private Optional<DirectoryCatalog.Head> head;
+
+    /** Whether an operator's acceptance of the directories still applies. It does so only at the start of the host. */
+    private boolean mayAccept = true;
+    /** The first error of the latest check, or an empty string if it had none. */
+    private String lastFailure = "";
 
     public DirectoryKeeper(DirectorySettings settings, HostDisks disks, ActorSystem<?> system, Logger log)
             throws IOException {
-        this.head = DirectoryIdentities.Head.of(disks.ofHost());
+        this.head = DirectoryCatalog.Head.read(disks.ofHost());
         this.settings = settings;
         this.disks = disks;
         this.log = log;
@@ -58,12 +66,12 @@ public final class DirectoryKeeper {
         this.random = Randomness.of(system, "directories of " + settings.name() + " " + clock.nanos());
     }
 
-    /** Returns an actor that calls {@link #keep} periodically, and passes each result to the callback. */
-    public Behavior<Duration> periodically(Consumer<Optional<String>> checked) {
+    /** Returns an actor that calls {@link #checkAndAdvance} periodically, and passes each result to the callback. */
+    public Behavior<Duration> periodicCheckBehavior(Consumer<Optional<String>> onChecked) {
         return Behaviors.withTimers(timers -> {
             timers.startTimerWithFixedDelay(INTERVAL, INTERVAL);
             return Behaviors.receiveMessage(tick -> {
-                checked.accept(keep());
+                onChecked.accept(checkAndAdvance());
                 return Behaviors.same();
             });
         });
@@ -78,8 +86,8 @@ public final class DirectoryKeeper {
             for (var node : DirectoryIdentities.nodes(settings, disks)) {
                 try {
                     syncSegments(root.disks().of(node).disk());
-                } catch (IOException failed) {
-                    log.warn("{} cannot fsync its commit log before the replay: {}", node, failed.getMessage());
+                } catch (IOException failure) {
+                    log.warn("{} cannot fsync its commit log before the replay: {}", node, failure.getMessage());
                 }
             }
         }
@@ -95,9 +103,13 @@ public final class DirectoryKeeper {
         }
     }
 
-    /** Forgets what the directories should contain, if the operator has accepted them as they are. Must precede the start of the nodes. */
+    /**
+     * Deletes the host's run-time counters and the nodes' inventories, if the operator has accepted the directories as
+     * they are. Both would otherwise report the loss that the operator has accepted. Must be called before the nodes
+     * start.
+     */
     public void forgetIfAccepted() throws IOException {
-        if (DirectoryIdentities.isAccepted(disks)) {
+        if (DirectoryIdentities.hasAcceptFile(disks)) {
             RunTimes.reset(disks.ofHost());
             for (var node : DirectoryIdentities.nodes(settings, disks)) {
                 Inventory.delete(disks.of(node).disk());
@@ -111,11 +123,12 @@ public final class DirectoryKeeper {
      * @throws IOException if the host must not use its directories, or a new one cannot be given an identity
      */
     public synchronized void prepare(NodeId node) throws IOException {
-        if (!prepared.add(node) || !isProtected(node)) {
-            keep();
+        boolean isRestart = !preparedNodes.add(node);
+        if (isRestart || !isProtected(node)) {
+            checkAndAdvance();
         }
         if (!isProtected(node)) {
-            throw new IOException(failure);
+            throw new IOException(lastFailure);
         }
     }
 
@@ -123,58 +136,73 @@ public final class DirectoryKeeper {
         return identities.filter(directories -> directories.protects(node)).isPresent();
     }
 
-    private DirectoryIdentities read() throws IOException {
-        var read = DirectoryIdentities.read(settings, disks, isStarting);
-        head = read.headAfter(head);
-        return read;
+    private DirectoryIdentities reloadIdentities() throws IOException {
+        var current = DirectoryIdentities.read(settings, disks, mayAccept);
+        head = current.readHeadSucceeding(head);
+        return current;
     }
 
-    /** Makes all copies invalid that were taken while the nodes ran. */
+    /** Advances the identities a last time, which invalidates all copies that were taken while the nodes ran. */
     public synchronized void finish() {
         if (identities.isPresent()) {
-            keep();
+            checkAndAdvance();
         }
     }
 
-    /** Returns why the host must not use its directories, if it must not. Other failures are logged, and retried. */
-    synchronized Optional<String> keep() {
-        var before = failure;
-        failure = "";
+    /**
+     * Checks and advances the identities, and refills the reserves.
+     *
+     * @return why the host must not use its directories, or empty if it may. Other failures are logged, and retried
+     */
+    synchronized Optional<String> checkAndAdvance() {
+        var previousFailure = lastFailure;
+        lastFailure = "";
         try {
-            identities = Optional.empty();
-            var read = read();
-            if (read.isAccepted()) {
-                log.warn("{} accepts its directories as they are; {}", settings.name(), DirectoryIdentities.REPAIR);
-            }
-            attempt(() -> read.advance(clock.instant(), random));
-            identities = Optional.of(read());
-            isStarting = identities.get().isAccepted();
-            for (var root : disks.roots(settings.directory())) {
-                for (var node : DirectoryIdentities.nodes(settings, disks)) {
-                    attempt(() -> Reserve.fill(root.disks().of(node).disk(), disks.reserveBytes()));
-                }
-            }
-
-        } catch (DataFormat.Unsupported refused) {
-            failure = String.valueOf(refused.getMessage());
-            return Optional.of(failure);
-        } catch (IOException failed) {
-            failure = String.valueOf(failed.getMessage());
+            advanceIdentities();
+            fillReserves();
+        } catch (DataFormat.Unsupported unusable) {
+            lastFailure = String.valueOf(unusable.getMessage());
+            return Optional.of(lastFailure);
+        } catch (IOException failure) {
+            lastFailure = String.valueOf(failure.getMessage());
         }
-        if (before.isEmpty() && !failure.isEmpty()) {
+        if (previousFailure.isEmpty() && !lastFailure.isEmpty()) {
             log.warn(
                     "{} cannot update the identities of its directories or its reserved space, retrying: {}",
                     settings.name(),
-                    failure);
+                    lastFailure);
         }
         return Optional.empty();
     }
 
-    private void attempt(Reserve.Write write) {
+    private void advanceIdentities() throws IOException {
+        identities = Optional.empty();
+        var current = reloadIdentities();
+        if (current.toleratesLoss()) {
+            log.warn("{} accepts its directories as they are; {}", settings.name(), DirectoryIdentities.REPAIR_ADVICE);
+        }
+        attemptWrite(() -> current.advance(clock.instant(), random));
+        identities = Optional.of(reloadIdentities());
+        // The acceptance stays in force only if a failed write has kept advance() from deleting the operator's file.
+        mayAccept = identities.get().toleratesLoss();
+    }
+
+    private void fillReserves() throws IOException {
+        for (var root : disks.roots(settings.directory())) {
+            for (var node : DirectoryIdentities.nodes(settings, disks)) {
+                attemptWrite(() -> Reserve.fill(root.disks().of(node).disk(), disks.reserveBytes()));
+            }
+        }
+    }
+
+    /** Runs a write, and records its failure in {@link #lastFailure} unless this check has already failed. */
+    private void attemptWrite(Reserve.Write write) {
         try {
             write.run();
-        } catch (IOException failed) {
-            failure = failure.isEmpty() ? String.valueOf(failed.getMessage()) : failure;
+        } catch (IOException failure) {
+            if (lastFailure.isEmpty()) {
+                lastFailure = String.valueOf(failure.getMessage());
+            }
         }
     }
 
@@ -182,12 +210,14 @@ public final class DirectoryKeeper {
     public static void deleteData(Disk disk, String directory) throws IOException {
         for (var name : disk.list(directory)) {
             var path = (directory.isEmpty() ? "" : directory + "/") + name.replace("/", "");
-            if (name.endsWith("/") && !path.equals(Reserve.DIRECTORY) && !path.equals(SnapshotFiles.ROOT)) {
+            boolean isDirectory = name.endsWith("/");
+            boolean isReserveOrSnapshots = path.equals(Reserve.DIRECTORY) || path.equals(SnapshotFiles.ROOT);
+            if (isDirectory && !isReserveOrSnapshots) {
                 deleteData(disk, path);
             }
-            boolean isKept = name.endsWith("/")
+            boolean isKept = isDirectory
                     ? !disk.list(path).isEmpty()
-                    : path.equals(NodeRecordFile.NAME) || name.startsWith(DirectoryIdentities.PREFIX);
+                    : path.equals(NodeRecordFile.NAME) || name.startsWith(IdentityFile.PREFIX);
             if (!isKept) {
                 disk.delete(path);
             }

@@ -3,7 +3,7 @@ package io.ringsim.host.disk;
 import io.ringsim.host.cluster.FoundingState;
 import io.ringsim.host.cluster.LinesFile;
 import io.ringsim.operation.JoinRequest;
-import io.ringsim.ring.Endpoint;
+import io.ringsim.ring.Location;
 import io.ringsim.ring.NodeId;
 import io.ringsim.spi.NodeRecord;
 import io.ringsim.storage.NodeRecordFile;
@@ -36,18 +36,18 @@ public final class HostDirectory implements Closeable {
      *
      * @throws IOException if another process has locked it, {@link #check} fails, or it cannot be written
      */
-    public static HostDirectory take(DirectorySettings settings) throws IOException {
+    public static HostDirectory acquire(DirectorySettings settings) throws IOException {
         var directory = settings.directory();
         DataFormat.claim(directory); // before the lock, which writes to the directory
         var disk = RealDisk.at(directory);
         var lock = disk.lock();
         try {
-            claim(settings, HostDisks.in(directory));
+            claim(settings, HostDisks.inDirectory(directory));
             makePrivate(disk, directory);
             return new HostDirectory(lock);
-        } catch (IOException refused) {
+        } catch (IOException failure) {
             lock.close();
-            throw refused;
+            throw failure;
         }
     }
 
@@ -86,23 +86,23 @@ public final class HostDirectory implements Closeable {
         var directory = settings.directory();
         DataFormat.check(directory);
         if (Files.exists(directory.resolve(FILE))) {
-            check(settings, HostDisks.in(directory));
+            check(settings, HostDisks.inDirectory(directory));
         }
     }
 
     private static void check(DirectorySettings settings, HostDisks disks) throws IOException {
         var directory = settings.directory();
         var recorded = new LinesFile(disks.ofHost(), FILE).read();
-        var wanted = linesOf(settings);
-        if (!recorded.equals(wanted)) {
-            throw new DataFormat.Unsupported(directory + " belongs to the ring " + recorded + ", not to " + wanted
+        var configured = linesOf(settings);
+        if (!recorded.equals(configured)) {
+            throw new DataFormat.Unsupported(directory + " belongs to the ring " + recorded + ", not to " + configured
                     + "; use another data-directory, or restore the previous cluster-name and partitioner");
         }
         checkFiles(settings, disks);
-        var added =
+        var addedNodes =
                 AddedNodes.read(settings, disks).stream().map(JoinRequest::node).toList();
         for (var node : disks.nodes()) {
-            if (!added.contains(node)) {
+            if (!addedNodes.contains(node)) {
                 checkNode(node, disks.of(node).disk(), settings);
             }
         }
@@ -117,9 +117,9 @@ public final class HostDirectory implements Closeable {
         var directory = settings.directory();
         try {
             FoundingState.check(disks.ofHost());
-            for (var added : AddedNodes.read(settings, disks)) {
-                directory = settings.directory().resolve(added.node().value());
-                new NodeRecordFile(disks.of(added.node()).disk(), settings.partitioner()).read();
+            for (var addedNode : AddedNodes.read(settings, disks)) {
+                directory = settings.directory().resolve(addedNode.node().value());
+                new NodeRecordFile(disks.of(addedNode.node()).disk(), settings.partitioner()).read();
             }
         } catch (CorruptFileException corrupt) {
             throw new DataFormat.Unsupported(directory + "/" + corrupt.getMessage(), corrupt);
@@ -132,7 +132,10 @@ public final class HostDirectory implements Closeable {
         return new DataFormat.Unsupported(directory + ": " + newer.getMessage() + ". Nothing was changed", newer);
     }
 
-    /** A member that changed its datacenter or rack would own other ranges without having their data. */
+    /**
+     * Checks that a node that is a ring member is still configured, with the same datacenter and rack. A member that
+     * changed its location would own other ranges without having their data.
+     */
     private static void checkNode(NodeId node, Disk disk, DirectorySettings settings) throws IOException {
         NodeRecord record;
         try {
@@ -142,23 +145,29 @@ public final class HostDirectory implements Closeable {
         } catch (NodeRecordFile.NewerFormat newer) {
             throw refusal(settings.directory().resolve(node.value()), newer);
         }
-        var directory = settings.directory().resolve(node.value());
-        for (var saved : record.isMember() ? record.peers() : List.<Endpoint>of()) {
-            if (!saved.node().equals(node)) {
-                continue;
+        if (!record.isMember()) {
+            return;
+        }
+        for (var saved : record.peers()) {
+            if (saved.node().equals(node)) {
+                checkMember(node, saved.location(), settings);
             }
-            if (!settings.nodes().containsKey(node)) {
-                throw new DataFormat.Unsupported(directory
-                        + " holds a member of the ring, but the configuration starts only "
-                        + settings.nodes().keySet() + ". Restore the previous name and nodes, and decommission " + node
-                        + " first. If it has already been removed, move its directory aside");
-            }
-            var location = settings.nodes().get(node);
-            if (!saved.location().equals(location)) {
-                throw new DataFormat.Unsupported(
-                        node + " joined the ring in " + saved.location() + ", but the configuration says " + location
-                                + ". Restore the previous datacenter and rack. To move a host, decommission it and join it again");
-            }
+        }
+    }
+
+    private static void checkMember(NodeId node, Location savedLocation, DirectorySettings settings)
+            throws DataFormat.Unsupported {
+        var location = settings.nodes().get(node);
+        if (location == null) {
+            throw new DataFormat.Unsupported(settings.directory().resolve(node.value())
+                    + " holds a member of the ring, but the configuration starts only "
+                    + settings.nodes().keySet() + ". Restore the previous name and nodes, and decommission " + node
+                    + " first. If it has already been removed, move its directory aside");
+        }
+        if (!savedLocation.equals(location)) {
+            throw new DataFormat.Unsupported(
+                    node + " joined the ring in " + savedLocation + ", but the configuration says " + location
+                            + ". Restore the previous datacenter and rack. To move a host, decommission it and join it again");
         }
     }
 

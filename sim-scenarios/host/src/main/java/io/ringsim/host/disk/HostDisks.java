@@ -39,7 +39,7 @@ public interface HostDisks {
 
     /** Returns the directories of the host, starting with the data directory, whose path is given. */
     default List<Root> roots(Path first) {
-        return List.of(new Root(first, this, true, true));
+        return List.of(new Root(first, this, /* hasData= */ true, /* hasCommitLog= */ true));
     }
 
     /** Returns the size of each node's reserved space, in bytes. */
@@ -63,7 +63,7 @@ public interface HostDisks {
     void crash(NodeId node);
 
     /** Returns real disks: a subdirectory of the given directory for each node, named after the node. */
-    static HostDisks in(Path directory) {
+    static HostDisks inDirectory(Path directory) {
         return new HostDisks() {
             @Override
             public NodeDisk of(NodeId node) throws IOException {

@@ -76,7 +76,7 @@ public final class SimulatedHostDisks implements HostDisks, VirtualDevice {
     }
 
     @Override
-    public void processDied(boolean isPowerLoss) {
+    public void onProcessDied(boolean isPowerLoss) {
         disks.replaceAll((node, disk) -> isPowerLoss ? disk.crash(random) : disk.restart());
     }
 

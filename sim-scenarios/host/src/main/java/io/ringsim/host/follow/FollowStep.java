@@ -1,6 +1,7 @@
 package io.ringsim.host.follow;
 
 import akka.actor.typed.ActorRef;
+import io.ringsim.metadata.ClusterMetadata;
 import io.ringsim.metadata.MetadataRequest;
 import io.ringsim.metadata.MetadataRequest.ChangeTopology;
 import io.ringsim.metadata.RingTopology;
@@ -35,21 +36,23 @@ public sealed interface FollowStep {
         MetadataRequest request(ActorRef<SchemaOutcome> replyTo);
     }
 
-    /** Records that the node is ending. */
+    /** Records in the metadata log that the node is ending, which means that its member has begun to shut down. */
     record Announce(NodeId node, int generation) implements Logged {
         @Override
         public MetadataRequest request(ActorRef<SchemaOutcome> replyTo) {
-            var ending = new Ending(node, generation, false);
+            var ending = new Ending(node, generation, /* hasHandedOver= */ false);
             return new ChangeTopology(
                     (entry, self) -> entry.with(entry.topology().with(ending)), replyTo);
         }
     }
 
-    /** Records that the node has handed its data over, and leaves the votes to the given nodes. */
+    /**
+     * Records that the node has handed its data over, and restricts the voters of the metadata log to the given nodes.
+     */
     record Resign(NodeId node, int generation, List<NodeId> voters) implements Logged {
         @Override
         public MetadataRequest request(ActorRef<SchemaOutcome> replyTo) {
-            var ending = new Ending(node, generation, true);
+            var ending = new Ending(node, generation, /* hasHandedOver= */ true);
             return new ChangeTopology(
                     (entry, self) ->
                             entry.withVotersAmong(voters).with(entry.topology().with(ending)),
@@ -78,13 +81,14 @@ public sealed interface FollowStep {
     record BeginRemoval(Endpoint dead, long topologyEpoch) implements Logged {
         @Override
         public MetadataRequest request(ActorRef<SchemaOutcome> replyTo) {
-            return new ChangeTopology(
-                    (entry, self) -> {
-                        var removing = dead.removedBy(dead.generation(), Status.REMOVING, self.node());
-                        var next = entry.topology().with(new RingTopology.NodePlacement(removing, 0, false));
-                        return entry.topology().epoch() == topologyEpoch ? entry.with(next) : entry;
-                    },
-                    replyTo);
+            return new ChangeTopology((entry, self) -> markRemoving(entry, self.node()), replyTo);
+        }
+
+        private ClusterMetadata markRemoving(ClusterMetadata entry, NodeId coordinator) {
+            var removing = dead.removedBy(dead.generation(), Status.REMOVING, coordinator);
+            var next = entry.topology()
+                    .with(new RingTopology.NodePlacement(removing, /* incarnation= */ 0, /* isSwitching= */ false));
+            return entry.topology().epoch() == topologyEpoch ? entry.with(next) : entry;
         }
     }
 

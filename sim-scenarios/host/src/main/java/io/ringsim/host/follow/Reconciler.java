@@ -35,13 +35,19 @@ import java.util.SortedMap;
 import java.util.function.Predicate;
 
 /**
- * Decides what one member does next under {@code follow-cluster}. A pure function of the metadata log, as the member's node
- * knows it, and of the cluster's state. {@code docs/design/follow-cluster.md} has the rules, and why they are safe.
+ * Decides what one member of the application's cluster does next under {@code follow-cluster}. The decision is a pure
+ * function of the metadata log, as the member's node knows it, and of the cluster's state. {@code
+ * docs/design/follow-cluster.md} has the rules, and explains why they are safe.
  *
- * <p>An ending member with a volume does not wait for its turn, and counts the earlier ending nodes as down instead.
- * After half of the time to its deadline, a member no longer puts off its hand-over for the changes of other nodes, nor
- * for an earlier node that has handed over and still runs. The first live node aborts the changes of dead nodes, so a
- * failed decommission blocks no join.
+ * <p>A node is <i>ending</i> once it has announced in the log that its member is shutting down. With ephemeral volumes,
+ * ending nodes take turns in the order of their announcements. Each one decommissions or, if that is not possible,
+ * <i>hands over</i>: it streams its data to the other replicas and gives up its vote. After half of its shutdown
+ * timeout, a node no longer postpones its hand-over for the changes of other nodes, nor for an earlier node that is
+ * down or has handed over. With persistent volumes, an ending node does not wait for its turn, and counts the earlier
+ * ending nodes as down instead.
+ *
+ * <p>The <i>caretaker</i> is the first live node. It removes dead nodes and aborts their ring changes, so that a failed
+ * decommission blocks no join.
  *
  * @param location the datacenter and rack of the member's node
  * @param writeTimeout the timeout of a write request
@@ -72,8 +78,8 @@ public record Reconciler(
 
     /** The replicas of a range, or the voters. */
     private record Group(String name, List<NodeId> nodes, int quorum) {
-        boolean hasQuorum(Predicate<NodeId> counts) {
-            return nodes.stream().filter(counts).count() >= quorum;
+        boolean hasQuorum(Predicate<NodeId> isCounted) {
+            return nodes.stream().filter(isCounted).count() >= quorum;
         }
     }
 
@@ -90,15 +96,19 @@ public record Reconciler(
     public FollowStep next(Optional<Shutdown> shutdown, boolean isRepairDue) {
         FollowStep localStep = new Wait("");
         if (shutdown.isPresent()) {
-            localStep = end(shutdown.get());
+            localStep = nextShutdownStep(shutdown.get());
         } else if (isRepairDue && state.mode() == Mode.NORMAL) {
             localStep = new Operate(RepairSchedule.request(self()));
         }
-        boolean mayBePutOff = shutdown.isEmpty() || localStep instanceof Wait;
-        return mayBePutOff && isCaretaker() ? upkeep().orElse(localStep) : localStep;
+        boolean mayBeDeferred = shutdown.isEmpty() || localStep instanceof Wait;
+        return mayBeDeferred && isCaretaker() ? nextUpkeepStep().orElse(localStep) : localStep;
     }
 
-    /** Returns the next step of a new node. It replaces itself if it has lost its directory, else a node that is given up. */
+    /**
+     * Returns the next step of a new node. If the ring already has a member of its name, the node has lost its
+     * directory, and replaces that member. Otherwise it replaces an abandoned node of its datacenter, if there is one,
+     * or else joins as configured.
+     */
     public FollowStep join(Request configured) {
         var view = state.knowledge().view();
         if (configured instanceof Replace) {
@@ -108,9 +118,9 @@ public record Reconciler(
         } else if (view.replacing().containsKey(self())) {
             return new Operate(new Replace(self(), view.replacing().get(self()), location));
         }
-        var candidates = givenUp(true).stream()
-                .filter(dead ->
-                        view.location(dead).datacenter().equals(location.datacenter()) && !has(dead, Status.REMOVING))
+        var candidates = abandonedNodes(/* isAnotherWaiting= */ true).stream()
+                .filter(dead -> view.location(dead).datacenter().equals(location.datacenter())
+                        && !hasStatus(dead, Status.REMOVING))
                 .toList();
         for (var dead : candidates) {
             if (canReplace(dead) && (view.location(dead).equals(location) || !canSpare(dead))) {
@@ -118,19 +128,22 @@ public record Reconciler(
             }
         }
         if (!candidates.isEmpty() && !isAnotherChanging()) {
-            return remove(candidates.get(0));
+            return beginRemoval(candidates.get(0));
         }
         return state.down().isEmpty()
                 ? new Operate(configured)
                 : new Wait(state.down() + " are down; it continues by itself when they are back, or can be replaced");
     }
 
-    /** Replaces the former node of this name. If the new location rules that out, removes it, and a bootstrap follows. */
+    /**
+     * Returns the step that replaces the former node of this name. If this node's location rules out a replacement, the
+     * step removes the former node instead, and this node bootstraps afterwards.
+     */
     private FollowStep reclaimName() {
         if (state.record().metadata().committed().isEmpty()) {
             return new Wait(
                     "the ring still marks another node of this name up; stop that member, or set another ringsim.host.name");
-        } else if (has(self(), Status.REMOVING)
+        } else if (hasStatus(self(), Status.REMOVING)
                 || state.knowledge().view().replacing().containsValue(self())) {
             return new Wait("the former node of this name is being removed or replaced");
         } else if (needsDiskOf(self())) {
@@ -139,7 +152,7 @@ public record Reconciler(
         } else if (canReplace(self())) {
             return new Operate(new Replace(self(), self(), location));
         }
-        return isAnotherChanging() ? new Wait(othersChanging() + " change the ring first") : remove(self());
+        return isAnotherChanging() ? new Wait(otherChangingNodes() + " change the ring first") : beginRemoval(self());
     }
 
     private boolean canReplace(NodeId dead) {
@@ -147,8 +160,11 @@ public record Reconciler(
                 .isEmpty();
     }
 
-    /** The members do not know this node's location, and would wait for a replacement. */
-    private FollowStep remove(NodeId dead) {
+    /**
+     * Returns the step that starts the removal of a dead member that this new node cannot replace. The new node must
+     * start the removal itself, because the members do not know its location, and would wait for a replacement.
+     */
+    private FollowStep beginRemoval(NodeId dead) {
         var member = state.knowledge().view().members().stream()
                 .filter(endpoint -> endpoint.node().equals(dead))
                 .findFirst()
@@ -156,12 +172,15 @@ public record Reconciler(
         return new FollowStep.BeginRemoval(member, state.knowledge().topologyEpoch());
     }
 
-    /** Two failed bootstraps would keep each other from replacing the dead node that made them fail. */
+    /**
+     * Returns the next step towards replacing a dead member. This node first aborts its own bootstrap, if it has one,
+     * because two failed bootstraps would keep each other from replacing the dead node that made them fail.
+     */
     private FollowStep replace(NodeId dead) {
-        if (has(self(), Status.BOOT)) {
+        if (hasStatus(self(), Status.BOOT)) {
             return new Abort(self());
         }
-        var changing = othersChanging().stream()
+        var changing = otherChangingNodes().stream()
                 .filter(node -> !down.containsKey(node))
                 .toList();
         return changing.isEmpty()
@@ -171,13 +190,14 @@ public record Reconciler(
 
     // The shutdown of this member
 
-    private FollowStep end(Shutdown shutdown) {
+    private FollowStep nextShutdownStep(Shutdown shutdown) {
         if (state.mode() == Mode.DECOMMISSIONED) {
-            return firstOpen(List.of(new FollowStep.TransferHints()), shutdown).orElse(new Exit());
+            return firstIncomplete(List.of(new FollowStep.TransferHints()), shutdown)
+                    .orElse(new Exit());
         } else if (state.mode().hasLeft()) {
             return new Exit();
         } else if (!state.record().isMember()) {
-            boolean isJoining = has(self(), Status.BOOT) || has(self(), Status.BOOT_REPLACE);
+            boolean isJoining = hasStatus(self(), Status.BOOT) || hasStatus(self(), Status.BOOT_REPLACE);
             return isJoining && hasMajority() ? new Abort(self()) : new Exit();
         }
         boolean isAnnounced = ending(self())
@@ -191,6 +211,9 @@ public record Reconciler(
         return isAnnounced ? giveDataAway(shutdown) : new Wait("it has not reached a majority of the ring");
     }
 
+    /**
+     * Returns the next shutdown step with persistent volumes, where the node keeps its data and its place in the ring.
+     */
     private FollowStep endKeepingData(Shutdown shutdown) {
         boolean areAllEnding = state.ring().nodes().stream()
                 .allMatch(node -> node.equals(self()) || ending(node).isPresent());
@@ -200,6 +223,10 @@ public record Reconciler(
         return isFullStop || state.mode() == Mode.STARTING ? new Exit() : exitUnlessNeeded(shutdown);
     }
 
+    /**
+     * Returns the next shutdown step with ephemeral volumes. The node waits for its turn, and decommissions if the ring
+     * can spare it. Otherwise it waits for some time for a successor, and then hands over.
+     */
     private FollowStep giveDataAway(Shutdown shutdown) {
         for (var earlier : endingBeforeSelf()) {
             if (mustWaitFor(earlier, shutdown)) {
@@ -208,9 +235,10 @@ public record Reconciler(
         }
 
         boolean areAllUp = state.down().isEmpty();
-        boolean isLeaving = has(self(), Status.LEAVING);
-        if (areAllUp && canSpare(self()) && (isLeaving || !isAnotherChanging())) {
-            return new Operate(new Decommission(self(), false));
+        boolean isLeaving = hasStatus(self(), Status.LEAVING);
+        boolean hasTurn = isLeaving || !isAnotherChanging();
+        if (areAllUp && canSpare(self()) && hasTurn) {
+            return new Operate(new Decommission(self(), /* force= */ false));
         } else if (isLeaving) {
             return new Abort(self());
         }
@@ -228,39 +256,50 @@ public record Reconciler(
     }
 
     private boolean mustWaitFor(NodeId earlier, Shutdown shutdown) {
-        var absence = down.get(earlier);
-        boolean isGone = absence != null && !absence.isInCluster();
-        boolean mayBeOvertaken = shutdown.isLate() && (absence != null || hasHandedOver(earlier));
-        return !isGone && !mayBeOvertaken;
+        boolean mayBeOvertaken = shutdown.isLate() && (down.containsKey(earlier) || hasHandedOver(earlier));
+        return !isGone(earlier) && !mayBeOvertaken;
     }
 
+    /** Returns whether a node is down, and its host has left the cluster. */
+    private boolean isGone(NodeId node) {
+        return !absence(node).isInCluster();
+    }
+
+    /**
+     * Returns the next step of the hand-over. The node streams its ranges to the other replicas, resigns as a voter,
+     * confirms that entry of the log, transfers its hints, and exits.
+     */
     private FollowStep handOver(Shutdown shutdown) {
-        var stream = firstOpen(streamsToReplicas(), shutdown);
+        var stream = firstIncomplete(streamsToReplicas(), shutdown);
         if (stream.isPresent()) {
             return stream.get();
         }
         var successors = otherLiveVoters();
         if (successors.isEmpty()) {
             return new Wait("no other live node can take its vote");
-        } else if (!hasHandedOver(self()) || entry().voterNames().contains(self())) {
+        } else if (!hasHandedOver(self()) || committedEntry().voterNames().contains(self())) {
             return new FollowStep.Resign(self(), state.record().generation(), successors);
         }
-        var last = keyspacesWithoutOtherReplica().isEmpty()
+        var finalStep = keyspacesWithoutOtherReplica().isEmpty()
                 ? exitUnlessNeeded(shutdown)
                 : new Wait("it has the only live copy of data in " + keyspacesWithoutOtherReplica());
-        return firstOpen(List.of(new FollowStep.Confirm(), new FollowStep.TransferHints()), shutdown)
-                .orElse(last);
+        return firstIncomplete(List.of(new FollowStep.Confirm(), new FollowStep.TransferHints()), shutdown)
+                .orElse(finalStep);
     }
 
+    /**
+     * Returns the step that ends the shutdown. If a quorum depends on this node, the node waits until the successor
+     * timeout, and beyond the timeout while the ring can still be expected to restore that quorum.
+     */
     private FollowStep exitUnlessNeeded(Shutdown shutdown) {
-        var needing = groupsThatNeedSelf();
+        var dependentGroups = groupsThatNeedSelf();
         boolean isHelpComing = isAnotherChanging()
                 || hasMemberWithoutNode
                 || state.down().stream().anyMatch(this::canSpare)
                 || endingBeforeSelf().stream().anyMatch(this::canSpare);
         boolean hasTimeLeft = !hasWaited(shutdown, following.successorTimeout());
-        if (!needing.isEmpty() && (isHelpComing || hasTimeLeft)) {
-            return new Wait(needing + " would have no quorum without it");
+        if (!dependentGroups.isEmpty() && (isHelpComing || hasTimeLeft)) {
+            return new Wait(dependentGroups + " would have no quorum without it");
         }
         // A replica that has just crashed is still marked up.
         var check = new FollowStep.CheckReplicas(self(), state.ring(), state.keyspaces());
@@ -272,7 +311,7 @@ public record Reconciler(
         var risks = new ArrayList<String>();
         boolean isMember = state.record().isMember() && !state.mode().hasLeft();
         if (isMember && following.isEphemeral()) {
-            if (firstOpen(streamsToReplicas(), shutdown).isPresent()) {
+            if (firstIncomplete(streamsToReplicas(), shutdown).isPresent()) {
                 risks.add("the writes that the other replicas have missed");
             }
             keyspacesWithoutOtherReplica().forEach(keyspace -> risks.add("the only live copy of data in " + keyspace));
@@ -310,25 +349,30 @@ public record Reconciler(
                 .toList();
     }
 
-    /** Returns the keyspaces, and the log, that have no quorum once this node and the earlier ending ones are gone. */
+    /** Returns the names of the groups that would have no quorum without this node and the nodes that end before it. */
     private List<String> groupsThatNeedSelf() {
         var groups = new ArrayList<>(rangesOf(self()));
-        groups.add(new Group("the metadata log", entry().voterNames(), entry().majority()));
+        groups.add(new Group(
+                "the metadata log",
+                committedEntry().voterNames(),
+                committedEntry().majority()));
         var earlier = endingBeforeSelf();
         Predicate<NodeId> stays = node -> isUp(node) && !earlier.contains(node);
 
         var names = new LinkedHashSet<String>();
         for (var group : groups) {
             boolean losesQuorum = group.nodes().contains(self()) && !group.hasQuorum(stays.and(this::isOtherAndUp));
-            if (losesQuorum
-                    && (following.isEphemeral() || !group.nodes().stream().allMatch(stays))) {
+            // With persistent volumes, a group that is otherwise complete cannot improve by waiting.
+            boolean mayWaitingHelp =
+                    following.isEphemeral() || !group.nodes().stream().allMatch(stays);
+            if (losesQuorum && mayWaitingHelp) {
                 names.add(group.name());
             }
         }
         return List.copyOf(names);
     }
 
-    private static Optional<FollowStep> firstOpen(List<FollowStep> steps, Shutdown shutdown) {
+    private static Optional<FollowStep> firstIncomplete(List<FollowStep> steps, Shutdown shutdown) {
         return steps.stream()
                 .filter(step -> !shutdown.completed().contains(step))
                 .findFirst();
@@ -340,26 +384,28 @@ public record Reconciler(
 
     // Nodes that are down
 
-    /** Returns whether this is the first live node, among those that are not ending if there are any. */
+    /**
+     * Returns whether this node is the first live node that is not leaving. An ending node is chosen only if all are.
+     */
     private boolean isCaretaker() {
         var first = liveNodes().stream()
-                .filter(node -> !has(node, Status.LEAVING))
+                .filter(node -> !hasStatus(node, Status.LEAVING))
                 .min(Comparator.comparing((NodeId node) -> ending(node).isPresent()));
         return state.mode() == Mode.NORMAL && first.equals(Optional.of(self()));
     }
 
-    private Optional<FollowStep> upkeep() {
+    /** Returns the caretaker's next step: aborting the change of a node that is gone, or else removing a dead node. */
+    private Optional<FollowStep> nextUpkeepStep() {
         for (var change : state.knowledge().placements()) {
-            var absence = down.get(change.node());
-            if (change.isAbortable() && absence != null && hasSettled(change.node()) && !absence.isInCluster()) {
+            if (change.isAbortable() && isGone(change.node()) && hasSettled(change.node())) {
                 return Optional.of(new Abort(change.node()));
             }
         }
         boolean isAnotherWaiting =
                 liveNodes().stream().anyMatch(node -> ending(node).isPresent());
-        return givenUp(isAnotherWaiting).stream()
-                .filter(dead -> has(dead, Status.REMOVING) || canSpare(dead))
-                .min(Comparator.comparing(dead -> !has(dead, Status.REMOVING)))
+        return abandonedNodes(isAnotherWaiting).stream()
+                .filter(dead -> hasStatus(dead, Status.REMOVING) || canSpare(dead))
+                .min(Comparator.comparing(dead -> !hasStatus(dead, Status.REMOVING)))
                 .map(dead -> new Operate(new RemoveNode(dead)));
     }
 
@@ -384,31 +430,44 @@ public record Reconciler(
         return Optional.of(stuck + " are down, but cannot be removed. " + remedy);
     }
 
-    /** Returns the nodes to replace or remove, in name order. */
-    private List<NodeId> givenUp(boolean isAnotherWaiting) {
+    /**
+     * Returns the dead nodes that should be replaced or removed, in name order.
+     *
+     * @param isAnotherWaiting whether a new or ending node waits for the dead nodes, so that a node that is unlikely to
+     *     return is abandoned before {@code remove-after}
+     */
+    private List<NodeId> abandonedNodes(boolean isAnotherWaiting) {
         return state.down().stream()
-                .filter(dead -> hasSettled(dead) && !isBeingReplaced(dead) && !needsDiskOf(dead))
-                .filter(dead -> has(dead, Status.REMOVING)
-                        || isOverdue(dead)
-                        || isLost(dead)
-                        || (isAnotherWaiting && isUnlikelyToReturn(dead)))
+                .filter(this::isSafeToAbandon)
+                .filter(dead -> isDueForRemoval(dead) || (isAnotherWaiting && isUnlikelyToReturn(dead)))
                 .toList();
+    }
+
+    private boolean isSafeToAbandon(NodeId dead) {
+        return hasSettled(dead) && !isBeingReplaced(dead) && !needsDiskOf(dead);
+    }
+
+    private boolean isDueForRemoval(NodeId dead) {
+        return hasStatus(dead, Status.REMOVING) || isOverdue(dead) || isLost(dead);
     }
 
     private boolean isUnlikelyToReturn(NodeId dead) {
         return following.isEphemeral()
-                ? !absence(dead).isInCluster()
+                ? isGone(dead)
                 : ending(dead).isPresent() && absence(dead).time().compareTo(RESTART_TIME) >= 0;
     }
 
     /** Returns whether the disk of a dead node is gone for good. */
     private boolean isLost(NodeId dead) {
-        boolean hasLeftCluster = !absence(dead).isInCluster() && (ending(dead).isPresent() || isOverdue(dead));
-        boolean hasReturnedEmpty = isFormerSelf(dead) || has(dead, Status.HIBERNATE);
+        boolean hasLeftCluster = isGone(dead) && (ending(dead).isPresent() || isOverdue(dead));
+        boolean hasReturnedEmpty = isFormerSelf(dead) || hasStatus(dead, Status.HIBERNATE);
         return hasReturnedEmpty || (following.isEphemeral() && (hasHandedOver(dead) || hasLeftCluster));
     }
 
-    /** Returns whether a range of the node may have writes that are only on dead nodes, of which one may still return. */
+    /**
+     * Returns whether a range of a dead node may have writes that exist only on dead replicas, at least one of which
+     * may still return with its disk.
+     */
     private boolean needsDiskOf(NodeId dead) {
         Predicate<NodeId> keepsWrites = node -> !isUp(node) && !hasHandedOver(node);
         for (var range : rangesOf(dead)) {
@@ -420,7 +479,9 @@ public record Reconciler(
         return false;
     }
 
-    /** Returns whether a node has been down for so long that no write in flight has its acknowledgement. */
+    /**
+     * Returns whether a node has been down for so long that every write it has acknowledged has completed or timed out.
+     */
     private boolean hasSettled(NodeId dead) {
         var time = writeTimeout.plus(MARK_UP_TIME);
         return absence(dead).time().compareTo(time) >= 0;
@@ -430,8 +491,9 @@ public record Reconciler(
         return absence(dead).time().compareTo(following.removeAfter()) >= 0;
     }
 
+    /** Returns the absence of a node, which is zero if the node is not down. */
     private Absence absence(NodeId node) {
-        return down.getOrDefault(node, new Absence(Duration.ZERO, true));
+        return down.getOrDefault(node, new Absence(Duration.ZERO, /* isInCluster= */ true));
     }
 
     // The ring
@@ -440,16 +502,18 @@ public record Reconciler(
         return state.node();
     }
 
-    private ClusterMetadata entry() {
+    private ClusterMetadata committedEntry() {
         return state.record().metadata().committed().orElseThrow();
     }
 
-    /** A node that replaces its own lost disk is no replica until it has finished. */
+    /**
+     * Returns whether a node is a live replica. A node that replaces its own lost disk is none until it has finished.
+     */
     private boolean isUp(NodeId node) {
-        return !down.containsKey(node) && !has(node, Status.HIBERNATE) && !isFormerSelf(node);
+        return !down.containsKey(node) && !hasStatus(node, Status.HIBERNATE) && !isFormerSelf(node);
     }
 
-    /** Returns whether this node has the name of a member, but not its disk. */
+    /** Returns whether the given node is the former member whose name this node has, but whose disk it lacks. */
     private boolean isFormerSelf(NodeId node) {
         return node.equals(self()) && !state.record().isMember();
     }
@@ -463,22 +527,22 @@ public record Reconciler(
     }
 
     private List<NodeId> otherLiveVoters() {
-        return entry().voterNames().stream().filter(this::isOtherAndUp).toList();
+        return committedEntry().voterNames().stream().filter(this::isOtherAndUp).toList();
     }
 
     private boolean hasMajority() {
-        return entry().hasMajority(this::isUp);
+        return committedEntry().hasMajority(this::isUp);
     }
 
-    private boolean has(NodeId node, Status status) {
+    private boolean hasStatus(NodeId node, Status status) {
         return state.knowledge().placementOf(node).map(NodePlacement::status).equals(Optional.of(status));
     }
 
     private boolean isAnotherChanging() {
-        return !othersChanging().isEmpty();
+        return !otherChangingNodes().isEmpty();
     }
 
-    private List<NodeId> othersChanging() {
+    private List<NodeId> otherChangingNodes() {
         return state.knowledge().placements().stream()
                 .filter(change ->
                         change.status() != Status.NORMAL && !change.node().equals(self()))
@@ -487,7 +551,7 @@ public record Reconciler(
     }
 
     private boolean isBeingReplaced(NodeId dead) {
-        if (has(dead, Status.HIBERNATE) && absence(dead).isInCluster()) {
+        if (hasStatus(dead, Status.HIBERNATE) && absence(dead).isInCluster()) {
             return true;
         }
         return state.knowledge().view().replacing().entrySet().stream()
@@ -503,7 +567,7 @@ public record Reconciler(
     }
 
     private List<NodeId> endingBeforeSelf() {
-        return entry().topology().endings().stream()
+        return committedEntry().topology().endings().stream()
                 .map(Ending::node)
                 .takeWhile(node -> !node.equals(self()))
                 .toList();
@@ -512,15 +576,17 @@ public record Reconciler(
     /** Returns whether the other nodes suffice for the replication factor of every keyspace. */
     private boolean canSpare(NodeId node) {
         var sources = SourceChoice.relaxed(Proximity.BY_LOCATION);
-        var plan = new Decommission(node, false).movement(RingView.of(state.ring()), state.keyspaces(), sources);
+        var plan = new Decommission(node, /* force= */ false)
+                .movement(RingView.of(state.ring()), state.keyspaces(), sources);
         return !(plan instanceof Refusal);
     }
 
+    /** Returns the replicas of each range that a node replicates, for all keyspaces. */
     private List<Group> rangesOf(NodeId node) {
         var groups = new ArrayList<Group>();
         for (var keyspace : state.keyspaces()) {
             var strategy = keyspace.replication();
-            int quorum = ConsistencyLevel.QUORUM.required(strategy, state.ring(), "");
+            int quorum = ConsistencyLevel.QUORUM.required(strategy, state.ring(), /* datacenter= */ "");
             for (var range : strategy.rangesOf(state.ring(), node)) {
                 var replicas = strategy.replicas(state.ring(), range.right());
                 groups.add(new Group("keyspace " + keyspace.name(), replicas, quorum));

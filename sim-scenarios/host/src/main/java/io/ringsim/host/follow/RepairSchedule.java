@@ -36,7 +36,10 @@ public record RepairSchedule(Duration interval) {
         return Repair.of(node.value()).withPrimaryRange();
     }
 
-    /** Each name has its own time of day, so that restarts do not postpone the repair, and nodes seldom repair at once. */
+    /**
+     * Returns the time until the first repair. The name determines a fixed offset within the interval, so that restarts
+     * do not postpone the repair, and nodes seldom repair at the same time.
+     */
     public Duration firstDelay(String name, Instant now) {
         long millis = interval.toMillis();
         long offset = Randomness.of(name.hashCode()).nextLong() % millis;

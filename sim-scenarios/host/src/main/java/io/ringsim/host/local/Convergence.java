@@ -16,13 +16,17 @@ import java.util.function.Predicate;
  */
 record Convergence(List<Node.State> side, Predicate<NodeId> delayed, List<NodeId> departed) {
     /** Returns the first change that a node has not seen, or empty if there is none. */
-    Optional<String> pending() {
-        return side.stream()
-                .flatMap(state -> pending(state).map(problem -> state.node() + " " + problem).stream())
-                .findFirst();
+    Optional<String> firstUnseenChange() {
+        for (var state : side) {
+            var problem = changeUnseenBy(state);
+            if (problem.isPresent()) {
+                return Optional.of(state.node() + " " + problem.get());
+            }
+        }
+        return Optional.empty();
     }
 
-    private Optional<String> pending(Node.State state) {
+    private Optional<String> changeUnseenBy(Node.State state) {
         var knowledge = state.knowledge();
         var peers = side.stream()
                 .map(Node.State::node)
@@ -32,16 +36,15 @@ record Convergence(List<Node.State> side, Predicate<NodeId> delayed, List<NodeId
         if (!List.copyOf(knowledge.up()).equals(peers)) {
             return Optional.of("has marked " + knowledge.up() + " UP instead of " + peers);
         }
-        return departed.stream()
-                .filter(knowledge.view()::knows)
-                .findFirst()
-                .map(formerNode -> "still has " + formerNode + " in its ring")
-                .or(() -> side.stream()
-                        .flatMap(peer -> pending(state, peer).stream())
-                        .findFirst());
+        for (var formerNode : departed) {
+            if (knowledge.view().knows(formerNode)) {
+                return Optional.of("still has " + formerNode + " in its ring");
+            }
+        }
+        return side.stream().flatMap(peer -> disagreement(state, peer).stream()).findFirst();
     }
 
-    private Optional<String> pending(Node.State state, Node.State peer) {
+    private Optional<String> disagreement(Node.State state, Node.State peer) {
         var view = state.knowledge().view();
         if (!view.ring().nodes().contains(peer.node())
                 || view.generation(peer.node()) < peer.record().generation()) {
@@ -51,23 +54,28 @@ record Convergence(List<Node.State> side, Predicate<NodeId> delayed, List<NodeId
             return Optional.empty();
         }
         var peerMetadata = peer.record().metadata();
-        boolean agrees = state.record().metadata().epoch() == peerMetadata.epoch()
-                && peerMetadata.schema().equals(Optional.of(state.schema()))
-                && (state.node().equals(peer.node())
-                        || !state.knowledge().otherSchema().containsKey(peer.node()));
-        return agrees
+        boolean hasSameSchema = state.record().metadata().epoch() == peerMetadata.epoch()
+                && peerMetadata.schema().equals(Optional.of(state.schema()));
+        boolean seesOtherSchema = !state.node().equals(peer.node())
+                && state.knowledge().otherSchema().containsKey(peer.node());
+        return hasSameSchema && !seesOtherSchema
                 ? Optional.empty()
                 : Optional.of("does not agree with " + peer.node() + " on the schema of epoch " + peerMetadata.epoch());
     }
 
-    /** Returns a change of the metadata log's voters that is still to come after a node of this host has joined or left. */
+    /**
+     * Describes a change of the metadata log's voters that is due after a node of this host has joined or left. Returns
+     * empty if no change is due, or if this side cannot commit it.
+     */
     Optional<String> pendingVoter(String host) {
         for (var state : side) {
             var entry = state.record().metadata().committed().orElseThrow();
-            boolean volunteers = Readiness.isDueToVote(state, host);
-            if (entry.hasMajority(state.knowledge().alive(state.node()).and(delayed.negate()))
-                    && !delayed.test(state.node())
-                    && (volunteers || entry.voterNames().stream().anyMatch(departed::contains))) {
+            boolean isChangeDue = Readiness.isDueToVote(state, host)
+                    || entry.voterNames().stream().anyMatch(departed::contains);
+            boolean canCommit =
+                    entry.hasMajority(state.knowledge().alive(state.node()).and(delayed.negate()))
+                            && !delayed.test(state.node());
+            if (isChangeDue && canCommit) {
                 return Optional.of(state.node() + " still has the metadata voters " + entry.voterNames());
             }
         }

@@ -27,6 +27,7 @@ final class CqlshScript {
     /**
      * A CQL statement, with the shell's settings at that point.
      *
+     * @param place the position of the statement, as {@code name:line:column}
      * @param level empty unless the script has set a consistency level
      */
     record Step(
@@ -47,28 +48,28 @@ final class CqlshScript {
             Pattern.CASE_INSENSITIVE);
 
     private final List<Step> steps = new ArrayList<>();
-    private final UnaryOperator<String> files;
+    private final UnaryOperator<String> readSource;
     private Optional<ConsistencyLevel> level = Optional.empty();
     private ConsistencyLevel serialLevel = ConsistencyLevel.SERIAL;
 
-    private CqlshScript(UnaryOperator<String> files) {
-        this.files = files;
+    private CqlshScript(UnaryOperator<String> readSource) {
+        this.readSource = readSource;
     }
 
     /**
      * Returns the statements of a script, in order.
      *
      * @param keyspace the keyspace until the first USE; may be empty
-     * @param files returns the text of a file that SOURCE names, or throws {@link IllegalArgumentException}
+     * @param readSource returns the text of a file that SOURCE names, or throws {@link IllegalArgumentException}
      */
-    static List<Step> parse(String name, String text, String keyspace, UnaryOperator<String> files) {
-        var script = new CqlshScript(files);
-        script.read(name, text, Optional.of(keyspace).filter(keyspaceName -> !keyspaceName.isEmpty()), 0);
+    static List<Step> parse(String name, String text, String keyspace, UnaryOperator<String> readSource) {
+        var script = new CqlshScript(readSource);
+        script.read(name, text, Optional.of(keyspace).filter(keyspaceName -> !keyspaceName.isEmpty()), /* depth= */ 0);
         return script.steps;
     }
 
     /** Returns the text of a file, whose path is relative to the working directory. */
-    static String file(String path) {
+    static String readFile(String path) {
         try {
             return Files.readString(Path.of(path));
         } catch (IOException unreadable) {
@@ -78,48 +79,64 @@ final class CqlshScript {
         }
     }
 
-    /** As in cqlsh, which runs SOURCE in a subshell, a USE lasts until the end of its own file. */
+    /**
+     * Adds the statements of one file to the steps. A USE lasts until the end of its own file, because cqlsh runs
+     * SOURCE in a subshell.
+     *
+     * @param depth the number of SOURCE commands that have led to the file
+     */
     private void read(String name, String text, Optional<String> initialKeyspace, int depth) {
         var keyspace = initialKeyspace;
         var gap = GAP.matcher(text);
         var command = COMMAND.matcher(text);
         long line = 1;
-        for (int start = 0, end; start < text.length(); start = end) {
-            var place = name + ":" + line + ":" + (start - text.lastIndexOf('\n', start - 1));
+        int start = 0;
+        while (start < text.length()) {
+            int column = start - text.lastIndexOf('\n', start - 1);
+            var place = name + ":" + line + ":" + column;
+            int end;
             if (gap.region(start, text.length()).lookingAt()) {
                 end = gap.end();
             } else if (command.region(start, text.length()).lookingAt()) {
-                end = command.end();
                 var word = command.group(1).toUpperCase(Locale.ROOT);
-                var argument = command.group(2).strip();
-                switch (word) {
-                    case "EXIT", "QUIT" -> end = text.length();
-                    case "CONSISTENCY" ->
-                        level = level(place, argument, any -> true).or(() -> level);
-                    case "SERIAL" ->
-                        serialLevel = level(place, argument, ConsistencyLevel::isSerial)
-                                .orElse(serialLevel);
-                    case "SOURCE" -> source(place, argument, keyspace, depth);
-                    case "COPY", "LOGIN", "CAPTURE" ->
-                        throw new IllegalArgumentException(place + ": the cqlsh command " + word
-                                + " is not supported; use CQL statements, or run this script with cqlsh");
-                    default -> {} // The other commands affect only what cqlsh prints.
+                if (word.equals("EXIT") || word.equals("QUIT")) {
+                    return;
                 }
+                end = command.end();
+                applyCommand(place, word, command.group(2).strip(), keyspace, depth);
             } else {
                 end = CqlScript.endOfStatement(text, start);
-                var cql = text.substring(start, end);
-                var parsed = statement(place, cql);
+                var parsed = parseStatement(place, text.substring(start, end));
                 steps.add(new Step(place, parsed, keyspace, level, serialLevel));
-                keyspace = parsed instanceof Statement.Use use ? Optional.of(use.keyspace()) : keyspace;
+                if (parsed instanceof Statement.Use use) {
+                    keyspace = Optional.of(use.keyspace());
+                }
             }
-            line += text.substring(start, end)
-                    .chars()
-                    .filter(character -> character == '\n')
-                    .count();
+            line += countLineBreaks(text.substring(start, end));
+            start = end;
         }
     }
 
-    private static Statement statement(String place, String cql) {
+    private static long countLineBreaks(String text) {
+        return text.chars().filter(character -> character == '\n').count();
+    }
+
+    private void applyCommand(String place, String word, String argument, Optional<String> keyspace, int depth) {
+        switch (word) {
+            case "CONSISTENCY" ->
+                level = parseLevel(place, argument, any -> true).or(() -> level);
+            case "SERIAL" ->
+                serialLevel =
+                        parseLevel(place, argument, ConsistencyLevel::isSerial).orElse(serialLevel);
+            case "SOURCE" -> source(place, argument, keyspace, depth);
+            case "COPY", "LOGIN", "CAPTURE" ->
+                throw new IllegalArgumentException(place + ": the cqlsh command " + word
+                        + " is not supported; use CQL statements, or run this script with cqlsh");
+            default -> {} // The other commands affect only what cqlsh prints.
+        }
+    }
+
+    private static Statement parseStatement(String place, String cql) {
         try {
             return CqlStatementParser.parse(cql + "\n");
         } catch (SyntaxError | CqlError malformed) {
@@ -127,18 +144,22 @@ final class CqlshScript {
         }
     }
 
-    private static Optional<ConsistencyLevel> level(
+    /** Returns empty for a command without an argument, which only prints the level in cqlsh. */
+    private static Optional<ConsistencyLevel> parseLevel(
             String place, String argument, Predicate<ConsistencyLevel> isAllowed) {
+        if (argument.isEmpty()) {
+            return Optional.empty();
+        }
         var names = Stream.of(ConsistencyLevel.values())
                 .filter(isAllowed)
                 .map(Enum::name)
                 .toList();
-        var levelName = Optional.of(argument.toUpperCase(Locale.ROOT)).filter(word -> !word.isEmpty());
-        if (!levelName.map(names::contains).orElse(true)) {
+        var levelName = argument.toUpperCase(Locale.ROOT);
+        if (!names.contains(levelName)) {
             throw new IllegalArgumentException(
                     place + ": invalid consistency level " + argument + "; " + Suggestion.remedy(argument, names));
         }
-        return levelName.map(ConsistencyLevel::valueOf);
+        return Optional.of(ConsistencyLevel.valueOf(levelName));
     }
 
     private void source(String place, String argument, Optional<String> keyspace, int depth) {
@@ -151,7 +172,7 @@ final class CqlshScript {
         var name = argument.substring(1, argument.length() - 1);
         String text;
         try {
-            text = files.apply(name);
+            text = readSource.apply(name);
         } catch (IllegalArgumentException missing) {
             throw new IllegalArgumentException(place + ": " + missing.getMessage(), missing);
         }

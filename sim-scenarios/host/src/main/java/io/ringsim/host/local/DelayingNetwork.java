@@ -20,7 +20,8 @@ final class DelayingNetwork implements Network {
 
     private final Network direct;
     private final InjectedDelays delays;
-    private final Map<Link, CompletableFuture<Boolean>> delayed = new TreeMap<>(Link.ORDER);
+    /** For each link, the delivery of its last delayed message. Guarded by itself. */
+    private final Map<Link, CompletableFuture<Boolean>> lastDeliveries = new TreeMap<>(Link.ORDER);
     /** Whether any message has been delayed. From then on, a message may have to queue behind an earlier one. */
     private volatile boolean hasDelayed;
 
@@ -46,19 +47,19 @@ final class DelayingNetwork implements Network {
             return;
         }
         var link = new Link(from, to);
-        synchronized (delayed) {
-            var earlier = delayed.getOrDefault(link, CompletableFuture.completedFuture(true));
-            var passed = earlier.thenCombine(delays.passed(from), Boolean::logicalAnd)
-                    .thenCombine(delays.passed(to), Boolean::logicalAnd);
-            if (!passed.isDone()) {
+        synchronized (lastDeliveries) {
+            var earlier = lastDeliveries.getOrDefault(link, CompletableFuture.completedFuture(true));
+            var deliverable = earlier.thenCombine(delays.whenDeliverable(from), Boolean::logicalAnd)
+                    .thenCombine(delays.whenDeliverable(to), Boolean::logicalAnd);
+            if (!deliverable.isDone()) {
                 hasDelayed = true;
-                delayed.put(link, passed.thenApply(now -> {
+                lastDeliveries.put(link, deliverable.thenApply(result -> {
                     direct.send(from, to, channel, message);
-                    return now;
+                    return result;
                 }));
                 return;
             }
-            delayed.remove(link);
+            lastDeliveries.remove(link);
         }
         direct.send(from, to, channel, message);
     }

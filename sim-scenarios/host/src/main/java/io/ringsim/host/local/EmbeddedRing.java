@@ -9,23 +9,12 @@ import akka.actor.typed.ActorSystem;
 import akka.actor.typed.RecipientRef;
 import akka.actor.typed.javadsl.AskPattern;
 import akka.actor.typed.javadsl.Behaviors;
-import com.datastax.oss.protocol.internal.ProtocolConstants.ErrorCode;
-import io.ringsim.client.ConsistencyLevel;
 import io.ringsim.client.RequestListener;
-import io.ringsim.coordinator.CoordinatorSettings;
 import io.ringsim.cql.ddl.DroppedColumn;
-import io.ringsim.cql.response.CqlError;
 import io.ringsim.cql.server.CqlAccessSettings;
 import io.ringsim.cql.server.CqlServer;
 import io.ringsim.cql.server.Passwords;
-import io.ringsim.cql.server.StatementPreparer;
-import io.ringsim.cql.server.TimestampGenerator;
-import io.ringsim.cql.statement.ConsistencyCodes;
-import io.ringsim.cql.statement.ExecutionOptions;
 import io.ringsim.cql.statement.Login;
-import io.ringsim.cql.statement.StatementStep;
-import io.ringsim.cql.syntax.Statement;
-import io.ringsim.cql.syntax.SyntaxError;
 import io.ringsim.cql.system.CqlClusterInfo;
 import io.ringsim.data.Amounts;
 import io.ringsim.data.TableId;
@@ -40,25 +29,19 @@ import io.ringsim.host.disk.DataFormat;
 import io.ringsim.host.disk.DirectoryIdentities;
 import io.ringsim.host.disk.HostDirectory;
 import io.ringsim.host.disk.HostDisks;
-import io.ringsim.host.setting.Profile;
-import io.ringsim.host.setting.Tuning;
 import io.ringsim.node.Mode;
 import io.ringsim.node.Node;
 import io.ringsim.operation.Decommission;
 import io.ringsim.operation.Operation;
-import io.ringsim.operation.OperationSettings;
 import io.ringsim.operation.Request;
-import io.ringsim.ring.Location;
 import io.ringsim.ring.NodeId;
-import io.ringsim.ring.Partitioner;
 import io.ringsim.ring.Token;
 import io.ringsim.runtime.Clock;
 import io.ringsim.runtime.RealTime;
 import io.ringsim.runtime.RealWorld;
+import io.ringsim.schema.Schema;
 import io.ringsim.schema.SchemaOutcome;
 import io.ringsim.spi.Maintenance;
-import io.ringsim.storage.commitlog.CommitLogSettings;
-import io.ringsim.storage.engine.EngineSettings;
 import java.io.IOException;
 import java.net.BindException;
 import java.net.InetAddress;
@@ -75,7 +58,6 @@ import java.util.Locale;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -108,19 +90,10 @@ public final class EmbeddedRing implements AutoCloseable {
 
     private static final Duration POLL_INTERVAL = Duration.ofMillis(5);
 
-    /** Nodes of one process learn of each other's changes within this time, and their batches are written by then. */
-    private static final Duration RING_DELAY = Duration.ofMillis(500);
-
-    /** The memtables of a node may use this fraction of the heap, and at least {@link #MEMTABLE_BYTES_MIN}. */
-    private static final int HEAP_FRACTION = 32;
-
-    private static final long MEMTABLE_BYTES_MIN = 16L << 20;
-
     /** Generations are seconds since 1970 in 32 bits, which overflow on 19 January 2038. */
     private static final Instant CLOCK_MAX = Instant.parse("2038-01-01T00:00:00Z");
 
-    private static final List<ConsistencyLevel> SCRIPT_LEVELS =
-            List.of(ConsistencyLevel.ALL, ConsistencyLevel.QUORUM, ConsistencyLevel.ONE);
+    private static final String TRUNCATE_REMEDY = "; clear the faults first, or truncate before each test";
 
     private final RingLayout layout;
     private final HostSettings settings;
@@ -142,6 +115,7 @@ public final class EmbeddedRing implements AutoCloseable {
     private final Optional<Login> login;
 
     private final StatementRules statements = new StatementRules();
+    /** The highest node number that has been used. Numbers are not reused. */
     private int lastNumber;
 
     private EmbeddedRing(
@@ -154,24 +128,21 @@ public final class EmbeddedRing implements AutoCloseable {
         this.layout = layout;
         this.loopback = loopback;
         var users = List.copyOf(passwords.byUser().keySet());
-        this.login = users.stream().findFirst().map(user -> new Login(user, users, 0));
-        var disks = directory.map(HostDisks::in).orElseGet(HostDisks::inMemory);
+        this.login = users.stream().findFirst().map(user -> new Login(user, users, /* roleCreated= */ 0));
+        var disks = directory.map(HostDisks::inDirectory).orElseGet(HostDisks::inMemory);
         var parts = faults.decorate(disks, requests, statements);
-        var ports =
-                new ClientPorts(InetAddress.getLoopbackAddress().getHostAddress(), 0, CqlAccessSettings.of(passwords));
-        this.settings = settings(layout, directory.orElse(Path.of("memory")), ports);
+        var ports = new ClientPorts(
+                InetAddress.getLoopbackAddress().getHostAddress(), /* first= */ 0, CqlAccessSettings.of(passwords));
+        this.settings = EmbeddedRingSettings.create(layout, directory.orElse(Path.of("memory")), ports);
         HostDirectory.checkFiles(settings.directorySettings(), disks);
         DirectoryIdentities.check(settings.directorySettings(), disks);
-        this.lastNumber = disks.nodes().stream()
-                .filter(node -> node.value().matches("n\\d{1,4}"))
-                .mapToInt(EmbeddedRing::numberOf)
-                .reduce(layout.nodes(), Math::max);
+        this.lastNumber = highestNumber(layout, disks);
         for (int number = 1; number <= lastNumber; number++) {
             addresses.put(idOf(number), freeAddress(loopback, number));
         }
         this.clockOffset = new SavedClockOffset(disks);
         var offset = clockOffset.read();
-        var guardian = parts.with(new Hooks()).host(settings);
+        var guardian = parts.with(new Hooks()).hostBehavior(settings);
         this.system = ActorSystem.create(
                 Behaviors.setup(context -> {
                     RealTime.setOffset(context.getSystem(), offset);
@@ -182,6 +153,15 @@ public final class EmbeddedRing implements AutoCloseable {
         this.host = RingHost.ofGuardian(system, settings, system::terminate);
     }
 
+    /** Returns the highest node number of the layout, or of a node that an earlier run has added. */
+    private static int highestNumber(RingLayout layout, HostDisks disks) throws IOException {
+        return disks.nodes().stream()
+                .filter(node -> node.value().matches("n\\d{1,4}"))
+                .mapToInt(EmbeddedRing::numberOf)
+                .reduce(layout.nodes(), Math::max);
+    }
+
+    /** Gives each CQL server its address, and records the servers that start. */
     private final class Hooks implements CqlHooks {
         @Override
         public Optional<InetSocketAddress> addressOf(NodeId node) {
@@ -194,56 +174,13 @@ public final class EmbeddedRing implements AutoCloseable {
         }
     }
 
-    private static HostSettings settings(RingLayout layout, Path directory, ClientPorts ports) {
-        var tokens = new TreeMap<NodeId, List<Token>>();
-        var locations = new TreeMap<NodeId, Location>();
-        var ring = layout.initialRing(EmbeddedRing::idOf);
-        for (int number = 1; number <= layout.nodes(); number++) {
-            tokens.put(idOf(number), ring.tokensOf(idOf(number)));
-            locations.put(idOf(number), layout.locationOf(number));
-        }
-        return new HostSettings(
-                new HostSettings.RingSettings(CLUSTER, Partitioner.MURMUR3, List.of(), List.of()),
-                layout.locationOf(1),
-                locations,
-                directory,
-                tokens,
-                HostSettings.Joining.defaults(),
-                tuning(),
-                Optional.empty(),
-                HostSettings.DiskWarnings.defaults(),
-                Optional.of(ports),
-                Optional.empty());
-    }
-
-    private static Tuning tuning() {
-        // Small buffers, but Cassandra's segment size, which limits the size of a write.
-        var commitLog = CommitLogSettings.simulated()
-                .withSegmentSize(CommitLogSettings.defaults().segmentSize());
-        long memory = Math.max(MEMTABLE_BYTES_MIN, Runtime.getRuntime().maxMemory() / HEAP_FRACTION);
-        // Longer timeouts than Cassandra's, because build machines are busy.
-        var requests = CoordinatorSettings.defaults()
-                .withTimeout(Duration.ofSeconds(10))
-                .withRangeRequestTimeout(Duration.ofSeconds(20));
-        // Tests truncate their tables all the time, and the disks are usually in memory.
-        var noSnapshots = new EngineSettings.AutoSnapshot(Duration.ZERO, 0);
-        return new Tuning(
-                EngineSettings.simulated()
-                        .withCommitLog(commitLog)
-                        .withMemory(memory)
-                        .withAutoSnapshot(noSnapshots),
-                Profile.RINGSIM.streaming(),
-                new OperationSettings(RING_DELAY, RING_DELAY, RING_DELAY, true, false, true),
-                requests);
-    }
-
     /**
      * Starts a ring with the default layout, in memory, on any free ports and without authentication.
      *
      * @throws IOException if a node cannot start or listen
      */
     public static EmbeddedRing ofNodes(int nodes) throws IOException {
-        return start(RingLayout.ofNodes(nodes), 0, Optional.empty(), Passwords.NONE);
+        return start(RingLayout.ofNodes(nodes), /* firstPort= */ 0, Optional.empty(), Passwords.NONE);
     }
 
     /**
@@ -281,39 +218,45 @@ public final class EmbeddedRing implements AutoCloseable {
         EmbeddedRing ring;
         try {
             ring = new EmbeddedRing(layout, loopback, directory, passwords, requests);
-        } catch (IOException | RuntimeException failed) {
+        } catch (IOException | RuntimeException failure) {
             loopback.close();
-            throw failed;
+            throw failure;
         }
         try {
             ring.awaitMembers();
             return ring;
-        } catch (IOException | RuntimeException failed) {
+        } catch (IOException | RuntimeException failure) {
             ring.close();
-            throw failed;
+            throw failure;
         }
     }
 
-    /** Waits for the nodes of the host. In a directory, an earlier run may have added or decommissioned some. */
+    /**
+     * Waits until the nodes of the host have started, and records each as a member or as departed. They can differ from
+     * the layout, because an earlier run on the same directory may have added or decommissioned nodes.
+     */
     private void awaitMembers() throws IOException {
         var hosted = hostedNodes().stream()
                 .map(HostedNode::node)
                 .sorted(Comparator.comparingInt(EmbeddedRing::numberOf))
                 .toList();
-        var starts = hosted.stream().map(this::awaitStart).toList();
+        var starts = hosted.stream().map(this::whenStarted).toList();
         for (int i = 0; i < hosted.size(); i++) {
             var node = hosted.get(i);
             var outcome = starts.get(i).join();
-            if (hostedNodes().stream()
-                    .anyMatch(hostedNode ->
-                            hostedNode.node().equals(node) && hostedNode.mode().hasLeft())) {
+            if (hasLeft(node)) {
                 departed.add(node);
             } else {
-                started(node, outcome);
+                registerStarted(node, outcome);
                 nodes.add(node);
             }
         }
         awaitConvergence();
+    }
+
+    private boolean hasLeft(NodeId node) {
+        return hostedNodes().stream()
+                .anyMatch(hosted -> hosted.node().equals(node) && hosted.mode().hasLeft());
     }
 
     private List<HostedNode> hostedNodes() {
@@ -334,7 +277,7 @@ public final class EmbeddedRing implements AutoCloseable {
         return Integer.parseInt(node.value().substring(1));
     }
 
-    private static NodeId idOf(int number) {
+    static NodeId idOf(int number) {
         return new NodeId("n" + number);
     }
 
@@ -353,11 +296,12 @@ public final class EmbeddedRing implements AutoCloseable {
         return join(host.run(command).outcome());
     }
 
-    private CompletableFuture<Operation.Outcome> awaitStart(NodeId node) {
+    private CompletableFuture<Operation.Outcome> whenStarted(NodeId node) {
         return ask(system, TIMEOUT.multipliedBy(2), replyTo -> new RingHost.AwaitNode(node, replyTo));
     }
 
-    private void started(NodeId node, Operation.Outcome outcome) throws IOException {
+    /** Records a node as running if its start has completed. Otherwise stops the node, and throws the reason. */
+    private void registerStarted(NodeId node, Operation.Outcome outcome) throws IOException {
         var reply = this.<RingHost.Command, RingHost.Found>ask(
                         system, TIMEOUT, replyTo -> new RingHost.FindNode(node, replyTo))
                 .join();
@@ -375,39 +319,53 @@ public final class EmbeddedRing implements AutoCloseable {
     private synchronized void awaitConvergence() {
         // Without this, a node that stopped beyond the partition could be marked UP for a moment when the partition
         // heals.
-        running.keySet().forEach(node -> await(() -> pendingLiveness(node)));
-        awaitSides(Convergence::pending);
-        running.keySet()
-                .forEach(node -> this.<CqlServer.Command, Done>ask(serverOf(node), TIMEOUT, CqlServer.Synchronize::new)
-                        .join());
+        for (var node : running.keySet()) {
+            await(() -> pendingLiveness(node));
+        }
+        awaitSides(Convergence::firstUnseenChange);
+        for (var node : running.keySet()) {
+            this.<CqlServer.Command, Done>ask(serverOf(node), TIMEOUT, CqlServer.Synchronize::new)
+                    .join();
+        }
     }
 
     private ActorRef<CqlServer.Command> serverOf(NodeId node) {
         return requireNonNull(servers.get(node));
     }
 
+    /**
+     * Describes how the running peers that a node's membership sees differ from the actual ones; empty if they match.
+     */
     private Optional<String> pendingLiveness(NodeId node) {
-        var seen = this.<PartitionedMembership.Message, List<NodeId>>ask(
+        var visiblePeers = this.<PartitionedMembership.Message, List<NodeId>>ask(
                         faults.memberOf(node), TIMEOUT, PartitionedMembership.GetRunning::new)
                 .join();
         var peers = running.keySet().stream().filter(peer -> !peer.equals(node)).toList();
-        return seen.equals(peers)
+        return visiblePeers.equals(peers)
                 ? Optional.empty()
-                : Optional.of(node + " sees " + seen + " running instead of " + peers);
+                : Optional.of(node + " sees " + visiblePeers + " running instead of " + peers);
     }
 
+    /**
+     * Blocks until the function reports nothing pending on either side of the partition. One side may have no nodes.
+     */
     private void awaitSides(Function<Convergence, Optional<String>> pending) {
-        Predicate<NodeId> withFirst = node -> faults.areConnected(idOf(1), node);
-        for (var isOnSide : List.of(withFirst, withFirst.negate())) {
-            await(() -> pending.apply(new Convergence(
-                    running.keySet().stream()
-                            .filter(isOnSide)
-                            .map(running::get)
-                            .map(this::stateOf)
-                            .toList(),
-                    faults.delays()::isDelayed,
-                    departed.stream().filter(isOnSide).toList())));
+        Predicate<NodeId> isWithFirstNode = node -> faults.areConnected(idOf(1), node);
+        for (var isOnSide : List.of(isWithFirstNode, isWithFirstNode.negate())) {
+            await(() -> pending.apply(convergenceOf(isOnSide)));
         }
+    }
+
+    private Convergence convergenceOf(Predicate<NodeId> isOnSide) {
+        var states = running.keySet().stream()
+                .filter(isOnSide)
+                .map(running::get)
+                .map(this::stateOf)
+                .toList();
+        return new Convergence(
+                states,
+                faults.delays()::isDelayed,
+                departed.stream().filter(isOnSide).toList());
     }
 
     /** Blocks until a stopped CQL server has released its port, which it does after ending its connections. */
@@ -416,6 +374,7 @@ public final class EmbeddedRing implements AutoCloseable {
         await(() -> LoopbackAddresses.isFree(address) ? Optional.empty() : Optional.of(address + " is still open"));
     }
 
+    /** Polls until the supplier describes nothing as pending, and throws its last description after the timeout. */
     private static void await(Supplier<Optional<String>> pending) {
         long deadline = System.nanoTime() + TIMEOUT.toNanos();
         for (var problem = pending.get(); problem.isPresent(); problem = pending.get()) {
@@ -427,7 +386,10 @@ public final class EmbeddedRing implements AutoCloseable {
         }
     }
 
-    /** Keeps clients from hearing of a starting node until {@link #awaitConvergence}. A driver that connects too early backs off. */
+    /**
+     * Makes the CQL servers withhold node events from their clients until {@link #awaitConvergence}. A driver that
+     * heard of a starting node would connect too early, and then back off.
+     */
     private void holdNodeEvents() {
         running.keySet().forEach(node -> serverOf(node).tell(CqlServer.HoldNodeEvents.INSTANCE));
     }
@@ -480,11 +442,11 @@ public final class EmbeddedRing implements AutoCloseable {
         throw new IllegalArgumentException("the ring has no node " + name + "; its nodes are " + nodes);
     }
 
-    /** Stops a node in order. It flushes first, and keeps all its data. Does nothing if the node is not running. */
+    /** Stops a node gracefully. It flushes first, and keeps all its data. Does nothing if the node is not running. */
     public synchronized void stop(int number) {
         var node = node(number);
         if (running.containsKey(node)) {
-            end(node, replyTo -> new RingHost.StopNode(node, replyTo));
+            stopWith(node, replyTo -> new RingHost.StopNode(node, replyTo));
         }
     }
 
@@ -495,15 +457,15 @@ public final class EmbeddedRing implements AutoCloseable {
     public synchronized void crash(int number) {
         var node = node(number);
         if (running.containsKey(node)) {
-            end(node, replyTo -> new RingHost.CrashNode(node, replyTo));
+            stopWith(node, replyTo -> new RingHost.CrashNode(node, replyTo));
         }
     }
 
-    private void end(NodeId node, Function<ActorRef<Operation.Outcome>, RingHost.Command> command) {
+    private void stopWith(NodeId node, Function<ActorRef<Operation.Outcome>, RingHost.Command> command) {
         running.remove(node);
         var outcome = run(command);
         awaitClosed(node);
-        faults.delays().end(node);
+        faults.delays().resume(node);
         awaitConvergence();
         if (outcome instanceof Operation.Failed) {
             throw new IllegalStateException("stopped without a flush: " + outcome.reason());
@@ -527,7 +489,7 @@ public final class EmbeddedRing implements AutoCloseable {
             if (outcome instanceof Operation.Refused) {
                 throw new IllegalStateException(outcome.reason());
             }
-            started(node, outcome);
+            registerStarted(node, outcome);
         } finally {
             awaitConvergence();
         }
@@ -552,7 +514,7 @@ public final class EmbeddedRing implements AutoCloseable {
 
     /** Cancels {@link #pause} and {@link #slow}, and delivers the messages that were held back. */
     public void resume(int number) {
-        faults.delays().end(node(number)); // before the lock, whose holder may be waiting for this node
+        faults.delays().resume(node(number)); // before the lock, whose holder may be waiting for this node
         awaitConvergence();
     }
 
@@ -576,7 +538,7 @@ public final class EmbeddedRing implements AutoCloseable {
 
     /** Ends the partition, and all pauses and delays. */
     public void healAll() {
-        nodes.forEach(faults.delays()::end);
+        nodes.forEach(faults.delays()::resume);
         heal();
     }
 
@@ -587,7 +549,7 @@ public final class EmbeddedRing implements AutoCloseable {
      * @throws IOException if a node cannot start or listen
      */
     public void recover() throws IOException {
-        nodes.forEach(faults.delays()::end);
+        nodes.forEach(faults.delays()::resume);
         synchronized (this) {
             heal();
             for (var node : nodes) {
@@ -602,13 +564,18 @@ public final class EmbeddedRing implements AutoCloseable {
         }
     }
 
-    private ActorRef<Node.Command> anyRunning() {
+    private ActorRef<Node.Command> firstRunningNode() {
         return running.values().stream().findFirst().orElseThrow(() -> new IllegalStateException("no node is running"));
+    }
+
+    /** Sends a request to the first running node, and blocks until it replies. */
+    <R> R askFirstNode(Function<ActorRef<R>, Node.Command> request) {
+        return ask(firstRunningNode(), TIMEOUT, request).join();
     }
 
     /** Returns the state of the first running node. */
     Node.State state() {
-        return stateOf(anyRunning());
+        return stateOf(firstRunningNode());
     }
 
     /**
@@ -621,69 +588,27 @@ public final class EmbeddedRing implements AutoCloseable {
      * @throws IllegalArgumentException if a statement fails; the message starts with {@code name:line:column}
      */
     public void runScript(String name, String text, String keyspace) {
-        runScript(CqlshScript.parse(name, text, keyspace, CqlshScript::file));
+        runScript(CqlshScript.parse(name, text, keyspace, CqlshScript::readFile));
         flush();
     }
 
     void runScript(List<CqlshScript.Step> script) {
-        var preparer = new StatementPreparer(
-                new CqlClusterInfo(CLUSTER, node -> Optional.ofNullable(addresses.get(node))), state());
-        var timestamps = new TimestampGenerator(system, "script");
-        for (var step : script) {
-            preparer.updateState(state());
-            try {
-                var prepared = preparer.prepare(step.parsed(), step.keyspace());
-                CqlError.check(prepared.variables().isEmpty(), "a script cannot have bind markers; use literals");
-                execute(
-                        step.level().map(List::of).orElse(SCRIPT_LEVELS),
-                        level -> prepared.execute(new ExecutionOptions(
-                                List.of(),
-                                ConsistencyCodes.codeOf(level),
-                                ConsistencyCodes.codeOf(step.serialLevel()),
-                                Integer.MAX_VALUE,
-                                Optional.empty(),
-                                Optional.empty(),
-                                timestamps,
-                                login)));
-            } catch (CqlError | SyntaxError rejected) {
-                throw new IllegalArgumentException(
-                        step.place() + ": " + rejected.getMessage() + datacenterHint(step), rejected);
-            }
-        }
+        var cluster = new CqlClusterInfo(CLUSTER, node -> Optional.ofNullable(addresses.get(node)));
+        var runner = new ScriptRunner(this, cluster, login, layout.datacenters());
+        script.forEach(runner::run);
         awaitConvergence();
     }
 
     /** Executes statements as {@link #runScript} does, without a flush. */
     public void execute(String cql, String keyspace) {
-        runScript(CqlshScript.parse("cql", cql, keyspace, CqlshScript::file));
-    }
-
-    private String datacenterHint(CqlshScript.Step step) {
-        return step.parsed() instanceof Statement.CreateKeyspace || step.parsed() instanceof Statement.AlterKeyspace
-                ? " (the datacenters of this ring are " + layout.datacenters() + ")"
-                : "";
-    }
-
-    /** Executes a statement at the first consistency level that is available. */
-    private void execute(List<ConsistencyLevel> levels, Function<ConsistencyLevel, StatementStep> statement) {
-        try {
-            var step = statement.apply(levels.get(0));
-            while (step instanceof StatementStep.Ask<?> ask) {
-                step = next(ask);
-            }
-        } catch (CqlError failed) {
-            if (levels.size() == 1 || failed.response().code != ErrorCode.UNAVAILABLE) {
-                throw failed;
-            }
-            execute(levels.subList(1, levels.size()), statement);
-        }
+        runScript(CqlshScript.parse("cql", cql, keyspace, CqlshScript::readFile));
     }
 
     /**
      * Removes all rows from the tables of all user keyspaces, in one schema change.
      *
      * @param except the tables that keep their rows, such as {@code shop.migrations}, {@code migrations} or {@code shop.*}
-     * @throws IllegalArgumentException if an exception matches no table
+     * @throws IllegalArgumentException if an element of {@code except} matches no table
      * @throws IllegalStateException if a node is paused, slow or partitioned, or no majority is running
      */
     public void truncateAll(String... except) {
@@ -693,42 +618,49 @@ public final class EmbeddedRing implements AutoCloseable {
             checkExists(name, userTables(state));
             tables.removeIf(StatementSelector.parse(name)::matches);
         }
-        var remedy = "; clear the faults first, or truncate before each test";
-        if (state.knowledge().up().size() + 1 < running.size()
-                || !faults.delays().isEmpty()) {
-            throw new IllegalStateException("cannot truncate while a node is paused, slow or partitioned" + remedy);
+        boolean isPartitioned = state.knowledge().up().size() + 1 < running.size();
+        if (isPartitioned || !faults.delays().isEmpty()) {
+            throw new IllegalStateException(
+                    "cannot truncate while a node is paused, slow or partitioned" + TRUNCATE_REMEDY);
         }
-        var schema = state.schema();
+
+        var truncated = state.schema();
         for (var table : tables) {
-            schema = schema.truncated(table);
+            truncated = truncated.truncate(table);
         }
-        var truncated = schema;
-        var outcome = this.<Node.Command, SchemaOutcome>ask(
-                        anyRunning(),
-                        OPERATION_TIMEOUT,
-                        replyTo -> new Node.ChangeSchema(state.schema(), truncated, replyTo))
-                .join();
+        var outcome = changeSchema(state.schema(), truncated);
         if (outcome instanceof SchemaOutcome.Outdated) {
-            truncateAll(except);
-        } else if (outcome instanceof SchemaOutcome.Failure failure) {
-            throw new IllegalStateException("cannot truncate: " + failure.reason() + remedy);
-        } else if (outcome instanceof SchemaOutcome.Changed changed
-                && changed.late().stream().anyMatch(running::containsKey)) {
-            throw new IllegalStateException(changed.late() + " did not acknowledge the truncation" + remedy);
+            truncateAll(except); // The schema has changed since it was read, so start over.
+        } else {
+            checkTruncated(outcome);
         }
-        if (except.length == 0
-                && tables.stream()
-                        .flatMap(table -> truncated.table(table).stream())
-                        .allMatch(table -> DroppedColumn.of(table.properties()).isEmpty())) {
+
+        // The drop time of a column would shadow later writes with lower timestamps.
+        if (except.length == 0 && !hasDroppedColumns(truncated, tables)) {
             RealTime.resetTimestamps(system);
         }
         awaitConvergence();
     }
 
-    private <O> StatementStep next(StatementStep.Ask<O> step) {
-        CompletableFuture<O> outcome =
-                ask(anyRunning(), TIMEOUT, replyTo -> step.request().apply(replyTo));
-        return step.resume(outcome.join());
+    private SchemaOutcome changeSchema(Schema from, Schema to) {
+        return this.<Node.Command, SchemaOutcome>ask(
+                        firstRunningNode(), OPERATION_TIMEOUT, replyTo -> new Node.ChangeSchema(from, to, replyTo))
+                .join();
+    }
+
+    private void checkTruncated(SchemaOutcome outcome) {
+        if (outcome instanceof SchemaOutcome.Failure failure) {
+            throw new IllegalStateException("cannot truncate: " + failure.reason() + TRUNCATE_REMEDY);
+        } else if (outcome instanceof SchemaOutcome.Changed changed
+                && changed.late().stream().anyMatch(running::containsKey)) {
+            throw new IllegalStateException(changed.late() + " did not acknowledge the truncation" + TRUNCATE_REMEDY);
+        }
+    }
+
+    private static boolean hasDroppedColumns(Schema schema, List<TableId> tables) {
+        return tables.stream()
+                .flatMap(table -> schema.table(table).stream())
+                .anyMatch(table -> !DroppedColumn.readAll(table.properties()).isEmpty());
     }
 
     /**
@@ -739,7 +671,8 @@ public final class EmbeddedRing implements AutoCloseable {
      * @throws IOException if the node cannot listen
      */
     public synchronized int add() throws IOException {
-        int number = ++lastNumber;
+        lastNumber++;
+        int number = lastNumber;
         var node = idOf(number);
         var tokens = layout.tokensToJoin(state().knowledge().view().ring(), number);
         addresses.put(node, freeAddress(loopback, number));
@@ -756,14 +689,15 @@ public final class EmbeddedRing implements AutoCloseable {
         var outcome =
                 run(replyTo -> new RingHost.BootstrapNode(node, layout.locationOf(numberOf(node)), tokens, replyTo));
         if (!(outcome instanceof Operation.Completed)) {
-            // Its pending ranges would otherwise count against the consistency level of writes for a minute.
+            // The failed node's pending ranges would otherwise count against the consistency level of writes for a
+            // minute.
             join(host.node(node.value()).cancelJoin().outcome());
             run(replyTo -> new RingHost.CrashNode(node, replyTo));
             departed.add(node);
             throw new IllegalStateException(node + " cannot bootstrap: " + outcome.reason());
         }
         nodes.add(node);
-        started(node, awaitStart(node).join());
+        registerStarted(node, whenStarted(node).join());
         awaitSides(side -> side.pendingVoter(settings.name()));
     }
 
@@ -773,7 +707,7 @@ public final class EmbeddedRing implements AutoCloseable {
      * @throws IllegalStateException if the decommission is refused or fails
      */
     public void decommission(int number) {
-        decommission(number, false);
+        decommission(number, /* force= */ false);
     }
 
     /** Decommissions a node; with {@code force}, even if fewer nodes than a replication factor remain. */
@@ -783,7 +717,7 @@ public final class EmbeddedRing implements AutoCloseable {
         nodes.remove(node);
         running.remove(node);
         departed.add(node);
-        faults.delays().end(node);
+        faults.delays().resume(node);
         awaitClosed(node);
         awaitSides(side -> side.pendingVoter(settings.name()));
         awaitConvergence();
@@ -849,9 +783,9 @@ public final class EmbeddedRing implements AutoCloseable {
 
     private void maintain(RingHost.MaintenanceTask task) {
         for (var node : running.keySet()) {
-            if (join(HostQueries.maintain(host, node, task)) instanceof Maintenance.Failed failed) {
+            if (join(HostQueries.maintain(host, node, task)) instanceof Maintenance.Failed failure) {
                 throw new IllegalStateException(
-                        node + " cannot " + task.name().toLowerCase(Locale.ROOT) + ": " + failed.reason());
+                        node + " cannot " + task.name().toLowerCase(Locale.ROOT) + ": " + failure.reason());
             }
         }
     }

@@ -15,7 +15,7 @@ final class InjectedDelays {
     private static final CompletableFuture<Boolean> AT_ONCE = CompletableFuture.completedFuture(true);
 
     /** The delay of one node: a fixed time per message, or, if empty, until the node resumes. */
-    private record NodeDelay(Optional<Duration> delay, CompletableFuture<Boolean> over) {}
+    private record NodeDelay(Optional<Duration> delay, CompletableFuture<Boolean> resumed) {}
 
     private final ConcurrentSkipListMap<NodeId, NodeDelay> byNode = new ConcurrentSkipListMap<>();
 
@@ -36,29 +36,30 @@ final class InjectedDelays {
     }
 
     private void put(NodeId node, NodeDelay next) {
-        var before = byNode.put(node, next);
-        if (before != null) {
-            before.over().complete(true);
+        var previous = byNode.put(node, next);
+        if (previous != null) {
+            previous.resumed().complete(true);
         }
     }
 
-    void end(NodeId node) {
-        var before = byNode.remove(node);
-        if (before != null) {
-            before.over().complete(true);
+    void resume(NodeId node) {
+        var previous = byNode.remove(node);
+        if (previous != null) {
+            previous.resumed().complete(true);
         }
     }
 
     /** Returns a stage that completes when a message to or from the node, sent now, may be delivered. */
-    CompletionStage<Boolean> passed(NodeId node) {
+    CompletionStage<Boolean> whenDeliverable(NodeId node) {
         var current = byNode.get(node);
         if (current == null) {
             return AT_ONCE;
         }
-        return current.delay()
-                .<CompletionStage<Boolean>>map(delay -> new CompletableFuture<Boolean>()
-                        .completeOnTimeout(true, delay.toMillis(), TimeUnit.MILLISECONDS)
-                        .applyToEither(current.over(), passed -> passed))
-                .orElse(current.over());
+        if (current.delay().isEmpty()) {
+            return current.resumed();
+        }
+        return new CompletableFuture<Boolean>()
+                .completeOnTimeout(true, current.delay().get().toMillis(), TimeUnit.MILLISECONDS)
+                .applyToEither(current.resumed(), result -> result);
     }
 }

@@ -24,7 +24,10 @@ final class LoopbackAddresses implements AutoCloseable {
     private static final int NETWORK = 127 << 24;
     private static final int PORT_MAX = 65_535;
 
-    /** High enough that a few aliases of the loopback interface do not include it, since nodes may be added. */
+    /**
+     * The last byte of the address that tests whether all loopback addresses are local. It is high, so that a machine
+     * with only a few loopback aliases fails the test; nodes that are added later could run out of aliases there.
+     */
     private static final int PROBED_NUMBER = 254;
 
     /** With a reservation, macOS lets connections to a stopped node time out, and Windows does not let the node bind. */
@@ -96,9 +99,9 @@ final class LoopbackAddresses implements AutoCloseable {
         var socket = SocketChannel.open();
         try {
             return socket.setOption(StandardSocketOptions.SO_REUSEADDR, true).bind(address);
-        } catch (IOException failed) {
+        } catch (IOException failure) {
             socket.close();
-            throw failed;
+            throw failure;
         }
     }
 
@@ -113,8 +116,8 @@ final class LoopbackAddresses implements AutoCloseable {
             for (var socket : reservations) {
                 socket.close();
             }
-        } catch (IOException failed) {
-            throw new UncheckedIOException(failed);
+        } catch (IOException failure) {
+            throw new UncheckedIOException(failure);
         }
     }
 }

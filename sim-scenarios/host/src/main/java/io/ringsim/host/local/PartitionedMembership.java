@@ -10,6 +10,7 @@ import akka.actor.typed.javadsl.Receive;
 import io.ringsim.ring.Endpoint;
 import io.ringsim.ring.NodeId;
 import io.ringsim.spi.Membership;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.NavigableSet;
@@ -37,8 +38,11 @@ final class PartitionedMembership extends AbstractBehavior<PartitionedMembership
     record GetRunning(ActorRef<List<NodeId>> replyTo) implements Message {}
 
     private final ActorRef<Membership.Command> delegate;
+    /** The peers that the decorated membership reports as up, regardless of the partition. */
     private final NavigableSet<NodeId> up = new TreeSet<>();
+    /** The latest state of each unreachable peer that has changed during the partition. */
     private final TreeMap<NodeId, Endpoint> withheld = new TreeMap<>();
+
     private Predicate<NodeId> unreachable = peer -> false;
     private @Nullable ActorRef<? super Membership.Event> listener;
 
@@ -51,13 +55,13 @@ final class PartitionedMembership extends AbstractBehavior<PartitionedMembership
     /** Returns the decorated membership. {@code subscribe} receives the actor, to send it the current and all later partitions. */
     static Behavior<Membership.Command> create(
             Behavior<Membership.Command> delegate, Consumer<ActorRef<Message>> subscribe) {
-        Behavior<Message> self = Behaviors.setup(context -> {
+        Behavior<Message> decorated = Behaviors.setup(context -> {
             subscribe.accept(context.getSelf());
             return new PartitionedMembership(context, delegate);
         });
         return Behaviors.transformMessages(
                 Membership.Command.class,
-                self,
+                decorated,
                 builder -> builder.match(Membership.Command.class, CommandReceived::new));
     }
 
@@ -85,12 +89,7 @@ final class PartitionedMembership extends AbstractBehavior<PartitionedMembership
 
     private Behavior<Message> onEvent(Membership.Event event) {
         if (event instanceof Membership.EndpointsChanged change) {
-            change.endpoints().stream()
-                    .filter(endpoint -> unreachable.test(endpoint.node()))
-                    .forEach(endpoint -> withheld.put(endpoint.node(), endpoint));
-            publishChanges(change.endpoints().stream()
-                    .filter(endpoint -> !unreachable.test(endpoint.node()))
-                    .toList());
+            onEndpointsChanged(change.endpoints());
         } else if (event instanceof Membership.PeersUp change) {
             up.addAll(change.peers());
             publishUp(reachable(change.peers()));
@@ -99,11 +98,23 @@ final class PartitionedMembership extends AbstractBehavior<PartitionedMembership
             publishDown(reachable(change.peers()));
         } else if (event instanceof Membership.EndpointRemoved removed) {
             withheld.remove(removed.node());
-            tell(event);
+            publish(event);
         } else {
-            tell(event);
+            publish(event);
         }
         return this;
+    }
+
+    private void onEndpointsChanged(List<Endpoint> endpoints) {
+        var visible = new ArrayList<Endpoint>();
+        for (var endpoint : endpoints) {
+            if (unreachable.test(endpoint.node())) {
+                withheld.put(endpoint.node(), endpoint);
+            } else {
+                visible.add(endpoint);
+            }
+        }
+        publishChanges(List.copyOf(visible));
     }
 
     private Behavior<Message> onGetRunning(GetRunning request) {
@@ -116,37 +127,37 @@ final class PartitionedMembership extends AbstractBehavior<PartitionedMembership
     }
 
     private Behavior<Message> onSetPartition(SetPartition partition) {
-        var before = unreachable;
+        var wasUnreachable = unreachable;
         unreachable = partition.unreachable();
-        publishDown(up.stream().filter(unreachable.and(before.negate())).toList());
+        publishDown(up.stream().filter(unreachable.and(wasUnreachable.negate())).toList());
         var healed = withheld.values().stream()
                 .filter(endpoint -> !unreachable.test(endpoint.node()))
                 .toList();
         healed.forEach(endpoint -> withheld.remove(endpoint.node()));
         publishChanges(healed);
-        publishUp(up.stream().filter(before.and(unreachable.negate())).toList());
+        publishUp(up.stream().filter(wasUnreachable.and(unreachable.negate())).toList());
         return this;
     }
 
     private void publishChanges(List<Endpoint> endpoints) {
         if (!endpoints.isEmpty()) {
-            tell(new Membership.EndpointsChanged(endpoints));
+            publish(new Membership.EndpointsChanged(endpoints));
         }
     }
 
     private void publishUp(List<NodeId> peers) {
         if (!peers.isEmpty()) {
-            tell(new Membership.PeersUp(peers));
+            publish(new Membership.PeersUp(peers));
         }
     }
 
     private void publishDown(List<NodeId> peers) {
         if (!peers.isEmpty()) {
-            tell(new Membership.PeersDown(peers));
+            publish(new Membership.PeersDown(peers));
         }
     }
 
-    private void tell(Membership.Event event) {
+    private void publish(Membership.Event event) {
         if (listener != null) {
             listener.tell(event);
         }

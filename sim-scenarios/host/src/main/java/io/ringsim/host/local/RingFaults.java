@@ -20,8 +20,9 @@ import java.util.TreeMap;
 /** Injects partitions and delays into a host, by decorating its network, its memberships and its CQL requests. Thread-safe. */
 final class RingFaults {
     private final InjectedDelays delays = new InjectedDelays();
-    private final TreeMap<NodeId, ActorRef<PartitionedMembership.Message>> members = new TreeMap<>();
+    private final TreeMap<NodeId, ActorRef<PartitionedMembership.Message>> memberships = new TreeMap<>();
     private Optional<DirectNetwork> network = Optional.empty();
+    /** The nodes on one side of the partition; empty if there is no partition. */
     private List<NodeId> side = List.of();
 
     /** Returns the parts of a host that is subject to these faults. The host's actor system must not use Artery. */
@@ -31,8 +32,8 @@ final class RingFaults {
                 requests,
                 this::decorate,
                 this::decorate,
-                (request, node) ->
-                        delays.passed(request.node()).thenCompose(passed -> interceptor.intercept(request, node)));
+                (request, node) -> delays.whenDeliverable(request.node())
+                        .thenCompose(passed -> interceptor.intercept(request, node)));
     }
 
     private synchronized Network decorate(Network local) {
@@ -41,17 +42,17 @@ final class RingFaults {
     }
 
     private Behavior<Membership.Command> decorate(NodeId node, Behavior<Membership.Command> membership) {
-        return PartitionedMembership.create(membership, member -> subscribe(node, member));
+        return PartitionedMembership.create(membership, actor -> subscribe(node, actor));
     }
 
-    private synchronized void subscribe(NodeId node, ActorRef<PartitionedMembership.Message> member) {
-        members.put(node, member);
-        sendPartition(node, member);
+    private synchronized void subscribe(NodeId node, ActorRef<PartitionedMembership.Message> membership) {
+        memberships.put(node, membership);
+        sendPartition(node, membership);
     }
 
     /** Returns the membership actor of a running node. */
     synchronized ActorRef<PartitionedMembership.Message> memberOf(NodeId node) {
-        return requireNonNull(members.get(node));
+        return requireNonNull(memberships.get(node));
     }
 
     /** Returns the nodes that are paused or slow. */
@@ -63,15 +64,16 @@ final class RingFaults {
     synchronized void partition(Collection<NodeId> nodes) {
         side = List.copyOf(nodes);
         network.orElseThrow().partition(side);
-        members.forEach(this::sendPartition);
+        memberships.forEach(this::sendPartition);
     }
 
-    synchronized boolean areConnected(NodeId one, NodeId other) {
-        return side.contains(one) == side.contains(other);
+    synchronized boolean areConnected(NodeId node, NodeId other) {
+        return side.contains(node) == side.contains(other);
     }
 
-    private void sendPartition(NodeId node, ActorRef<PartitionedMembership.Message> member) {
-        var apart = side;
-        member.tell(new PartitionedMembership.SetPartition(peer -> apart.contains(peer) != apart.contains(node)));
+    private void sendPartition(NodeId node, ActorRef<PartitionedMembership.Message> membership) {
+        var currentSide = side;
+        membership.tell(new PartitionedMembership.SetPartition(
+                peer -> currentSide.contains(peer) != currentSide.contains(node)));
     }
 }

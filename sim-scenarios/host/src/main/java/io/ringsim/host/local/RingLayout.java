@@ -52,7 +52,7 @@ public record RingLayout(int nodes, List<String> sequence, int racks, int vnodes
 
     /** Returns a layout of single-token nodes in {@code datacenter1} and {@code rack1}. */
     public static RingLayout ofNodes(int nodes) {
-        return new RingLayout(nodes, List.of("datacenter1"), 1, 1);
+        return new RingLayout(nodes, List.of("datacenter1"), /* racks= */ 1, /* vnodes= */ 1);
     }
 
     /** Returns this layout with other datacenters. */
@@ -89,16 +89,19 @@ public record RingLayout(int nodes, List<String> sequence, int racks, int vnodes
                 .count();
     }
 
-    /** Returns the ring of the nodes of the start. */
+    /** Returns the token ring of the initial nodes. */
     TokenRing initialRing(IntFunction<NodeId> idOf) {
         var ring = TokenRing.empty(Partitioner.MURMUR3);
         for (int number = 1; number <= nodes; number++) {
-            List<Token> tokens = vnodes == 1
-                    ? List.of(new Token.LongToken(Long.MIN_VALUE + 1 + Long.MAX_VALUE / nodes * 2 * (number - 1)))
-                    : tokensToJoin(ring, number);
+            List<Token> tokens = vnodes == 1 ? List.of(evenlySpacedToken(number)) : tokensToJoin(ring, number);
             ring = ring.with(idOf.apply(number), locationOf(number), tokens);
         }
         return ring;
+    }
+
+    private Token evenlySpacedToken(int number) {
+        long spacing = Long.MAX_VALUE / nodes * 2;
+        return new Token.LongToken(Long.MIN_VALUE + 1 + spacing * (number - 1));
     }
 
     /** Returns the tokens with which a node joins a ring. A single token halves the largest range. */

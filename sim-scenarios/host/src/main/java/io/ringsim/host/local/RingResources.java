@@ -26,7 +26,7 @@ final class RingResources extends ClassLoader {
             "io/ringsim/node/Node.class",
             "io/ringsim/streaming/Streamer.class");
 
-    private static final List<String> LIMITED = List.of("reference.conf", "META-INF/MANIFEST.MF");
+    private static final List<String> FILTERED_RESOURCES = List.of("reference.conf", "META-INF/MANIFEST.MF");
 
     private RingResources() {
         super(RingResources.class.getClassLoader());
@@ -44,7 +44,7 @@ final class RingResources extends ClassLoader {
 
     @Override
     public Enumeration<URL> getResources(String name) throws IOException {
-        if (!LIMITED.contains(name)) {
+        if (!FILTERED_RESOURCES.contains(name)) {
             return super.getResources(name);
         }
         var roots = LIBRARIES.stream()

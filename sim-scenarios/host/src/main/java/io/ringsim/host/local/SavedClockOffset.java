@@ -26,8 +26,8 @@ final class SavedClockOffset {
     void write(Duration offset) {
         try {
             file.write(List.of(offset.toString()));
-        } catch (IOException failed) {
-            throw new IllegalStateException("cannot save the clock: " + failed.getMessage(), failed);
+        } catch (IOException failure) {
+            throw new IllegalStateException("cannot save the clock: " + failure.getMessage(), failure);
         }
     }
 }

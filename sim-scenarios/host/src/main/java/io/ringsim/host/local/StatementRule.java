@@ -32,7 +32,7 @@ import java.util.function.Supplier;
  * @param delay the time by which the response is delayed; positive for {@link Effect#DELAY}
  */
 public record StatementRule(String statements, OptionalInt node, OptionalInt times, Effect effect, Duration delay) {
-    /** What a matching request gets. */
+    /** The response to a matching request. */
     public enum Effect {
         /** A read or write timeout. The statement is not executed. */
         TIMEOUT,
@@ -60,10 +60,8 @@ public record StatementRule(String statements, OptionalInt node, OptionalInt tim
     }
 
     public StatementRule {
-        if (StatementSelector.parse(statements)
-                .verb()
-                .filter(verb -> !effect.appliesTo(verb))
-                .isPresent()) {
+        var verb = StatementSelector.parse(statements).verb();
+        if (verb.isPresent() && !effect.appliesTo(verb.get())) {
             throw new IllegalArgumentException("Cassandra never responds to '" + statements + "' with " + effect
                     + "; choose another fault, such as a delay");
         }
@@ -84,42 +82,41 @@ public record StatementRule(String statements, OptionalInt node, OptionalInt tim
                 CompletableFuture.failedFuture(new CqlError(new Error(
                         ErrorCode.OVERLOADED,
                         "Server is in overloaded state. Cannot accept more requests at this point")));
-            case TIMEOUT, UNAVAILABLE -> CompletableFuture.failedFuture(error(request, access));
+            case TIMEOUT, UNAVAILABLE -> CompletableFuture.failedFuture(createError(request, access));
             case TIMEOUT_AFTER_APPLYING ->
-                execution.get().thenCompose(applied -> CompletableFuture.failedFuture(error(request, access)));
+                execution.get().thenCompose(applied -> CompletableFuture.failedFuture(createError(request, access)));
         };
     }
 
-    private CqlError error(CqlRequest request, Access access) {
+    private CqlError createError(CqlRequest request, Access access) {
         var ring = request.coordinator().knowledge().view().ring();
         if (access.verb() == Verb.TRUNCATE) {
             // TruncateStatement.execute wraps both errors.
-            return new CqlError(new Error(
-                    ErrorCode.TRUNCATE_ERROR,
-                    "Error during truncate: "
-                            + (effect == Effect.UNAVAILABLE
-                                    ? "Cannot achieve consistency level ALL"
-                                    : "Truncate timed out - received only 0 responses")));
+            var cause = effect == Effect.UNAVAILABLE
+                    ? "Cannot achieve consistency level ALL"
+                    : "Truncate timed out - received only 0 responses";
+            return new CqlError(new Error(ErrorCode.TRUNCATE_ERROR, "Error during truncate: " + cause));
         }
         var type = BoundStatement.writeType(request.statements(), request.batch());
         var level = type == WriteType.CAS ? request.serialLevel() : request.level();
         // Unavailable counts the replicas of one datacenter (ReplicaPlans.assureSufficientLiveReplicas).
-        var counted = effect == Effect.UNAVAILABLE && level == ConsistencyLevel.EACH_QUORUM
+        var countedLevel = effect == Effect.UNAVAILABLE && level == ConsistencyLevel.EACH_QUORUM
                 ? ConsistencyLevel.LOCAL_QUORUM
                 : level;
         var datacenter = ring.location(request.node()).datacenter();
         int required = request.coordinator()
                 .schema()
                 .keyspace(access.keyspace())
-                .map(keyspace -> counted.required(keyspace.keyspace().replication(), ring, datacenter))
+                .map(keyspace -> countedLevel.required(keyspace.keyspace().replication(), ring, datacenter))
                 .orElse(1);
+
         if (effect == Effect.UNAVAILABLE) {
-            return ConsistencyCodes.error((WriteOutcome) new Unavailable(level, required, required - 1));
+            return ConsistencyCodes.toError((WriteOutcome) new Unavailable(level, required, required - 1));
         }
         int received = effect == Effect.TIMEOUT ? 0 : required - 1;
         return access.verb() == Verb.SELECT
-                ? ConsistencyCodes.error(new ReadOutcome.ReadTimedOut(level, received, required))
-                : ConsistencyCodes.error(new WriteOutcome.WriteTimedOut(level, received, required, type));
+                ? ConsistencyCodes.toError(new ReadOutcome.ReadTimedOut(level, received, required))
+                : ConsistencyCodes.toError(new WriteOutcome.WriteTimedOut(level, received, required, type));
     }
 
     @Override

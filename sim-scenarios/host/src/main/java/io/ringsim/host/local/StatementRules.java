@@ -66,7 +66,7 @@ public final class StatementRules implements Interceptor {
                     Access.of(bound.parsed(), bound.keyspace()).toList());
         }
 
-        Stream<Access> matches(StatementSelector selector, OptionalInt node) {
+        Stream<Access> matchingAccesses(StatementSelector selector, OptionalInt node) {
             return node.orElse(statement.node()) == statement.node()
                     ? accesses.stream().filter(access -> selector.matches(access, statement.isInBatch()))
                     : Stream.empty();
@@ -96,7 +96,9 @@ public final class StatementRules implements Interceptor {
 
     private final List<ActiveRule> rules = new ArrayList<>();
     private final Deque<Entry> log = new ArrayDeque<>();
+    /** The accesses of the statements that no longer fit into the log. */
     private final Set<Access> discarded = new LinkedHashSet<>();
+
     private long bytes;
 
     StatementRules() {}
@@ -122,13 +124,14 @@ public final class StatementRules implements Interceptor {
      */
     synchronized List<Recorded> recorded(String statements, OptionalInt node) {
         var selector = StatementSelector.parse(statements);
-        if (discarded.stream().anyMatch(access -> selector.matches(access, true))) {
+        if (discarded.stream().anyMatch(access -> selector.matches(access, /* isInBatch= */ true))) {
             throw new IllegalStateException("some statements that match '" + statements
                     + "' were discarded, because only the last " + (MAX_BYTES >> 20)
                     + " MiB are recorded; clear the recorded statements after loading data");
         }
         return log.stream()
-                .filter(entry -> entry.matches(selector, node).findAny().isPresent())
+                .filter(entry ->
+                        entry.matchingAccesses(selector, node).findAny().isPresent())
                 .map(Entry::statement)
                 .toList();
     }
@@ -146,19 +149,19 @@ public final class StatementRules implements Interceptor {
      * @return one message for each rule that never fired
      */
     public synchronized List<String> clear() {
-        var unused = rules.stream()
+        var neverFired = rules.stream()
                 .filter(active -> active.fired == 0)
-                .map(active -> "the rule " + active.rule + " never fired; " + received())
+                .map(active -> "the rule " + active.rule + " never fired; " + describeReceived())
                 .toList();
         rules.clear();
         clearRecorded();
-        return unused;
+        return neverFired;
     }
 
-    private String received() {
+    private String describeReceived() {
         var wildcard = StatementSelector.parse("*");
         var accesses = Stream.concat(discarded.stream(), log.stream().flatMap(entry -> entry.accesses().stream()))
-                .filter(access -> !access.table().isEmpty() && wildcard.matches(access, false))
+                .filter(access -> !access.table().isEmpty() && wildcard.matches(access, /* isInBatch= */ false))
                 .distinct()
                 .map(Access::toString)
                 .collect(Collectors.joining(", "));
@@ -169,18 +172,24 @@ public final class StatementRules implements Interceptor {
     }
 
     @Override
-    public CompletionStage<CqlResponse> intercept(CqlRequest request, Supplier<CompletionStage<CqlResponse>> node) {
+    public CompletionStage<CqlResponse> intercept(
+            CqlRequest request, Supplier<CompletionStage<CqlResponse>> execution) {
         var entries = request.statements().stream()
                 .map(bound -> Entry.of(request, bound))
                 .toList();
         return recordAndMatch(entries)
-                .map(match -> delayed(
-                        match.rule().respond(request, match.access(), node),
+                .map(match -> delayResponse(
+                        match.rule().respond(request, match.access(), execution),
                         match.rule().delay()))
-                .orElseGet(node);
+                .orElseGet(execution);
     }
 
     private synchronized Optional<Match> recordAndMatch(List<Entry> entries) {
+        append(entries);
+        return fireFirstMatch(entries);
+    }
+
+    private void append(List<Entry> entries) {
         for (var entry : entries) {
             log.add(entry);
             bytes += entry.bytes();
@@ -190,10 +199,14 @@ public final class StatementRules implements Interceptor {
             bytes -= oldest.bytes();
             discarded.addAll(oldest.accesses());
         }
+    }
+
+    /** Finds the first rule that matches a request and is not used up, and counts the request against that rule. */
+    private Optional<Match> fireFirstMatch(List<Entry> entries) {
         for (var active : rules) {
             var rule = active.rule;
             var access = entries.stream()
-                    .flatMap(entry -> entry.matches(active.selector, rule.node()))
+                    .flatMap(entry -> entry.matchingAccesses(active.selector, rule.node()))
                     .filter(match -> rule.effect().appliesTo(match.verb()))
                     .findFirst();
             if (access.isPresent() && active.fired < rule.times().orElse(Integer.MAX_VALUE)) {
@@ -204,7 +217,7 @@ public final class StatementRules implements Interceptor {
         return Optional.empty();
     }
 
-    private static CompletionStage<CqlResponse> delayed(CompletionStage<CqlResponse> response, Duration delay) {
+    private static CompletionStage<CqlResponse> delayResponse(CompletionStage<CqlResponse> response, Duration delay) {
         return new CompletableFuture<Boolean>()
                 .completeOnTimeout(true, delay.toMillis(), TimeUnit.MILLISECONDS)
                 .thenCompose(elapsed -> response);

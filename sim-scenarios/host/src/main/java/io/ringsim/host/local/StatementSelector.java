@@ -30,6 +30,7 @@ record StatementSelector(Optional<Verb> verb, Optional<String> keyspace, Optiona
         USE,
         OTHER;
 
+        /** Returns whether this is a read or a write. These verbs are declared first, up to {@link #BATCH}. */
         boolean hasConsistencyLevel() {
             return compareTo(BATCH) <= 0;
         }
@@ -38,31 +39,32 @@ record StatementSelector(Optional<Verb> verb, Optional<String> keyspace, Optiona
     /** An operation on a table or keyspace. A name that does not apply is empty. */
     record Access(Verb verb, String keyspace, String table) {
         /** Returns the accesses of a statement: one for each write of a batch, otherwise exactly one. */
-        static Stream<Access> of(Statement statement, Optional<String> current) {
+        static Stream<Access> of(Statement statement, Optional<String> currentKeyspace) {
             if (statement instanceof Statement.Batch batch) {
-                return batch.writes().stream().flatMap(write -> of(write, current));
+                return batch.writes().stream().flatMap(write -> of(write, currentKeyspace));
             } else if (statement instanceof Statement.Select select) {
-                return onTable(Verb.SELECT, select.table(), current);
+                return onTable(Verb.SELECT, select.table(), currentKeyspace);
             } else if (statement instanceof Statement.Update update) {
-                return onTable(Verb.UPDATE, update.table(), current);
+                return onTable(Verb.UPDATE, update.table(), currentKeyspace);
             } else if (statement instanceof Statement.Delete delete) {
-                return onTable(Verb.DELETE, delete.table(), current);
+                return onTable(Verb.DELETE, delete.table(), currentKeyspace);
             } else if (statement instanceof Statement.Write insert) {
-                return onTable(Verb.INSERT, insert.table(), current);
+                return onTable(Verb.INSERT, insert.table(), currentKeyspace);
             } else if (statement instanceof Statement.Truncate truncate) {
-                return onTable(Verb.TRUNCATE, truncate.table(), current);
+                return onTable(Verb.TRUNCATE, truncate.table(), currentKeyspace);
             } else if (statement instanceof Statement.CreateTable create) {
-                return onTable(Verb.CREATE, create.name(), current);
+                return onTable(Verb.CREATE, create.name(), currentKeyspace);
             } else if (statement instanceof Statement.AlterTable alter) {
-                return onTable(Verb.ALTER, alter.name(), current);
+                return onTable(Verb.ALTER, alter.name(), currentKeyspace);
             } else if (statement instanceof Statement.DropTable drop) {
-                return onTable(Verb.DROP, drop.name(), current);
+                return onTable(Verb.DROP, drop.name(), currentKeyspace);
             }
             return Stream.of(new Access(statement instanceof Statement.Use ? Verb.USE : Verb.OTHER, "", ""));
         }
 
-        private static Stream<Access> onTable(Verb verb, QualifiedName name, Optional<String> current) {
-            return Stream.of(new Access(verb, name.keyspace().or(() -> current).orElse(""), name.name()));
+        private static Stream<Access> onTable(Verb verb, QualifiedName name, Optional<String> currentKeyspace) {
+            return Stream.of(
+                    new Access(verb, name.keyspace().or(() -> currentKeyspace).orElse(""), name.name()));
         }
 
         @Override
@@ -86,40 +88,47 @@ record StatementSelector(Optional<Verb> verb, Optional<String> keyspace, Optiona
      */
     static StatementSelector parse(String text) {
         var parts = SYNTAX.matcher(text.strip());
-        if (!parts.matches()
-                || (parts.group("table") != null
-                        && CqlName.RESERVED.contains(parts.group("table").toLowerCase(Locale.ROOT)))) {
+        if (!parts.matches() || isReservedWord(parts.group("table"))) {
             throw new IllegalArgumentException("cannot select statements by '" + text
                     + "'; give only an operation, a table or both, such as 'INSERT INTO orders',"
                     + " 'SELECT FROM shop.orders', 'UPDATE', 'BATCH', 'CREATE TABLE', 'shop.*' or '*'");
         }
         return new StatementSelector(
                 Optional.ofNullable(parts.group("verb")).map(word -> Verb.valueOf(word.toUpperCase(Locale.ROOT))),
-                name(parts.group("keyspace")),
-                name(parts.group("table")));
+                parseName(parts.group("keyspace")),
+                parseName(parts.group("table")));
     }
 
-    private static Optional<String> name(@Nullable String identifier) {
+    private static boolean isReservedWord(@Nullable String identifier) {
+        return identifier != null && CqlName.RESERVED.contains(identifier.toLowerCase(Locale.ROOT));
+    }
+
+    private static Optional<String> parseName(@Nullable String identifier) {
         return Optional.ofNullable(identifier)
                 .filter(name -> !name.equals("*"))
-                .map(name -> name.startsWith("\"") ? CqlName.unquoted(name) : name.toLowerCase(Locale.ROOT));
+                .map(name -> name.startsWith("\"") ? CqlName.unquote(name) : name.toLowerCase(Locale.ROOT));
     }
 
     /** Returns true if only statements for an existing user table can match. */
     boolean needsUserTable() {
-        return keyspace.map(name -> !SystemKeyspaceNames.ALL.contains(name)).orElse(table.isPresent())
-                && verb.filter(named -> named == Verb.CREATE || named == Verb.DROP)
-                        .isEmpty();
+        boolean namesUserData =
+                keyspace.map(name -> !SystemKeyspaceNames.ALL.contains(name)).orElse(table.isPresent());
+        boolean createsOrDrops = verb.filter(selected -> selected == Verb.CREATE || selected == Verb.DROP)
+                .isPresent();
+        return namesUserData && !createsOrDrops;
     }
 
+    /** Returns whether the selector matches a table, regardless of the selector's verb. */
     boolean matches(TableId id) {
-        return matches(new Access(verb.orElse(Verb.OTHER), id.keyspace(), id.table()), true);
+        return matches(new Access(verb.orElse(Verb.OTHER), id.keyspace(), id.table()), /* isInBatch= */ true);
     }
 
     boolean matches(Access access, boolean isInBatch) {
-        return verb.map(wanted -> wanted == Verb.BATCH ? isInBatch : wanted == access.verb())
-                        .orElse(access.verb() != Verb.USE)
-                && keyspace.map(access.keyspace()::equals).orElse(!SystemKeyspaceNames.ALL.contains(access.keyspace()))
-                && table.map(access.table()::equals).orElse(true);
+        boolean matchesVerb = verb.map(selected -> selected == Verb.BATCH ? isInBatch : selected == access.verb())
+                .orElse(access.verb() != Verb.USE);
+        boolean matchesKeyspace =
+                keyspace.map(access.keyspace()::equals).orElse(!SystemKeyspaceNames.ALL.contains(access.keyspace()));
+        boolean matchesTable = table.map(access.table()::equals).orElse(true);
+        return matchesVerb && matchesKeyspace && matchesTable;
     }
 }

@@ -46,23 +46,26 @@ public final class TestRingBridge {
         var loading = CompletableFuture.runAsync(
                 TestRingBridge::loadClasses, task -> new Thread(task, "ringsim-warm-up").start());
         var layout = new RingLayout(datacenters.size(), datacenters, racks, vnodes);
-        var ring = EmbeddedRing.start(layout, 0, Optional.empty(), new Passwords(new TreeMap<>(users)));
+        var ring =
+                EmbeddedRing.start(layout, /* firstPort= */ 0, Optional.empty(), new Passwords(new TreeMap<>(users)));
         loading.join();
         return ring;
     }
 
-    /** The first ring of a JVM spends most of its startup time on class loading. */
+    /**
+     * Loads classes that the ring will need, because the first ring of a JVM spends most of its startup time on that.
+     */
     private static void loadClasses() {
         var file = new NodeRecordFile(new MemoryDisk(), Partitioner.MURMUR3);
         try {
             file.write(NodeRecord.NEW);
             file.read();
-        } catch (IOException failed) {
-            throw new UncheckedIOException(failed);
+        } catch (IOException failure) {
+            throw new UncheckedIOException(failure);
         }
         CqlStatementParser.parse(
                 "CREATE KEYSPACE test WITH replication = {'class': 'SimpleStrategy', 'replication_factor': 3}");
-        SystemTables.stored();
+        SystemTables.storedTables();
         CqlStatementParser.parse("SELECT * FROM system.local WHERE key = 'local'");
     }
 
@@ -81,8 +84,8 @@ public final class TestRingBridge {
                 .noneMatch(step -> step.parsed() instanceof Statement.CreateKeyspace create
                         && create.name().equals(keyspace));
         if (isMissing) {
-            var create = "CREATE KEYSPACE " + CqlName.quoted(keyspace) + " WITH replication = " + replication;
-            steps.addAll(0, CqlshScript.parse("keyspace " + keyspace, create, "", files));
+            var create = "CREATE KEYSPACE " + CqlName.quoteIfNeeded(keyspace) + " WITH replication = " + replication;
+            steps.addAll(0, CqlshScript.parse("keyspace " + keyspace, create, /* keyspace= */ "", files));
         }
         ((EmbeddedRing) ring).runScript(steps);
         if (!scripts.isEmpty()) {
@@ -91,6 +94,7 @@ public final class TestRingBridge {
         return isMissing;
     }
 
+    /** Throws {@link IllegalArgumentException} if the text is not a valid statement selector. */
     public static void checkSelector(String statements) {
         StatementSelector.parse(statements);
     }
@@ -114,22 +118,24 @@ public final class TestRingBridge {
      * @param unset the object that represents an unset value
      */
     public static List<List<Object>> recorded(Object ring, String statements, OptionalInt node, Object unset) {
-        return ((EmbeddedRing) ring)
-                .recorded(statements, node).stream()
-                        .map(statement -> List.<Object>of(
-                                "n" + statement.node(),
-                                statement.cql(),
-                                statement.level().name(),
-                                statement.serialLevel().name(),
-                                statement.isInBatch(),
-                                statement.variables().stream()
-                                        .map(Variables.Variable::name)
-                                        .toList(),
-                                values(statement, unset)))
-                        .toList();
+        var recorded = ((EmbeddedRing) ring).recorded(statements, node);
+        return recorded.stream()
+                .map(statement -> toComponents(statement, unset))
+                .toList();
     }
 
-    private static List<@Nullable Object> values(StatementRules.Recorded statement, Object unset) {
+    private static List<Object> toComponents(StatementRules.Recorded statement, Object unset) {
+        return List.of(
+                "n" + statement.node(),
+                statement.cql(),
+                statement.level().name(),
+                statement.serialLevel().name(),
+                statement.isInBatch(),
+                statement.variables().stream().map(Variables.Variable::name).toList(),
+                toJavaValues(statement, unset));
+    }
+
+    private static List<@Nullable Object> toJavaValues(StatementRules.Recorded statement, Object unset) {
         var values = new ArrayList<@Nullable Object>();
         for (var value : statement.values()) {
             var type = statement.variables().get(values.size()).type();

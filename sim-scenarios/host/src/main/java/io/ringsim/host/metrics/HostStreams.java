@@ -8,80 +8,87 @@ import io.ringsim.spi.RangeStreamer.Prepared;
 import io.ringsim.spi.RangeStreamer.Progress;
 import io.ringsim.spi.RangeStreamer.SessionEnded;
 import io.ringsim.streaming.StreamState;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
 /** Tracks the running streams of a host's nodes, and the totals of all streams, from their events. */
 public final class HostStreams {
-    private record Key(NodeId node, String plan) {}
+    private record PlanKey(NodeId node, String plan) {}
 
     /** Identifies a file in transit, whose progress events are cumulative. */
     private record FileKey(NodeId peer, Direction direction, String file) {}
 
-    private record Running(StreamState state, int sessions, Map<FileKey, Long> moved) {}
+    private record RunningPlan(StreamState state, int activeSessions, Map<FileKey, Long> bytesByFile) {}
 
-    private final Map<Key, Running> running = new LinkedHashMap<>();
-    private long completed;
-    private long failed;
+    private final Map<PlanKey, RunningPlan> runningPlans = new LinkedHashMap<>();
+    private long completedSessions;
+    private long failedSessions;
     private long receivedBytes;
     private long sentBytes;
 
+    /** Updates the totals and the event's plan. A plan is forgotten when it finishes, or when its last session ends. */
     public void onEvent(NodeId node, RangeStreamer.Event event) {
-        var key = new Key(node, event.plan());
+        var key = new PlanKey(node, event.plan());
         if (event instanceof Finished) {
-            running.remove(key);
+            runningPlans.remove(key);
             return;
         }
-        var before = running.getOrDefault(
-                key, new Running(StreamState.of(event.plan(), "Streaming"), 0, new LinkedHashMap<>()));
-        if (event instanceof Progress progress) {
-            count(progress, before.moved());
-        } else if (event instanceof SessionEnded ended) {
-            completed += ended.result().completed() ? 1 : 0;
-            failed += ended.result().completed() ? 0 : 1;
-        }
-        int sessions = before.sessions();
+        var before = runningPlans.getOrDefault(
+                key, new RunningPlan(StreamState.of(event.plan(), "Streaming"), 0, new LinkedHashMap<>()));
+        int activeSessions = before.activeSessions();
         if (event instanceof Prepared) {
-            sessions++;
-        } else if (event instanceof SessionEnded) {
-            sessions--;
+            activeSessions++;
+        } else if (event instanceof Progress progress) {
+            countBytes(progress, before.bytesByFile());
+        } else if (event instanceof SessionEnded ended) {
+            activeSessions--;
+            if (ended.result().completed()) {
+                completedSessions++;
+            } else {
+                failedSessions++;
+            }
         }
-        if (event instanceof SessionEnded && sessions <= 0) {
-            running.remove(key);
+        if (event instanceof SessionEnded && activeSessions <= 0) {
+            runningPlans.remove(key);
         } else {
-            running.put(key, new Running(before.state().with(event), sessions, before.moved()));
+            runningPlans.put(
+                    key, new RunningPlan(before.state().withEvent(event), activeSessions, before.bytesByFile()));
         }
     }
 
     /** Adds the bytes since the file's previous progress event. A retried file restarts at 0. */
-    private void count(Progress progress, Map<FileKey, Long> moved) {
+    private void countBytes(Progress progress, Map<FileKey, Long> bytesByFile) {
         var file = new FileKey(progress.peer(), progress.direction(), progress.file());
-        long before = moved.getOrDefault(file, 0L);
+        long before = bytesByFile.getOrDefault(file, 0L);
         long addedBytes = progress.bytes() >= before ? progress.bytes() - before : progress.bytes();
-        moved.put(file, progress.bytes());
+        bytesByFile.put(file, progress.bytes());
         receivedBytes += progress.direction() == Direction.RECEIVED ? addedBytes : 0;
         sentBytes += progress.direction() == Direction.SENT ? addedBytes : 0;
     }
 
     public HostMetrics.Streams metrics() {
-        int active = running.values().stream().mapToInt(Running::sessions).sum();
-        var transfers = running.entrySet().stream()
-                .flatMap(plan -> plan.getValue().state().transfers().stream()
-                        .map(transfer ->
-                                new HostMetrics.NodeTransfer(plan.getKey().node(), transfer)))
-                .toList();
-        return new HostMetrics.Streams(active, completed, failed, receivedBytes, sentBytes, transfers);
+        int active = runningPlans.values().stream()
+                .mapToInt(RunningPlan::activeSessions)
+                .sum();
+        var transfers = new ArrayList<HostMetrics.NodeTransfer>();
+        for (var plan : runningPlans.entrySet()) {
+            for (var transfer : plan.getValue().state().transfers()) {
+                transfers.add(new HostMetrics.NodeTransfer(plan.getKey().node(), transfer));
+            }
+        }
+        return new HostMetrics.Streams(active, completedSessions, failedSessions, receivedBytes, sentBytes, transfers);
     }
 
     /** Discards the running streams of a node that has stopped. */
-    public void stopped(NodeId node) {
-        running.keySet().removeIf(key -> key.node().equals(node));
+    public void onNodeStopped(NodeId node) {
+        runningPlans.keySet().removeIf(key -> key.node().equals(node));
     }
 
     /** Returns the running streams in the format of {@code nodetool netstats}. */
     public List<String> netstats() {
-        return running.values().stream()
+        return runningPlans.values().stream()
                 .flatMap(stream -> stream.state().netstats().stream())
                 .toList();
     }

@@ -15,13 +15,13 @@ import java.util.TreeSet;
 /**
  * A serialized event or durable state, with its tags. Immutable.
  *
- * <p>A blob with one payload without tags has the format of {@link Codec#serialized}. Any other blob starts with {@link #LIST}.
+ * <p>A blob with one payload without tags has the format of {@link Codec#serialized}. Any other blob starts with {@link #LIST_MARKER}.
  * Each of its payloads then has the number of its tags, the tags in UTF-8, and the serialized object. A number has four bytes,
  * and each tag and object is preceded by its length.
  */
 final class Payload {
     /** No value of {@link Codec#serialized} starts with these eight bytes, because its manifest has no negative length. */
-    private static final long LIST = -1;
+    private static final long LIST_MARKER = -1;
 
     /** The tags, followed by the object. */
     private final List<byte[]> fields = new ArrayList<>();
@@ -44,7 +44,7 @@ final class Payload {
             return payloads.get(0).fields.get(0);
         }
         long size = Long.BYTES + payloads.stream().mapToLong(Payload::size).sum();
-        var blob = ByteBuffer.allocate(Math.toIntExact(size)).putLong(LIST);
+        var blob = ByteBuffer.allocate(Math.toIntExact(size)).putLong(LIST_MARKER);
         for (var payload : payloads) {
             blob.putInt(payload.fields.size() - 1);
             payload.fields.forEach(field -> blob.putInt(field.length).put(field));
@@ -70,7 +70,7 @@ final class Payload {
     /** Returns the serialized objects of a blob, without their tags. */
     private static List<byte[]> unpack(byte[] bytes) {
         var blob = ByteBuffer.wrap(bytes);
-        if (bytes.length < Long.BYTES || blob.getLong() != LIST) {
+        if (bytes.length < Long.BYTES || blob.getLong() != LIST_MARKER) {
             return List.of(bytes);
         }
         var objects = new ArrayList<byte[]>();

@@ -19,13 +19,20 @@ import scala.jdk.javaapi.CollectionConverters;
 
 /** The journal plugin {@code ringsim.persistence.journal}. */
 final class RingJournal extends AsyncWriteJournal {
-    /** The writes of one call come from one actor. Small ones share a transaction. */
+    /**
+     * The size up to which consecutive atomic writes are combined into one transaction. They can be combined because
+     * all writes of one call come from one persistent actor. A larger atomic write is never split.
+     */
     private static final int BATCH_BYTES_MAX = 1 << 20;
 
     private final ExtendedActorSystem system = (ExtendedActorSystem) context().system();
     private final Materializer materializer = Materializer.apply(context());
     private final EventTable events = new EventTable(system);
 
+    /**
+     * Serializes the writes, and appends them in order. The result has one element for each write: empty if the write
+     * was stored, or the exception if it was rejected because it cannot be serialized. A storage error fails the future.
+     */
     @Override
     public Future<Iterable<Optional<Exception>>> doAsyncWriteMessages(Iterable<AtomicWrite> writes) {
         var batches = new ArrayList<List<EventTable.Serialized>>();
@@ -50,27 +57,31 @@ final class RingJournal extends AsyncWriteJournal {
                 rejections.add(Optional.of(notSerializable));
             }
         }
-        CompletionStage<Done> written = CompletableFuture.completedFuture(Done.getInstance());
+        return PersistenceTable.toScala(appendInOrder(batches).thenApply(any -> rejections));
+    }
+
+    private CompletionStage<Done> appendInOrder(List<List<EventTable.Serialized>> batches) {
+        CompletionStage<Done> appends = CompletableFuture.completedFuture(Done.getInstance());
         for (var batch : batches) {
-            written = written.thenCompose(previous -> events.append(batch));
+            appends = appends.thenCompose(previous -> events.append(batch));
         }
-        return PersistenceTable.toScala(written.thenApply(done -> rejections));
+        return appends;
     }
 
     @Override
     public Future<Void> doAsyncDeleteMessagesTo(String id, long to) {
-        return PersistenceTable.ignoringResult(events.delete(id, to));
+        return PersistenceTable.toScalaVoid(events.delete(id, to));
     }
 
     @Override
     public Future<Long> doAsyncReadHighestSequenceNr(String id, long from) {
-        return PersistenceTable.toScala(events.highest(id, ConsistencyLevel.SERIAL));
+        return PersistenceTable.toScala(events.readHighestSequenceNr(id, ConsistencyLevel.SERIAL));
     }
 
     @Override
     public Future<Void> doAsyncReplayMessages(
             String id, long from, long to, long max, Consumer<PersistentRepr> replay) {
-        return PersistenceTable.ignoringResult(
+        return PersistenceTable.toScalaVoid(
                 events.read(id, from, to).take(max).runForeach(replay::accept, materializer));
     }
 }

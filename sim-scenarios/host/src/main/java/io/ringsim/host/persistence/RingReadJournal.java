@@ -45,43 +45,48 @@ final class RingReadJournal implements ReadJournalProvider {
 
     @Override
     public ReadJournal javadslReadJournal() {
-        return UnsupportedQueries.rejectedBy(new JavaQueries(), ReadJournal.class, REMEDY);
+        return UnsupportedQueries.addRejectingQueries(new JavaQueries(), ReadJournal.class, REMEDY);
     }
 
     @Override
     public akka.persistence.query.scaladsl.ReadJournal scaladslReadJournal() {
-        return UnsupportedQueries.rejectedBy(
+        return UnsupportedQueries.addRejectingQueries(
                 new ScalaQueries(), akka.persistence.query.scaladsl.ReadJournal.class, REMEDY);
     }
 
-    private Source<EventEnvelope, NotUsed> current(String id, long from, long to) {
-        return events.read(id, from, to).mapConcat(this::envelopes);
+    private Source<EventEnvelope, NotUsed> currentEvents(String id, long from, long to) {
+        return events.read(id, from, to).mapConcat(this::toEnvelopes);
     }
 
     /** Polls the highest sequence number, and reads the events up to it. */
-    private Source<EventEnvelope, NotUsed> live(String id, long from, long to) {
-        return Source.<Long, Source<EventEnvelope, NotUsed>>unfoldAsync(
-                        Math.max(1, from),
-                        next -> next > to
-                                ? CompletableFuture.completedFuture(Optional.empty())
-                                : awaitEvent(id, next)
-                                        .thenApply(highest -> Optional.of(
-                                                Pair.create(highest + 1, current(id, next, Math.min(highest, to))))))
+    private Source<EventEnvelope, NotUsed> liveEvents(String id, long from, long to) {
+        return Source.<Long, Source<EventEnvelope, NotUsed>>unfoldAsync(Math.max(1, from), next -> poll(id, next, to))
                 .flatMapConcat(part -> part);
     }
 
-    /** Returns the highest sequence number, or one less than {@code next} after the refresh interval. */
-    private CompletionStage<Long> awaitEvent(String id, long next) {
-        return events.highest(id, ConsistencyLevel.QUORUM)
+    /** Returns the sequence number for the next poll together with the new events, or empty once the query is complete. */
+    private CompletionStage<Optional<Pair<Long, Source<EventEnvelope, NotUsed>>>> poll(String id, long next, long to) {
+        if (next > to) {
+            return CompletableFuture.completedFuture(Optional.empty());
+        }
+        return readHighestOrPause(id, next)
+                .thenApply(highest ->
+                        Optional.of(Pair.create(highest + 1, currentEvents(id, next, Math.min(highest, to)))));
+    }
+
+    /**
+     * Returns the highest sequence number if the event {@code next} exists. Otherwise, waits for the refresh interval
+     * and returns {@code next - 1}, so that this poll yields no events.
+     */
+    private CompletionStage<Long> readHighestOrPause(String id, long next) {
+        // The SERIAL read completes the commit, which may have reached only one replica.
+        return events.readHighestSequenceNr(id, ConsistencyLevel.QUORUM)
                 .thenCompose(highest -> highest >= next
-                        ? events.highest(
-                                id,
-                                ConsistencyLevel
-                                        .SERIAL) // completes the commit, which may have reached only one replica
+                        ? events.readHighestSequenceNr(id, ConsistencyLevel.SERIAL)
                         : Patterns.after(refreshInterval, system, () -> CompletableFuture.completedFuture(next - 1)));
     }
 
-    private List<EventEnvelope> envelopes(PersistentRepr event) {
+    private List<EventEnvelope> toEnvelopes(PersistentRepr event) {
         var adapted = adapters.get(event.payload().getClass()).fromJournal(event.payload(), event.manifest());
         return CollectionConverters.asJava(adapted.events()).stream()
                 .map(adaptedEvent -> new EventEnvelope(
@@ -97,12 +102,12 @@ final class RingReadJournal implements ReadJournalProvider {
     private final class JavaQueries implements EventsByPersistenceIdQuery, CurrentEventsByPersistenceIdQuery {
         @Override
         public Source<EventEnvelope, NotUsed> eventsByPersistenceId(String id, long from, long to) {
-            return live(id, from, to);
+            return liveEvents(id, from, to);
         }
 
         @Override
         public Source<EventEnvelope, NotUsed> currentEventsByPersistenceId(String id, long from, long to) {
-            return current(id, from, to);
+            return currentEvents(id, from, to);
         }
     }
 
@@ -112,13 +117,13 @@ final class RingReadJournal implements ReadJournalProvider {
         @Override
         public akka.stream.scaladsl.Source<EventEnvelope, NotUsed> eventsByPersistenceId(
                 String id, long from, long to) {
-            return live(id, from, to).asScala();
+            return liveEvents(id, from, to).asScala();
         }
 
         @Override
         public akka.stream.scaladsl.Source<EventEnvelope, NotUsed> currentEventsByPersistenceId(
                 String id, long from, long to) {
-            return current(id, from, to).asScala();
+            return currentEvents(id, from, to).asScala();
         }
     }
 }

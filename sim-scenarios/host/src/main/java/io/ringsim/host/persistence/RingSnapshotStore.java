@@ -1,6 +1,6 @@
 package io.ringsim.host.persistence;
 
-import static io.ringsim.host.PersistenceTable.number;
+import static io.ringsim.host.PersistenceTable.numberOrZero;
 
 import akka.NotUsed;
 import akka.actor.ExtendedActorSystem;
@@ -15,14 +15,16 @@ import akka.stream.javadsl.Source;
 import io.ringsim.client.ConsistencyLevel;
 import io.ringsim.host.CqlRow;
 import io.ringsim.host.PersistenceTable;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import scala.concurrent.Future;
 import scala.jdk.javaapi.OptionConverters;
 
 /**
  * The snapshot store plugin {@code ringsim.persistence.snapshot-store}. The time of a snapshot is part of its key, so no row is
- * ever overwritten. A deletion has the timestamp of its row, so it works whatever the clocks say.
+ * ever overwritten. A deletion uses the write timestamp of the row that it deletes, so clock skew cannot defeat it.
  */
 final class RingSnapshotStore extends SnapshotStore {
     private final ExtendedActorSystem system = (ExtendedActorSystem) context().system();
@@ -31,63 +33,73 @@ final class RingSnapshotStore extends SnapshotStore {
 
     @Override
     public Future<Optional<SelectedSnapshot>> doLoadAsync(String id, SnapshotSelectionCriteria criteria) {
-        var latest = matching("snapshot, metadata", id, criteria).runWith(Sink.headOption(), materializer);
-        return PersistenceTable.toScala(latest.thenApply(latestRow -> latestRow.map(row -> new SelectedSnapshot(
-                new SnapshotMetadata(
-                        id,
-                        number(row, "sequence_nr"),
-                        number(row, "saved_at"),
-                        OptionConverters.toScala(Payload.readOne(table, row, "metadata"))),
-                ((Snapshot) Payload.readOne(table, row, "snapshot").orElseThrow()).data()))));
+        var latest = selectMatching("snapshot, metadata", id, criteria).runWith(Sink.headOption(), materializer);
+        return PersistenceTable.toScala(latest.thenApply(latestRow -> latestRow.map(row -> toSnapshot(id, row))));
     }
 
-    /** Returns the matching snapshots, latest first. Each is a page, because it may be large. */
-    private Source<CqlRow, NotUsed> matching(String columns, String id, SnapshotSelectionCriteria criteria) {
+    private SelectedSnapshot toSnapshot(String id, CqlRow row) {
+        var key = new SnapshotMetadata(
+                id,
+                numberOrZero(row, "sequence_nr"),
+                numberOrZero(row, "saved_at"),
+                OptionConverters.toScala(Payload.readOne(table, row, "metadata")));
+        var snapshot = (Snapshot) Payload.readOne(table, row, "snapshot").orElseThrow();
+        return new SelectedSnapshot(key, snapshot.data());
+    }
+
+    /** Returns the matching snapshots, latest first. They are fetched one per page, because a snapshot may be large. */
+    private Source<CqlRow, NotUsed> selectMatching(String columns, String id, SnapshotSelectionCriteria criteria) {
         return table.select(
                         "SELECT sequence_nr, saved_at, " + columns
                                 + " FROM $table WHERE persistence_id = ? AND sequence_nr >= ? AND sequence_nr <= ?",
-                        1,
+                        /* pageSize= */ 1,
                         id,
                         criteria.minSequenceNr(),
                         criteria.maxSequenceNr())
-                .filter(row -> criteria.minTimestamp() <= number(row, "saved_at")
-                        && number(row, "saved_at") <= criteria.maxTimestamp());
+                .filter(row -> criteria.minTimestamp() <= numberOrZero(row, "saved_at")
+                        && numberOrZero(row, "saved_at") <= criteria.maxTimestamp());
     }
 
     @Override
     public Future<Void> doSaveAsync(SnapshotMetadata key, Object state) {
-        return PersistenceTable.ignoringResult(CompletableFuture.completedFuture(new Snapshot(state))
-                .thenCompose(snapshot -> table.execute(
-                        "INSERT INTO $table (persistence_id, sequence_nr, saved_at, snapshot, metadata) VALUES (?, ?, ?, ?, ?)",
-                        ConsistencyLevel.QUORUM,
-                        key.persistenceId(),
-                        key.sequenceNr(),
-                        key.timestamp(),
-                        table.serialize(snapshot),
-                        OptionConverters.toJava(key.metadata())
-                                .map(table::serialize)
-                                .orElse(null))));
+        // Serializing inside a stage turns an exception into a failed future.
+        return PersistenceTable.toScalaVoid(
+                CompletableFuture.completedFuture(new Snapshot(state)).thenCompose(snapshot -> insert(key, snapshot)));
+    }
+
+    private CompletionStage<List<CqlRow>> insert(SnapshotMetadata key, Snapshot snapshot) {
+        return table.execute(
+                "INSERT INTO $table (persistence_id, sequence_nr, saved_at, snapshot, metadata) VALUES (?, ?, ?, ?, ?)",
+                ConsistencyLevel.QUORUM,
+                key.persistenceId(),
+                key.sequenceNr(),
+                key.timestamp(),
+                table.serialize(snapshot),
+                OptionConverters.toJava(key.metadata()).map(table::serialize).orElse(null));
     }
 
     @Override
     public Future<Void> doDeleteAsync(SnapshotMetadata key) {
         return doDeleteAsync(
                 key.persistenceId(),
-                new SnapshotSelectionCriteria(key.sequenceNr(), Long.MAX_VALUE, key.sequenceNr(), 0));
+                new SnapshotSelectionCriteria(
+                        key.sequenceNr(), Long.MAX_VALUE, key.sequenceNr(), /* minTimestamp= */ 0));
     }
 
     @Override
     public Future<Void> doDeleteAsync(String id, SnapshotSelectionCriteria criteria) {
-        return PersistenceTable.ignoringResult(matching("writetime(snapshot) AS written", id, criteria)
-                .mapAsync(
-                        1,
-                        row -> table.execute(
-                                "DELETE FROM $table USING TIMESTAMP ? WHERE persistence_id = ? AND sequence_nr = ? AND saved_at = ?",
-                                ConsistencyLevel.QUORUM,
-                                number(row, "written"),
-                                id,
-                                number(row, "sequence_nr"),
-                                number(row, "saved_at")))
+        return PersistenceTable.toScalaVoid(selectMatching("writetime(snapshot) AS written", id, criteria)
+                .mapAsync(1, row -> deleteRow(id, row))
                 .run(materializer));
+    }
+
+    private CompletionStage<List<CqlRow>> deleteRow(String id, CqlRow row) {
+        return table.execute(
+                "DELETE FROM $table USING TIMESTAMP ? WHERE persistence_id = ? AND sequence_nr = ? AND saved_at = ?",
+                ConsistencyLevel.QUORUM,
+                numberOrZero(row, "written"),
+                id,
+                numberOrZero(row, "sequence_nr"),
+                numberOrZero(row, "saved_at"));
     }
 }

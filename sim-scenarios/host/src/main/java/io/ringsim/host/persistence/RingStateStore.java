@@ -27,24 +27,24 @@ final class RingStateStore implements DurableStateStoreProvider {
             "use a durable state store with queries, such as akka-persistence-r2dbc, or event sourcing with akka-persistence-cassandra";
 
     private final PersistenceTable table;
-    private final TimestampGenerator ids;
+    private final TimestampGenerator writeIdGenerator;
 
     RingStateStore(ExtendedActorSystem system) {
         this.table = new PersistenceTable(system, PersistenceTable.Plugin.STATE);
-        this.ids = new TimestampGenerator(
+        this.writeIdGenerator = new TimestampGenerator(
                 Adapter.toTyped(system), "durable state " + system.provider().getDefaultAddress());
     }
 
     @Override
     @SuppressWarnings("unchecked") // a class literal has no type arguments
     public DurableStateStore<Object> javadslDurableStateStore() {
-        return UnsupportedQueries.rejectedBy(new JavaStore(), DurableStateStore.class, REMEDY);
+        return UnsupportedQueries.addRejectingQueries(new JavaStore(), DurableStateStore.class, REMEDY);
     }
 
     @Override
     @SuppressWarnings("unchecked") // a class literal has no type arguments
     public akka.persistence.state.scaladsl.DurableStateStore<Object> scaladslDurableStateStore() {
-        return UnsupportedQueries.rejectedBy(
+        return UnsupportedQueries.addRejectingQueries(
                 new ScalaStore(), akka.persistence.state.scaladsl.DurableStateStore.class, REMEDY);
     }
 
@@ -56,17 +56,23 @@ final class RingStateStore implements DurableStateStoreProvider {
                 .thenApply(rows -> rows.stream().findFirst());
     }
 
-    /** Stores a revision, which has no state after a deletion. A repeated attempt recognizes itself by its write id. */
+    /**
+     * Stores a revision if the previous revision is the current one. Each call also stores a unique write id. If the
+     * condition fails, the id shows whether an earlier attempt of this same call has already stored the revision.
+     *
+     * @param state the new state, or empty to record a deletion
+     * @param tag the tag of the state, or an empty string for none
+     */
     private CompletionStage<Done> write(String id, long revision, Optional<Object> state, String tag) {
-        var writeId = ids.randomUuid();
+        var writeId = writeIdGenerator.randomUuid();
         List<String> tags = tag.isEmpty() ? List.of() : List.of(tag);
+        // Serializing inside a stage turns an exception into a failed stage.
         return CompletableFuture.completedFuture(state)
                 .thenCompose(value -> table.writeIf(
                         "UPDATE $table SET revision = ?, write_id = ?, state = ? WHERE persistence_id = ? IF revision = ?",
                         revision,
                         writeId,
-                        value.map(present -> Payload.pack(List.of(new Payload(table.serialize(present), tags))))
-                                .orElse(null),
+                        value.map(object -> toBlob(object, tags)).orElse(null),
                         id,
                         revision == 1 ? null : revision - 1))
                 .thenCompose(result -> PersistenceTable.isApplied(result)
@@ -74,25 +80,31 @@ final class RingStateStore implements DurableStateStoreProvider {
                         : requireStored(id, revision, writeId));
     }
 
+    private byte[] toBlob(Object state, List<String> tags) {
+        return Payload.pack(List.of(new Payload(table.serialize(state), tags)));
+    }
+
+    private static Done requireWriteId(Optional<CqlRow> stored, String id, long revision, UUID writeId) {
+        if (stored.isEmpty() || !writeId.equals(stored.get().get("write_id", UUID.class))) {
+            throw PersistenceTable.invalidWrite("cannot write the revision " + revision + " of " + id
+                    + ", which has the revision " + revisionOf(stored) + "; this incarnation must restart and recover");
+        }
+        return Done.getInstance();
+    }
+
     private CompletionStage<Done> requireStored(String id, long revision, UUID writeId) {
-        return read(id).thenApply(stored -> {
-            if (stored.filter(row -> writeId.equals(row.get("write_id", UUID.class)))
-                    .isEmpty()) {
-                throw PersistenceTable.invalidWrite(
-                        "cannot write the revision " + revision + " of " + id + ", which has the revision "
-                                + stored.map(row -> PersistenceTable.number(row, "revision"))
-                                        .orElse(0L) + "; this incarnation must restart and recover");
-            }
-            return Done.getInstance();
-        });
+        return read(id).thenApply(stored -> requireWriteId(stored, id, revision, writeId));
+    }
+
+    private static long revisionOf(Optional<CqlRow> stored) {
+        return stored.map(row -> PersistenceTable.numberOrZero(row, "revision")).orElse(0L);
     }
 
     private final class JavaStore implements DurableStateUpdateStore<Object> {
         @Override
         public CompletionStage<GetObjectResult<Object>> getObject(String id) {
             return read(id).thenApply(stored -> new GetObjectResult<>(
-                    stored.flatMap(row -> Payload.readOne(table, row, "state")),
-                    stored.map(row -> PersistenceTable.number(row, "revision")).orElse(0L)));
+                    stored.flatMap(row -> Payload.readOne(table, row, "state")), revisionOf(stored)));
         }
 
         @Override
@@ -102,7 +114,7 @@ final class RingStateStore implements DurableStateStoreProvider {
 
         @Override
         public CompletionStage<Done> deleteObject(String id, long revision) {
-            return write(id, revision, Optional.empty(), "");
+            return write(id, revision, Optional.empty(), /* tag= */ "");
         }
 
         @Override

@@ -7,9 +7,13 @@ import io.ringsim.schema.Schema;
 import io.ringsim.schema.TableDefinition;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** Compares the keyspaces and tables of a host's settings with the live schema. */
 public final class SchemaDrift {
+    /** The maximum number of columns of a key-value table: the partition key, a clustering column and the value. */
+    private static final int KEY_VALUE_COLUMNS_MAX = 3;
+
     private SchemaDrift() {}
 
     /**
@@ -17,7 +21,7 @@ public final class SchemaDrift {
      *
      * @param isEmbedded whether the host's {@code Ring} creates what is missing, and uses the tables as {@code Table}s
      */
-    public static List<String> between(
+    public static List<String> describeDifferences(
             List<Keyspace> keyspaces, List<TableMetadata> tables, Schema live, boolean isEmbedded) {
         var differences = new ArrayList<String>();
         for (var keyspace : keyspaces) {
@@ -31,37 +35,41 @@ public final class SchemaDrift {
             }
         }
         for (var table : tables) {
-            if (!(isEmbedded && table.equals(TableMetadata.standard(table.id())))
-                    && live.keyspace(table.id().keyspace()).isPresent()
-                    && live.table(table.id()).isEmpty()) {
+            var liveTable = live.table(table.id());
+            if (liveTable.isPresent()) {
+                tableDifference(table, liveTable.get(), isEmbedded).ifPresent(differences::add);
+                continue;
+            }
+            boolean isCreatedByRing = isEmbedded && table.equals(TableMetadata.standard(table.id()));
+            if (!isCreatedByRing && live.keyspace(table.id().keyspace()).isPresent()) {
                 differences.add("the configured table " + table.id() + " is not in the live schema"
                         + remedy("use CREATE TABLE"));
             }
-            live.table(table.id())
-                    .filter(liveTable -> isEmbedded && !liveTable.columns().isEmpty() && !hasOneValue(liveTable))
-                    .ifPresent(liveTable -> differences.add(
-                            "table " + table.id() + " is configured with keys and values, but has the columns "
-                                    + liveTable.columns().stream()
-                                            .map(ColumnDefinition::name)
-                                            .toList() + " in the live schema"
-                                    + remedy("use DROP TABLE, which deletes its data, and restart")));
-            live.table(table.id())
-                    .filter(liveTable -> liveTable.columns().isEmpty()) // otherwise a client has created the table
-                    .map(liveTable -> layout(liveTable.metadata()))
-                    .filter(actual -> !actual.equals(layout(table)))
-                    .ifPresent(actual -> differences.add("table " + table.id() + " is configured with " + layout(table)
-                            + ", but has " + actual + " in the live schema"
-                            + remedy("replace the table with DROP TABLE, which deletes its data, and CREATE TABLE")));
         }
         return differences;
     }
 
-    private static boolean hasOneValue(TableDefinition table) {
-        return table.columns().size() <= 3
-                && table.columns().stream()
-                                .filter(column -> column.kind() == ColumnDefinition.Kind.REGULAR)
-                                .count()
-                        == 1;
+    private static Optional<String> tableDifference(TableMetadata table, TableDefinition live, boolean isEmbedded) {
+        boolean isCreatedWithCql = !live.columns().isEmpty();
+        boolean isUnfitForTableApi = isCreatedWithCql && !isKeyValueTable(live);
+        if (isEmbedded && isUnfitForTableApi) {
+            var columns = live.columns().stream().map(ColumnDefinition::name).toList();
+            return Optional.of("table " + table.id() + " is configured with keys and values, but has the columns "
+                    + columns + " in the live schema" + remedy("use DROP TABLE, which deletes its data, and restart"));
+        }
+        if (!isCreatedWithCql && !layout(live.metadata()).equals(layout(table))) {
+            return Optional.of("table " + table.id() + " is configured with " + layout(table)
+                    + ", but has " + layout(live.metadata()) + " in the live schema"
+                    + remedy("replace the table with DROP TABLE, which deletes its data, and CREATE TABLE"));
+        }
+        return Optional.empty();
+    }
+
+    private static boolean isKeyValueTable(TableDefinition table) {
+        long valueColumns = table.columns().stream()
+                .filter(column -> column.kind() == ColumnDefinition.Kind.REGULAR)
+                .count();
+        return valueColumns == 1 && table.columns().size() <= KEY_VALUE_COLUMNS_MAX;
     }
 
     private static String remedy(String withCql) {
@@ -76,7 +84,7 @@ public final class SchemaDrift {
                 + ", rows_cached=" + capacity(options.rowsCached()) + "}";
     }
 
-    /** For a percentage in a {@code storage-conf.xml}, the schema holds the minimum capacity. */
+    /** Formats a cache capacity. A capacity of 1 is ambiguous, because the schema also stores a percentage as 1. */
     private static String capacity(int entries) {
         return entries == 1 ? "1 or a percentage" : Integer.toString(entries);
     }

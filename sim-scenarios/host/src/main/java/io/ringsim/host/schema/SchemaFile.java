@@ -49,12 +49,16 @@ public final class SchemaFile {
     /** Returns the definitions of the file that the live schema lacks, keyspaces first. */
     List<Definition> missingFrom(Schema live) {
         var missing = new ArrayList<Definition>();
-        file.keyspaces().stream()
-                .filter(keyspace -> live.keyspace(keyspace.keyspace().name()).isEmpty())
-                .forEach(missing::add);
-        file.tables().stream()
-                .filter(table -> live.table(table.metadata().id()).isEmpty())
-                .forEach(missing::add);
+        for (var keyspace : file.keyspaces()) {
+            if (live.keyspace(keyspace.keyspace().name()).isEmpty()) {
+                missing.add(keyspace);
+            }
+        }
+        for (var table : file.tables()) {
+            if (live.table(table.metadata().id()).isEmpty()) {
+                missing.add(table);
+            }
+        }
         return missing;
     }
 
@@ -62,37 +66,39 @@ public final class SchemaFile {
     List<String> differencesFrom(Schema live) {
         var differences = new ArrayList<String>();
         missingFrom(live).forEach(definition -> differences.add(title(definition) + DROPPED));
-        for (var wanted : file.keyspaces()) {
-            live.keyspace(wanted.keyspace().name())
-                    .map(SchemaFile::replication)
-                    .filter(actual -> !actual.equals(replication(wanted)))
-                    .ifPresent(actual -> differences.add(differs(wanted, replication(wanted), actual) + LIVE_APPLIES
-                            + ". Copy the live value into the file, or change it with ALTER KEYSPACE"));
+        for (var configured : file.keyspaces()) {
+            var actual = live.keyspace(configured.keyspace().name()).map(SchemaFile::replication);
+            if (actual.isPresent() && !actual.get().equals(replication(configured))) {
+                differences.add(describeDifference(configured, replication(configured), actual.get()) + LIVE_APPLIES
+                        + ". Copy the live value into the file, or change it with ALTER KEYSPACE");
+            }
         }
         for (var actual : live.tables()) {
             var id = actual.metadata().id();
-            var wanted = file.table(id);
-            if (wanted.isPresent()) {
-                differences.addAll(differences(wanted.get(), actual));
+            var configured = file.table(id);
+            if (configured.isPresent()) {
+                differences.addAll(tableDifferences(configured.get(), actual));
             } else if (actual.columns().isEmpty()) {
                 differences.add(title(actual) + " is not in the file, but remains in the ring. Add it to the file, or"
-                        + " delete it and its data with DROP TABLE " + quoted(id));
+                        + " delete it and its data with DROP TABLE " + quotedName(id));
             }
         }
         return differences;
     }
 
-    private List<String> differences(TableDefinition wanted, TableDefinition live) {
-        var table = wanted.metadata();
+    /** Describes how a column family differs from the live table. Only a table created with CQL lists its columns. */
+    private List<String> tableDifferences(TableDefinition configured, TableDefinition live) {
+        var table = configured.metadata();
         if (!live.columns().isEmpty()) {
             return List.of(
-                    title(wanted) + " has the name of a table that was created with CQL. Rename the column family"
-                            + orRecreate(table));
+                    title(configured) + " has the name of a table that was created with CQL. Rename the column family"
+                            + recreateRemedy(table));
         }
-        var remedy = ". Copy the live value into the file" + orRecreate(table);
+        var remedy = ". Copy the live value into the file" + recreateRemedy(table);
         var differences = new ArrayList<String>();
         if (!layout(table).equals(layout(live.metadata()))) {
-            differences.add(differs(wanted, layout(table), layout(live.metadata())) + LIVE_APPLIES + remedy);
+            differences.add(
+                    describeDifference(configured, layout(table), layout(live.metadata())) + LIVE_APPLIES + remedy);
         }
         for (var option : OPTIONS) {
             long actual = option.value().applyAsLong(live.metadata().options());
@@ -100,14 +106,18 @@ public final class SchemaFile {
                 boolean mayBeRelative = actual == 1 && option.name().endsWith("Cached");
                 var actualOption = option.name() + "=" + actual + (mayBeRelative ? " or a percentage" : "");
                 var effect = fraction(table, option) == 0 ? LIVE_APPLIES : "The larger cache applies on this host";
-                differences.add(differs(wanted, written(table, option), actualOption) + effect + remedy);
+                differences.add(
+                        describeDifference(configured, formatOption(table, option), actualOption) + effect + remedy);
             }
         }
         return differences;
     }
 
-    /** Returns an option as the file has it. For a percentage, the table options hold only the minimum capacity of 1. */
-    private String written(TableMetadata table, Option option) {
+    /**
+     * Formats an option as it is written in the file. A cache size that is a percentage comes from {@link #fractions},
+     * because the table options store every percentage as a capacity of 1.
+     */
+    private String formatOption(TableMetadata table, Option option) {
         double fraction = fraction(table, option);
         return option.name() + "="
                 + (fraction == 0
@@ -132,12 +142,12 @@ public final class SchemaFile {
                 : "keyspace " + definition.name().keyspace();
     }
 
-    private static String differs(Definition definition, String written, String live) {
-        return title(definition) + " has " + written + " in the file, but " + live + " in the live schema. ";
+    private static String describeDifference(Definition definition, String inFile, String live) {
+        return title(definition) + " has " + inFile + " in the file, but " + live + " in the live schema. ";
     }
 
-    private static String orRecreate(TableMetadata table) {
-        return ", or delete the data with DROP TABLE " + quoted(table.id())
+    private static String recreateRemedy(TableMetadata table) {
+        return ", or delete the data with DROP TABLE " + quotedName(table.id())
                 + " and restart this host, which then creates the column family from the file";
     }
 
@@ -146,13 +156,13 @@ public final class SchemaFile {
     }
 
     private static String layout(TableMetadata table) {
-        return table.isSuper() && table.comparator() instanceof CompositeType both
-                ? "ColumnType=Super CompareWith=" + both.parts().get(0).className() + " CompareSubcolumnsWith="
-                        + both.parts().get(1).className()
+        return table.isSuper() && table.comparator() instanceof CompositeType composite
+                ? "ColumnType=Super CompareWith=" + composite.parts().get(0).className() + " CompareSubcolumnsWith="
+                        + composite.parts().get(1).className()
                 : "ColumnType=Standard CompareWith=" + table.comparator().className();
     }
 
-    private static String quoted(TableId table) {
+    private static String quotedName(TableId table) {
         return '"' + table.keyspace() + "\".\"" + table.table() + '"';
     }
 }

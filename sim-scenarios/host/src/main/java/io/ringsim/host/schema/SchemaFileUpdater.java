@@ -20,6 +20,9 @@ import org.jspecify.annotations.Nullable;
  * start, so that an operator can choose the host whose file creates it again.
  */
 public final class SchemaFileUpdater extends AbstractBehavior<SchemaFileUpdater.Command> {
+    /** The configuration key with the path of the {@code storage-conf.xml} that the configuration was made from, if any. */
+    public static final String STORAGE_CONF = "ringsim.storage-conf";
+
     public sealed interface Command {}
 
     /** The schema of a node in mode NORMAL. */
@@ -37,9 +40,13 @@ public final class SchemaFileUpdater extends AbstractBehavior<SchemaFileUpdater.
     private final String path;
     private final SchemaFile file;
     private @Nullable Observed observed;
+    /** True until the live schema has been seen with all definitions of the file. Nothing is created after that. */
     private boolean isStarting = true;
+
+    /** True from the request of a schema change until the {@link Retry} that follows its outcome or timeout. */
     private boolean isProposing;
-    private List<String> logged = List.of();
+
+    private List<String> loggedWarnings = List.of();
 
     /** Returns the behavior for the {@code storage-conf.xml} at the path. */
     public static Behavior<Command> create(String path, SchemaFile file) {
@@ -62,18 +69,18 @@ public final class SchemaFileUpdater extends AbstractBehavior<SchemaFileUpdater.
                 .build();
     }
 
-    private Behavior<Command> onObserved(Observed now) {
-        boolean isChanged = !now.equals(observed);
-        observed = now;
-        return isChanged && !isProposing ? update() : this;
+    private Behavior<Command> onObserved(Observed latest) {
+        boolean isChanged = !latest.equals(observed);
+        observed = latest;
+        return isChanged && !isProposing ? createMissingOrWarn() : this;
     }
 
     private Behavior<Command> onRetry() {
         isProposing = false;
-        return update();
+        return createMissingOrWarn();
     }
 
-    private Behavior<Command> update() {
+    private Behavior<Command> createMissingOrWarn() {
         if (observed == null) {
             return this;
         }
@@ -83,7 +90,7 @@ public final class SchemaFileUpdater extends AbstractBehavior<SchemaFileUpdater.
             propose(observed.node(), live, missing);
         } else {
             isStarting = false;
-            warn(file.differencesFrom(live));
+            logNewWarnings(file.differencesFrom(live));
         }
         return this;
     }
@@ -95,14 +102,14 @@ public final class SchemaFileUpdater extends AbstractBehavior<SchemaFileUpdater.
                         SchemaOutcome.class,
                         node,
                         TIMEOUT,
-                        replyTo -> new Node.ChangeSchema(live, with(live, missing), replyTo),
+                        replyTo -> new Node.ChangeSchema(live, withDefinitions(live, missing), replyTo),
                         (outcome, timeout) -> outcome == null ? Retry.INSTANCE : new Answered(missing, outcome));
     }
 
-    private static Schema with(Schema live, List<Definition> added) {
+    private static Schema withDefinitions(Schema live, List<Definition> added) {
         var schema = live;
         for (var definition : added) {
-            schema = schema.with(definition);
+            schema = schema.withDefinition(definition);
         }
         return schema;
     }
@@ -112,7 +119,7 @@ public final class SchemaFileUpdater extends AbstractBehavior<SchemaFileUpdater.
             answer.created()
                     .forEach(created -> getContext().getLog().info("{}: created {}", path, SchemaFile.title(created)));
         } else if (answer.outcome() instanceof SchemaOutcome.Failure failure) {
-            warn(List.of("the new keyspaces and column families are not created yet, and the host retries: "
+            logNewWarnings(List.of("the new keyspaces and column families are not created yet, and the host retries: "
                     + failure.reason()));
         }
         // The delay also lets the node report its new schema.
@@ -120,10 +127,13 @@ public final class SchemaFileUpdater extends AbstractBehavior<SchemaFileUpdater.
         return this;
     }
 
-    private void warn(List<String> warnings) {
-        warnings.stream()
-                .filter(warning -> !logged.contains(warning))
-                .forEach(warning -> getContext().getLog().warn("{}: {}", path, warning));
-        logged = warnings;
+    /** Logs each warning unless the previous call included it, so that a lasting problem is logged once. */
+    private void logNewWarnings(List<String> warnings) {
+        for (var warning : warnings) {
+            if (!loggedWarnings.contains(warning)) {
+                getContext().getLog().warn("{}: {}", path, warning);
+            }
+        }
+        loggedWarnings = warnings;
     }
 }

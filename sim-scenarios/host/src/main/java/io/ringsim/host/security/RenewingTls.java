@@ -24,8 +24,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A TLS context that follows its files. Each new engine or socket factory first checks them for changes. The whole
- * context is replaced, with its session cache, so a peer that is no longer trusted cannot resume a session. Thread-safe.
+ * A TLS context that is reloaded when its key and certificate files change. The files are checked whenever an engine or
+ * a socket factory is requested. A reload replaces the whole context, including its session cache, so a peer that is no
+ * longer trusted cannot resume a session. Thread-safe.
  */
 @RealWorld("reads keys from real files")
 public final class RenewingTls extends SSLContextSpi {
@@ -53,7 +54,7 @@ public final class RenewingTls extends SSLContextSpi {
     private final Loader loader;
 
     /** The versions of the files at the last attempt, so that a broken file is parsed and logged once. */
-    private List<String> attempted;
+    private List<String> attemptedVersions;
 
     private Loaded loaded;
 
@@ -61,7 +62,7 @@ public final class RenewingTls extends SSLContextSpi {
         this.section = section;
         this.files = files;
         this.loader = loader;
-        this.attempted = versions();
+        this.attemptedVersions = versions();
         this.loaded = load();
     }
 
@@ -76,29 +77,32 @@ public final class RenewingTls extends SSLContextSpi {
         return new Context(renewing, renewing.loaded.context());
     }
 
-    /** Returns when the certificate expires that a context of a TLS section presents to new connections, if it has one. */
+    /**
+     * Returns the expiry time of the certificate that the context presents to new connections, after reloading the
+     * files if they have changed. Returns empty if the context has no certificate, or was not created by {@link #of}.
+     */
     public static Optional<Instant> expiry(SSLContext context) {
         return context instanceof Context renewable
-                ? renewable.renewing.reloaded().expiry()
+                ? renewable.renewing.reloadIfChanged().expiry()
                 : Optional.empty();
     }
 
-    private SSLContext current() {
-        return reloaded().context();
+    private SSLContext currentContext() {
+        return reloadIfChanged().context();
     }
 
-    private synchronized Loaded reloaded() {
+    private synchronized Loaded reloadIfChanged() {
         var versions = versions();
-        if (!versions.equals(attempted)) {
-            attempted = versions;
+        if (!versions.equals(attemptedVersions)) {
+            attemptedVersions = versions;
             try {
                 loaded = load();
                 LOG.info("{}: reloaded {} for new connections", section, files);
-            } catch (IOException broken) {
+            } catch (IOException failure) {
                 LOG.warn(
                         "{}: keeping the previous keys until the files are corrected: {}",
                         section,
-                        broken.getMessage());
+                        failure.getMessage());
             }
         }
         return loaded;
@@ -121,11 +125,14 @@ public final class RenewingTls extends SSLContextSpi {
         return files.stream().map(RenewingTls::version).toList();
     }
 
-    /** Includes the content, because a copy can keep the modification time, and two writes can have the same. */
+    /**
+     * Returns a string that changes when the file changes. It includes a hash of the content, because a copy can
+     * preserve the modification time, and two writes can have the same modification time.
+     */
     private static String version(Path file) {
         try {
             return Files.getLastModifiedTime(file) + " "
-                    + Arrays.hashCode(Source.bytes(file, Source.MAX_SETTINGS_BYTES));
+                    + Arrays.hashCode(Source.readBytes(file, Source.MAX_SETTINGS_BYTES));
         } catch (IOException | BadInputException unreadable) {
             return unreadable.toString();
         }
@@ -139,31 +146,31 @@ public final class RenewingTls extends SSLContextSpi {
 
     @Override
     protected SSLEngine engineCreateSSLEngine() {
-        return current().createSSLEngine();
+        return currentContext().createSSLEngine();
     }
 
     @Override
     protected SSLEngine engineCreateSSLEngine(String host, int port) {
-        return current().createSSLEngine(host, port);
+        return currentContext().createSSLEngine(host, port);
     }
 
     @Override
     protected SSLSocketFactory engineGetSocketFactory() {
-        return current().getSocketFactory();
+        return currentContext().getSocketFactory();
     }
 
     @Override
     protected SSLServerSocketFactory engineGetServerSocketFactory() {
-        return current().getServerSocketFactory();
+        return currentContext().getServerSocketFactory();
     }
 
     @Override
     protected SSLSessionContext engineGetServerSessionContext() {
-        return current().getServerSessionContext();
+        return currentContext().getServerSessionContext();
     }
 
     @Override
     protected SSLSessionContext engineGetClientSessionContext() {
-        return current().getClientSessionContext();
+        return currentContext().getClientSessionContext();
     }
 }

@@ -35,18 +35,19 @@ public final class UsersFile {
         return passwords;
     }
 
+    /** Reads a file whose passwords have the given form. Adds each error to {@code problems}, and skips its line. */
     public static Passwords read(Path file, Passwords.Form form, Problems problems) {
         var byUser = new TreeMap<String, String>();
         var entries = PropertiesText.read(file, "specify a file with one user=password line per user", problems);
         for (var entry : entries) {
             var user = entry.key();
             if (user.isEmpty()) {
-                error(file, entry.line(), "the user name is missing", "use the form user=password", problems);
+                addError(file, entry.line(), "the user name is missing", "use the form user=password", problems);
             } else if (entry.value().isEmpty()) {
-                // The only word on the line may be a password.
-                error(file, entry.line(), "the line has no password", "use the form user=password", problems);
+                // The message does not name the user, because the only word on the line may be a password.
+                addError(file, entry.line(), "the line has no password", "use the form user=password", problems);
             } else if (HASH_PREFIX.matcher(entry.value()).lookingAt() && !PasswordHashes.isHash(entry.value())) {
-                error(
+                addError(
                         file,
                         entry.line(),
                         "the password hash of " + user + " is not a bcrypt hash with a cost of 4 to 14",
@@ -54,24 +55,24 @@ public final class UsersFile {
                         problems);
             } else if (form == Passwords.Form.MD5
                     && !DIGEST.matcher(entry.value()).matches()) {
-                error(
+                addError(
                         file,
                         entry.line(),
                         "the password of " + user + " is not an MD5 digest",
                         "specify the hash as 32 hexadecimal digits, or do not set passwd.mode",
                         problems);
             } else if (byUser.put(user, entry.value()) != null) {
-                error(file, entry.line(), "user " + user + " is listed twice", "remove one of them", problems);
+                addError(file, entry.line(), "user " + user + " is listed twice", "remove one of them", problems);
             }
         }
         if (entries.isEmpty() && !problems.hasErrors()) {
-            error(file, 0, "has no users", "add one user=password line per user", problems);
+            addError(file, /* line= */ 0, "has no users", "add one user=password line per user", problems);
         }
         return new Passwords(byUser, form);
     }
 
     /** Records an error without quoting the line, which contains a password. */
-    public static void error(Path file, int line, String description, String remedy, Problems problems) {
+    public static void addError(Path file, int line, String description, String remedy, Problems problems) {
         problems.add(Problem.error(file.toString(), line, description, remedy));
     }
 }

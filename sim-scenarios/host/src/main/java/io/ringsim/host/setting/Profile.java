@@ -45,6 +45,9 @@ public enum Profile {
     /** The least time of {@code Gossiper#waitToSettle}: 5 s, and three polls of 1 s. */
     private static final Duration GOSSIP_SETTLE_WAIT = Duration.ofSeconds(8);
 
+    /** The default {@code dynamic_snitch_badness_threshold} of 2.1 and 3.11. */
+    private static final double BADNESS_THRESHOLD_BEFORE_4_0 = 0.1;
+
     private final String text;
 
     Profile(String text) {
@@ -187,7 +190,8 @@ public enum Profile {
         var modern = CoordinatorSettings.defaults()
                 .withRouting(routing)
                 .withHints(has(Improvement.HINTS_FOR_REJECTED_WRITES) ? hints : hints.withoutRejections());
-        var before40 = modern.withReadRepair(ReadRepair.SOME).withRouting(routing.withBadnessThreshold(0.1));
+        var before40 = modern.withReadRepair(ReadRepair.SOME)
+                .withRouting(routing.withBadnessThreshold(BADNESS_THRESHOLD_BEFORE_4_0));
         return switch (this) {
             case V0_6 ->
                 modern.withAcknowledgements(AcknowledgementRule.LEVEL_OF_ALL_TARGETS)

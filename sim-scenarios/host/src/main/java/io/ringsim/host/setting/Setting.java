@@ -121,15 +121,15 @@ public final class Setting<T> {
      * @throws NoEffect if the profile cannot use the value
      */
     public Tuning read(String text, Tuning tuning, Profile profile) {
-        return checked(parse(text), tuning, profile);
+        return applyChecked(parse(text), tuning, profile);
     }
 
     /** Like {@link #read(String, Tuning, Profile)}, for the keys of {@code ringsim.host}. An absent key changes nothing. */
     public Tuning read(Config keys, Tuning tuning, Profile profile) {
-        return keys.hasPath(hostKey()) ? checked(type.read(keys, hostKey()), tuning, profile) : tuning;
+        return keys.hasPath(hostKey()) ? applyChecked(type.read(keys, hostKey()), tuning, profile) : tuning;
     }
 
-    private Tuning checked(T value, Tuning tuning, Profile profile) {
+    private Tuning applyChecked(T value, Tuning tuning, Profile profile) {
         if (value.equals(get(tuning))) {
             return tuning;
         }

@@ -35,31 +35,32 @@ import java.util.function.Function;
  * Each also lists its {@link Setting#samples}, so that the {@code chaos} suite tests a new setting from the start.
  */
 public final class SettingTable {
+    /** Each call of {@code define} appends to this list, so it must be declared before the settings. */
     private static final List<Setting<?>> ALL = new ArrayList<>();
 
-    public static final Setting<Long> STREAM_THROUGHPUT = add(
+    public static final Setting<Long> STREAM_THROUGHPUT = define(
             "stream_throughput_outbound",
             RATE,
             "The streaming throttle of each node.",
             List.of("512B/s", "1KiB/s", "4KiB/s"),
             tuning -> limits(tuning).outbound(),
-            (tuning, rate) -> with(
+            (tuning, rate) -> withLimits(
                     tuning,
                     new Throughput(
                             rate, limits(tuning).interDc(), limits(tuning).entire())));
 
-    public static final Setting<Long> INTER_DC_THROUGHPUT = add(
+    public static final Setting<Long> INTER_DC_THROUGHPUT = define(
             "inter_dc_stream_throughput_outbound",
             RATE,
             "The throttle for streams to other datacenters. On a host, it follows the streaming throttle unless it is set.",
             List.of("1KiB/s", "4KiB/s"),
             tuning -> limits(tuning).interDc(),
-            (tuning, rate) -> with(
+            (tuning, rate) -> withLimits(
                     tuning,
                     new Throughput(
                             limits(tuning).outbound(), rate, limits(tuning).entire())));
 
-    public static final Setting<Boolean> STREAM_ENTIRE_SSTABLES = add(
+    public static final Setting<Boolean> STREAM_ENTIRE_SSTABLES = define(
             "stream_entire_sstables",
             FLAG,
             "Whether an SSTable is sent entirely if one receiver requests all of its ranges.",
@@ -68,25 +69,26 @@ public final class SettingTable {
             (tuning, entire) -> tuning.with(tuning.engine().withStreamEntireSSTables(entire)),
             SettingTable::checkEntireSSTables);
 
-    public static final Setting<Optional<Long>> ENTIRE_THROUGHPUT = add(
+    public static final Setting<Optional<Long>> ENTIRE_THROUGHPUT = define(
             "entire_sstable_stream_throughput_outbound",
             RATE_OR_SHARED,
             "The separate throttle for entire SSTables. With `shared`, they count against the streaming throttle.",
             List.of("2KiB/s", "8KiB/s"),
             tuning -> limits(tuning).entire().map(Throughput::outbound),
-            (tuning, rate) -> withEntire(tuning, rate, limits(tuning).entire().map(Throughput::interDc)),
+            (tuning, rate) -> withEntireSSTableLimits(
+                    tuning, rate, limits(tuning).entire().map(Throughput::interDc)),
             SettingTable::checkEntireLimit);
 
-    public static final Setting<Optional<Long>> ENTIRE_INTER_DC_THROUGHPUT = add(
+    public static final Setting<Optional<Long>> ENTIRE_INTER_DC_THROUGHPUT = define(
             "entire_sstable_inter_dc_stream_throughput_outbound",
             RATE_OR_SHARED,
             "The throttle for entire SSTables to other datacenters.",
             List.of("2KiB/s", "8KiB/s"),
             tuning -> limits(tuning).entire().map(Throughput::interDc),
-            (tuning, rate) -> withEntire(tuning, ENTIRE_THROUGHPUT.get(tuning), rate),
+            (tuning, rate) -> withEntireSSTableLimits(tuning, ENTIRE_THROUGHPUT.get(tuning), rate),
             SettingTable::checkEntireLimit);
 
-    public static final Setting<Integer> MAX_STREAMING_RETRIES = add(
+    public static final Setting<Integer> MAX_STREAMING_RETRIES = define(
             "max_streaming_retries",
             count(0, 1_000),
             "How often a session may request a file again. Profiles 3.11 and later never retry, and accept only 0.",
@@ -95,7 +97,7 @@ public final class SettingTable {
             (tuning, retries) -> tuning.with(tuning.streaming().withMaxStreamingRetries(retries)),
             (profile, retries) -> checkRetries(profile));
 
-    public static final Setting<Boolean> RESUME_STREAMING_RETRIES = add(
+    public static final Setting<Boolean> RESUME_STREAMING_RETRIES = define(
             "resume_streaming_retries",
             FLAG,
             "Whether a retried file resumes at the offset where it failed. Cassandra has no such setting.",
@@ -104,7 +106,7 @@ public final class SettingTable {
             (tuning, resume) -> tuning.with(tuning.streaming().withResumeRetries(resume)),
             (profile, resume) -> checkRetries(profile));
 
-    public static final Setting<Integer> STREAMING_CONNECTIONS = add(
+    public static final Setting<Integer> STREAMING_CONNECTIONS = define(
             "streaming_connections_per_host",
             count(1, 100),
             "The number of stream sessions with each peer in a bootstrap, a replacement or a rebuild.",
@@ -112,7 +114,7 @@ public final class SettingTable {
             tuning -> tuning.streaming().streamingConnectionsPerHost(),
             (tuning, sessions) -> tuning.with(tuning.streaming().withStreamingConnectionsPerHost(sessions)));
 
-    public static final Setting<Duration> STREAMING_SOCKET_TIMEOUT = add(
+    public static final Setting<Duration> STREAMING_SOCKET_TIMEOUT = define(
             "streaming_socket_timeout",
             TIME,
             "The timeout after which a session with a silent peer fails. `0s` disables it.",
@@ -120,7 +122,7 @@ public final class SettingTable {
             tuning -> tuning.streaming().socketTimeout(),
             (tuning, timeout) -> tuning.with(tuning.streaming().withSocketTimeout(timeout)));
 
-    public static final Setting<Duration> RING_DELAY = add(
+    public static final Setting<Duration> RING_DELAY = define(
             "ring_delay",
             TIME,
             "How long a removal waits to verify that the node is dead. In the Cassandra profiles, a node also waits this long before it streams, and the eviction and quarantine of a silent joining node scale with it, down to 10s.",
@@ -128,7 +130,7 @@ public final class SettingTable {
             tuning -> tuning.operations().ringDelay(),
             (tuning, delay) -> tuning.with(tuning.operations().withRingDelay(delay)));
 
-    public static final Setting<Duration> GOSSIP_SETTLE_WAIT = add(
+    public static final Setting<Duration> GOSSIP_SETTLE_WAIT = define(
             "gossip_settle_wait",
             TIME,
             "How long a new node waits for gossip to settle. In the Cassandra profiles, it waits twice more before it allocates tokens. `0s` is `cassandra.skip_wait_for_gossip_to_settle=0`.",
@@ -136,7 +138,7 @@ public final class SettingTable {
             tuning -> tuning.operations().gossipSettleWait(),
             (tuning, wait) -> tuning.with(tuning.operations().withGossipSettleWait(wait)));
 
-    public static final Setting<Duration> REPLACE_DELAY = add(
+    public static final Setting<Duration> REPLACE_DELAY = define(
             "replace_delay",
             TIME,
             "How long a replacement with a new name waits to verify that the replaced node is dead.",
@@ -144,7 +146,7 @@ public final class SettingTable {
             tuning -> tuning.operations().replaceDelay(),
             (tuning, delay) -> tuning.with(tuning.operations().withReplaceDelay(delay)));
 
-    public static final Setting<Boolean> CONSISTENT_RANGE_MOVEMENT = add(
+    public static final Setting<Boolean> CONSISTENT_RANGE_MOVEMENT = define(
             "consistent_range_movement",
             FLAG,
             "Whether a joining node streams each range from the replica that loses it.",
@@ -152,7 +154,7 @@ public final class SettingTable {
             tuning -> tuning.operations().consistentRangeMovement(),
             (tuning, strict) -> tuning.with(tuning.operations().withConsistentRangeMovement(strict)));
 
-    public static final Setting<Duration> WRITE_REQUEST_TIMEOUT = add(
+    public static final Setting<Duration> WRITE_REQUEST_TIMEOUT = define(
             "write_request_timeout",
             TIMEOUT,
             "How long a coordinator waits for the replicas of a write.",
@@ -160,7 +162,7 @@ public final class SettingTable {
             tuning -> tuning.requests().writeRequestTimeout(),
             (tuning, timeout) -> tuning.with(tuning.requests().withWriteRequestTimeout(timeout)));
 
-    public static final Setting<Duration> READ_REQUEST_TIMEOUT = add(
+    public static final Setting<Duration> READ_REQUEST_TIMEOUT = define(
             "read_request_timeout",
             TIMEOUT,
             "How long a coordinator waits for the replicas of a read.",
@@ -168,7 +170,7 @@ public final class SettingTable {
             tuning -> tuning.requests().readRequestTimeout(),
             (tuning, timeout) -> tuning.with(tuning.requests().withReadRequestTimeout(timeout)));
 
-    public static final Setting<Duration> RANGE_REQUEST_TIMEOUT = add(
+    public static final Setting<Duration> RANGE_REQUEST_TIMEOUT = define(
             "range_request_timeout",
             TIMEOUT,
             "How long a coordinator waits for the replicas of one page of a range read.",
@@ -176,7 +178,7 @@ public final class SettingTable {
             tuning -> tuning.requests().rangeRequestTimeout(),
             (tuning, timeout) -> tuning.with(tuning.requests().withRangeRequestTimeout(timeout)));
 
-    public static final Setting<Duration> MAX_HINT_WINDOW = add(
+    public static final Setting<Duration> MAX_HINT_WINDOW = define(
             "max_hint_window",
             TIME,
             "How long hints are stored for a node that is down. `0s` disables hints.",
@@ -185,7 +187,7 @@ public final class SettingTable {
             (tuning, window) -> tuning.with(
                     tuning.requests().withHints(tuning.requests().hints().withWindow(window))));
 
-    public static final Setting<Long> HINTED_HANDOFF_THROTTLE = add(
+    public static final Setting<Long> HINTED_HANDOFF_THROTTLE = define(
             "hinted_handoff_throttle",
             RATE,
             "The throttle for hint delivery. Each node divides it by the number of other nodes.",
@@ -194,7 +196,7 @@ public final class SettingTable {
             (tuning, rate) -> tuning.with(
                     tuning.requests().withHints(tuning.requests().hints().withThrottle(rate))));
 
-    public static final Setting<Double> READ_REPAIR_CHANCE = add(
+    public static final Setting<Double> READ_REPAIR_CHANCE = define(
             "read_repair_chance",
             FRACTION,
             "The probability that a read also compares the replicas that it did not need. Except in profile 0.6, only those in the coordinator's datacenter are compared.",
@@ -203,40 +205,40 @@ public final class SettingTable {
             (tuning, probability) -> tuning.with(tuning.requests()
                     .withReadRepair(tuning.requests().readRepair().withProbability(probability))));
 
-    public static final Setting<SpeculativeRetry> SPECULATIVE_RETRY = add(
+    public static final Setting<SpeculativeRetry> SPECULATIVE_RETRY = define(
             "speculative_retry",
             SettingType.SPECULATIVE_RETRY,
             "When a read asks one more replica: at a percentile of the table's latency (`99p`), after a time (`50ms`), `MIN(99p,50ms)`, `MAX(99p,50ms)`, `ALWAYS` or `NONE`. A table that CQL creates has its own option.",
             List.of("NONE", "ALWAYS", "50p", "1ms"),
             tuning -> routing(tuning).speculativeRetry(),
-            (tuning, policy) -> with(tuning, routing(tuning).withSpeculativeRetry(policy)),
+            (tuning, policy) -> withRouting(tuning, routing(tuning).withSpeculativeRetry(policy)),
             (profile, policy) -> checkSpeculation(profile));
 
-    public static final Setting<Boolean> DYNAMIC_SNITCH = add(
+    public static final Setting<Boolean> DYNAMIC_SNITCH = define(
             "dynamic_snitch",
             FLAG,
             "Whether reads avoid replicas that have recently been slow.",
             List.of("false"),
             tuning -> routing(tuning).dynamicSnitch(),
-            (tuning, isEnabled) -> with(tuning, routing(tuning).withDynamicSnitch(isEnabled)));
+            (tuning, isEnabled) -> withRouting(tuning, routing(tuning).withDynamicSnitch(isEnabled)));
 
-    public static final Setting<Double> BADNESS_THRESHOLD = add(
+    public static final Setting<Double> BADNESS_THRESHOLD = define(
             "dynamic_snitch_badness_threshold",
             SettingType.RATIO,
             "How much slower the closest replica may be before reads avoid it. With 1, it may take twice as long.",
             List.of("0", "2"),
             tuning -> routing(tuning).badnessThreshold(),
-            (tuning, threshold) -> with(tuning, routing(tuning).withBadnessThreshold(threshold)));
+            (tuning, threshold) -> withRouting(tuning, routing(tuning).withBadnessThreshold(threshold)));
 
-    public static final Setting<Duration> SNITCH_RESET_INTERVAL = add(
+    public static final Setting<Duration> SNITCH_RESET_INTERVAL = define(
             "dynamic_snitch_reset_interval",
             TIMEOUT,
             "The interval at which the dynamic snitch forgets all latencies, so that reads try a slow replica again.",
             List.of("5s", "30s"),
             tuning -> routing(tuning).resetInterval(),
-            (tuning, interval) -> with(tuning, routing(tuning).withResetInterval(interval)));
+            (tuning, interval) -> withRouting(tuning, routing(tuning).withResetInterval(interval)));
 
-    public static final Setting<SyncMode> COMMITLOG_SYNC = add(
+    public static final Setting<SyncMode> COMMITLOG_SYNC = define(
             "commitlog_sync",
             SYNC_MODE,
             "When the commit log is fsynced. With `periodic(10s)`, a crash loses the writes since the last fsync. `batch` and `group(15ms)` fsync before they acknowledge.",
@@ -244,7 +246,7 @@ public final class SettingTable {
             tuning -> tuning.engine().sync(),
             (tuning, mode) -> tuning.with(tuning.engine().withSync(mode)));
 
-    public static final Setting<Long> COMPACTION_THROUGHPUT = add(
+    public static final Setting<Long> COMPACTION_THROUGHPUT = define(
             "compaction_throughput",
             RATE,
             "The throttle for compaction and cleanup on each node.",
@@ -252,7 +254,7 @@ public final class SettingTable {
             tuning -> tuning.engine().compaction().throughput(),
             (tuning, rate) -> withCompaction(tuning, tiers(tuning), rate));
 
-    public static final Setting<Long> MEMTABLE = add(
+    public static final Setting<Long> MEMTABLE = define(
             "storage.memtable",
             size(1, Long.MAX_VALUE),
             "The size of a table's memtable that triggers a flush.",
@@ -260,7 +262,7 @@ public final class SettingTable {
             tuning -> tuning.engine().memtables().bytes(),
             SettingTable::withMemtable);
 
-    public static final Setting<Long> COMMITLOG_SEGMENT = add(
+    public static final Setting<Long> COMMITLOG_SEGMENT = define(
             "storage.commitlog_segment",
             size(4 << 10, 1 << 30),
             "The size of a commit log segment. A mutation may take up to half of it.",
@@ -269,7 +271,7 @@ public final class SettingTable {
             (tuning, bytes) -> tuning.with(
                     tuning.engine().withCommitLog(tuning.engine().commitLog().withSegmentSize(bytes.intValue()))));
 
-    public static final Setting<Duration> COMMITLOG_APPEND_DELAY = add(
+    public static final Setting<Duration> COMMITLOG_APPEND_DELAY = define(
             "storage.commitlog_append_delay",
             TIME,
             "The time that each write waits between the commit log and the memtable. With a delay, a flush can find running writes, and waits for them.",
@@ -278,7 +280,7 @@ public final class SettingTable {
             (tuning, delay) -> tuning.with(
                     tuning.engine().withCommitLog(tuning.engine().commitLog().withAppendDelay(delay))));
 
-    public static final Setting<Integer> MIN_THRESHOLD = add(
+    public static final Setting<Integer> MIN_THRESHOLD = define(
             "storage.min_threshold",
             count(2, 32),
             "The number of similar SSTables that triggers a compaction.",
@@ -286,7 +288,7 @@ public final class SettingTable {
             tuning -> tiers(tuning).minThreshold(),
             (tuning, sstables) -> withTiers(tuning, sstables, tiers(tuning).minSSTableSize()));
 
-    public static final Setting<Duration> AUTO_SNAPSHOT_TTL = add(
+    public static final Setting<Duration> AUTO_SNAPSHOT_TTL = define(
             "auto_snapshot_ttl",
             TIME,
             "How long a node keeps the snapshot that it takes before DROP and TRUNCATE. `0s` disables these snapshots.",
@@ -326,17 +328,17 @@ public final class SettingTable {
         return settings;
     }
 
-    private static <T> Setting<T> add(
+    private static <T> Setting<T> define(
             String name,
             SettingType<T> type,
             String description,
             List<String> samples,
             Function<Tuning, T> getter,
             BiFunction<Tuning, T, Tuning> wither) {
-        return add(name, type, description, samples, getter, wither, (profile, value) -> {});
+        return define(name, type, description, samples, getter, wither, (profile, value) -> {});
     }
 
-    private static <T> Setting<T> add(
+    private static <T> Setting<T> define(
             String name,
             SettingType<T> type,
             String description,
@@ -365,7 +367,7 @@ public final class SettingTable {
         return tuning.requests().routing();
     }
 
-    private static Tuning with(Tuning tuning, ReadRouting routing) {
+    private static Tuning withRouting(Tuning tuning, ReadRouting routing) {
         return tuning.with(tuning.requests().withRouting(routing));
     }
 
@@ -389,23 +391,30 @@ public final class SettingTable {
         return tuning.streaming().throughput();
     }
 
-    private static Tuning with(Tuning tuning, Throughput limits) {
+    private static Tuning withLimits(Tuning tuning, Throughput limits) {
         return tuning.with(tuning.streaming().withThroughput(limits));
     }
 
-    /** If only one limit of entire SSTables is set, the other equals its counterpart for sections. */
-    private static Tuning withEntire(Tuning tuning, Optional<Long> outbound, Optional<Long> interDc) {
+    /**
+     * Sets the two throttles for entire SSTables. If both are empty, entire SSTables share the ordinary streaming
+     * throttles. If only one is empty, it takes the value of the corresponding ordinary throttle.
+     */
+    private static Tuning withEntireSSTableLimits(Tuning tuning, Optional<Long> outbound, Optional<Long> interDc) {
         var sections = limits(tuning);
         var entire = outbound.or(() -> interDc)
                 .map(any -> Throughput.of(outbound.orElse(sections.outbound()), interDc.orElse(sections.interDc())));
-        return with(tuning, new Throughput(sections.outbound(), sections.interDc(), entire));
+        return withLimits(tuning, new Throughput(sections.outbound(), sections.interDc(), entire));
     }
 
-    /** Also lowers the smallest tier, because the SSTables of small memtables would otherwise all fall into it. */
+    /**
+     * Sets the memtable size, and caps {@code min_sstable_size} of size-tiered compaction at that size. Otherwise, all
+     * SSTables that small memtables produce would fall into the lowest tier.
+     */
     private static Tuning withMemtable(Tuning tuning, long bytes) {
-        var old = tuning.engine().memtables();
+        var current = tuning.engine().memtables();
         return withTiers(
-                tuning.with(tuning.engine().withMemtables(new MemtableLimits(bytes, old.operations(), old.age()))),
+                tuning.with(
+                        tuning.engine().withMemtables(new MemtableLimits(bytes, current.operations(), current.age()))),
                 tiers(tuning).minThreshold(),
                 Math.min(SizeTiered.defaults().minSSTableSize(), bytes));
     }
@@ -415,8 +424,9 @@ public final class SettingTable {
     }
 
     private static Tuning withTiers(Tuning tuning, int minThreshold, long minSize) {
-        var old = tiers(tuning);
-        var tiers = new SizeTiered(minThreshold, old.maxThreshold(), old.bucketLow(), old.bucketHigh(), minSize);
+        var current = tiers(tuning);
+        var tiers = new SizeTiered(
+                minThreshold, current.maxThreshold(), current.bucketLow(), current.bucketHigh(), minSize);
         return withCompaction(tuning, tiers, COMPACTION_THROUGHPUT.get(tuning));
     }
 

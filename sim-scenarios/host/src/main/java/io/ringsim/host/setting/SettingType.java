@@ -37,10 +37,13 @@ record SettingType<T>(
             new SettingType<>("share", Units::fraction, Units::formatFraction, Config::getString);
 
     static final SettingType<Double> RATIO = new SettingType<>(
-            "{ \"type\": \"number\", \"minimum\": 0 }", SettingType::ratio, Units::formatFraction, Config::getString);
+            "{ \"type\": \"number\", \"minimum\": 0 }",
+            SettingType::parseRatio,
+            Units::formatFraction,
+            Config::getString);
 
-    static final SettingType<SpeculativeRetry> SPECULATIVE_RETRY =
-            new SettingType<>("{ \"type\": \"string\" }", SettingType::policy, String::valueOf, Config::getString);
+    static final SettingType<SpeculativeRetry> SPECULATIVE_RETRY = new SettingType<>(
+            "{ \"type\": \"string\" }", SettingType::parseSpeculativeRetry, String::valueOf, Config::getString);
 
     static final SettingType<Duration> TIME = new SettingType<>(
             "time",
@@ -49,7 +52,7 @@ record SettingType<T>(
             (config, key) -> config.getDuration(key).toNanos() + "ns");
 
     static final SettingType<Duration> TIMEOUT =
-            TIME.where(time -> !time.isZero(), "is not positive", "use a positive duration such as 5s");
+            TIME.restrict(time -> !time.isZero(), "is not positive", "use a positive duration such as 5s");
 
     /** Bytes per second, or 0 for no limit. */
     static final SettingType<Long> RATE = new SettingType<>(
@@ -65,7 +68,7 @@ record SettingType<T>(
     static final SettingType<SyncMode> SYNC_MODE =
             new SettingType<>("""
                 { "type": "string", "pattern": "^(batch|periodic|group|(periodic|group)\\\\s*\\\\(.+\\\\))$" }\
-                """, SettingType::syncMode, SettingType::format, Config::getString);
+                """, SettingType::parseSyncMode, SettingType::formatSyncMode, Config::getString);
 
     static SettingType<Integer> count(int min, int max) {
         return new SettingType<>(
@@ -84,7 +87,7 @@ record SettingType<T>(
                 (config, key) -> config.getBytes(key) + "B");
     }
 
-    private SettingType<T> where(Predicate<T> isValid, String problem, String remedy) {
+    private SettingType<T> restrict(Predicate<T> isValid, String problem, String remedy) {
         return new SettingType<>(
                 schema,
                 text -> Optional.of(parser.apply(text))
@@ -108,7 +111,7 @@ record SettingType<T>(
         }
     }
 
-    private static double ratio(String text) {
+    private static double parseRatio(String text) {
         if (!text.matches("\\d{1,9}(\\.\\d+)?")) {
             throw new MalformedTextException(
                     "'" + text + "' is not a number of at least 0", "use a value such as 0.1 or 1");
@@ -116,7 +119,7 @@ record SettingType<T>(
         return Double.parseDouble(text);
     }
 
-    private static SpeculativeRetry policy(String text) {
+    private static SpeculativeRetry parseSpeculativeRetry(String text) {
         try {
             return SpeculativeRetry.parse(text);
         } catch (IllegalArgumentException invalid) {
@@ -127,7 +130,7 @@ record SettingType<T>(
         }
     }
 
-    private static SyncMode syncMode(String text) {
+    private static SyncMode parseSyncMode(String text) {
         var call = SYNC_WITH_TIME.matcher(text.strip());
         if (call.matches()) {
             Duration time = Units.time(call.group(2).strip());
@@ -147,7 +150,7 @@ record SettingType<T>(
         };
     }
 
-    private static String format(SyncMode mode) {
+    private static String formatSyncMode(SyncMode mode) {
         if (mode instanceof SyncMode.Periodic periodic) {
             return "periodic(" + Units.formatDuration(periodic.period()) + ")";
         }

@@ -13,6 +13,8 @@ import io.ringsim.operation.Operation;
 import io.ringsim.operation.Request;
 import io.ringsim.ring.NodeId;
 import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -34,10 +36,13 @@ public final class HostJoin {
     public record JoinResult(NodeId node, Operation.Outcome outcome, Optional<String> problem) {}
 
     /**
-     * The collaborators of a join.
+     * The settings and collaborators of a join.
      *
      * @param retryAfter the delay before a failed join is retried
-     * @param observer present if the ring follows its cluster, so that a new node replaces one that is gone
+     * @param observer present if the ring follows the membership of its Akka cluster. It creates the {@link Reconciler}
+     *     that decides from a new node's state how the node joins, for example by replacing a node that is gone
+     * @param isEmbedded whether the host runs inside an application, which changes the advice in warnings
+     * @param owner receives the result of every attempt
      */
     public record Setup(
             Duration retryAfter,
@@ -45,6 +50,7 @@ public final class HostJoin {
             boolean isEmbedded,
             ActorRef<JoinResult> owner) {}
 
+    /** The replies and timers of this actor. It accepts no requests. */
     public interface Command {}
 
     private record Ended(Operation.Outcome outcome) implements Command {}
@@ -70,44 +76,54 @@ public final class HostJoin {
     private final TimerScheduler<Command> timers;
     private final Setup setup;
 
-    private HostJoin(ActorContext<Command> context, TimerScheduler<Command> timers, Setup setup) {
+    /** The candidates that wait for their turn, excluding the one that is currently joining. */
+    private final Deque<Candidate> waiting;
+
+    /** The last retry message that was logged for the current candidate. An equal message is not logged again. */
+    private String lastLogLine = "";
+
+    private HostJoin(
+            ActorContext<Command> context, TimerScheduler<Command> timers, Setup setup, List<Candidate> candidates) {
         this.context = context;
         this.timers = timers;
         this.setup = setup;
+        this.waiting = new ArrayDeque<>(candidates);
     }
 
     /** Returns an actor that joins the candidates in list order. */
     public static Behavior<Command> create(List<Candidate> candidates, Setup setup) {
-        return Behaviors.setup(context ->
-                Behaviors.withTimers(timers -> new HostJoin(context, timers, setup).next(List.copyOf(candidates))));
+        return Behaviors.setup(
+                context -> Behaviors.withTimers(timers -> new HostJoin(context, timers, setup, candidates).joinNext()));
     }
 
-    private Behavior<Command> next(List<Candidate> waiting) {
-        if (waiting.isEmpty()) {
+    private Behavior<Command> joinNext() {
+        var candidate = waiting.poll();
+        if (candidate == null) {
             return Behaviors.stopped();
         }
-        var candidate = waiting.get(0);
-        var rest = waiting.subList(1, waiting.size());
+        lastLogLine = "";
         context.watchWith(candidate.actor(), new NodeTerminated(candidate.node()));
         if (setup.observer().isEmpty()) {
-            return tell(candidate.request(), candidate, rest, "");
+            return requestJoin(candidate.request(), candidate);
         }
+        // The reconciler needs the node's state, so the first attempt starts with an inspection, as a retry does.
         context.getSelf().tell(Retry.INSTANCE);
-        return joining(candidate, rest, "");
+        return joining(candidate);
     }
 
-    private Behavior<Command> onInspected(Node.State state, Candidate candidate, List<Candidate> rest, String logged) {
+    /** Starts the next attempt, unless the node is already a member, or the reconciler must wait for something. */
+    private Behavior<Command> onInspected(Node.State state, Candidate candidate) {
         if (state.record().isMember()) {
-            return onEnded(new Operation.Completed(List.of()), candidate, rest, logged);
+            return onEnded(new Operation.Completed(List.of()), candidate);
         } else if (setup.observer().isEmpty()) {
-            return tell(candidate.request(), candidate, rest, logged);
+            return requestJoin(candidate.request(), candidate);
         } else if (!state.knowledge().ringDiscovered()) {
             timers.startSingleTimer(Retry.INSTANCE, Retry.INSTANCE, DISCOVERY_POLL);
             return Behaviors.same();
         }
         var step = setup.observer().get().apply(state).join(candidate.request());
         if (step instanceof FollowStep.Operate operation) {
-            return tell(operation.request(), candidate, rest, logged);
+            return requestJoin(operation.request(), candidate);
         }
         if (step instanceof FollowStep.Logged entry) {
             candidate
@@ -115,33 +131,37 @@ public final class HostJoin {
                     .tell(new Node.AskMetadata(entry.request(context.getSystem().ignoreRef())));
         }
         var reason = step instanceof FollowStep.Wait wait ? wait.reason() : "a dead node is replaced or removed first";
-        return onEnded(new Operation.Refused(Operation.Cause.RANGES_MOVING, reason), candidate, rest, logged);
+        return onEnded(new Operation.Refused(Operation.Cause.RANGES_MOVING, reason), candidate);
     }
 
-    private Behavior<Command> tell(Request request, Candidate candidate, List<Candidate> rest, String logged) {
-        var outcome = context.messageAdapter(Operation.Outcome.class, Ended::new);
-        candidate.actor().tell(new Node.Operate(request, outcome));
-        return joining(candidate, rest, logged);
+    private Behavior<Command> requestJoin(Request request, Candidate candidate) {
+        var outcomeAdapter = context.messageAdapter(Operation.Outcome.class, Ended::new);
+        candidate.actor().tell(new Node.Operate(request, outcomeAdapter));
+        return joining(candidate);
     }
 
-    /** Waits for the outcome of the candidate's join, or for its retry timer. {@code logged} is the last line in the log. */
-    private Behavior<Command> joining(Candidate candidate, List<Candidate> rest, String logged) {
+    /** Waits for the outcome of the candidate's join, or for its retry timer. */
+    private Behavior<Command> joining(Candidate candidate) {
         return Behaviors.receive(Command.class)
-                .onMessage(Ended.class, ended -> onEnded(ended.outcome(), candidate, rest, logged))
-                .onMessageEquals(Retry.INSTANCE, () -> {
-                    candidate.actor().tell(new Node.GetState(context.messageAdapter(Node.State.class, Inspected::new)));
-                    return Behaviors.same();
-                })
-                .onMessage(Inspected.class, inspected -> onInspected(inspected.state(), candidate, rest, logged))
-                .onMessage(NodeTerminated.class, terminated -> {
-                    timers.cancel(Retry.INSTANCE);
-                    return next(rest);
-                })
+                .onMessage(Ended.class, ended -> onEnded(ended.outcome(), candidate))
+                .onMessageEquals(Retry.INSTANCE, () -> inspect(candidate))
+                .onMessage(Inspected.class, inspected -> onInspected(inspected.state(), candidate))
+                .onMessage(NodeTerminated.class, terminated -> onNodeTerminated())
                 .build();
     }
 
-    /** Adds the host's setting to Cassandra's message about a name that is taken. */
-    private static String withRemedy(Operation.Outcome outcome, NodeId node) {
+    private Behavior<Command> inspect(Candidate candidate) {
+        candidate.actor().tell(new Node.GetState(context.messageAdapter(Node.State.class, Inspected::new)));
+        return Behaviors.same();
+    }
+
+    private Behavior<Command> onNodeTerminated() {
+        timers.cancel(Retry.INSTANCE);
+        return joinNext();
+    }
+
+    /** Returns the reason of a failed attempt. If the node's name is taken, adds how to replace the old node. */
+    private static String reasonWithRemedy(Operation.Outcome outcome, NodeId node) {
         return outcome.cause() == Operation.Cause.NAME_TAKEN
                 ? outcome.reason() + " Check that the data volume is mounted. If " + node
                         + " has lost its directory, restart this host with ringsim.host.replace { " + node + " = "
@@ -149,36 +169,36 @@ public final class HostJoin {
                 : outcome.reason();
     }
 
-    private Behavior<Command> onEnded(
-            Operation.Outcome outcome, Candidate candidate, List<Candidate> rest, String logged) {
+    private Behavior<Command> onEnded(Operation.Outcome outcome, Candidate candidate) {
         if (outcome instanceof Operation.Completed completed) {
-            completed
-                    .missing()
-                    .forEach(data -> context.getLog()
-                            .warn(
-                                    setup.isEmbedded()
-                                            ? "{}; call RingHost.node(\"{}\").repair() once all nodes are up"
-                                            : "{}; run 'ringsim admin repair --node {}' once all nodes are up",
-                                    data,
-                                    data.replica()));
+            var warning = setup.isEmbedded()
+                    ? "{}; call RingHost.node(\"{}\").repair() once all nodes are up"
+                    : "{}; run 'ringsim admin repair --node {}' once all nodes are up";
+            completed.missing().forEach(data -> context.getLog().warn(warning, data, data.replica()));
             setup.owner().tell(new JoinResult(candidate.node(), outcome, Optional.empty()));
             context.unwatch(candidate.actor());
-            return next(rest);
+            return joinNext();
         }
-        var reason = withRemedy(outcome, candidate.node());
+        return scheduleRetry(outcome, candidate);
+    }
+
+    /** Reports a refused or failed attempt, and waits for the next one. */
+    private Behavior<Command> scheduleRetry(Operation.Outcome outcome, Candidate candidate) {
+        var reason = reasonWithRemedy(outcome, candidate.node());
         setup.owner().tell(new JoinResult(candidate.node(), outcome, Optional.of(reason)));
-        var retry = outcome instanceof Operation.Refused ? REJECTED_RETRY_DELAY : setup.retryAfter();
+        var retryDelay = outcome instanceof Operation.Refused ? REJECTED_RETRY_DELAY : setup.retryAfter();
         boolean isQueued = outcome.cause() == Operation.Cause.RANGES_MOVING;
         var line = candidate.node() + (isQueued ? " waits to join: " : " could not join: ") + reason
-                + "; retrying every " + Amounts.duration(retry);
-        if (!line.equals(logged)) {
+                + "; retrying every " + Amounts.duration(retryDelay);
+        if (!line.equals(lastLogLine)) {
+            lastLogLine = line;
             if (isQueued) {
                 context.getLog().info("{}", line);
             } else {
                 context.getLog().warn("{}", line);
             }
         }
-        timers.startSingleTimer(Retry.INSTANCE, Retry.INSTANCE, retry);
-        return joining(candidate, rest, line);
+        timers.startSingleTimer(Retry.INSTANCE, Retry.INSTANCE, retryDelay);
+        return joining(candidate);
     }
 }

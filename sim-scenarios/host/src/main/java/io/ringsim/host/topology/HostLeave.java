@@ -26,6 +26,7 @@ import java.util.SortedMap;
  * resumes with that node.
  */
 public final class HostLeave {
+    /** The replies and notifications that this actor receives. It accepts no requests. */
     public interface Command {}
 
     private record StateReceived(Node.State state) implements Command {}
@@ -36,7 +37,6 @@ public final class HostLeave {
 
     private final ActorContext<Command> context;
     private final SortedMap<NodeId, ActorRef<Node.Command>> nodes;
-
     private final boolean force;
     private final ActorRef<? super Operation.Outcome> replyTo;
 
@@ -47,7 +47,6 @@ public final class HostLeave {
             ActorRef<? super Operation.Outcome> replyTo) {
         this.context = context;
         this.nodes = nodes;
-
         this.force = force;
         this.replyTo = replyTo;
     }
@@ -78,8 +77,8 @@ public final class HostLeave {
         if (states.size() == nodes.size()) {
             var refusal = rejectionReason(states);
             return refusal.isPresent()
-                    ? ended(new Operation.Refused(refusal.get()))
-                    : next(members(states), List.of(), List.of());
+                    ? finish(new Operation.Refused(refusal.get()))
+                    : decommissionNext(members(states), List.of(), List.of());
         }
         return Behaviors.receive(Command.class)
                 .onMessage(StateReceived.class, received -> {
@@ -89,7 +88,7 @@ public final class HostLeave {
                 })
                 .onMessage(
                         NodeTerminated.class,
-                        terminated -> ended(new Operation.Refused(terminated.node() + " stopped")))
+                        terminated -> finish(new Operation.Refused(terminated.node() + " stopped")))
                 .build();
     }
 
@@ -126,8 +125,9 @@ public final class HostLeave {
                 .knowledge();
         var view = knowledge.view();
         for (var node : members) {
-            if (leave(node).movement(view, knowledge.keyspaces(), SourceChoice.relaxed(Proximity.BY_LOCATION))
-                    instanceof Refusal refusal) {
+            var movement = decommissionOf(node)
+                    .movement(view, knowledge.keyspaces(), SourceChoice.relaxed(Proximity.BY_LOCATION));
+            if (movement instanceof Refusal refusal) {
                 return Optional.of(refusal.reason());
             }
             view = view.without(node);
@@ -135,50 +135,55 @@ public final class HostLeave {
         return Optional.empty();
     }
 
-    private Behavior<Command> next(List<NodeId> waiting, List<NodeId> left, List<SessionResult> sessions) {
+    private Behavior<Command> decommissionNext(
+            List<NodeId> waiting, List<NodeId> leftNodes, List<SessionResult> sessions) {
         if (waiting.isEmpty()) {
-            return ended(new Operation.Completed(sessions));
+            return finish(new Operation.Completed(sessions));
         }
         var node = waiting.get(0);
         var actor = nodes.get(node);
         if (actor == null) {
             throw new IllegalStateException(node + " is not one of " + nodes.keySet());
         }
-        actor.tell(new Node.Operate(leave(node), context.messageAdapter(Operation.Outcome.class, Ended::new)));
-        return leaving(waiting, left, sessions);
+        actor.tell(new Node.Operate(decommissionOf(node), context.messageAdapter(Operation.Outcome.class, Ended::new)));
+        return leaving(waiting, leftNodes, sessions);
     }
 
-    private Request leave(NodeId node) {
+    private Request decommissionOf(NodeId node) {
         return new Decommission(node, force);
     }
 
     /** Waits for the decommission of the first waiting node. */
-    private Behavior<Command> leaving(List<NodeId> waiting, List<NodeId> left, List<SessionResult> sessions) {
-        var node = waiting.get(0);
+    private Behavior<Command> leaving(List<NodeId> waiting, List<NodeId> leftNodes, List<SessionResult> sessions) {
         return Behaviors.receive(Command.class)
-                .onMessage(Ended.class, ended -> {
-                    var allSessions = new ArrayList<>(sessions);
-                    allSessions.addAll(ended.outcome().sessions());
-                    if (!(ended.outcome() instanceof Operation.Completed)) {
-                        return failed(node + ": " + ended.outcome().reason(), left, allSessions);
-                    }
-                    var leftNodes = new ArrayList<>(left);
-                    leftNodes.add(node);
-                    return next(waiting.subList(1, waiting.size()), leftNodes, allSessions);
-                })
+                .onMessage(Ended.class, ended -> onEnded(ended.outcome(), waiting, leftNodes, sessions))
                 .onMessage(
                         NodeTerminated.class,
                         terminated -> waiting.contains(terminated.node())
-                                ? failed(terminated.node() + " stopped", left, sessions)
+                                ? fail(terminated.node() + " stopped", leftNodes, sessions)
                                 : Behaviors.same())
                 .build();
     }
 
-    private Behavior<Command> failed(String reason, List<NodeId> left, List<SessionResult> sessions) {
-        return ended(new Operation.Failed(left.isEmpty() ? reason : "after " + left + " left, " + reason, sessions));
+    private Behavior<Command> onEnded(
+            Operation.Outcome outcome, List<NodeId> waiting, List<NodeId> leftNodes, List<SessionResult> sessions) {
+        var node = waiting.get(0);
+        var allSessions = new ArrayList<>(sessions);
+        allSessions.addAll(outcome.sessions());
+        if (!(outcome instanceof Operation.Completed)) {
+            return fail(node + ": " + outcome.reason(), leftNodes, allSessions);
+        }
+        var allLeftNodes = new ArrayList<>(leftNodes);
+        allLeftNodes.add(node);
+        return decommissionNext(waiting.subList(1, waiting.size()), allLeftNodes, allSessions);
     }
 
-    private Behavior<Command> ended(Operation.Outcome outcome) {
+    private Behavior<Command> fail(String reason, List<NodeId> leftNodes, List<SessionResult> sessions) {
+        return finish(new Operation.Failed(
+                leftNodes.isEmpty() ? reason : "after " + leftNodes + " left, " + reason, sessions));
+    }
+
+    private Behavior<Command> finish(Operation.Outcome outcome) {
         replyTo.tell(outcome);
         return Behaviors.stopped();
     }

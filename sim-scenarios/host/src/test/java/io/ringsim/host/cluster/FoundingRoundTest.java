@@ -128,7 +128,7 @@ class FoundingRoundTest {
             var founders =
                     hosts.stream().filter(host -> host.founder.hasMembers()).toList();
             assertThat(founders).as("seed %d", seed).isNotEmpty();
-            var founding = founders.get(0).founder.accepted().orElseThrow();
+            var founding = founders.get(0).founder.acceptedProposal().orElseThrow();
             assertThat(founders).as("seed %d", seed).hasSameSizeAs(founding.founders());
             for (var host : founders) {
                 assertThat(FoundingState.read(host.disk.crash(), random).founding())

@@ -24,7 +24,8 @@ import org.junit.jupiter.api.Test;
 
 class UnknownPeersTest {
     private static final ExtendedActorSystem SYSTEM = (ExtendedActorSystem) ActorSystem.create(
-            "ring", GuardedClusterProvider.in(ConfigFactory.parseString("""
+            "ring",
+            GuardedClusterProvider.configure(ConfigFactory.parseString("""
                     akka { loglevel = OFF, cluster.jmx.enabled = off }
                     akka.remote.artery { canonical { hostname = "127.0.0.1", port = 0 }, bind.bind-timeout = 60s }
                     akka.remote.artery.advanced.shutdown-flush-timeout = 1ms

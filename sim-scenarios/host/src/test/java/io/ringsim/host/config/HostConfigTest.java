@@ -102,7 +102,7 @@ class HostConfigTest {
 
         assertThat(settings.tuning().engine().commitLog().onCorruption()).isEqualTo(ReplayPolicy.SKIP);
         assertThat(settings.warnings().freeBytes()).isEqualTo(5L << 30);
-        assertThat(read(text.formatted("skip")).rendered()).contains("\"commitlog-damage\" : \"skip\"");
+        assertThat(read(text.formatted("skip")).render()).contains("\"commitlog-damage\" : \"skip\"");
         assertThatExceptionOfType(BadInputException.class)
                 .isThrownBy(() -> read(text.formatted("ignore")))
                 .withMessageContaining("commitlog-damage: 'ignore' is not a valid policy")
@@ -195,7 +195,7 @@ class HostConfigTest {
         assertThat(tuning.engine().compaction().throughput()).isEqualTo(16 << 20);
         assertThat(tuning.requests().hints().window()).isEqualTo(Duration.ofHours(1));
         assertThat(tuning.streaming().maxStreamingRetries()).isEqualTo(5);
-        assertThat(config.rendered()).contains("\"max-hint-window\" : \"1h\"", "\"ring-delay\" : \"30s\"");
+        assertThat(config.render()).contains("\"max-hint-window\" : \"1h\"", "\"ring-delay\" : \"30s\"");
     }
 
     @Test
@@ -250,7 +250,7 @@ class HostConfigTest {
               cql-tls.key-store-pasword = s3cret
               ldap { bind-password = s3cret, hosts = [ldap] }
             }
-            """).rendered();
+            """).render();
 
         assertThat(printed)
                 .doesNotContain("s3cret")
@@ -304,7 +304,7 @@ class HostConfigTest {
 
         assertThat(secured.akka().getString(HostKeys.TRANSPORT)).isEqualTo("tls-tcp");
         assertThat(secured.internodeTls()).isPresent();
-        assertThat(secured.rendered()).doesNotContain("only-for-this-test");
+        assertThat(secured.render()).doesNotContain("only-for-this-test");
         assertThat(waived.internodeTls()).isEmpty();
         assertThat(waived.warnings()).isEmpty();
     }
@@ -401,14 +401,14 @@ class HostConfigTest {
         var mine = read(text.formatted("Mine", folder.resolve("data"))).settings();
         var yours = read(text.formatted("Yours", folder.resolve("data"))).settings();
 
-        HostDirectory.take(mine.directorySettings()).close();
+        HostDirectory.acquire(mine.directorySettings()).close();
 
         assertThatExceptionOfType(IOException.class)
-                .isThrownBy(() -> HostDirectory.take(yours.directorySettings()))
+                .isThrownBy(() -> HostDirectory.acquire(yours.directorySettings()))
                 .withMessageContaining("belongs to the ring [Mine, Murmur3Partitioner]");
-        try (var taken = HostDirectory.take(mine.directorySettings())) {
+        try (var taken = HostDirectory.acquire(mine.directorySettings())) {
             assertThatExceptionOfType(IOException.class)
-                    .isThrownBy(() -> HostDirectory.take(mine.directorySettings()))
+                    .isThrownBy(() -> HostDirectory.acquire(mine.directorySettings()))
                     .withMessageContaining("is already locked by this process");
             assertThat(taken).isNotNull();
         }
@@ -419,7 +419,7 @@ class HostConfigTest {
         var text = "ringsim.host { name = h1, nodes = 2, rack = r1, seeds = [\"127.0.0.1:1\"], data-directory = \""
                 + folder.resolve("data") + "\" }\nringsim.host.";
         var settings = read(text + "rack = r1").settings();
-        HostDirectory.take(settings.directorySettings()).close();
+        HostDirectory.acquire(settings.directorySettings()).close();
         var member =
                 new Endpoint(new NodeId("h1-2"), settings.location(), 1, 0, Status.NORMAL, List.of(), List.of(), "", 0);
         new NodeRecordFile(
@@ -432,7 +432,7 @@ class HostConfigTest {
             var changed = read(text + change).settings();
             assertThatExceptionOfType(IOException.class)
                     .as(change)
-                    .isThrownBy(() -> HostDirectory.take(changed.directorySettings()))
+                    .isThrownBy(() -> HostDirectory.acquire(changed.directorySettings()))
                     .withMessageContainingAll("h1-2", "Restore the previous");
         }
     }

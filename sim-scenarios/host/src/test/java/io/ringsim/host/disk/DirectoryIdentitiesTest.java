@@ -204,7 +204,7 @@ class DirectoryIdentitiesTest {
     @Test
     void anIdentityThatVanishesDuringAnAdvanceIsNotRecreated(@TempDir Path folder) throws IOException {
         var data = folder.resolve("data");
-        var disks = HostDisks.in(data);
+        var disks = HostDisks.inDirectory(data);
         DirectoryIdentities.read(SETTINGS, disks, true).advance(Instant.EPOCH, random);
         var read = DirectoryIdentities.read(SETTINGS, disks, false);
 
@@ -254,7 +254,7 @@ class DirectoryIdentitiesTest {
                                 .formatted(
                                         HostConfig.quoted(folder.resolve("data").toString()),
                                         HostConfig.quoted(log.toString()))));
-        HostDirectory.take(config.settings().directorySettings()).close();
+        HostDirectory.acquire(config.settings().directorySettings()).close();
         DirectoryIdentities.read(
                         config.settings().directorySettings(),
                         config.directories().open(),
@@ -316,7 +316,7 @@ class DirectoryIdentitiesTest {
                     .as("%s", failure)
                     .isFalse();
             hasCrashed |= failure != null;
-            host.directories.values().forEach(disks -> disks.processDied(isPowerLoss));
+            host.directories.values().forEach(disks -> disks.onProcessDied(isPowerLoss));
         }
         host.start().start();
         return hasCrashed;

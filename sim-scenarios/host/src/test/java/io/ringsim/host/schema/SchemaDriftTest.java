@@ -21,7 +21,8 @@ class SchemaDriftTest {
     }
 
     private static List<String> drift(List<Keyspace> live, List<TableMetadata> tables) {
-        return SchemaDrift.between(List.of(keyspace("shop", "3")), ORDERS, Schema.configured("", live, tables), false);
+        return SchemaDrift.describeDifferences(
+                List.of(keyspace("shop", "3")), ORDERS, Schema.configured("", live, tables), false);
     }
 
     @Test

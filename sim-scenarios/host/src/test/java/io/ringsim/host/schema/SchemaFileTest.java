@@ -37,7 +37,7 @@ class SchemaFileTest {
     }
 
     private static Schema dropped(Schema schema) {
-        return schema.without(schema.table(ID).orElseThrow());
+        return schema.drop(schema.table(ID).orElseThrow());
     }
 
     @Test
@@ -60,7 +60,7 @@ class SchemaFileTest {
     void eachEditedOptionIsReportedWithItsRemedy() {
         var edited =
                 DEFAULTS.withGcGrace(Duration.ofSeconds(99)).withCaches(7, 5).withColumnIndexSize(1024);
-        var file = file(SHOP, ORDERS.with(edited));
+        var file = file(SHOP, ORDERS.withOptions(edited));
 
         assertThat(file.missingFrom(LIVE)).isEmpty();
         assertThat(file.differencesFrom(LIVE))
@@ -85,7 +85,8 @@ class SchemaFileTest {
         assertThat(file.missingFrom(LIVE)).isEmpty();
         assertThat(file.differencesFrom(LIVE)).singleElement().asString().contains("ColumnType=Super", DROP);
 
-        var created = dropped(LIVE).with(file.missingFrom(dropped(LIVE)).get(0));
+        var created =
+                dropped(LIVE).withDefinition(file.missingFrom(dropped(LIVE)).get(0));
         assertThat(file.differencesFrom(created)).isEmpty();
     }
 
@@ -101,7 +102,7 @@ class SchemaFileTest {
     @Test
     void aTableThatAClientCreatedIsNotReplaced() {
         var key = new ColumnDefinition("k", ColumnDefinition.Kind.PARTITION_KEY, 0, false, "int");
-        var live = dropped(LIVE).with(TableDefinition.of(ORDERS, List.of(key), List.of(), new TreeMap<>()));
+        var live = dropped(LIVE).withDefinition(TableDefinition.of(ORDERS, List.of(key), List.of(), new TreeMap<>()));
 
         assertThat(ORIGINAL.missingFrom(live)).isEmpty();
         assertThat(ORIGINAL.differencesFrom(live)).singleElement().asString().contains("created with CQL", DROP);
@@ -109,7 +110,7 @@ class SchemaFileTest {
 
     @Test
     void aPercentageIsPrintedAsWritten() {
-        var table = ORDERS.with(DEFAULTS.withCaches(DEFAULTS.keysCached(), 1));
+        var table = ORDERS.withOptions(DEFAULTS.withCaches(DEFAULTS.keysCached(), 1));
         var file = new SchemaFile(SHOP, List.of(table), Map.of(ID, new CacheFractions(0, 1)));
 
         assertThat(file.differencesFrom(LIVE))

@@ -66,7 +66,7 @@ class HostLeaveTest {
                 .tell(new Node.State(
                         node,
                         mode,
-                        RingKnowledge.alone(view).withKeyspaces(keyspaces),
+                        RingKnowledge.initial(view).withKeyspaces(keyspaces),
                         NodeRecord.NEW,
                         Schema.configured("", List.of(), List.of())));
     }

@@ -25,9 +25,10 @@ import java.util.stream.Stream;
 /**
  * Determines the health of the nodes that a request needed, at the time when the request ends.
  *
- * <p>What a coordinator knows about its peers can only add to its obligations. A replica that has recovered counts as
- * soon as the coordinator marks it up, and after the detection time in any case. The same applies to a replica that has
- * failed.
+ * <p>A replica that has recovered counts as healthy as soon as the coordinator marks it up, and at the latest after the
+ * {@linkplain RingHealth#detectionTime() detection time}. Likewise, a replica that has failed counts as down as soon as
+ * the coordinator marks it down, and at the latest after the detection time. A failure detector that is too slow
+ * therefore does not excuse a failed request.
  */
 final class Assessor {
     private static final int CACHED_VIEWS_MAX = 64;
@@ -36,6 +37,7 @@ final class Assessor {
     private final RingHealth health;
     private final NodeTimelines timelines;
     private final Speculations speculations;
+    /** A cache of the ring that each view will have once its pending topology changes have completed. */
     private final IdentityHashMap<RingView, Optional<TokenRing>> ringsAfter = new IdentityHashMap<>();
 
     Assessor(RingInspector ring, RingHealth health, NodeTimelines timelines, Speculations speculations) {
@@ -53,11 +55,12 @@ final class Assessor {
     /** Returns whether a coordinator and a replica have been healthy and connected from the given time until now. */
     boolean areHealthy(NodeId coordinator, NodeId replica, Duration since) {
         return isHealthy(coordinator, since)
-                && standing(timelines.statesSince(coordinator, since), replica, false, since) == Standing.HEALTHY;
+                && standing(timelines.statesSince(coordinator, since), replica, /* isPending= */ false, since)
+                        == Standing.HEALTHY;
     }
 
     /** Returns whether all running replicas have known the same incarnation of a table from the given time until now. */
-    boolean isKnown(TableId table, Duration since) {
+    boolean isTableKnown(TableId table, Duration since) {
         if (ring.design().hasRows(table)) {
             return true;
         }
@@ -77,17 +80,18 @@ final class Assessor {
     }
 
     /**
-     * Assesses a request to a healthy coordinator.
+     * Determines the health of the nodes that a request needed. The coordinator must be healthy. For a forwarded
+     * counter update, the needs of each replica that may have been the leader are included.
      *
-     * @param isSlow tests whether a replica, the second node, was too slow for the first node
+     * @param isSlow tests, given a coordinator and a replica, whether the replica was too slow for that coordinator
      */
-    Assessment assess(ObservedRequest call, NodeId coordinator, Duration began, BiPredicate<NodeId, NodeId> isSlow) {
+    Assessment assess(ObservedRequest request, NodeId coordinator, Duration began, BiPredicate<NodeId, NodeId> isSlow) {
         var assessment = new Assessment();
-        addNeeds(assessment, call, coordinator, began, isSlow);
-        if (isForwarded(call, coordinator, began)) {
+        addNeeds(assessment, request, coordinator, began, isSlow);
+        if (isForwarded(request, coordinator, began)) {
             for (var leader : assessment.nodes(Standing.HEALTHY)) {
                 if (isHealthy(leader, began)) {
-                    addNeeds(assessment, call, leader, began, isSlow);
+                    addNeeds(assessment, request, leader, began, isSlow);
                 }
             }
         }
@@ -95,18 +99,19 @@ final class Assessor {
     }
 
     /**
-     * Returns the majority that a coordinator needs now to change the schema, or to confirm that a table is missing. A
-     * voter that has lost its disk counts again only after a majority has admitted it.
+     * Returns the majority of the metadata log's voters that a coordinator needs now to change the schema, or to
+     * confirm that a table is missing. The list is empty if the coordinator knows no committed log entry. A voter that
+     * has lost its disk counts again only after a majority has readmitted it.
      */
-    List<Need> votes(NodeId coordinator) {
-        var entry = ring.peek(ring.node(coordinator))
+    List<Need> requiredVotes(NodeId coordinator) {
+        var entry = ring.peekState(ring.node(coordinator))
                 .flatMap(state -> state.record().metadata().committed());
         if (entry.isEmpty()) {
             return List.of();
         }
         var ableVoters = new ArrayList<NodeId>();
         for (var voter : entry.get().voterNames()) {
-            var state = ring.peek(ring.node(voter));
+            var state = ring.peekState(ring.node(voter));
             if (state.isEmpty() || state.get().record().metadata().isVoter(voter)) {
                 ableVoters.add(voter);
             }
@@ -115,22 +120,25 @@ final class Assessor {
     }
 
     /** Returns whether the request is a counter update that the coordinator passes to a replica, which leads it. */
-    boolean isForwarded(ObservedRequest call, NodeId coordinator, Duration began) {
-        return call.kind() == RequestType.COUNTER
+    boolean isForwarded(ObservedRequest request, NodeId coordinator, Duration began) {
+        return request.kind() == RequestType.COUNTER
                 && timelines.statesSince(coordinator, began).stream()
-                        .anyMatch(state -> !placement(call, state)
-                                .natural(call.keys().get(0).token())
+                        .anyMatch(state -> !placement(request, state)
+                                .naturalReplicas(request.keys().get(0).token())
                                 .contains(coordinator));
     }
 
     /** Returns the number of ring ranges that a request reads one after another. */
-    int steps(ObservedRequest call, NodeId coordinator, Duration began) {
+    int countSequentialRanges(ObservedRequest request, NodeId coordinator, Duration began) {
         var view = timelines.statesSince(coordinator, began).get(0).knowledge().view();
-        return call.kind() == RequestType.SCAN ? call.tokens(view.ring()).size() : 1;
+        return request.kind() == RequestType.SCAN ? request.tokens(view.ring()).size() : 1;
     }
 
-    /** Returns how often the topology of two nodes has changed since the given time, or has differed between them. */
-    long topologyChanges(NodeId coordinator, NodeId replica, Duration since) {
+    /**
+     * Returns the number of distinct topology epochs that two nodes have had since the given time, minus one. The
+     * result is zero if both nodes have had the same topology all the time.
+     */
+    long countTopologyChanges(NodeId coordinator, NodeId replica, Duration since) {
         return Stream.of(coordinator, replica)
                 .flatMap(node -> timelines.statesSince(node, since).stream())
                 .filter(state -> state.record().metadata().committed().isPresent())
@@ -143,16 +151,16 @@ final class Assessor {
     /** Adds the needs according to each ring view that the coordinator had during the request. */
     private void addNeeds(
             Assessment assessment,
-            ObservedRequest call,
+            ObservedRequest request,
             NodeId coordinator,
             Duration began,
             BiPredicate<NodeId, NodeId> isSlow) {
         var states = timelines.statesSince(coordinator, began);
-        for (var need : needsOf(call, coordinator, states, began)) {
+        for (var need : needsOf(request, coordinator, states, began)) {
             assessment.add(need.count(), need.nodes(), need.spare(), replica -> {
                 var standing = standing(states, replica, need.pending().contains(replica), began);
                 return standing == Standing.HEALTHY
-                        ? standingOfHealthy(call, coordinator, replica, began, isSlow)
+                        ? standingOfHealthy(request, coordinator, replica, began, isSlow)
                         : standing;
             });
         }
@@ -160,81 +168,91 @@ final class Assessor {
 
     /** Downgrades a healthy replica whose votes may have been lost, or that was too slow. */
     private Standing standingOfHealthy(
-            ObservedRequest call,
+            ObservedRequest request,
             NodeId coordinator,
             NodeId replica,
             Duration began,
             BiPredicate<NodeId, NodeId> isSlow) {
-        if (!call.votes().isEmpty() && health.mayLoseVotes(coordinator, replica, began)) {
+        if (!request.votes().isEmpty() && health.mayLoseVotes(coordinator, replica, began)) {
             return Standing.SUSPECT;
         }
         if (!isSlow.test(coordinator, replica)) {
             return Standing.HEALTHY;
         }
         // After a fault, TCP may still be backing off, or may find that its connection is gone.
-        return isDetected(coordinator, replica, began) ? Standing.OVERLOADED : Standing.SUSPECT;
+        return hadTimeToDetect(coordinator, replica, began) ? Standing.OVERLOADED : Standing.SUSPECT;
     }
 
-    private Set<Need> needsOf(ObservedRequest call, NodeId coordinator, List<Node.State> states, Duration began) {
+    private Set<Need> needsOf(ObservedRequest request, NodeId coordinator, List<Node.State> states, Duration began) {
         var datacenter = ring.node(coordinator).location().datacenter();
         var needs = new LinkedHashSet<Need>();
         for (var state : states) {
-            if (call.kind() == RequestType.SCHEMA) {
-                needs.add(Need.ofSchemaChange(call, state.knowledge().view()));
-            } else if (state.schema().keyspace(call.keyspace()).isPresent()) {
-                boolean speculates = speculations.delay(call, state, began).isPresent();
-                needs.addAll(Need.of(call, placement(call, state), coordinator, datacenter, speculates));
+            if (request.kind() == RequestType.SCHEMA) {
+                needs.add(Need.ofSchemaChange(request, state.knowledge().view()));
+            } else if (state.schema().keyspace(request.keyspace()).isPresent()) {
+                boolean speculates = speculations.delay(request, state, began).isPresent();
+                needs.addAll(Need.of(request, placement(request, state), coordinator, datacenter, speculates));
             }
         }
-        needs.addAll(call.votes());
+        needs.addAll(request.votes());
         return needs;
     }
 
-    private Need.Placement placement(ObservedRequest call, Node.State state) {
+    private Need.Placement placement(ObservedRequest request, Node.State state) {
         if (ringsAfter.size() > CACHED_VIEWS_MAX) {
             ringsAfter.clear();
         }
         var view = state.knowledge().view();
-        var keyspace = state.schema().keyspace(call.keyspace()).orElseThrow().keyspace();
+        var keyspace = state.schema().keyspace(request.keyspace()).orElseThrow().keyspace();
         return new Need.Placement(
                 view,
-                ringsAfter.computeIfAbsent(view, NaiveReplicas::after),
+                ringsAfter.computeIfAbsent(view, NaiveReplicas::ringAfterChanges),
                 keyspace.replication(),
                 state.knowledge().placements());
     }
 
+    /**
+     * Classifies a replica by its faults and by what the coordinator knew about it during a request.
+     *
+     * @param states the states that the coordinator had during the request
+     * @param isPending whether the replica is pending for the request, and may therefore still be joining
+     */
     private Standing standing(List<Node.State> states, NodeId replica, boolean isPending, Duration began) {
         var coordinator = states.get(0).node();
-        long markedUp = states.stream()
+        long statesMarkingUp = states.stream()
                 .filter(state -> state.knowledge().alive(coordinator).test(replica))
                 .count();
-        boolean isAble =
-                (hasRole(replica, NodeRole.SERVING, began) || (isPending && hasRole(replica, NodeRole.JOINING, began)))
-                        && !health.isAffected(replica, began)
-                        && !health.isAffected(coordinator, replica, began);
-        if (isAble && (markedUp == states.size() || isDetected(coordinator, replica, began))) {
+        boolean acceptsRequests =
+                hasRole(replica, NodeRole.SERVING, began) || (isPending && hasRole(replica, NodeRole.JOINING, began));
+        boolean canServe = acceptsRequests
+                && !health.isAffected(replica, began)
+                && !health.isAffected(coordinator, replica, began);
+        if (canServe && (statesMarkingUp == states.size() || hadTimeToDetect(coordinator, replica, began))) {
             return Standing.HEALTHY;
         }
         var since = began.minus(health.detectionTime());
-        if (isAble && haveKeptRoles(coordinator, replica, since) && !wereDisturbed(coordinator, replica, since)) {
+        if (canServe && haveKeptRoles(coordinator, replica, since) && !wereDisturbed(coordinator, replica, since)) {
             return Standing.CONVICTED;
         }
         boolean isGone = hasRole(replica, NodeRole.STOPPED, since) || health.areSeparated(coordinator, replica, since);
-        return markedUp == 0 || (isGone && isDetected(coordinator, replica, began)) ? Standing.DOWN : Standing.SUSPECT;
+        boolean isKnownToBeDown = statesMarkingUp == 0 || (isGone && hadTimeToDetect(coordinator, replica, began));
+        return isKnownToBeDown ? Standing.DOWN : Standing.SUSPECT;
     }
 
     /** Returns whether the coordinator has had the time and the evidence to find out whether the replica is up. */
-    private boolean isDetected(NodeId coordinator, NodeId replica, Duration began) {
+    private boolean hadTimeToDetect(NodeId coordinator, NodeId replica, Duration began) {
         var since = began.minus(health.detectionTime());
         return haveKeptRoles(coordinator, replica, since) && health.isSteady(coordinator, replica, since);
     }
 
-    private boolean haveKeptRoles(NodeId one, NodeId other, Duration since) {
-        return timelines.roleSince(one, since).isPresent()
-                && timelines.roleSince(other, since).isPresent();
+    private boolean haveKeptRoles(NodeId first, NodeId second, Duration since) {
+        return timelines.roleSince(first, since).isPresent()
+                && timelines.roleSince(second, since).isPresent();
     }
 
-    private boolean wereDisturbed(NodeId one, NodeId other, Duration since) {
-        return health.isAffected(one, since) || health.isAffected(other, since) || health.isAffected(one, other, since);
+    private boolean wereDisturbed(NodeId first, NodeId second, Duration since) {
+        return health.isAffected(first, since)
+                || health.isAffected(second, since)
+                || health.isAffected(first, second, since);
     }
 }

@@ -2,19 +2,13 @@ package io.ringsim.check.availability;
 
 import io.ringsim.check.CheckTally;
 import io.ringsim.check.InvariantChecks;
-import io.ringsim.check.exemption.Assessment;
-import io.ringsim.check.exemption.Assessment.Standing;
-import io.ringsim.check.exemption.Exemption;
 import io.ringsim.check.exemption.RequestRules;
 import io.ringsim.check.exemption.Rule;
 import io.ringsim.client.RequestListener.Outcome;
 import io.ringsim.client.RequestListener.Result;
-import io.ringsim.coordinator.CoordinatorSettings;
-import io.ringsim.coordinator.StorageMessage;
 import io.ringsim.data.Amounts;
 import io.ringsim.data.Key;
 import io.ringsim.history.RequestCounts;
-import io.ringsim.metadata.MetadataMessage;
 import io.ringsim.network.simulated.NetworkObserver;
 import io.ringsim.node.Node;
 import io.ringsim.process.NodeInspector;
@@ -22,7 +16,6 @@ import io.ringsim.process.RingInspector;
 import io.ringsim.process.RingObserver;
 import io.ringsim.ring.NodeId;
 import io.ringsim.setup.RingSettings;
-import io.ringsim.storage.engine.SyncMode;
 import io.ringsim.verdict.Check;
 import io.ringsim.verdict.CheckResult;
 import io.ringsim.verdict.DataLocation;
@@ -39,78 +32,47 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
-import java.util.function.Predicate;
-import java.util.stream.Stream;
 
 /**
  * Checks that a request succeeds if its coordinator and enough replicas are up, mutually reachable and healthy. Each
  * request is judged when it ends, so the check also applies while other nodes are down or partitioned.
  *
- * <p>This is the only judge of that question, for the requests of workloads and for the statements of steps. {@link
- * RequestRules} has the failures that are tolerated although enough replicas were healthy.
+ * <p>The check covers both the requests of workloads and the CQL statements of a scenario's steps. {@link RequestRules}
+ * defines the failures that are tolerated although enough replicas were healthy.
+ *
+ * <p>This class tracks each request and reports the decisions of {@link RequestJudge} and {@link SilentReplicas}. The
+ * same judgements are used to check that contended conditional writes make progress and that the final reads succeed,
+ * and to count the outcomes of requests for the metrics.
  */
 public final class AvailabilityChecker implements RequestObserver, RingObserver {
-    /**
-     * A request that has been sent.
-     *
-     * @param diskTimes the busy time of each node's disk when the request was sent, in nanoseconds
-     */
-    private record SentRequest(
-            ObservedRequest call,
-            NodeId coordinator,
-            Duration began,
-            Map<NodeId, Long> diskTimes,
-            Optional<Contention.Round> round,
-            boolean isFinalRead) {
-        SentRequest needing(List<Need> votes) {
-            return new SentRequest(call.needing(votes), coordinator, began, diskTimes, round, isFinalRead);
-        }
-    }
-
-    /**
-     * Whether a request had to succeed and, if not, why.
-     *
-     * @param shortage what the request lacked, so that nothing was promised for it
-     * @param exemption the rule under which it was allowed to fail although it lacked nothing
-     */
-    private record Judgement(Optional<String> shortage, Optional<Exemption> exemption, Optional<Assessment> replicas) {
-        static Judgement lacking(String shortage, Optional<Assessment> replicas) {
-            return new Judgement(Optional.of(shortage), Optional.empty(), replicas);
-        }
-
-        static Judgement of(Optional<Exemption> exemption, Assessment replicas) {
-            return new Judgement(Optional.empty(), exemption, Optional.of(replicas));
-        }
-
-        boolean isRequired() {
-            return shortage.isEmpty() && exemption.isEmpty();
-        }
-
-        boolean isUnder(Rule rule) {
-            return exemption.isPresent() && exemption.get().rule() == rule;
-        }
+    /** The CQL statement of a step, which has been sent and has not been judged yet. */
+    @FunctionalInterface
+    public interface TrackedStatement {
+        /**
+         * Judges the statement, which has just ended, and reports its failure if that failure is tolerated. The caller
+         * must report any other failure, because only the caller knows which tables should exist.
+         *
+         * @return whether the statement had to succeed
+         */
+        boolean judgeAndReport(Outcome outcome);
     }
 
     private record Failure(Duration began, Judgement judgement, Violation violation) {}
 
-    /** A saturated ring fails most requests. The client metrics count them all, but a result cannot describe each. */
-    private static final int LISTED_MAX = 1_000;
+    /**
+     * The maximum number of tolerated failures that are listed for each rule. A saturated ring fails most requests,
+     * which are too many to list. The client metrics still count all of them.
+     */
+    private static final int MAX_LISTED_FAILURES = 1_000;
 
-    private final Map<Rule, Integer> toleratedFailures = new EnumMap<>(Rule.class);
+    private final Map<Rule, Integer> toleratedFailureCounts = new EnumMap<>(Rule.class);
     private final RingInspector ring;
     private final InvariantChecks invariants;
     private final RingHealth health;
     private final Assessor assessor;
     private final Speculations speculations;
-    private final MessageDelays delays;
-    private final MessageDelays metadataDelays;
-
-    /** The requests of the last read timeout, and the one before them, by their start. */
-    private final TreeMap<Duration, SentRequest> recentRequests = new TreeMap<>();
-
-    private Duration longestReadTimeout = Duration.ZERO;
-    private final long syncDelayNanos;
+    private final RequestJudge judge;
+    private final SilentReplicas silentReplicas;
     private final Map<Key, Contention> contention = new HashMap<>();
     private final Map<String, Failure> lastFailedReads = new HashMap<>();
     private final Map<RequestType, RequestCounts> counts = new EnumMap<>(RequestType.class);
@@ -121,18 +83,17 @@ public final class AvailabilityChecker implements RequestObserver, RingObserver 
         this.invariants = invariants;
         this.health = health;
         this.speculations = new Speculations(ring);
-        this.assessor = new Assessor(ring, health, health.recordAllStates(), speculations);
-        this.delays = new MessageDelays(StorageMessage.class, () -> ring.now().toNanos());
-        this.metadataDelays =
-                new MessageDelays(MetadataMessage.class, () -> ring.now().toNanos());
-        this.syncDelayNanos = settings.engine().sync() instanceof SyncMode.Group group
-                ? group.window().toNanos()
-                : 0;
+        this.assessor = new Assessor(ring, health, health.startRecordingStates(), speculations);
+        this.judge = new RequestJudge(ring, settings, assessor, speculations);
+        this.silentReplicas = new SilentReplicas(ring, assessor, judge);
     }
 
-    /** Returns the observers of the network that the run must subscribe, like this one to the ring. */
+    /**
+     * Returns the observers that measure message delays. The caller must subscribe them to the network, and must
+     * subscribe this checker to the ring.
+     */
     public List<NetworkObserver> networkObservers() {
-        return List.of(delays, metadataDelays);
+        return judge.networkObservers();
     }
 
     @Override
@@ -146,45 +107,55 @@ public final class AvailabilityChecker implements RequestObserver, RingObserver 
         if (statement.type() == RequestType.SCHEMA || !ring.node(coordinator).acceptsClients()) {
             return Pending.NONE;
         }
-        var sent = begin(ObservedRequest.of(statement, ring.design().partitioner()), coordinator, false);
+        var sent = beginStatement(statement, coordinator);
         return outcome -> onEnd(sent, outcome);
     }
 
     /**
-     * Returns the test, to be made when the statement of a step ends, of whether it had to succeed. The test reports a
-     * failure that a rule tolerates. The caller reports the others, because only it knows which tables should exist.
+     * Starts to track the CQL statement of a step. When the statement ends, the caller must pass its outcome to the
+     * returned {@link TrackedStatement}.
      *
      * @param statement the statement; a TRUNCATE has the level ALL
      */
-    public Predicate<Outcome> requirement(NodeId coordinator, CqlRequest statement) {
+    public TrackedStatement trackStepStatement(NodeId coordinator, CqlRequest statement) {
         if (ring.find(coordinator).filter(NodeInspector::acceptsClients).isEmpty()) {
             return outcome -> false;
         }
-        var sent = begin(ObservedRequest.of(statement, ring.design().partitioner()), coordinator, false);
-        var votesAtStart = assessor.votes(coordinator);
-        return outcome -> {
-            // A process that ends fails its open statements before its timeline shows the end.
-            if (!ring.node(coordinator).isRunning()) {
-                return false;
-            }
-            boolean usesLog =
-                    statement.type() == RequestType.SCHEMA || !assessor.isKnown(statement.table(), sent.began());
-            return isRequiredOfStep(
-                    usesLog ? sent.needing(votesAtStart).needing(assessor.votes(coordinator)) : sent, outcome);
-        };
+        var sent = beginStatement(statement, coordinator);
+        var votesAtStart = assessor.requiredVotes(coordinator);
+        return outcome -> onStepStatementEnd(sent, votesAtStart, outcome);
+    }
+
+    private SentRequest beginStatement(CqlRequest statement, NodeId coordinator) {
+        return begin(ObservedRequest.of(statement, ring.design().partitioner()), coordinator, /* isFinalRead= */ false);
+    }
+
+    /** Judges a step's statement, including the votes that it needed, and returns whether it had to succeed. */
+    private boolean onStepStatementEnd(SentRequest sent, List<Need> votesAtStart, Outcome outcome) {
+        // A process that stops fails its open statements before its timeline records the stop, so ask the node itself.
+        if (!ring.node(sent.coordinator()).isRunning()) {
+            return false;
+        }
+        boolean usesLog = sent.request().kind() == RequestType.SCHEMA
+                || !assessor.isTableKnown(sent.request().table(), sent.began());
+        var withVotes =
+                usesLog ? sent.withVotes(votesAtStart).withVotes(assessor.requiredVotes(sent.coordinator())) : sent;
+        return judgeAndReportTolerated(withVotes, outcome);
     }
 
     /**
-     * A step sends few requests, so on a ring at rest it must succeed whenever enough nodes are healthy: neither the speed
-     * of the model nor a node that lacks the table excuses it.
+     * Returns whether the statement of a step had to succeed, and reports its failure if that failure is tolerated.
+     *
+     * <p>Steps send few requests. On a ring at rest, a statement must therefore succeed whenever enough nodes are
+     * healthy: neither slow disks and links nor a node that lacks the table excuse a failure.
      */
-    private boolean isRequiredOfStep(SentRequest sent, Outcome outcome) {
-        var judgement = judge(sent, outcome.result(), true);
+    private boolean judgeAndReportTolerated(SentRequest sent, Outcome outcome) {
+        var judgement = judge.judge(sent, outcome.result(), /* isAnswered= */ true);
         if (judgement.isRequired()) {
             return true;
         }
         boolean isAtRest = assessor.isHealthy(sent.coordinator(), sent.began()) && health.isAtRestSince(sent.began());
-        if (isAtRest && !assess(sent).hasTooFew()) {
+        if (isAtRest && !judge.assess(sent).hasTooFewHealthy()) {
             return true;
         }
         if (outcome.result() != Result.OK) {
@@ -193,86 +164,53 @@ public final class AvailabilityChecker implements RequestObserver, RingObserver 
         return false;
     }
 
-    private SentRequest begin(ObservedRequest call, NodeId coordinator, boolean isFinalRead) {
-        var diskTimes = new HashMap<NodeId, Long>();
-        ring.nodes().forEach(node -> diskTimes.put(node.id(), node.busyNanos()));
-        var round = call.kind().usesPaxos()
-                ? Optional.of(contention(call).began(ring.now()))
+    private SentRequest begin(ObservedRequest request, NodeId coordinator, boolean isFinalRead) {
+        var diskBusyNanos = new HashMap<NodeId, Long>();
+        ring.nodes().forEach(node -> diskBusyNanos.put(node.id(), node.busyNanos()));
+        var round = request.kind().usesPaxos()
+                ? Optional.of(contention(request).beginRound(ring.now()))
                 : Optional.<Contention.Round>empty();
-        var sent = new SentRequest(call, coordinator, ring.now(), diskTimes, round, isFinalRead);
-        addToRecentRequests(sent);
+        var sent = new SentRequest(request, coordinator, ring.now(), diskBusyNanos, round, isFinalRead);
+        silentReplicas.onSent(sent);
         return sent;
-    }
-
-    private void addToRecentRequests(SentRequest sent) {
-        recentRequests.put(sent.began(), sent);
-        var readTimeout = timeouts(sent.coordinator(), sent.began()).readRequestTimeout();
-        if (readTimeout.compareTo(longestReadTimeout) > 0) {
-            longestReadTimeout = readTimeout;
-        }
-        var oldestNeeded = recentRequests.floorKey(sent.began().minus(longestReadTimeout));
-        if (oldestNeeded != null) {
-            recentRequests.headMap(oldestNeeded).clear();
-        }
     }
 
     @Override
     public void onEvent(Duration now, Node.Event event) {}
 
-    /** Speculative retry and the dynamic snitch hide a silent replica from the clients, so each one is judged here. */
     @Override
     public void onReadExpired(NodeId coordinator, NodeId replica, Duration waited) {
-        var began = ring.now().minus(waited);
-        var earlier = recentRequests.floorEntry(began);
-        if (earlier == null) {
-            return;
-        }
-        var halfTimeout = timeouts(coordinator, began).readRequestTimeout().dividedBy(2);
-        if (waited.compareTo(halfTimeout) < 0 || !assessor.areHealthy(coordinator, replica, earlier.getKey())) {
-            return;
-        }
-        var request = earlier.getValue();
-        if (isSlow(request, coordinator, replica, waited) || isSlow(request, coordinator, coordinator, waited)) {
-            return;
-        }
-
-        var message = replica + " did not respond to a read of " + coordinator + " (sent at " + Amounts.timestamp(began)
-                + "), although both were healthy";
-        var violation = Violation.of(ViolationKind.REPLICA_SILENT, message, replica, coordinator);
-        invariants.reportAlways(Check.REQUESTS_SUCCEED, CheckResult.of(1, List.of(violation)));
+        silentReplicas
+                .findViolation(coordinator, replica, waited)
+                .ifPresent(violation ->
+                        invariants.reportAlways(Check.REQUESTS_SUCCEED, CheckResult.of(1, List.of(violation))));
     }
 
-    private Contention contention(ObservedRequest call) {
-        return contention.computeIfAbsent(call.keys().get(0), any -> new Contention());
-    }
-
-    private CoordinatorSettings timeouts(NodeId coordinator, Duration time) {
-        return ring.node(coordinator).tuningAt(time).requests();
+    private Contention contention(ObservedRequest request) {
+        return contention.computeIfAbsent(request.keys().get(0), any -> new Contention());
     }
 
     private Duration writeTimeout(SentRequest sent) {
-        return timeouts(sent.coordinator(), sent.began()).writeRequestTimeout();
+        return ring.node(sent.coordinator()).tuningAt(sent.began()).requests().writeRequestTimeout();
     }
 
-    /** A request can consist of reads and writes, each of which has the timeout that applied at its own start. */
-    private boolean hasOutlastedATimeout(SentRequest sent, Duration waited) {
-        return ring.node(sent.coordinator()).tunings(sent.began(), ring.now()).values().stream()
-                .map(tuning -> tuning.requests())
-                .flatMap(limits -> Stream.of(
-                        limits.writeRequestTimeout(), limits.readRequestTimeout(), limits.rangeRequestTimeout()))
-                .anyMatch(timeout -> waited.compareTo(timeout) >= 0);
-    }
-
+    /**
+     * Judges a request that has ended, updates the statistics, and reports the result to the checks.
+     *
+     * @param outcome the response; empty if the client gave up before the coordinator responded
+     */
     private void onEnd(SentRequest sent, Optional<Outcome> outcome) {
         var result = outcome.map(Outcome::result).orElse(Result.TIMEOUT);
-        var judgement = judge(sent, result, outcome.isPresent());
-        speculations.ended(sent.call(), sent.coordinator(), ring.now().minus(sent.began()));
-        var kind = sent.call().kind();
+        var judgement = judge.judge(sent, result, outcome.isPresent());
+        speculations.recordLatency(
+                sent.request(), sent.coordinator(), ring.now().minus(sent.began()));
+        var kind = sent.request().kind();
         if (!sent.isFinalRead()) {
             count(sent, result, judgement);
         }
+        // If the client gave up, the coordinator can continue the Paxos round for up to one more write timeout.
         var until = outcome.isPresent() ? ring.now() : ring.now().plus(writeTimeout(sent));
-        sent.round().ifPresent(round -> contention(sent.call()).ended(round, until));
+        sent.round().ifPresent(round -> contention(sent.request()).endRound(round, until));
         if (result != Result.OK) {
             onFailure(sent, judgement, describe(sent, judgement, outcome));
         } else if (judgement.isRequired()) {
@@ -281,15 +219,15 @@ public final class AvailabilityChecker implements RequestObserver, RingObserver 
         if (result == Result.OK && kind == RequestType.CONDITIONAL) {
             invariants.report(
                     Check.CONDITIONAL_WRITES_PROGRESS,
-                    contention(sent.call()).decided(sent.round().orElseThrow()));
+                    contention(sent.request()).recordDecision(sent.round().orElseThrow()));
         }
     }
 
     private void count(SentRequest sent, Result result, Judgement judgement) {
-        var kind = sent.call().kind();
+        var kind = sent.request().kind();
         var increment = new RequestCounts(
                 kind.toString(),
-                1,
+                /* sent= */ 1,
                 result == Result.OK ? 1 : 0,
                 judgement.isRequired() ? 1 : 0,
                 judgement.isUnder(Rule.OVERLOAD) ? 1 : 0,
@@ -297,22 +235,26 @@ public final class AvailabilityChecker implements RequestObserver, RingObserver 
         counts.merge(kind, increment, RequestCounts::plus);
     }
 
+    /** Reports a failed request to the checks, and remembers a failed read for {@link #checkFinalReads}. */
     private void onFailure(SentRequest sent, Judgement judgement, Violation failure) {
-        var call = sent.call();
-        invariants.reportAlways(Check.REQUESTS_SUCCEED, resultOf(judgement, failure));
-        // A competitor whose message was dropped or delayed can have won the round and still not be decided.
-        if (judgement.isUnder(Rule.PAXOS_CONTENTION)
-                && call.kind() == RequestType.CONDITIONAL
-                && !health.isAnyRequestDisturbed(sent.began().minus(writeTimeout(sent)))) {
+        var request = sent.request();
+        invariants.reportAlways(Check.REQUESTS_SUCCEED, recordFailure(judgement, failure));
+        // A timeout counts against progress only if no message was dropped or delayed. Otherwise a competing write may
+        // have won the Paxos round and still have timed out.
+        boolean isContendedWrite =
+                judgement.isUnder(Rule.PAXOS_CONTENTION) && request.kind() == RequestType.CONDITIONAL;
+        if (isContendedWrite && !health.isAnyRequestDisturbed(sent.began().minus(writeTimeout(sent)))) {
             invariants.reportAlways(
-                    Check.CONDITIONAL_WRITES_PROGRESS, contention(call).timedOut(sent.began(), failure));
+                    Check.CONDITIONAL_WRITES_PROGRESS, contention(request).recordTimeout(sent.began(), failure));
         }
-        if (call.kind() == RequestType.READ) {
-            lastFailedReads.put(DataLocation.name(call.keys().get(0)), new Failure(sent.began(), judgement, failure));
+        if (request.kind() == RequestType.READ) {
+            lastFailedReads.put(
+                    DataLocation.nameOf(request.keys().get(0)), new Failure(sent.began(), judgement, failure));
         }
     }
 
-    private CheckResult resultOf(Judgement judgement, Violation failure) {
+    /** Returns the check result of a failed request. Counts a tolerated failure towards {@link #MAX_LISTED_FAILURES}. */
+    private CheckResult recordFailure(Judgement judgement, Violation failure) {
         if (judgement.shortage().isPresent()) {
             return CheckResult.skipped(
                     "requests failed while " + judgement.shortage().get());
@@ -321,8 +263,8 @@ public final class AvailabilityChecker implements RequestObserver, RingObserver 
             return CheckResult.of(1, List.of(failure));
         }
         var exemption = judgement.exemption().get();
-        if (toleratedFailures.merge(exemption.rule(), 1, Integer::sum) > LISTED_MAX) {
-            return CheckResult.skipped("only the first " + Amounts.count(LISTED_MAX)
+        if (toleratedFailureCounts.merge(exemption.rule(), 1, Integer::sum) > MAX_LISTED_FAILURES) {
+            return CheckResult.skipped("only the first " + Amounts.count(MAX_LISTED_FAILURES)
                     + " failures are listed for the reason: " + exemption);
         }
         return new CheckTally()
@@ -330,92 +272,20 @@ public final class AvailabilityChecker implements RequestObserver, RingObserver 
                 .result();
     }
 
-    private Assessment assess(SentRequest sent) {
-        return assessor.assess(sent.call(), sent.coordinator(), sent.began(), (from, to) -> false);
-    }
-
-    /** Judges a request that has just ended. One that succeeded is judged as if it had waited, for the metrics. */
-    private Judgement judge(SentRequest sent, Result result, boolean isAnswered) {
-        var call = sent.call();
-        if (!assessor.isHealthy(sent.coordinator(), sent.began())) {
-            return Judgement.lacking("the coordinator was not healthy", Optional.empty());
-        }
-        if (call.kind() != RequestType.SCHEMA && !assessor.isKnown(call.table(), sent.began())) {
-            return Judgement.lacking("a schema change of the table had not reached all nodes", Optional.empty());
-        }
-        var replicas = assess(sent);
-        if (replicas.hasTooFew()) {
-            var conviction = RequestRules.falseConviction(replicas);
-            return conviction.isPresent()
-                    ? Judgement.of(conviction, replicas)
-                    : Judgement.lacking("too few replicas were healthy", Optional.of(replicas));
-        }
-        boolean hasTimedOut = result == Result.TIMEOUT;
-        boolean mayHaveWaited =
-                result == Result.OK || hasTimedOut || assessor.isForwarded(call, sent.coordinator(), sent.began());
-        var undetected = RequestRules.undetectedFault(replicas, mayHaveWaited);
-        if (undetected.isPresent()) {
-            return Judgement.of(undetected, replicas);
-        }
-        var waited = ring.now().minus(sent.began());
-        if (hasTimedOut && (!isAnswered || hasOutlastedATimeout(sent, waited))) {
-            var bySpeed = judgeSpeed(sent, replicas, waited);
-            if (!bySpeed.isRequired()) {
-                return bySpeed;
-            }
-        }
-        boolean isContended = sent.round().filter(Contention.Round::isContended).isPresent();
-        return Judgement.of(RequestRules.paxosContention(hasTimedOut, isContended), replicas);
-    }
-
-    /** Judges a timeout by the measured delays. A slow replica is overloaded, or is still recovering from a fault. */
-    private Judgement judgeSpeed(SentRequest sent, Assessment replicas, Duration waited) {
-        // A replica that is asked in place of a faulty one has only the rest of the time.
-        var speculation = replicas.nodes(Standing.SUSPECT).isEmpty()
-                ? Optional.<Duration>empty()
-                : ring.peek(ring.node(sent.coordinator()))
-                        .flatMap(state -> speculations.delay(sent.call(), state, sent.began()));
-        var available = waited.minus(speculation.orElse(Duration.ZERO));
-        var measured = assessor.assess(
-                sent.call(), sent.coordinator(), sent.began(), (from, to) -> isSlow(sent, from, to, available));
-        boolean isCoordinatorSlow = isSlow(sent, sent.coordinator(), sent.coordinator(), available);
-        var exemption = RequestRules.undetectedFault(measured, true)
-                .or(() -> RequestRules.overload(measured, isCoordinatorSlow));
-        return Judgement.of(exemption, measured);
-    }
-
-    /**
-     * Returns whether the measured delays of a replica's link and disk can add up to the given time. The
-     * disk counts twice, because the phases of a request can wait for different disks.
-     */
-    private boolean isSlow(SentRequest sent, NodeId coordinator, NodeId replica, Duration time) {
-        var call = sent.call();
-        double hops = (double) call.hops() * assessor.steps(call, sent.coordinator(), sent.began());
-        // After a change of the topology, a node fetches the entry and the request is sent again.
-        long changes = assessor.topologyChanges(coordinator, replica, sent.began());
-        hops += (call.hops() + 2.0) * changes;
-        long link = delays.longest(coordinator, replica, sent.began().toNanos());
-        // The fetch has its own connection, which can still be backing off after a fault.
-        long fetch = changes == 0
-                ? 0
-                : metadataDelays.longest(coordinator, replica, sent.began().toNanos());
-        long disk = ring.node(replica).busyNanos() - sent.diskTimes().getOrDefault(replica, 0L);
-        return hops * (link + syncDelayNanos / 2.0) + 2.0 * disk + fetch >= time.toNanos();
-    }
-
     /** Describes a failed request. */
     private Violation describe(SentRequest sent, Judgement judgement, Optional<Outcome> outcome) {
         var replicas = judgement.replicas().map(assessment -> "; " + assessment).orElse("");
-        var message =
-                sent.call() + " through " + sent.coordinator() + " failed (sent at " + Amounts.timestamp(sent.began())
-                        + " for " + sent.call().subject() + replicas + ") after "
-                        + Amounts.duration(ring.now().minus(sent.began())) + ": "
-                        + outcome.map(Outcome::toString).orElse("no response");
+        var message = sent.request() + " through " + sent.coordinator() + " failed (sent at "
+                + Amounts.timestamp(sent.began())
+                + " for " + sent.request().describeTarget() + replicas + ") after "
+                + Amounts.duration(ring.now().minus(sent.began())) + ": "
+                + outcome.map(Outcome::toString).orElse("no response");
         return Violation.of(ViolationKind.REQUEST_FAILED, message, sent.coordinator())
-                .withCause(
-                        sent.call().kind() + " " + outcome.map(Outcome::result).orElse(Result.TIMEOUT))
+                .withCause(sent.request().kind() + " "
+                        + outcome.map(Outcome::result).orElse(Result.TIMEOUT))
                 .withRequests(List.of(new RequestRef(sent.coordinator(), sent.began())))
-                .withKeys(sent.call().keys().stream().map(DataLocation::name).toList());
+                .withKeys(
+                        sent.request().keys().stream().map(DataLocation::nameOf).toList());
     }
 
     /**
@@ -425,7 +295,7 @@ public final class AvailabilityChecker implements RequestObserver, RingObserver 
      */
     public void checkFinalReads(History history, Duration since) {
         var tally = new CheckTally()
-                .examined((long) history.keys().size() - history.unread().size());
+                .addExamined((long) history.keys().size() - history.unread().size());
         for (var key : history.unread()) {
             var last = lastFailedReads.get(key);
             if (last == null || last.began().compareTo(since) < 0) {
@@ -438,14 +308,14 @@ public final class AvailabilityChecker implements RequestObserver, RingObserver 
             if (exemption.isPresent()) {
                 tally.add(last.violation(), exemption);
             } else {
-                tally.examined(1).violation(last.violation());
+                tally.addExamined(1).addViolation(last.violation());
             }
         }
         invariants.report(Check.FINAL_READS_SUCCEED, tally.result());
     }
 
     /** Returns the number of conditional writes and serial reads that have succeeded. */
-    public long serialSuccesses() {
+    public long serialSuccessCount() {
         return counts.entrySet().stream()
                 .filter(entry -> entry.getKey() == RequestType.CONDITIONAL || entry.getKey() == RequestType.SERIAL_READ)
                 .mapToLong(entry -> entry.getValue().succeeded())

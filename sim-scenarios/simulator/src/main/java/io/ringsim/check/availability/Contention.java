@@ -22,7 +22,9 @@ final class Contention {
 
     /** One Paxos request. */
     static final class Round {
+        /** Whether another request for the partition was open at the same time. */
         private boolean hasOverlap;
+        /** Whether the request began while messages of an earlier request could still be in flight. */
         private boolean followsClosely;
 
         /** Returns whether the request competed with another one. */
@@ -32,11 +34,13 @@ final class Contention {
     }
 
     private final List<Round> openRounds = new ArrayList<>();
+    /** The time until which requests that have ended may still compete with a new request. */
     private Duration busyUntil = Duration.ZERO;
-    private int consecutiveTimeouts;
-    private Duration firstTimeout = Duration.ZERO;
 
-    Round began(Duration now) {
+    private int consecutiveTimeouts;
+    private Duration firstTimeoutAt = Duration.ZERO;
+
+    Round beginRound(Duration now) {
         var round = new Round();
         round.followsClosely = now.compareTo(busyUntil) < 0;
         round.hasOverlap = !openRounds.isEmpty();
@@ -46,14 +50,14 @@ final class Contention {
     }
 
     /** Records that the client no longer waits for a request, which its coordinator runs until the given time. */
-    void ended(Round round, Duration until) {
+    void endRound(Round round, Duration until) {
         openRounds.remove(round);
-        var quiet = until.plus(LINGERING);
-        busyUntil = quiet.compareTo(busyUntil) > 0 ? quiet : busyUntil;
+        var quietAt = until.plus(LINGERING);
+        busyUntil = quietAt.compareTo(busyUntil) > 0 ? quietAt : busyUntil;
     }
 
     /** Records a conditional write that was decided, and returns the result of the progress check. */
-    CheckResult decided(Round round) {
+    CheckResult recordDecision(Round round) {
         if (round.hasOverlap) {
             consecutiveTimeouts = 0;
         }
@@ -66,17 +70,17 @@ final class Contention {
      *
      * @param failure the failure of that write
      */
-    CheckResult timedOut(Duration began, Violation failure) {
+    CheckResult recordTimeout(Duration began, Violation failure) {
         if (consecutiveTimeouts == 0) {
-            firstTimeout = began;
+            firstTimeoutAt = began;
         }
         consecutiveTimeouts++;
 
-        var tally = new CheckTally().examined(1);
+        var tally = new CheckTally().addExamined(1);
         if (consecutiveTimeouts == TIMEOUTS_MAX) {
-            tally.violation(failure.withKind(ViolationKind.CONDITIONAL_WRITES_STARVED)
-                    .prefixed(TIMEOUTS_MAX + " contended conditional writes in a row have timed out since "
-                            + Amounts.timestamp(firstTimeout) + ", most recently "));
+            tally.addViolation(failure.withKind(ViolationKind.CONDITIONAL_WRITES_STARVED)
+                    .withPrefix(TIMEOUTS_MAX + " contended conditional writes in a row have timed out since "
+                            + Amounts.timestamp(firstTimeoutAt) + ", most recently "));
         }
         return tally.result();
     }

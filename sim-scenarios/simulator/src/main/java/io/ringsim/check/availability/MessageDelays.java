@@ -25,28 +25,32 @@ final class MessageDelays implements NetworkObserver {
         private final ArrayDeque<SentMessage> inFlight = new ArrayDeque<>();
 
         /** The number of messages in flight by their send time, because a saturated link has too many to scan. */
-        private final TreeMap<Long, Integer> sendTimes = new TreeMap<>();
+        private final TreeMap<Long, Integer> inFlightCounts = new TreeMap<>();
 
-        /** The messages that were at least as slow as all later ones, by their send time. */
+        /**
+         * The messages that were at least as slow as all later ones, by their send time. The first entry at or after a
+         * time is therefore the slowest message that was sent since that time.
+         */
         private final TreeMap<Long, Delay> slowestMessages = new TreeMap<>();
 
-        private void sent(WireMessage message, long now) {
-            inFlight.add(new SentMessage(message, now));
-            sendTimes.merge(now, 1, Integer::sum);
+        private void onSent(WireMessage message, long nowNanos) {
+            inFlight.add(new SentMessage(message, nowNanos));
+            inFlightCounts.merge(nowNanos, 1, Integer::sum);
         }
 
+        /** Records the delay of a message. The link preserves order, so earlier messages still in flight were lost. */
         @SuppressWarnings("ReferenceEquality")
-        private void delivered(WireMessage message, long now) {
+        private void onDelivered(WireMessage message, long nowNanos) {
             if (inFlight.stream().noneMatch(sent -> sent.message() == message)) {
                 return; // a fault has duplicated or reordered the message
             }
             while (true) {
                 var sent = inFlight.remove();
-                if (sendTimes.merge(sent.at(), -1, Integer::sum) == 0) {
-                    sendTimes.remove(sent.at());
+                if (inFlightCounts.merge(sent.at(), -1, Integer::sum) == 0) {
+                    inFlightCounts.remove(sent.at());
                 }
                 if (sent.message() == message) {
-                    add(new Delay(sent.at(), now - sent.at()));
+                    add(new Delay(sent.at(), nowNanos - sent.at()));
                     return;
                 }
                 add(new Delay(sent.at(), Long.MAX_VALUE));
@@ -61,11 +65,13 @@ final class MessageDelays implements NetworkObserver {
             slowestMessages.putIfAbsent(delay.sentAt(), delay);
         }
 
-        private long longest(long since, long now) {
-            var slow = slowestMessages.ceilingEntry(since);
-            long ended = slow == null ? 0 : Math.min(slow.getValue().nanos(), now - slow.getKey());
-            long open = now - Objects.requireNonNullElse(sendTimes.ceilingKey(since), now);
-            return Math.max(ended, open);
+        private long longestDelay(long sinceNanos, long nowNanos) {
+            var slowest = slowestMessages.ceilingEntry(sinceNanos);
+            long longestEndedNanos =
+                    slowest == null ? 0 : Math.min(slowest.getValue().nanos(), nowNanos - slowest.getKey());
+            long longestInFlightNanos =
+                    nowNanos - Objects.requireNonNullElse(inFlightCounts.ceilingKey(sinceNanos), nowNanos);
+            return Math.max(longestEndedNanos, longestInFlightNanos);
         }
     }
 
@@ -73,23 +79,28 @@ final class MessageDelays implements NetworkObserver {
     private final Class<? extends WireMessage> type;
     private final Map<Direction, Link> links = new HashMap<>();
 
-    /** Creates an observer of the messages of one connection, which reads the time in nanoseconds from the given clock. */
+    /**
+     * Creates an observer of one type of message.
+     *
+     * @param type the type of the messages to measure, all of which must use the same connection between two nodes
+     * @param clock supplies the virtual time in nanoseconds
+     */
     MessageDelays(Class<? extends WireMessage> type, LongSupplier clock) {
         this.type = type;
         this.clock = clock;
     }
 
     @Override
-    public void sent(NodeId from, NodeId to, Channel<?> channel, WireMessage message) {
+    public void onSent(NodeId from, NodeId to, Channel<?> channel, WireMessage message) {
         if (type.isInstance(message)) {
-            link(from, to).sent(message, clock.getAsLong());
+            link(from, to).onSent(message, clock.getAsLong());
         }
     }
 
     @Override
-    public void delivered(NodeId from, NodeId to, Channel<?> channel, WireMessage message) {
+    public void onDelivered(NodeId from, NodeId to, Channel<?> channel, WireMessage message) {
         if (type.isInstance(message)) {
-            link(from, to).delivered(message, clock.getAsLong());
+            link(from, to).onDelivered(message, clock.getAsLong());
         }
     }
 
@@ -101,8 +112,10 @@ final class MessageDelays implements NetworkObserver {
      * Returns the longest time, in nanoseconds, that a message between two nodes has been under way, among those sent
      * at or after the given time.
      */
-    long longest(NodeId one, NodeId other, long since) {
-        long now = clock.getAsLong();
-        return Math.max(link(one, other).longest(since, now), link(other, one).longest(since, now));
+    long longestDelayNanos(NodeId first, NodeId second, long sinceNanos) {
+        long nowNanos = clock.getAsLong();
+        return Math.max(
+                link(first, second).longestDelay(sinceNanos, nowNanos),
+                link(second, first).longestDelay(sinceNanos, nowNanos));
     }
 }

@@ -16,92 +16,108 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * A number of healthy nodes that a request needs from a group. The rules restate Cassandra's
- * {@code ConsistencyLevel.blockFor}, and share no code with the plans of the coordinator. If the ring comes from the
- * metadata log, a request needs its level among the current replicas, and among the replicas after each change.
+ * A number of healthy nodes that a request needs from a group. The rules restate Cassandra's {@code
+ * ConsistencyLevel.blockFor}, and deliberately share no code with the coordinator's replica plans. If the ring comes
+ * from the metadata log, a request must reach its consistency level both among the current replicas and among the
+ * replicas after each pending topology change.
  *
+ * @param count the number of nodes that must be healthy
  * @param members the current replicas, or the candidates for a batchlog entry
  * @param pending the pending replicas
  * @param spare how many nodes of the group may be unresponsive while the coordinator considers them up. A write goes to
  *     all replicas, but a read waits for those that the coordinator chose, and asks one more if it speculates.
  */
 record Need(int count, List<NodeId> members, List<NodeId> pending, int spare) {
+    /** The value of {@code spare} for a request that is sent to all nodes and waits for no particular one. */
     private static final int ANY_NUMBER = Integer.MAX_VALUE;
 
     /**
      * A coordinator's view of the ring.
      *
-     * @param after the ring after the pending changes; empty unless the order of their completion is irrelevant
-     * @param logged the places that the metadata log has recorded
+     * @param after the ring after all pending changes; empty if that ring depends on the order in which they complete
+     * @param logged the positions of nodes in the ring, as recorded in the metadata log
      */
     record Placement(
             RingView view,
             Optional<TokenRing> after,
             ReplicationStrategy replication,
             List<RingTopology.NodePlacement> logged) {
-        List<NodeId> natural(Token token) {
+        List<NodeId> naturalReplicas(Token token) {
             return replication.replicas(view.ring(), token);
         }
 
-        private List<NodeId> pending(Token token) {
+        private List<NodeId> pendingReplicas(Token token) {
             var targets = new ArrayList<>(after.map(ring -> replication.replicas(ring, token))
                     .orElseGet(() -> view.writeTargets(replication, token)));
-            targets.removeAll(natural(token));
+            targets.removeAll(naturalReplicas(token));
             return targets;
         }
 
-        /** Returns the ring after each logged change that counts for a request. It counts for reads once its data has moved. */
-        private List<TokenRing> futureRings(boolean isRead) {
-            return logged.stream()
-                    .filter(change -> !isRead || change.isSwitching())
-                    .flatMap(change -> Stream.ofNullable(view.futureRings().get(change.node())))
+        /** Returns the ring after each logged change. */
+        private List<TokenRing> futureRings() {
+            return ringsAfter(logged.stream());
+        }
+
+        /**
+         * Returns the ring after each logged change whose streaming has finished. Other changes do not affect reads.
+         */
+        private List<TokenRing> futureRingsForReads() {
+            return ringsAfter(logged.stream().filter(RingTopology.NodePlacement::isSwitching));
+        }
+
+        private List<TokenRing> ringsAfter(Stream<RingTopology.NodePlacement> changes) {
+            return changes.flatMap(
+                            change -> Stream.ofNullable(view.futureRings().get(change.node())))
                     .toList();
         }
 
-        private Predicate<NodeId> inDatacenter(String datacenter) {
+        private Predicate<NodeId> isInDatacenter(String datacenter) {
             return node -> view.location(node).datacenter().equals(datacenter);
         }
     }
 
     /** Returns the distinct needs of a request, all of which must be met. */
     static List<Need> of(
-            ObservedRequest call, Placement placement, NodeId coordinator, String datacenter, boolean speculates) {
+            ObservedRequest request, Placement placement, NodeId coordinator, String datacenter, boolean speculates) {
         var needs = new ArrayList<Need>();
-        boolean isRead = readsReplicas(call.kind());
-        var tokens = new TreeSet<>(call.tokens(placement.view().ring()));
-        placement.view().futureRings().values().forEach(future -> tokens.addAll(call.tokens(future)));
+        boolean isRead = readsReplicas(request.kind());
+        var tokens = new TreeSet<>(request.tokens(placement.view().ring()));
+        placement.view().futureRings().values().forEach(future -> tokens.addAll(request.tokens(future)));
 
         for (var token : tokens) {
-            var natural = placement.natural(token);
-            int spare = speculates ? 1 : spareWithoutSpeculation(call.kind(), natural.contains(coordinator));
-            var replicas = new Need(0, natural, isRead ? List.of() : placement.pending(token), spare);
-            for (var level : call.levels()) {
+            var natural = placement.naturalReplicas(token);
+            int spare = speculates ? 1 : spareWithoutSpeculation(request.kind(), natural.contains(coordinator));
+            var replicas = group(natural, isRead ? List.of() : placement.pendingReplicas(token), spare);
+            for (var level : request.levels()) {
                 if (level == ConsistencyLevel.ANY) {
                     needs.add(replicas.withCount(1));
-                } else if (!placement.futureRings(false).isEmpty()) {
-                    needs.addAll(replicas.inAllRings(level, placement, datacenter, token, isRead));
+                } else if (!placement.futureRings().isEmpty()) {
+                    needs.addAll(replicas.needsInAllRings(level, placement, datacenter, token, isRead));
                 } else {
-                    needs.addAll(replicas.withPendingReplicas(level, placement, datacenter));
+                    needs.addAll(replicas.needsWithPendingReplicas(level, placement, datacenter));
                 }
             }
         }
-        if (call.kind() == RequestType.BATCH) {
+        if (request.kind() == RequestType.BATCH) {
             needs.add(ofBatchlog(placement, coordinator, datacenter));
         }
         return needs.stream().distinct().toList();
     }
 
-    /** The coordinator waits for up to two random peers that it has marked up. Without peers, it stores the entry itself. */
+    /**
+     * Returns the need for storing the batchlog entry of a logged batch. The coordinator waits for up to two random
+     * peers that it has marked up. A coordinator without peers in its datacenter stores the entry itself.
+     */
     private static Need ofBatchlog(Placement placement, NodeId coordinator, String datacenter) {
         var peers = placement.view().ring().nodes().stream()
-                .filter(placement.inDatacenter(datacenter).and(node -> !node.equals(coordinator)))
+                .filter(placement.isInDatacenter(datacenter).and(node -> !node.equals(coordinator)))
                 .toList();
-        return new Need(Math.min(1, peers.size()), peers, List.of(), 0);
+        return new Need(Math.min(1, peers.size()), peers, List.of(), /* spare= */ 0);
     }
 
-    /** Each pending replica that counts for the level raises the need by one. [CASSANDRA-833] */
-    private List<Need> withPendingReplicas(ConsistencyLevel level, Placement placement, String datacenter) {
-        return atLevel(level, placement, placement.view().ring(), datacenter).stream()
+    /** Returns the needs of a level, raised by one for each pending replica that counts for it. [CASSANDRA-833] */
+    private List<Need> needsWithPendingReplicas(ConsistencyLevel level, Placement placement, String datacenter) {
+        return needsAtLevel(level, placement, placement.view().ring(), datacenter).stream()
                 .map(need -> need.withCount(need.count() + need.pending().size()))
                 .toList();
     }
@@ -116,100 +132,117 @@ record Need(int count, List<NodeId> members, List<NodeId> pending, int spare) {
     }
 
     /**
-     * Returns what a schema change needs besides its votes. Its response waits for each node that is marked up, and
-     * TRUNCATE, which has the level ALL, is rejected if any node is down.
+     * Returns what a schema change needs besides a majority of the metadata log's voters. The coordinator waits for
+     * every node that it has marked up, so no node is spare. TRUNCATE, which has the level ALL, also needs all nodes to
+     * be up.
      */
-    static Need ofSchemaChange(ObservedRequest call, RingView view) {
+    static Need ofSchemaChange(ObservedRequest request, RingView view) {
         var members = List.copyOf(view.ring().nodes());
         var joining = view.futureRings().keySet().stream()
                 .filter(node -> !members.contains(node))
                 .toList();
-        int count = call.levels().contains(ConsistencyLevel.ALL) ? members.size() + joining.size() : 0;
-        return new Need(count, members, joining, 0);
+        int count = request.levels().contains(ConsistencyLevel.ALL) ? members.size() + joining.size() : 0;
+        return new Need(count, members, joining, /* spare= */ 0);
     }
 
     /** Returns the need for a majority of the voters of the metadata log, of which only the given ones can vote. */
-    static Need ofVoters(int voters, List<NodeId> ableVoters) {
-        return new Need(voters / 2 + 1, ableVoters, List.of(), ANY_NUMBER);
+    static Need ofVoters(int voterCount, List<NodeId> ableVoters) {
+        return new Need(voterCount / 2 + 1, ableVoters, List.of(), ANY_NUMBER);
     }
 
-    private List<Need> inAllRings(
+    /** Returns the needs of a level among the current replicas, and among the replicas after each logged change. */
+    private List<Need> needsInAllRings(
             ConsistencyLevel level, Placement placement, String datacenter, Token token, boolean isRead) {
-        var current = new Need(0, members, List.of(), spare);
+        var currentReplicas = group(members, List.of(), spare);
         var needs = new ArrayList<>(
-                current.atLevel(level, placement, placement.view().ring(), datacenter));
-        if (isRead && level != ConsistencyLevel.ONE && level != ConsistencyLevel.LOCAL_ONE) {
-            needs.addAll(forReadRepair(level, placement, datacenter, token));
+                currentReplicas.needsAtLevel(level, placement, placement.view().ring(), datacenter));
+
+        boolean readsOneReplica = level == ConsistencyLevel.ONE || level == ConsistencyLevel.LOCAL_ONE;
+        if (isRead && !readsOneReplica) {
+            needs.addAll(needsOfReadRepair(level, placement, datacenter, token));
         }
-        for (var ring : placement.futureRings(isRead)) {
-            var replicas = placement.replication().replicas(ring, token);
-            var staying = replicas.stream().filter(members::contains).toList();
-            var gaining =
-                    replicas.stream().filter(node -> !members.contains(node)).toList();
-            if (!gaining.isEmpty()) {
-                new Need(0, staying, gaining, spare)
-                        .atLevel(level, placement, ring, datacenter)
-                        .forEach(need -> needs.add(need.withCount(
-                                Math.min(need.count(), need.nodes().size()))));
-                // A read has one spare replica for both rings.
-                new Need(0, members, gaining, spare)
-                        .atLevel(level, placement, ring, datacenter)
-                        .forEach(need -> needs.add(need.withCount(0)));
+
+        for (var ring : isRead ? placement.futureRingsForReads() : placement.futureRings()) {
+            var futureReplicas = replicasAfterChange(placement.replication().replicas(ring, token), spare);
+            if (futureReplicas.pending().isEmpty()) {
+                continue;
+            }
+            for (var need : futureReplicas.needsAtLevel(level, placement, ring, datacenter)) {
+                needs.add(need.withCount(Math.min(need.count(), need.nodes().size())));
+            }
+            // A read speculates at most once, so the limit on unresponsive replicas applies to both rings together.
+            // A need for zero nodes among the replicas of both rings enforces that limit and nothing else.
+            var replicasOfBothRings = group(members, futureReplicas.pending(), spare);
+            for (var need : replicasOfBothRings.needsAtLevel(level, placement, ring, datacenter)) {
+                needs.add(need.withCount(0));
             }
         }
         return needs;
     }
 
-    /** The result of a read must reach enough replicas of each pending ring to intersect its quorums. */
-    private List<Need> forReadRepair(ConsistencyLevel level, Placement placement, String datacenter, Token token) {
+    /**
+     * Returns what read repair needs during topology changes: it must write the result of a read to enough replicas of
+     * each future ring to intersect every quorum of that ring.
+     */
+    private List<Need> needsOfReadRepair(ConsistencyLevel level, Placement placement, String datacenter, Token token) {
         var needs = new ArrayList<Need>();
-        for (var ring : placement.futureRings(false)) {
-            var replicas = placement.replication().replicas(ring, token);
-            var staying = replicas.stream().filter(members::contains).toList();
-            var gaining =
-                    replicas.stream().filter(node -> !members.contains(node)).toList();
-            for (var need : new Need(0, staying, gaining, ANY_NUMBER).atLevel(level, placement, ring, datacenter)) {
-                needs.add(need.withCount(
-                        gaining.isEmpty()
-                                ? 0
-                                : Math.min(need.count(), (need.nodes().size() + 1) / 2)));
+        for (var ring : placement.futureRings()) {
+            var futureReplicas = replicasAfterChange(placement.replication().replicas(ring, token), ANY_NUMBER);
+            for (var need : futureReplicas.needsAtLevel(level, placement, ring, datacenter)) {
+                int half = (need.nodes().size() + 1) / 2;
+                needs.add(need.withCount(futureReplicas.pending().isEmpty() ? 0 : Math.min(need.count(), half)));
             }
         }
         return needs;
     }
 
-    private Need withCount(int other) {
-        return new Need(other, members, pending, spare);
+    /** Returns the group of the replicas after a change, in which the new replicas are pending. */
+    private Need replicasAfterChange(List<NodeId> replicas, int spareReplicas) {
+        var staying = replicas.stream().filter(members::contains).toList();
+        var gaining = replicas.stream().filter(node -> !members.contains(node)).toList();
+        return group(staying, gaining, spareReplicas);
     }
 
-    private List<Need> atLevel(ConsistencyLevel level, Placement placement, TokenRing ring, String datacenter) {
+    /** Returns a group of nodes of which none is needed yet. Needs with a count are derived from such a group. */
+    private static Need group(List<NodeId> members, List<NodeId> pending, int spare) {
+        return new Need(/* count= */ 0, members, pending, spare);
+    }
+
+    private Need withCount(int newCount) {
+        return new Need(newCount, members, pending, spare);
+    }
+
+    /** Returns how many nodes of this group a level needs: one need, or one per datacenter for EACH_QUORUM. */
+    private List<Need> needsAtLevel(ConsistencyLevel level, Placement placement, TokenRing ring, String datacenter) {
         int factor = placement.replication().replicationFactor(ring);
         var factors = ConsistencyLevel.datacenters(placement.replication());
         return switch (level) {
-            case ANY, ONE -> among(1, any -> true);
-            case TWO -> among(2, any -> true);
-            case THREE -> among(3, any -> true);
-            case ALL -> among(factor, any -> true);
-            case QUORUM, SERIAL -> among(factor / 2 + 1, any -> true);
-            case LOCAL_ONE -> among(1, placement.inDatacenter(datacenter));
+            case ANY, ONE -> requireAmong(1, any -> true);
+            case TWO -> requireAmong(2, any -> true);
+            case THREE -> requireAmong(3, any -> true);
+            case ALL -> requireAmong(factor, any -> true);
+            case QUORUM, SERIAL -> requireAmong(factor / 2 + 1, any -> true);
+            case LOCAL_ONE -> requireAmong(1, placement.isInDatacenter(datacenter));
             case LOCAL_QUORUM, LOCAL_SERIAL ->
-                among(factors.getOrDefault(datacenter, factor) / 2 + 1, placement.inDatacenter(datacenter));
+                requireAmong(factors.getOrDefault(datacenter, factor) / 2 + 1, placement.isInDatacenter(datacenter));
             case EACH_QUORUM ->
                 factors.isEmpty()
-                        ? among(factor / 2 + 1, any -> true)
+                        ? requireAmong(factor / 2 + 1, any -> true)
                         : factors.entrySet().stream()
-                                .flatMap(dcFactor ->
-                                        among(dcFactor.getValue() / 2 + 1, placement.inDatacenter(dcFactor.getKey()))
+                                .flatMap(
+                                        dcFactor -> requireAmong(
+                                                dcFactor.getValue() / 2 + 1,
+                                                placement.isInDatacenter(dcFactor.getKey()))
                                                 .stream())
                                 .toList();
         };
     }
 
-    private List<Need> among(int required, Predicate<NodeId> counts) {
+    private List<Need> requireAmong(int required, Predicate<NodeId> isCounted) {
         return List.of(new Need(
                 required,
-                members.stream().filter(counts).sorted().toList(),
-                pending.stream().filter(counts).toList(),
+                members.stream().filter(isCounted).sorted().toList(),
+                pending.stream().filter(isCounted).toList(),
                 spare));
     }
 

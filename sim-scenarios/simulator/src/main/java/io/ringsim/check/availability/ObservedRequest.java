@@ -40,16 +40,16 @@ record ObservedRequest(
     }
 
     /** Returns a copy that also needs the given majorities. */
-    ObservedRequest needing(List<Need> extraVotes) {
+    ObservedRequest withVotes(List<Need> extraVotes) {
         var allVotes = Stream.concat(votes.stream(), extraVotes.stream()).toList();
         return new ObservedRequest(kind, table, levels, keys, ranges, allVotes);
     }
 
     /**
-     * Returns the most messages that follow one another in the request, or in each subrange of a scan. This includes read
-     * repair, short read retries, and the completion of an earlier Paxos round.
+     * Returns the maximum number of sequential messages in the request, or in each subrange of a scan. This includes
+     * read repair, short read retries, and the completion of an earlier Paxos round.
      */
-    int hops() {
+    int maxHops() {
         return switch (kind) {
             case WRITE -> 2;
             case BATCH, COUNTER -> 4;
@@ -104,7 +104,7 @@ record ObservedRequest(
     /** Describes a CQL statement. */
     static ObservedRequest of(CqlRequest statement, Partitioner partitioner) {
         var ranges = statement.type() == RequestType.SCAN
-                ? RangeQuery.all(statement.table(), partitioner, 1).remainingRanges()
+                ? RangeQuery.all(statement.table(), partitioner, /* limit= */ 1).remainingRanges()
                 : List.<TokenRange>of();
         return new ObservedRequest(
                 statement.type(), statement.table(), List.of(statement.level()), statement.keys(), ranges);
@@ -131,12 +131,12 @@ record ObservedRequest(
     }
 
     /** Formats the keys or ranges: {@code key k7 at token 42}. */
-    String subject() {
+    String describeTarget() {
         if (kind == RequestType.SCHEMA) {
             return "table " + table;
         }
         return Stream.concat(
-                        keys.stream().map(key -> "key " + DataLocation.name(key) + " at token " + key.token()),
+                        keys.stream().map(key -> "key " + DataLocation.nameOf(key) + " at token " + key.token()),
                         ranges.stream().map(range -> "range " + range))
                 .collect(Collectors.joining(" and "));
     }

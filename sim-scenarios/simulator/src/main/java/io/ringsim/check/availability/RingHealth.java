@@ -22,13 +22,14 @@ import java.util.Set;
 
 /** Derives from the {@link FaultHistory} which nodes and links were able to serve requests, and since when. */
 public final class RingHealth implements RingObserver {
-    /** How long nothing must have changed before a ring counts as settled. Longer than detecting a failed host. */
-    public static final Duration SETTLING = Duration.ofSeconds(30);
+    /** How long a ring must be unchanged before it counts as settled. This exceeds the time to detect a failed host. */
+    public static final Duration SETTLING_TIME = Duration.ofSeconds(30);
 
     /** At least twice the number of gossip rounds that the failure detector needs to mark a silent node down. */
     private static final int DETECTION_ROUNDS = 60;
 
-    private static final double DEFAULT_THRESHOLD = 8;
+    /** Cassandra's default {@code phi_convict_threshold}, for which {@link #DETECTION_ROUNDS} was chosen. */
+    private static final double DEFAULT_PHI_CONVICT_THRESHOLD = 8;
 
     /** The time that a store may take after a disk fault to retry its flushes and work off its backlog. */
     private static final Duration DISK_RECOVERY = Duration.ofSeconds(10);
@@ -48,10 +49,13 @@ public final class RingHealth implements RingObserver {
     private final boolean usesGossip;
     private final Duration detectionTime;
 
-    /** The last time at which a node changed its mode, its process or its marks. */
-    private Duration lastChange = SETTLING.negated();
+    /**
+     * The last time at which a node changed its mode, started or stopped, or marked a peer up or down. The initial
+     * value makes a ring without any change count as settled from time zero.
+     */
+    private Duration lastChangeAt = SETTLING_TIME.negated();
 
-    /** Creates the view of a run, which the caller must register with the ring. */
+    /** Creates the health tracker of a run. The caller must register it as an observer of the ring. */
     public RingHealth(RunHistory history, Model model, MembershipKind membership) {
         this.usesGossip = membership == MembershipKind.GOSSIP;
         this.ring = history.ring();
@@ -63,14 +67,14 @@ public final class RingHealth implements RingObserver {
 
     /** Returns the time within which every node must notice that a peer has failed or recovered. */
     public static Duration detectionTime(Model model) {
-        double rounds = DETECTION_ROUNDS * Math.max(1, model.phiConvictThreshold() / DEFAULT_THRESHOLD);
+        double rounds = DETECTION_ROUNDS * Math.max(1, model.phiConvictThreshold() / DEFAULT_PHI_CONVICT_THRESHOLD);
         var silence = model.plugins().failureDetector().map(ModelPlugins::maxSilence);
         return model.gossipInterval().multipliedBy((long) Math.ceil(rounds)).plus(silence.orElse(Duration.ZERO));
     }
 
-    /** Returns the states of the nodes, all of which are recorded from now on. */
-    NodeTimelines recordAllStates() {
-        rings.watch();
+    /** Starts to record every state of every node, and returns the timelines that receive those states. */
+    NodeTimelines startRecordingStates() {
+        rings.startWatching();
         return rings.timelines();
     }
 
@@ -81,36 +85,37 @@ public final class RingHealth implements RingObserver {
     @Override
     public void onEvent(Duration now, Node.Event event) {
         if (event instanceof Node.ModeChanged) {
-            lastChange = now;
+            lastChangeAt = now;
         }
     }
 
     @Override
     public void onMembershipEvent(Duration now, NodeId node, Membership.Event event) {
         if (event instanceof Membership.PeersUp || event instanceof Membership.PeersDown) {
-            lastChange = now;
+            lastChangeAt = now;
         }
     }
 
     @Override
     public void onProcessChanged(Duration now, NodeInspector node) {
-        lastChange = now;
+        lastChangeAt = now;
     }
 
     /**
-     * Returns whether, since {@link #SETTLING} before the given time, no node has changed its mode, process or marks, and
-     * no fault has affected a running node or a link.
+     * Returns whether the ring has been settled from the given time until now. That is the case if, starting {@link
+     * #SETTLING_TIME} before the given time, no node has changed its mode, started, stopped, or marked a peer up or
+     * down, and no fault has affected a running node or a link.
      */
     public boolean isSettledSince(Duration time) {
-        var since = time.minus(SETTLING);
-        return lastChange.compareTo(since) <= 0
-                && !faults.any(fault -> !HARMLESS_IMPACTS.contains(fault.impact()) && lastedUntil(fault, since));
+        var since = time.minus(SETTLING_TIME);
+        return lastChangeAt.compareTo(since) <= 0
+                && !faults.anyMatch(fault -> !HARMLESS_IMPACTS.contains(fault.impact()) && lastedUntil(fault, since));
     }
 
     /** Returns whether the ring has been settled since the given time, with intact files and all running nodes in service. */
     boolean isAtRestSince(Duration time) {
         return isSettledSince(time)
-                && !faults.any(fault -> fault.impact() == Impact.FILES)
+                && !faults.anyMatch(fault -> fault.impact() == Impact.FILES)
                 && ring.nodes().stream()
                         .filter(node -> node.isPresent() && node.isRunning())
                         .allMatch(node -> node.mode() == Mode.NORMAL && node.isUp());
@@ -123,7 +128,7 @@ public final class RingHealth implements RingObserver {
 
     /** Returns whether a fault has affected the node's process or disk at or after the given time. */
     boolean isAffected(NodeId node, Duration since) {
-        return faults.any(fault -> switch (fault.impact()) {
+        return faults.anyMatch(fault -> switch (fault.impact()) {
             case FILES -> fault.isOn(node);
             case DISK -> fault.isOn(node) && lastedUntil(fault, since.minus(DISK_RECOVERY));
             case PAUSED -> fault.isOn(node) && lastedUntil(fault, since);
@@ -132,66 +137,71 @@ public final class RingHealth implements RingObserver {
     }
 
     /** Returns whether a fault has affected either direction of a link at or after the given time. */
-    boolean isAffected(NodeId one, NodeId other, Duration since) {
-        if (faults.areRequestsDisturbed(one, other, since) || faults.areRequestsDisturbed(other, one, since)) {
+    boolean isAffected(NodeId first, NodeId second, Duration since) {
+        if (faults.areRequestsDisturbed(first, second, since) || faults.areRequestsDisturbed(second, first, since)) {
             return true;
         }
-        return !one.equals(other)
-                && faults.any(fault -> isOnLinks(fault) && lastedUntil(fault, since) && fault.isOn(one, other));
+        return !first.equals(second)
+                && faults.anyMatch(
+                        fault -> isOnLinks(fault) && lastedUntil(fault, since) && fault.isOnLink(first, second));
     }
 
     /** Returns whether a fault on one type of request, such as votes, has acted on a link at or after the given time. */
-    boolean mayLoseVotes(NodeId one, NodeId other, Duration since) {
-        return faults.any(fault -> fault.impact() == Impact.REQUEST_MESSAGES
+    boolean mayLoseVotes(NodeId first, NodeId second, Duration since) {
+        return faults.anyMatch(fault -> fault.impact() == Impact.REQUEST_MESSAGES
                 && fault.hasMatched()
                 && lastedUntil(fault, since)
-                && fault.isOn(one, other));
+                && fault.isOnLink(first, second));
     }
 
     /** Returns whether no message has passed between two nodes from the given time until now. */
-    boolean areSeparated(NodeId one, NodeId other, Duration since) {
-        return faults.any(fault -> isCompleteSince(fault, since)
+    boolean areSeparated(NodeId first, NodeId second, Duration since) {
+        return faults.anyMatch(fault -> isCompleteSplitSince(fault, since)
                 && (fault.impact() == Impact.PAUSED
-                        ? fault.isOn(other)
-                        : fault.links().contains(one, other)));
+                        ? fault.isOn(second)
+                        : fault.links().contains(first, second)));
     }
 
     /**
-     * Returns whether one node's failure detector has had consistent evidence about another from the given time until now:
-     * their link has been intact, or the network split into the same sides. Gossip also depends on the other links, because
-     * a node sends its heartbeats to random peers.
+     * Returns whether the first node's failure detector has had consistent evidence about the second node from the
+     * given time until now. That is the case if their link has been intact all the time, or if the network has been
+     * split into the same sides all the time. With gossip the other links matter too, because heartbeats travel via
+     * random peers.
      */
-    boolean isSteady(NodeId one, NodeId other, Duration since) {
+    boolean isSteady(NodeId first, NodeId second, Duration since) {
         return isLossless
-                && !faults.any(fault -> affectsHeartbeats(fault, one, other)
+                && !faults.anyMatch(fault -> affectsHeartbeats(fault, first, second)
                         && lastedUntil(fault, since)
-                        && !isCompleteSince(fault, since));
+                        && !isCompleteSplitSince(fault, since));
     }
 
-    private boolean affectsHeartbeats(Period fault, NodeId one, NodeId other) {
+    private boolean affectsHeartbeats(Period fault, NodeId first, NodeId second) {
         if (!isOnLinks(fault) && fault.impact() != Impact.PAUSED) {
             return false;
         }
-        return usesGossip || fault.isOn(one, other) || isPaused(fault, one) || isPaused(fault, other);
+        return usesGossip || fault.isOnLink(first, second) || isPaused(fault, first) || isPaused(fault, second);
     }
 
     private static boolean isPaused(Period fault, NodeId node) {
         return fault.impact() == Impact.PAUSED && fault.isOn(node);
     }
 
-    /** Lost membership messages mislead failure detectors as lost packets do. */
+    /**
+     * Returns whether a fault acts on links. A fault that has dropped membership messages counts as well, because it
+     * misleads failure detectors in the same way as packet loss.
+     */
     private static boolean isOnLinks(Period fault) {
         return LINK_IMPACTS.contains(fault.impact())
                 || (fault.impact() == Impact.MEMBERSHIP_MESSAGES && fault.hasMatched());
     }
 
     private static boolean lastedUntil(Period fault, Duration since) {
-        return fault.ended().compareTo(since) >= 0;
+        return fault.endedAt().compareTo(since) >= 0;
     }
 
     /** Returns whether a fault has split all nodes into sides that exchange no message, from the given time until now. */
-    private boolean isCompleteSince(Period fault, Duration since) {
-        if (!fault.isActive() || fault.started().compareTo(since) > 0) {
+    private boolean isCompleteSplitSince(Period fault, Duration since) {
+        if (!fault.isActive() || fault.startedAt().compareTo(since) > 0) {
             return false;
         }
         boolean blocksBothWays = (fault.impact() == Impact.PARTITION || fault.impact() == Impact.HOLD)

@@ -13,15 +13,16 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Determines which reads must survive one silent replica, because they speculate early enough. The rules restate
- * Cassandra's, and use only what the clients have seen.
+ * Determines which reads must succeed despite one unresponsive replica, because speculative retry asks another replica
+ * early enough. The rules restate Cassandra's {@code speculative_retry} policies. They use the latencies that the
+ * clients have observed, and not the coordinator's own histogram.
  */
 final class Speculations {
     /** A histogram rounds a latency up by at most this factor. */
     private static final double ROUNDING = 1.2;
 
     /** The part of the read timeout that must remain for the additional replica. */
-    private static final double REMAINING_MIN = 0.25;
+    private static final double MIN_REMAINING_FRACTION = 0.25;
 
     private final RingInspector ring;
 
@@ -32,30 +33,30 @@ final class Speculations {
         this.ring = ring;
     }
 
-    void ended(ObservedRequest call, NodeId coordinator, Duration latency) {
-        if (call.kind() == RequestType.READ || call.kind().usesPaxos()) {
+    void recordLatency(ObservedRequest request, NodeId coordinator, Duration latency) {
+        if (request.kind() == RequestType.READ || request.kind().usesPaxos()) {
             maxLatencyNanos.merge(coordinator, latency.toNanos(), Math::max);
         }
     }
 
-    /** Returns the latest time at which a request speculates, or empty if it may do so too late or never. */
-    Optional<Duration> delay(ObservedRequest call, Node.State coordinatorState, Duration began) {
-        if (call.kind() != RequestType.READ || call.levels().contains(ConsistencyLevel.EACH_QUORUM)) {
+    /** Returns the longest delay after which a request speculates, or empty if it may do so too late or never. */
+    Optional<Duration> delay(ObservedRequest request, Node.State coordinatorState, Duration began) {
+        if (request.kind() != RequestType.READ || request.levels().contains(ConsistencyLevel.EACH_QUORUM)) {
             return Optional.empty();
         }
         var coordinator = coordinatorState.node();
         var settings = ring.node(coordinator).tuningAt(began).requests();
         var routing = settings.routing();
-        long timeout = settings.readRequestTimeout().toNanos();
+        long timeoutNanos = settings.readRequestTimeout().toNanos();
         boolean isBounded = routing.speculation() == ReadRouting.Speculation.BOUNDED;
-        long measured = isBounded ? 0 : (long) (ROUNDING * maxLatencyNanos.getOrDefault(coordinator, 0L));
+        long measuredNanos = isBounded ? 0 : (long) (ROUNDING * maxLatencyNanos.getOrDefault(coordinator, 0L));
         return coordinatorState
                 .schema()
-                .table(call.table())
+                .table(request.table())
                 .map(table -> table.properties().get("speculative_retry"))
                 .map(SpeculativeRetry::parse)
                 .orElse(routing.speculativeRetry())
-                .delay(percentile -> Duration.ofNanos(Math.max(timeout / 2, measured)))
-                .filter(delay -> delay.toNanos() <= (1 - REMAINING_MIN) * timeout);
+                .delay(percentile -> Duration.ofNanos(Math.max(timeoutNanos / 2, measuredNanos)))
+                .filter(delay -> delay.toNanos() <= (1 - MIN_REMAINING_FRACTION) * timeoutNanos);
     }
 }

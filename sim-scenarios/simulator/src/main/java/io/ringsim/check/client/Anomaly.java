@@ -14,7 +14,7 @@ import java.util.Optional;
 record Anomaly(Violation violation, Optional<Exemption> exemption, boolean isLoss) {
     /** Returns an anomaly that no rule allows. */
     static Anomaly of(Violation violation) {
-        return new Anomaly(violation, Optional.empty(), false);
+        return new Anomaly(violation, Optional.empty(), /* isLoss= */ false);
     }
 
     /** Returns the anomaly of a read that has missed a write, which is a lost write if no replica has it. */

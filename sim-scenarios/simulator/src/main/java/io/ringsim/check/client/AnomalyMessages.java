@@ -15,15 +15,15 @@ import org.jspecify.annotations.Nullable;
 final class AnomalyMessages {
     private AnomalyMessages() {}
 
-    static String of(Attempt read, Found found, String key, Contradiction contradiction) {
-        var text = new StringBuilder(client(read))
+    static String describeContradiction(Attempt read, Found found, String key, Contradiction contradiction) {
+        var text = new StringBuilder(formatClient(read))
                 .append(" read ")
                 .append(key)
                 .append(describeRequest(read))
                 .append(" and found ")
                 .append(describeValue(found, contradiction.source()))
                 .append("; ")
-                .append(names(found.replicas()))
+                .append(formatNodes(found.replicas()))
                 .append(" responded");
         if (contradiction.missing() != null) {
             text.append(". But ").append(describeGuarantee(contradiction.missing()));
@@ -36,23 +36,26 @@ final class AnomalyMessages {
      * Describes a request that succeeded with too few replicas.
      *
      * @param expected the key's replicas
+     * @param required the number of those replicas that had to respond
+     * @param isFutureRing whether those are the replicas after a pending topology change
      */
-    static String tooFew(Attempt attempt, String key, List<NodeId> expected, int required, boolean isFutureRing) {
-        return client(attempt) + (attempt.request() instanceof Write ? " wrote " : " read ") + key
+    static String describeTooFewReplicas(
+            Attempt attempt, String key, List<NodeId> expected, int required, boolean isFutureRing) {
+        return formatClient(attempt) + (attempt.request() instanceof Write ? " wrote " : " read ") + key
                 + describeRequest(attempt)
-                + "; " + names(attempt.replicas()) + " responded. But the level requires " + required
+                + "; " + formatNodes(attempt.replicas()) + " responded. But the level requires " + required
                 + " of the replicas"
-                + (isFutureRing ? " after the pending topology change: " : ": ") + names(expected);
+                + (isFutureRing ? " after the pending topology change: " : ": ") + formatNodes(expected);
     }
 
-    static String unrepaired(Attempt read, Found found, String key, NodeId staleReplica) {
-        return client(read) + " read " + key + describeRequest(read) + " and found value " + found.value() + "; "
-                + names(found.replicas()) + " responded. But " + staleReplica + " does not have that value at "
+    static String describeUnrepairedReplica(Attempt read, Found found, String key, NodeId staleReplica) {
+        return formatClient(read) + " read " + key + describeRequest(read) + " and found value " + found.value() + "; "
+                + formatNodes(found.replicas()) + " responded. But " + staleReplica + " does not have that value at "
                 + Amounts.timestamp(read.ended())
                 + ", although read repair must update all contacted replicas before the read returns";
     }
 
-    private static String client(Attempt attempt) {
+    private static String formatClient(Attempt attempt) {
         return "client " + attempt.client();
     }
 
@@ -70,18 +73,19 @@ final class AnomalyMessages {
         return source.result() instanceof Refused refused
                 ? value + ", although " + source.coordinator() + " had rejected that write at "
                         + Amounts.timestamp(source.ended()) + ": " + refused.reason()
-                : value + ", which " + client(source) + " wrote at " + Amounts.timestamp(source.began());
+                : value + ", which " + formatClient(source) + " wrote at " + Amounts.timestamp(source.began());
     }
 
     private static String describeGuarantee(Guaranteed missing) {
         var proof = missing.proof();
         var version = missing.version();
         if (proof.request() instanceof Write) {
-            return client(proof) + (version.isDeletion() ? " had deleted it" : " had written " + version)
-                    + describeRequest(proof) + ", acknowledged by " + names(proof.replicas()) + " at "
+            return formatClient(proof) + (version.isDeletion() ? " had deleted it" : " had written " + version)
+                    + describeRequest(proof) + ", acknowledged by " + formatNodes(proof.replicas()) + " at "
                     + Amounts.timestamp(proof.ended());
         }
-        return client(proof) + " had read " + version + describeRequest(proof) + " from " + names(proof.replicas());
+        return formatClient(proof) + " had read " + version + describeRequest(proof) + " from "
+                + formatNodes(proof.replicas());
     }
 
     /** Names the responding replicas that the coordinator of a write knew, but that had not acknowledged the write. */
@@ -93,11 +97,11 @@ final class AnomalyMessages {
                 .toList();
         return staleReplicas.isEmpty()
                 ? ""
-                : " (" + proof.coordinator() + " should also have sent that to " + names(staleReplicas) + ")";
+                : " (" + proof.coordinator() + " should also have sent that to " + formatNodes(staleReplicas) + ")";
     }
 
     /** Formats a list of nodes: {@code n1, n2 and n3}. */
-    private static String names(List<NodeId> nodes) {
+    private static String formatNodes(List<NodeId> nodes) {
         if (nodes.isEmpty()) {
             return "no replica";
         }

@@ -31,19 +31,19 @@ public final class CasRegister {
     /** The value of the register before the first write. */
     public static final long EMPTY = CompareAndSet.EMPTY;
 
-    /** A serial read or a conditional write, from its start. */
+    /** A serial read or a conditional write, with a snapshot of the register's history when the request began. */
     static final class Request {
         private final String name;
         private final RequestRef ref;
 
-        /** The position in the chain of the newest value that any response had shown at the start. */
+        /** The position in the chain of the newest value that any response had shown when this request began. */
         private final int floor;
 
-        /** The writes that had timed out at their coordinators at the start, and could still take effect. */
+        /** The writes that had timed out when this request began, and could still take effect. */
         private final List<Request> undecided;
 
-        /** The number of topology changes before the start. */
-        private final int ringChanges;
+        /** The number of topology changes before this request began. */
+        private final int ringChangeCount;
 
         private long expected = EMPTY;
         private long value = EMPTY;
@@ -54,12 +54,12 @@ public final class CasRegister {
         /** The serial request that found the register unchanged after this write had timed out, if any. */
         private @Nullable Request decidedBy;
 
-        private Request(String name, RequestRef ref, int floor, List<Request> undecided, int ringChanges) {
+        private Request(String name, RequestRef ref, int floor, List<Request> undecided, int ringChangeCount) {
             this.name = name;
             this.ref = ref;
             this.floor = floor;
             this.undecided = undecided;
-            this.ringChanges = ringChanges;
+            this.ringChangeCount = ringChangeCount;
         }
     }
 
@@ -69,18 +69,22 @@ public final class CasRegister {
     /** The request whose response first showed each value of the chain. */
     private final Map<Long, Request> firstReaders = new TreeMap<>();
 
-    private final Map<Long, Integer> positions = new TreeMap<>(Collections.singletonMap(EMPTY, 0));
-    private final Map<Long, Request> writes = new TreeMap<>();
+    private final Map<Long, Integer> chainPositions = new TreeMap<>(Collections.singletonMap(EMPTY, 0));
+    private final Map<Long, Request> writesByValue = new TreeMap<>();
     private final List<Request> timedOutWrites = new ArrayList<>();
 
-    /** Returns the newest value that a response has shown, or the value that many writes before it. */
+    /**
+     * Returns a value that responses have shown, or {@link #EMPTY} if there have not been enough writes.
+     *
+     * @param writesAgo zero for the newest value, one for the value that it replaced, and so on
+     */
     long value(int writesAgo) {
         return chain.get(Math.max(0, chain.size() - 1 - writesAgo));
     }
 
     /** Records the start of a serial read. */
-    Request read(String name, RequestRef ref, int ringChanges) {
-        return new Request(name, ref, chain.size() - 1, List.copyOf(timedOutWrites), ringChanges);
+    Request beginRead(String name, RequestRef ref, int ringChangeCount) {
+        return new Request(name, ref, chain.size() - 1, List.copyOf(timedOutWrites), ringChangeCount);
     }
 
     /**
@@ -89,57 +93,60 @@ public final class CasRegister {
      * @param expected a result of {@link #value}
      * @param value a value that no other write has, and not {@link #EMPTY}
      */
-    Request write(String name, RequestRef ref, long expected, long value, int ringChanges) {
-        var write = read(name, ref, ringChanges);
+    Request beginWrite(String name, RequestRef ref, long expected, long value, int ringChangeCount) {
+        var write = beginRead(name, ref, ringChangeCount);
         write.expected = expected;
         write.value = value;
-        writes.put(value, write);
+        writesByValue.put(value, write);
         return write;
     }
 
     /** Checks a write whose condition was met. */
-    Optional<Violation> applied(Request write, int ringChanges) {
-        return extendChain(write, write.value, ringChanges)
+    Optional<Violation> checkApplied(Request write, int ringChangeCount) {
+        return extendChain(write, write.value, ringChangeCount)
                 .map(violation -> withOutcome(write, "was applied", violation));
     }
 
     /** Checks a write whose condition was not met by the current value. */
-    Optional<Violation> notApplied(Request write, long current, int ringChanges) {
-        return exclude(write, "was not applied").or(() -> found(write, current, ringChanges));
+    Optional<Violation> checkNotApplied(Request write, long current, int ringChangeCount) {
+        return markIneffective(write, "was not applied").or(() -> checkFound(write, current, ringChangeCount));
     }
 
     /** Checks a write that failed before its coordinator had made a proposal. */
-    Optional<Violation> rejected(Request write) {
-        return exclude(write, "was rejected");
+    Optional<Violation> checkRejected(Request write) {
+        return markIneffective(write, "was rejected");
     }
 
     /** Records that the coordinator has given up on a write whose proposal some replicas may have accepted. */
-    void timedOut(Request write) {
+    void recordTimeout(Request write) {
         if (write.expected == value(0)) {
             timedOutWrites.add(write);
         }
     }
 
-    /** Checks the value that a serial read, or the condition of a write, found. */
-    Optional<Violation> found(Request request, long value, int ringChanges) {
-        var contradiction = extendChain(request, value, ringChanges).or(() -> checkNotStale(request.floor, value));
+    /**
+     * Records and checks the value that a serial read, or the condition of a write, found. If the value is still the
+     * one that a timed-out write expected, that write is now decided and must not take effect later.
+     */
+    Optional<Violation> checkFound(Request request, long value, int ringChangeCount) {
+        var contradiction = extendChain(request, value, ringChangeCount).or(() -> checkNotStale(request.floor, value));
         for (var write : request.undecided) {
             if (write.expected == value && write.decidedBy == null) {
                 write.decidedBy = request;
                 timedOutWrites.remove(write);
             }
         }
-        return contradiction.map(violation -> withOutcome(request, "found " + text(value), violation));
+        return contradiction.map(violation -> withOutcome(request, "found " + formatValue(value), violation));
     }
 
     /** Checks the value on which all replicas agree, which must include every write that a response has shown. */
-    Optional<Violation> held(long value) {
+    Optional<Violation> checkStored(long value) {
         return checkNotStale(chain.size() - 1, value)
-                .map(violation -> violation.prefixed("found " + text(value) + ", but "));
+                .map(violation -> violation.withPrefix("found " + formatValue(value) + ", but "));
     }
 
     private Optional<Violation> checkNotStale(int floor, long value) {
-        if (positions.getOrDefault(value, floor) >= floor) {
+        if (chainPositions.getOrDefault(value, floor) >= floor) {
             return Optional.empty();
         }
         var earlier = firstToShow(chain.get(floor));
@@ -151,7 +158,8 @@ public final class CasRegister {
         return Objects.requireNonNull(firstReaders.get(value));
     }
 
-    private Optional<Violation> exclude(Request write, String outcome) {
+    /** Records that a write has had no effect, and returns a violation if a request has already read its value. */
+    private Optional<Violation> markIneffective(Request write, String outcome) {
         write.exclusionReason = outcome;
         var reader = firstReaders.get(write.value);
         return reader == null
@@ -161,35 +169,36 @@ public final class CasRegister {
     }
 
     /**
-     * Appends a value to the chain when a response first shows it. As in Cassandra, Paxos state is not streamed to new
-     * replicas, so a timed-out write may be completed after a topology change even if a serial request had decided it.
+     * Appends a value to the chain when a response first shows it, or returns the reason why the value cannot have
+     * taken effect. As in Cassandra, Paxos state is not streamed to new replicas, so a timed-out write may be completed
+     * after a topology change even if a serial request had decided it.
      */
-    private Optional<Violation> extendChain(Request request, long value, int ringChanges) {
-        if (positions.containsKey(value)) {
+    private Optional<Violation> extendChain(Request request, long value, int ringChangeCount) {
+        if (chainPositions.containsKey(value)) {
             return Optional.empty();
         }
-        var write = writes.get(value);
+        var write = writesByValue.get(value);
         if (write == null) {
             return Optional.of(Violation.of(ViolationKind.UNWRITTEN_VALUE_READ, "no client wrote that value"));
         }
         if (write.exclusionReason != null) {
             return violation("the write of that value (" + write.name + ") " + write.exclusionReason, write);
         }
-        if (write.decidedBy != null && write.ringChanges == ringChanges) {
+        if (write.decidedBy != null && write.ringChangeCount == ringChangeCount) {
             return violation(
                     "the write of that value (" + write.name + ") had timed out, and a later request ("
-                            + write.decidedBy.name + ") still found " + text(write.expected),
+                            + write.decidedBy.name + ") still found " + formatValue(write.expected),
                     write,
                     write.decidedBy);
         }
         if (write.expected != value(0)) {
-            long other = chain.get(positions.getOrDefault(write.expected, 0) + 1);
+            long other = chain.get(chainPositions.getOrDefault(write.expected, 0) + 1);
             return violation(
-                    value + " and " + other + " cannot both have replaced " + text(write.expected)
+                    value + " and " + other + " cannot both have replaced " + formatValue(write.expected)
                             + ", and another request (" + firstToShow(other).name + ") returned " + other,
                     firstToShow(other));
         }
-        positions.put(value, chain.size());
+        chainPositions.put(value, chain.size());
         chain.add(value);
         firstReaders.put(value, request);
         timedOutWrites.clear();
@@ -205,10 +214,10 @@ public final class CasRegister {
     private static Violation withOutcome(Request checked, String outcome, Violation reason) {
         var requests = new ArrayList<>(reason.requests());
         requests.add(0, checked.ref);
-        return reason.prefixed(outcome + ", but ").withRequests(requests);
+        return reason.withPrefix(outcome + ", but ").withRequests(requests);
     }
 
-    static String text(long value) {
+    static String formatValue(long value) {
         return value == EMPTY ? "no value" : Long.toString(value);
     }
 }

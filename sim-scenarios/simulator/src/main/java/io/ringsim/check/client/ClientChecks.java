@@ -9,7 +9,10 @@ import java.util.List;
 
 /** The checks of all workloads of a run. Not thread-safe. */
 public final class ClientChecks {
-    /** The number of responses above which the disks are checked only at the end, because each check reads the whole history. */
+    /**
+     * The number of successful responses above which a workload's data on disk is checked only at the end of the run,
+     * because each such check reads the workload's whole history.
+     */
     private static final long EARLY_CHECKS_MAX = 5_000;
 
     private final InvariantChecks invariants;
@@ -24,11 +27,11 @@ public final class ClientChecks {
 
     public void add(WorkloadChecks started) {
         workloads.add(started);
-        invariants.clientsStarted();
+        invariants.onClientsStarted();
     }
 
     /** Returns an unmodifiable view of the checks of each workload, in the order of their starts. */
-    public List<WorkloadChecks> all() {
+    public List<WorkloadChecks> workloads() {
         return Collections.unmodifiableList(workloads);
     }
 
@@ -40,7 +43,7 @@ public final class ClientChecks {
     /** Like {@link #reportResponses}, for the workloads that have a new anomaly. */
     public void reportAnomalies() {
         for (var workload : workloads) {
-            if (workload.hasFindings()) {
+            if (workload.hasUnreportedAnomalies()) {
                 workload.report(invariants, expectsLosses);
             }
         }
@@ -49,14 +52,14 @@ public final class ClientChecks {
     /** Checks the replicas' disks now, because later repairs, streams and deletions would hide a loss. */
     public void checkDisks(WorkloadChecks workload) {
         var replicas = workload.replicaData();
-        invariants.reportEarly(Check.WRITES_ARE_DURABLE, replicas.dropped());
-        invariants.reportEarly(Check.REPAIR_UPDATES_REPLICAS, replicas.missedByRepairs());
+        invariants.reportEarly(Check.WRITES_ARE_DURABLE, replicas.checkDurability());
+        invariants.reportEarly(Check.REPAIR_UPDATES_REPLICAS, replicas.checkRepairs());
     }
 
     /** Returns the running workloads that are still small enough for {@link #checkDisks}. */
-    public List<WorkloadChecks> withFewWrites() {
+    public List<WorkloadChecks> smallRunningWorkloads() {
         return workloads.stream()
-                .filter(workload -> workload.clients().successes() <= EARLY_CHECKS_MAX
+                .filter(workload -> workload.clients().successCount() <= EARLY_CHECKS_MAX
                         && !workload.clients().isDone())
                 .toList();
     }
@@ -66,7 +69,11 @@ public final class ClientChecks {
         workloads.forEach(WorkloadChecks::checkQuorums);
     }
 
-    /** Reports the lost writes that are not violations already, and those of the timeline's statements. */
+    /**
+     * Reports the workloads' lost writes that {@link #reportResponses} has left out, together with the given ones.
+     *
+     * @param ofStatements the lost writes of the CQL statements in the scenario's timeline
+     */
     public void reportLosses(List<Violation> ofStatements) {
         var lost = new ArrayList<Violation>();
         workloads.forEach(workload -> lost.addAll(workload.unreportedLosses(expectsLosses)));

@@ -21,7 +21,10 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** Finds the reads of a workload's main keys that contradict earlier acknowledged writes or reads. */
+/**
+ * Finds the reads that contradict earlier acknowledged writes or reads, using one {@link Register} for each key of a
+ * workload. The partitions of side workloads have their own models.
+ */
 final class ConsistencyChecker {
     /** An anomaly, and the acknowledged write that its read should have seen, if there is one. */
     record Finding(Anomaly anomaly, Optional<Attempt> missed) {}
@@ -29,7 +32,7 @@ final class ConsistencyChecker {
     private final List<String> keys;
     private final List<Register> registers = new ArrayList<>();
 
-    /** The guarantees at the start of each open read. */
+    /** The versions that each open read is guaranteed to see, determined when the read began, by request number. */
     private final Map<Long, List<Register.Guaranteed>> floors = new TreeMap<>();
 
     ConsistencyChecker(List<String> keys, Supplier<ReplicaOverlap> overlap, Register.Losses losses) {
@@ -37,39 +40,40 @@ final class ConsistencyChecker {
         keys.forEach(key -> registers.add(new Register(overlap, losses)));
     }
 
-    private Register register(Attempt attempt) {
+    private Register registerOf(Attempt attempt) {
         return registers.get(attempt.request().key());
     }
 
     /** Notes the start of an attempt. Each request has at most one open attempt. */
-    void began(Attempt attempt) {
+    void onStart(Attempt attempt) {
         if (attempt.request() instanceof Write write) {
-            register(attempt).write(write.version(), attempt);
+            registerOf(attempt).recordWrite(write.version(), attempt);
         } else {
-            floors.put(attempt.request().number(), register(attempt).floor(attempt));
+            floors.put(attempt.request().number(), registerOf(attempt).guaranteesFor(attempt));
         }
     }
 
     /** Notes the end of an attempt, and returns the anomaly in its response, if any. */
-    Optional<Finding> ended(Attempt attempt, boolean isFinalRead) {
+    Optional<Finding> onEnd(Attempt attempt, boolean isFinalRead) {
         if (attempt.request() instanceof Write write) {
-            register(attempt).write(write.version(), attempt);
+            registerOf(attempt).recordWrite(write.version(), attempt);
             return Optional.empty();
         }
         var floor = requireNonNull(floors.remove(attempt.request().number()));
         if (!(attempt.result() instanceof Found found)) {
             return Optional.empty();
         }
-        return register(attempt)
-                .read(attempt, found, floor)
-                .map(contradiction -> finding(attempt, found, contradiction, isFinalRead));
+        return registerOf(attempt)
+                .checkRead(attempt, found, floor)
+                .map(contradiction -> toFinding(attempt, found, contradiction, isFinalRead));
     }
 
-    private Finding finding(Attempt read, Found found, Register.Contradiction contradiction, boolean isFinalRead) {
+    private Finding toFinding(Attempt read, Found found, Register.Contradiction contradiction, boolean isFinalRead) {
         var proof = Optional.ofNullable(contradiction.missing()).map(Register.Guaranteed::proof);
         var contradicted = proof.or(() -> Optional.ofNullable(contradiction.source()));
         var message = (isFinalRead ? "in the final read after the workload, " : "")
-                + AnomalyMessages.of(read, found, keys.get(read.request().key()), contradiction);
+                + AnomalyMessages.describeContradiction(
+                        read, found, keys.get(read.request().key()), contradiction);
         var violation = Violation.of(contradiction.kind(), message, found.replicas())
                 .withRequests(requests(read, contradicted));
         return new Finding(
@@ -81,20 +85,23 @@ final class ConsistencyChecker {
      * Checks blocking read repair: after a single-key read, every contacted replica must have the value that was read.
      * Otherwise a later read could return an older value, although that is rarely observed.
      *
-     * @param values returns the value that a replica has for the key now, or empty if that proves nothing
+     * @param values returns the value that a replica has for the key now, or empty if the replica may have lost or
+     *     deleted the key since the read began
      */
-    Optional<Violation> unrepaired(Attempt read, Function<NodeId, OptionalLong> values) {
-        if (!(read.request() instanceof Read request && read.result() instanceof Found found)
-                || request.from().isPresent()
-                || found.replicas().size() < 2) {
+    Optional<Violation> checkReadRepair(Attempt read, Function<NodeId, OptionalLong> values) {
+        if (!(read.request() instanceof Read request && read.result() instanceof Found found)) {
+            return Optional.empty();
+        }
+        boolean isRangeRead = request.from().isPresent();
+        if (isRangeRead || found.replicas().size() < 2) {
             return Optional.empty();
         }
         for (var replica : found.replicas()) {
-            var held = values.apply(replica);
-            if (held.isPresent() && register(read).isBehind(held.getAsLong(), found.value())) {
-                var message = AnomalyMessages.unrepaired(read, found, keys.get(request.key()), replica);
+            var storedValue = values.apply(replica);
+            if (storedValue.isPresent() && registerOf(read).isBehind(storedValue.getAsLong(), found.value())) {
+                var message = AnomalyMessages.describeUnrepairedReplica(read, found, keys.get(request.key()), replica);
                 return Optional.of(Violation.of(ViolationKind.READ_NOT_REPAIRED, message, replica)
-                        .withRequests(requests(read, register(read).writeOf(found.value()))));
+                        .withRequests(requests(read, registerOf(read).writeOf(found.value()))));
             }
         }
         return Optional.empty();
@@ -108,10 +115,10 @@ final class ConsistencyChecker {
 
     /** Returns whether a read has already shown a write to be lost, or a deletion may have removed it. */
     boolean isLostOrDeleted(Attempt write) {
-        return register(write).isLostOrDeleted(((Write) write.request()).version());
+        return registerOf(write).isLostOrDeleted(((Write) write.request()).version());
     }
 
     boolean mayBeDeleted(Attempt write) {
-        return register(write).mayBeDeleted(((Write) write.request()).version());
+        return registerOf(write).mayBeDeleted(((Write) write.request()).version());
     }
 }

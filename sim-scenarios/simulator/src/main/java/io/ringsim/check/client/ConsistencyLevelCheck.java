@@ -31,7 +31,7 @@ final class ConsistencyLevelCheck {
     /** The largest ring that is checked. The naive computation is too slow for more tokens. */
     public static final int TOKENS_MAX = 1_024;
 
-    /** Enough for the views of all coordinators of a ring with vnodes. */
+    /** The maximum number of cached views and rings, which suffices for all coordinators of a ring with vnodes. */
     private static final int CACHED_MAX = 256;
 
     /** The placement in one ring, with the replicas of the keys that were requested so far. */
@@ -63,28 +63,36 @@ final class ConsistencyLevelCheck {
         }
 
         if (attempt.result() instanceof Found) {
-            return checkInRing(attempt, key, view.ring(), false);
+            return checkInCurrentRing(attempt, key, view);
         }
         if (attempt.result() instanceof Acknowledged) {
-            return checkInRing(attempt, key, view.ring(), false).or(() -> checkInFutureRings(attempt, key, view));
+            return checkInCurrentRing(attempt, key, view).or(() -> checkInFutureRings(attempt, key, view));
         }
         return Optional.empty();
     }
 
+    private Optional<Violation> checkInCurrentRing(Attempt attempt, Key key, RingView view) {
+        return checkInRing(attempt, key, view.ring(), /* isFutureRing= */ false);
+    }
+
+    /**
+     * Checks a write against the ring after each pending topology change. A change that reduces the key's replicas is
+     * skipped: later reads contact a larger fraction of the remaining replicas, so fewer of them need the write.
+     */
     private Optional<Violation> checkInFutureRings(Attempt write, Key key, RingView view) {
         return ringsAfter.computeIfAbsent(view, futureRings).stream()
                 .filter(futureRing -> replicaCount(futureRing, key) >= replicaCount(view.ring(), key))
-                .flatMap(futureRing -> checkInRing(write, key, futureRing, true).stream())
+                .flatMap(futureRing -> checkInRing(write, key, futureRing, /* isFutureRing= */ true).stream())
                 .findFirst();
     }
 
     private Optional<Violation> checkInRing(Attempt attempt, Key key, TokenRing ring, boolean isFutureRing) {
         for (var replicas : replicaGroups(attempt, ring, replicas(ring, key))) {
-            int required = required(attempt.request().level(), replicas.size());
+            int required = requiredResponses(attempt.request().level(), replicas.size());
             if (attempt.replicas().stream().filter(replicas::contains).count() < required) {
-                var name = DataLocation.name(key);
-                var sentence = AnomalyMessages.tooFew(attempt, name, replicas, required, isFutureRing);
-                var violation = Violation.of(ViolationKind.TOO_FEW_REPLICAS, sentence, attempt.coordinator())
+                var name = DataLocation.nameOf(key);
+                var message = AnomalyMessages.describeTooFewReplicas(attempt, name, replicas, required, isFutureRing);
+                var violation = Violation.of(ViolationKind.TOO_FEW_REPLICAS, message, attempt.coordinator())
                         .withRequests(List.of(attempt.ref()));
                 return Optional.of(violation);
             }
@@ -92,10 +100,7 @@ final class ConsistencyLevelCheck {
         return Optional.empty();
     }
 
-    /**
-     * Counts a key's replicas. A change that reduces them is not checked: reads then contact a larger fraction, so
-     * writes need not.
-     */
+    /** Returns the number of replicas that a key has in a ring. */
     private int replicaCount(TokenRing ring, Key key) {
         return replicas(ring, key).size();
     }
@@ -124,20 +129,21 @@ final class ConsistencyLevelCheck {
                 .toList();
     }
 
-    private static int required(ConsistencyLevel level, int replicas) {
+    private static int requiredResponses(ConsistencyLevel level, int replicaCount) {
         return switch (level) {
-            case ONE, LOCAL_ONE -> Math.min(1, replicas);
-            case TWO -> Math.min(2, replicas);
-            case THREE -> Math.min(3, replicas);
-            case ALL -> replicas;
-            default -> replicas / 2 + 1;
+            case ONE, LOCAL_ONE -> Math.min(1, replicaCount);
+            case TWO -> Math.min(2, replicaCount);
+            case THREE -> Math.min(3, replicaCount);
+            case ALL -> replicaCount;
+            default -> replicaCount / 2 + 1;
         };
     }
 
     private List<NodeId> replicas(TokenRing ring, Key key) {
-        var placement = placements.computeIfAbsent(ring, any -> new Placement(NaiveReplicas.in(ring), new HashMap<>()));
+        var placement =
+                placements.computeIfAbsent(ring, any -> new Placement(NaiveReplicas.forRing(ring), new HashMap<>()));
         return placement
                 .replicas()
-                .computeIfAbsent(key, any -> placement.naive().of(replication, key.token()));
+                .computeIfAbsent(key, any -> placement.naive().replicas(replication, key.token()));
     }
 }

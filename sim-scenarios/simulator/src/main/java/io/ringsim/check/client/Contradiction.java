@@ -10,13 +10,13 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * A response that the model of a side workload excludes.
+ * A response that is impossible according to the model of a {@code SideWorkload}.
  *
  * @param missed the acknowledged writes whose absence would explain the response; empty if none would
  */
 record Contradiction(Violation violation, List<Missed> missed) {
     /**
-     * A write at QUORUM.
+     * A write that was acknowledged at QUORUM, and that the response may have missed.
      *
      * @param isIn tests whether a copy of the partition has the write
      */
@@ -26,10 +26,13 @@ record Contradiction(Violation violation, List<Missed> missed) {
         return new Contradiction(violation, List.of());
     }
 
-    /** Returns a copy whose message starts with the given text, and that names a read as the request that went wrong. */
-    Contradiction in(String context, Optional<RequestRef> read) {
+    /**
+     * Returns a copy whose message starts with the given text. The read, if present, becomes the violation's first
+     * request.
+     */
+    Contradiction withContext(String context, Optional<RequestRef> read) {
         var requests = new ArrayList<>(violation.requests());
         read.ifPresent(first -> requests.add(0, first));
-        return new Contradiction(violation.prefixed(context).withRequests(requests), missed);
+        return new Contradiction(violation.withPrefix(context).withRequests(requests), missed);
     }
 }

@@ -18,8 +18,8 @@ import java.util.function.ToLongFunction;
 final class CounterModel {
     private final ToLongFunction<Partition> valueOf;
     private final List<ReadRules.Increment> acknowledgements = new ArrayList<>();
-    private long counted;
-    private long requested;
+    private long acknowledgedCount;
+    private long requestedCount;
 
     /** @param valueOf returns the value of the counter in a copy of its partition */
     CounterModel(ToLongFunction<Partition> valueOf) {
@@ -27,8 +27,8 @@ final class CounterModel {
     }
 
     /** Returns the number of acknowledged increments, the lower bound for a read that starts now. */
-    long counted() {
-        return counted;
+    long acknowledgedCount() {
+        return acknowledgedCount;
     }
 
     /** Returns the sum of the shards in the rows of one counter. */
@@ -39,12 +39,12 @@ final class CounterModel {
                 .sum();
     }
 
-    void count() {
-        requested++;
+    void recordRequest() {
+        requestedCount++;
     }
 
-    void hasCounted(Duration began, Duration now) {
-        counted++;
+    void recordAcknowledgement(Duration began, Duration now) {
+        acknowledgedCount++;
         acknowledgements.add(new ReadRules.Increment(began, now));
     }
 
@@ -57,26 +57,29 @@ final class CounterModel {
         return valueOf.applyAsLong(copy);
     }
 
-    /** Continues from the value that the replicas hold, and returns the violation if they lack an increment. */
+    /**
+     * Resynchronizes the model after the replicas may have lost data, by lowering the acknowledged count to the stored
+     * value. Returns a violation if the stored value was outside the bounds.
+     */
     Optional<Violation> resume(long count) {
-        var violation = foundCount(count, counted);
-        counted = Math.min(counted, count);
+        var violation = checkCount(count, acknowledgedCount);
+        acknowledgedCount = Math.min(acknowledgedCount, count);
         return violation;
     }
 
     /**
      * Checks a counter read against the increments acknowledged before the read and the increments requested so far.
      */
-    Optional<Violation> foundCount(long number, long acknowledged) {
-        if (number < acknowledged) {
+    Optional<Violation> checkCount(long count, long acknowledgedBefore) {
+        if (count < acknowledgedBefore) {
             return Optional.of(Violation.of(
                     ViolationKind.INCREMENT_MISSED,
-                    "found " + number + ", but " + acknowledged + " increments had been acknowledged"));
+                    "found " + count + ", but " + acknowledgedBefore + " increments had been acknowledged"));
         }
-        return number > requested
+        return count > requestedCount
                 ? Optional.of(Violation.of(
                         ViolationKind.INCREMENT_REPEATED,
-                        "found " + number + ", but clients had requested only " + requested + " increments"))
+                        "found " + count + ", but clients had requested only " + requestedCount + " increments"))
                 : Optional.empty();
     }
 }

@@ -32,7 +32,7 @@ import java.util.function.Supplier;
  */
 final class CounterWorkload implements SideWorkload {
     private static final int CLIENTS = 3;
-    private static final Bytes COUNTER = Bytes.utf8("counter");
+    private static final Bytes COUNTER_ROW = Bytes.utf8("counter");
     private static final Bytes COLUMN = Bytes.utf8("value");
 
     private final Workload workload;
@@ -43,8 +43,11 @@ final class CounterWorkload implements SideWorkload {
     private final CounterModel counter = new CounterModel(CounterWorkload::sum);
     private final SerialWorkload register;
 
-    /** The number of times that the model was restarted. The response to an earlier request no longer counts. */
-    private int resumes;
+    /**
+     * The number of times that the model was resynchronized with the replicas after a possible data loss. A response is
+     * ignored if that happened while its request was open.
+     */
+    private int resumeCount;
 
     CounterWorkload(
             Workload workload,
@@ -92,7 +95,7 @@ final class CounterWorkload implements SideWorkload {
 
     @Override
     public Ask next(RequestType type, Key partition, int client, NodeId coordinator, Duration now) {
-        checks.resume(partitions, this::resume);
+        checks.maybeResume(partitions, this::resume);
         var level = SideWorkload.levelOf(type);
         var name = "counter client " + client + ", at " + level + " through " + coordinator + " at "
                 + Amounts.timestamp(now);
@@ -106,28 +109,28 @@ final class CounterWorkload implements SideWorkload {
     }
 
     private Ask increment(ConsistencyLevel level) {
-        int resumesBefore = resumes;
-        var row = Row.of(COUNTER, Cell.live(COLUMN, 0, Bytes.ofLong(1)));
+        int resumeCountAtStart = resumeCount;
+        var row = Row.of(COUNTER_ROW, Cell.live(COLUMN, /* timestamp= */ 0, Bytes.ofLong(1)));
         var increment = Mutation.of(workload.table(), Partition.of(key, row));
         var began = checks.now();
-        counter.count();
+        counter.recordRequest();
         return new Ask(replyTo -> new ClientCommand.Count(increment, level, replyTo), written -> {
-            if (resumes == resumesBefore) {
-                counter.hasCounted(began, checks.now());
+            if (resumeCount == resumeCountAtStart) {
+                counter.recordAcknowledgement(began, checks.now());
             }
             return Done.INSTANCE;
         });
     }
 
     private Ask readCounter(String name, RequestRef request, ConsistencyLevel level) {
-        int resumesBefore = resumes;
-        long acknowledgedBefore = counter.counted();
-        var query = PartitionQuery.named(workload.table(), key, List.of(COUNTER));
+        int resumeCountAtStart = resumeCount;
+        long acknowledgedBefore = counter.acknowledgedCount();
+        var query = PartitionQuery.forClusterings(workload.table(), key, List.of(COUNTER_ROW));
         return new Ask(replyTo -> new ClientCommand.Read(query, level, replyTo), outcome -> {
             long count = sum(((ReadOutcome.Found) outcome).partition());
-            var violation = counter.foundCount(count, acknowledgedBefore);
-            if (violation.isPresent() && resumes == resumesBefore) {
-                var named = violation.get().prefixed(name + ", ").withRequests(List.of(request));
+            var violation = counter.checkCount(count, acknowledgedBefore);
+            if (violation.isPresent() && resumeCount == resumeCountAtStart) {
+                var named = violation.get().withPrefix(name + ", ").withRequests(List.of(request));
                 checks.reportCounter(
                         partitions.get(0), named, counter, count, acknowledgedBefore, Optional.of(request));
             }
@@ -135,16 +138,17 @@ final class CounterWorkload implements SideWorkload {
         });
     }
 
+    /** Resynchronizes the register and the counter with the replicas' data, and reports any writes that were lost. */
     private void resume(PartitionId partition, Partition agreedCopy) {
-        resumes++;
-        var name = checks.inspectionOf(partition);
-        long acknowledgedBefore = counter.counted();
+        resumeCount++;
+        var name = checks.describeInspection(partition);
+        long acknowledgedBefore = counter.acknowledgedCount();
         register.resume(agreedCopy)
-                .ifPresent(lost -> checks.reportRegister(partition, lost.prefixed(name), Optional.empty()));
+                .ifPresent(lost -> checks.reportRegister(partition, lost.withPrefix(name), Optional.empty()));
         counter.resume(sum(agreedCopy))
                 .ifPresent(lost -> checks.reportCounter(
                         partition,
-                        lost.prefixed(name),
+                        lost.withPrefix(name),
                         counter,
                         sum(agreedCopy),
                         acknowledgedBefore,
@@ -154,7 +158,7 @@ final class CounterWorkload implements SideWorkload {
     /** Returns the sum of the counter's shards. */
     private static long sum(Partition partition) {
         return CounterModel.sum(partition.rows().stream()
-                .filter(row -> row.clustering().equals(COUNTER))
+                .filter(row -> row.clustering().equals(COUNTER_ROW))
                 .toList());
     }
 }

@@ -31,27 +31,27 @@ final class QueueRows {
 
     private long lastRow;
 
-    /** Returns the number of the next row to insert. Until {@link #wasPut}, a read may or may not return the row. */
-    long put() {
+    /** Returns the number of the next row to insert. Until {@link #completeInsert}, a read may or may not return the row. */
+    long beginInsert() {
         return ++lastRow;
     }
 
-    void wasPut(long row, Write write) {
+    void completeInsert(long row, Write write) {
         writes.put(row, write);
         presentRows.add(row);
     }
 
     /**
-     * Returns the oldest acknowledged row, which is about to be deleted. Until {@link #wasTaken}, a read may or may not
+     * Returns the oldest acknowledged row, which is about to be deleted. Until {@link #completeDelete}, a read may or may not
      * return the row.
      */
-    long take() {
+    long beginDelete() {
         long row = presentRows.first();
         presentRows.remove(row);
         return row;
     }
 
-    void wasTaken(long row, Write write) {
+    void completeDelete(long row, Write write) {
         writes.put(row, write);
         deletedRows.add(row);
     }
@@ -61,16 +61,19 @@ final class QueueRows {
         return presentRows.size();
     }
 
-    /** Continues from the rows that the replicas hold, and returns the violation if they lack a write. */
+    /**
+     * Resynchronizes the model with the rows that the replicas hold after a possible data loss. Returns a contradiction
+     * if the replicas lack an acknowledged insertion or deletion.
+     */
     Optional<Contradiction> resume(List<Long> rows) {
-        var violation = read(rows);
+        var violation = checkRead(rows);
         presentRows.retainAll(rows);
         rows.forEach(deletedRows::remove);
         return violation;
     }
 
     /** Checks the rows from all pages of a read, and returns the violation, if any. */
-    Optional<Contradiction> read(List<Long> rows) {
+    Optional<Contradiction> checkRead(List<Long> rows) {
         var returnedRows = new TreeSet<Long>();
         for (long row : rows) {
             if (row < 1 || row > lastRow || !returnedRows.add(row)) {

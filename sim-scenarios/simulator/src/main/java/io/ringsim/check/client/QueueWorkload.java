@@ -48,9 +48,11 @@ final class QueueWorkload implements SideWorkload {
     /** A queue of this length is as likely to grow as to shrink. */
     private static final int BALANCED_LENGTH = 8;
 
-    private static final int PAGE_MAX = 4;
+    private static final int PAGE_SIZE_MAX = 4;
     private static final Bytes COLUMN = Bytes.utf8("value");
-    static final String ROW = "queued ";
+    /** The prefix of each clustering key, which the row's number follows. */
+    static final String ROW_PREFIX = "queued ";
+
     private static final long ROW_MAX = 999_999_999;
 
     private static final String FORWARDS = "forwards";
@@ -74,7 +76,7 @@ final class QueueWorkload implements SideWorkload {
     private final List<Queue> queues;
     private final List<PartitionId> partitions;
     private final SideChecks checks;
-    private long timestamp;
+    private long lastTimestamp;
 
     QueueWorkload(Workload workload, Partitioner partitioner, Randomness random, Clock clock, SideChecks checks) {
         this.workload = workload;
@@ -123,15 +125,18 @@ final class QueueWorkload implements SideWorkload {
 
     @Override
     public Ask next(RequestType type, Key partition, int client, NodeId coordinator, Duration now) {
-        checks.resume(partitions, this::resume);
+        checks.maybeResume(partitions, this::resume);
         var queue = queueOf(partition);
         return type.isRead() ? read(queue, coordinator, now) : write(queue, new RequestRef(coordinator, now));
     }
 
-    private void resume(PartitionId partition, Partition held) {
-        var lost = queueOf(partition.key()).rows().resume(numbers(held));
+    /** Resynchronizes the model of a queue with the replicas' data, and reports any write that was lost. */
+    private void resume(PartitionId partition, Partition agreedCopy) {
+        var lost = queueOf(partition.key()).rows().resume(liveRowNumbers(agreedCopy));
         lost.ifPresent(contradiction -> checks.report(
-                partition, contradiction.in(checks.inspectionOf(partition), Optional.empty()), Optional.empty()));
+                partition,
+                contradiction.withContext(checks.describeInspection(partition), Optional.empty()),
+                Optional.empty()));
     }
 
     private Queue queueOf(Key key) {
@@ -142,53 +147,58 @@ final class QueueWorkload implements SideWorkload {
     }
 
     private Ask write(Queue queue, RequestRef request) {
-        timestamp = Math.max(timestamp + 1, ChronoUnit.MICROS.between(Instant.EPOCH, clock.instant()));
+        lastTimestamp = Math.max(lastTimestamp + 1, ChronoUnit.MICROS.between(Instant.EPOCH, clock.instant()));
         var rows = queue.rows();
-        boolean isPut = random.nextInt(2 * BALANCED_LENGTH) >= rows.size();
-        long number = isPut ? rows.put() : rows.take();
-        long writeTimestamp = timestamp;
-        var row = isPut
-                ? Row.of(name(number), Cell.live(COLUMN, timestamp, Bytes.ofLong(number)))
-                : Row.deleted(name(number), new Deletion(timestamp, nowSeconds()));
+        boolean isInsert = random.nextInt(2 * BALANCED_LENGTH) >= rows.size();
+        long number = isInsert ? rows.beginInsert() : rows.beginDelete();
+        long writeTimestamp = lastTimestamp;
+        var row = isInsert
+                ? Row.of(clusteringOf(number), Cell.live(COLUMN, lastTimestamp, Bytes.ofLong(number)))
+                : Row.deleted(clusteringOf(number), new Deletion(lastTimestamp, nowSeconds()));
         var mutation = Mutation.of(workload.table(), Partition.of(queue.key(), row));
         return new Ask(replyTo -> new ClientCommand.Write(mutation, ConsistencyLevel.QUORUM, replyTo), written -> {
             var write = new QueueRows.Write(request, checks.now(), writeTimestamp);
-            if (isPut) {
-                rows.wasPut(number, write);
+            if (isInsert) {
+                rows.completeInsert(number, write);
             } else {
-                rows.wasTaken(number, write);
+                rows.completeDelete(number, write);
             }
             return Done.INSTANCE;
         });
     }
 
     private Ask read(Queue queue, NodeId coordinator, Duration now) {
-        int page = 1 + random.nextInt(PAGE_MAX);
+        int pageSize = 1 + random.nextInt(PAGE_SIZE_MAX);
         var direction = random.pick(List.of(FORWARDS, BACKWARDS, AS_RANGE));
-        var pagedRead = new PagedRead(queue, coordinator, direction + " in pages of " + page, now, new ArrayList<>());
+        var pagedRead =
+                new PagedRead(queue, coordinator, direction + " in pages of " + pageSize, now, new ArrayList<>());
         if (!direction.equals(AS_RANGE)) {
-            return readRows(pagedRead, between(0, ROW_MAX), direction.equals(BACKWARDS), page);
+            return readRows(pagedRead, sliceBetween(0, ROW_MAX), direction.equals(BACKWARDS), pageSize);
         }
         var range = new TokenRange(partitioner.minimum(), queue.key().token());
-        var slices = List.of(between(0, ROW_MAX));
+        var slices = List.of(sliceBetween(0, ROW_MAX));
         return readRange(
                 pagedRead,
-                new RangeQuery(workload.table(), range, Optional.empty(), slices, List.of(), Integer.MAX_VALUE, page));
+                new RangeQuery(
+                        workload.table(), range, Optional.empty(), slices, List.of(), Integer.MAX_VALUE, pageSize));
     }
 
-    private Ask readRows(PagedRead pagedRead, Slice remainingRows, boolean isBackwards, int page) {
+    private Ask readRows(PagedRead pagedRead, Slice remainingRows, boolean isBackwards, int pageSize) {
         var query = new PartitionQuery(
-                workload.table(), pagedRead.queue().key(), List.of(remainingRows), List.of(), isBackwards, page);
+                workload.table(), pagedRead.queue().key(), List.of(remainingRows), List.of(), isBackwards, pageSize);
         return new Ask(replyTo -> new ClientCommand.Read(query, ConsistencyLevel.QUORUM, replyTo), outcome -> {
-            var rows = numbers(((ReadOutcome.Found) outcome).partition());
+            var rows = liveRowNumbers(((ReadOutcome.Found) outcome).partition());
             rows.sort(isBackwards ? Comparator.reverseOrder() : Comparator.naturalOrder());
             pagedRead.rows().addAll(rows);
-            if (rows.size() < page) {
+            if (rows.size() < pageSize) {
                 return check(pagedRead);
             }
             long last = rows.get(rows.size() - 1);
             return readRows(
-                    pagedRead, isBackwards ? between(0, last - 1) : between(last + 1, ROW_MAX), isBackwards, page);
+                    pagedRead,
+                    isBackwards ? sliceBetween(0, last - 1) : sliceBetween(last + 1, ROW_MAX),
+                    isBackwards,
+                    pageSize);
         });
     }
 
@@ -198,39 +208,42 @@ final class QueueWorkload implements SideWorkload {
             page.partitions().stream()
                     .filter(partition ->
                             partition.key().equals(pagedRead.queue().key()))
-                    .forEach(partition -> pagedRead.rows().addAll(numbers(partition)));
+                    .forEach(partition -> pagedRead.rows().addAll(liveRowNumbers(partition)));
             return page.next().<Step>map(next -> readRange(pagedRead, next)).orElseGet(() -> check(pagedRead));
         });
     }
 
     private Step check(PagedRead pagedRead) {
         var key = pagedRead.queue().key();
-        pagedRead.queue().rows().read(pagedRead.rows()).ifPresent(contradiction -> {
+        var contradiction = pagedRead.queue().rows().checkRead(pagedRead.rows());
+        if (contradiction.isPresent()) {
             var read = Optional.of(new RequestRef(pagedRead.coordinator(), pagedRead.began()));
             var context =
-                    "a client read " + DataLocation.name(key) + " " + pagedRead.description() + ", at QUORUM through "
+                    "a client read " + DataLocation.nameOf(key) + " " + pagedRead.description() + ", at QUORUM through "
                             + pagedRead.coordinator() + " at " + Amounts.timestamp(pagedRead.began()) + ", and ";
-            checks.report(new PartitionId(workload.table(), key), contradiction.in(context, read), read);
-        });
+            checks.report(
+                    new PartitionId(workload.table(), key), contradiction.get().withContext(context, read), read);
+        }
         return Done.INSTANCE;
     }
 
-    private List<Long> numbers(Partition partition) {
+    private List<Long> liveRowNumbers(Partition partition) {
         var numbers = new ArrayList<Long>();
-        partition.rows().stream()
-                .filter(row -> row.isLive(nowSeconds()))
-                .forEach(row ->
-                        numbers.add(Long.valueOf(row.clustering().toUtf8().substring(ROW.length()))));
+        for (var row : partition.rows()) {
+            if (row.isLive(nowSeconds())) {
+                numbers.add(Long.valueOf(row.clustering().toUtf8().substring(ROW_PREFIX.length())));
+            }
+        }
         return numbers;
     }
 
-    private static Slice between(long first, long last) {
-        return new Slice(Position.before(name(first)), Position.after(name(last)));
+    private static Slice sliceBetween(long first, long last) {
+        return new Slice(Position.before(clusteringOf(first)), Position.after(clusteringOf(last)));
     }
 
     /** Returns a row's clustering key, zero-padded so that rows sort in numeric order. */
-    private static Bytes name(long row) {
-        return Bytes.utf8(String.format(Locale.ROOT, "%s%09d", ROW, row));
+    private static Bytes clusteringOf(long row) {
+        return Bytes.utf8(String.format(Locale.ROOT, "%s%09d", ROW_PREFIX, row));
     }
 
     private long nowSeconds() {

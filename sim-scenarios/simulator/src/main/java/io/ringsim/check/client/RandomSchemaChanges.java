@@ -1,6 +1,6 @@
 package io.ringsim.check.client;
 
-import static io.ringsim.workload.TableRequests.quoted;
+import static io.ringsim.workload.TableRequests.quotedName;
 
 import io.ringsim.data.TableId;
 import io.ringsim.runtime.FaultChoices;
@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Generates the schema changes of a {@link StatementWorkload} that must not change the result of any query. Each statement
- * can be repeated after an unknown outcome.
+ * Generates schema changes for a {@link StatementWorkload}. None of them may change the result of a query. Each
+ * statement is idempotent, so that it can be retried after an unknown outcome.
  */
 final class RandomSchemaChanges {
     /** The values of each table option, except {@code default_time_to_live} and {@code gc_grace_seconds}. */
@@ -42,7 +42,7 @@ final class RandomSchemaChanges {
     }
 
     /** Returns the text after {@code WITH}, with a value for about half of the options. */
-    String options() {
+    String nextOptions() {
         var chosen = new ArrayList<String>();
         for (var values : FaultChoices.subset(OPTIONS, random)) {
             chosen.add(random.pick(values));
@@ -51,9 +51,10 @@ final class RandomSchemaChanges {
     }
 
     /** Returns statements to execute in order, after which the table has the same columns again. */
-    List<String> next() {
-        var alter = "ALTER TABLE " + quoted(table);
-        var other = quoted(new TableId(table.keyspace(), table.table() + "_spare"));
+    List<String> nextStatements() {
+        var alter = "ALTER TABLE " + quotedName(table);
+        var other = quotedName(new TableId(table.keyspace(), table.table() + "_spare"));
+        // Half of the six cases change the options.
         return switch (random.nextInt(6)) {
             case 0 -> List.of(alter + " ADD IF NOT EXISTS spare int", alter + " DROP IF EXISTS spare");
             case 1 ->
@@ -67,7 +68,7 @@ final class RandomSchemaChanges {
                         "CREATE TABLE IF NOT EXISTS " + other + " (a int PRIMARY KEY)",
                         "ALTER TABLE IF EXISTS " + other + " RENAME IF EXISTS a TO b",
                         "DROP TABLE IF EXISTS " + other);
-            default -> List.of(alter + " WITH " + options());
+            default -> List.of(alter + " WITH " + nextOptions());
         };
     }
 }

@@ -23,7 +23,10 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** Generates the writes and queries of a {@link StatementWorkload}, each as CQL and in the terms of the model. */
+/**
+ * Generates the writes and queries of a {@link StatementWorkload}, each both as CQL and as input for {@link
+ * TableModel}.
+ */
 final class RandomStatements {
 
     private static final String COLUMNS =
@@ -35,16 +38,19 @@ final class RandomStatements {
     /** A query and its text. */
     record Select(String cql, Query query) {}
 
-    private static final int ROWS = 4;
+    private static final int ROW_COUNT = 4;
 
     /** The number of distinct values, which is small so that an index lists several rows under each. */
-    private static final int VALUES = 3;
+    private static final int VALUE_COUNT = 3;
 
     private static final int TTL_SECONDS_MAX = 30;
     private static final double TTL_PROBABILITY = 0.3;
 
     /** The probability that a query has each optional clause. */
     private static final double CLAUSE_PROBABILITY = 0.25;
+
+    /** The sum of the weights of all kinds of writes. */
+    private static final int TOTAL_WRITE_WEIGHT = 16;
 
     /** The number of consecutive timestamps from which a write picks one, so that older data also arrives later. */
     private static final int TIMESTAMP_WINDOW = 4;
@@ -57,19 +63,22 @@ final class RandomStatements {
     private final Duration defaultTtl;
     private final int timestampWindow;
     private final Randomness random;
-    private final List<Long> timestamps = new ArrayList<>();
+    /** The unused timestamps from which the next write picks one. */
+    private final List<Long> unusedTimestamps = new ArrayList<>();
+
     private long lastTimestamp;
 
     RandomStatements(TableId table, Duration gcGrace, Randomness random) {
         this.gcGrace = gcGrace;
         this.defaultTtl = Duration.ofSeconds(random.withProbability(TTL_PROBABILITY) ? ttlSeconds(random) : 0);
-        // A write that is older than a purged tombstone would rightly be visible.
+        // With a short gc_grace, timestamps must only increase. A write that arrived after a newer tombstone had been
+        // purged would be visible, which is correct but contradicts the model.
         this.timestampWindow = gcGrace.compareTo(TableOptions.defaults().gcGrace()) < 0 ? 1 : TIMESTAMP_WINDOW;
-        this.table = TableRequests.quoted(table);
+        this.table = TableRequests.quotedName(table);
         this.random = random;
     }
 
-    /** Picks mostly short times, so that values also expire in a short run. */
+    /** Returns a random TTL. Most are short, so that values also expire in a short run. */
     private static long ttlSeconds(Randomness random) {
         return Math.round(FaultChoices.logUniform(1, TTL_SECONDS_MAX, random));
     }
@@ -80,60 +89,101 @@ final class RandomStatements {
                 + gcGrace.toSeconds();
     }
 
-    Write write(Key key, Duration now) {
-        long timestamp = nextTimestamp();
-        var ttl = nextTtl();
-        var using = " USING TIMESTAMP " + timestamp;
-        var usingTtl = using + (ttl.equals(defaultTtl) ? "" : " AND TTL " + ttl.toSeconds());
-        int id = upTo(ROWS);
-        int value = upTo(VALUES);
-        var column = random.pick(Column.SELECTED);
-        var partition = " WHERE key = " + literal(key);
-        var cell = column == Column.OWNER ? partition : partition + " AND id = " + id;
-
+    /** Returns an INSERT, UPDATE or DELETE in one partition. */
+    Write nextWrite(Key key, Duration now) {
+        var write = new WriteBuilder(key);
         // The number of cases is the weight of each kind of statement.
-        var values = new LinkedHashMap<Cell, Integer>();
-        var cql = switch (random.nextInt(16)) {
-            case 0, 1, 2, 3, 4 -> {
-                int tag = upTo(VALUES);
-                values.put(new Cell(key, id, Column.MARKER), 1);
-                values.put(new Cell(key, id, Column.COLOR), value);
-                values.put(new Cell(key, id, Column.FIRST_TAG), tag);
-                values.put(new Cell(key, id, Column.SECOND_TAG), NULL);
-                yield "INSERT INTO " + table + " (key, id, color, tags) VALUES (" + literal(key) + ", " + id + ", "
-                        + value + ", {1: " + tag + "})" + usingTtl;
-            }
-            case 5, 6 -> {
-                values.put(new Cell(key, id, column), NULL);
-                yield "DELETE " + column + " FROM " + table + using + cell;
-            }
-            case 7 -> {
-                clear(values, key, id, id);
-                yield "DELETE FROM " + table + using + partition + " AND id = " + id;
-            }
-            case 8 -> {
-                clear(values, key, id, id + 1);
-                yield "DELETE FROM " + table + using + partition + " AND id >= " + id + " AND id < " + (id + 2);
-            }
-            case 9 -> {
-                clear(values, key, 1, ROWS);
-                values.put(new Cell(key, STATIC_ROW, Column.OWNER), NULL);
-                yield "DELETE FROM " + table + using + partition;
-            }
-            default -> {
-                values.put(new Cell(key, id, column), value);
-                yield "UPDATE " + table + usingTtl + " SET " + column + " = " + value + cell;
-            }
+        String cql = switch (random.nextInt(TOTAL_WRITE_WEIGHT)) {
+            case 0, 1, 2, 3, 4 -> write.insertRow();
+            case 5, 6 -> write.deleteCell();
+            case 7 -> write.deleteRow();
+            case 8 -> write.deleteTwoRows();
+            case 9 -> write.deletePartition();
+            default -> write.updateCell();
         };
-        return new Write(cql, key, timestamp, values, ttl, now);
+        return new Write(cql, key, write.timestamp, write.values, write.ttl, now);
+    }
+
+    /** The random parameters of one write. Each kind of statement records the cells that it sets, and returns its CQL. */
+    private final class WriteBuilder {
+        private final Key key;
+        private final long timestamp = nextTimestamp();
+        private final Duration ttl = nextTtl();
+        private final int id = randomUpTo(ROW_COUNT);
+        private final int value = randomUpTo(VALUE_COUNT);
+        private final Column column = random.pick(Column.SELECTED);
+        private final Map<Cell, Integer> values = new LinkedHashMap<>();
+
+        WriteBuilder(Key key) {
+            this.key = key;
+        }
+
+        String insertRow() {
+            int tag = randomUpTo(VALUE_COUNT);
+            values.put(new Cell(key, id, Column.MARKER), 1);
+            values.put(new Cell(key, id, Column.COLOR), value);
+            values.put(new Cell(key, id, Column.FIRST_TAG), tag);
+            values.put(new Cell(key, id, Column.SECOND_TAG), NULL);
+            return "INSERT INTO " + table + " (key, id, color, tags) VALUES (" + literal(key) + ", " + id + ", " + value
+                    + ", {1: " + tag + "})" + usingTimestampAndTtl();
+        }
+
+        String updateCell() {
+            values.put(new Cell(key, id, column), value);
+            return "UPDATE " + table + usingTimestampAndTtl() + " SET " + column + " = " + value + whereCell();
+        }
+
+        String deleteCell() {
+            values.put(new Cell(key, id, column), NULL);
+            return "DELETE " + column + " FROM " + table + usingTimestamp() + whereCell();
+        }
+
+        String deleteRow() {
+            putRowDeletions(values, key, id, id);
+            return deleteFromPartition() + " AND id = " + id;
+        }
+
+        String deleteTwoRows() {
+            putRowDeletions(values, key, id, id + 1);
+            return deleteFromPartition() + " AND id >= " + id + " AND id < " + (id + 2);
+        }
+
+        String deletePartition() {
+            putRowDeletions(values, key, 1, ROW_COUNT);
+            values.put(new Cell(key, STATIC_ROW, Column.OWNER), NULL);
+            return deleteFromPartition();
+        }
+
+        private String deleteFromPartition() {
+            return "DELETE FROM " + table + usingTimestamp() + wherePartition();
+        }
+
+        private String usingTimestamp() {
+            return " USING TIMESTAMP " + timestamp;
+        }
+
+        private String usingTimestampAndTtl() {
+            return usingTimestamp() + (ttl.equals(defaultTtl) ? "" : " AND TTL " + ttl.toSeconds());
+        }
+
+        private String wherePartition() {
+            return " WHERE key = " + literal(key);
+        }
+
+        /**
+         * Returns the WHERE clause for the chosen cell. The static column belongs to the partition, so it needs no id.
+         */
+        private String whereCell() {
+            return column == Column.OWNER ? wherePartition() : wherePartition() + " AND id = " + id;
+        }
     }
 
     private long nextTimestamp() {
-        while (timestamps.size() < timestampWindow) {
+        while (unusedTimestamps.size() < timestampWindow) {
             lastTimestamp += TIMESTAMP_STEP;
-            timestamps.add(lastTimestamp);
+            unusedTimestamps.add(lastTimestamp);
         }
-        return timestamps.remove(random.nextInt(timestampWindow));
+        return unusedTimestamps.remove(random.nextInt(timestampWindow));
     }
 
     private Duration nextTtl() {
@@ -142,7 +192,7 @@ final class RandomStatements {
         return random.withProbability(TTL_PROBABILITY) ? defaultTtl : explicitTtl;
     }
 
-    private static void clear(Map<Cell, Integer> values, Key key, int first, int last) {
+    private static void putRowDeletions(Map<Cell, Integer> values, Key key, int first, int last) {
         for (int id = first; id <= last; id++) {
             for (var column : Column.REGULAR) {
                 values.put(new Cell(key, id, column), NULL);
@@ -151,33 +201,34 @@ final class RandomStatements {
     }
 
     /** Returns a query of one partition. */
-    Select read(Key key) {
+    Select nextRead(Key key) {
         return select(List.of(key), List.of("key = " + literal(key)), Optional.empty(), random.nextBoolean());
     }
 
     /** Returns a query of all partitions, given in token order. Most are restricted by a column that may be indexed. */
-    Select scan(List<Key> keys) {
-        var filter = Optional.of(new Filter(random.pick(Column.SELECTED), upTo(VALUES)))
+    Select nextScan(List<Key> keys) {
+        var filter = Optional.of(new Filter(random.pick(Column.SELECTED), randomUpTo(VALUE_COUNT)))
                 .filter(any -> !random.withProbability(CLAUSE_PROBABILITY));
         var relations = filter.stream().map(wanted -> wanted.column() + " = " + wanted.value());
-        return select(keys, relations.toList(), filter, false);
+        return select(keys, relations.toList(), filter, /* isReversed= */ false);
     }
 
     private Select select(List<Key> keys, List<String> relations, Optional<Filter> filter, boolean isReversed) {
         var where = new ArrayList<>(relations);
         boolean isSlice = random.withProbability(CLAUSE_PROBABILITY);
-        int first = isSlice ? upTo(ROWS) : 1;
-        int last = isSlice ? first + random.nextInt(2) : ROWS;
+        int first = isSlice ? randomUpTo(ROW_COUNT) : 1;
+        int last = isSlice ? first + random.nextInt(2) : ROW_COUNT;
         if (isSlice) {
             where.add(first == last ? "id = " + first : "id > " + (first - 1) + " AND id <= " + last);
         }
         var ids = IntStream.rangeClosed(first, last)
                 .mapToObj(id -> isReversed ? first + last - id : id)
                 .collect(Collectors.toCollection(ArrayList::new));
-        if (!isSlice && filter.map(Filter::column).orElse(Column.OWNER) == Column.OWNER) {
+        boolean filtersRegularColumn = filter.isPresent() && filter.get().column() != Column.OWNER;
+        if (!isSlice && !filtersRegularColumn) {
             ids.add(STATIC_ROW);
         }
-        var query = new Query(keys, ids, filter, limit(), limit());
+        var query = new Query(keys, ids, filter, nextLimit(), nextLimit());
         var cql = "SELECT key, id, color, tags[1], tags[2], owner FROM " + table
                 + (where.isEmpty() ? "" : " WHERE " + String.join(" AND ", where))
                 + (isReversed ? " ORDER BY id DESC" : "")
@@ -187,12 +238,12 @@ final class RandomStatements {
         return new Select(cql + " ALLOW FILTERING", query);
     }
 
-    /** Returns a limit or a page size: a few rows, or all. */
-    int limit() {
-        return random.withProbability(CLAUSE_PROBABILITY) ? upTo(ROWS) : Integer.MAX_VALUE;
+    /** Returns a random limit or page size: either a few rows, or {@link Integer#MAX_VALUE} for no limit. */
+    int nextLimit() {
+        return random.withProbability(CLAUSE_PROBABILITY) ? randomUpTo(ROW_COUNT) : Integer.MAX_VALUE;
     }
 
-    private int upTo(int max) {
+    private int randomUpTo(int max) {
         return 1 + random.nextInt(max);
     }
 

@@ -43,11 +43,11 @@ public final class Register {
      */
     record Guaranteed(Version version, Attempt proof) {}
 
-    /** What has happened to the replicas of the key. */
+    /** Answers the register's questions about data that the replicas of the key may have lost. */
     interface Losses {
 
         /** Returns why a read may miss the value of a failed write that an earlier read has returned. */
-        default Optional<Exemption> failedWrite(Attempt write, Attempt earlierRead, Attempt read) {
+        default Optional<Exemption> excuseFailedWrite(Attempt write, Attempt earlierRead, Attempt read) {
             return Optional.empty();
         }
 
@@ -55,7 +55,7 @@ public final class Register {
         boolean mayHaveLostCopy(Guaranteed guarantee);
 
         /** Returns why a read that has just ended may miss the version. */
-        Optional<Exemption> mayMiss(Guaranteed guarantee, Attempt read);
+        Optional<Exemption> excuseMiss(Guaranteed guarantee, Attempt read);
 
         /** Returns whether any replica has the version, or a greater one, now. */
         boolean isOnAnyReplica(Guaranteed guarantee);
@@ -75,7 +75,8 @@ public final class Register {
             Optional<Exemption> exemption,
             boolean isLoss) {
         private static Optional<Contradiction> of(ViolationKind kind, @Nullable Attempt source) {
-            return Optional.of(new Contradiction(kind, source, null, Optional.empty(), false));
+            return Optional.of(
+                    new Contradiction(kind, source, /* missing= */ null, Optional.empty(), /* isLoss= */ false));
         }
     }
 
@@ -86,7 +87,8 @@ public final class Register {
     private static final class VersionWrites {
         private final Version version;
         private Attempt attempt;
-        private boolean isSent;
+        /** Whether an earlier attempt had an unknown outcome, so that its value may have reached a replica. */
+        private boolean mayHaveReachedReplica;
 
         private VersionWrites(Version version, Attempt first) {
             this.version = version;
@@ -94,14 +96,15 @@ public final class Register {
         }
 
         private void addAttempt(Attempt next) {
-            isSent |= attempt.result() instanceof Indeterminate || attempt.result() == ClientTimeout.INSTANCE;
+            mayHaveReachedReplica |=
+                    attempt.result() instanceof Indeterminate || attempt.result() == ClientTimeout.INSTANCE;
             if (!(attempt.result() instanceof Acknowledged)) {
                 attempt = next;
             }
         }
 
         private boolean mayBeRead() {
-            return isSent || !(attempt.result() instanceof Refused);
+            return mayHaveReachedReplica || !(attempt.result() instanceof Refused);
         }
     }
 
@@ -119,7 +122,7 @@ public final class Register {
     }
 
     /** Records the start or end of a write. Its value may be read as soon as the write has started. */
-    void write(Version version, Attempt attempt) {
+    void recordWrite(Version version, Attempt attempt) {
         var versionWrites = writesByValue.computeIfAbsent(version.number(), any -> new VersionWrites(version, attempt));
         versionWrites.addAttempt(attempt);
         if (version.isDeletion() && versionWrites.mayBeRead()) {
@@ -132,36 +135,45 @@ public final class Register {
         }
     }
 
-    /** A guarantee that a loss has weakened gives way to a new one, even of an older version. */
+    /**
+     * Records that the replicas of a successful attempt have a version. One guarantee is kept for each {@link Reach},
+     * normally that of the newest version. If a replica may have lost that version, an older version replaces it.
+     */
     private void addGuarantee(Version version, Attempt proof) {
-        var reach = reach(proof);
+        var reach = reachOf(proof);
         var before = guarantees.get(reach);
         if (before == null || version.compareTo(before.version()) > 0 || losses.mayHaveLostCopy(before)) {
             guarantees.put(reach, new Guaranteed(version, proof));
         }
     }
 
-    static Reach reach(Attempt attempt) {
+    /** Returns the consistency level and datacenter of an attempt, which determine the replicas that it must reach. */
+    static Reach reachOf(Attempt attempt) {
         return new Reach(attempt.request().level(), attempt.datacenter());
     }
 
     /** Returns the versions that are guaranteed for a read that starts now. */
-    List<Guaranteed> floor(Attempt read) {
+    List<Guaranteed> guaranteesFor(Attempt read) {
         var floor = new ArrayList<Guaranteed>();
         var overlap = latestOverlap.get();
         guarantees.forEach((reach, guarantee) -> {
-            if (overlap.of(reach, reach(read)) > 0) {
+            if (overlap.commonReplicas(reach, reachOf(read)) > 0) {
                 floor.add(guarantee);
             }
         });
         return floor;
     }
 
-    /** Checks that a finished read returned no version below its floor. */
-    Optional<Contradiction> read(Attempt read, Found found, List<Guaranteed> floor) {
+    /**
+     * Checks that a finished read returned a written value that is not older than any guaranteed version. Also records
+     * the returned version as a guarantee for later reads.
+     *
+     * @param floor the result of {@link #guaranteesFor} when the read began
+     */
+    Optional<Contradiction> checkRead(Attempt read, Found found, List<Guaranteed> floor) {
         var source = writesByValue.get(found.value());
         if (source == null && found.value() != Found.NOTHING) {
-            return Contradiction.of(ViolationKind.UNWRITTEN_VALUE_READ, null);
+            return Contradiction.of(ViolationKind.UNWRITTEN_VALUE_READ, /* source= */ null);
         }
         if (source != null && !source.mayBeRead()) {
             return Contradiction.of(ViolationKind.REJECTED_WRITE_READ, source.attempt);
@@ -181,8 +193,8 @@ public final class Register {
     }
 
     /**
-     * Reports the newest missing version that no rule excuses, or else the newest. A version is reported again only if it
-     * has lost its exemption, or its last copy.
+     * Returns the contradiction for the newest missing version that no rule excuses, or for the newest if all are
+     * excused. Returns empty if the same miss was reported before, unless no replica has the version any more.
      */
     private Optional<Contradiction> reportMiss(Attempt read, @Nullable Attempt source, List<Guaranteed> newestFirst) {
         var missing = newestFirst.stream()
@@ -193,9 +205,9 @@ public final class Register {
         var exemption = exemption(missing, read);
         boolean isNew = reportedMisses.add(new Miss(version, exemption.isPresent()));
         // A failed write may vanish after a read has returned it.
-        boolean isOwed =
+        boolean mustSurvive =
                 exemption.isEmpty() || writeOf(version.number()).orElseThrow().result() instanceof Acknowledged;
-        boolean isNewLoss = isOwed && !lostVersions.contains(version) && !losses.isOnAnyReplica(missing);
+        boolean isNewLoss = mustSurvive && !lostVersions.contains(version) && !losses.isOnAnyReplica(missing);
         if (isNewLoss) {
             lostVersions.add(version);
         }
@@ -208,9 +220,9 @@ public final class Register {
 
     private Optional<Exemption> exemption(Guaranteed guarantee, Attempt read) {
         var write = requireNonNull(writesByValue.get(guarantee.version().number())).attempt;
-        return ReadRules.staleView(guarantee.proof(), read)
-                .or(() -> losses.failedWrite(write, guarantee.proof(), read))
-                .or(() -> losses.mayMiss(guarantee, read));
+        return ReadRules.excuseStaleView(guarantee.proof(), read)
+                .or(() -> losses.excuseFailedWrite(write, guarantee.proof(), read))
+                .or(() -> losses.excuseMiss(guarantee, read));
     }
 
     /** Returns the write of a value, if there is one. */
@@ -219,9 +231,9 @@ public final class Register {
     }
 
     /** Returns whether the value that a replica holds is older than the value that a read found. */
-    boolean isBehind(long held, long returned) {
-        var wanted = writesByValue.get(returned);
-        var stored = writesByValue.get(held);
+    boolean isBehind(long storedValue, long returnedValue) {
+        var wanted = writesByValue.get(returnedValue);
+        var stored = writesByValue.get(storedValue);
         return wanted != null && isOlder(stored == null ? null : stored.version, wanted.version);
     }
 

@@ -12,46 +12,68 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/** Describes the writes of a workload's main keys for the rules, which look for them in copies and hints. */
-record RegisterWrites(TableRequests table, int clients) {
+/**
+ * Converts the attempts of a workload to {@link AcknowledgedWrite}s, which the exemption rules look for on replicas and
+ * in hints. Besides its value, each write stores a marker row, which later writes do not overwrite.
+ *
+ * @param clientCount the number of the workload's regular clients, which are numbered from 1
+ */
+record RegisterWrites(TableRequests table, int clientCount) {
     PartitionId partition(int key) {
         return new PartitionId(table.table(), table.keys().get(key));
     }
 
-    /** Returns a write as each replica must have it: with its marker, unless that is deleted. */
-    AcknowledgedWrite stored(Attempt write, Write part) {
+    /**
+     * Returns a write that counts as present in a copy only if the copy has its marker row, or a deletion that covers
+     * it.
+     *
+     * @param part the write of the attempt, or one of the writes of its batch
+     */
+    AcknowledgedWrite asStoredWrite(Attempt write, Write part) {
         var version = part.version();
-        var replicas = isSingle(write) ? write.replicas() : List.<NodeId>of();
-        return of(write, part.key(), replicas, copy -> {
-            if (copy.deletion().markedForDeleteAt() >= version.timestamp()) {
-                return true;
-            }
-            return version.isDeletion()
-                    ? !TableRequests.deletesMarks(version) && shows(copy, version)
-                    : TableRequests.marks(copy, 0).contains(version.number());
-        });
+        var replicas = isSingleWrite(write) ? write.replicas() : List.<NodeId>of();
+        return toAcknowledgedWrite(write, part.key(), replicas, copy -> isStoredIn(copy, version));
     }
 
-    AcknowledgedWrite stored(Attempt write) {
-        return stored(write, (Write) write.request());
+    private boolean isStoredIn(Partition copy, Version version) {
+        if (copy.deletion().markedForDeleteAt() >= version.timestamp()) {
+            return true;
+        }
+        return version.isDeletion()
+                ? !TableRequests.deletesMarkers(version) && hasAtLeast(copy, version)
+                : TableRequests.liveMarkers(copy, /* nowSeconds= */ 0).contains(version.number());
     }
 
-    /** Returns a version as reads must see it, after a write or a read has proved that replicas have it. */
-    AcknowledgedWrite visible(Version version, Attempt proof) {
-        return of(proof, proof.request().key(), proof.replicas(), copy -> shows(copy, version));
+    AcknowledgedWrite asStoredWrite(Attempt write) {
+        return asStoredWrite(write, (Write) write.request());
+    }
+
+    /**
+     * Returns a write that counts as present in any copy that has the given version or a newer one.
+     *
+     * @param proof the acknowledged write, or the read that returned the version
+     */
+    AcknowledgedWrite asVisibleWrite(Version version, Attempt proof) {
+        return toAcknowledgedWrite(proof, proof.request().key(), proof.replicas(), copy -> hasAtLeast(copy, version));
     }
 
     /** Returns whether a replica is known to have acknowledged a write. */
     boolean isAcknowledgedBy(Attempt write, NodeId replica) {
-        return isSingle(write) && write.replicas().contains(replica);
+        return isSingleWrite(write) && write.replicas().contains(replica);
     }
 
-    /** The response to a batch lists the replicas of all its writes, and not which replica acknowledged which write. */
-    boolean isSingle(Attempt write) {
-        return write.client() <= clients && ((Write) write.request()).together().isEmpty();
+    /**
+     * Returns whether a regular client sent the write on its own, so that the replicas in the response are known to
+     * have it. The response to a batch lists the replicas of all its writes, but not which one acknowledged which
+     * write.
+     */
+    boolean isSingleWrite(Attempt write) {
+        return write.client() <= clientCount
+                && ((Write) write.request()).together().isEmpty();
     }
 
-    private AcknowledgedWrite of(Attempt attempt, int key, List<NodeId> replicas, Predicate<Partition> isIn) {
+    private AcknowledgedWrite toAcknowledgedWrite(
+            Attempt attempt, int key, List<NodeId> replicas, Predicate<Partition> isIn) {
         return new AcknowledgedWrite(
                 partition(key),
                 attempt.request().level(),
@@ -64,7 +86,7 @@ record RegisterWrites(TableRequests table, int clients) {
     }
 
     /** Returns whether a copy has the version or a greater one. */
-    private boolean shows(Partition copy, Version version) {
+    private boolean hasAtLeast(Partition copy, Version version) {
         var values = StoredValues.of(copy);
         long timestamp = version.timestamp();
         if (values.timestamps().stream().anyMatch(other -> other > timestamp)
@@ -73,6 +95,6 @@ record RegisterWrites(TableRequests table, int clients) {
         }
         return !version.isDeletion()
                 && values.timestamps().contains(timestamp)
-                && table.number(copy, 0) >= version.number();
+                && table.decodeWriteNumber(copy, /* nowSeconds= */ 0) >= version.number();
     }
 }

@@ -49,15 +49,18 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * Checks the data on each replica's disk after the clients have stopped. A quorum read hides a write that one replica
- * lacks. Inspecting the disks reveals every write that was lost in transit, on disk or in a merge. Each write also
- * leaves a marker, so a later write cannot hide the loss.
+ * Checks the data on each replica's disk. A quorum read hides a write that one replica lacks, whereas the disks reveal
+ * every write that was lost in transit, on disk or in a merge. Each write also stores a marker row, which later writes
+ * do not overwrite, so they cannot hide the loss.
+ *
+ * <p>An instance caches the ring and its disk reads, so it is valid only until the simulation advances.
  */
 public final class ReplicaData {
     /**
-     * Why a check asks whether a replica has a write. Both parts are needed only if it has not.
+     * The obligation of a replica to have a write. Both components are evaluated only if the replica lacks the write.
      *
-     * @param exemption returns why the replica may lack the write nevertheless
+     * @param reason describes why the replica should have the write
+     * @param exemption returns the rule, if any, that allows the replica to lack the write nevertheless
      */
     private record Requirement(Supplier<String> reason, Supplier<Optional<Exemption>> exemption) {}
 
@@ -72,34 +75,38 @@ public final class ReplicaData {
      * The data that a replica has for a key.
      *
      * @param value the value, encoded as in {@link Found#value}
-     * @param marks the numbers of the writes whose markers are present
-     * @param oldestMark the lowest timestamp among those writes
+     * @param markers the numbers of the writes whose markers are present
+     * @param oldestMarkerTimestamp the lowest timestamp among those writes
      */
-    private record StoredData(long value, NavigableSet<Long> marks, long oldestMark) {}
+    private record StoredData(long value, NavigableSet<Long> markers, long oldestMarkerTimestamp) {}
 
     private final RingInspector ring;
     private final RunningWorkload clients;
     private final History history;
 
     /** The ring as a running member sees it; empty if no member is running. */
-    private final Optional<TokenRing> members;
+    private final Optional<TokenRing> membersRing;
 
-    private final TokenRing latest;
+    private final TokenRing latestRing;
     private final ReplicationStrategy replication;
     private final ReplicaRules rules;
     private final RegisterWrites registerWrites;
+    /** The writes that were not rejected, by write number. */
     private final Map<Long, Write> writes = new TreeMap<>();
+    /** The deletions that were not rejected, by key index. */
     private final Map<Integer, NavigableSet<Version>> deletions = new TreeMap<>();
+
     private final Map<Integer, List<NodeId>> replicas = new TreeMap<>();
     /** The cached disk reads. An entry is empty if the disk cannot be inspected. */
     private final Map<KeyOnReplica, Optional<StoredData>> diskReads = new HashMap<>();
 
     ReplicaData(RunHistory run, RunningWorkload clients, RegisterWrites registerWrites) {
         this.ring = run.ring();
-        this.members = RingInvariants.referenceView(ring).map(RingView::ring);
-        this.latest = run.rings().latest();
-        this.replication =
-                run.rings().replications().latest(clients.table().table().keyspace());
+        this.membersRing = RingInvariants.referenceView(ring).map(RingView::ring);
+        this.latestRing = run.rings().latestRing();
+        this.replication = run.rings()
+                .replications()
+                .latestStrategy(clients.table().table().keyspace());
         this.rules = new ReplicaRules(run);
         this.registerWrites = registerWrites;
         this.clients = clients;
@@ -117,85 +124,91 @@ public final class ReplicaData {
     }
 
     /** Finds replicas that lack an acknowledged write although nothing prevented its delivery. */
-    public CheckResult missed() {
+    public CheckResult checkDelivery() {
         String expiry = hintExpiry();
         return findMissingWrites(
                 ViolationKind.WRITE_NOT_DELIVERED,
                 (write, replica) -> Optional.of(new Requirement(
                         () -> describeDelivery(write, replica, expiry),
-                        () -> rules.mayHaveMissed(registerWrites.stored(write), replica))));
+                        () -> rules.excuseMissedWrite(registerWrites.asStoredWrite(write), replica))));
     }
 
     private String describeDelivery(Attempt write, NodeId replica, String hintExpiry) {
         var receivers = write.replicas().isEmpty() ? "only a hint had it" : write.replicas() + " acknowledged it";
-        var hazard = rules.hazard(registerWrites.stored(write), replica);
+        var hazard = rules.findHazard(registerWrites.asStoredWrite(write), replica);
         return receivers + hintExpiry + hazard.map(cause -> "; " + cause).orElse("");
     }
 
     /** Describes the hints that have expired, if any. Expiry exempts no write: the replica is stale until a repair. */
     private String hintExpiry() {
-        long expired = ring.requests().expiredHints();
+        long expiredCount = ring.coordinatorReports().expiredHints();
         var gcGrace = ring.design().rowTables().stream()
                 .filter(table -> table.id().equals(clients.table().table()))
                 .map(table -> ", gc_grace " + Amounts.duration(table.gcGrace()))
                 .findFirst()
                 .orElse("");
-        return expired == 0
+        return expiredCount == 0
                 ? ""
-                : "; " + Amounts.count(expired, "hint") + " expired in this run (max_hint_window "
+                : "; " + Amounts.count(expiredCount, "hint") + " expired in this run (max_hint_window "
                         + Amounts.duration(ring.settings().requests().hints().window()) + gcGrace + ")";
     }
 
     /** Finds replicas that lack a write that they acknowledged. */
-    public CheckResult dropped() {
+    public CheckResult checkDurability() {
         return findMissingWrites(
                 ViolationKind.WRITE_NOT_DURABLE,
                 (write, replica) -> registerWrites.isAcknowledgedBy(write, replica)
                         ? Optional.of(new Requirement(
                                 () -> "this replica had acknowledged the write",
-                                () -> rules.mayHaveLost(registerWrites.stored(write), replica)))
+                                () -> rules.excuseLostWrite(registerWrites.asStoredWrite(write), replica)))
                         : Optional.empty());
     }
 
     /** Finds replicas that lack a write that was acknowledged before a repair of one of the key's replicas. */
-    public CheckResult missedByRepairs() {
+    public CheckResult checkRepairs() {
         var repairs =
                 ring.operations().stream().filter(TrackedOperation::hasRepaired).toList();
         if (repairs.isEmpty()) {
             return new CheckTally().result();
         }
-        return findMissingWrites(ViolationKind.WRITE_NOT_REPAIRED, (write, replica) -> {
-            var later = repairs.stream()
-                    .filter(repair -> replicas(write.request().key()).contains(repair.node())
-                            && repair.started().compareTo(write.ended()) > 0)
-                    .toList();
-            return later.isEmpty() ? Optional.empty() : Optional.of(afterRepairs(write, replica, later));
-        });
+        return findMissingWrites(
+                ViolationKind.WRITE_NOT_REPAIRED, (write, replica) -> requireIfRepaired(write, replica, repairs));
     }
 
-    /** Returns the requirement of the first repair that no rule excuses, or else of the last one. */
-    private Requirement afterRepairs(Attempt write, NodeId replica, List<TrackedOperation> repairs) {
+    private Optional<Requirement> requireIfRepaired(Attempt write, NodeId replica, List<TrackedOperation> repairs) {
+        var laterRepairs = repairs.stream()
+                .filter(repair -> replicas(write.request().key()).contains(repair.node()))
+                .filter(repair -> repair.startedAt().compareTo(write.ended()) > 0)
+                .toList();
+        return laterRepairs.isEmpty() ? Optional.empty() : Optional.of(repairRequirement(write, replica, laterRepairs));
+    }
+
+    /**
+     * Returns the requirement that a repair has brought a write to a replica. It refers to the first repair that no
+     * rule excuses, or to the last repair if all are excused.
+     */
+    private Requirement repairRequirement(Attempt write, NodeId replica, List<TrackedOperation> repairs) {
         Function<TrackedOperation, Optional<Exemption>> exemption =
-                repair -> rules.mayBeUnrepaired(registerWrites.stored(write), replica, repair);
+                repair -> rules.excuseUnrepairedWrite(registerWrites.asStoredWrite(write), replica, repair);
         Supplier<TrackedOperation> decisive = () -> repairs.stream()
                 .filter(repair -> exemption.apply(repair).isEmpty())
                 .findFirst()
                 .orElse(repairs.get(repairs.size() - 1));
         return new Requirement(
                 () -> decisive.get().node() + " was repaired at "
-                        + Amounts.timestamp(decisive.get().started()),
+                        + Amounts.timestamp(decisive.get().startedAt()),
                 () -> exemption.apply(decisive.get()));
     }
 
     /** Checks that each completed snapshot is on its disk, with the writes that its node had acknowledged before. */
-    public CheckResult missedBySnapshots() {
+    public CheckResult checkSnapshots() {
         var tally = new CheckTally();
         for (var operation : ring.operations()) {
             operation
                     .request(TakeSnapshot.class)
                     .filter(request -> operation.isCompleted()
                             && request.scope().includes(clients.table().table()))
-                    .ifPresent(request -> checkSnapshot(request, operation.started(), tally));
+                    .ifPresent(request -> checkSnapshot(request, operation.startedAt(), tally));
         }
         return tally.result();
     }
@@ -204,19 +217,19 @@ public final class ReplicaData {
         var node = ring.node(request.node());
         var name = request.scope().name();
         var disk = (RowsNodeDisk) node.disk();
-        var snapshot = disk.snapshot(name);
+        var snapshot = disk.findSnapshot(name);
         if (snapshot.isEmpty()) {
             if (mayBeGone(request)) {
                 tally.skip("a snapshot was cleared, has expired, or was on a lost disk");
             } else {
-                tally.violation(
+                tally.addViolation(
                         Violation.of(ViolationKind.SNAPSHOT_LOST, node + " has lost its snapshot " + name, node.id()));
             }
             return;
         }
 
         var table = clients.table();
-        var owned = Coverage.of(snapshot.get().spec().ranges().stream()
+        var ownedRanges = Coverage.of(snapshot.get().spec().ranges().stream()
                 .filter(keyspaceRanges ->
                         keyspaceRanges.keyspace().equals(table.table().keyspace()))
                 .flatMap(keyspaceRanges -> keyspaceRanges.ranges().stream())
@@ -226,18 +239,18 @@ public final class ReplicaData {
                 continue;
             }
             var key = table.keys().get(write.key());
-            if (!owned.contains(key.token())) {
+            if (!ownedRanges.contains(key.token())) {
                 continue;
             }
 
-            tally.examined(1);
-            var stored = stored(disk.read(snapshot.get(), table.table(), key));
+            tally.addExamined(1);
+            var stored = decode(disk.readFromSnapshot(snapshot.get(), table.table(), key));
             if (lacks(stored, write)) {
                 var message = "in its snapshot " + name + ", " + describeMissingWrite(node.id(), stored, attempt);
                 var violation = Violation.of(ViolationKind.SNAPSHOT_INCOMPLETE, message, node.id())
                         .withRequests(List.of(attempt.ref()))
                         .withKeys(List.of(history.keys().get(write.key())));
-                tally.add(violation, rules.mayHaveLost(registerWrites.stored(attempt), node.id()));
+                tally.add(violation, rules.excuseLostWrite(registerWrites.asStoredWrite(attempt), node.id()));
             }
         }
     }
@@ -246,7 +259,8 @@ public final class ReplicaData {
         var node = ring.node(snapshot.node());
         boolean isClearedOrReplaced = ring.operations().stream()
                 .filter(operation -> operation.node().equals(node.id()))
-                .anyMatch(operation -> operation.is(ClearSnapshot.class) || operation.is(Replace.class));
+                .anyMatch(operation ->
+                        operation.hasRequestType(ClearSnapshot.class) || operation.hasRequestType(Replace.class));
         return !snapshot.ttl().isZero() || node.hasLostDisk() || isClearedOrReplaced;
     }
 
@@ -256,58 +270,68 @@ public final class ReplicaData {
                 && registerWrites.isAcknowledgedBy(write, replica);
     }
 
-    /** Finds logged batches that were only partly applied. A batch with a write that a deletion may have removed cannot be judged. */
-    public CheckResult torn() {
+    /**
+     * Finds logged batches that were only partly applied. A batch is skipped if a deletion may have removed one of its
+     * writes.
+     */
+    public CheckResult checkBatchAtomicity() {
         var tally = new CheckTally();
         for (var attempt : history.attempts()) {
             if (!(attempt.request() instanceof Write write) || write.together().isEmpty()) {
                 continue;
             }
-            if (members.isEmpty()) {
+            if (membersRing.isEmpty()) {
                 return RingInvariants.noRunningMember();
             }
             var parts = new ArrayList<>(write.together());
             parts.add(write);
-            if (parts.stream().anyMatch(this::isDeleted)) {
-                tally.skip("later deletions hide whether some batches were applied");
-                continue;
-            }
-            tally.examined(1);
-            long present = parts.stream().filter(this::isOnAnyNode).count();
-            if (present > 0 && present < parts.size()) {
-                var message = "the batch that client " + attempt.client() + " wrote through " + attempt.coordinator()
-                        + " at " + Amounts.timestamp(attempt.began()) + " is incomplete: only " + present + " of "
-                        + parts.size() + " writes were applied";
-                tally.add(
-                        Violation.of(ViolationKind.BATCH_TORN, message, attempt.coordinator())
-                                .withRequests(List.of(attempt.ref()))
-                                .at(locateMissing(attempt, parts)),
-                        rules.mayBeTorn(parts.stream()
-                                .map(part -> registerWrites.stored(attempt, part))
-                                .toList()));
-            }
+            checkBatch(attempt, parts, tally);
         }
         return tally.result();
+    }
+
+    private void checkBatch(Attempt batch, List<Write> parts, CheckTally tally) {
+        if (parts.stream().anyMatch(this::mayBeDeleted)) {
+            tally.skip("later deletions hide whether some batches were applied");
+            return;
+        }
+        tally.addExamined(1);
+        long presentCount = parts.stream().filter(this::isOnAnyNode).count();
+        if (presentCount == 0 || presentCount == parts.size()) {
+            return;
+        }
+
+        var message = "the batch that client " + batch.client() + " wrote through " + batch.coordinator()
+                + " at " + Amounts.timestamp(batch.began()) + " is incomplete: only " + presentCount + " of "
+                + parts.size() + " writes were applied";
+        var violation = Violation.of(ViolationKind.BATCH_TORN, message, batch.coordinator())
+                .withRequests(List.of(batch.ref()))
+                .withLocation(locateMissing(batch, parts));
+        var storedParts = parts.stream()
+                .map(part -> registerWrites.asStoredWrite(batch, part))
+                .toList();
+        tally.add(violation, rules.excuseTornBatch(storedParts));
     }
 
     private boolean isOnAnyNode(Write write) {
         return replicas(write.key()).stream()
                 .flatMap(replica -> storedData(replica, write.key()).stream())
-                .anyMatch(storedData -> storedData.marks().contains(write.number()));
+                .anyMatch(storedData -> storedData.markers().contains(write.number()));
     }
 
     /**
-     * Finds the replicas that lack acknowledged writes, and reports the last missing write for each replica and key.
+     * Finds the replicas that lack acknowledged writes. For each replica and key, the result has the last missing write
+     * that a rule excuses, and the last one that no rule excuses.
      *
-     * @param requirements returns empty if the check is not about the write on that replica
+     * @param requirements returns why a replica must have a write, or empty if the check does not apply to that pair
      */
     private CheckResult findMissingWrites(
             ViolationKind kind, BiFunction<Attempt, NodeId, Optional<Requirement>> requirements) {
-        if (members.isEmpty()) {
+        if (membersRing.isEmpty()) {
             return RingInvariants.noRunningMember();
         }
         var tally = new CheckTally();
-        var last = new TreeMap<String, MissingWrite>();
+        var lastMissingWrites = new TreeMap<String, MissingWrite>();
         for (var attempt : history.attempts()) {
             if (!(attempt.request() instanceof Write write && attempt.result() instanceof Acknowledged)) {
                 continue;
@@ -317,17 +341,17 @@ public final class ReplicaData {
                 if (requirement.isEmpty()) {
                     continue;
                 }
-                var stored = inspect(replica, write.key(), tally);
-                tally.examined(stored.isPresent() ? 1 : 0);
+                var stored = inspectOrRecordSkip(replica, write.key(), tally);
+                tally.addExamined(stored.isPresent() ? 1 : 0);
                 if (stored.isPresent() && lacks(stored.get(), write)) {
                     var exemption = requirement.get().exemption().get();
-                    last.put(
+                    lastMissingWrites.put(
                             replica + " " + write.key() + " " + exemption.isPresent(),
                             new MissingWrite(attempt, replica, stored.get(), requirement.get(), exemption));
                 }
             }
         }
-        last.values().forEach(missing -> tally.add(violation(kind, missing), missing.exemption()));
+        lastMissingWrites.values().forEach(missing -> tally.add(violation(kind, missing), missing.exemption()));
         return tally.result();
     }
 
@@ -337,15 +361,15 @@ public final class ReplicaData {
         var message = describeMissingWrite(replica, missing.stored(), write) + "; "
                 + missing.requirement().reason().get();
         var violation = Violation.of(kind, message, replica).withRequests(List.of(write.ref()));
-        boolean isBeyondHints =
-                kind == ViolationKind.WRITE_NOT_DELIVERED && ring.requests().expiredHints() > 0;
+        boolean mayBeDueToHintExpiry = kind == ViolationKind.WRITE_NOT_DELIVERED
+                && ring.coordinatorReports().expiredHints() > 0;
         return violation
-                .withCause(isBeyondHints ? "hints have expired (max_hint_window)" : "")
-                .at(locate(write, replica));
+                .withCause(mayBeDueToHintExpiry ? "hints have expired (max_hint_window)" : "")
+                .withLocation(locate(write, replica));
     }
 
     /** Returns the data of a running replica, or records why it cannot be inspected. */
-    private Optional<StoredData> inspect(NodeId replica, int key, CheckTally tally) {
+    private Optional<StoredData> inspectOrRecordSkip(NodeId replica, int key, CheckTally tally) {
         boolean isRunning =
                 ring.node(replica).isRunning() && !ring.node(replica).hasLostDisk();
         var storedData = isRunning ? storedData(replica, key) : Optional.<StoredData>empty();
@@ -355,30 +379,37 @@ public final class ReplicaData {
         return storedData;
     }
 
+    /**
+     * Returns whether a replica's data lacks any effect of a write: the value, the marker row, or a deletion of
+     * markers.
+     */
     private boolean lacks(StoredData storedData, Write write) {
         var version = write.version();
         if (isOlder(write.key(), storedData.value(), version)) {
             return true;
         }
         return version.isDeletion()
-                ? TableRequests.deletesMarks(version) && storedData.oldestMark() <= version.timestamp()
-                : !storedData.marks().contains(write.number()) && !isDeleted(write);
+                ? TableRequests.deletesMarkers(version) && storedData.oldestMarkerTimestamp() <= version.timestamp()
+                : !storedData.markers().contains(write.number()) && !mayBeDeleted(write);
     }
 
-    private boolean isDeleted(long mark, Version deletion) {
-        var write = writes.get(mark);
+    private boolean isCoveredBy(long marker, Version deletion) {
+        var write = writes.get(marker);
         return write != null && write.version().timestamp() <= deletion.timestamp();
     }
 
     /** Returns whether a deletion may have removed the write's marker. */
-    private boolean isDeleted(Write write) {
+    private boolean mayBeDeleted(Write write) {
         return deletions.getOrDefault(write.key(), new TreeSet<>()).descendingSet().stream()
-                .filter(TableRequests::deletesMarks)
+                .filter(TableRequests::deletesMarkers)
                 .limit(1)
-                .anyMatch(newest -> isDeleted(write.number(), newest));
+                .anyMatch(newest -> isCoveredBy(write.number(), newest));
     }
 
-    /** Locates a write. Its coordinator should have sent it, unless the replica got the key's range by a later stream. */
+    /**
+     * Returns the location of a write's key, with the nodes that should have sent the write to the replica: the
+     * coordinator, or the stream sources if the replica acquired the key's range later.
+     */
     private DataLocation locate(Attempt write, NodeId replica) {
         var table = clients.table();
         var key = table.keys().get(write.request().key());
@@ -386,7 +417,7 @@ public final class ReplicaData {
         var senders = locator.isDueFromCoordinator(write, replica)
                 ? List.of(write.coordinator())
                 : locator.sources(key.token(), replica);
-        return locate(write.request().key()).sentBy(senders, replica);
+        return locate(write.request().key()).withSender(senders, replica);
     }
 
     private DataLocation locate(int key) {
@@ -399,7 +430,7 @@ public final class ReplicaData {
                 parts.stream().filter(part -> !isOnAnyNode(part)).findFirst().orElseThrow();
         var location = locate(missing.key());
         for (var replica : location.replicas()) {
-            location = location.sentBy(List.of(batch.coordinator()), replica);
+            location = location.withSender(List.of(batch.coordinator()), replica);
         }
         return location;
     }
@@ -413,7 +444,7 @@ public final class ReplicaData {
                         ringToCheck().nodes().stream()
                                 .filter(read::wasKnownReplica)
                                 .toList())
-                .sentBy(List.of(read.coordinator()), replica);
+                .withSender(List.of(read.coordinator()), replica);
     }
 
     private String describeMissingWrite(NodeId replica, StoredData storedData, Attempt write) {
@@ -428,7 +459,7 @@ public final class ReplicaData {
      * Finds replicas that lack the value returned by the final read at ALL, which read repair should have written to
      * them.
      */
-    public CheckResult unrepaired() {
+    public CheckResult checkReadRepair() {
         var tally = new CheckTally();
         for (var read : history.attempts()) {
             if (clients.isFinalRead(read)
@@ -446,24 +477,24 @@ public final class ReplicaData {
         var contacted = found.replicas().stream().filter(read::wasKnownReplica).toList();
         for (var replica : contacted) {
             var stored = storedData(replica, key);
-            tally.examined(stored.isPresent() ? 1 : 0);
+            tally.addExamined(stored.isPresent() ? 1 : 0);
             if (stored.isPresent() && isBehind(key, stored.get().value(), found.value())) {
                 var message = replica + " has " + describe(stored.get().value()) + " for key "
                         + history.keys().get(key)
                         + ", although " + describe(found.value()) + " was read from " + contacted + " at "
                         + Amounts.timestamp(read.ended()) + "; read repair should have updated it";
-                tally.violation(Violation.of(ViolationKind.READ_NOT_REPAIRED, message, replica)
+                tally.addViolation(Violation.of(ViolationKind.READ_NOT_REPAIRED, message, replica)
                         .withRequests(List.of(read.ref()))
-                        .at(locateRead(read, replica)));
+                        .withLocation(locateRead(read, replica)));
             }
         }
     }
 
-    private boolean isBehind(int key, long storedValue, long returned) {
-        if (returned == Found.NOTHING) {
+    private boolean isBehind(int key, long storedValue, long returnedValue) {
+        if (returnedValue == Found.NOTHING) {
             return storedValue != Found.NOTHING && isAcknowledged(storedValue);
         }
-        var write = writes.get(returned);
+        var write = writes.get(returnedValue);
         return write != null && isOlder(key, storedValue, write.version());
     }
 
@@ -494,22 +525,22 @@ public final class ReplicaData {
         return ring.node(replica)
                 .disk()
                 .read(table.table(), table.keys().get(key))
-                .map(this::stored);
+                .map(this::decode);
     }
 
-    private StoredData stored(Partition partition) {
+    private StoredData decode(Partition partition) {
         long now = ring.clock().instant().getEpochSecond();
-        var marks = TableRequests.marks(partition, now);
-        long oldest = marks.stream()
-                .flatMap(mark -> Stream.ofNullable(writes.get(mark)))
+        var markers = TableRequests.liveMarkers(partition, now);
+        long oldest = markers.stream()
+                .flatMap(marker -> Stream.ofNullable(writes.get(marker)))
                 .mapToLong(write -> write.version().timestamp())
                 .min()
                 .orElse(Long.MAX_VALUE);
-        return new StoredData(clients.table().number(partition, now), marks, oldest);
+        return new StoredData(clients.table().decodeWriteNumber(partition, now), markers, oldest);
     }
 
     private TokenRing ringToCheck() {
-        return members.orElse(latest);
+        return membersRing.orElse(latestRing);
     }
 
     private List<NodeId> replicas(int key) {
@@ -518,7 +549,7 @@ public final class ReplicaData {
 
     private List<NodeId> computeReplicas(int key) {
         var table = clients.table();
-        return NaiveReplicas.of(
+        return NaiveReplicas.replicas(
                 replication, ringToCheck(), table.keys().get(key).token());
     }
 

@@ -20,17 +20,17 @@ record ReplicaDisks(RingInspector ring, RingHistory rings) {
     }
 
     boolean has(NodeId replica, PartitionId partition, Predicate<Partition> test) {
-        return disk(replica).contents(partition).filter(test).isPresent();
+        return disk(replica).readContents(partition).filter(test).isPresent();
     }
 
     /** Returns the merged copies of all replicas, running or not. */
-    Partition merged(PartitionId partition) {
+    Partition mergeCopies(PartitionId partition) {
         var merged = Partition.empty(partition.key());
         var table = rings.replicas(partition).stream()
-                .flatMap(replica -> disk(replica).table(partition.table()).stream())
+                .flatMap(replica -> disk(replica).findTable(partition.table()).stream())
                 .findFirst();
         for (var replica : rings.replicas(partition)) {
-            var copy = disk(replica).contents(partition);
+            var copy = disk(replica).readContents(partition);
             if (copy.isPresent() && table.isPresent()) {
                 merged = merged.merge(copy.get(), table.get());
             }
@@ -38,22 +38,27 @@ record ReplicaDisks(RingInspector ring, RingHistory rings) {
         return merged;
     }
 
-    /** Returns the merged copies if every quorum read is certain to find that data, because a quorum has all of it. */
-    Optional<Partition> agreed(PartitionId partition) {
+    /**
+     * Returns the merged copies if a majority of the replicas has all of that data, so that every quorum read must find
+     * it. Returns empty otherwise, or if any replica is not serving the partition.
+     */
+    Optional<Partition> quorumCopy(PartitionId partition) {
         var copies = new ArrayList<Partition>();
         for (var replica : rings.replicas(partition)) {
-            var copy = ring.node(replica).isServing() ? disk(replica).served(partition) : Optional.<Partition>empty();
+            var copy = ring.node(replica).isServing()
+                    ? disk(replica).readServedCopy(partition)
+                    : Optional.<Partition>empty();
             if (copy.isEmpty()) {
                 return Optional.empty();
             }
             copies.add(copy.get());
         }
-        var merged = merged(partition);
-        var newest = ReplicaComparison.liveData(ring, merged);
-        long behind = copies.stream()
-                .filter(copy -> !ReplicaComparison.liveData(ring, copy).equals(newest))
+        var merged = mergeCopies(partition);
+        var newest = ReplicaComparison.liveCells(ring, merged);
+        long staleCopyCount = copies.stream()
+                .filter(copy -> !ReplicaComparison.liveCells(ring, copy).equals(newest))
                 .count();
-        return 2 * behind < copies.size() ? Optional.of(merged) : Optional.empty();
+        return 2 * staleCopyCount < copies.size() ? Optional.of(merged) : Optional.empty();
     }
 
     RowsNodeDisk disk(NodeId node) {

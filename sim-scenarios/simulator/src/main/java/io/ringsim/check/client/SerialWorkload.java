@@ -41,8 +41,8 @@ final class SerialWorkload {
     private final Randomness random;
     private final Supplier<List<Contact>> contacts;
     private CasRegister register = new CasRegister();
-    private int row = 1;
-    private long writes;
+    private int currentRow = 1;
+    private long writeCount;
 
     SerialWorkload(PartitionId partition, Randomness random, Supplier<List<Contact>> contacts, SideChecks checks) {
         this.table = partition.table();
@@ -54,89 +54,96 @@ final class SerialWorkload {
 
     /** Returns a serial read. The name describes the client, the coordinator and the time. */
     Ask read(String name, RequestRef request) {
-        int requestRow = row;
+        int requestRow = currentRow;
         var query = query();
-        var read = register.read(name, request, ringChanges().getMin());
+        var read = register.beginRead(name, request, ringChanges().getMin());
         return new Ask(
                 replyTo -> new ClientCommand.Read(query, ConsistencyLevel.SERIAL, replyTo),
                 outcome -> check(requestRow, name, request, () -> onRead(read, (ReadOutcome.Found) outcome)));
     }
 
     private Optional<Violation> onRead(CasRegister.Request read, ReadOutcome.Found found) {
-        return register.found(read, value(found.partition()), ringChanges().getMax());
+        return register.checkFound(read, value(found.partition()), ringChanges().getMax());
     }
 
     /** Returns a conditional write. The name describes the client, the coordinator and the time. */
     Ask write(String name, RequestRef request) {
-        int requestRow = row;
+        int requestRow = currentRow;
         var query = query();
 
-        long expected = register.value(random.withProbability(OUTDATED_FRACTION) ? 1 : 0);
-        long next = ++writes;
-        var described = name + ", writing " + next + " in place of " + CasRegister.text(expected);
-        var write =
-                register.write(described, request, expected, next, ringChanges().getMin());
+        long expected = register.value(/* writesAgo= */ random.withProbability(OUTDATED_FRACTION) ? 1 : 0);
+        long next = ++writeCount;
+        var description = name + ", writing " + next + " in place of " + CasRegister.formatValue(expected);
+        var write = register.beginWrite(
+                description, request, expected, next, ringChanges().getMin());
         var update = new CompareAndSet(table, key, clustering(), expected, next);
         return new Ask(
                 replyTo -> new ClientCommand.WriteIf(
                         query, update, ConsistencyLevel.SERIAL, ConsistencyLevel.QUORUM, replyTo),
-                outcome -> check(requestRow, described, request, () -> onOutcome(write, outcome)),
-                outcome -> check(requestRow, described, request, () -> onOutcome(write, outcome)));
+                outcome -> check(requestRow, description, request, () -> onOutcome(write, outcome)),
+                outcome -> check(requestRow, description, request, () -> onOutcome(write, outcome)));
     }
 
-    /** A coordinator reports every failure except a write timeout before it has proposed. */
+    /**
+     * Records and checks the outcome of a conditional write. After a write timeout, or a transport failure that may
+     * have had an effect, the outcome is unknown. Any other failure occurs before the coordinator has made a proposal.
+     */
     private Optional<Violation> onOutcome(CasRegister.Request write, RequestListener.Outcome outcome) {
         if (outcome instanceof Decided decided) {
             int changes = ringChanges().getMax();
             return decided.applied()
-                    ? register.applied(write, changes)
-                    : register.notApplied(write, value(decided.current()), changes);
+                    ? register.checkApplied(write, changes)
+                    : register.checkNotApplied(write, value(decided.current()), changes);
         }
         if (outcome instanceof WriteOutcome.WriteTimedOut) {
-            register.timedOut(write);
+            register.recordTimeout(write);
             return Optional.empty();
         }
         return outcome instanceof TransportFailure failure && failure.mayHaveEffect()
                 ? Optional.empty()
-                : register.rejected(write);
+                : register.checkRejected(write);
     }
 
+    /** Runs the check of a response, unless the workload has moved to a new row since the request began. */
     private Step check(int requestRow, String name, RequestRef request, Supplier<Optional<Violation>> check) {
-        var contradiction = requestRow == row ? check.get() : Optional.<Violation>empty();
+        var contradiction = requestRow == currentRow ? check.get() : Optional.<Violation>empty();
         if (contradiction.isPresent()) {
             startNewRow();
             checks.reportRegister(
-                    new PartitionId(table, key), contradiction.get().prefixed(name + ", "), Optional.of(request));
+                    new PartitionId(table, key), contradiction.get().withPrefix(name + ", "), Optional.of(request));
         }
         return Done.INSTANCE;
     }
 
-    /** Starts a new history after the replicas may have lost writes, and returns what their data lacks. */
-    Optional<Violation> resume(Partition held) {
-        var contradiction = register.held(value(held));
+    /** Moves to a new row after a possible data loss, and returns a violation if the old row has lost a write. */
+    Optional<Violation> resume(Partition agreedCopy) {
+        var contradiction = register.checkStored(value(agreedCopy));
         startNewRow();
         return contradiction;
     }
 
     private void startNewRow() {
-        row++;
+        currentRow++;
         register = new CasRegister();
     }
 
-    /** Returns the numbers of topology changes that the coordinators have seen. */
+    /**
+     * Returns the numbers of topology changes that the coordinators have seen. A request uses the minimum when it
+     * begins and the maximum when it ends, so that a change which only some coordinators know counts as concurrent.
+     */
     private IntSummaryStatistics ringChanges() {
         return contacts.get().stream().mapToInt(Contact::changes).summaryStatistics();
     }
 
     private Bytes clustering() {
-        return Bytes.utf8("register" + row);
+        return Bytes.utf8("register" + currentRow);
     }
 
     private PartitionQuery query() {
-        return PartitionQuery.named(table, key, List.of(clustering()));
+        return PartitionQuery.forClusterings(table, key, List.of(clustering()));
     }
 
     private long value(Partition partition) {
-        return CompareAndSet.value(partition, clustering());
+        return CompareAndSet.valueIn(partition, clustering());
     }
 }

@@ -23,19 +23,22 @@ import java.util.TreeSet;
 import java.util.function.BiConsumer;
 
 /**
- * Passes the contradictions that the models of the side workloads find to {@link ReadRules}, and reports them as
- * anomalies. After a partition may have lost data, its model continues from the data on which a quorum agrees, and from
- * then on the earlier loss excuses nothing. Not thread-safe.
+ * Reports the contradictions that the models of side workloads find as anomalies, after asking {@link ReadRules}
+ * whether a rule excuses them. Not thread-safe.
+ *
+ * <p>When a partition may have lost data, its model is <em>resumed</em>: it is resynchronized with the data on which a
+ * quorum of the replicas agrees. From then on, the earlier loss no longer excuses a contradiction.
  */
 final class SideChecks {
+    /** The initial resume time of every partition, which precedes all events of the run. */
     private static final Duration START = Duration.ofNanos(-1);
 
     private final ReadRules rules;
     private final ReplicaDisks replicas;
     private final BiConsumer<PartitionId, Anomaly> anomalies;
 
-    /** The times at which the model of each partition has continued from its replicas. */
-    private final Map<PartitionId, NavigableSet<Duration>> resumes = new HashMap<>();
+    /** The times at which the model of each partition was resumed. */
+    private final Map<PartitionId, NavigableSet<Duration>> resumeTimes = new HashMap<>();
 
     SideChecks(ReadRules rules, ReplicaDisks replicas, BiConsumer<PartitionId, Anomaly> anomalies) {
         this.rules = rules;
@@ -48,26 +51,31 @@ final class SideChecks {
         return replicas.ring().now();
     }
 
-    /** Passes the data of each partition that may have lost writes to its model, once a quorum agrees on it. */
-    void resume(List<PartitionId> partitions, BiConsumer<PartitionId, Partition> model) {
+    /**
+     * Resumes the model of each partition that may have lost writes since it was last resumed. A partition on whose
+     * data no quorum agrees yet is left for a later call.
+     *
+     * @param model receives the partition and the data on which a quorum agrees
+     */
+    void maybeResume(List<PartitionId> partitions, BiConsumer<PartitionId, Partition> model) {
         for (var partition : partitions) {
-            if (rules.hasGapAfter(partition, resumesOf(partition).last())) {
-                replicas.agreed(partition).ifPresent(held -> {
-                    model.accept(partition, held);
-                    resumesOf(partition).add(now());
+            if (rules.hasGapAfter(partition, resumeTimesOf(partition).last())) {
+                replicas.quorumCopy(partition).ifPresent(agreedCopy -> {
+                    model.accept(partition, agreedCopy);
+                    resumeTimesOf(partition).add(now());
                 });
             }
         }
     }
 
-    /** Returns the start of a message about the data that {@link #resume} has passed to a model. */
-    String inspectionOf(PartitionId partition) {
-        return "an inspection of the replicas of " + DataLocation.name(partition.key()) + " at "
+    /** Returns the start of a message about the data that {@link #maybeResume} has passed to a model. */
+    String describeInspection(PartitionId partition) {
+        return "an inspection of the replicas of " + DataLocation.nameOf(partition.key()) + " at "
                 + Amounts.timestamp(now()) + " ";
     }
 
-    private NavigableSet<Duration> resumesOf(PartitionId partition) {
-        return resumes.computeIfAbsent(partition, any -> new TreeSet<>(List.of(START)));
+    private NavigableSet<Duration> resumeTimesOf(PartitionId partition) {
+        return resumeTimes.computeIfAbsent(partition, any -> new TreeSet<>(List.of(START)));
     }
 
     /**
@@ -82,9 +90,9 @@ final class SideChecks {
         for (var missed : contradiction.missed()) {
             var write = AcknowledgedWrite.atQuorum(partition, missed.began(), missed.acknowledged(), missed.isIn());
             exemption = exemption
-                    .or(() -> rules.mayMiss(
+                    .or(() -> rules.excuseMiss(
                             write, ReplicaOverlap.Reach.QUORUM, lastResumeBefore(partition, read), began, now()))
-                    .or(() -> staleView(partition, read));
+                    .or(() -> excuseStaleView(partition, read));
             isLoss |= !replicas.anyHas(partition, missed.isIn());
         }
         anomalies.accept(partition, Anomaly.ofMiss(contradiction.violation(), exemption, isLoss));
@@ -107,34 +115,37 @@ final class SideChecks {
             anomalies.accept(partition, Anomaly.of(violation));
             return;
         }
-        var exemption = rules.mayMissIncrements(
+        var exemption = rules.excuseMissedIncrements(
                         partition,
                         lastResumeBefore(partition, read),
                         acknowledgedBefore - count,
                         counter.acknowledgements(),
                         counter::valueIn)
-                .or(() -> staleView(partition, read));
-        boolean isLoss = counter.valueIn(replicas.merged(partition)) < acknowledgedBefore;
+                .or(() -> excuseStaleView(partition, read));
+        boolean isLoss = counter.valueIn(replicas.mergeCopies(partition)) < acknowledgedBefore;
         anomalies.accept(partition, Anomaly.ofMiss(violation, exemption, isLoss));
     }
 
-    /** Reports conditional writes and serial reads that no order explains, and so lose the effect of a write. */
+    /**
+     * Reports a violation that {@link CasRegister} has found. A history that is not linearizable counts as a lost
+     * write.
+     */
     void reportRegister(PartitionId partition, Violation violation, Optional<RequestRef> request) {
         if (violation.kind() != ViolationKind.NOT_LINEARIZABLE) {
             anomalies.accept(partition, Anomaly.of(violation));
             return;
         }
-        var exemption = rules.mayContradict(partition, lastResumeBefore(partition, request))
-                .or(() -> staleView(partition, request));
-        anomalies.accept(partition, Anomaly.ofMiss(violation, exemption, true));
+        var exemption = rules.excuseNonLinearizable(partition, lastResumeBefore(partition, request))
+                .or(() -> excuseStaleView(partition, request));
+        anomalies.accept(partition, Anomaly.ofMiss(violation, exemption, /* isLoss= */ true));
     }
 
     private Duration lastResumeBefore(PartitionId partition, Optional<RequestRef> read) {
         return requireNonNull(
-                resumesOf(partition).floor(read.map(RequestRef::sent).orElseGet(this::now)));
+                resumeTimesOf(partition).floor(read.map(RequestRef::sent).orElseGet(this::now)));
     }
 
-    private Optional<Exemption> staleView(PartitionId partition, Optional<RequestRef> read) {
-        return read.flatMap(request -> rules.staleView(request, partition));
+    private Optional<Exemption> excuseStaleView(PartitionId partition, Optional<RequestRef> read) {
+        return read.flatMap(request -> rules.excuseStaleView(request, partition));
     }
 }

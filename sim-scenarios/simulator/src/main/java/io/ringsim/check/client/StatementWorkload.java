@@ -7,7 +7,7 @@ import static io.ringsim.workload.RequestType.COUNTER;
 import static io.ringsim.workload.RequestType.READ;
 import static io.ringsim.workload.RequestType.SCAN;
 import static io.ringsim.workload.RequestType.WRITE;
-import static io.ringsim.workload.TableRequests.quoted;
+import static io.ringsim.workload.TableRequests.quotedName;
 
 import akka.Done;
 import io.ringsim.check.client.TableModel.ResultRow;
@@ -41,12 +41,12 @@ import java.util.stream.IntStream;
 
 /**
  * A workload that sends CQL statements at QUORUM to two tables that it creates. {@link TableModel} checks the table
- * {@code indexTargets}, whose options and indexes change occasionally. The table {@code counted} has one counter.
+ * {@code indexed}, whose options and indexes change occasionally. The table {@code counted} has one counter.
  */
 final class StatementWorkload implements SideWorkload {
 
-    private static final int PARTITIONS = 3;
-    private static final int INDEXES = 2;
+    private static final int PARTITION_COUNT = 3;
+    private static final int INDEX_COUNT = 2;
     private static final double SCHEMA_CHANGE_PROBABILITY = 0.03;
 
     /** The probability that the next request creates a missing index. Until then the table gains unindexed data. */
@@ -59,8 +59,8 @@ final class StatementWorkload implements SideWorkload {
     private final SideChecks checks;
     private final List<PartitionId> partitions = new ArrayList<>();
     private final Randomness random;
-    private final TableId rows;
-    private final TableId counters;
+    private final TableId indexedTable;
+    private final TableId counterTable;
     private final List<Key> keys;
     private final Key counterKey;
     private final RandomStatements statements;
@@ -68,10 +68,12 @@ final class StatementWorkload implements SideWorkload {
     private final TableModel model;
     private final CounterModel counter = new CounterModel(copy -> CounterModel.sum(copy.rows()));
 
-    /** The schema changes that have yet to be acknowledged, in order. Each can be repeated. */
+    /** The pending changes of tables and types, in order. The first one is retried until it is acknowledged. */
     private final Deque<String> tableChanges = new ArrayDeque<>();
 
+    /** The pending changes of indexes, in order. They are sent only when no table change is pending. */
     private final Deque<String> indexChanges = new ArrayDeque<>();
+
     private final List<String> indexTargets = new ArrayList<>(RandomStatements.INDEX_TARGETS);
 
     StatementWorkload(
@@ -85,21 +87,22 @@ final class StatementWorkload implements SideWorkload {
         this.partitioner = partitioner;
         this.random = random;
         this.checks = checks;
-        this.rows = table(workload, "indexed");
-        this.counters = table(workload, "counted");
+        this.indexedTable = table(workload, "indexed");
+        this.counterTable = table(workload, "counted");
         this.keys = rowKeys(workload, partitioner);
         this.counterKey = Key.of(partitioner, Bytes.utf8(workload.keyPrefix() + "total"));
-        this.statements = new RandomStatements(rows, gcGrace, random);
-        this.schemaChanges = new RandomSchemaChanges(rows, random);
+        this.statements = new RandomStatements(indexedTable, gcGrace, random);
+        this.schemaChanges = new RandomSchemaChanges(indexedTable, random);
         this.model = model;
-        keys.forEach(key -> partitions.add(new PartitionId(rows, key)));
-        partitions.add(new PartitionId(counters, counterKey));
+        keys.forEach(key -> partitions.add(new PartitionId(indexedTable, key)));
+        partitions.add(new PartitionId(counterTable, counterKey));
         Collections.sort(partitions);
-        tableChanges.add("CREATE TABLE IF NOT EXISTS " + quoted(rows) + " " + statements.definition() + " AND "
-                + schemaChanges.options());
-        tableChanges.add("CREATE TABLE IF NOT EXISTS " + quoted(counters) + " (key text PRIMARY KEY, total counter)");
+        tableChanges.add("CREATE TABLE IF NOT EXISTS " + quotedName(indexedTable) + " " + statements.definition()
+                + " AND " + schemaChanges.nextOptions());
+        tableChanges.add(
+                "CREATE TABLE IF NOT EXISTS " + quotedName(counterTable) + " (key text PRIMARY KEY, total counter)");
         random.shuffle(indexTargets);
-        IntStream.range(0, INDEXES).forEach(this::createIndex);
+        IntStream.range(0, INDEX_COUNT).forEach(this::enqueueIndexCreation);
     }
 
     private static TableId table(Workload workload, String name) {
@@ -107,7 +110,7 @@ final class StatementWorkload implements SideWorkload {
     }
 
     private static List<Key> rowKeys(Workload workload, Partitioner partitioner) {
-        return IntStream.rangeClosed(1, PARTITIONS)
+        return IntStream.rangeClosed(1, PARTITION_COUNT)
                 .mapToObj(number -> Key.of(partitioner, Bytes.utf8(workload.keyPrefix() + "item" + number)))
                 .sorted()
                 .toList();
@@ -148,85 +151,90 @@ final class StatementWorkload implements SideWorkload {
 
     @Override
     public Ask next(RequestType type, Key key, int client, NodeId coordinator, Duration now) {
-        checks.resume(partitions, this::resume);
+        checks.maybeResume(partitions, this::resume);
         var origin = new RequestRef(coordinator, now);
         return switch (type) {
             case SCHEMA -> changeSchema();
             case COUNTER -> increment();
-            case WRITE -> write(statements.write(key, now));
-            case BATCH -> batch(List.of(statements.write(key, now), statements.write(nextKey(), now)));
-            case SCAN -> new PagedQuery(statements.scan(keys), SCAN, origin).page(Optional.empty());
+            case WRITE -> write(statements.nextWrite(key, now));
+            case BATCH -> batch(List.of(statements.nextWrite(key, now), statements.nextWrite(nextKey(), now)));
+            case SCAN -> new PagedQuery(statements.nextScan(keys), SCAN, origin).page(Optional.empty());
             default ->
                 random.withProbability(COUNTER_READ_PROBABILITY)
                         ? readCounter(origin)
-                        : new PagedQuery(statements.read(key), READ, origin).page(Optional.empty());
+                        : new PagedQuery(statements.nextRead(key), READ, origin).page(Optional.empty());
         };
     }
 
     private void resume(PartitionId partition, Partition agreedCopy) {
-        if (partition.table().equals(rows)) {
+        if (partition.table().equals(indexedTable)) {
             model.resume(agreedCopy);
             return;
         }
-        long acknowledgedBefore = counter.counted();
+        long acknowledgedBefore = counter.acknowledgedCount();
         long count = counter.valueIn(agreedCopy);
         counter.resume(count)
                 .ifPresent(lost -> checks.reportCounter(
                         partition,
-                        lost.prefixed(checks.inspectionOf(partition)),
+                        lost.withPrefix(checks.describeInspection(partition)),
                         counter,
                         count,
                         acknowledgedBefore,
                         Optional.empty()));
     }
 
+    /** Returns the request for the next pending schema change, after generating random ones if none is pending. */
     private Ask changeSchema() {
         boolean isIdle = tableChanges.isEmpty() && indexChanges.isEmpty();
         if (isIdle && random.nextBoolean()) {
-            tableChanges.addAll(schemaChanges.next());
+            tableChanges.addAll(schemaChanges.nextStatements());
         } else if (isIdle) {
-            int index = random.nextInt(INDEXES);
-            indexChanges.add("DROP INDEX IF EXISTS " + quoted(new TableId(rows.keyspace(), indexName(index))));
-            createIndex(index);
+            int index = random.nextInt(INDEX_COUNT);
+            indexChanges.add(
+                    "DROP INDEX IF EXISTS " + quotedName(new TableId(indexedTable.keyspace(), indexName(index))));
+            enqueueIndexCreation(index);
         }
         var changes = tableChanges.isEmpty() ? indexChanges : tableChanges;
-        return ask(request(changes.element(), RequestType.SCHEMA, rows, List.of()), changes::remove);
+        return ask(request(changes.element(), RequestType.SCHEMA, indexedTable, List.of()), changes::remove);
     }
 
-    private void createIndex(int index) {
-        indexChanges.add("CREATE INDEX IF NOT EXISTS \"" + indexName(index) + "\" ON " + quoted(rows) + " ("
+    private void enqueueIndexCreation(int index) {
+        indexChanges.add("CREATE INDEX IF NOT EXISTS \"" + indexName(index) + "\" ON " + quotedName(indexedTable) + " ("
                 + indexTargets.get(index) + ")");
     }
 
     private String indexName(int index) {
-        return rows.table() + index;
+        return indexedTable.table() + index;
     }
 
     private Ask write(Write write) {
-        model.sent(write);
-        var request = request(write.cql(), WRITE, rows, List.of(write.key()));
-        var ask = ask(request, () -> model.acknowledged(write, checks.now()));
+        model.recordSent(write);
+        var request = request(write.cql(), WRITE, indexedTable, List.of(write.key()));
+        var ask = ask(request, () -> model.recordAcknowledged(write, checks.now()));
         return new Ask(ask.request(), ask.then(), failure -> {
             if (failure instanceof TransportFailure transportFailure && !transportFailure.mayHaveEffect()) {
-                model.rejected(write);
+                model.recordRejected(write);
             }
             return Done.INSTANCE;
         });
     }
 
     private Ask batch(List<Write> writes) {
-        writes.forEach(model::sent);
+        writes.forEach(model::recordSent);
         var begin = random.nextBoolean() ? "BEGIN BATCH " : "BEGIN UNLOGGED BATCH ";
         var cql = writes.stream().map(Write::cql).collect(Collectors.joining("; ", begin, "; APPLY BATCH"));
-        var request = request(cql, BATCH, rows, writes.stream().map(Write::key).toList());
-        return ask(request, () -> writes.forEach(write -> model.acknowledged(write, checks.now())));
+        var request = request(
+                cql, BATCH, indexedTable, writes.stream().map(Write::key).toList());
+        return ask(request, () -> writes.forEach(write -> model.recordAcknowledged(write, checks.now())));
     }
 
     private Ask increment() {
         var began = checks.now();
-        counter.count();
-        var cql = "UPDATE " + quoted(counters) + " SET total = total + 1 WHERE key = " + literal(counterKey);
-        return ask(request(cql, COUNTER, counters, List.of(counterKey)), () -> counter.hasCounted(began, checks.now()));
+        counter.recordRequest();
+        var cql = "UPDATE " + quotedName(counterTable) + " SET total = total + 1 WHERE key = " + literal(counterKey);
+        return ask(
+                request(cql, COUNTER, counterTable, List.of(counterKey)),
+                () -> counter.recordAcknowledgement(began, checks.now()));
     }
 
     private static String describe(RequestRef read) {
@@ -234,8 +242,8 @@ final class StatementWorkload implements SideWorkload {
     }
 
     private Ask readCounter(RequestRef origin) {
-        var cql = "SELECT total FROM " + quoted(counters) + " WHERE key = " + literal(counterKey);
-        return query(request(cql, READ, counters, List.of(counterKey)), page -> {
+        var cql = "SELECT total FROM " + quotedName(counterTable) + " WHERE key = " + literal(counterKey);
+        return query(request(cql, READ, counterTable, List.of(counterKey)), page -> {
             long count = page.rows().isEmpty() ? 0 : page.rows().get(0).get(0).longAt(0);
             checkCounter(count, origin);
             return Done.INSTANCE;
@@ -243,13 +251,13 @@ final class StatementWorkload implements SideWorkload {
     }
 
     private void checkCounter(long count, RequestRef read) {
-        long acknowledged = counter.counted();
-        counter.foundCount(count, acknowledged)
+        long acknowledged = counter.acknowledgedCount();
+        counter.checkCount(count, acknowledged)
                 .map(violation -> violation
-                        .prefixed("a counter read" + describe(read) + ", ")
+                        .withPrefix("a counter read" + describe(read) + ", ")
                         .withRequests(List.of(read)))
                 .ifPresent(violation -> checks.reportCounter(
-                        new PartitionId(counters, counterKey),
+                        new PartitionId(counterTable, counterKey),
                         violation,
                         counter,
                         count,
@@ -262,7 +270,7 @@ final class StatementWorkload implements SideWorkload {
         private final RandomStatements.Select select;
         private final RequestType type;
         private final RequestRef origin;
-        private final int pageSize = random.nextBoolean() ? 2 : statements.limit();
+        private final int pageSize = random.nextBoolean() ? 2 : statements.nextLimit();
         private final Duration began = checks.now();
         private final List<ResultRow> returnedRows = new ArrayList<>();
 
@@ -272,26 +280,27 @@ final class StatementWorkload implements SideWorkload {
             this.origin = origin;
         }
 
-        Ask page(Optional<Bytes> state) {
+        Ask page(Optional<Bytes> pagingState) {
             var partitions = type == SCAN ? List.<Key>of() : select.query().keys();
-            var paging = new CqlRequest.Paging(pageSize, state);
-            return query(new CqlRequest(select.cql(), type, rows, partitions, QUORUM, paging), page -> {
+            var paging = new CqlRequest.Paging(pageSize, pagingState);
+            return query(new CqlRequest(select.cql(), type, indexedTable, partitions, QUORUM, paging), page -> {
                 page.rows().forEach(row -> returnedRows.add(decode(row)));
                 return page.next().isPresent() ? page(page.next()) : check();
             });
         }
 
         private Step check() {
-            model.check(select.query(), returnedRows, began, checks.now()).ifPresent(problem -> {
+            var problem = model.check(select.query(), returnedRows, began, checks.now());
+            if (problem.isPresent()) {
                 var paging = pageSize == Integer.MAX_VALUE ? "" : ", in pages of " + pageSize;
                 var context = "a query" + describe(origin) + " returned a wrong result (" + select.cql() + paging
                         + ": rows " + returnedRows + "): ";
                 var read = Optional.of(origin);
                 checks.report(
-                        new PartitionId(rows, problem.key()),
-                        problem.contradiction().in(context, read),
+                        new PartitionId(indexedTable, problem.get().key()),
+                        problem.get().contradiction().withContext(context, read),
                         read);
-            });
+            }
             return Done.INSTANCE;
         }
     }
@@ -310,7 +319,8 @@ final class StatementWorkload implements SideWorkload {
     }
 
     private static Ask query(CqlRequest request, Function<CqlRequest.Page, Step> then) {
-        return new Ask(SideWorkload.cql(request), page -> then.apply((CqlRequest.Page) page), failure -> Done.INSTANCE);
+        return new Ask(
+                SideWorkload.cqlSender(request), page -> then.apply((CqlRequest.Page) page), failure -> Done.INSTANCE);
     }
 
     private static Ask ask(CqlRequest request, Runnable onSuccess) {

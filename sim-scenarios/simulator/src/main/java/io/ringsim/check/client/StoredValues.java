@@ -20,10 +20,10 @@ import java.util.stream.Stream;
  * {@code counter 12}. Immutable.
  */
 public final class StoredValues {
-    /** The {@link #visible} data of a replica that has none. */
+    /** The {@link #describeVisible} data of a replica that has none. */
     public static final String NOTHING = "nothing";
 
-    /** The {@link #visible} data of a replica that has only a deletion. */
+    /** The {@link #describeVisible} data of a replica that has only a deletion. */
     public static final String DELETED = "tombstone";
 
     private enum Kind {
@@ -37,7 +37,12 @@ public final class StoredValues {
         OTHER
     }
 
-    /** A value or a deletion. The three rows of a register are one item if they agree. */
+    /**
+     * A value or a deletion. A workload stores each value in three rows, which yield one item if they agree.
+     *
+     * @param name the node of a counter shard, or the description of an {@code OTHER} item; otherwise empty
+     * @param number the value, the count of a shard, or the number of a write or a queue row; otherwise zero
+     */
     private record Item(Kind kind, String name, long number, long timestamp) {}
 
     private final List<Item> items;
@@ -60,14 +65,15 @@ public final class StoredValues {
             if (!row.deletion().isLive()) {
                 long timestamp = row.deletion().markedForDeleteAt();
                 items.add(
-                        name.startsWith(QueueWorkload.ROW)
-                                ? new Item(Kind.DEQUEUED, "", numberAfterPrefix(name, QueueWorkload.ROW), timestamp)
+                        name.startsWith(QueueWorkload.ROW_PREFIX)
+                                ? new Item(
+                                        Kind.DEQUEUED, "", numberAfterPrefix(name, QueueWorkload.ROW_PREFIX), timestamp)
                                 : tombstone(timestamp));
             }
             for (var cell : row.cells()) {
                 items.add(
                         cell.column().equals(TableRequests.COLUMN)
-                                ? item(row, name, cell)
+                                ? workloadItem(row, name, cell)
                                 : cqlItem(rowPrefix(row), cell));
             }
         }
@@ -75,22 +81,22 @@ public final class StoredValues {
     }
 
     private static String rowPrefix(Row row) {
-        return row.clustering().isEmpty() ? "" : number(row.clustering()) + ".";
+        return row.clustering().isEmpty() ? "" : formatNumber(row.clustering()) + ".";
     }
 
-    private static Item item(Row row, String name, Cell cell) {
+    private static Item workloadItem(Row row, String name, Cell cell) {
         long timestamp = cell.timestamp();
         if (cell.isTombstone()) {
             return tombstone(timestamp);
         }
-        if (name.startsWith(TableRequests.MARK)) {
-            return new Item(Kind.MARKER, "", numberAfterPrefix(name, TableRequests.MARK), timestamp);
+        if (name.startsWith(TableRequests.MARKER_PREFIX)) {
+            return new Item(Kind.MARKER, "", numberAfterPrefix(name, TableRequests.MARKER_PREFIX), timestamp);
         }
-        if (name.startsWith(QueueWorkload.ROW)) {
-            return new Item(Kind.QUEUED, "", numberAfterPrefix(name, QueueWorkload.ROW), timestamp);
+        if (name.startsWith(QueueWorkload.ROW_PREFIX)) {
+            return new Item(Kind.QUEUED, "", numberAfterPrefix(name, QueueWorkload.ROW_PREFIX), timestamp);
         }
         int size = cell.value().size();
-        if (size >= Long.BYTES && TableRequests.NAMES.contains(row.clustering())) {
+        if (size >= Long.BYTES && TableRequests.VALUE_ROWS.contains(row.clustering())) {
             return new Item(Kind.VALUE, "", cell.value().longAt(0), timestamp);
         }
         if (size == Long.BYTES && cell.isElement()) {
@@ -106,13 +112,13 @@ public final class StoredValues {
         if (size == Long.BYTES && cell.isElement()) {
             return new Item(Kind.SHARD, cell.element().toUtf8(), cell.value().longAt(0), cell.timestamp());
         }
-        var name = row + cell.column().toUtf8() + (cell.isElement() ? "[" + number(cell.element()) + "]" : "");
-        var value = size == 0 ? "null" : number(cell.value());
+        var name = row + cell.column().toUtf8() + (cell.isElement() ? "[" + formatNumber(cell.element()) + "]" : "");
+        var value = size == 0 ? "null" : formatNumber(cell.value());
         return new Item(
                 Kind.OTHER, name + "=" + value + (cell.isExpiring() ? " TTL " + cell.ttl() : ""), 0, cell.timestamp());
     }
 
-    private static String number(Bytes bytes) {
+    private static String formatNumber(Bytes bytes) {
         return bytes.size() == Integer.BYTES ? Integer.toString(bytes.toBuffer().getInt()) : "0x" + bytes.toHex();
     }
 
@@ -130,7 +136,7 @@ public final class StoredValues {
 
     /** Returns whether the content includes a shard of a counter. */
     public boolean hasCounter() {
-        return !of(Kind.SHARD).isEmpty();
+        return !itemsOf(Kind.SHARD).isEmpty();
     }
 
     /** Returns the values and deletions that the other content does not have. */
@@ -150,9 +156,12 @@ public final class StoredValues {
                 items.stream().filter(item -> item.kind() == Kind.TOMBSTONE || item.kind() == Kind.DEQUEUED));
     }
 
-    /** Returns the deletions that {@link #visible} shows, which excludes those of a register that has a newer value. */
+    /**
+     * Returns the deletions that {@link #describeVisible} shows. If there is a value, those are only the deleted queue
+     * rows.
+     */
     public StoredValues visibleTombstones() {
-        return of(Kind.VALUE).isEmpty() ? tombstones() : new StoredValues(of(Kind.DEQUEUED).stream());
+        return itemsOf(Kind.VALUE).isEmpty() ? tombstones() : new StoredValues(itemsOf(Kind.DEQUEUED).stream());
     }
 
     /** Returns the newest write timestamp, in microseconds, of what {@link #toString} shows; empty if there is none. */
@@ -163,16 +172,16 @@ public final class StoredValues {
     }
 
     /** Returns what a reader sees, which excludes markers, and the tombstones of a register that has a newer value. */
-    public String visible() {
+    public String describeVisible() {
         var parts = new ArrayList<String>();
-        of(Kind.VALUE).forEach(item -> parts.add("value " + item.number()));
-        if (parts.isEmpty() && !of(Kind.TOMBSTONE).isEmpty()) {
+        itemsOf(Kind.VALUE).forEach(item -> parts.add("value " + item.number()));
+        if (parts.isEmpty() && !itemsOf(Kind.TOMBSTONE).isEmpty()) {
             parts.add(DELETED);
         }
         formatNumbers("row", Kind.QUEUED).ifPresent(parts::add);
         formatNumbers("deleted row", Kind.DEQUEUED).ifPresent(parts::add);
-        of(Kind.OTHER).forEach(item -> parts.add(item.name()));
-        var shards = of(Kind.SHARD);
+        itemsOf(Kind.OTHER).forEach(item -> parts.add(item.name()));
+        var shards = itemsOf(Kind.SHARD);
         if (!shards.isEmpty()) {
             parts.add("counter "
                     + shards.stream()
@@ -183,25 +192,25 @@ public final class StoredValues {
     }
 
     /** Lists the numbers of the writes whose markers are present, including those whose value has been overwritten. */
-    public Optional<String> writes() {
+    public Optional<String> describeWrites() {
         return formatNumbers("write", Kind.MARKER);
     }
 
-    /** Returns {@link #visible}, or the markers if there is nothing else. */
+    /** Returns {@link #describeVisible}, or the markers if there is nothing else. */
     @Override
     public String toString() {
-        return of(Kind.MARKER).size() == items.size()
-                ? formatNumbers("bookkeeping of write", Kind.MARKER).orElseGet(this::visible)
-                : visible();
+        return itemsOf(Kind.MARKER).size() == items.size()
+                ? formatNumbers("bookkeeping of write", Kind.MARKER).orElseGet(this::describeVisible)
+                : describeVisible();
     }
 
-    private List<Item> of(Kind kind) {
+    private List<Item> itemsOf(Kind kind) {
         return items.stream().filter(item -> item.kind() == kind).toList();
     }
 
     /** Lists the numbers of the items, with consecutive numbers as an interval: {@code rows 3-9 12}. */
     private Optional<String> formatNumbers(String noun, Kind kind) {
-        var numbers = of(kind).stream().map(Item::number).collect(Collectors.toCollection(TreeSet::new));
+        var numbers = itemsOf(kind).stream().map(Item::number).collect(Collectors.toCollection(TreeSet::new));
         var text = new StringBuilder(numbers.size() == 1 ? noun : noun + "s");
         for (long number : numbers) {
             if (!numbers.contains(number - 1)) {

@@ -32,9 +32,10 @@ import java.util.stream.Stream;
  */
 final class TableModel {
 
+    /** The value that stands for a CQL null. The values that are written are positive. */
     static final int NULL = 0;
 
-    /** The row of the static column. A result shows it only for a partition that has no other row. */
+    /** The id of the static row. A result shows that row only for a partition that has no other row. */
     static final int STATIC_ROW = 0;
 
     /** The cells of a row. A query selects those after the marker, in this order. */
@@ -94,7 +95,7 @@ final class TableModel {
 
         @Override
         public String toString() {
-            return DataLocation.name(key) + "/" + (id == STATIC_ROW ? "static" : id);
+            return DataLocation.nameOf(key) + "/" + (id == STATIC_ROW ? "static" : id);
         }
     }
 
@@ -116,16 +117,16 @@ final class TableModel {
         this.wereClocksRightSince = wereClocksRightSince;
     }
 
-    void sent(Write write) {
+    void recordSent(Write write) {
         write.values().keySet().forEach(cell -> writesTo(cell).put(write.timestamp(), write));
     }
 
-    void acknowledged(Write write, Duration now) {
+    void recordAcknowledged(Write write, Duration now) {
         acknowledgedAt.put(write.timestamp(), now);
     }
 
     /** Records that a write has certainly had no effect. */
-    void rejected(Write write) {
+    void recordRejected(Write write) {
         write.values().keySet().forEach(cell -> writesTo(cell).remove(write.timestamp()));
     }
 
@@ -133,12 +134,14 @@ final class TableModel {
         return writes.computeIfAbsent(cell, any -> new TreeMap<>(Comparator.reverseOrder()));
     }
 
-    /** Continues after a possible loss: the outcome of each write that the replicas do not hold is now unknown. */
-    void resume(Partition held) {
-        var timestamps = StoredValues.of(held).timestamps();
+    /**
+     * Resynchronizes the model after a possible data loss: each write that the replicas lack becomes unacknowledged.
+     */
+    void resume(Partition agreedCopy) {
+        var timestamps = StoredValues.of(agreedCopy).timestamps();
         writes.values().stream()
                 .flatMap(cellWrites -> cellWrites.values().stream())
-                .filter(write -> write.key().equals(held.key()) && !timestamps.contains(write.timestamp()))
+                .filter(write -> write.key().equals(agreedCopy.key()) && !timestamps.contains(write.timestamp()))
                 .forEach(lost -> acknowledgedAt.remove(lost.timestamp()));
     }
 
@@ -147,11 +150,11 @@ final class TableModel {
         var read = new Read(query, began, ended);
         var unchecked = new ArrayDeque<>(rows);
         for (var key : query.keys()) {
-            int returnedRows = 0;
+            int returnedRowCount = 0;
             for (int id : query.ids()) {
                 boolean hasReachedLimit =
-                        returnedRows == query.perPartition() || rows.size() - unchecked.size() == query.limit();
-                boolean isHiddenStaticRow = id == STATIC_ROW && returnedRows > 0;
+                        returnedRowCount == query.perPartition() || rows.size() - unchecked.size() == query.limit();
+                boolean isHiddenStaticRow = id == STATIC_ROW && returnedRowCount > 0;
                 if (hasReachedLimit || isHiddenStaticRow) {
                     break;
                 }
@@ -161,7 +164,7 @@ final class TableModel {
                 if (violation.isPresent()) {
                     return violation;
                 }
-                returnedRows += isReturned ? 1 : 0;
+                returnedRowCount += isReturned ? 1 : 0;
             }
         }
         return unchecked.stream()
@@ -189,7 +192,8 @@ final class TableModel {
                 int value = row.get(column);
                 if (!possibleValues(cell).contains(value)) {
                     var kind = isCertain(cell, NULL) ? ViolationKind.DELETED_VALUE_RETURNED : ViolationKind.STALE_READ;
-                    return violation(kind, "row " + row + " has " + column + " = " + text(value), cell, List.of(cell));
+                    return violation(
+                            kind, "row " + row + " has " + column + " = " + formatValue(value), cell, List.of(cell));
                 }
             }
             if (query.filter()
@@ -203,11 +207,14 @@ final class TableModel {
                     : Optional.empty();
         }
 
+        /**
+         * Checks a row that the query did not return, which is wrong if the row must exist and must match the filter.
+         */
         Optional<Problem> checkAbsent(Key key, int id) {
-            var live = cells(key, id).stream()
+            var liveCell = cells(key, id).stream()
                     .filter(cell -> !possibleValues(cell).contains(NULL))
                     .findFirst();
-            var proof = live.flatMap(any -> query.filter().isEmpty() ? live : matchingCell(key, id));
+            var proof = liveCell.flatMap(any -> query.filter().isEmpty() ? liveCell : matchingCell(key, id));
             return proof.flatMap(cell -> violation(
                     ViolationKind.STALE_READ,
                     "row " + new ResultRow(key, id, List.of()) + " is missing",
@@ -231,20 +238,28 @@ final class TableModel {
             return possibleValues(cell).stream().allMatch(number -> number == value);
         }
 
+        /**
+         * Returns the values that the query may see in a cell: those of the newest acknowledged write and of all newer writes. A
+         * write contributes null if it may have expired during the query, and its value unless it had certainly expired before.
+         */
         private SortedSet<Integer> possibleValues(Cell cell) {
             var values = new TreeSet<Integer>();
             for (var write : writesTo(cell).values()) {
-                var response = acknowledgedAt.get(write.timestamp());
+                var acknowledgementTime = acknowledgedAt.get(write.timestamp());
                 boolean expires = !write.ttl().isZero();
-                boolean isTimed = expires && wereClocksRightSince.test(write.sent());
-                var earliest = write.sent().plus(write.ttl()).minus(TTL_RESOLUTION);
-                if (expires && (!isTimed || ended.compareTo(earliest) > 0)) {
+                boolean isExpiryKnown = expires && wereClocksRightSince.test(write.sent());
+                var earliestExpiry = write.sent().plus(write.ttl()).minus(TTL_RESOLUTION);
+                boolean mayHaveExpired = expires && (!isExpiryKnown || ended.compareTo(earliestExpiry) > 0);
+                boolean hadExpired = isExpiryKnown
+                        && acknowledgementTime != null
+                        && began.compareTo(acknowledgementTime.plus(write.ttl())) >= 0;
+                if (mayHaveExpired) {
                     values.add(NULL);
                 }
-                if (!isTimed || response == null || began.compareTo(response.plus(write.ttl())) < 0) {
+                if (!hadExpired) {
                     values.add(write.values().get(cell));
                 }
-                if (response != null) {
+                if (acknowledgementTime != null) {
                     return values;
                 }
             }
@@ -252,8 +267,14 @@ final class TableModel {
             return values;
         }
 
+        /**
+         * Describes a cell whose value contradicts the model.
+         *
+         * @param suspects the cells whose last acknowledged write the query may have missed
+         */
         private Optional<Problem> violation(ViolationKind kind, String actual, Cell cell, List<Cell> suspects) {
-            var expected = possibleValues(cell).stream().map(TableModel::text).collect(Collectors.joining(" or "));
+            var expected =
+                    possibleValues(cell).stream().map(TableModel::formatValue).collect(Collectors.joining(" or "));
             var cause = writesTo(cell).values().stream()
                     .filter(write -> acknowledgedAt.containsKey(write.timestamp()))
                     .findFirst()
@@ -267,17 +288,20 @@ final class TableModel {
             return Optional.of(new Problem(cell.key(), new Contradiction(violation, missed)));
         }
 
-        /** Returns the newest acknowledged write to a cell. A copy that has a newer write to that cell need not show it. */
+        /**
+         * Returns the newest acknowledged write to a cell. The write also counts as present in a copy that has a newer
+         * write to the same cell.
+         */
         private Optional<Contradiction.Missed> lastAcknowledged(Cell cell) {
             var timestamps = new ArrayList<Long>();
             for (var write : writesTo(cell).values()) {
                 timestamps.add(write.timestamp());
                 timestamps.add(write.timestamp() - 1); // of the deletion that overwrites a map
-                var response = acknowledgedAt.get(write.timestamp());
-                if (response != null) {
+                var acknowledgementTime = acknowledgedAt.get(write.timestamp());
+                if (acknowledgementTime != null) {
                     return Optional.of(new Contradiction.Missed(
                             write.sent(),
-                            response,
+                            acknowledgementTime,
                             copy -> !Collections.disjoint(StoredValues.of(copy).timestamps(), timestamps)));
                 }
             }
@@ -295,7 +319,7 @@ final class TableModel {
         return new Problem(row.key(), Contradiction.of(Violation.of(ViolationKind.UNWRITTEN_VALUE_READ, message)));
     }
 
-    private static String text(int value) {
+    private static String formatValue(int value) {
         return value == NULL ? "null" : Integer.toString(value);
     }
 }

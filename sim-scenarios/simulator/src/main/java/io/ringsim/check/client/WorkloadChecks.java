@@ -50,8 +50,10 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * The checks of one workload's responses. Each response is checked when it arrives, because the rules and the difference
- * between a stale read and a lost write depend on the disks at that time. Not thread-safe.
+ * The checks of one workload's responses, and the search for acknowledged writes that were lost. Not thread-safe.
+ *
+ * <p>Each response is checked when it arrives, because the contents of the disks at that time decide whether a rule
+ * excuses an anomaly, and whether a missed write is lost or the read was only stale.
  */
 public final class WorkloadChecks implements AttemptObserver {
     private final RingInspector ring;
@@ -66,57 +68,60 @@ public final class WorkloadChecks implements AttemptObserver {
     private final List<Anomaly> anomalies = new ArrayList<>();
     private final Set<Version> versionsWithoutQuorum = new HashSet<>();
     private final Runnable onAnomaly;
-    private final int tokens;
-    private int reportedAnomalies;
-    private long reportedResponses;
+    private final int tokenCount;
+    private int reportedAnomalyCount;
+    private long reportedResponseCount;
 
     /**
-     * Starts a workload with its checks.
+     * Creates the checks of a workload.
      *
-     * @param joining the tokens of the nodes that will join, on which keys may also lie
-     * @param onAnomaly is called after each anomaly, and must not run the ring
-     * @throws IllegalArgumentException if the ring cannot run the workload
+     * @param joiningTokens the tokens of the nodes that will join, which count towards the size of the ring
+     * @param onAnomaly is called after each anomaly, and must not advance the simulation
      */
-    public WorkloadChecks(RunHistory history, RunningWorkload clients, List<Token> joining, Runnable onAnomaly) {
+    public WorkloadChecks(RunHistory history, RunningWorkload clients, List<Token> joiningTokens, Runnable onAnomaly) {
         this.onAnomaly = onAnomaly;
         this.ring = history.ring();
         this.history = history;
         this.clients = clients;
         this.table = clients.table();
-        var initial = ring.design().ring();
-        this.tokens = initial.size() + joining.size();
+        var initialRing = ring.design().ring();
+        this.tokenCount = initialRing.size() + joiningTokens.size();
         this.rules = new ReadRules(history);
         this.replicas = new ReplicaDisks(ring, history.rings());
         this.writes = new RegisterWrites(table, clients.workload().clients());
-        Supplier<ReplicaOverlap> overlap = () -> new ReplicaOverlap(List.of(replication()), initial);
-        var names = table.keys().stream().map(DataLocation::name).toList();
+        Supplier<ReplicaOverlap> overlap = () -> new ReplicaOverlap(List.of(replication()), initialRing);
+        var names = table.keys().stream().map(DataLocation::nameOf).toList();
         this.registers = new ConsistencyChecker(names, overlap, new RegisterLosses());
     }
 
     /** Creates the workloads that generate their requests from the model that they check. */
     public List<SideWorkload> sideWorkloads() {
-        var checks = new SideChecks(rules, replicas, (partition, anomaly) -> add(partition, anomaly, Optional.empty()));
+        var checks = new SideChecks(
+                rules, replicas, (partition, anomaly) -> addAnomaly(partition, anomaly, Optional.empty()));
         var workload = clients.workload();
         var partitioner = ring.design().partitioner();
         var random = clients.random();
-        var sides = new ArrayList<SideWorkload>();
+        var sideWorkloads = new ArrayList<SideWorkload>();
         if (workload.mix().adds() > 0) {
-            sides.add(new CounterWorkload(workload, partitioner, random.fork("adders"), clients::contacts, checks));
+            sideWorkloads.add(
+                    new CounterWorkload(workload, partitioner, random.fork("adders"), clients::contacts, checks));
         }
         if (workload.mix().queues() > 0) {
             var clock = ring.clock();
-            sides.add(new QueueWorkload(workload, partitioner, random.fork("queues"), clock, checks));
+            sideWorkloads.add(new QueueWorkload(workload, partitioner, random.fork("queues"), clock, checks));
         }
         if (workload.mix().statements() > 0) {
-            var model = new TableModel(since -> ring.nodes().stream().allMatch(node -> node.hadRightClockSince(since)));
+            var model =
+                    new TableModel(since -> ring.nodes().stream().allMatch(node -> node.hadCorrectClockSince(since)));
             var gcGrace = ring.design().rowTables().get(0).gcGrace();
-            sides.add(new StatementWorkload(workload, partitioner, gcGrace, random.fork("statements"), model, checks));
+            sideWorkloads.add(
+                    new StatementWorkload(workload, partitioner, gcGrace, random.fork("statements"), model, checks));
         }
-        return sides;
+        return sideWorkloads;
     }
 
     private ReplicationStrategy replication() {
-        return history.rings().replications().latest(table.table().keyspace());
+        return history.rings().replications().latestStrategy(table.table().keyspace());
     }
 
     public RunningWorkload clients() {
@@ -129,36 +134,40 @@ public final class WorkloadChecks implements AttemptObserver {
     }
 
     @Override
-    public void began(Attempt attempt) {
-        registers.began(attempt);
+    public void onBegan(Attempt attempt) {
+        registers.onStart(attempt);
     }
 
     @Override
-    public void ended(Attempt attempt, RingView view) {
+    public void onEnded(Attempt attempt, RingView view) {
         var partition = writes.partition(attempt.request().key());
         registers
-                .ended(attempt, clients.isFinalRead(attempt))
-                .ifPresent(finding -> add(partition, finding.anomaly(), finding.missed()));
+                .onEnd(attempt, clients.isFinalRead(attempt))
+                .ifPresent(finding -> addAnomaly(partition, finding.anomaly(), finding.missed()));
         registers
-                .unrepaired(attempt, replica -> valueOn(replica, attempt))
-                .ifPresent(violation -> add(partition, Anomaly.of(violation), Optional.empty()));
-        tooFewReplicas(attempt, partition.key(), view)
-                .ifPresent(violation -> add(partition, Anomaly.of(violation), Optional.empty()));
+                .checkReadRepair(attempt, replica -> valueOn(replica, attempt))
+                .ifPresent(violation -> addAnomaly(partition, Anomaly.of(violation), Optional.empty()));
+        checkConsistencyLevel(attempt, partition.key(), view)
+                .ifPresent(violation -> addAnomaly(partition, Anomaly.of(violation), Optional.empty()));
     }
 
     /**
-     * A coordinator plans a request again when the metadata log changes the ring, so any of its views may apply. So may
-     * any replication that it had meanwhile.
+     * Checks that enough replicas responded to an attempt. A coordinator plans a request again when the metadata log
+     * changes the ring or the replication, so the check passes if it does for any state that the coordinator had
+     * meanwhile.
+     *
+     * @param initialView the coordinator's view of the ring when the attempt began
      */
-    private Optional<Violation> tooFewReplicas(Attempt attempt, Key key, RingView first) {
+    private Optional<Violation> checkConsistencyLevel(Attempt attempt, Key key, RingView initialView) {
         var keyspace = table.table().keyspace();
         var violation = levelCheck(history.rings().replicationOn(attempt.coordinator(), keyspace))
-                .check(attempt, key, first);
+                .check(attempt, key, initialView);
         if (violation.isEmpty()) {
             return violation;
         }
         for (var state : history.rings().timelines().statesSince(attempt.coordinator(), attempt.began())) {
-            var view = ProtocolRules.of(ring).plannedOn(first, state.knowledge().view());
+            var view = ProtocolRules.of(ring)
+                    .planningView(initialView, state.knowledge().view());
             var check = state.schema()
                     .keyspace(keyspace)
                     .map(definition -> levelCheck(definition.keyspace().replication()));
@@ -183,17 +192,18 @@ public final class WorkloadChecks implements AttemptObserver {
                 .beganSince(
                         since, table.table().keyspace(), table.keys().get(key).token());
         for (var operation : ring.operations()) {
-            mayHaveDeleted |= operation.is(Cleanup.class)
-                    && operation.isBegun()
-                    && operation.node().equals(replica)
-                    && operation.ended().orElseGet(ring::now).compareTo(since) >= 0;
+            boolean isCleanupOfReplica = operation.hasRequestType(Cleanup.class)
+                    && operation.hasBegun()
+                    && operation.node().equals(replica);
+            mayHaveDeleted |= isCleanupOfReplica
+                    && operation.endedAt().orElseGet(ring::now).compareTo(since) >= 0;
         }
         if (mayHaveDeleted || !history.processes().wasResponsive(replica, since, ring.now())) {
             return OptionalLong.empty();
         }
         long now = ring.clock().instant().getEpochSecond();
-        return replicas.disk(replica).read(table.values(key)).stream()
-                .mapToLong(partition -> table.number(partition, now))
+        return replicas.disk(replica).read(table.valueQuery(key)).stream()
+                .mapToLong(partition -> table.decodeWriteNumber(partition, now))
                 .findFirst();
     }
 
@@ -202,18 +212,18 @@ public final class WorkloadChecks implements AttemptObserver {
      *
      * @param missed the write that a read should have seen, if it is known
      */
-    private void add(PartitionId partition, Anomaly anomaly, Optional<Attempt> missed) {
-        var locator = new DataLocator(ring, history.rings().latest(), replication(), partition.table());
-        var location = locator.of(partition.key());
+    private void addAnomaly(PartitionId partition, Anomaly anomaly, Optional<Attempt> missed) {
+        var locator = new DataLocator(ring, history.rings().latestRing(), replication(), partition.table());
+        var location = locator.locate(partition.key());
         for (var replica : location.replicas()) {
             // The message already says which replicas the coordinator did not reach.
             if (missed.isEmpty() || !locator.isDueFromCoordinator(missed.get(), replica)) {
                 var sources = ring.streams()
-                        .sources(table.table().keyspace(), partition.key().token(), replica);
-                location = location.sentBy(sources, replica);
+                        .sourcesOf(table.table().keyspace(), partition.key().token(), replica);
+                location = location.withSender(sources, replica);
             }
         }
-        anomalies.add(new Anomaly(anomaly.violation().at(location), anomaly.exemption(), anomaly.isLoss()));
+        anomalies.add(new Anomaly(anomaly.violation().withLocation(location), anomaly.exemption(), anomaly.isLoss()));
         onAnomaly.run();
     }
 
@@ -223,8 +233,8 @@ public final class WorkloadChecks implements AttemptObserver {
     }
 
     /** Returns whether an anomaly has been found since the previous call of {@link #report}. */
-    boolean hasFindings() {
-        return anomalies.size() > reportedAnomalies;
+    boolean hasUnreportedAnomalies() {
+        return anomalies.size() > reportedAnomalyCount;
     }
 
     /**
@@ -233,20 +243,20 @@ public final class WorkloadChecks implements AttemptObserver {
      * @param expectsLosses whether the scenario expects lost writes
      */
     void report(InvariantChecks invariants, boolean expectsLosses) {
-        var reads = new CheckTally().examined(clients.successes() - reportedResponses);
+        var reads = new CheckTally().addExamined(clients.successCount() - reportedResponseCount);
         var serial = new CheckTally();
-        if (tokens > ConsistencyLevelCheck.TOKENS_MAX) {
+        if (tokenCount > ConsistencyLevelCheck.TOKENS_MAX) {
             reads.skip("responding replicas are not counted in a ring of more than " + ConsistencyLevelCheck.TOKENS_MAX
                     + " tokens");
         }
-        for (var anomaly : anomalies.subList(reportedAnomalies, anomalies.size())) {
+        for (var anomaly : anomalies.subList(reportedAnomalyCount, anomalies.size())) {
             if (!isJudgedAtTheEnd(anomaly, expectsLosses)) {
                 var tally = anomaly.violation().kind() == ViolationKind.NOT_LINEARIZABLE ? serial : reads;
                 tally.add(anomaly.violation(), anomaly.exemption());
             }
         }
-        reportedResponses = clients.successes();
-        reportedAnomalies = anomalies.size();
+        reportedResponseCount = clients.successCount();
+        reportedAnomalyCount = anomalies.size();
         invariants.reportAlways(Check.READS_ARE_CONSISTENT, reads.result());
         invariants.reportAlways(Check.CONDITIONAL_WRITES_ARE_LINEARIZABLE, serial.result());
     }
@@ -261,7 +271,10 @@ public final class WorkloadChecks implements AttemptObserver {
         return lostWrites(anomaly -> isJudgedAtTheEnd(anomaly, expectsLosses));
     }
 
-    /** A loss that is no bug does not end the run, so that all of them are counted. */
+    /**
+     * Returns whether an anomaly is a loss that the scenario expects or that a rule allows. Such a loss is reported
+     * only at the end, so that the run continues and all lost writes are counted.
+     */
     private static boolean isJudgedAtTheEnd(Anomaly anomaly, boolean expectsLosses) {
         return anomaly.isLoss() && (expectsLosses || anomaly.exemption().isPresent());
     }
@@ -275,14 +288,15 @@ public final class WorkloadChecks implements AttemptObserver {
             }
         }
         if (clients.isDone()) {
-            lost.addAll(lostOnDisk());
+            lost.addAll(findLossesOnDisk());
         }
         return lost;
     }
 
     /**
-     * Notes the keys whose last write was on a quorum until a node died, and is now on fewer replicas. Whether a read
-     * misses such a write before a repair restores it is a matter of luck. Only the reads judge a case without a rule.
+     * Records an anomaly for each key whose last write was on a quorum until a node died, and is now on fewer replicas.
+     * The disks are inspected because a read misses such a write only sometimes. Only cases that a rule excuses are
+     * recorded here; any other case fails the run when a read misses the write.
      */
     void checkQuorums() {
         lastWrites().forEach(this::checkQuorum);
@@ -291,13 +305,13 @@ public final class WorkloadChecks implements AttemptObserver {
     private void checkQuorum(Attempt attempt) {
         var level = attempt.request().level();
         var version = ((Write) attempt.request()).version();
-        var write = writes.visible(version, attempt);
+        var write = writes.asVisibleWrite(version, attempt);
         boolean isLocal = level == ConsistencyLevel.LOCAL_QUORUM;
         if (!isLocal && !write.isOnQuorum()) {
             return;
         }
-        var reader = isLocal ? Register.reach(attempt) : ReplicaOverlap.Reach.QUORUM;
-        var exemption = rules.mayMiss(write, reader, Duration.ZERO, ring.now(), ring.now());
+        var reader = isLocal ? Register.reachOf(attempt) : ReplicaOverlap.Reach.QUORUM;
+        var exemption = rules.excuseMiss(write, reader, Duration.ZERO, ring.now(), ring.now());
         if (exemption.isEmpty() || !replicas.anyHas(write.partition(), write.isIn())) {
             return;
         }
@@ -315,10 +329,10 @@ public final class WorkloadChecks implements AttemptObserver {
 
         versionsWithoutQuorum.add(version);
         var message = "of " + readable + ", only " + holders + " had " + version + " of key "
-                + DataLocation.name(write.partition().key()) + " at " + Amounts.timestamp(ring.now())
+                + DataLocation.nameOf(write.partition().key()) + " at " + Amounts.timestamp(ring.now())
                 + ", which " + attempt.replicas() + " acknowledged at " + level;
         var violation = Violation.of(ViolationKind.QUORUM_LOST, message, holders);
-        add(write.partition(), new Anomaly(violation, exemption, false), Optional.of(attempt));
+        addAnomaly(write.partition(), new Anomaly(violation, exemption, /* isLoss= */ false), Optional.of(attempt));
     }
 
     /** Returns the last acknowledged write of each key. */
@@ -335,40 +349,42 @@ public final class WorkloadChecks implements AttemptObserver {
     /** Returns the last acknowledged write of each key, unless a deletion may have followed or its replicas are unknown. */
     public List<AcknowledgedWrite> liveWrites() {
         return lastWrites().stream()
-                .filter(attempt -> writes.isSingle(attempt) && !registers.mayBeDeleted(attempt))
-                .map(attempt -> writes.visible(((Write) attempt.request()).version(), attempt))
+                .filter(attempt -> writes.isSingleWrite(attempt) && !registers.mayBeDeleted(attempt))
+                .map(attempt -> writes.asVisibleWrite(((Write) attempt.request()).version(), attempt))
                 .toList();
     }
 
-    /** Finds the losses that no read has shown, because none had to see the write, or its key could not be read. */
-    private List<Violation> lostOnDisk() {
-        var locator = new DataLocator(ring, history.rings().latest(), replication(), table.table());
+    /**
+     * Finds the lost writes that no read has revealed, because no read had to see them or their keys were unreadable.
+     */
+    private List<Violation> findLossesOnDisk() {
+        var locator = new DataLocator(ring, history.rings().latestRing(), replication(), table.table());
         var lost = new ArrayList<Violation>();
         for (var attempt : lastWrites()) {
             var version = ((Write) attempt.request()).version();
-            var write = writes.visible(version, attempt);
+            var write = writes.asVisibleWrite(version, attempt);
             if (!registers.isLostOrDeleted(attempt) && !write.survives(history)) {
-                var key = DataLocation.name(write.partition().key());
+                var key = DataLocation.nameOf(write.partition().key());
                 var message =
                         "no replica or hint has " + version + " of key " + key + ", which " + attempt.coordinator()
                                 + " acknowledged at " + write.level() + " at " + Amounts.timestamp(attempt.ended());
                 lost.add(Violation.of(ViolationKind.LOST_WRITE, message, attempt.coordinator())
                         .withRequests(List.of(attempt.ref()))
-                        .at(locator.of(write.partition().key())));
+                        .withLocation(locator.locate(write.partition().key())));
             }
         }
         return lost;
     }
 
     /** Checks that each request got a response, and that the final reads have ended. */
-    public CheckResult responses() {
+    public CheckResult checkResponses() {
         var unfinished = Violation.of(ViolationKind.REQUEST_UNANSWERED, "the final reads did not finish");
         return CheckResult.of(
-                clients.history().attempts().size(), clients.isDone() ? unanswered() : List.of(unfinished));
+                clients.history().attempts().size(), clients.isDone() ? findUnansweredRequests() : List.of(unfinished));
     }
 
     /** Returns one violation for each request that got no response, unless its coordinator or its client gave up first. */
-    public List<Violation> unanswered() {
+    public List<Violation> findUnansweredRequests() {
         var violations = new ArrayList<Violation>();
         for (var attempt : clients.history().attempts()) {
             var coordinator = attempt.coordinator();
@@ -400,24 +416,24 @@ public final class WorkloadChecks implements AttemptObserver {
     /** Answers the questions of the registers from the rules and the disks. */
     private final class RegisterLosses implements Register.Losses {
         @Override
-        public Optional<Exemption> failedWrite(Attempt write, Attempt earlierRead, Attempt read) {
-            return rules.failedWrite(write, earlierRead, read);
+        public Optional<Exemption> excuseFailedWrite(Attempt write, Attempt earlierRead, Attempt read) {
+            return rules.excuseFailedWrite(write, earlierRead, read);
         }
 
         @Override
         public boolean mayHaveLostCopy(Register.Guaranteed guarantee) {
-            return rules.mayHaveLostCopy(writes.visible(guarantee.version(), guarantee.proof()));
+            return rules.mayHaveLostCopy(writes.asVisibleWrite(guarantee.version(), guarantee.proof()));
         }
 
         @Override
-        public Optional<Exemption> mayMiss(Register.Guaranteed guarantee, Attempt read) {
-            var write = writes.visible(guarantee.version(), guarantee.proof());
-            return rules.mayMiss(write, Register.reach(read), Duration.ZERO, read.began(), read.ended());
+        public Optional<Exemption> excuseMiss(Register.Guaranteed guarantee, Attempt read) {
+            var write = writes.asVisibleWrite(guarantee.version(), guarantee.proof());
+            return rules.excuseMiss(write, Register.reachOf(read), Duration.ZERO, read.began(), read.ended());
         }
 
         @Override
         public boolean isOnAnyReplica(Register.Guaranteed guarantee) {
-            var write = writes.visible(guarantee.version(), guarantee.proof());
+            var write = writes.asVisibleWrite(guarantee.version(), guarantee.proof());
             return replicas.anyHas(write.partition(), write.isIn());
         }
     }

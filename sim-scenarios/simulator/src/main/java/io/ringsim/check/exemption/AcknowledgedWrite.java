@@ -48,8 +48,8 @@ public record AcknowledgedWrite(
                 || level == ConsistencyLevel.ALL;
     }
 
-    /** Returns whether the write began after a time. */
-    boolean isAfter(Duration time) {
+    /** Returns whether the write began after the given time. */
+    boolean beganAfter(Duration time) {
         return began.compareTo(time) > 0;
     }
 
@@ -65,10 +65,8 @@ public record AcknowledgedWrite(
         // Reading a stopped node opens all of its files.
         replicas.sort(Comparator.comparing(replica -> !ring.node(replica).isRunning()));
         for (var replica : replicas) {
-            if (((RowsNodeDisk) ring.node(replica).disk())
-                    .contents(partition)
-                    .filter(isIn)
-                    .isPresent()) {
+            var disk = (RowsNodeDisk) ring.node(replica).disk();
+            if (disk.readContents(partition).filter(isIn).isPresent()) {
                 return true;
             }
         }
@@ -88,6 +86,7 @@ public record AcknowledgedWrite(
             return false;
         }
         return hint.mutation().updates().stream()
-                .anyMatch(update -> update.table().named().equals(partition.table()) && isIn.test(update.partition()));
+                .anyMatch(update ->
+                        update.table().withoutIncarnation().equals(partition.table()) && isIn.test(update.partition()));
     }
 }

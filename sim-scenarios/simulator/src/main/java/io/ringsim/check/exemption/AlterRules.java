@@ -13,67 +13,86 @@ import java.util.List;
 import java.util.TreeSet;
 
 /**
- * The rules by which an {@code alter} weakens the guarantee of a write. As in Cassandra, an alter streams nothing, so the
- * write stays on the replicas that it had: a new replica lacks it, and a former one no longer serves it.
+ * The rules by which a change of a keyspace's replication (an <em>alter</em>) weakens the guarantee of a write. As in
+ * Cassandra, ALTER KEYSPACE streams no data, so the write stays where it was: a new replica lacks the write, and a
+ * former replica no longer serves it.
  */
 record AlterRules(RunHistory history) {
     /**
      * The guarantee that the consistency levels of a write and a read give.
      *
      * @param replicas the number of replicas that both requests must have in common
-     * @param isReduced whether an alter has left fewer of them than the levels have under the latest replication
-     * @param areQuorums whether both requests need a majority, which no alter has reduced
+     * @param isReduced whether an alter has made that number smaller than it would be under the latest replication
+     *     alone
+     * @param areQuorums whether both requests need a majority, and no alter has reduced their overlap
      */
     record Overlap(int replicas, boolean isReduced, boolean areQuorums) {}
 
-    static Exemption altered(PartitionId partition) {
+    static Exemption alterExemption(PartitionId partition) {
         return Rule.ALTERED_REPLICATION.because(
                 "the replication of " + partition.table().keyspace() + " was altered, which streams no data");
     }
 
-    /** Returns the guarantee for a read that began at a time, of a write that was stored between two other times. */
-    Overlap overlap(AcknowledgedWrite write, Duration from, Duration until, Reach reader, Duration began) {
+    /**
+     * Returns the guarantee that a read sees a write.
+     *
+     * @param from the start of the period in which the write was stored
+     * @param until the end of that period
+     * @param readBegan the time at which the read began
+     */
+    Overlap overlap(AcknowledgedWrite write, Duration from, Duration until, Reach reader, Duration readBegan) {
         var keyspace = write.partition().table().keyspace();
         var datacenter = write.coordinator()
                 .map(node -> history.ring().node(node).location().datacenter());
         var writer = new Reach(write.level(), datacenter.orElse(""));
         // A repair has spread the write if a read of all replicas would have found it.
-        var effectiveReader = isRepaired(write, began) ? Reach.ALL : reader;
+        var effectiveReader = isRepaired(write, readBegan) ? Reach.ALL : reader;
         int minOverlap = minOverlap(
-                keyspace, writer, inUse(keyspace, from, until), effectiveReader, inUse(keyspace, began, now()));
+                keyspace,
+                writer,
+                strategiesInUse(keyspace, from, until),
+                effectiveReader,
+                strategiesInUse(keyspace, readBegan, now()));
         return compareWithUnaltered(keyspace, writer, reader, minOverlap);
     }
 
     /** Returns the weakest guarantee between any two requests at QUORUM since a time. */
-    Overlap ofQuorums(PartitionId partition, Duration since) {
+    Overlap quorumOverlap(PartitionId partition, Duration since) {
         var keyspace = partition.table().keyspace();
-        var used = inUse(keyspace, since, now());
+        var used = strategiesInUse(keyspace, since, now());
         return compareWithUnaltered(
                 keyspace, Reach.QUORUM, Reach.QUORUM, minOverlap(keyspace, Reach.QUORUM, used, Reach.QUORUM, used));
     }
 
     private Overlap compareWithUnaltered(String keyspace, Reach writer, Reach reader, int minOverlap) {
-        var latest = overlapOf(List.of(history.rings().replications().latest(keyspace)));
-        int unaltered = latest.of(writer, reader);
+        var latest = overlapOf(List.of(history.rings().replications().latestStrategy(keyspace)));
+        int unaltered = latest.commonReplicas(writer, reader);
         boolean areQuorums = latest.isQuorum(writer) && latest.isQuorum(reader);
         return new Overlap(
                 Math.min(minOverlap, unaltered), minOverlap < unaltered, areQuorums && minOverlap >= unaltered);
     }
 
-    /** Returns the fewest common replicas under any strategies that the two coordinators may have used. */
+    /**
+     * Returns the fewest common replicas under any strategies that the two coordinators may have used. The strategies
+     * are given as indexes into the keyspace's history of replication strategies.
+     */
     private int minOverlap(
             String keyspace,
             Reach writer,
             List<Integer> writerStrategies,
             Reach reader,
             List<Integer> readerStrategies) {
-        var replications = history.rings().replications().all(keyspace);
+        var replications = history.rings().replications().strategiesOf(keyspace);
         int minOverlap = Integer.MAX_VALUE;
-        for (int written : writerStrategies) {
-            for (int read : readerStrategies) {
-                var overlap = overlapOf(replications.subList(Math.min(written, read), Math.max(written, read) + 1));
-                minOverlap =
-                        Math.min(minOverlap, written <= read ? overlap.of(writer, reader) : overlap.of(reader, writer));
+        for (int writerIndex : writerStrategies) {
+            for (int readerIndex : readerStrategies) {
+                var overlap = overlapOf(replications.subList(
+                        Math.min(writerIndex, readerIndex), Math.max(writerIndex, readerIndex) + 1));
+                minOverlap = Math.min(
+                        minOverlap,
+                        writerIndex <= readerIndex
+                                ? overlap.commonReplicas(writer, reader)
+                                : overlap.commonReplicas(reader, writer));
             }
         }
         return minOverlap;
@@ -88,16 +107,19 @@ record AlterRules(RunHistory history) {
     boolean isLoweredSince(AcknowledgedWrite write) {
         var strategies = strategiesSince(write.partition(), write.began());
         int factor = strategies.get(0).replicationFactor(history.ring().design().ring());
-        return overlapOf(strategies).of(Reach.ALL, Reach.ALL) < factor;
+        return overlapOf(strategies).commonReplicas(Reach.ALL, Reach.ALL) < factor;
     }
 
-    /** Returns whether all replicas of the key were repaired by a time, after the write and the last change of replicas. */
+    /**
+     * Returns whether every replica of the key has completed a repair by the deadline. Only a repair that began after
+     * the write and after the last change of replicas counts.
+     */
     boolean isRepaired(AcknowledgedWrite write, Duration deadline) {
         var partition = write.partition();
         var unrepaired = new TreeSet<>(history.rings().replicas(partition));
         for (var repair : history.operations()) {
             if (repair.hasRepaired(partition.table().keyspace())
-                    && repair.ended().orElseThrow().compareTo(deadline) <= 0
+                    && repair.endedAt().orElseThrow().compareTo(deadline) <= 0
                     && hasFinalReplicas(repair, write)) {
                 unrepaired.remove(repair.node());
             }
@@ -105,21 +127,22 @@ record AlterRules(RunHistory history) {
         return unrepaired.isEmpty();
     }
 
-    /** Returns whether a replica has since rebuilt the key from a datacenter that has replicated it since the write. */
+    /**
+     * Returns whether a replica has completed a rebuild after the write, from a datacenter whose replication factor is
+     * the same now as when the write began.
+     */
     boolean isRebuilt(AcknowledgedWrite write, NodeId replica) {
         var keyspace = write.partition().table().keyspace();
-        var first = strategiesSince(write.partition(), write.began()).get(0);
+        var strategyAtWrite = strategiesSince(write.partition(), write.began()).get(0);
         for (var operation : history.operations()) {
             var source = operation
                     .request(Rebuild.class)
                     .filter(rebuild -> rebuild.keyspace().orElse(keyspace).equals(keyspace))
                     .flatMap(Rebuild::fromDatacenter);
-            if (source.isPresent()
-                    && operation.node().equals(replica)
-                    && operation.isCompleted()
-                    && hasFinalReplicas(operation, write)) {
-                var latest = history.rings().replications().latest(keyspace);
-                var factor = ConsistencyLevel.datacenters(first).get(source.get());
+            boolean isRebuildOfReplica = source.isPresent() && operation.node().equals(replica);
+            if (isRebuildOfReplica && operation.isCompleted() && hasFinalReplicas(operation, write)) {
+                var latest = history.rings().replications().latestStrategy(keyspace);
+                var factor = ConsistencyLevel.datacenters(strategyAtWrite).get(source.get());
                 return factor != null && factor == latest.replicationFactor(source.get());
             }
         }
@@ -128,18 +151,18 @@ record AlterRules(RunHistory history) {
 
     /** Returns whether an operation began after a write, and after its node knew the present ring and replication. */
     private boolean hasFinalReplicas(TrackedOperation operation, AcknowledgedWrite write) {
-        var started = operation.started();
+        var started = operation.startedAt();
         return started.compareTo(write.ended()) > 0
-                && started.compareTo(history.rings().lastLearned(operation.node())) > 0
+                && started.compareTo(history.rings().lastLearnedAt(operation.node())) > 0
                 && !isAlteredSince(write.partition(), started);
     }
 
     private List<ReplicationStrategy> strategiesSince(PartitionId partition, Duration time) {
-        return history.rings().replications().since(partition.table().keyspace(), time);
+        return history.rings().replications().strategiesSince(partition.table().keyspace(), time);
     }
 
-    private List<Integer> inUse(String keyspace, Duration from, Duration until) {
-        return history.rings().replications().inUse(keyspace, from, until);
+    private List<Integer> strategiesInUse(String keyspace, Duration from, Duration until) {
+        return history.rings().replications().indexesInUse(keyspace, from, until);
     }
 
     private ReplicaOverlap overlapOf(List<ReplicationStrategy> strategies) {

@@ -24,18 +24,18 @@ public final class Assessment {
         /** Healthy, but its modelled disk or link was too slow for the timeout. */
         OVERLOADED("overloaded");
 
-        private final String words;
+        private final String description;
 
-        Standing(String words) {
-            this.words = words;
+        Standing(String description) {
+            this.description = description;
         }
     }
 
     private final Map<Standing, SortedSet<NodeId>> nodes = new EnumMap<>(Standing.class);
-    private boolean hasTooFew;
+    private boolean hasTooFewHealthy;
     private boolean hasTooFewWithConvicted;
-    private boolean mayWait;
-    private int needed;
+    private boolean mayHaveWaited;
+    private int requiredCount;
 
     /**
      * Adds one need of the request: a number of healthy nodes from a group.
@@ -53,15 +53,15 @@ public final class Assessment {
             convicted += standing == Standing.CONVICTED ? 1 : 0;
             unresponsive += standing == Standing.SUSPECT || standing == Standing.OVERLOADED ? 1 : 0;
         }
-        hasTooFew |= healthy < count;
+        hasTooFewHealthy |= healthy < count;
         hasTooFewWithConvicted |= healthy + convicted < count;
-        mayWait |= unresponsive > spare;
-        needed = Math.max(needed, count);
+        mayHaveWaited |= unresponsive > spare;
+        requiredCount = Math.max(requiredCount, count);
     }
 
     /** Returns whether fewer replicas were healthy than the consistency level needs. */
-    public boolean hasTooFew() {
-        return hasTooFew;
+    public boolean hasTooFewHealthy() {
+        return hasTooFewHealthy;
     }
 
     /** Returns whether there were too few replicas even with those that the coordinator wrongly marked down. */
@@ -69,9 +69,12 @@ public final class Assessment {
         return hasTooFewWithConvicted;
     }
 
-    /** Returns whether enough replicas were healthy, and the coordinator cannot have waited for another one. */
+    /**
+     * Returns whether the request had to succeed: enough replicas were healthy, and the coordinator cannot have been
+     * waiting for an unresponsive one.
+     */
     boolean isRequired() {
-        return !hasTooFew && !mayWait;
+        return !hasTooFewHealthy && !mayHaveWaited;
     }
 
     /** Returns the nodes with the given standing, in order of name. */
@@ -82,9 +85,9 @@ public final class Assessment {
     /** Formats the nodes by standing: {@code needs 2; healthy: n1, n2; down: n3}. */
     @Override
     public String toString() {
-        var text = new StringBuilder("needs ").append(needed);
+        var text = new StringBuilder("needs ").append(requiredCount);
         nodes.forEach((standing, ids) -> text.append("; ")
-                .append(standing.words)
+                .append(standing.description)
                 .append(": ")
                 .append(ids.stream().map(NodeId::value).collect(Collectors.joining(", "))));
         return text.toString();

@@ -14,8 +14,11 @@ public record DiskRules(RingInspector ring, FaultHistory faults) {
     /** The time after a fault within which hints arrive and all nodes agree on the ring. */
     private static final Duration AFTER_FAULT = Duration.ofMinutes(1);
 
-    /** A fault has damaged files of the node or of one of its sources: an SSTable that is streamed whole stays damaged. */
-    public Optional<Exemption> corruptFile(NodeId node) {
+    /**
+     * Excuses a corrupt file if a fault has damaged files of the node, or of a peer that has streamed to the node. An
+     * SSTable that is streamed whole keeps its damage.
+     */
+    public Optional<Exemption> excuseCorruptFile(NodeId node) {
         var holders = new ArrayList<>(List.of(node));
         for (var entry : ring.streams().entries()) {
             if (entry.node().equals(node) && entry.result().bytesReceived() > 0) {
@@ -23,19 +26,22 @@ public record DiskRules(RingInspector ring, FaultHistory faults) {
             }
         }
         return holders.stream()
-                .filter(holder -> faults.any(fault -> fault.had(Impact.FILES, holder)))
+                .filter(holder -> faults.anyMatch(fault -> fault.hadImpactOn(Impact.FILES, holder)))
                 .findFirst()
                 .map(holder -> Rule.CORRUPT_FILE.because("a fault corrupted files of " + holder));
     }
 
     /**
-     * Data of former ranges can arrive after a cleanup that began too soon.
+     * Excuses data of ranges that a node no longer replicates, if its cleanup began while hints or late messages could
+     * still bring such data.
      *
+     * @param cleanup the time at which the cleanup began
      * @param lastRequest the end of the last request that can have written the data, if any
      * @param lastMove the end of the last range movement
-     * @param faultFreeSince the time since which no fault has been active; zero if there was none
+     * @param faultFreeSince the time since which no fault has been active; zero if there never was a fault, and empty
+     *     if one is still active
      */
-    public Optional<Exemption> earlyCleanup(
+    public Optional<Exemption> excuseEarlyCleanup(
             Duration cleanup, Optional<Duration> lastRequest, Duration lastMove, Optional<Duration> faultFreeSince) {
         var late = ProtocolRules.of(ring).lateData();
         boolean areHintsDelivered = faultFreeSince.isPresent()

@@ -16,33 +16,62 @@ import java.util.function.ToLongFunction;
  */
 record Gaps(List<Gap> all) {
     /**
-     * An event after which one replica of a partition may lack earlier writes.
+     * The period whose writes a gap affects.
      *
-     * @param owner the node whose copy is destroyed or left behind
      * @param from the time from which acknowledged writes are affected
      * @param until the time after which new writes are not affected
+     */
+    record AffectedPeriod(Duration from, Duration until) {
+        /** Returns the period from the start of the run to a time. */
+        static AffectedPeriod endingAt(Duration until) {
+            return new AffectedPeriod(Duration.ZERO, until);
+        }
+
+        private boolean overlaps(Duration began, Duration acknowledged) {
+            return acknowledged.compareTo(from) >= 0 && began.compareTo(until) <= 0;
+        }
+    }
+
+    /**
+     * The guarantees that still hold after a gap.
+     *
+     * @param quorums whether every write that was on a quorum still is
+     * @param paxos whether conditional writes stay linearizable
+     */
+    record Spared(boolean quorums, boolean paxos) {}
+
+    /**
+     * An event after which one replica of a partition may lack earlier writes.
+     *
+     * @param exemption the rule that excuses a write which the event has destroyed
+     * @param owner the node whose copy is destroyed or left behind
+     * @param at the time of the event
      * @param isSuspect tests whether a node's copy is destroyed, or no longer serves reads
      * @param copy what a power loss has destroyed; empty if the whole copy is gone
-     * @param sparesQuorums whether every write that was on a quorum still is
-     * @param sparesPaxos whether conditional writes stay linearizable
      */
     record Gap(
             Exemption exemption,
             NodeId owner,
             Duration at,
-            Duration from,
-            Duration until,
+            AffectedPeriod period,
             Predicate<NodeId> isSuspect,
             Optional<Loss.Copy> copy,
-            boolean sparesQuorums,
-            boolean sparesPaxos) {
+            Spared spared) {
 
-        private boolean isInPeriod(Duration began, Duration acknowledged) {
-            return acknowledged.compareTo(from) >= 0 && began.compareTo(until) <= 0;
+        boolean sparesQuorums() {
+            return spared.quorums();
         }
 
+        boolean sparesPaxos() {
+            return spared.paxos();
+        }
+
+        /**
+         * Returns whether the gap may affect a replica that acknowledged the write. If the client cannot tell which
+         * replicas did, any replica counts.
+         */
         private boolean hitsReplicaOf(AcknowledgedWrite write) {
-            return isInPeriod(write.began(), write.ended())
+            return period.overlaps(write.began(), write.ended())
                     && (write.acknowledgedBy().isEmpty()
                             || write.acknowledgedBy().stream().anyMatch(isSuspect));
         }
@@ -60,7 +89,7 @@ record Gaps(List<Gap> all) {
     }
 
     /** Returns the number of nodes whose whole copy is gone. */
-    long lostCopies() {
+    long countLostCopies() {
         return all.stream()
                 .filter(gap -> gap.copy().isEmpty())
                 .map(Gap::owner)
@@ -69,19 +98,20 @@ record Gaps(List<Gap> all) {
     }
 
     /**
-     * Returns the gaps that have taken a write from a replica on which its guarantee rests.
+     * Returns the gaps that may have taken a write from a replica that was guaranteed to have it.
      *
      * @param forQuorums whether to omit the gaps after which a quorum still had the write
      */
-    List<Gap> affecting(AcknowledgedWrite write, boolean forQuorums) {
+    List<Gap> findAffecting(AcknowledgedWrite write, boolean forQuorums) {
         var affecting = new ArrayList<Gap>();
-        // After a gap that spared the quorums, the guarantee also rests on replicas that did not acknowledge the write.
+        // If a quorum still has the write after a gap, that quorum includes replicas that did not acknowledge the
+        // write. From then on, a gap on any replica can affect the write.
         boolean restsOnOthers = false;
         for (var gap : all) {
-            boolean isHit = !write.isAfter(gap.at()) && (restsOnOthers || gap.hitsReplicaOf(write));
+            boolean isHit = !write.beganAfter(gap.at()) && (restsOnOthers || gap.hitsReplicaOf(write));
             if (isHit && gap.hasDestroyed(write)) {
                 restsOnOthers |= gap.sparesQuorums();
-                // Streaming from a quorum spares only a write that is still on a quorum.
+                // Streaming from a quorum restores a whole copy only if no earlier gap has taken the write's quorum.
                 boolean isSpared = gap.sparesQuorums()
                         && (affecting.isEmpty() || gap.copy().isPresent());
                 if (!forQuorums || !isSpared) {
@@ -93,29 +123,33 @@ record Gaps(List<Gap> all) {
     }
 
     /**
-     * Returns the first gap by which a quorum may have lost a number of increments. A power loss counts only with the
-     * increments that it has destroyed, and that were too recent to be fsynced. Each increment counts once.
+     * Returns the first gap after which a quorum may lack the given number of a counter's increments. A power loss
+     * counts only the increments that it destroyed and that were too recent to be fsynced. No increment counts twice.
+     *
+     * @param missingCount the number of increments that a read has missed
+     * @param valueOf returns the value of the counter in a copy of the partition
      */
-    Optional<Gap> losing(long missing, List<ReadRules.Increment> acknowledged, ToLongFunction<Partition> valueOf) {
-        long destroyed = 0;
-        var atRisk = new BitSet();
+    Optional<Gap> findLosingIncrements(
+            long missingCount, List<ReadRules.Increment> acknowledged, ToLongFunction<Partition> valueOf) {
+        long destroyedCount = 0;
+        var incrementsAtRisk = new BitSet();
         for (var gap : all) {
             if (gap.sparesQuorums()) {
                 continue;
             }
             for (int i = 0; i < acknowledged.size(); i++) {
-                if (gap.isInPeriod(
-                        acknowledged.get(i).began(), acknowledged.get(i).ended())) {
-                    atRisk.set(i);
+                var increment = acknowledged.get(i);
+                if (gap.period().overlaps(increment.began(), increment.ended())) {
+                    incrementsAtRisk.set(i);
                 }
             }
             var before = gap.copy().flatMap(Loss.Copy::before);
-            long kept = gap.copy()
+            long remaining = gap.copy()
                     .flatMap(Loss.Copy::after)
                     .map(valueOf::applyAsLong)
                     .orElse(0L);
-            destroyed += before.isPresent() ? valueOf.applyAsLong(before.get()) - kept : acknowledged.size();
-            if (Math.min(destroyed, atRisk.cardinality()) >= missing) {
+            destroyedCount += before.isPresent() ? valueOf.applyAsLong(before.get()) - remaining : acknowledged.size();
+            if (Math.min(destroyedCount, incrementsAtRisk.cardinality()) >= missingCount) {
                 return Optional.of(gap);
             }
         }

@@ -17,23 +17,26 @@ import java.util.EnumSet;
 import java.util.Optional;
 import java.util.Set;
 
-/** What gossip excuses: a coordinator can complete a request on an obsolete ring, and a hint stays with its first replica. */
+/**
+ * The rules of a ring whose topology is spread by gossip. A coordinator can complete a request on an outdated ring, and
+ * a hint is delivered only to its original target, even if the key has moved to another replica.
+ */
 record GossipRules() implements ProtocolRules {
     /** The time after a range movement within which gossip has reported it to all nodes, if there is no fault. */
     private static final Duration AFTER_MOVE = Duration.ofSeconds(10);
 
     @Override
     public Collection<TokenRing> ringsAfter(RingView view) {
-        return NaiveReplicas.after(view).stream().toList();
+        return NaiveReplicas.ringAfterChanges(view).stream().toList();
     }
 
     @Override
-    public RingView plannedOn(RingView first, RingView later) {
+    public RingView planningView(RingView first, RingView later) {
         return first;
     }
 
     @Override
-    public Contact withExcuses(Contact contact) {
+    public Contact withRelevantViewAge(Contact contact) {
         return contact;
     }
 
@@ -43,7 +46,7 @@ record GossipRules() implements ProtocolRules {
     }
 
     @Override
-    public Rule afterRestore() {
+    public Rule ruleAfterRestore() {
         return Rule.SINGLE_SOURCE;
     }
 
@@ -52,44 +55,49 @@ record GossipRules() implements ProtocolRules {
         return EnumSet.of(FailureCause.CANCELLED, FailureCause.NOT_A_REPLICA);
     }
 
-    /** The coordinator still used a former replica. */
+    /** Excuses a read whose coordinator still considered a former replica to be a replica of the partition. */
     @Override
-    public Optional<Exemption> staleView(RingHistory rings, RequestRef read, PartitionId partition) {
+    public Optional<Exemption> excuseReadOnStaleView(RingHistory rings, RequestRef read, PartitionId partition) {
         var states = rings.timelines().statesSince(read.coordinator(), read.sent());
         if (states.isEmpty()) {
             return Optional.empty();
         }
         var believedRing = states.get(states.size() - 1).knowledge().view().ring();
-        var replication = rings.replications().at(partition.table().keyspace(), read.sent());
-        var used = NaiveReplicas.of(replication, believedRing, partition.key().token());
-        boolean isCurrent = rings.replicasAt(read.sent(), partition).containsAll(used);
-        return isCurrent ? Optional.empty() : Optional.of(ReadRules.staleView(read.coordinator()));
+        var replication = rings.replications().strategyAt(partition.table().keyspace(), read.sent());
+        var usedReplicas = NaiveReplicas.replicas(
+                replication, believedRing, partition.key().token());
+        boolean isCurrent = rings.replicasAt(read.sent(), partition).containsAll(usedReplicas);
+        return isCurrent ? Optional.empty() : Optional.of(ReadRules.staleViewExemption(read.coordinator()));
     }
 
     /**
-     * The first node to learn of a removal streams at once, and a fault can keep a change from a coordinator even after that
-     * change has ended.
+     * Excuses a replica that the write's coordinator did not know as a replica. This can happen during a range
+     * movement, because the first node to learn of a removal starts to stream at once. It can also happen after the
+     * movement, if a fault has kept the gossip state from the coordinator.
      */
     @Override
-    public Optional<Exemption> staleView(ReplicaRules rules, AcknowledgedWrite write, NodeId replica) {
+    public Optional<Exemption> excuseWriteOnStaleView(ReplicaRules rules, AcknowledgedWrite write, NodeId replica) {
         if (write.sentTo().contains(replica)) {
             return Optional.empty();
         }
         var coordinator = write.coordinator().orElseThrow();
-        boolean isDuringMove =
-                !write.isAfter(rules.lastMove(write, move -> move.started().compareTo(write.ended()) <= 0));
-        boolean hadNotLearned = write.isAfter(rules.lastMove(write, any -> true))
-                && rules.history().hadFault(rules.hintedAt(write))
-                && !write.isAfter(rules.history().rings().lastLearned(coordinator));
+        boolean isDuringMove = !write.beganAfter(
+                rules.lastMoveEnd(write, move -> move.startedAt().compareTo(write.ended()) <= 0));
+        boolean hadNotLearned = write.beganAfter(rules.lastMoveEnd(write, any -> true))
+                && rules.history().hadFault(rules.hintDeadline(write))
+                && !write.beganAfter(rules.history().rings().lastLearnedAt(coordinator));
         return Rule.STALE_VIEW.when(
                 isDuringMove || hadNotLearned, coordinator + " had not yet learned that " + replica + " is a replica");
     }
 
-    /** A node that streams from a replica before that gets its hint never gets the write. */
+    /**
+     * Excuses a new replica that may have streamed the key from a source before that source received its hint. The hint
+     * goes only to the source, so the new replica never gets the write.
+     */
     @Override
-    public Optional<Exemption> hintForFormerReplica(ReplicaRules rules, AcknowledgedWrite write, NodeId replica) {
+    public Optional<Exemption> excuseHintForFormerReplica(ReplicaRules rules, AcknowledgedWrite write, NodeId replica) {
         boolean hasOwnHint = write.sentTo().contains(replica)
-                && write.isAfter(rules.lastMove(write, move -> !move.is(Decommission.class)));
+                && write.beganAfter(rules.lastMoveEnd(write, move -> !move.hasRequestType(Decommission.class)));
         return Rule.HINT_FOR_FORMER_REPLICA.when(
                 rules.wasMoveDisturbed(write) && !hasOwnHint,
                 replica + " streamed the key from a replica that may have missed writes");
@@ -97,6 +105,6 @@ record GossipRules() implements ProtocolRules {
 
     @Override
     public boolean mayUseOldRing(RingHistory rings, TrackedOperation repair) {
-        return repair.started().compareTo(rings.lastLearned(repair.node())) <= 0;
+        return repair.startedAt().compareTo(rings.lastLearnedAt(repair.node())) <= 0;
     }
 }

@@ -9,7 +9,10 @@ import java.util.Collection;
 import java.util.EnumSet;
 import java.util.Set;
 
-/** The rules of a ring whose topology is in the metadata log. Replicas correct a coordinator, so its view excuses nothing. */
+/**
+ * The rules of a ring whose topology is in the metadata log. Replicas correct a coordinator that has an outdated ring,
+ * so an outdated ring excuses no anomaly.
+ */
 record LogRules(RingSettings settings) implements ProtocolRules {
     /** Changes finish one at a time, so each is planned as if it were the only one. */
     @Override
@@ -18,13 +21,13 @@ record LogRules(RingSettings settings) implements ProtocolRules {
     }
 
     @Override
-    public RingView plannedOn(RingView first, RingView later) {
+    public RingView planningView(RingView first, RingView later) {
         return later;
     }
 
     @Override
-    public Contact withExcuses(Contact contact) {
-        return contact.withoutAge();
+    public Contact withRelevantViewAge(Contact contact) {
+        return contact.withoutViewAge();
     }
 
     @Override
@@ -33,11 +36,13 @@ record LogRules(RingSettings settings) implements ProtocolRules {
     }
 
     @Override
-    public Rule afterRestore() {
+    public Rule ruleAfterRestore() {
         return settings.operations().quorumSources() ? Rule.DEAD_REPLICA : Rule.SINGLE_SOURCE;
     }
 
-    /** A progress barrier aligns the rings of both ends, so neither rejects the other. */
+    /**
+     * A progress barrier gives both ends of a session the same ring, so a session can be cancelled but not rejected.
+     */
     @Override
     public Set<FailureCause> causesOfOutdatedRing() {
         return EnumSet.of(FailureCause.CANCELLED);

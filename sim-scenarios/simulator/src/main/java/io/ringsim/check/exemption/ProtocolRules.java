@@ -16,9 +16,17 @@ import java.util.Collection;
 import java.util.Optional;
 import java.util.Set;
 
-/** What the checks of clients, replicas and streams may expect of the ring's {@link TopologyProtocol}. */
+/**
+ * The rules that differ between {@link TopologyProtocol}s, for the checks of client requests, replicas and streams. An
+ * {@link Exemption} excuses an anomaly that the protocol is known to allow, so that a check does not fail on it.
+ */
 public sealed interface ProtocolRules permits LogRules, GossipRules {
-    /** For how long after a range movement, and why, data of former ranges can still arrive if there is no fault. */
+    /**
+     * The period after a range movement in which a node can still receive data of its former ranges without any fault.
+     *
+     * @param time the length of the period
+     * @param cause a description of what delays the data
+     */
     record LateData(Duration time, String cause) {}
 
     static ProtocolRules of(RingInspector ring) {
@@ -28,39 +36,55 @@ public sealed interface ProtocolRules permits LogRules, GossipRules {
         };
     }
 
-    /** Returns the rings in which a write needs its level, besides the current one. */
+    /**
+     * Returns the rings that result from the pending topology changes of a view. A write must reach its consistency
+     * level in these rings as well as in the current ring.
+     */
     Collection<TokenRing> ringsAfter(RingView view);
 
-    /** Returns the view on which a request was planned while its coordinator had the later one. */
-    RingView plannedOn(RingView first, RingView later);
+    /**
+     * Returns the ring view by which a coordinator may have chosen the replicas of a request.
+     *
+     * @param first the coordinator's view when the request began
+     * @param later a view that the coordinator had while the request was open
+     */
+    RingView planningView(RingView first, RingView later);
 
-    /** Returns a contact with only those facts about the age of its view that can excuse a response. */
-    Contact withExcuses(Contact contact);
+    /**
+     * Returns the contact unchanged if an outdated ring view can excuse an anomaly in this protocol. Otherwise, returns
+     * the contact without the age of its ring view.
+     */
+    Contact withRelevantViewAge(Contact contact);
 
+    /** Returns how long after a range movement a node can still receive data of its former ranges. */
     LateData lateData();
 
-    /** Returns the rule that covers what the dead node's ranges lack after they are restored. */
-    Rule afterRestore();
+    /** Returns the rule that excuses writes which are missing after a dead node's ranges have been restored. */
+    Rule ruleAfterRestore();
 
-    /** Returns the causes by which a session can fail because an end has an outdated ring. */
+    /** Returns the causes with which a stream session can fail because one of its ends has an outdated ring. */
     Set<FailureCause> causesOfOutdatedRing();
 
-    /** Returns why a read may miss any write. */
-    default Optional<Exemption> staleView(RingHistory rings, RequestRef read, PartitionId partition) {
+    /** Returns an exemption if a read's coordinator had an outdated ring, so the read may have missed writes. */
+    default Optional<Exemption> excuseReadOnStaleView(RingHistory rings, RequestRef read, PartitionId partition) {
         return Optional.empty();
     }
 
-    /** Returns why a write need not have been sent to a replica. */
-    default Optional<Exemption> staleView(ReplicaRules rules, AcknowledgedWrite write, NodeId replica) {
+    /** Returns an exemption if a write was not sent to a replica because its coordinator had an outdated ring. */
+    default Optional<Exemption> excuseWriteOnStaleView(ReplicaRules rules, AcknowledgedWrite write, NodeId replica) {
         return Optional.empty();
     }
 
-    /** Returns why the hint of a write need not have followed its key to a replica. */
-    default Optional<Exemption> hintForFormerReplica(ReplicaRules rules, AcknowledgedWrite write, NodeId replica) {
+    /** Returns an exemption if a new replica may lack a write because the hint went only to a former replica. */
+    default Optional<Exemption> excuseHintForFormerReplica(
+            ReplicaRules rules, AcknowledgedWrite write, NodeId replica) {
         return Optional.empty();
     }
 
-    /** Returns whether a repair may have begun before its coordinator learned of a finished change. */
+    /**
+     * Returns whether a repair may have used an outdated ring, because it began before its coordinator learned of a
+     * finished topology change.
+     */
     default boolean mayUseOldRing(RingHistory rings, TrackedOperation repair) {
         return false;
     }

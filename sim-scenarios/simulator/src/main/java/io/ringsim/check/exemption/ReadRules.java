@@ -20,19 +20,20 @@ import java.util.TreeSet;
 import java.util.function.ToLongFunction;
 
 /**
- * Decides whether a read may miss an acknowledged write. It is the only judge of that question, for registers, counters,
- * queues, conditional writes and CQL statements. Not thread-safe.
+ * Decides whether a read may miss an acknowledged write. The checks of registers, counters, queues, conditional writes
+ * and CQL statements all use these rules. Not thread-safe.
  *
- * <p>The levels of a write and a read guarantee that they have some replicas in common. A {@linkplain GapRules gap} since the write
- * takes the write from one of them, and the read may miss the write once none is left. An
- * {@linkplain AlterRules alter} can leave fewer to begin with.
+ * <p>The consistency levels of a write and a read guarantee that they have a number of replicas in common. A
+ * {@linkplain GapRules gap} is an event, such as a disk loss, that may take the write from one of those replicas. The
+ * read may miss the write once gaps have affected all of them. A {@linkplain AlterRules change of the replication} (an
+ * alter) can reduce the number of common replicas.
  */
 public final class ReadRules {
 
     /** The times at which an increment of a counter was sent and acknowledged. */
     public record Increment(Duration began, Duration ended) {}
 
-    /** A scenario that expects lost writes bounds their number itself. */
+    /** The exemption for a scenario that expects lost writes. Its own expectation limits their number. */
     public static final Exemption EXPECTED_LOSS = Rule.EXPECTED_LOSS.because("the scenario expects data loss");
 
     private static final List<ConsistencyLevel> BELOW_QUORUM =
@@ -45,7 +46,7 @@ public final class ReadRules {
     private final Map<PartitionId, Gaps> gaps = new HashMap<>();
 
     /** The number of recorded events from which {@link #gaps} was derived. */
-    private int events;
+    private int cachedEventCount;
 
     public ReadRules(RunHistory history) {
         this.ring = history.ring();
@@ -61,68 +62,74 @@ public final class ReadRules {
      * @param began the start of the read
      * @param ended the end of the read
      */
-    public Optional<Exemption> mayMiss(
+    public Optional<Exemption> excuseMiss(
             AcknowledgedWrite write, ReplicaOverlap.Reach reader, Duration since, Duration began, Duration ended) {
         boolean wasOnQuorum = write.ended().compareTo(since) < 0;
         var overlap = wasOnQuorum
                 ? alters.overlap(write, since, since, reader, began)
                 : alters.overlap(write, write.began(), write.ended(), reader, began);
         if (overlap.replicas() <= 0 && alters.isAlteredSince(write.partition(), wasOnQuorum ? since : write.began())) {
-            return Optional.of(AlterRules.altered(write.partition()));
+            return Optional.of(AlterRules.alterExemption(write.partition()));
         }
-        var openGaps = gapsOf(write.partition()).between(since, ended).affecting(write, overlap.areQuorums());
-        var firstOfEachCopy = new LinkedHashMap<NodeId, Gaps.Gap>();
-        openGaps.forEach(gap -> firstOfEachCopy.putIfAbsent(gap.owner(), gap));
-        int copies = firstOfEachCopy.size();
-        boolean isRestored = copies == 1 && isRepaired(write, openGaps.get(openGaps.size() - 1), began);
-        if (copies == 0 || copies < overlap.replicas() || isRestored) {
+        var openGaps = gapsOf(write.partition()).between(since, ended).findAffecting(write, overlap.areQuorums());
+        var firstGapByOwner = new LinkedHashMap<NodeId, Gaps.Gap>();
+        openGaps.forEach(gap -> firstGapByOwner.putIfAbsent(gap.owner(), gap));
+        int affectedCopyCount = firstGapByOwner.size();
+        boolean isRestored = affectedCopyCount == 1 && isRepaired(write, openGaps.get(openGaps.size() - 1), began);
+        if (affectedCopyCount == 0 || affectedCopyCount < overlap.replicas() || isRestored) {
             return Optional.empty();
         }
-        return Optional.of(List.copyOf(firstOfEachCopy.values()).get(copies - 1).exemption());
+        return Optional.of(
+                List.copyOf(firstGapByOwner.values()).get(affectedCopyCount - 1).exemption());
     }
 
     /** Returns whether a replica that had a write may no longer have it, or the key may have other replicas. */
     public boolean mayHaveLostCopy(AcknowledgedWrite write) {
         return alters.isAlteredSince(write.partition(), write.began())
-                || !gapsOf(write.partition()).affecting(write, false).isEmpty();
+                || !gapsOf(write.partition())
+                        .findAffecting(write, /* forQuorums= */ false)
+                        .isEmpty();
     }
 
     /**
-     * Returns why a counter may lack increments: no more than were destroyed before their fsync, unless a whole copy is
-     * gone. An alter can only cost the increments that began while a coordinator still used the former replication.
+     * Returns why a counter may lack increments. A power loss excuses only as many increments as it destroyed before
+     * their fsync, whereas the loss of a whole copy excuses all earlier ones. An alter excuses only the increments that
+     * began while a coordinator still used the former replication.
      *
-     * @param missing the number of acknowledged increments that a read has missed
+     * @param missingCount the number of acknowledged increments that a read has missed
      * @param acknowledged the increments that have been acknowledged
      * @param valueOf returns the value of the counter in a copy of the partition
      */
-    public Optional<Exemption> mayMissIncrements(
+    public Optional<Exemption> excuseMissedIncrements(
             PartitionId partition,
             Duration since,
-            long missing,
+            long missingCount,
             List<Increment> acknowledged,
             ToLongFunction<Partition> valueOf) {
         var openGaps = gapsOf(partition).between(since, ring.now());
-        var lost = openGaps.losing(missing, acknowledged, valueOf).map(Gaps.Gap::exemption);
-        if (lost.isPresent() || !mayQuorumsBeDisjoint(partition, since)) {
-            return lost;
+        var lossExemption = openGaps.findLosingIncrements(missingCount, acknowledged, valueOf)
+                .map(Gaps.Gap::exemption);
+        if (lossExemption.isPresent() || !mayQuorumsBeDisjoint(partition, since)) {
+            return lossExemption;
         }
-        var later = acknowledged.stream()
+        var incrementsAfterAlter = acknowledged.stream()
                 .filter(increment -> !alters.isAlteredSince(partition, increment.began()))
                 .toList();
-        long missingLater = missing - (acknowledged.size() - later.size());
-        boolean isExplained = missingLater <= 0
-                || openGaps.losing(missingLater, later, valueOf).isPresent();
-        return isExplained ? Optional.of(AlterRules.altered(partition)) : Optional.empty();
+        long missingAfterAlterCount = missingCount - (acknowledged.size() - incrementsAfterAlter.size());
+        boolean isExplained = missingAfterAlterCount <= 0
+                || openGaps.findLosingIncrements(missingAfterAlterCount, incrementsAfterAlter, valueOf)
+                        .isPresent();
+        return isExplained ? Optional.of(AlterRules.alterExemption(partition)) : Optional.empty();
     }
 
     /** Returns why the conditional writes of a partition need not be linearizable. */
-    public Optional<Exemption> mayContradict(PartitionId partition, Duration since) {
+    public Optional<Exemption> excuseNonLinearizable(PartitionId partition, Duration since) {
         return gapsOf(partition).between(since, ring.now()).all().stream()
                 .filter(gap -> !gap.sparesPaxos())
                 .findFirst()
                 .map(gap -> Rule.PAXOS_STATE_LOST.because(gap.exemption().evidence()))
                 .or(() -> mayQuorumsBeDisjoint(partition, since)
-                        ? Optional.of(AlterRules.altered(partition))
+                        ? Optional.of(AlterRules.alterExemption(partition))
                         : Optional.empty());
     }
 
@@ -132,10 +139,10 @@ public final class ReadRules {
      * A power loss does not count here: its own rule excuses the data that it destroyed.
      */
     private boolean mayQuorumsBeDisjoint(PartitionId partition, Duration since) {
-        var overlap = alters.ofQuorums(partition, since);
+        var overlap = alters.quorumOverlap(partition, since);
         return overlap.isReduced()
                 && overlap.replicas()
-                        <= gapsOf(partition).between(since, ring.now()).lostCopies();
+                        <= gapsOf(partition).between(since, ring.now()).countLostCopies();
     }
 
     /** Returns whether quorum reads or conditional writes of a partition may have lost data after a time. */
@@ -149,31 +156,34 @@ public final class ReadRules {
     }
 
     /**
-     * Returns why a read may miss a write because of what their coordinators knew. With gossip, a coordinator can use
-     * replicas that the other has replaced, or ignore a member that it has quarantined.
+     * Returns an exemption if a read may miss a write because their coordinators had different rings. With gossip, one
+     * coordinator can still use replicas that the other knows to be replaced, or can ignore a quarantined member.
      */
-    public static Optional<Exemption> staleView(Attempt write, Attempt read) {
-        if (read.known().areOlderThan(write.known()) || read.known().lackOneOf(write.known())) {
-            return Optional.of(staleView(read.coordinator()));
+    public static Optional<Exemption> excuseStaleView(Attempt write, Attempt read) {
+        if (read.known().isOlderThan(write.known()) || read.known().lacksReplicaOf(write.known())) {
+            return Optional.of(staleViewExemption(read.coordinator()));
         }
-        return write.known().lackOneOf(read.known()) ? Optional.of(staleView(write.coordinator())) : Optional.empty();
+        return write.known().lacksReplicaOf(read.known())
+                ? Optional.of(staleViewExemption(write.coordinator()))
+                : Optional.empty();
     }
 
     /** Returns why a read may miss any write: with gossip, its coordinator still used a former replica. */
-    public Optional<Exemption> staleView(RequestRef read, PartitionId partition) {
-        return ProtocolRules.of(ring).staleView(rings, read, partition);
+    public Optional<Exemption> excuseStaleView(RequestRef read, PartitionId partition) {
+        return ProtocolRules.of(ring).excuseReadOnStaleView(rings, read, partition);
     }
 
-    static Exemption staleView(NodeId coordinator) {
+    static Exemption staleViewExemption(NodeId coordinator) {
         return Rule.STALE_VIEW.because(coordinator + " had not yet learned that the replicas changed");
     }
 
     /**
-     * Returns why a read may miss a value that an earlier read has returned. The write failed while a present replica was
-     * pending: streaming may have preceded it, and read repair does not reach a pending replica. With the metadata log it
-     * reaches enough of them for a quorum read.
+     * Returns why a read may miss a value that an earlier read has returned. This is allowed if the write failed while
+     * one of the current replicas was pending: that replica may have finished streaming before the write, and read
+     * repair does not reach pending replicas. With the metadata log, read repair reaches enough pending replicas, so
+     * two quorum reads are never excused.
      */
-    public Optional<Exemption> failedWrite(Attempt write, Attempt earlierRead, Attempt read) {
+    public Optional<Exemption> excuseFailedWrite(Attempt write, Attempt earlierRead, Attempt read) {
         boolean areQuorums = !BELOW_QUORUM.contains(earlierRead.request().level())
                 && !BELOW_QUORUM.contains(read.request().level());
         if (areQuorums && ring.settings().operations().topologyProtocol() == TopologyProtocol.LOG) {
@@ -186,29 +196,34 @@ public final class ReadRules {
                 : Optional.empty();
     }
 
-    /** A write of a quorum survives the loss of one copy on another replica, from which a repair of all members restores it. */
-    private boolean isRepaired(AcknowledgedWrite write, Gaps.Gap gap, Duration by) {
-        var unrepaired = new TreeSet<>(rings.latest().nodes());
+    /**
+     * Returns whether repairs have restored a write after a gap. A write on a quorum survives the loss of one copy on
+     * another replica, so it is restored once every member has completed a repair between the gap and the deadline.
+     */
+    private boolean isRepaired(AcknowledgedWrite write, Gaps.Gap gap, Duration deadline) {
+        var unrepaired = new TreeSet<>(rings.latestRing().nodes());
         for (var operation : history.operations()) {
             if (operation.hasRepaired()
-                    && operation.started().compareTo(gap.at()) >= 0
-                    && operation.ended().orElseThrow().compareTo(by) <= 0) {
+                    && operation.startedAt().compareTo(gap.at()) >= 0
+                    && operation.endedAt().orElseThrow().compareTo(deadline) <= 0) {
                 unrepaired.remove(operation.node());
             }
         }
-        var latest = rings.replications().latest(write.partition().table().keyspace());
+        var latest =
+                rings.replications().latestStrategy(write.partition().table().keyspace());
         boolean hadOtherCopy = !alters.isAlteredSince(write.partition(), write.began())
-                && latest.replicationFactor(rings.latest()) > 1;
+                && latest.replicationFactor(rings.latestRing()) > 1;
         return unrepaired.isEmpty() && write.isOnQuorum() && hadOtherCopy;
     }
 
+    /** Returns the gaps of a partition. They are cached until the history records another event. */
     private Gaps gapsOf(PartitionId partition) {
-        int recorded = history.losses().all().size()
+        int currentEventCount = history.losses().all().size()
                 + rings.changes().size()
                 + rings.reports().size()
                 + rings.refills().size();
-        if (recorded != events) {
-            events = recorded;
+        if (currentEventCount != cachedEventCount) {
+            cachedEventCount = currentEventCount;
             gaps.clear();
         }
         return gaps.computeIfAbsent(partition, any -> new GapRules(history, partition).find());

@@ -19,8 +19,11 @@ import java.util.TreeMap;
 import java.util.function.BiPredicate;
 
 /**
- * Decides whether a gap in the data is the consequence of a repair or rebuild whose last attempt did not complete. The run
- * reports the outcome of that operation, so the gap is not a second defect.
+ * Decides whether missing data is excused because it was never refilled. A <em>refill</em> is a repair or rebuild that
+ * brings data to a replica which lacks it. If the last attempt of a refill did not complete, the run already reports
+ * that outcome, so the missing data is not reported as a second defect.
+ *
+ * <p>This class also excuses data that no replica has any more, and rows that were restored from a snapshot.
  */
 public final class RefillRules {
     private RefillRules() {}
@@ -31,12 +34,12 @@ public final class RefillRules {
      *
      * @param lacksOnlyNewRanges whether the node has all ranges of the keyspace's initial replication
      */
-    public static Optional<Exemption> mayLackRanges(RingInspector ring, NodeId node, boolean lacksOnlyNewRanges) {
+    public static Optional<Exemption> excuseMissingRanges(RingInspector ring, NodeId node, boolean lacksOnlyNewRanges) {
         for (var gain : ring.operations()) {
-            boolean hasGained = gain.is(Alter.class)
+            boolean hasGained = gain.hasRequestType(Alter.class)
                     ? lacksOnlyNewRanges
-                    : gain.is(Join.class) && gain.node().equals(node);
-            if (!gain.isBegun() || !hasGained) {
+                    : gain.hasRequestType(Join.class) && gain.node().equals(node);
+            if (!gain.hasBegun() || !hasGained) {
                 continue;
             }
             var exemption = missedRefill(ring, node, gain);
@@ -51,30 +54,33 @@ public final class RefillRules {
     private static Optional<Exemption> missedRefill(RingInspector ring, NodeId node, TrackedOperation gain) {
         // An alter whose coordinator crashed can take effect after the repair that was to follow it.
         for (var refill : gain.wasInterrupted() ? ring.operations() : unfinishedRefills(ring)) {
-            boolean wouldFill =
-                    refill.is(Repair.class) || (refill.is(Rebuild.class) && sharesGapsOf(ring, node, refill.node()));
-            if (wouldFill && refill.started().compareTo(gain.started()) >= 0) {
-                return Optional.of(didNotComplete(refill.isCompleted() ? gain : refill));
+            boolean wouldFill = refill.hasRequestType(Repair.class)
+                    || (refill.hasRequestType(Rebuild.class) && sharesGapsOf(ring, node, refill.node()));
+            if (wouldFill && refill.startedAt().compareTo(gain.startedAt()) >= 0) {
+                return Optional.of(unfinishedRefillExemption(refill.isCompleted() ? gain : refill));
             }
         }
         return Optional.empty();
     }
 
     /**
-     * Returns why a node may lack initial data that no repair can bring back, if the scenario accepts documented losses.
-     * Each range with missing data needs a cause, and all of its replicas must lack data.
+     * Returns why a node may lack initial data that no repair can bring back, if the scenario accepts documented
+     * losses. Every range in which the node lacks data must be incomplete on all of its replicas, and must have a known
+     * cause: it was reported as missing, or was gained without streaming.
+     *
+     * @param lacksData tests whether a node lacks data in the given token ranges
      */
-    public static Optional<Exemption> mayHaveLostRanges(
+    public static Optional<Exemption> excuseLostRanges(
             RunHistory history,
             Keyspace keyspace,
             TokenRing members,
             NodeId node,
             BiPredicate<NodeId, Coverage> lacksData) {
         var reports = history.rings().reports().stream()
-                .filter(report -> report.missing().keyspace().equals(keyspace.name()))
+                .filter(report -> report.missingData().keyspace().equals(keyspace.name()))
                 .toList();
-        var reported = Coverage.of(reports.stream()
-                .flatMap(report -> report.missing().ranges().stream())
+        var reportedRanges = Coverage.of(reports.stream()
+                .flatMap(report -> report.missingData().ranges().stream())
                 .toList());
         Optional<Exemption> cause = Optional.empty();
         for (var range : keyspace.replication().rangesOf(members, node)) {
@@ -84,7 +90,7 @@ public final class RefillRules {
             }
             boolean isLost = keyspace.replication().replicas(members, range.right()).stream()
                     .allMatch(replica -> lacksData.test(replica, tokens));
-            cause = lacksData.test(node, tokens.minus(reported))
+            cause = lacksData.test(node, tokens.minus(reportedRanges))
                     ? unstreamedGain(history, keyspace.name())
                     : Optional.of(Rule.REPORTED_MISSING.because(
                             "an operation reported the ranges as missing, and no replica has them"));
@@ -95,46 +101,52 @@ public final class RefillRules {
         return cause;
     }
 
-    /** A node that joins without a bootstrap can displace the last replica. So can a death, after an alter has added empty ones. */
+    /**
+     * Returns an exemption if an operation has added replicas without streaming, and those may be the only ones left. A
+     * node that joins without a bootstrap can displace the last replica that has the data. That replica can also die
+     * after an alter has added empty replicas.
+     */
     private static Optional<Exemption> unstreamedGain(RunHistory history, String keyspace) {
         var operations = history.operations();
         boolean hasDeath =
-                operations.stream().anyMatch(operation -> operation.dead().isPresent());
+                operations.stream().anyMatch(operation -> operation.deadNode().isPresent());
         return operations.stream()
-                .filter(gain -> gain.is(Join.class) || (hasDeath && gain.is(Alter.class) && gain.concerns(keyspace)))
+                .filter(gain -> gain.hasRequestType(Join.class)
+                        || (hasDeath && gain.hasRequestType(Alter.class) && gain.affectsKeyspace(keyspace)))
                 .findFirst()
                 .map(gain -> Rule.NOT_STREAMED.because(
                         "only replicas are left that " + gain.label() + " added without streaming"));
     }
 
-    /** Returns the unfinished repair of one of the given replicas that began after a time. */
+    /** Returns an exemption if a repair of one of the replicas began after the given time and did not complete. */
     static Optional<Exemption> unfinishedRepair(RingInspector ring, List<NodeId> replicas, Duration since) {
         return unfinishedRefills(ring).stream()
-                .filter(repair -> repair.is(Repair.class)
+                .filter(repair -> repair.hasRequestType(Repair.class)
                         && replicas.contains(repair.node())
-                        && repair.started().compareTo(since) > 0)
+                        && repair.startedAt().compareTo(since) > 0)
                 .findFirst()
-                .map(RefillRules::didNotComplete);
+                .map(RefillRules::unfinishedRefillExemption);
     }
 
     /** Returns why the rows of a snapshot are back after a DROP or TRUNCATE. */
-    public static Exemption restoredSnapshot(TrackedOperation load) {
+    public static Exemption restoredSnapshotExemption(TrackedOperation load) {
         return Rule.RESTORED_SNAPSHOT.because(load.node() + " loaded a snapshot that has the row");
     }
 
+    /** Returns the last attempt of each repair or rebuild, if that attempt did not complete. */
     private static List<TrackedOperation> unfinishedRefills(RingInspector ring) {
-        var last = new TreeMap<String, TrackedOperation>();
+        var lastAttempts = new TreeMap<String, TrackedOperation>();
         for (var operation : ring.operations()) {
-            if (operation.has(Effect.REFILLS_REPLICAS)) {
-                last.put(operation.toString(), operation);
+            if (operation.hasEffect(Effect.REFILLS_REPLICAS)) {
+                lastAttempts.put(operation.toString(), operation);
             }
         }
-        return last.values().stream()
+        return lastAttempts.values().stream()
                 .filter(operation -> !operation.isCompleted())
                 .toList();
     }
 
-    /** A node that streams from another inherits its gaps. */
+    /** Returns whether a node is the other node, or had a stream session with it and so may lack the same data. */
     private static boolean sharesGapsOf(RingInspector ring, NodeId node, NodeId other) {
         return node.equals(other)
                 || ring.streams().entries().stream()
@@ -142,7 +154,7 @@ public final class RefillRules {
                                 && entry.result().peer().equals(other));
     }
 
-    private static Exemption didNotComplete(TrackedOperation operation) {
+    private static Exemption unfinishedRefillExemption(TrackedOperation operation) {
         return Rule.UNFINISHED_REFILL.because(operation.name() + " " + operation.node() + " did not complete");
     }
 }

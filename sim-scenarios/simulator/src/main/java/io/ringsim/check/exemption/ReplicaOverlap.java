@@ -27,8 +27,11 @@ public final class ReplicaOverlap {
     private final ReplicationStrategy lastStrategy;
     private final TokenRing ring;
 
-    /** The number of nodes in each datacenter that have been replicas. A node that regains the key counts again. */
-    private final SortedMap<String, Integer> replicas = new TreeMap<>();
+    /**
+     * The number of nodes in each datacenter that have been replicas under any of the strategies. A node that loses the
+     * key and regains it counts twice.
+     */
+    private final SortedMap<String, Integer> replicaCounts = new TreeMap<>();
 
     /**
      * Creates the overlap of a request under the first of a keyspace's successive strategies with one under the last.
@@ -39,15 +42,16 @@ public final class ReplicaOverlap {
         this.firstStrategy = strategies.get(0);
         this.lastStrategy = strategies.get(strategies.size() - 1);
         this.ring = ring;
-        Map<String, Integer> before = Collections.emptyMap();
+        Map<String, Integer> previousFactors = Collections.emptyMap();
         for (var strategy : strategies) {
             var factors = factors(strategy);
             for (var factor : factors.entrySet()) {
                 // Only the built-in strategies are known to keep their replicas when the factor changes.
-                int kept = strategy instanceof CustomStrategy ? 0 : before.getOrDefault(factor.getKey(), 0);
-                replicas.merge(factor.getKey(), Math.max(0, factor.getValue() - kept), Integer::sum);
+                int stayingCount =
+                        strategy instanceof CustomStrategy ? 0 : previousFactors.getOrDefault(factor.getKey(), 0);
+                replicaCounts.merge(factor.getKey(), Math.max(0, factor.getValue() - stayingCount), Integer::sum);
             }
-            before = factors;
+            previousFactors = factors;
         }
     }
 
@@ -58,24 +62,22 @@ public final class ReplicaOverlap {
     }
 
     /** Returns the minimum number of common replicas; 0 or less if the requests may have none. */
-    public int of(Reach earlier, Reach later) {
+    public int commonReplicas(Reach earlier, Reach later) {
         int replicaCount =
-                replicas.values().stream().mapToInt(Integer::intValue).sum();
+                replicaCounts.values().stream().mapToInt(Integer::intValue).sum();
         int overlap = requiredResponses(earlier, firstStrategy) + requiredResponses(later, lastStrategy) - replicaCount;
-        for (var datacenter : replicas.entrySet()) {
+        for (var datacenter : replicaCounts.entrySet()) {
             var name = datacenter.getKey();
-            overlap = Math.max(
-                    overlap,
-                    requiredResponsesIn(name, earlier, firstStrategy)
-                            + requiredResponsesIn(name, later, lastStrategy)
-                            - datacenter.getValue());
+            int responses =
+                    requiredResponsesIn(name, earlier, firstStrategy) + requiredResponsesIn(name, later, lastStrategy);
+            overlap = Math.max(overlap, responses - datacenter.getValue());
         }
         return overlap;
     }
 
-    /** Returns whether the request needs a majority, also of one datacenter, and more than one replica. */
+    /** Returns whether a request needs more than one replica, and a majority of all replicas or of one datacenter. */
     boolean isQuorum(Reach reach) {
-        return requiredResponses(reach, lastStrategy) > 1 && of(reach, reach) > 0;
+        return requiredResponses(reach, lastStrategy) > 1 && commonReplicas(reach, reach) > 0;
     }
 
     /** Returns the number of replicas that must respond. A write at ANY may exist only as a hint, so it counts as 0. */

@@ -28,9 +28,11 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * Decides whether one replica may lack an acknowledged write on its disk. It is the only judge of that question. Each
- * public method lists the rules that apply to one check, and returns empty if the replica must have the write. An
- * instance is valid until the ring runs again. Not thread-safe.
+ * Decides whether one replica may lack an acknowledged write on its disk. Each public {@code excuse} method lists the
+ * rules that apply to one check, and returns empty if the replica must have the write. An instance is valid only until
+ * the simulation advances. Not thread-safe.
+ *
+ * <p>A method that is named after a {@link Rule}, such as {@code lostDisk}, returns an exemption if that rule applies.
  */
 public final class ReplicaRules {
     /** The time beyond the write timeout within which a coordinator has stored the hints of a write. */
@@ -61,13 +63,13 @@ public final class ReplicaRules {
     }
 
     /** Returns why a replica may have lost a write that it acknowledged. */
-    public Optional<Exemption> mayHaveLost(AcknowledgedWrite write, NodeId replica) {
+    public Optional<Exemption> excuseLostWrite(AcknowledgedWrite write, NodeId replica) {
         return unsyncedWrite(write, replica).or(() -> lostDisk(write, replica)).or(() -> formerReplica(write, replica));
     }
 
-    /** Returns why neither the write itself, nor a hint, nor streaming need have reached a replica. */
-    public Optional<Exemption> mayHaveMissed(AcknowledgedWrite write, NodeId replica) {
-        var hazard = hazard(write, replica);
+    /** Returns why a replica may never have received a write, whether directly, as a hint or by streaming. */
+    public Optional<Exemption> excuseMissedWrite(AcknowledgedWrite write, NodeId replica) {
+        var hazard = findHazard(write, replica);
         if (hazard.isPresent()) {
             return history.allowsDocumentedLoss() ? hazard : Optional.empty();
         }
@@ -77,33 +79,38 @@ public final class ReplicaRules {
                 .or(() -> expiredHint(write, replica))
                 .or(() -> lostHint(write, replica))
                 .or(() -> strandedHint(write, replica))
-                .or(() -> protocol.staleView(this, write, replica))
-                .or(() -> hasStreamed(write, replica) ? mayBeMissingAtSource(write, replica) : Optional.empty());
+                .or(() -> protocol.excuseWriteOnStaleView(this, write, replica))
+                .or(() ->
+                        dependsOnStreaming(write, replica) ? excuseMissingAtSource(write, replica) : Optional.empty());
     }
 
     /**
-     * Returns the cause if a known hazard of Cassandra has kept a write from a new replica for good. It excuses the
-     * replica only if the scenario expects such losses.
+     * Returns the known Cassandra defect, if any, that has permanently kept a write from a new replica. Such a defect
+     * excuses the replica only if the scenario accepts documented data loss.
      */
-    public Optional<Exemption> hazard(AcknowledgedWrite write, NodeId replica) {
+    public Optional<Exemption> findHazard(AcknowledgedWrite write, NodeId replica) {
         if (write.sentTo().contains(replica)) {
             return Optional.empty();
         }
-        return history.skippedSince(write.partition(), replica)
-                .filter(attempt -> write.isAfter(attempt.started()))
+        return history.findSkippedAttempt(write.partition(), replica)
+                .filter(attempt -> write.beganAfter(attempt.startedAt()))
                 .map(ReplicaRules::skippedRange)
                 .or(() -> evictedJoiner(write, replica));
     }
 
+    /**
+     * Excuses a joining replica that was unknown to the write's coordinator while it streamed. Applies only to gossip.
+     */
     private Optional<Exemption> evictedJoiner(AcknowledgedWrite write, NodeId replica) {
         if (ring.settings().operations().topologyProtocol() == TopologyProtocol.LOG) {
             return Optional.empty();
         }
         var coordinator = write.coordinator().orElseThrow();
-        var join = history.lastStreamed(write.partition(), replica).filter(operation -> operation.has(Effect.JOINS));
+        var join = history.lastStreamingOperation(write.partition(), replica)
+                .filter(operation -> operation.hasEffect(Effect.JOINS));
         boolean wasStreaming = join.isPresent()
-                && join.get().progress().began().filter(write::isAfter).isPresent()
-                && !write.isAfter(join.get().ended().orElseGet(ring::now));
+                && join.get().progress().startedAt().filter(write::beganAfter).isPresent()
+                && !write.beganAfter(join.get().endedAt().orElseGet(ring::now));
         boolean wasUnknown = rings.timelines().statesSince(coordinator, write.began()).stream()
                 .anyMatch(state -> !state.knowledge().view().knows(replica));
         return Rule.EVICTED_JOINER.when(
@@ -114,30 +121,31 @@ public final class ReplicaRules {
     static Exemption skippedRange(TrackedOperation attempt) {
         return Rule.SKIPPED_RANGE.because("the repeated " + attempt.name() + " of " + attempt.node()
                 + " skipped the ranges that it had streamed before the write ("
-                + (attempt.is(Decommission.class) ? "CASSANDRA-16290" : "CASSANDRA-17679") + "); run repair");
+                + (attempt.hasRequestType(Decommission.class) ? "CASSANDRA-16290" : "CASSANDRA-17679")
+                + "); run repair");
     }
 
-    private Optional<Exemption> mayBeMissingAtSource(AcknowledgedWrite write, NodeId replica) {
+    private Optional<Exemption> excuseMissingAtSource(AcknowledgedWrite write, NodeId replica) {
         return lossAtSource(write)
                 .or(() -> deadReplica(write, replica))
                 .or(() -> reportedMissing(write))
                 .or(() -> alteredReplication(write, replica))
                 .or(() -> notStreamed(write, replica))
                 .or(() -> lostRange(write))
-                .or(() -> protocol.hintForFormerReplica(this, write, replica));
+                .or(() -> protocol.excuseHintForFormerReplica(this, write, replica));
     }
 
     /** Returns why a repair that began after a write need not have brought the write to a replica. */
-    public Optional<Exemption> mayBeUnrepaired(AcknowledgedWrite write, NodeId replica, TrackedOperation repair) {
+    public Optional<Exemption> excuseUnrepairedWrite(AcknowledgedWrite write, NodeId replica, TrackedOperation repair) {
         return movedDuringRepair(write, repair)
                 .or(() -> unsyncedWrite(
-                        write, replica, repair.started(), repair.ended().orElseThrow()))
+                        write, replica, repair.startedAt(), repair.endedAt().orElseThrow()))
                 .or(() -> noSurvivingCopy(write))
                 .or(() -> lostRange(write));
     }
 
     /** Returns why the batchlog need not have completed a batch with these writes. */
-    public Optional<Exemption> mayBeTorn(List<AcknowledgedWrite> parts) {
+    public Optional<Exemption> excuseTornBatch(List<AcknowledgedWrite> parts) {
         var batch = parts.get(0);
         for (var node : ring.nodes()) {
             if (hadHintsDisabled(node, batch.began(), ring.now())) {
@@ -157,7 +165,10 @@ public final class ReplicaRules {
                         .findFirst());
     }
 
-    /** A write of a batch can be lost after its replay: with the replicas that had it, or as the hint of a departing node. */
+    /**
+     * Excuses one write of a batch that may have been lost after the batchlog was replayed: a replica that had it died,
+     * its hint was destroyed or stranded, or its range moved without its data.
+     */
     private Optional<Exemption> lostPart(AcknowledgedWrite part) {
         for (var replica : allReplicasOfRun(part)) {
             if (hasDiedSince(part, replica)) {
@@ -183,7 +194,7 @@ public final class ReplicaRules {
             return Optional.empty();
         }
         var gaps = new GapRules(history, write.partition()).find();
-        return gaps.affecting(write, false).stream()
+        return gaps.findAffecting(write, /* forQuorums= */ false).stream()
                 .map(Gaps.Gap::exemption)
                 .filter(cause -> cause.rule() == Rule.REPORTED_MISSING || cause.rule() == Rule.NOT_STREAMED)
                 .findFirst();
@@ -191,15 +202,18 @@ public final class ReplicaRules {
 
     // Durability
 
-    /** A replica that did not acknowledge the write may have received it at any later time. */
+    /**
+     * Excuses a write that a power loss destroyed before its fsync. A node that did not acknowledge the write may have
+     * received it at any time until now.
+     */
     private Optional<Exemption> unsyncedWrite(AcknowledgedWrite write, NodeId node) {
-        var received = write.acknowledgedBy().contains(node) ? write.ended() : ring.now();
-        return unsyncedWrite(write, node, write.began(), received);
+        var latestReceivedAt = write.acknowledgedBy().contains(node) ? write.ended() : ring.now();
+        return unsyncedWrite(write, node, write.began(), latestReceivedAt);
     }
 
-    /** A power loss has destroyed the node's copy, which it received between two times and need not have fsynced yet. */
+    /** Excuses a write that the node received between two times, if a power loss destroyed it before its fsync. */
     private Optional<Exemption> unsyncedWrite(AcknowledgedWrite write, NodeId node, Duration from, Duration until) {
-        for (var loss : history.losses().of(node, Loss.Kind.POWER_LOSS, from)) {
+        for (var loss : history.losses().lossesSince(node, Loss.Kind.POWER_LOSS, from)) {
             if (loss.unsyncedSince().compareTo(until) <= 0 && loss.hasDestroyed(write.partition(), write.isIn())) {
                 return Optional.of(unsyncedWrite(loss));
             }
@@ -212,23 +226,26 @@ public final class ReplicaRules {
     }
 
     private Optional<Exemption> lostDisk(AcknowledgedWrite write, NodeId node) {
-        return history.losses().of(node, Loss.Kind.DISK_LOSS, write.began()).stream()
+        return history.losses().lossesSince(node, Loss.Kind.DISK_LOSS, write.began()).stream()
                 .findFirst()
                 .map(loss -> Rule.LOST_DISK.because(loss.toString()));
     }
 
-    /** A node may delete a key while it is no replica, and gets the key by streaming when it becomes one again. */
+    /**
+     * Excuses a node that may have deleted the key while it was not a replica, by a cleanup or by setting its old copy
+     * aside. When the node becomes a replica again, it has only the writes that streaming brings.
+     */
     private Optional<Exemption> formerReplica(AcknowledgedWrite write, NodeId node) {
         var partition = write.partition();
-        var lastCleanupEnd = lastEnd(
-                operation -> operation.is(Cleanup.class) && operation.node().equals(node));
+        var lastCleanupEnd = lastEnd(operation ->
+                operation.hasRequestType(Cleanup.class) && operation.node().equals(node));
         boolean isSetAside = ring.node(node)
                 .oldCopies()
                 .beganSince(
                         write.began(),
                         partition.table().keyspace(),
                         partition.key().token());
-        boolean mayBeDeleted = isSetAside || !write.isAfter(lastCleanupEnd);
+        boolean mayBeDeleted = isSetAside || !write.beganAfter(lastCleanupEnd);
         return Rule.FORMER_REPLICA.when(
                 mayBeDeleted && !wasReplica(write, node, Duration.ZERO),
                 node + " was cleaned up, and was not a replica of the key throughout");
@@ -236,25 +253,28 @@ public final class ReplicaRules {
 
     // Hints
 
-    /** Cassandra stores no hint for a replica that responds with an error. */
+    /** Excuses a replica whose disk was full. Cassandra stores no hint for a replica that responds with an error. */
     private Optional<Exemption> rejectedWrite(AcknowledgedWrite write, NodeId replica) {
         var faults = ((RowsNodeDisk) ring.node(replica).disk()).faultHistory();
         boolean wasFull =
-                faults.wasFull(ring.now().minus(write.began()), ring.now().minus(hintedAt(write)));
+                faults.wasFull(ring.now().minus(write.began()), ring.now().minus(hintDeadline(write)));
         return Rule.REJECTED_WRITE.when(
                 wasFull && !ring.settings().requests().hints().coversRejections(),
                 "the disk of " + replica + " was full, and a rejected write gets no hint");
     }
 
-    /** Without a fault, a write needs no hint. The hints of a coordinator that has left passed to any other node. */
+    /**
+     * Excuses a replica that may have needed a hint because of a fault, while hinted handoff was disabled. If the
+     * coordinator has left the ring, it may have transferred its hints to any node, so every node's setting counts.
+     */
     private Optional<Exemption> hintsDisabled(AcknowledgedWrite write, NodeId replica) {
         var coordinator = ring.node(write.coordinator().orElseThrow());
         boolean wereDisabled = coordinator.isPresent()
-                ? hadHintsDisabled(coordinator, write.began(), hintedAt(write))
+                ? hadHintsDisabled(coordinator, write.began(), hintDeadline(write))
                 : ring.nodes().stream().anyMatch(node -> hadHintsDisabled(node, write.began(), ring.now()));
         return Rule.HINTS_DISABLED.when(
                 wereDisabled
-                        && history.hadFault(hintedAt(write))
+                        && history.hadFault(hintDeadline(write))
                         && !write.acknowledgedBy().contains(replica),
                 "hinted handoff was disabled");
     }
@@ -264,19 +284,22 @@ public final class ReplicaRules {
                 .anyMatch(tuning -> tuning.requests().hints().window().isZero());
     }
 
-    /** Expired hints need a repair. If that repair failed, the run reports its failure, and not the gap as well. */
+    /**
+     * Excuses a replica whose hints may have expired, if the repair that had to replace them did not complete. The run
+     * already reports the failure of that repair.
+     */
     private Optional<Exemption> expiredHint(AcknowledgedWrite write, NodeId replica) {
-        if (ring.requests().expiredHints() == 0
+        if (ring.coordinatorReports().expiredHints() == 0
                 || history.processes().wasResponsive(replica, Duration.ZERO, ring.now())) {
             return Optional.empty();
         }
         return RefillRules.unfinishedRepair(ring, allReplicasOfRun(write), write.began());
     }
 
-    /** The hint that a replica was owed has been destroyed, in the coordinator's memory or on a disk. */
+    /** Excuses a replica whose hint was destroyed, either in the coordinator's memory or on a disk. */
     private Optional<Exemption> lostHint(AcknowledgedWrite write, NodeId replica) {
         for (var loss : history.losses().all()) {
-            if (write.isAfter(loss.at())) {
+            if (write.beganAfter(loss.at())) {
                 continue;
             }
             if (wasDestroyedOnDisk(write, replica, loss)) {
@@ -289,34 +312,38 @@ public final class ReplicaRules {
         return Optional.empty();
     }
 
-    /** The coordinator stopped while it could still be waiting for the replica or its own disk, and left no hint. */
+    /**
+     * Returns whether the coordinator stopped before it had stored the hint, while it may still have been waiting for
+     * the replica or for its own disk.
+     */
     private boolean wasInFlight(AcknowledgedWrite write, NodeId replica, Loss loss) {
-        boolean needsHint = !write.acknowledgedBy().contains(replica) || hasStreamed(write, replica);
+        boolean needsHint = !write.acknowledgedBy().contains(replica) || dependsOnStreaming(write, replica);
         return needsHint
                 && loss.kind() != Loss.Kind.DISK_LOSS
                 && write.coordinator().equals(Optional.of(loss.node()))
-                && loss.blockedSince().compareTo(hintedAt(write)) <= 0
-                && loss.keptHints().stream().noneMatch(owedTo(write, replica));
+                && loss.blockedSince().compareTo(hintDeadline(write)) <= 0
+                && loss.keptHints().stream().noneMatch(isOwedTo(write, replica));
     }
 
     /**
-     * A lost disk takes any hint with it, and a power loss only a recent one. The coordinator stores its own hints at once,
-     * but a transferred hint, or a copy for a new replica, can be stored at any later time.
+     * Returns whether a loss has destroyed a stored hint for the replica. A disk loss can destroy any hint, but a power
+     * loss only a recent one. A coordinator stores its own hints by the {@link #hintDeadline}, whereas a transferred
+     * hint, or a copy for a new replica, can be stored at any later time.
      */
     private boolean wasDestroyedOnDisk(AcknowledgedWrite write, NodeId replica, Loss loss) {
         boolean mayBeRecent = !write.coordinator().equals(Optional.of(loss.node()))
-                || hasStreamed(write, replica)
-                || loss.unsyncedSince().compareTo(hintedAt(write)) <= 0;
+                || dependsOnStreaming(write, replica)
+                || loss.unsyncedSince().compareTo(hintDeadline(write)) <= 0;
         boolean mayDestroy = loss.kind() == Loss.Kind.DISK_LOSS || (loss.kind() == Loss.Kind.POWER_LOSS && mayBeRecent);
-        return mayDestroy && loss.lostHints().stream().anyMatch(owedTo(write, replica));
+        return mayDestroy && loss.lostHints().stream().anyMatch(isOwedTo(write, replica));
     }
 
-    /** The hint is still on the disk of a node that is down or evicted. A node that leaves must transfer its hints. */
+    /** Excuses a replica whose hint is still on the disk of a node that is down or evicted. */
     private Optional<Exemption> strandedHint(AcknowledgedWrite write, NodeId replica) {
         for (var node : ring.nodes()) {
             if (isStranded(node, write)
                     && hintsOnDisk.computeIfAbsent(node.id(), history.losses()::hintsOn).stream()
-                            .anyMatch(owedTo(write, replica))) {
+                            .anyMatch(isOwedTo(write, replica))) {
                 return Optional.of(Rule.STRANDED_HINT.because("the hint is on " + node + ", which is down or evicted"));
             }
         }
@@ -324,8 +351,9 @@ public final class ReplicaRules {
     }
 
     /**
-     * Returns whether a node can no longer pass on its hints and batches. A completed decommission has passed them on,
-     * except in Cassandra those of the writes during it.
+     * Returns whether a node can no longer deliver the hints and batchlog entries that it may have for a write. A
+     * completed decommission has handed them off, except that Cassandra can miss those of writes during the
+     * decommission.
      */
     private boolean isStranded(NodeInspector node, AcknowledgedWrite write) {
         if (node.mode() != Mode.DECOMMISSIONED) {
@@ -333,43 +361,49 @@ public final class ReplicaRules {
         }
         boolean awaitsAll = ring.settings().operations().rules().has(Improvement.AWAITS_LAST_HINTS);
         boolean hasHandedOff = operations.stream()
-                .filter(operation -> operation.is(Decommission.class)
+                .filter(operation -> operation.hasRequestType(Decommission.class)
                         && operation.node().equals(node.id())
                         && operation.isCompleted())
-                .anyMatch(decommission -> awaitsAll || hintedAt(write).compareTo(decommission.started()) < 0);
+                .anyMatch(decommission -> awaitsAll || hintDeadline(write).compareTo(decommission.startedAt()) < 0);
         return !hasHandedOff && !history.processes().wasResponsive(node.id(), write.began(), ring.now());
     }
 
-    /** Selects the hints that would bring a write to a replica. A new replica also depends on those of its sources. */
-    private Predicate<StoredHint> owedTo(AcknowledgedWrite write, NodeId replica) {
-        boolean isNewReplica = hasStreamed(write, replica);
+    /**
+     * Returns a filter for the hints that would bring a write to a replica. For a new replica, a hint for any node
+     * counts, because that node may have been its stream source.
+     */
+    private Predicate<StoredHint> isOwedTo(AcknowledgedWrite write, NodeId replica) {
+        boolean isNewReplica = dependsOnStreaming(write, replica);
         return hint -> (isNewReplica || hint.replica().equals(replica)) && write.isIn(hint);
     }
 
     /** Returns the time by which the coordinator has stored the hints of a write, unless a fault holds it up. */
-    Duration hintedAt(AcknowledgedWrite write) {
+    Duration hintDeadline(AcknowledgedWrite write) {
         var coordinator = ring.node(write.coordinator().orElseThrow());
         var timeout = coordinator.tuningAt(write.began()).requests().writeRequestTimeout();
         return write.ended().plus(timeout).plus(HINT_STORAGE_TIME);
     }
 
-    /** The batchlog is on any two peers of the coordinator, and the client cannot tell on which. */
+    /**
+     * Excuses a batch whose batchlog entry may have been lost or stranded. The entry is on two peers of the
+     * coordinator, and the client cannot tell which ones, so every node is considered.
+     */
     private Optional<Exemption> lostBatchlog(AcknowledgedWrite batch) {
         for (var node : ring.nodes()) {
-            for (var loss : history.losses().of(node.id(), Loss.Kind.POWER_LOSS, batch.began())) {
-                if (loss.unsyncedSince().compareTo(hintedAt(batch)) <= 0) {
+            for (var loss : history.losses().lossesSince(node.id(), Loss.Kind.POWER_LOSS, batch.began())) {
+                if (loss.unsyncedSince().compareTo(hintDeadline(batch)) <= 0) {
                     return Optional.of(Rule.LOST_BATCHLOG.because(loss + ", before its batchlog was fsynced"));
                 }
             }
             if (history.losses()
-                    .lostBatchlog(node.id())
-                    .filter(lost -> !batch.isAfter(lost))
+                    .lastBatchlogLoss(node.id())
+                    .filter(lost -> !batch.beganAfter(lost))
                     .isPresent()) {
                 return Optional.of(Rule.LOST_BATCHLOG.because(node + " lost its disk, which had batchlog entries"));
             }
             boolean mayHaveReceived = node.isRunning()
                     || history.losses().all().stream()
-                            .anyMatch(stop -> stop.node().equals(node.id()) && !batch.isAfter(stop.at()));
+                            .anyMatch(stop -> stop.node().equals(node.id()) && !batch.beganAfter(stop.at()));
             if (mayHaveReceived && isStranded(node, batch) && ((RowsNodeDisk) node.disk()).hasBatches()) {
                 return Optional.of(Rule.LOST_BATCHLOG.because(node + " has batchlog entries, and is down or evicted"));
             }
@@ -379,7 +413,7 @@ public final class ReplicaRules {
 
     // Range movements
 
-    /** A new replica cannot stream what its source has lost. */
+    /** Excuses a new replica if a power loss destroyed the write on a node from which it may have streamed. */
     private Optional<Exemption> lossAtSource(AcknowledgedWrite write) {
         for (var source : allReplicasOfRun(write)) {
             var lost = unsyncedWrite(write, source);
@@ -390,14 +424,17 @@ public final class ReplicaRules {
         return Optional.empty();
     }
 
-    /** A replacement streams from enough replicas to find each write of a quorum, and no more. */
+    /**
+     * Excuses a write below QUORUM that a replaced node may have had. A replacement streams from only as many replicas
+     * as are needed to find every write that reached a quorum.
+     */
     private Optional<Exemption> deadReplica(AcknowledgedWrite write, NodeId replica) {
         for (var dead : allReplicasOfRun(write)) {
             // A node that replaces itself may have received the write after the acknowledgement, and so got no hint.
             boolean mayHaveHad =
                     write.acknowledgedBy().isEmpty() || write.acknowledgedBy().contains(dead) || dead.equals(replica);
-            boolean isReplaced = !write.isAfter(lastEnd(
-                    operation -> operation.is(Replace.class) && operation.dead().equals(Optional.of(dead))));
+            boolean isReplaced = !write.beganAfter(lastEnd(operation -> operation.hasRequestType(Replace.class)
+                    && operation.deadNode().equals(Optional.of(dead))));
             if (!write.isOnQuorum() && mayHaveHad && isReplaced) {
                 return Optional.of(Rule.DEAD_REPLICA.because(dead + " was replaced, and no quorum had the write"));
             }
@@ -407,7 +444,7 @@ public final class ReplicaRules {
 
     private Optional<Exemption> reportedMissing(AcknowledgedWrite write) {
         for (var report : rings.reports()) {
-            if (!write.isAfter(report.at()) && covers(report, write.partition()) && wasMoveDisturbed(write)) {
+            if (!write.beganAfter(report.at()) && covers(report, write.partition()) && wasMoveDisturbed(write)) {
                 return Optional.of(reportedMissing(report));
             }
         }
@@ -415,60 +452,77 @@ public final class ReplicaRules {
     }
 
     static boolean covers(RingHistory.Report report, PartitionId partition) {
-        return report.missing().keyspace().equals(partition.table().keyspace())
-                && report.missing().ranges().stream()
+        return report.missingData().keyspace().equals(partition.table().keyspace())
+                && report.missingData().ranges().stream()
                         .anyMatch(range -> range.contains(partition.key().token()));
     }
 
     static Exemption reportedMissing(RingHistory.Report report) {
         return Rule.REPORTED_MISSING.because(
-                report.missing().replica() + " was reported to be missing the key's range: "
-                        + report.missing().reason());
+                report.missingData().replica() + " was reported to be missing the key's range: "
+                        + report.missingData().reason());
     }
 
-    /** An alter streams nothing. A later repair or rebuild brings the write, unless its copies may be gone or still hints. */
+    /**
+     * Excuses a replica that gained the key through an alter, which streams no data. A later repair or rebuild ends the
+     * excuse, unless the write's copies may be gone, or the write may exist only as a hint.
+     */
     private Optional<Exemption> alteredReplication(AcknowledgedWrite write, NodeId replica) {
         if (!alters.isAlteredSince(write.partition(), write.began())) {
             return Optional.empty();
         }
         boolean isOnFormerReplicas = write.level() != ConsistencyLevel.ANY
                 && !alters.isLoweredSince(write)
-                && write.isAfter(lastEnd(operation -> operation.dead().isPresent()));
+                && write.beganAfter(lastEnd(operation -> operation.deadNode().isPresent()));
         boolean isRefilled = alters.isRepaired(write, ring.now()) || alters.isRebuilt(write, replica);
-        return isOnFormerReplicas && isRefilled ? Optional.empty() : Optional.of(AlterRules.altered(write.partition()));
+        return isOnFormerReplicas && isRefilled
+                ? Optional.empty()
+                : Optional.of(AlterRules.alterExemption(write.partition()));
     }
 
-    /** A rebuild copies from one replica, which a fault may have left behind. */
+    /**
+     * Excuses a replica that gained the key without streaming. A later rebuild copies from a single replica, which may
+     * have missed the write because of a fault.
+     */
     private Optional<Exemption> notStreamed(AcknowledgedWrite write, NodeId replica) {
         return Rule.NOT_STREAMED.when(
-                !write.isAfter(lastMove(write, move -> move.has(Effect.SKIPS_STREAMING))) && wasMoveDisturbed(write),
+                !write.beganAfter(lastMoveEnd(write, move -> move.hasEffect(Effect.SKIPS_STREAMING)))
+                        && wasMoveDisturbed(write),
                 replica + " gained the key without streaming it from enough replicas");
     }
 
-    /** Returns whether a fault may have kept a write from a replica, and a later move may have streamed from it. */
+    /** Returns whether a fault may have kept a write from a replica that a later range movement used as a source. */
     boolean wasMoveDisturbed(AcknowledgedWrite write) {
-        var lastMove = lastMove(write, any -> true);
-        return !write.isAfter(lastMove) && history.hadFault(hintedAt(write)) && history.hadTemporaryFault(lastMove);
+        var lastMoveEnd = lastMoveEnd(write, any -> true);
+        return !write.beganAfter(lastMoveEnd)
+                && history.hadFault(hintDeadline(write))
+                && history.hadTemporaryFault(lastMoveEnd);
     }
 
     /** Returns whether a replica depends on streaming for a write, because it has gained the key since. */
-    private boolean hasStreamed(AcknowledgedWrite write, NodeId replica) {
+    private boolean dependsOnStreaming(AcknowledgedWrite write, NodeId replica) {
         return !write.sentTo().contains(replica) || !wasReplica(write, replica, write.began());
     }
 
     // Repair
 
-    /** A repair compares the replicas that its coordinator knew when it began. */
+    /**
+     * Excuses a repair after whose start the key's replicas changed. A repair compares only the replicas that its
+     * coordinator knew when the repair began.
+     */
     private Optional<Exemption> movedDuringRepair(AcknowledgedWrite write, TrackedOperation repair) {
         boolean hasMoved = !allReplicasOfRun(write).stream().allMatch(node -> wasReplica(write, node, Duration.ZERO));
-        boolean beganEarly = repair.started().compareTo(lastMove(write, any -> true)) <= 0
-                || alters.isAlteredSince(write.partition(), repair.started())
+        boolean beganEarly = repair.startedAt().compareTo(lastMoveEnd(write, any -> true)) <= 0
+                || alters.isAlteredSince(write.partition(), repair.startedAt())
                 || protocol.mayUseOldRing(rings, repair);
         return Rule.MOVED_DURING_REPAIR.when(
                 hasMoved && beganEarly, "the replicas of the key changed after the repair began");
     }
 
-    /** A repair can only spread what some replica still has. */
+    /**
+     * Excuses a repair if no replica may have had the write any more: the nodes that had it have died, were not real
+     * replicas, lost it in a power loss, or were displaced by a bootstrap or an alter.
+     */
     private Optional<Exemption> noSurvivingCopy(AcknowledgedWrite write) {
         var holders = write.acknowledgedBy().isEmpty() ? write.sentTo() : write.acknowledgedBy();
         if (!holders.isEmpty() && holders.stream().allMatch(node -> hasDiedSince(write, node))) {
@@ -476,7 +530,7 @@ public final class ReplicaRules {
         }
         var replicas = allReplicasOfRun(write);
         if (!holders.isEmpty() && Collections.disjoint(holders, replicas)) {
-            return protocol.staleView(this, write, replicas.get(0));
+            return protocol.excuseWriteOnStaleView(this, write, replicas.get(0));
         }
         Optional<Exemption> lost = Optional.empty();
         for (var node : holders) {
@@ -491,13 +545,13 @@ public final class ReplicaRules {
         }
         lost = lost.or(() -> displacedHolder(write, holders));
         return lost.isEmpty() && alters.isLoweredSince(write)
-                ? Optional.of(AlterRules.altered(write.partition()))
+                ? Optional.of(AlterRules.alterExemption(write.partition()))
                 : lost;
     }
 
-    /** Without consistent range movement, a joining node can displace the only replica that has a write. */
+    /** Excuses a write whose replicas were all displaced by a bootstrap without consistent range movement. */
     private Optional<Exemption> displacedHolder(AcknowledgedWrite write, List<NodeId> holders) {
-        boolean hasJoinedSince = !write.isAfter(lastMove(write, move -> move.is(Bootstrap.class)));
+        boolean hasJoinedSince = !write.beganAfter(lastMoveEnd(write, move -> move.hasRequestType(Bootstrap.class)));
         boolean areDisplaced = holders.stream().noneMatch(node -> wasReplica(write, node, write.began()));
         return Rule.INCONSISTENT_MOVEMENT.when(
                 !ring.settings().operations().consistentRangeMovement() && hasJoinedSince && areDisplaced,
@@ -505,14 +559,14 @@ public final class ReplicaRules {
     }
 
     private boolean hasDiedSince(AcknowledgedWrite write, NodeId node) {
-        return !write.isAfter(lastEnd(operation -> operation.dead().equals(Optional.of(node))));
+        return !write.beganAfter(lastEnd(operation -> operation.deadNode().equals(Optional.of(node))));
     }
 
     // The history of a key
 
     /** Returns whether a node has replicated the write's key from a time until now, on the same disk. */
     private boolean wasReplica(AcknowledgedWrite write, NodeId node, Duration since) {
-        return history.losses().of(node, Loss.Kind.DISK_LOSS, since).isEmpty()
+        return history.losses().lossesSince(node, Loss.Kind.DISK_LOSS, since).isEmpty()
                 && rings.replicasSince(since, write.partition()).stream().allMatch(replicas -> replicas.contains(node));
     }
 
@@ -525,17 +579,21 @@ public final class ReplicaRules {
     }
 
     /** Like {@link #lastEnd}, for the operations that move ranges of the write's keyspace. */
-    Duration lastMove(AcknowledgedWrite write, Predicate<TrackedOperation> filter) {
+    Duration lastMoveEnd(AcknowledgedWrite write, Predicate<TrackedOperation> filter) {
         var keyspace = write.partition().table().keyspace();
-        return lastEnd(operation -> operation.movesRanges() && operation.concerns(keyspace) && filter.test(operation));
+        return lastEnd(
+                operation -> operation.movesRanges() && operation.affectsKeyspace(keyspace) && filter.test(operation));
     }
 
-    /** Returns the time at which the last matching operation ended, or a negative time if there is none. */
+    /**
+     * Returns the latest end time of the matching operations, or {@link #NEVER} if there is none. An operation that is
+     * still running counts as ending now.
+     */
     private Duration lastEnd(Predicate<TrackedOperation> filter) {
         var last = NEVER;
         for (var operation : operations) {
             if (filter.test(operation)) {
-                last = Collections.max(List.of(last, operation.ended().orElseGet(ring::now)));
+                last = Collections.max(List.of(last, operation.endedAt().orElseGet(ring::now)));
             }
         }
         return last;

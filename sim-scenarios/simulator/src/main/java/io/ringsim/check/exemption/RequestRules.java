@@ -5,8 +5,11 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * The rules under which a client request may fail although its coordinator and enough replicas were healthy. The evidence
- * is the same for all requests of a rule, because reports group by it; the description of a request names its replicas.
+ * The rules under which a client request may fail although its coordinator and enough replicas were healthy. Each
+ * method implements the {@link Rule} of the same name, and returns empty if that rule does not apply.
+ *
+ * <p>The evidence text of a rule names no nodes, because reports group failures by that text. The description of each
+ * failed request names its replicas instead.
  */
 public final class RequestRules {
     /** How long after the response to a schema change other requests may fail, while the change reaches all nodes. */
@@ -20,13 +23,13 @@ public final class RequestRules {
      */
     public static Optional<Exemption> falseConviction(Assessment replicas) {
         return Rule.FALSE_CONVICTION.when(
-                replicas.hasTooFew() && !replicas.hasTooFewWithConvicted(),
+                replicas.hasTooFewHealthy() && !replicas.hasTooFewWithConvicted(),
                 "a fault on other links made the coordinator mark a healthy replica down");
     }
 
     /**
-     * A coordinator waits for the replicas that it has chosen, and cannot know of a fault until its failure detector does.
-     * That explains a timeout but no other error, unless the faulty replica leads the request.
+     * Excuses a request whose coordinator may have waited for a faulty replica that its failure detector had not yet
+     * marked down. This explains only a timeout, unless the request was forwarded to the faulty replica.
      *
      * @param mayHaveWaited whether the request timed out, or was passed to a replica that leads it
      */
@@ -39,7 +42,8 @@ public final class RequestRules {
     }
 
     /**
-     * The speed of the hardware is an input of the scenario, so it can be too low for a timeout without a fault.
+     * Excuses a timeout that slow hardware explains. The scenario sets the speed of the hardware, so a request can time
+     * out without any fault.
      *
      * @param measured the replicas of a request that timed out, of which the slow ones count as overloaded
      */
@@ -70,8 +74,8 @@ public final class RequestRules {
     }
 
     /**
-     * The final reads come after the last fault has ended, but a node that has stopped for good may have taken a key's
-     * quorum with it. Nothing is promised for such a key, which is listed because its data was not checked.
+     * Excuses a failed final read. All faults have ended by then, but a node that has stopped permanently may have left
+     * a key without a quorum. The report still lists such a key, because its data was not checked.
      *
      * @param shortage what the last read of the key lacked; empty if its coordinator and enough replicas were healthy
      */

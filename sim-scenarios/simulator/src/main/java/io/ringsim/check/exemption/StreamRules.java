@@ -21,8 +21,9 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * The rules under which a stream session may fail. Each needs a recorded fact about that session; no rule allows for a
- * fixed time after a fault.
+ * The rules under which a stream session may fail. Each rule needs a recorded fact about the failed session: no rule
+ * grants a fixed grace period after a fault. Each method that is named after a cause, such as {@code brokenConnection},
+ * implements one {@link Rule}. The <em>ends</em> of a session are its two nodes.
  *
  * @param sessions all sessions of the run, in the order of their ends
  * @param operations the operations of the run that have begun
@@ -50,7 +51,7 @@ public record StreamRules(
     public record Operation(Duration started, Duration ended, List<NodeId> restarted, List<NodeId> aborted) {}
 
     /** Returns the exemption of the first rule that covers a failed session. */
-    public Optional<Exemption> of(Failure session) {
+    public Optional<Exemption> excuseFailure(Failure session) {
         return stoppedEnd(session)
                 .or(() -> activeFault(session))
                 .or(() -> brokenConnection(session))
@@ -64,19 +65,22 @@ public record StreamRules(
     }
 
     /** Returns why a bootstrap with consistent range movement need not stream a range from the replica that loses it. */
-    public static Optional<Exemption> mayUseAnySource(TopologyRules rules, int replicas, int factor) {
+    public static Optional<Exemption> excuseAnySource(TopologyRules rules, int replicaCount, int factor) {
         return Rule.INCONSISTENT_MOVEMENT.when(
-                !rules.has(Improvement.ALWAYS_STRICT_SOURCES) && replicas < factor,
-                "the range has " + replicas + " of " + factor + " replicas");
+                !rules.has(Improvement.ALWAYS_STRICT_SOURCES) && replicaCount < factor,
+                "the range has " + replicaCount + " of " + factor + " replicas");
     }
 
-    /** A session lives in the memory of two processes. An orderly restart ends it earlier, when the node drains. */
+    /**
+     * Excuses a session of which one end was stopped or being restarted. A session exists only in the memory of its two
+     * processes, and an orderly restart already ends it when the node drains.
+     */
     private Optional<Exemption> stoppedEnd(Failure session) {
         if (session.stoppedEnd().isPresent()) {
             return Optional.of(
                     Rule.STREAM_END_STOPPED.because(session.stoppedEnd().get() + " was not running"));
         }
-        for (var operation : runningAt(session.failed())) {
+        for (var operation : operationsRunningAt(session.failedAt())) {
             if (containsEndOf(operation.restarted(), session)) {
                 return Optional.of(Rule.STREAM_END_STOPPED.because("an end was being restarted"));
             }
@@ -84,17 +88,21 @@ public record StreamRules(
         return Optional.empty();
     }
 
-    /** A session does not retry: it fails on a disk error, a lost message, a reset or a timeout. */
+    /**
+     * Excuses a session during which a fault acted on its link or an end. A session does not retry: it fails on a disk
+     * error, a lost message, a reset or a timeout.
+     */
     private Optional<Exemption> activeFault(Failure session) {
-        return byFault(
+        return excuseByFault(
                 Rule.FAULT_DURING_STREAM,
                 fault -> wasActiveDuring(fault, session)
                         && (breaksConnection(fault, session) || breaksSession(fault, session)));
     }
 
     /**
-     * A connection can outlast the fault that broke it: TCP backs off for as long as an outage has lasted, and one end of
-     * a half-open connection notices nothing until it sends. A message in each direction proves that this is over.
+     * Excuses a session whose connection had not worked since an earlier fault or restart. A connection can stay broken
+     * after the fault has ended: TCP backs off for as long as the outage has lasted, and one end of a half-open
+     * connection notices nothing until it sends. Only a message in each direction proves that the connection works.
      */
     private Optional<Exemption> brokenConnection(Failure session) {
         if (session.lostConnection().isEmpty()) {
@@ -104,38 +112,41 @@ public record StreamRules(
         if (lost.hasEndStoppedSince()) {
             return Optional.of(Rule.BROKEN_CONNECTION.because("the connection led to an earlier process"));
         }
-        return byFault(
+        return excuseByFault(
                 Rule.BROKEN_CONNECTION,
-                fault -> fault.overlaps(lost.lastWorked(), session.failed()) && breaksConnection(fault, session));
+                fault -> fault.overlaps(lost.lastWorkedAt(), session.failedAt()) && breaksConnection(fault, session));
     }
 
-    /** Corrupt data is requested again, so corruption explains only a failure on such data, or a broken data channel. */
+    /**
+     * Excuses a session on a link that corrupted data. The receiver requests corrupt data again, so corruption explains
+     * only a failure that names corrupt data as its cause, or a broken data channel.
+     */
     private Optional<Exemption> corruptTransfer(Failure session) {
         boolean hasBrokenChannel = usesDataChannels && session.causes().equals(EnumSet.of(FailureCause.OTHER));
         if (!session.causes().contains(FailureCause.CORRUPT_TRANSFER) && !hasBrokenChannel) {
             return Optional.empty();
         }
-        return byFault(
+        return excuseByFault(
                 Rule.CORRUPT_TRANSFER,
                 fault -> fault.impact() == Impact.CORRUPTION
                         && wasActiveDuring(fault, session)
-                        && fault.isOn(session.node(), session.peer()));
+                        && fault.isOnLink(session.node(), session.peer()));
     }
 
-    /** A damaged file stays damaged, and fails the checksum of each session that reads or receives it. */
+    /** Excuses a checksum failure if an end may have a file that a fault damaged at any earlier time. */
     private Optional<Exemption> damagedFile(Failure session) {
         if (!session.causes().contains(FailureCause.CORRUPT_FILE)
                 && !session.causes().contains(FailureCause.CORRUPT_TRANSFER)) {
             return Optional.empty();
         }
-        return byFault(
+        return excuseByFault(
                 Rule.DAMAGED_FILE_STREAMED,
                 fault -> fault.impact() == Impact.FILES
-                        && fault.started().compareTo(session.failed()) <= 0
+                        && fault.startedAt().compareTo(session.failedAt()) <= 0
                         && containsEndOf(holdersOfFiles(fault), session));
     }
 
-    /** The capacity of a modelled disk is an input of the scenario, so it can be too small without a fault. */
+    /** Excuses a full disk. The scenario sets the capacity, so a disk can fill up without any fault. */
     private static Optional<Exemption> diskTooSmall(Failure session) {
         return session.causes().contains(FailureCause.NO_SPACE)
                 ? Optional.of(Rule.DISK_TOO_SMALL.because("a disk had reached its capacity"))
@@ -143,37 +154,38 @@ public record StreamRules(
     }
 
     /**
-     * A fault on any link of an end can keep changes of the ring from it, or get it marked down and its join aborted. The
-     * session is then rejected or cancelled, although its own link works. A fault that ended earlier in the operation
-     * counts only if the ends still had different rings.
+     * Excuses a session that was rejected or cancelled although its own link worked. A fault on any link of an end can
+     * keep ring changes from that end, or can get the end marked down and its join aborted. A fault that ended before
+     * the session opened counts only if the ends still had different rings.
      */
     private Optional<Exemption> outdatedRing(Failure session) {
         if (Collections.disjoint(session.causes(), causesOfOutdatedRing)) {
             return Optional.empty();
         }
-        var since = session.hadDifferentRings() ? startOfOperations(session) : session.opened();
-        return byFault(
-                Rule.OUTDATED_RING, fault -> fault.overlaps(since, session.failed()) && hidesRing(fault, session));
+        var since = session.hadDifferentRings() ? startOfOperations(session) : session.openedAt();
+        return excuseByFault(
+                Rule.OUTDATED_RING, fault -> fault.overlaps(since, session.failedAt()) && hidesRing(fault, session));
     }
 
     /**
-     * The files of a session are older than a range that is set aside after its plan, so they must not be added. The barrier of
-     * the session's own operation waits until its own ranges are set aside.
+     * Excuses a session that failed because a concurrent operation made an end set aside its old copy of a range. The
+     * session's files were selected before that, so they must not be added. The session's own operation cannot be the
+     * cause, because its barrier waits until its own ranges have been set aside.
      */
     private Optional<Exemption> regainedRange(Failure session) {
         var since = startOfOperations(session);
-        long concurrent = operations.stream()
-                .filter(operation -> operation.started().compareTo(session.failed()) <= 0
+        long concurrentCount = operations.stream()
+                .filter(operation -> operation.started().compareTo(session.failedAt()) <= 0
                         && operation.ended().compareTo(since) >= 0)
                 .count();
         return Rule.REGAINED_RANGE.when(
-                session.causes().contains(FailureCause.RANGE_SUSPENDED) && concurrent > 1,
+                session.causes().contains(FailureCause.RANGE_SUSPENDED) && concurrentCount > 1,
                 "another operation made an end set aside a range of the session");
     }
 
     private Optional<Exemption> abortedReplacement(Failure session) {
         boolean isAborted = operations.stream()
-                .anyMatch(removal -> removal.started().compareTo(session.failed()) <= 0
+                .anyMatch(removal -> removal.started().compareTo(session.failedAt()) <= 0
                         && containsEndOf(removal.aborted(), session));
         boolean hasLostRanges = session.causes().contains(FailureCause.CANCELLED)
                 || session.causes().contains(FailureCause.NOT_A_REPLICA);
@@ -190,12 +202,12 @@ public record StreamRules(
                 .map(table -> Rule.TABLE_CHANGED_DURING_STREAM.because(table + " was created, dropped or truncated"));
     }
 
-    private Optional<Exemption> byFault(Rule rule, Predicate<Period> explains) {
+    private Optional<Exemption> excuseByFault(Rule rule, Predicate<Period> explains) {
         return faults.all().stream().filter(explains).findFirst().map(fault -> rule.because(fault.toString()));
     }
 
     private static boolean wasActiveDuring(Period fault, Failure session) {
-        return fault.overlaps(session.opened(), session.failed());
+        return fault.overlaps(session.openedAt(), session.failedAt());
     }
 
     private static boolean breaksConnection(Period fault, Failure session) {
@@ -203,7 +215,7 @@ public record StreamRules(
             return containsEndOf(fault.target().nodes(), session);
         }
         boolean isOnPackets = PACKET_IMPACTS.contains(fault.impact()) || fault.impact() == Impact.RESET;
-        return isOnPackets && fault.isOn(session.node(), session.peer());
+        return isOnPackets && fault.isOnLink(session.node(), session.peer());
     }
 
     private static boolean breaksSession(Period fault, Failure session) {
@@ -212,7 +224,7 @@ public record StreamRules(
         }
         return fault.impact() == Impact.STREAM_MESSAGES
                 && fault.hasMatched()
-                && fault.isOn(session.node(), session.peer());
+                && fault.isOnLink(session.node(), session.peer());
     }
 
     /** Returns whether the fault disturbed the membership messages of an end, on any of its links. */
@@ -231,7 +243,7 @@ public record StreamRules(
         return nodes.contains(session.node()) || nodes.contains(session.peer());
     }
 
-    private List<Operation> runningAt(Duration time) {
+    private List<Operation> operationsRunningAt(Duration time) {
         return operations.stream()
                 .filter(operation -> operation.started().compareTo(time) <= 0
                         && operation.ended().compareTo(time) >= 0)
@@ -240,10 +252,10 @@ public record StreamRules(
 
     /** Returns the earliest start of the operations that were running when the session opened. */
     private Duration startOfOperations(Failure session) {
-        return runningAt(session.opened()).stream()
+        return operationsRunningAt(session.openedAt()).stream()
                 .map(Operation::started)
                 .min(Comparator.naturalOrder())
-                .orElse(session.opened());
+                .orElse(session.openedAt());
     }
 
     /** Returns the nodes that may hold the damaged files: an SSTable that is streamed whole keeps its damage. */

@@ -23,11 +23,11 @@ public record Bounds(long min, long max) {
      */
     static Form<Bounds> form(KeyType<Long> type, String remedy) {
         var form = new Form.Builder<Bounds>();
-        var min = form.add(FormKey.withDefault("min", type, 0L).from(Bounds::min));
-        var max = form.add(FormKey.optional("max", type, Long.MAX_VALUE).from(Bounds::max));
+        var min = form.add(FormKey.withDefault("min", type, 0L).asField(Bounds::min));
+        var max = form.add(FormKey.optional("max", type, Long.MAX_VALUE).asField(Bounds::max));
         Form.Reader<Bounds> reader = (keys, symbols) -> {
-            long least = min.get(keys, symbols);
-            long most = max.get(keys, symbols);
+            long least = min.readOrDefault(keys, symbols);
+            long most = max.readOrDefault(keys, symbols);
             if (!keys.has("min") && !keys.has("max")) {
                 keys.error("neither min nor max is given", remedy);
             } else if (least > most) {
@@ -35,12 +35,12 @@ public record Bounds(long min, long max) {
             }
             return least > most ? Optional.empty() : Optional.of(new Bounds(least, most));
         };
-        return form.build(reader).where(MappingSchema.anyOf("min", "max"));
+        return form.build(reader).withSchemaRule(MappingSchema.anyOf("min", "max"));
     }
 
     /** Returns the type of a mapping with {@code min} and {@code max}, or of a single value that stands for bounds. */
-    static KeyType<Bounds> orSingle(KeyType<Long> type, Function<Long, Bounds> single, String remedy) {
-        return type.map(single, Bounds::max).or(KeyType.mapping(form(type, remedy)));
+    static KeyType<Bounds> mappingOrSingleValue(KeyType<Long> type, Function<Long, Bounds> single, String remedy) {
+        return type.map(single, Bounds::max).orMapping(KeyType.mapping(form(type, remedy)));
     }
 
     static Bounds atMost(long max) {
@@ -49,8 +49,8 @@ public record Bounds(long min, long max) {
 
     /** Evaluates a monotonically increasing count. Once the count exceeds the maximum, the result is final. */
     Finding evaluate(String name, long value) {
-        return new Finding(
-                name + " " + describeLimits(), min <= value && value <= max, value <= max, Long.toString(value));
+        boolean holds = min <= value && value <= max;
+        return new Finding(name + " " + describeLimits(), holds, /* isOpen= */ value <= max, Long.toString(value));
     }
 
     private String describeLimits() {

@@ -16,10 +16,13 @@ import java.util.Optional;
 record ExpectationKind<E extends Expectation>(Class<E> type, Form<E> form) {
     /** The type of a key that only names its expectation. */
     static final KeyType<Boolean> TRUE = KeyType.of("{ \"const\": true }", Units::flag, String::valueOf)
-            .checked((value, symbols) ->
+            .withCheck((value, symbols) ->
                     KeyType.require(value, "this expectation cannot be false", "use true, or remove the expectation"));
 
-    /** Returns the key that identifies a kind. It is never missing, because the kind is found by it. */
+    /**
+     * Returns the key that identifies a kind. It needs no remedy for being absent, because its presence selects the
+     * kind.
+     */
     static <T> FormKey<T> key(String name, KeyType<T> type) {
         return FormKey.required(name, type, "");
     }

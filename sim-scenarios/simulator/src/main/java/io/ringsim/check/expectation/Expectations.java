@@ -63,7 +63,7 @@ public final class Expectations {
     }
 
     /** Returns an expectation as an entry of {@code expect:}. */
-    public static String text(Expectation expectation) {
+    public static String format(Expectation expectation) {
         if (expectation instanceof MetricThreshold threshold) {
             return ThresholdReader.write(threshold).toString();
         }
@@ -77,19 +77,24 @@ public final class Expectations {
     /** Parses an entry of {@code expect:}. One that names a group of nodes yields an expectation for each node. */
     public static List<Expectation> readAll(Keys keys, ScenarioSymbols symbols) {
         var expectations = new ArrayList<Expectation>();
-        int errors = symbols.problems().errors().size();
-        for (var entry : perNode(keys, symbols)) {
-            if (symbols.problems().errors().size() == errors) {
+        int errorCountBefore = symbols.problems().errors().size();
+        for (var entry : expandNodeGroup(keys, symbols)) {
+            if (symbols.problems().errors().size() == errorCountBefore) {
                 read(entry, symbols).ifPresent(expectations::add);
             }
         }
         return expectations;
     }
 
-    private static List<Keys> perNode(Keys keys, ScenarioSymbols symbols) {
+    /**
+     * Replaces an entry that names a group of nodes with one entry for each node of the group. If the entry names an
+     * operation that steps run on some of those nodes, only those nodes are included. Any other entry is returned as
+     * is.
+     */
+    private static List<Keys> expandNodeGroup(Keys keys, ScenarioSymbols symbols) {
         var nodeKeys =
                 List.of(ReachesState.KEY, OperationEnds.KEY, ThresholdReader.BYTES_OUT, ThresholdReader.BYTES_IN);
-        for (var key : keys.present(nodeKeys)) {
+        for (var key : keys.presentKeys(nodeKeys)) {
             var text = keys.value(key).orElseThrow() instanceof Yaml.Scalar scalar
                     ? scalar.text().strip()
                     : "";
@@ -97,7 +102,8 @@ public final class Expectations {
             if (symbols.isGroup(target)) {
                 var operation =
                         text.substring(0, text.length() - target.length()).replace("rolling-", "");
-                var nodes = symbols.target(keys.with(key, target).value(key).orElseThrow(), key);
+                var nodes =
+                        symbols.resolveTarget(keys.with(key, target).value(key).orElseThrow(), key);
                 var nodesWithStep = nodes.stream()
                         .filter(node -> hasStep(operation.strip(), node, symbols))
                         .toList();
@@ -136,7 +142,7 @@ public final class Expectations {
     /** Returns the keys of an entry that name a kind of expectation or a metric. */
     private static List<String> presentKinds(Keys keys, List<String> knownKinds, ScenarioSymbols symbols) {
         var kinds = new ArrayList<>(knownKinds);
-        keys.unread().stream()
+        keys.unreadKeys().stream()
                 .filter(key -> !symbols.metrics().find(key).isEmpty())
                 .forEach(kinds::add);
         kinds.removeIf(key -> keys.peek(key).isEmpty());
@@ -149,23 +155,24 @@ public final class Expectations {
         return kinds;
     }
 
-    /** Treats the first key that is not an option as a misspelled kind or metric. */
+    /** Reports an entry without a known kind. The first key that is not an option is taken for a misspelled name. */
     private static void reportMissingKind(Keys keys, List<String> kinds, ScenarioSymbols symbols) {
-        var misspelled = keys.misspelled(kinds);
-        var unknown =
-                keys.unread().stream().filter(key -> !OPTIONS.contains(key)).findFirst();
+        var misspelled = keys.findMisspelled(kinds);
+        var unknownKey =
+                keys.unreadKeys().stream().filter(key -> !OPTIONS.contains(key)).findFirst();
         if (misspelled.isPresent()) {
             keys.reportUnknown(misspelled.get(), kinds);
-        } else if (unknown.isPresent()) {
-            var names = symbols.metrics().all(ScenarioMetrics.subjects(symbols)).stream()
+        } else if (unknownKey.isPresent()) {
+            var names = symbols.metrics().metricsOf(ScenarioMetrics.subjects(symbols)).stream()
                     .map(Metric::name)
                     .distinct()
                     .toList();
-            var remedy = Suggestion.advice(unknown.get()).orElseGet(() -> MetricTable.suggestion(unknown.get(), names));
+            var remedy = Suggestion.advice(unknownKey.get())
+                    .orElseGet(() -> MetricTable.suggestName(unknownKey.get(), names));
             symbols.problems()
                     .error(
-                            keys.placeOf(unknown.get()),
-                            unknown.get() + " is neither an expectation nor a metric",
+                            keys.placeOf(unknownKey.get()),
+                            unknownKey.get() + " is neither an expectation nor a metric",
                             remedy);
         } else {
             keys.error(

@@ -9,6 +9,7 @@ import io.ringsim.metric.Metric;
 import io.ringsim.metric.MetricQuery;
 import io.ringsim.metric.MetricTable;
 import io.ringsim.metric.Period;
+import io.ringsim.metric.Phase;
 import io.ringsim.metric.Reading;
 import io.ringsim.metric.RequestGroup;
 import io.ringsim.metric.RequestStatistic;
@@ -21,19 +22,27 @@ import io.ringsim.verdict.Warning;
 import io.ringsim.workload.RunningWorkload;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.StringJoiner;
 import java.util.stream.Stream;
 
 /**
- * Expects a metric to be within bounds. It fails if the run has no value for the metric. {@link ThresholdReader} reads
- * its long form and its short forms. An SLO must also hold in each phase and step, at the end, and for the workloads alone.
+ * Expects a metric to be within bounds. The expectation fails if the run has no value for the metric. {@link
+ * ThresholdReader} defines the syntax.
+ *
+ * <p>An <em>SLO</em> is an upper bound on the mean latency, a latency percentile or the error rate, or a lower bound on
+ * availability. So that an average cannot hide a bad period, an SLO must also hold in each phase of the run, during
+ * each step, and in the ring's final state. If tables declare background traffic, the SLO must also hold for the
+ * workloads alone.
  *
  * @param metric the name of the metric
- * @param min the inclusive lower bound, as the file has it; its unit selects among metrics of one name
- * @param node the only node that counts
- * @param window the length of the windows in each of which the metric must be within the bounds
+ * @param min the inclusive lower bound as written in the scenario; its unit selects among metrics of the same name
+ * @param max the inclusive upper bound, in the same form
+ * @param selector the requests and the period that count
+ * @param node the only node that counts; empty for all nodes
+ * @param window if present, the metric must be within the bounds in every window of this length
  */
 public record MetricThreshold(
         String metric,
@@ -43,9 +52,12 @@ public record MetricThreshold(
         Optional<NodeId> node,
         Optional<Duration> window)
         implements Expectation {
-    /** Values are computed in floating point, so that an availability of 99.9 % may be slightly below that bound. */
-    private static final double ROUNDING = 1e-9;
+    /**
+     * The tolerance of comparisons. In floating point, an availability of exactly 99.9% can fall just below that bound.
+     */
+    private static final double TOLERANCE = 1e-9;
 
+    /** The resolution at which a gauge is recorded for a threshold that selects a phase but has no window. */
     private static final Duration PHASE_RESOLUTION = Duration.ofSeconds(10);
 
     /**
@@ -55,12 +67,15 @@ public record MetricThreshold(
      */
     MetricQuery query(MetricTable table) {
         List<String> bounds = Stream.concat(min.stream(), max.stream()).toList();
-        var query = table.find(metric, bounds).in(selector.groups());
-        return node.isPresent() ? query.on(node.get().value()) : query;
+        var query = table.find(metric, bounds).inGroups(selector.groups());
+        return node.isPresent() ? query.onNode(node.get().value()) : query;
     }
 
-    /** Returns a warning if this is an upper bound on the peak disk use that holds, but not with all SSTable sizes. */
-    public Optional<Warning> uncertainty(Observations run) {
+    /**
+     * Returns a warning if this threshold limits the peak disk use and holds in this run, but would fail with the
+     * worst-case SSTable sizes.
+     */
+    public Optional<Warning> uncertaintyWarning(Observations run) {
         var query = query(run.measurements().table());
         if (max.isEmpty() || !query.metric().name().endsWith(MetricTable.PEAK_DISK)) {
             return Optional.empty();
@@ -99,18 +114,18 @@ public record MetricThreshold(
     }
 
     @Override
-    public boolean isOfMetric() {
+    public boolean isMetricBound() {
         return true;
     }
 
     /** Returns whether the metric is p99.9 or the maximum of the latency. */
-    public boolean isOfFarTail() {
+    public boolean isFarTailLatency() {
         return MetricTable.BUILT_IN.find(metric).stream()
                 .flatMap(query -> query.row().statistic().stream())
                 .anyMatch(statistic -> statistic == RequestStatistic.P999 || statistic == RequestStatistic.MAX);
     }
 
-    /** Returns the bound that must hold in each phase: that of an SLO which names no period of its own. */
+    /** Returns the bound that must hold in each phase; empty unless this is an SLO without its own window or phase. */
     private Optional<Double> boundOfPhases(MetricQuery query) {
         boolean namesPeriod =
                 window.isPresent() || query.groups().keySet().stream().anyMatch(RequestGroup.Dimension::isPhase);
@@ -128,27 +143,18 @@ public record MetricThreshold(
                 .map(query::parse);
     }
 
-    /** Returns the value of the worst phase, and names the phases that have too few requests. The other bound applies to the whole run. */
-    private Reading inWorstPhase(MetricQuery query, Reading whole, double bound, Measurements run) {
-        int sign = signOfWorse(query);
-        boolean missesOtherBound = excess(query, whole.value()) > ROUNDING && sign * whole.value() < sign * bound;
-        var worst = whole;
-        var unchecked = new StringJoiner(" or ", "; not checked ", " (too few requests)").setEmptyValue("");
-        var readings = query.readPhases(bound, run);
-        boolean phasesDiffer =
-                readings.values().stream().anyMatch(reading -> reading.hasValue() && reading.value() != whole.value());
-        for (var entry : readings.entrySet()) {
-            var phase = entry.getKey();
-            var reading = entry.getValue();
-            if (!reading.hasValue()) {
-                unchecked.add(phase.word());
-            } else if (!missesOtherBound && phasesDiffer && sign * reading.value() >= sign * worst.value()) {
-                var from = Objects.requireNonNull(run.phases().get(phase)).from();
-                worst = new Reading(
-                        reading.value(), (reading.detail() + " " + phase.describe()).strip(), Optional.of(from));
-            }
-        }
-
+    /**
+     * Returns the reading by which an SLO is judged. This is the first of the following readings that is outside the
+     * bounds: the worst phase, the final state, and the worst part of a phase. If none is, it is the worst phase. The
+     * detail of the reading names the phases that had too few requests to be checked.
+     *
+     * @param bound the SLO bound. If the threshold also has the opposite bound, that one applies only to the whole run.
+     */
+    private Reading worstSloReading(MetricQuery query, Reading wholeRun, double bound, Measurements run) {
+        var readingsByPhase = query.readPhases(bound, run);
+        var worst = missesOppositeBound(query, wholeRun, bound)
+                ? wholeRun
+                : worstPhaseReading(query, wholeRun, readingsByPhase, run);
         if (isWithinBounds(query, worst)) {
             worst = query.readFinalState(run)
                     .filter(last -> isWorseThan(query, last, bound))
@@ -157,7 +163,49 @@ public record MetricThreshold(
         if (isWithinBounds(query, worst)) {
             worst = worstPartBeyond(query, bound, run, worst);
         }
-        return new Reading(worst.value(), worst.detail() + unchecked, worst.at());
+        return new Reading(worst.value(), worst.detail() + describeUncheckedPhases(readingsByPhase), worst.at());
+    }
+
+    /** Returns whether a reading is outside the bounds although it is better than the SLO bound. */
+    private boolean missesOppositeBound(MetricQuery query, Reading reading, double sloBound) {
+        int sign = signOfWorse(query);
+        return excess(query, reading.value()) > TOLERANCE && sign * reading.value() < sign * sloBound;
+    }
+
+    /**
+     * Returns the reading of the phase with the worst value, with the phase added to its detail. Returns the reading of
+     * the whole run instead if all phases have that same value, or if all are better.
+     */
+    private static Reading worstPhaseReading(
+            MetricQuery query, Reading wholeRun, Map<Phase, Reading> readingsByPhase, Measurements run) {
+        boolean phasesDiffer = readingsByPhase.values().stream()
+                .anyMatch(reading -> reading.hasValue() && reading.value() != wholeRun.value());
+        if (!phasesDiffer) {
+            return wholeRun;
+        }
+        int sign = signOfWorse(query);
+        var worst = wholeRun;
+        for (var entry : readingsByPhase.entrySet()) {
+            var phase = entry.getKey();
+            var reading = entry.getValue();
+            if (reading.hasValue() && sign * reading.value() >= sign * worst.value()) {
+                var from = Objects.requireNonNull(run.phases().get(phase)).from();
+                worst = new Reading(
+                        reading.value(), (reading.detail() + " " + phase.describe()).strip(), Optional.of(from));
+            }
+        }
+        return worst;
+    }
+
+    /** Names the phases that have no value. Returns an empty string if every phase has one. */
+    private static String describeUncheckedPhases(Map<Phase, Reading> readingsByPhase) {
+        var text = new StringJoiner(" or ", "; not checked ", " (too few requests)").setEmptyValue("");
+        readingsByPhase.forEach((phase, reading) -> {
+            if (!reading.hasValue()) {
+                text.add(phase.word());
+            }
+        });
+        return text.toString();
     }
 
     /** Returns the reading of the worst part of the run that misses the bound, or the fallback if no part does. */
@@ -172,11 +220,11 @@ public record MetricThreshold(
     }
 
     private boolean isWithinBounds(MetricQuery query, Reading reading) {
-        return excess(query, reading.value()) <= ROUNDING;
+        return excess(query, reading.value()) <= TOLERANCE;
     }
 
     private static boolean isWorseThan(MetricQuery query, Reading reading, double bound) {
-        return signOfWorse(query) * (reading.value() - bound) > ROUNDING;
+        return signOfWorse(query) * (reading.value() - bound) > TOLERANCE;
     }
 
     /** Returns 1 if higher values of the metric are worse, and -1 otherwise. */
@@ -184,7 +232,10 @@ public record MetricThreshold(
         return query.metric().direction() == Metric.Direction.LOWER_IS_BETTER ? 1 : -1;
     }
 
-    /** Returns whether the verdict depends on a gauge's value in each window. The highest peak is the same without windows. */
+    /**
+     * Returns whether the result depends on a gauge's exact value in each window. An upper bound on a peak does not,
+     * because the highest peak of all windows is the peak of the whole run.
+     */
     boolean needsEveryUpdate() {
         boolean isHighestPeak = min.isEmpty()
                 && MetricTable.BUILT_IN.find(metric).stream()
@@ -204,19 +255,23 @@ public record MetricThreshold(
     @Override
     public Finding evaluate(Observations run) {
         var measurements = run.measurements();
-        var overallFinding = evaluate(run, measurements, "");
+        var overallFinding = evaluate(run, measurements, /* suffix= */ "");
         boolean isSlo = (min.isEmpty() || max.isEmpty())
                 && boundOfSlo(query(measurements.table())).isPresent();
-        if (!overallFinding.holds()
-                || !isSlo
-                || measurements.declared().series().isEmpty()) {
+        boolean hasDeclaredTraffic = !measurements.declared().series().isEmpty();
+        if (!overallFinding.holds() || !isSlo || !hasDeclaredTraffic) {
             return overallFinding;
         }
-        // Declared traffic outweighs a workload by far, and would hide all its failures.
+        // Declared traffic has far more requests than the workloads, and would hide all of the workloads' failures.
         var workloadFinding = evaluate(run, measurements.withoutDeclared(), "; in the workloads");
         return workloadFinding.missed().isPresent() ? workloadFinding : overallFinding;
     }
 
+    /**
+     * Evaluates the threshold against the given measurements.
+     *
+     * @param suffix the text to append to the detail of a finding that has a value
+     */
     private Finding evaluate(Observations run, Measurements measurements, String suffix) {
         var query = query(measurements.table());
         var reading = worstReading(query, measurements);
@@ -225,24 +280,29 @@ public record MetricThreshold(
                 && measurements.declared().series().isEmpty()
                 && run.clients().stream().allMatch(RunningWorkload::isDone);
         if (!reading.hasValue()) {
-            return new Finding(name(), false, !isComplete, "no value, because " + reading.detail());
+            return new Finding(
+                    name(), /* holds= */ false, /* isOpen= */ !isComplete, "no value, because " + reading.detail());
         }
 
         boolean holds = isWithinBounds(query, reading);
-        var gap = query.timeWithoutCoordinator(measurements);
-        if (holds && gap.toSeconds() > 0) {
-            var detail = "no value for " + Amounts.duration(gap)
+        var timeWithoutCoordinator = query.timeWithoutCoordinator(measurements);
+        if (holds && timeWithoutCoordinator.toSeconds() > 0) {
+            var detail = "no value for " + Amounts.duration(timeWithoutCoordinator)
                     + ", because the datacenter had no coordinator; remove dc to judge clients that fail over";
-            return new Finding(name(), false, false, detail);
+            return new Finding(name(), /* holds= */ false, /* isOpen= */ false, detail);
         }
         if (holds) {
             var detail = withDetail(query.metric().format(reading.value()), reading) + suffix;
-            return new Finding(name(), true, !isComplete, detail, Optional.empty(), Optional.empty(), Optional.empty());
+            return new Finding(name(), /* holds= */ true, /* isOpen= */ !isComplete, detail);
         }
         return failure(query, reading, isComplete, suffix);
     }
 
-    /** Returns the finding for a reading that is outside the bounds. */
+    /**
+     * Returns the finding for a reading that is outside the bounds.
+     *
+     * @param isComplete whether all requests have been measured, so that the value can no longer change
+     */
     private Finding failure(MetricQuery query, Reading reading, boolean isComplete, String suffix) {
         double value = reading.value();
         boolean isAbove = max.isPresent() && value > query.parse(max.get());
@@ -251,7 +311,7 @@ public record MetricThreshold(
         double bound = query.parse((isAbove ? max : min).orElseThrow());
         var text = query.metric().format(value);
         if (text.equals(query.metric().format(bound))) {
-            text += " (" + Metric.plain(value) + ")";
+            text += " (" + Metric.formatPlain(value) + ")";
         }
 
         boolean isOfClients = query.row().source() == MetricTable.Source.REQUESTS;
@@ -259,7 +319,14 @@ public record MetricThreshold(
         var missed =
                 isOfClients && isWorse ? Optional.of(new MissedThreshold(metric)) : Optional.<MissedThreshold>empty();
         var detail = withDetail(text, reading) + suffix;
-        return new Finding(name(), false, !isComplete && !staysOutside, detail, reading.at(), Optional.empty(), missed);
+        return new Finding(
+                name(),
+                /* holds= */ false,
+                /* isOpen= */ !isComplete && !staysOutside,
+                detail,
+                reading.at(),
+                /* evidence= */ Optional.empty(),
+                missed);
     }
 
     private static String withDetail(String value, Reading reading) {
@@ -271,33 +338,33 @@ public record MetricThreshold(
         var reading = query.read(measurements);
         if (window.isPresent()) {
             var worst = new WorstWindow(query, reading);
-            query.slide(window.get(), measurements, worst::add);
+            query.readWindows(window.get(), measurements, worst::add);
             reading = worst.reading;
         }
         var phaseBound = boundOfPhases(query);
         boolean hasParts =
                 measurements.phases().size() > 1 || !measurements.extension().isEmpty();
         if (phaseBound.isPresent() && reading.hasValue() && hasParts) {
-            reading = inWorstPhase(query, reading, phaseBound.get(), measurements);
+            reading = worstSloReading(query, reading, phaseBound.get(), measurements);
         }
         return reading;
     }
 
-    /** The window whose value is farthest outside the bounds, or else closest to them. */
+    /** Tracks the reading of the period whose value is farthest outside the bounds, or else closest to them. */
     private final class WorstWindow {
         private final MetricQuery query;
         private Reading reading;
-        private double excess = Double.NEGATIVE_INFINITY;
+        private double worstExcess = Double.NEGATIVE_INFINITY;
 
-        /** The value of the whole time stands in until a window has one. */
-        WorstWindow(MetricQuery query, Reading whole) {
+        /** Creates a tracker whose result is the given reading until a period with a value is added. */
+        WorstWindow(MetricQuery query, Reading wholeRun) {
             this.query = query;
-            this.reading = whole;
+            this.reading = wholeRun;
         }
 
         void add(Period period, Reading next) {
-            if (next.hasValue() && excess(query, next.value()) > excess) {
-                excess = excess(query, next.value());
+            if (next.hasValue() && excess(query, next.value()) > worstExcess) {
+                worstExcess = excess(query, next.value());
                 var time = " from " + Amounts.duration(period.from()) + " to " + Amounts.duration(period.until());
                 reading = new Reading(next.value(), (next.detail() + time).strip(), Optional.of(period.from()));
             }

@@ -31,23 +31,29 @@ public record OperationEnds(String operation, NodeId node, Outcome outcome, Opti
     static final String KEY = "operation";
 
     private static final KeyType<Subject> SUBJECT = new KeyType<>(
-                    "operation", Subject::read, subject -> YamlText.quoted(subject.toString()))
-            .checked(Subject::requireStep);
+                    "operation", Subject::read, subject -> YamlText.quoteIfNeeded(subject.toString()))
+            .withCheck(Subject::requireStep);
     private static final KeyType<Outcome> OUTCOME = KeyType.oneOf("outcome", List.of(Outcome.values()), Outcome::word);
     private static final Form<OperationEnds> FORM = Form.of(
             (subject, outcome, within) -> new OperationEnds(subject.operation, subject.node, outcome, within),
-            key(KEY, SUBJECT).from(ends -> new Subject(ends.operation, ends.node)),
-            FormKey.required("outcome", OUTCOME, "use outcome: completed").from(OperationEnds::outcome),
-            TimeLimits.WITHIN.from(OperationEnds::within));
+            key(KEY, SUBJECT).asField(ends -> new Subject(ends.operation, ends.node)),
+            FormKey.required("outcome", OUTCOME, "use outcome: completed").asField(OperationEnds::outcome),
+            TimeLimits.WITHIN.asField(OperationEnds::within));
     static final ExpectationKind<OperationEnds> KIND =
-            new ExpectationKind<>(OperationEnds.class, FORM.checking(OperationEnds::rejectLimitOfHang));
+            new ExpectationKind<>(OperationEnds.class, FORM.withCheck(OperationEnds::rejectTimeLimitIfUnfinished));
 
     /** An operation and its node: {@code bootstrap n7}. */
     private record Subject(String operation, NodeId node) {
         static Optional<Subject> read(Keys keys, String key, ScenarioSymbols symbols) {
-            return keys.read(key, OperationEnds::words).flatMap(words -> {
-                var name = new Yaml.Scalar(keys.placeOfValue(key), words[1], false, false, false);
-                return symbols.node(name, key).map(node -> new Subject(words[0], node));
+            return keys.read(key, OperationEnds::parseWords).flatMap(words -> {
+                // The name of the node is text: not null, a number or a boolean.
+                var name = new Yaml.Scalar(
+                        keys.placeOfValue(key),
+                        words[1],
+                        /* isNull= */ false,
+                        /* isNumber= */ false,
+                        /* isBoolean= */ false);
+                return symbols.resolveNode(name, key).map(node -> new Subject(words[0], node));
             });
         }
 
@@ -65,19 +71,19 @@ public record OperationEnds(String operation, NodeId node, Outcome outcome, Opti
         }
     }
 
-    private static String[] words(String text) {
+    private static String[] parseWords(String text) {
         var words = text.strip().split("\\s+", -1);
         if (words.length != 2 || !OperatorAction.NAMES.contains(words[0])) {
             throw new MalformedTextException(
                     "'" + text + "' is not an operation followed by a node",
-                    Suggestion.closest(words[0], OperatorAction.NAMES)
+                    Suggestion.findClosest(words[0], OperatorAction.NAMES)
                             .map(word -> "use " + word + " n7")
                             .orElse("use bootstrap n7"));
         }
         return words;
     }
 
-    private static void rejectLimitOfHang(Keys keys) {
+    private static void rejectTimeLimitIfUnfinished(Keys keys) {
         if (keys.has("within")
                 && keys.peekText("outcome")
                         .filter("unfinished"::equalsIgnoreCase)
@@ -106,18 +112,20 @@ public record OperationEnds(String operation, NodeId node, Outcome outcome, Opti
         var attempts = run.startedOperations(operation, node);
         for (var attempt : attempts) {
             if (endedAsExpected(attempt, run)) {
-                return new Finding(name, true, false, describe(attempt, run)).since(attempt.ended());
+                return new Finding(name, /* holds= */ true, /* isOpen= */ false, describe(attempt, run))
+                        .withDecisionTime(attempt.endedAt());
             }
         }
-        if (attempts.isEmpty() && run.planned(operation, node) == 0) {
-            return new Finding(name, true, false, "left out, because " + node + " was not in the ring");
+        if (attempts.isEmpty() && run.plannedCount(operation, node) == 0) {
+            return new Finding(
+                    name, /* holds= */ true, /* isOpen= */ false, "left out, because " + node + " was not in the ring");
         }
-        boolean isOpen = attempts.size() < run.planned(operation, node)
+        boolean isOpen = attempts.size() < run.plannedCount(operation, node)
                 || attempts.stream()
                         .anyMatch(attempt -> !attempt.isDone() && !TimeLimits.isLate(duration(attempt, run), within));
         var detail =
                 attempts.isEmpty() ? "the operation never started" : describe(attempts.get(attempts.size() - 1), run);
-        return new Finding(name, false, isOpen, detail).since(decisionTime(attempts));
+        return new Finding(name, /* holds= */ false, isOpen, detail).withDecisionTime(decisionTime(attempts));
     }
 
     @Override
@@ -132,9 +140,9 @@ public record OperationEnds(String operation, NodeId node, Outcome outcome, Opti
     private Optional<Duration> decisionTime(List<TrackedOperation> attempts) {
         return attempts.stream()
                 .reduce((first, second) -> second)
-                .flatMap(last -> last.ended()
-                        .filter(end -> !TimeLimits.isLate(end.minus(last.started()), within))
-                        .or(() -> within.map(last.started()::plus)));
+                .flatMap(last -> last.endedAt()
+                        .filter(end -> !TimeLimits.isLate(end.minus(last.startedAt()), within))
+                        .or(() -> within.map(last.startedAt()::plus)));
     }
 
     private boolean endedAsExpected(TrackedOperation attempt, Observations run) {
@@ -153,6 +161,6 @@ public record OperationEnds(String operation, NodeId node, Outcome outcome, Opti
     }
 
     private static Duration duration(TrackedOperation attempt, Observations run) {
-        return attempt.ended().orElse(run.ring().now()).minus(attempt.started());
+        return attempt.endedAt().orElse(run.ring().now()).minus(attempt.startedAt());
     }
 }

@@ -29,14 +29,14 @@ public record ReachesState(NodeId node, NodeState state, Optional<Duration> with
                             .toList()),
                     NodeState::read,
                     NodeState::toString)
-            .checked(ReachesState::requirePossible);
+            .withCheck(ReachesState::requirePossible);
     static final ExpectationKind<ReachesState> KIND = new ExpectationKind<>(
             ReachesState.class,
             Form.of(
                     ReachesState::new,
-                    key(KEY, KeyType.NODE).from(ReachesState::node),
-                    FormKey.required("state", STATE, "use state: NORMAL").from(ReachesState::state),
-                    TimeLimits.WITHIN.from(ReachesState::within)));
+                    key(KEY, KeyType.NODE).asField(ReachesState::node),
+                    FormKey.required("state", STATE, "use state: NORMAL").asField(ReachesState::state),
+                    TimeLimits.WITHIN.asField(ReachesState::within)));
 
     private static void requirePossible(NodeState state, ScenarioSymbols symbols) {
         boolean isMoved = symbols.timeline().stream()
@@ -53,31 +53,34 @@ public record ReachesState(NodeId node, NodeState state, Optional<Duration> with
     @Override
     public Finding evaluate(Observations run) {
         var name = node + " is " + state + TimeLimits.format(within);
-        var removed = run.removalOf(node).flatMap(TrackedOperation::ended);
-        if (removed.isPresent() && state == NodeState.LEFT) {
-            var detail = "removed at " + TimeLimits.format(removed.get());
-            return new Finding(name, !TimeLimits.isLate(removed.get(), within), false, detail).since(removed);
+        var removedAt = run.removalOf(node).flatMap(TrackedOperation::endedAt);
+        if (removedAt.isPresent() && state == NodeState.LEFT) {
+            var detail = "removed at " + TimeLimits.format(removedAt.get());
+            return new Finding(name, !TimeLimits.isLate(removedAt.get(), within), /* isOpen= */ false, detail)
+                    .withDecisionTime(removedAt);
         }
         boolean isOpen = !TimeLimits.isLate(run.ring().now(), within);
         var history = run.modesOf(node);
         if (history.isEmpty()) {
-            return new Finding(name, false, isOpen, node + " never started");
+            return new Finding(name, /* holds= */ false, isOpen, node + " never started");
         }
         var last = history.get(history.size() - 1);
         if (last.mode() != state.mode()) {
             var detail = "the node has been " + last.mode() + " since " + TimeLimits.format(last.at());
             var missedDeadline =
                     within.filter(deadline -> deadline.compareTo(run.ring().now()) < 0);
-            return new Finding(name, false, isOpen, detail).since(missedDeadline);
+            return new Finding(name, /* holds= */ false, isOpen, detail).withDecisionTime(missedDeadline);
         }
         if (run.ring().isMemberWithEmptyDisk(node)) {
-            return new Finding(name, false, isOpen, "the node has restarted with an empty disk, and cannot rejoin");
+            return new Finding(
+                    name, /* holds= */ false, isOpen, "the node has restarted with an empty disk, and cannot rejoin");
         }
         boolean isInTime = !TimeLimits.isLate(last.at(), within);
         var detail = isInTime
                 ? "since " + TimeLimits.format(last.at())
                 : "only since " + TimeLimits.format(last.at()) + "; within counts from the start of the run";
-        return new Finding(name, isInTime, isInTime, detail).since(isInTime ? Optional.of(last.at()) : within);
+        return new Finding(name, /* holds= */ isInTime, /* isOpen= */ isInTime, detail)
+                .withDecisionTime(isInTime ? Optional.of(last.at()) : within);
     }
 
     @Override

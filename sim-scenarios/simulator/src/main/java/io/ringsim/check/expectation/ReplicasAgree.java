@@ -35,9 +35,9 @@ public record ReplicasAgree() implements Expectation {
                 .distinct()
                 .toList();
         var detail = violations.stream().map(Violation::message).collect(Collectors.joining("; "));
-        return new Finding("replicas agree", violations.isEmpty(), true, detail)
-                .about(violations.stream()
-                        .min(Comparator.comparing(
-                                violation -> violation.location().isEmpty())));
+        // A violation that has a location is the better evidence.
+        var evidence = violations.stream()
+                .min(Comparator.comparing(violation -> violation.location().isEmpty()));
+        return new Finding("replicas agree", violations.isEmpty(), /* isOpen= */ true, detail).withEvidence(evidence);
     }
 }

@@ -35,11 +35,12 @@ public record RequestSelector(SortedMap<Dimension, String> groups) {
             .filter(dimension -> dimension != Dimension.ERROR)
             .toList();
 
-    static final Form<RequestSelector> FORM = new Form.Custom<>(shape(), RequestSelector::read, RequestSelector::write);
+    static final Form<RequestSelector> FORM =
+            new Form.Custom<>(buildSchema(), RequestSelector::read, RequestSelector::write);
 
     /** A combination of properties that the requests of a scenario can have. */
     private record RequestProfile(String workload, RequestType type, ConsistencyLevel level, String datacenter) {
-        String of(Dimension dimension) {
+        String valueIn(Dimension dimension) {
             return switch (dimension) {
                 case WORKLOAD -> workload;
                 case TYPE -> type.toString();
@@ -53,7 +54,7 @@ public record RequestSelector(SortedMap<Dimension, String> groups) {
         groups = Collections.unmodifiableSortedMap(new TreeMap<>(groups));
     }
 
-    private static MappingSchema shape() {
+    private static MappingSchema buildSchema() {
         var shape = MappingSchema.EMPTY;
         for (var dimension : DIMENSIONS) {
             shape = shape.optionalKey(key(dimension), "{ \"type\": \"string\" }");
@@ -74,51 +75,63 @@ public record RequestSelector(SortedMap<Dimension, String> groups) {
     private static Optional<RequestSelector> read(Keys keys, ScenarioSymbols symbols) {
         var groups = new TreeMap<Dimension, String>();
         var possibleRequests =
-                possibleRequests(symbols.timeline(), symbols.workloads(), symbols.traffic(), symbols.datacenters());
+                possibleRequests(symbols.timeline(), symbols.workloads(), symbols.traffic(), symbols.datacenterNames());
         for (var dimension : DIMENSIONS) {
-            keys.read(key(dimension), name -> {
-                        if (!dimension.isPhase()) {
-                            return narrow(dimension, name, possibleRequests, groups);
-                        }
-                        return symbols.isInInvalidStep(name)
-                                ? name
-                                : requireValidPhase(dimension, name, symbols.timeline(), groups);
-                    })
-                    .ifPresent(name -> groups.put(dimension, name));
+            var group = dimension.isPhase()
+                    ? keys.read(key(dimension), label -> readPhase(dimension, label, symbols, groups))
+                    : keys.read(
+                            key(dimension), name -> narrowPossibleRequests(dimension, name, possibleRequests, groups));
+            group.ifPresent(name -> groups.put(dimension, name));
         }
         return Optional.of(new RequestSelector(groups));
     }
 
-    /** Returns the name of a group, and removes the possible requests that are not in that group. */
-    private static String narrow(
+    /**
+     * Validates and returns a step's label. The label of an invalid step is accepted, because that step has its own
+     * error.
+     */
+    private static String readPhase(
+            Dimension phase, String label, ScenarioSymbols symbols, SortedMap<Dimension, String> earlierGroups) {
+        return symbols.isInInvalidStep(label)
+                ? label
+                : requireValidPhase(phase, label, symbols.timeline(), earlierGroups);
+    }
+
+    /**
+     * Resolves the text to the name of a group, and removes the requests of all other groups from the given list.
+     *
+     * @param earlierGroups the groups that the selector has named so far
+     * @throws MalformedTextException if none of the possible requests is in that group
+     */
+    private static String narrowPossibleRequests(
             Dimension dimension,
             String text,
             List<RequestProfile> possibleRequests,
-            SortedMap<Dimension, String> earlier) {
+            SortedMap<Dimension, String> earlierGroups) {
         var names = possibleRequests.stream()
-                .map(request -> request.of(dimension))
+                .map(request -> request.valueIn(dimension))
                 .distinct()
                 .toList();
-        var name = Suggestion.sameWord(text, names).orElse(text);
+        var name = Suggestion.findSameWord(text, names).orElse(text);
         // Without names, the workload is missing or invalid, which has its own error.
         if (!names.isEmpty() && !names.contains(name)) {
             throw new MalformedTextException(
-                    "no request" + new RequestSelector(earlier) + " has " + dimension.word() + " " + name,
+                    "no request" + new RequestSelector(earlierGroups) + " has " + dimension.word() + " " + name,
                     Suggestion.remedy(name, names));
         }
-        possibleRequests.removeIf(request -> !request.of(dimension).equals(name));
+        possibleRequests.removeIf(request -> !request.valueIn(dimension).equals(name));
         return name;
     }
 
     /** Returns the label of a step, if requests can be both in the given phase of that step and in the earlier groups. */
     private static String requireValidPhase(
-            Dimension phase, String label, List<Step> timeline, SortedMap<Dimension, String> earlier) {
+            Dimension phase, String label, List<Step> timeline, SortedMap<Dimension, String> earlierGroups) {
         var labels = timeline.stream().map(Step::label).distinct().toList();
         if (!labels.contains(label)) {
             throw new MalformedTextException(
                     "the timeline has no step '" + label + "'", Suggestion.remedy(label, labels));
         }
-        if (earlier.tailMap(Dimension.BEFORE).containsValue(label)) {
+        if (earlierGroups.tailMap(Dimension.BEFORE).containsValue(label)) {
             throw new MalformedTextException(
                     "no request is in two phases of '" + label + "'", "use one entry for each phase");
         }
@@ -126,7 +139,7 @@ public record RequestSelector(SortedMap<Dimension, String> groups) {
             throw new MalformedTextException(
                     "no request arrives before '" + label + "', which starts at 0s", "start the step later");
         }
-        var before = earlier.get(Dimension.BEFORE);
+        var before = earlierGroups.get(Dimension.BEFORE);
         if (before != null && neverStartsBefore(label, before, timeline)) {
             throw new MalformedTextException(
                     "no request is before '" + before + "' and " + phase.word() + " '" + label
@@ -136,11 +149,13 @@ public record RequestSelector(SortedMap<Dimension, String> groups) {
         return label;
     }
 
-    /** Returns whether the timeline alone shows that no step with the first label starts before the second label. */
-    private static boolean neverStartsBefore(String label, String other, List<Step> timeline) {
+    /**
+     * Returns whether the timeline alone proves that no step with the label starts before a step with the other label.
+     */
+    private static boolean neverStartsBefore(String label, String otherLabel, List<Step> timeline) {
         return IntStream.range(0, timeline.size())
                 .filter(index -> timeline.get(index).label().equals(label))
-                .allMatch(index -> follows(index, other, timeline));
+                .allMatch(index -> follows(index, otherLabel, timeline));
     }
 
     /** Returns whether a step with the label has a fixed start time that passes the test. */
@@ -150,15 +165,19 @@ public record RequestSelector(SortedMap<Dimension, String> groups) {
                 .anyMatch(step -> step.start() instanceof Step.At at && isMatch.test(at.time()));
     }
 
-    private static boolean follows(int index, String other, List<Step> timeline) {
+    /**
+     * Returns whether the step at an index is certain to start no earlier than a step with the other label. Relative
+     * start times are followed back until they reach that step or a fixed time.
+     */
+    private static boolean follows(int index, String otherLabel, List<Step> timeline) {
         var labels = timeline.stream().map(Step::label).toList();
-        // The bound ends a cycle of references, which has its own error.
+        // The hop limit ends the loop if the references form a cycle, which is reported as a separate error.
         for (int hops = 0; index >= 0 && hops < timeline.size(); hops++) {
             var start = timeline.get(index).start();
-            if (labels.get(index).equals(other)) {
+            if (labels.get(index).equals(otherLabel)) {
                 return true;
             } else if (start instanceof Step.At at) {
-                return hasStepAt(other, time -> time.compareTo(at.time()) <= 0, timeline);
+                return hasStepAt(otherLabel, time -> time.compareTo(at.time()) <= 0, timeline);
             } else if (start instanceof Step.Relative relative) {
                 index = relative.step().equals(Step.PREVIOUS) ? index - 1 : labels.indexOf(relative.step());
             } else {
@@ -176,7 +195,7 @@ public record RequestSelector(SortedMap<Dimension, String> groups) {
             Map<TableId, TableTraffic> traffic,
             List<String> datacenters) {
         return possibleRequests(timeline, workloads, traffic, datacenters).stream()
-                .map(request -> request.of(dimension))
+                .map(request -> request.valueIn(dimension))
                 .distinct()
                 .toList();
     }
@@ -187,7 +206,7 @@ public record RequestSelector(SortedMap<Dimension, String> groups) {
             Map<TableId, TableTraffic> traffic,
             List<String> datacenters) {
         var requests = new ArrayList<RequestProfile>();
-        if (!CqlStep.of(timeline).isEmpty()) {
+        if (!CqlStep.statementsOf(timeline).isEmpty()) {
             for (var type : List.of(RequestType.WRITE, RequestType.READ, RequestType.SCAN, RequestType.SCHEMA)) {
                 datacenters.forEach(datacenter ->
                         requests.add(new RequestProfile(CqlStep.WORKLOAD, type, ConsistencyLevel.QUORUM, datacenter)));
@@ -218,7 +237,7 @@ public record RequestSelector(SortedMap<Dimension, String> groups) {
         var clientDatacenters =
                 new ArrayList<>(workload.datacenter().map(List::of).orElse(datacenters));
         for (var step : timeline) {
-            if (step.action() instanceof ClientStep.Move move && move.moves(workload)) {
+            if (step.action() instanceof ClientStep.Move move && move.appliesTo(workload)) {
                 clientDatacenters.add(move.datacenter());
             }
         }

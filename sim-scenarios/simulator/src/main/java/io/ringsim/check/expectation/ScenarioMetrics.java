@@ -43,17 +43,17 @@ public final class ScenarioMetrics {
                 keyspaces,
                 scenario.locations().keySet());
         boolean hasClients = !subjects.groups().isEmpty();
-        return CustomMetric.tableOf(scenario.metrics()).all(subjects).stream()
+        return CustomMetric.tableOf(scenario.metrics()).metricsOf(subjects).stream()
                 .filter(metric -> hasClients || !metric.name().startsWith("clients."))
                 .toList();
     }
 
     /** Returns the metrics of one seed of a scenario, without those of its random steps. */
-    public static Map<Metric, Double> of(RunResult run, Scenario scenario) {
-        var values = run.values();
-        if (scenario.operations().isPresent()
-                || scenario.faults().isPresent()
-                || scenario.ring().hosting().isFounding()) {
+    public static Map<Metric, Double> valuesOf(RunResult run, Scenario scenario) {
+        var values = run.metricValues();
+        boolean hasRandomSteps =
+                scenario.operations().isPresent() || scenario.faults().isPresent();
+        if (hasRandomSteps || scenario.ring().hosting().isFounding()) {
             values.keySet().retainAll(new HashSet<>(of(scenario)));
         }
         return values;
@@ -68,7 +68,7 @@ public final class ScenarioMetrics {
         var queries = symbols.metrics().find(name);
         boolean hasClients = symbols.hasClients()
                 || symbols.hasBackgroundTraffic()
-                || !CqlStep.of(symbols.timeline()).isEmpty();
+                || !CqlStep.statementsOf(symbols.timeline()).isEmpty();
         KeyType.require(
                 hasClients || queries.isEmpty() || queries.get(0).row().source() != Source.REQUESTS,
                 "the scenario has no clients, so no request can be measured",
@@ -100,12 +100,15 @@ public final class ScenarioMetrics {
                 symbols.timeline(),
                 symbols.workloads(),
                 symbols.traffic(),
-                symbols.datacenters(),
+                symbols.datacenterNames(),
                 symbols.keyspaceNames(),
                 symbols.locations().keySet());
     }
 
-    /** Any operation can occur, because a run adds random operations and repairs to those of the timeline. */
+    /**
+     * Returns the steps, operations, nodes, keyspaces and request groups that metric names can refer to. All operations
+     * are included, because a run can add random operations and repairs to those of the timeline.
+     */
     private static MetricTable.Subjects subjects(
             List<Step> timeline,
             List<Workload> workloads,
@@ -115,11 +118,16 @@ public final class ScenarioMetrics {
             Set<NodeId> nodes) {
         var steps = timeline.stream().map(Step::label).distinct().toList();
         var groups = new TreeMap<Dimension, List<String>>();
-        if (!workloads.isEmpty() || !traffic.isEmpty() || !CqlStep.of(timeline).isEmpty()) {
-            for (var by : RequestSelector.DIMENSIONS) {
+        boolean hasClients = !workloads.isEmpty()
+                || !traffic.isEmpty()
+                || !CqlStep.statementsOf(timeline).isEmpty();
+        if (hasClients) {
+            for (var dimension : RequestSelector.DIMENSIONS) {
                 groups.put(
-                        by,
-                        by.isPhase() ? steps : RequestSelector.names(by, timeline, workloads, traffic, datacenters));
+                        dimension,
+                        dimension.isPhase()
+                                ? steps
+                                : RequestSelector.names(dimension, timeline, workloads, traffic, datacenters));
             }
         }
         var names = new TreeMap<Source, List<String>>();

@@ -14,8 +14,8 @@ import java.util.Optional;
  * Expects all operations to finish and the ring to settle within the given time after the last fault has ended and the
  * last step has started.
  *
- * @param afterStreaming whether that time starts only when no stream session is open. A throttled session can be
- *     silent for a whole chunk, so the hang detector judges those that are open.
+ * @param afterStreaming whether that time starts only when no stream session is open. Open sessions are left to the
+ *     hang detector, because a throttled session can be silent for a long time.
  */
 record SettlesWithin(Duration time, boolean afterStreaming) implements Expectation {
 
@@ -23,19 +23,20 @@ record SettlesWithin(Duration time, boolean afterStreaming) implements Expectati
             SettlesWithin.class,
             Form.of(
                     SettlesWithin::new,
-                    key("settles_within", KeyType.TIME).from(SettlesWithin::time),
-                    FormKey.optional("after_streaming", KeyType.FLAG, true).from(SettlesWithin::afterStreaming)));
+                    key("settles_within", KeyType.TIME).asField(SettlesWithin::time),
+                    FormKey.optional("after_streaming", KeyType.FLAG, true).asField(SettlesWithin::afterStreaming)));
 
     @Override
     public Optional<Duration> settlesBy(Observations run) {
         return start(run).map(time::plus);
     }
 
+    /** Returns the time from which the limit counts, or empty while a fault is active or a step is pending. */
     private Optional<Duration> start(Observations run) {
-        var streamed =
-                afterStreaming ? run.ring().streams().lastActive(run.ring().now()) : Duration.ZERO;
+        var lastStreamedAt =
+                afterStreaming ? run.ring().streams().lastActiveAt(run.ring().now()) : Duration.ZERO;
         return run.faultFreeSince()
-                .map(since -> since.compareTo(streamed) > 0 ? since : streamed)
+                .map(since -> since.compareTo(lastStreamedAt) > 0 ? since : lastStreamedAt)
                 .map(run.extension()::plus);
     }
 
@@ -50,12 +51,13 @@ record SettlesWithin(Duration time, boolean afterStreaming) implements Expectati
                 + (afterStreaming ? " or stream session" : "");
         var start = start(run);
         if (start.isEmpty()) {
-            return new Finding(name, false, true, "a fault is still active or a step is still pending");
+            return new Finding(
+                    name, /* holds= */ false, /* isOpen= */ true, "a fault is still active or a step is still pending");
         }
         var elapsed = run.ring().now().minus(start.get());
         boolean isLate = TimeLimits.isLate(elapsed, Optional.of(time));
-        var unsettled = run.unsettled();
+        var unsettled = run.unsettledActivities();
         var detail = unsettled.isEmpty() ? "took " + TimeLimits.format(elapsed) : String.join("; ", unsettled);
-        return new Finding(name, unsettled.isEmpty() && !isLate, !isLate, detail);
+        return new Finding(name, unsettled.isEmpty() && !isLate, /* isOpen= */ !isLate, detail);
     }
 }

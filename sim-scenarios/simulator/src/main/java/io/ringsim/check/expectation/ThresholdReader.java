@@ -35,7 +35,7 @@ final class ThresholdReader {
     static final String BYTES_OUT = "bytes_out";
     private static final String SKEW = "skew";
     private static final String NODE = "node";
-    private static final String RATIO = "{ \"type\": \"number\", \"minimum\": 1 }";
+    private static final String RATIO_SCHEMA = "{ \"type\": \"number\", \"minimum\": 1 }";
 
     /** The keys whose value is a bound, with the metrics that they stand for. */
     private static final Map<String, String> ALIASES = new LinkedHashMap<>();
@@ -57,7 +57,11 @@ final class ThresholdReader {
 
     private static final FormKey<Optional<Duration>> WINDOW = FormKey.optional(
             "window",
-            KeyType.TIME.where(time -> time.toSeconds() >= 1, "the window must be at least 1s", "use window: 10s"));
+            KeyType.TIME.withConstraint(
+                    time -> time.toSeconds() >= 1, "the window must be at least 1s", "use window: 10s"));
+
+    /** The bounds of a threshold, as the file has them. */
+    private record Limits(Optional<String> min, Optional<String> max) {}
 
     private ThresholdReader() {}
 
@@ -74,7 +78,7 @@ final class ThresholdReader {
         for (var key : NAMING_KEYS) {
             var bound = switch (key) {
                 case BYTES_IN, BYTES_OUT -> "size";
-                case SKEW -> RATIO;
+                case SKEW -> RATIO_SCHEMA;
                 default -> "bound";
             };
             var named = MappingSchema.EMPTY
@@ -119,34 +123,19 @@ final class ThresholdReader {
 
     /** Reads a threshold. Reports errors and returns empty if it is invalid, or if no run could meet it. */
     static Optional<MetricThreshold> read(String key, Keys keys, ScenarioSymbols symbols) {
-        int errors = symbols.problems().errorCount();
-        var name = name(key, keys, symbols);
+        int errorsBefore = symbols.problems().errorCount();
+        var name = readMetricName(key, keys, symbols);
         var nodeKey = key.equals(BYTES_IN) || key.equals(BYTES_OUT) ? key : NODE;
         Optional<NodeId> node = KeyType.NODE.reader().read(keys, nodeKey, symbols);
-        var selector = RequestSelector.FORM.get(keys, symbols);
-        var window = WINDOW.get(keys, symbols);
-
-        boolean isSingle = !NAMING_KEYS.contains(key) && !(keys.value(key).orElseThrow() instanceof Yaml.Mapping);
-        var bounds =
-                isSingle || NAMING_KEYS.contains(key) ? keys : keys.map(key).orElseThrow();
-        boolean takesFraction = FRACTIONS.contains(key);
-        var min = isSingle ? Optional.<String>empty() : bound("min", bounds, name, takesFraction, symbols);
-        var max = bound(isSingle ? key : "max", bounds, name, takesFraction, symbols);
-        if (!isSingle) {
-            requireAnyBound(bounds, name, symbols);
-        }
-        if (bounds != keys) {
-            bounds.finish();
-        }
+        var selector = RequestSelector.FORM.readOrDefault(keys, symbols);
+        var window = WINDOW.readOrDefault(keys, symbols);
+        var limits = readLimits(key, keys, name, symbols);
         keys.finish();
-        if (name.isEmpty() || symbols.problems().errorCount() > errors) {
+        if (name.isEmpty() || symbols.problems().errorCount() > errorsBefore) {
             return Optional.empty();
         }
 
-        boolean isMinimum = isSingle
-                && symbols.metrics().find(name.get()).get(0).metric().direction() == Metric.Direction.HIGHER_IS_BETTER;
-        var threshold =
-                new MetricThreshold(name.get(), isMinimum ? max : min, isMinimum ? min : max, selector, node, window);
+        var threshold = new MetricThreshold(name.get(), limits.min(), limits.max(), selector, node, window);
         try {
             validate(threshold, symbols);
             warnIfImprecise(threshold, key, keys, symbols);
@@ -157,11 +146,42 @@ final class ThresholdReader {
         }
     }
 
+    /**
+     * Reads the bounds in any of their three forms: beside a naming key, nested as in {@code p99: { max: 50ms }}, or as a single
+     * value. A single value is the minimum if higher values of the metric are better, and otherwise the maximum.
+     */
+    private static Limits readLimits(String key, Keys keys, Optional<String> name, ScenarioSymbols symbols) {
+        if (NAMING_KEYS.contains(key)) {
+            return readMinAndMax(key, keys, name, symbols);
+        }
+        if (keys.value(key).orElseThrow() instanceof Yaml.Mapping) {
+            var nestedKeys = keys.map(key).orElseThrow();
+            var limits = readMinAndMax(key, nestedKeys, name, symbols);
+            nestedKeys.finish();
+            return limits;
+        }
+        var bound = readBound(key, keys, name, FRACTIONS.contains(key), symbols);
+        boolean isMinimum = name.isPresent() && isHigherBetter(name.get(), symbols);
+        return isMinimum ? new Limits(bound, Optional.empty()) : new Limits(Optional.empty(), bound);
+    }
+
+    private static Limits readMinAndMax(String key, Keys bounds, Optional<String> name, ScenarioSymbols symbols) {
+        boolean takesFraction = FRACTIONS.contains(key);
+        var min = readBound("min", bounds, name, takesFraction, symbols);
+        var max = readBound("max", bounds, name, takesFraction, symbols);
+        requireAnyBound(bounds, name, symbols);
+        return new Limits(min, max);
+    }
+
+    private static boolean isHigherBetter(String metric, ScenarioSymbols symbols) {
+        return symbols.metrics().find(metric).get(0).metric().direction() == Metric.Direction.HIGHER_IS_BETTER;
+    }
+
     private static void requireAnyBound(Keys bounds, Optional<String> name, ScenarioSymbols symbols) {
         boolean hasBound = bounds.has("min") || bounds.has("max");
-        if (!hasBound && bounds.misspelled(List.of("min", "max")).isEmpty()) {
+        if (!hasBound && bounds.findMisspelled(List.of("min", "max")).isEmpty()) {
             var example =
-                    name.map(metric -> symbols.metrics().find(metric).get(0).example());
+                    name.map(metric -> symbols.metrics().find(metric).get(0).exampleBound());
             bounds.error("neither min nor max is given", "use max: " + example.orElse("LIMIT"));
         }
     }
@@ -184,19 +204,25 @@ final class ThresholdReader {
         }
     }
 
-    private static Optional<String> name(String key, Keys keys, ScenarioSymbols symbols) {
+    private static Optional<String> readMetricName(String key, Keys keys, ScenarioSymbols symbols) {
         return switch (key) {
             case BYTES_IN -> Optional.of("streamed");
             case BYTES_OUT -> Optional.of("streamed_out");
             case SKEW -> keys.read(key, keyspace -> skewOf(keyspace, symbols));
-            case METRIC -> keys.read(key, name -> ScenarioMetrics.require(ALIASES.getOrDefault(name, name), symbols));
+            case METRIC -> keys.read(key, name -> resolveMetric(name, symbols));
             default ->
-                Keys.read(
-                        new Yaml.Scalar(keys.placeOf(key), key, false, false, false),
-                        "expect",
-                        name -> ScenarioMetrics.require(ALIASES.getOrDefault(name, name), symbols),
-                        symbols.problems());
+                Keys.read(keyAsText(key, keys), "expect", name -> resolveMetric(name, symbols), symbols.problems());
         };
+    }
+
+    /** Returns a key as a scalar that is not null, a number or a boolean, so that errors point at the key itself. */
+    private static Yaml.Scalar keyAsText(String key, Keys keys) {
+        return new Yaml.Scalar(
+                keys.placeOf(key), key, /* isNull= */ false, /* isNumber= */ false, /* isBoolean= */ false);
+    }
+
+    private static String resolveMetric(String nameOrAlias, ScenarioSymbols symbols) {
+        return ScenarioMetrics.require(ALIASES.getOrDefault(nameOrAlias, nameOrAlias), symbols);
     }
 
     private static String skewOf(String keyspace, ScenarioSymbols symbols) {
@@ -207,10 +233,16 @@ final class ThresholdReader {
         return "skew." + keyspace;
     }
 
-    private static Optional<String> bound(
+    /**
+     * Reads the text of one bound, and reports an error if its unit does not fit the metric.
+     *
+     * @param takesFraction whether the bound may be written as a fraction, which is converted to a percentage
+     */
+    private static Optional<String> readBound(
             String key, Keys keys, Optional<String> name, boolean takesFraction, ScenarioSymbols symbols) {
         return keys.read(key, written -> {
-            var text = takesFraction ? Metric.plain(100 * Units.fraction(written)) + "%" : written;
+            var text = takesFraction ? Metric.formatPlain(100 * Units.fraction(written)) + "%" : written;
+            // The lookup throws if the metric does not exist in the unit of the bound.
             name.ifPresent(metric -> symbols.metrics().find(metric, List.of(text)));
             return text;
         });
@@ -227,12 +259,14 @@ final class ThresholdReader {
         var name = threshold.metric();
         var groupsInName = symbols.metrics().find(name).get(0).groups();
         var source = query.row().source();
-        for (var by : threshold.selector().groups().keySet()) {
-            var selector = RequestSelector.key(by);
+        for (var dimension : threshold.selector().groups().keySet()) {
+            var selector = RequestSelector.key(dimension);
             KeyType.require(
-                    !groupsInName.containsKey(by), name + " already selects by " + selector, "remove " + selector);
+                    !groupsInName.containsKey(dimension),
+                    name + " already selects by " + selector,
+                    "remove " + selector);
             KeyType.require(
-                    by.isPhase() || source == MetricTable.Source.REQUESTS,
+                    dimension.isPhase() || source == MetricTable.Source.REQUESTS,
                     selector + " selects client requests, which " + name + " does not measure",
                     "remove " + selector);
         }

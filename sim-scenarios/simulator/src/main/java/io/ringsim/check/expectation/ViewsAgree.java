@@ -22,8 +22,8 @@ public record ViewsAgree(Optional<Duration> within) implements Expectation {
             ViewsAgree.class,
             Form.of(
                     (expected, within) -> new ViewsAgree(within),
-                    key("views_agree", ExpectationKind.TRUE).from(any -> true),
-                    TimeLimits.WITHIN.from(ViewsAgree::within)));
+                    key("views_agree", ExpectationKind.TRUE).asField(any -> true),
+                    TimeLimits.WITHIN.asField(ViewsAgree::within)));
 
     @Override
     public Optional<Duration> comparesViewsAt() {
@@ -38,19 +38,22 @@ public record ViewsAgree(Optional<Duration> within) implements Expectation {
     @Override
     public Finding evaluate(Observations run) {
         var name = "views agree" + TimeLimits.format(within);
-        var early = within.map(run::disagreementsAt).orElse(List.of());
-        if (!early.isEmpty()) {
-            return differing(name, false, "ring views still differed at the deadline: " + String.join("; ", early))
-                    .since(within);
+        var disagreementsAtDeadline = within.map(run::disagreementsAt).orElse(List.of());
+        if (!disagreementsAtDeadline.isEmpty()) {
+            return disagreement(
+                            name,
+                            /* isOpen= */ false,
+                            "ring views still differed at the deadline: " + String.join("; ", disagreementsAtDeadline))
+                    .withDecisionTime(within);
         }
         var violations = RingInvariants.problems(RingInvariants.viewsAgree(run.ring()));
         return violations.isEmpty()
-                ? new Finding(name, true, true, "")
-                : differing(name, true, String.join("; ", violations));
+                ? new Finding(name, /* holds= */ true, /* isOpen= */ true, "")
+                : disagreement(name, /* isOpen= */ true, String.join("; ", violations));
     }
 
-    private static Finding differing(String name, boolean isOpen, String detail) {
-        return new Finding(name, false, isOpen, detail)
-                .about(Optional.of(Violation.of(ViolationKind.VIEWS_DIFFER, detail)));
+    private static Finding disagreement(String name, boolean isOpen, String detail) {
+        return new Finding(name, /* holds= */ false, isOpen, detail)
+                .withEvidence(Optional.of(Violation.of(ViolationKind.VIEWS_DIFFER, detail)));
     }
 }

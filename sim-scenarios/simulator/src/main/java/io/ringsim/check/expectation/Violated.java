@@ -21,8 +21,8 @@ record Violated(String invariant) implements Expectation {
 
     private static final KeyType<Violated> CHECK = new KeyType<>(
             "{ \"type\": \"string\" }",
-            (keys, key, symbols) -> keys.read(key, name -> parse(name, symbols.checks())),
-            violated -> YamlText.quoted(violated.invariant));
+            (keys, key, symbols) -> keys.read(key, name -> parse(name, symbols.checkNames())),
+            violated -> YamlText.quoteIfNeeded(violated.invariant));
     static final ExpectationKind<Violated> KIND = new ExpectationKind<>(Violated.class, key("violated", CHECK));
 
     private static Violated parse(String name, List<String> checks) {
@@ -51,11 +51,11 @@ record Violated(String invariant) implements Expectation {
                 result.status() == CheckResult.Status.PASSED ? "the check passed" : "the check examined nothing";
         return new Finding(
                         "the check '" + invariant + "' fails",
-                        !violations.isEmpty(),
-                        violations.isEmpty(),
+                        /* holds= */ !violations.isEmpty(),
+                        /* isOpen= */ violations.isEmpty(),
                         violations.isEmpty()
                                 ? detailIfNotViolated
                                 : violations.get(0).message())
-                .about(violations.stream().findFirst());
+                .withEvidence(violations.stream().findFirst());
     }
 }

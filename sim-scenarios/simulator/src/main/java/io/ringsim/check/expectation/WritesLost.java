@@ -7,6 +7,7 @@ import io.ringsim.scenario.ClientStep;
 import io.ringsim.scenario.CqlStep;
 import io.ringsim.scenario.Expectation;
 import io.ringsim.scenario.Observations;
+import io.ringsim.scenario.ScenarioSymbols;
 import io.ringsim.scenario.syntax.KeyType;
 import io.ringsim.verdict.Violation;
 import io.ringsim.workload.RunningWorkload;
@@ -18,17 +19,21 @@ import java.util.stream.Stream;
 /** Expects the number of acknowledged writes that no replica has any more, for any reason, to be within bounds. */
 public record WritesLost(Bounds bounds) implements Expectation {
 
-    private static final KeyType<Bounds> BOUNDS = Bounds.orSingle(
+    private static final KeyType<Bounds> BOUNDS = Bounds.mappingOrSingleValue(
                     KeyType.COUNT, Bounds::atMost, "use acknowledged_writes_lost: 0")
             .withSchema(MappingSchema.either("count", "bounds"))
-            .checked((bounds, symbols) -> KeyType.require(
-                    symbols.hasClients()
-                            || !CqlStep.of(symbols.timeline()).isEmpty()
-                            || symbols.timeline().stream().anyMatch(step -> step.action() instanceof ClientStep.Send),
+            .withCheck((bounds, symbols) -> KeyType.require(
+                    hasWrites(symbols),
                     "the scenario has no workload, so no write can be lost",
                     "add workload: {}, or remove the expectation"));
     static final ExpectationKind<WritesLost> KIND = new ExpectationKind<>(
             WritesLost.class, key("acknowledged_writes_lost", BOUNDS).map(WritesLost::new, WritesLost::bounds));
+
+    private static boolean hasWrites(ScenarioSymbols symbols) {
+        return symbols.hasClients()
+                || !CqlStep.statementsOf(symbols.timeline()).isEmpty()
+                || symbols.timeline().stream().anyMatch(step -> step.action() instanceof ClientStep.Send);
+    }
 
     @Override
     public boolean allowsLostWrites() {
@@ -50,24 +55,25 @@ public record WritesLost(Bounds bounds) implements Expectation {
         var clients = run.clients();
         var lost = run.lostWrites();
         var finding = bounds.evaluate("acknowledged writes lost", lost.size());
-        var unread = clients.stream()
+        var unreadKeys = clients.stream()
                 .flatMap(workload -> workload.history().unread().stream())
                 .toList();
-        var count = unread.isEmpty()
+        var countDetail = unreadKeys.isEmpty()
                 ? finding.detail()
-                : "the number is unknown, because the final read of " + Amounts.count(unread.size(), "key")
-                        + " failed (first " + unread.get(0) + "); known to be lost: " + finding.detail();
-        var detail = Stream.concat(Stream.of(count), lost.stream().limit(1).map(Violation::message))
+                : "the number is unknown, because the final read of " + Amounts.count(unreadKeys.size(), "key")
+                        + " failed (first " + unreadKeys.get(0) + "); known to be lost: " + finding.detail();
+        var detail = Stream.concat(
+                        Stream.of(countDetail), lost.stream().limit(1).map(Violation::message))
                 .collect(Collectors.joining("; "));
-        boolean isKnown = unread.isEmpty() || bounds.max() == Long.MAX_VALUE;
+        boolean isKnown = unreadKeys.isEmpty() || bounds.max() == Long.MAX_VALUE;
         boolean isMet = finding.holds() && isKnown;
-        // A loss is not the reason for a failure if there were too few, or if their number is unknown.
+        // A lost write is no evidence if the expectation failed because too few were lost or their number is unknown.
         boolean showsLoss = isMet || lost.size() > bounds.max();
         return new Finding(
                         finding.name(),
                         isMet,
                         finding.isOpen() && !clients.stream().allMatch(RunningWorkload::isDone),
                         detail)
-                .about(showsLoss ? lost.stream().findFirst() : Optional.empty());
+                .withEvidence(showsLoss ? lost.stream().findFirst() : Optional.empty());
     }
 }

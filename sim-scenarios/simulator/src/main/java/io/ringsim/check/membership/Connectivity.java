@@ -16,14 +16,14 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which nodes were able to exchange heartbeats, and when, according to their processes and the {@link FaultHistory}. It
- * does not depend on any node's view.
+ * The ground truth about which nodes were able to exchange heartbeats, and when. It is derived from the state of the
+ * processes and from the {@link FaultHistory}, and does not depend on any node's view of its peers.
  */
 final class Connectivity {
     /** A time before the run, and before the start of any period that a check looks at. */
     static final Duration LONG_AGO = Duration.ofDays(-1_000_000);
 
-    /** The messages of the longest exchange: Syn, Ack and Ack2. */
+    /** The number of messages in the longest heartbeat exchange, which is gossip's Syn, Ack and Ack2. */
     private static final int HOPS = 3;
 
     /** What a node's process is doing. */
@@ -44,27 +44,35 @@ final class Connectivity {
      * @param lag how long messages can still be late after the fault has ended
      */
     record Disturbance(@Nullable Period fault, LinkSet links, boolean blocksAll, Duration lag) {
-        private Duration began() {
-            return fault == null ? Duration.ZERO : fault.started();
+        private static Disturbance ofBlockedLinks(Period fault, LinkSet links) {
+            return new Disturbance(fault, links, /* blocksAll= */ true, /* lag= */ Duration.ZERO);
         }
 
-        boolean affects(NodeId one, NodeId other) {
-            return links.contains(one, other) || links.contains(other, one);
+        private static Disturbance ofDegradedLinks(@Nullable Period fault, LinkSet links, Duration lag) {
+            return new Disturbance(fault, links, /* blocksAll= */ false, lag);
+        }
+
+        private Duration startTime() {
+            return fault == null ? Duration.ZERO : fault.startedAt();
+        }
+
+        boolean affects(NodeId first, NodeId second) {
+            return links.contains(first, second) || links.contains(second, first);
         }
 
         /** Returns how long the fault had affected heartbeats by the given time. */
         Duration lengthBefore(Duration time) {
-            if (began().compareTo(time) >= 0) {
+            if (startTime().compareTo(time) >= 0) {
                 return Duration.ZERO;
             }
-            var end = min(time, fault == null ? time : fault.ended());
-            return end.minus(began()).plus(lag);
+            var end = min(time, fault == null ? time : fault.endedAt());
+            return end.minus(startTime()).plus(lag);
         }
 
         private Duration lastEffect(Duration now) {
             return fault == null || fault.isActive()
                     ? now
-                    : min(now, fault.ended().plus(lag));
+                    : min(now, fault.endedAt().plus(lag));
         }
 
         private boolean blocksNow() {
@@ -86,14 +94,14 @@ final class Connectivity {
             new ActivityRecord(Activity.STOPPED, LONG_AGO, LONG_AGO, LONG_AGO, Duration.ZERO);
 
     private final SortedMap<NodeId, ActivityRecord> activityRecords = new TreeMap<>();
-    private final SortedSet<NodeId> stopped = new TreeSet<>();
+    private final SortedSet<NodeId> stoppedNodes = new TreeSet<>();
     private final List<Disturbance> disturbances = new ArrayList<>();
 
     private final FaultHistory faults;
     private final Duration harmlessDelay;
 
     /** The number of faults whose effect is in {@code disturbances}. */
-    private int processedFaults;
+    private int processedFaultCount;
 
     /**
      * Creates the record of a ring whose initial members have always been active.
@@ -109,37 +117,39 @@ final class Connectivity {
 
     /** Records that the network's own loss or latency can affect any heartbeat. */
     void disturbAllLinks() {
-        disturbances.add(new Disturbance(null, LinkSet.all(), false, Duration.ZERO));
+        disturbances.add(Disturbance.ofDegradedLinks(/* fault= */ null, LinkSet.all(), Duration.ZERO));
     }
 
     /** Returns the effect of a fault on heartbeats. Duplication, reordering and corruption have none. */
     private Optional<Disturbance> effectOf(Period fault) {
         var links = fault.links();
         return switch (fault.impact()) {
-            case PARTITION, HOLD -> Optional.of(new Disturbance(fault, links, true, Duration.ZERO));
+            case PARTITION, HOLD -> Optional.of(Disturbance.ofBlockedLinks(fault, links));
             case PAUSED ->
-                Optional.of(new Disturbance(fault, LinkSet.around(fault.target().nodes()), true, Duration.ZERO));
+                Optional.of(Disturbance.ofBlockedLinks(
+                        fault, LinkSet.around(fault.target().nodes())));
             case LOSS, BANDWIDTH, MEMBERSHIP_MESSAGES ->
-                Optional.of(new Disturbance(fault, links, false, fault.delay()));
+                Optional.of(Disturbance.ofDegradedLinks(fault, links, fault.delay()));
             case DELAY ->
                 fault.delay().compareTo(harmlessDelay) > 0
-                        ? Optional.of(new Disturbance(
-                                fault, links, false, fault.delay().multipliedBy(HOPS)))
+                        ? Optional.of(Disturbance.ofDegradedLinks(
+                                fault, links, fault.delay().multipliedBy(HOPS)))
                         : Optional.empty();
-            case STOPPED, DOWN -> Optional.empty(); // the activity of the node shows them
+            case STOPPED, DOWN -> Optional.empty(); // setActivity records these faults
             case NONE, RESET, DISK, FILES, REORDER, CORRUPTION, STREAM_MESSAGES, REQUEST_MESSAGES -> Optional.empty();
         };
     }
 
-    void set(NodeId node, Activity activity, Duration now) {
+    void setActivity(NodeId node, Activity activity, Duration now) {
         var last = recordOf(node);
         if (activity == Activity.STOPPED) {
-            stopped.add(node);
+            stoppedNodes.add(node);
         } else {
-            stopped.remove(node);
+            stoppedNodes.remove(node);
         }
         if (activity == Activity.ACTIVE) {
-            var gap = last.activeUntil().equals(LONG_AGO) ? Duration.ZERO : now.minus(last.activeUntil());
+            boolean isFirstStart = last.activeUntil().equals(LONG_AGO);
+            var gap = isFirstStart ? Duration.ZERO : now.minus(last.activeUntil());
             activityRecords.put(
                     node,
                     new ActivityRecord(activity, now, now, now, last.downtime().plus(gap)));
@@ -159,15 +169,17 @@ final class Connectivity {
     }
 
     /** Returns the nodes of {@link #nodes} that have no process now. */
-    Collection<NodeId> stopped() {
-        return stopped;
+    Collection<NodeId> stoppedNodes() {
+        return stoppedNodes;
     }
 
     /** Returns the effects of all faults so far. The list is a cache that each call extends by the new faults. */
     List<Disturbance> disturbances() {
         var periods = faults.all();
-        while (processedFaults < periods.size()) {
-            effectOf(periods.get(processedFaults++)).ifPresent(disturbances::add);
+        while (processedFaultCount < periods.size()) {
+            var fault = periods.get(processedFaultCount);
+            processedFaultCount++;
+            effectOf(fault).ifPresent(disturbances::add);
         }
         return disturbances;
     }
@@ -176,14 +188,14 @@ final class Connectivity {
         return recordOf(node).activity();
     }
 
-    /** Returns whether the node has been doing the same from the given time until now. */
+    /** Returns whether the node has had the given activity without interruption from the given time until now. */
     boolean hasBeen(Activity activity, NodeId node, Duration since) {
         var current = recordOf(node);
         return current.activity() == activity && current.since().compareTo(since) <= 0;
     }
 
     /** Returns the time at which the node began its current activity. */
-    Duration since(NodeId node) {
+    Duration activitySince(NodeId node) {
         return recordOf(node).since();
     }
 
@@ -197,31 +209,34 @@ final class Connectivity {
     }
 
     /** Returns the last time at which a fault affected either direction of a link, or {@link #LONG_AGO}. */
-    Duration lastDisturbed(NodeId one, NodeId other, Duration now) {
+    Duration lastDisturbed(NodeId first, NodeId second, Duration now) {
         var last = LONG_AGO;
         for (var disturbance : disturbances()) {
-            if (!one.equals(other) && disturbance.affects(one, other)) {
+            if (!first.equals(second) && disturbance.affects(first, second)) {
                 last = max(last, disturbance.lastEffect(now));
             }
         }
         return last;
     }
 
-    /** Returns since when no request and response have passed between two nodes, if none pass now. */
-    Optional<Duration> severedSince(NodeId one, NodeId other) {
+    /** Returns the start of the first fault that now blocks a link in either direction, or empty if none does. */
+    Optional<Duration> severedSince(NodeId first, NodeId second) {
         for (var disturbance : disturbances()) {
-            if (disturbance.blocksNow() && disturbance.affects(one, other)) {
-                return Optional.of(disturbance.began());
+            if (disturbance.blocksNow() && disturbance.affects(first, second)) {
+                return Optional.of(disturbance.startTime());
             }
         }
         return Optional.empty();
     }
 
-    /** Returns since when the observer has been unable to reach the peer directly, if it is unable now. */
+    /**
+     * Returns the time since which the peer has been stopped or its link to the observer has been blocked. Returns empty
+     * if the observer can reach the peer directly now.
+     */
     Optional<Duration> unreachableSince(NodeId observer, NodeId peer) {
         var severed = severedSince(observer, peer);
         return activity(peer) == Activity.STOPPED
-                ? Optional.of(min(since(peer), severed.orElse(since(peer))))
+                ? Optional.of(min(activitySince(peer), severed.orElse(activitySince(peer))))
                 : severed;
     }
 
@@ -229,11 +244,11 @@ final class Connectivity {
         return disturbances().stream().anyMatch(Disturbance::blocksNow);
     }
 
-    static Duration min(Duration one, Duration other) {
-        return one.compareTo(other) <= 0 ? one : other;
+    static Duration min(Duration first, Duration second) {
+        return first.compareTo(second) <= 0 ? first : second;
     }
 
-    static Duration max(Duration one, Duration other) {
-        return one.compareTo(other) >= 0 ? one : other;
+    static Duration max(Duration first, Duration second) {
+        return first.compareTo(second) >= 0 ? first : second;
     }
 }

@@ -18,8 +18,8 @@ import java.util.Optional;
 import java.util.TreeSet;
 
 /**
- * Decides when a node must mark a peer up, and when down, by the rules of one membership protocol. In between, such as
- * under message loss or just after a change, either is correct.
+ * Decides when a node must have a peer marked up, and when it must have the peer marked down, by the rules of one
+ * membership protocol. If neither rule applies, as under message loss or just after a change, either mark is correct.
  *
  * <p>Gossip relays heartbeats, so a peer stays up while any path to it works. In the cluster layer, only the link
  * between the observer and the peer decides.
@@ -28,25 +28,34 @@ final class DetectionRules {
     /** The gossip rounds that an update may take in addition to twice the binary logarithm of the ring's size. */
     private static final int SPREADING_ROUNDS = 16;
 
-    /** Covers a starting node's retry of its contact points, which does not scale with the gossip interval. */
+    /**
+     * The lower bound of {@link #spreadingTime}. A starting node retries its contact points after a fixed delay, even if
+     * the gossip interval is short.
+     */
     private static final Duration SPREADING_MIN = Duration.ofSeconds(10);
 
     /** The time that hosts need after a partition to replace their stalled connections, and to merge two clusters. */
     private static final Duration RECONNECT_TIME = Duration.ofSeconds(20);
 
-    /** The {@code expected-response-after} of hosts, the delay of Akka's first heartbeat, and its wider first estimate. */
+    /**
+     * The additional time that Akka needs to detect a peer from which it has never received a heartbeat. It covers
+     * {@code expected-response-after}, the delay of the first heartbeat, and the detector's wider initial estimate.
+     */
     private static final Duration FIRST_RESPONSE_TIME = Duration.ofSeconds(8);
 
-    /** The ticks between a silence and its report: the last heartbeat, the detector's start, and its next check. */
+    /**
+     * The number of heartbeat intervals that can pass before a silence is reported: one each for the last heartbeat, the
+     * start of the detector, and the detector's next check.
+     */
     private static final int DETECTOR_TICKS = 3;
 
     private static final double LN_10 = StrictMath.log(10);
 
     private final MembershipKind kind;
     private final GossipSettings gossip;
-    private final ClusterSettings.FailureDetection akka;
+    private final ClusterSettings.FailureDetection akkaDetector;
     private final Duration round;
-    private final Connectivity links;
+    private final Connectivity connectivity;
 
     /** The bound that a custom failure detector declares, which replaces the bounds of phi accrual. */
     private final Optional<Duration> maxSilence;
@@ -55,32 +64,33 @@ final class DetectionRules {
     DetectionRules(RingSettings settings, Collection<NodeId> members, FaultHistory faults) {
         this.kind = settings.membership();
         this.gossip = settings.gossip();
-        this.akka = kind == MembershipKind.AKKA_CLUSTER
+        this.akkaDetector = kind == MembershipKind.AKKA_CLUSTER
                 ? ClusterSettings.FailureDetection.defaults()
                 : settings.cluster().failureDetection();
         this.round = kind == MembershipKind.GOSSIP
                 ? gossip.interval()
-                : max(akka.interval(), settings.cluster().gossipInterval());
-        this.links = new Connectivity(members, faults, harmlessDelay());
+                : max(akkaDetector.interval(), settings.cluster().gossipInterval());
+        this.connectivity = new Connectivity(members, faults, harmlessDelay());
         this.maxSilence = (kind == MembershipKind.GOSSIP
                         ? gossip.failureDetection().custom()
-                        : akka.custom())
+                        : akkaDetector.custom())
                 .map(custom -> custom.get().maxSilence());
     }
 
     Connectivity links() {
-        return links;
+        return connectivity;
     }
 
     /** Returns the longest message delay that cannot be a cause for marking a peer down. */
     Duration harmlessDelay() {
-        return (kind == MembershipKind.GOSSIP ? round : min(round, akka.acceptablePause())).dividedBy(4);
+        return (kind == MembershipKind.GOSSIP ? round : min(round, akkaDetector.acceptablePause())).dividedBy(4);
     }
 
     /** Returns the time within which an update reaches all nodes that are connected. */
     Duration spreadingTime() {
-        int log = Integer.SIZE - Integer.numberOfLeadingZeros(links.nodes().size() - 1);
-        var time = max(SPREADING_MIN, round.multipliedBy(SPREADING_ROUNDS + 2L * log));
+        int sizeLog2 =
+                Integer.SIZE - Integer.numberOfLeadingZeros(connectivity.nodes().size() - 1);
+        var time = max(SPREADING_MIN, round.multipliedBy(SPREADING_ROUNDS + 2L * sizeLog2));
         return kind == MembershipKind.AKKA_CLUSTER ? time.plus(RECONNECT_TIME) : time;
     }
 
@@ -98,46 +108,47 @@ final class DetectionRules {
         if (kind != MembershipKind.GOSSIP) {
             return true;
         }
-        // A node gossips with random peers, so a minority wastes too many rounds to be sure of its heartbeats.
-        long connected = links.nodes().stream()
+        // A node gossips with random peers. In a minority partition most rounds go to unreachable nodes, so heartbeats
+        // are guaranteed to arrive in time only if a majority of the nodes is connected to both ends.
+        long relayCount = connectivity.nodes().stream()
                 .filter(third -> areConnected(third, observer, since, now) && areConnected(third, peer, since, now))
                 .count();
-        return 2 * connected > links.nodes().size();
+        return 2 * relayCount > connectivity.nodes().size();
     }
 
-    private boolean areConnected(NodeId one, NodeId other, Duration since, Duration now) {
-        return links.hasBeen(Activity.ACTIVE, one, since)
-                && links.hasBeen(Activity.ACTIVE, other, since)
-                && links.lastDisturbed(one, other, now).compareTo(since) <= 0;
+    private boolean areConnected(NodeId first, NodeId second, Duration since, Duration now) {
+        return connectivity.hasBeen(Activity.ACTIVE, first, since)
+                && connectivity.hasBeen(Activity.ACTIVE, second, since)
+                && connectivity.lastDisturbed(first, second, now).compareTo(since) <= 0;
     }
 
     /**
-     * Returns the detection time that has been exceeded, if the observer must have the peer marked down now.
+     * Returns the longest time that the observer may take to mark the peer down, if the peer has been unreachable for at
+     * least that long. Returns empty if the observer may still have the peer marked up.
      *
      * @param knownSince when the observer learned of the peer's current generation and status
      */
-    Optional<Duration> mustBeDown(NodeId observer, NodeId peer, Duration knownSince, Duration now) {
-        var unreachable = links.unreachableSince(observer, peer);
-        if (unreachable.isEmpty()) {
+    Optional<Duration> exceededDetectionTime(NodeId observer, NodeId peer, Duration knownSince, Duration now) {
+        var silentFrom = connectivity.unreachableSince(observer, peer).orElse(null);
+        if (silentFrom == null) {
             return Optional.empty();
         }
         // Akka's detector starts with the peer's first heartbeat, or after a timeout.
-        var firstHeartbeat = max(links.activeFrom(observer), links.activeFrom(peer))
-                .plus(akka.interval().multipliedBy(2));
-        boolean hasNeverHeard =
-                kind == MembershipKind.AKKA_CLUSTER && unreachable.get().compareTo(firstHeartbeat) < 0;
-        var deadline =
-                deadline(observer, peer, unreachable.get()).plus(hasNeverHeard ? FIRST_RESPONSE_TIME : Duration.ZERO);
-        var since = now.minus(deadline);
-        boolean isDue = max(unreachable.get(), knownSince).compareTo(since) <= 0
-                && links.hasBeen(Activity.ACTIVE, observer, since)
+        var firstHeartbeat = max(connectivity.activeFrom(observer), connectivity.activeFrom(peer))
+                .plus(akkaDetector.interval().multipliedBy(2));
+        boolean hasNeverHeard = kind == MembershipKind.AKKA_CLUSTER && silentFrom.compareTo(firstHeartbeat) < 0;
+        var detectionTime =
+                detectionTime(observer, peer, silentFrom).plus(hasNeverHeard ? FIRST_RESPONSE_TIME : Duration.ZERO);
+        var since = now.minus(detectionTime);
+        boolean isDue = max(silentFrom, knownSince).compareTo(since) <= 0
+                && connectivity.hasBeen(Activity.ACTIVE, observer, since)
                 && (monitorsAllPeers() || isCutOff(observer, peer, since, now));
-        return isDue ? Optional.of(deadline) : Optional.empty();
+        return isDue ? Optional.of(detectionTime) : Optional.empty();
     }
 
-    /** Returns whether each node's own heartbeat requests decide that a peer is unreachable. */
+    /** Returns whether the ring is so small that each node monitors every peer directly with Akka's heartbeats. */
     private boolean monitorsAllPeers() {
-        return kind != MembershipKind.GOSSIP && links.nodes().size() <= akka.monitored() + 1;
+        return kind != MembershipKind.GOSSIP && connectivity.nodes().size() <= akkaDetector.monitored() + 1;
     }
 
     /**
@@ -145,22 +156,23 @@ final class DetectionRules {
      * been free of faults that could deliver the peer's last heartbeat late.
      */
     private boolean isCutOff(NodeId observer, NodeId peer, Duration since, Duration now) {
-        var side = new TreeSet<>(List.of(observer));
-        var open = new ArrayDeque<>(side);
-        while (!open.isEmpty()) {
-            var node = open.remove();
-            if (!hasBegunBy(links.severedSince(node, peer), since) && !links.hasBeen(Activity.STOPPED, peer, since)) {
+        var reachableNodes = new TreeSet<>(List.of(observer));
+        var unvisited = new ArrayDeque<>(reachableNodes);
+        while (!unvisited.isEmpty()) {
+            var node = unvisited.remove();
+            if (!hasBegunBy(connectivity.severedSince(node, peer), since)
+                    && !connectivity.hasBeen(Activity.STOPPED, peer, since)) {
                 return false;
             }
-            for (var next : links.nodes()) {
-                if (next.equals(node) || hasBegunBy(links.severedSince(node, next), since)) {
+            for (var next : connectivity.nodes()) {
+                if (next.equals(node) || hasBegunBy(connectivity.severedSince(node, next), since)) {
                     continue;
                 }
-                if (links.lastDisturbed(node, next, now).compareTo(since) > 0) {
+                if (connectivity.lastDisturbed(node, next, now).compareTo(since) > 0) {
                     return false;
                 }
-                if (!links.hasBeen(Activity.STOPPED, next, since) && side.add(next)) {
-                    open.add(next);
+                if (!connectivity.hasBeen(Activity.STOPPED, next, since) && reachableNodes.add(next)) {
+                    unvisited.add(next);
                 }
             }
         }
@@ -172,19 +184,20 @@ final class DetectionRules {
     }
 
     /** Returns the longest time that the observer may take to mark down a peer that has been silent from a time. */
-    private Duration deadline(NodeId observer, NodeId peer, Duration silentFrom) {
+    private Duration detectionTime(NodeId observer, NodeId peer, Duration silentFrom) {
         if (kind == MembershipKind.GOSSIP) {
             return maxSilence
-                    .orElseGet(() -> gossipConviction(peer, silentFrom))
+                    .orElseGet(() -> gossipConvictionTime(peer, silentFrom))
                     .plus(spreadingTime());
         }
         if (monitorsAllPeers()) {
-            return akkaDetection(longestGap(observer, peer, silentFrom));
+            return akkaDetectionTime(longestGap(observer, peer, silentFrom));
         }
         // A node monitors further peers only after it has found the nearer ones unreachable.
-        long unreachable = (links.isAnyLinkBlocked() ? links.nodes() : links.stopped()).size();
-        return akkaDetection(totalDisturbance(silentFrom))
-                .multipliedBy(1 + unreachable / akka.monitored())
+        long unreachableCount =
+                (connectivity.isAnyLinkBlocked() ? connectivity.nodes() : connectivity.stoppedNodes()).size();
+        return akkaDetectionTime(totalDisturbance(silentFrom))
+                .multipliedBy(1 + unreachableCount / akkaDetector.monitored())
                 .plus(spreadingTime());
     }
 
@@ -192,29 +205,30 @@ final class DetectionRules {
      * Returns the silence at which Cassandra's phi exceeds the threshold, for the highest possible mean interval.
      * Cassandra 0.6 samples intervals of any length, so every earlier fault can raise the mean.
      */
-    private Duration gossipConviction(NodeId peer, Duration silentFrom) {
+    private Duration gossipConvictionTime(NodeId peer, Duration silentFrom) {
         var detector = gossip.failureDetection();
-        var mean = round.multipliedBy(2).plus(totalDisturbance(silentFrom)).plus(links.downtime(peer));
+        var mean = round.multipliedBy(2).plus(totalDisturbance(silentFrom)).plus(connectivity.downtime(peer));
         return multiply(min(mean, detector.longest()), detector.threshold() * LN_10);
     }
 
     private Duration totalDisturbance(Duration before) {
-        return links.disturbances().stream()
+        return connectivity.disturbances().stream()
                 .map(disturbance -> disturbance.lengthBefore(before))
                 .reduce(Duration.ZERO, Duration::plus);
     }
 
     /**
      * Returns by how much earlier faults can have stretched the longest heartbeat interval that Akka's detector has
-     * sampled. It does not sample a silence after which it had marked the peer unreachable.
+     * sampled. The detector does not sample a silence that made it mark the peer unreachable, so a blocked link
+     * contributes at most the detection time.
      */
     private Duration longestGap(NodeId observer, NodeId peer, Duration before) {
         var gap = Duration.ZERO;
-        for (var disturbance : links.disturbances()) {
+        for (var disturbance : connectivity.disturbances()) {
             var length = disturbance.lengthBefore(before);
             if (!length.isZero() && disturbance.affects(observer, peer)) {
-                gap = gap.plus(disturbance.blocksAll() ? min(length, akkaDetection(gap)) : length)
-                        .plus(akka.interval());
+                gap = gap.plus(disturbance.blocksAll() ? min(length, akkaDetectionTime(gap)) : length)
+                        .plus(akkaDetector.interval());
             }
         }
         return gap;
@@ -222,20 +236,26 @@ final class DetectionRules {
 
     /**
      * Returns the silence at which Akka's phi exceeds the threshold, for the highest possible mean and deviation.
-     * Intervals that differ by at most {@code gap} deviate by at most half of it; the initial estimate is a quarter of
-     * the interval. [PhiAccrualFailureDetector]
+     * If the sampled intervals differ by at most {@code gap}, their standard deviation is at most half of {@code gap}.
+     * Akka's {@code PhiAccrualFailureDetector} starts with a deviation of a quarter of the heartbeat interval.
      */
-    private Duration akkaDetection(Duration gap) {
+    private Duration akkaDetectionTime(Duration gap) {
         if (maxSilence.isPresent()) {
-            return akka.interval().multipliedBy(1 + DETECTOR_TICKS).plus(gap).plus(maxSilence.get());
+            return akkaDetector
+                    .interval()
+                    .multipliedBy(1 + DETECTOR_TICKS)
+                    .plus(gap)
+                    .plus(maxSilence.get());
         }
-        var deviation =
-                max(akka.minDeviation(), gap.dividedBy(2).plus(akka.interval().dividedBy(4)));
-        return akka.interval()
+        var deviation = max(
+                akkaDetector.minDeviation(),
+                gap.dividedBy(2).plus(akkaDetector.interval().dividedBy(4)));
+        return akkaDetector
+                .interval()
                 .multipliedBy(1 + DETECTOR_TICKS)
                 .plus(gap)
-                .plus(akka.acceptablePause())
-                .plus(multiply(deviation, Math.sqrt(2 * LN_10 * akka.threshold())));
+                .plus(akkaDetector.acceptablePause())
+                .plus(multiply(deviation, Math.sqrt(2 * LN_10 * akkaDetector.threshold())));
     }
 
     private static Duration multiply(Duration duration, double factor) {

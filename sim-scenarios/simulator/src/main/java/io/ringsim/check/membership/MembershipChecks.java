@@ -44,7 +44,7 @@ public final class MembershipChecks implements RingObserver {
     private final InvariantChecks invariants;
 
     private final boolean isNetworkReliable;
-    private final Connectivity links;
+    private final Connectivity connectivity;
     private final DetectionRules rules;
 
     /** The view of each running process. */
@@ -57,9 +57,9 @@ public final class MembershipChecks implements RingObserver {
     private final SortedSet<String> reportedViolations = new TreeSet<>();
 
     private Duration reviewedAt = Duration.ZERO;
-    private long stateUpdates;
-    private long downMarks;
-    private long detections;
+    private long stateUpdateCount;
+    private long downMarkCount;
+    private long detectionCount;
 
     public MembershipChecks(
             RingInspector ring, RingSettings settings, Model model, FaultHistory faults, InvariantChecks invariants) {
@@ -68,22 +68,22 @@ public final class MembershipChecks implements RingObserver {
         this.invariants = invariants;
 
         this.rules = new DetectionRules(settings, members, faults);
-        this.links = rules.links();
+        this.connectivity = rules.links();
         for (var node : members) {
             if (ring.node(node).isRunning()) {
                 views.put(node, new MembershipView(members));
             } else {
-                links.set(node, Activity.STOPPED, Duration.ZERO);
+                connectivity.setActivity(node, Activity.STOPPED, Duration.ZERO);
             }
         }
         this.isNetworkReliable = model.networks().noneMatch(this::isUnreliable);
         if (!isNetworkReliable) {
-            links.disturbAllLinks();
+            connectivity.disturbAllLinks();
             var reason = "the network's own loss or latency can affect any heartbeat";
             invariants.skip(Check.REACHABLE_PEERS_ARE_UP, reason);
             invariants.skip(Check.UNREACHABLE_PEERS_ARE_DOWN, reason);
         }
-        faults.beforeChange(this::reviewMarks);
+        faults.addChangeObserver(this::reviewMarks);
     }
 
     private boolean isUnreliable(Model.Network network) {
@@ -122,9 +122,9 @@ public final class MembershipChecks implements RingObserver {
 
     private void updateActivity(NodeId node, Duration now) {
         var activity = activityOf(node);
-        if (activity != links.activity(node)) {
+        if (activity != connectivity.activity(node)) {
             reviewMarks();
-            links.set(node, activity, now);
+            connectivity.setActivity(node, activity, now);
         }
     }
 
@@ -136,14 +136,17 @@ public final class MembershipChecks implements RingObserver {
         return isTakingPart(node) ? Activity.ACTIVE : Activity.IDLE;
     }
 
-    /** A peer can have announced the node's removal without the node's knowledge. */
+    /**
+     * Returns whether a running node is in a state in which its peers should mark it up. The node's own mode is not
+     * enough, because a peer can have announced the node's removal without the node's knowledge.
+     */
     private boolean isTakingPart(NodeId node) {
         var mode = ring.node(node).mode();
         var state = latestStates.get(node);
         return mode != Mode.STARTING
                 && !mode.hasLeft()
                 && !ring.node(node).isPaused()
-                && (state == null || state.status().isTakingPart());
+                && (state == null || state.status().canBeMarkedUp());
     }
 
     @Override
@@ -153,7 +156,7 @@ public final class MembershipChecks implements RingObserver {
             return; // the process has been killed, and its actor is about to stop
         }
         if (event instanceof Membership.EndpointsChanged changed) {
-            changed.endpoints().forEach(endpoint -> onState(node, view, endpoint, now));
+            changed.endpoints().forEach(endpoint -> onStateUpdate(node, view, endpoint, now));
         } else if (event instanceof Membership.PeersUp up) {
             for (var peer : up.peers()) {
                 checkMark(node, view, peer);
@@ -162,9 +165,9 @@ public final class MembershipChecks implements RingObserver {
         } else if (event instanceof Membership.PeersDown down) {
             for (var peer : down.peers()) {
                 checkMark(node, view, peer);
-                view.down().putIfAbsent(peer, now);
-                downMarks++;
-                detections += links.unreachableSince(node, peer).isPresent() ? 1 : 0;
+                view.markDown(peer, now);
+                downMarkCount++;
+                detectionCount += connectivity.unreachableSince(node, peer).isPresent() ? 1 : 0;
             }
         } else if (event instanceof Membership.EndpointRemoved removed) {
             onEviction(node, view, removed.node(), now);
@@ -172,34 +175,34 @@ public final class MembershipChecks implements RingObserver {
     }
 
     private void onEviction(NodeId observer, MembershipView view, NodeId peer, Duration now) {
-        var violation = wrongEviction(observer, view, peer, now)
+        var violation = findWrongEviction(observer, view, peer, now)
                 .map(problem -> Violation.of(ViolationKind.HEALTHY_NODE_EVICTED, problem, observer, peer));
         invariants.reportAlways(
                 Check.HEALTHY_NODES_ARE_KEPT,
-                CheckResult.of(1, violation.stream().toList()));
+                CheckResult.of(/* examined= */ 1, violation.stream().toList()));
         checkMark(observer, view, peer);
         view.evict(peer);
     }
 
-    private void onState(NodeId observer, MembershipView view, Endpoint next, Duration now) {
+    private void onStateUpdate(NodeId observer, MembershipView view, Endpoint next, Duration now) {
         var node = next.node();
-        stateUpdates++;
+        stateUpdateCount++;
         checkStateOrder(observer, view, next, now);
         checkMark(observer, view, node);
         view.update(next, now);
-        latestStates.merge(node, next, (one, other) -> other.isNewerThan(one) ? other : one);
+        latestStates.merge(node, next, (latest, update) -> update.isNewerThan(latest) ? update : latest);
         updateActivity(node, now);
     }
 
     private void checkStateOrder(NodeId observer, MembershipView view, Endpoint next, Duration now) {
         var node = next.node();
         var last = view.endpoint(node);
-        var problem = last.flatMap(state -> StateRegressions.regression(state, next, view.wasEvicted(node)));
+        var problem = last.flatMap(state -> StateRegressions.findRegression(state, next, view.wasEvicted(node)));
         if (problem.isPresent()) {
             var message = observer + " saw " + node + " go from " + describe(last.orElseThrow()) + " to "
                     + describe(next) + " at " + Amounts.timestamp(now) + ", but " + problem.get();
             var violation = Violation.of(ViolationKind.STATE_WENT_BACK, message, observer, node);
-            invariants.reportAlways(Check.STATE_NEVER_GOES_BACK, CheckResult.of(0, List.of(violation)));
+            invariants.reportAlways(Check.STATE_NEVER_GOES_BACK, CheckResult.of(/* examined= */ 0, List.of(violation)));
         }
     }
 
@@ -208,17 +211,18 @@ public final class MembershipChecks implements RingObserver {
     }
 
     /**
-     * A member is evicted only after it has left or lost its tokens; being unreachable is never enough. A joining node
-     * is evicted only if it is unreachable.
+     * Returns why the observer should not have evicted the node, or empty if the eviction is correct. A member may be
+     * evicted only after it has left or lost its tokens; being unreachable is never enough. A joining node may be evicted
+     * only if it is unreachable.
      */
-    private Optional<String> wrongEviction(NodeId observer, MembershipView view, NodeId node, Duration now) {
+    private Optional<String> findWrongEviction(NodeId observer, MembershipView view, NodeId node, Duration now) {
         var status = view.status(node);
         var eviction = observer + " evicted " + node + " at " + Amounts.timestamp(now) + ", but " + node;
-        if (status.hasLeft() || hasLostItsPlace(node)) {
+        if (status.hasLeft() || hasLostTokens(node)) {
             return Optional.empty();
         }
         if (status.isBootstrapping()) {
-            boolean isHealthy = (isFaultless() && links.activity(node) == Activity.ACTIVE)
+            boolean isHealthy = (isFaultless() && connectivity.activity(node) == Activity.ACTIVE)
                     || rules.mustBeUp(observer, node, view.knownSince(node), now);
             return isHealthy ? Optional.of(eviction + " was joining, running and reachable") : Optional.empty();
         }
@@ -229,53 +233,58 @@ public final class MembershipChecks implements RingObserver {
 
     /** Returns whether no heartbeat has been lost or delayed so far, and no process has ended. */
     private boolean isFaultless() {
-        return links.disturbances().isEmpty()
-                && ring.nodes().stream().allMatch(candidate -> candidate.isRunning() && candidate.starts() == 1);
+        return connectivity.disturbances().isEmpty()
+                && ring.nodes().stream().allMatch(candidate -> candidate.isRunning() && candidate.startCount() == 1);
     }
 
-    private boolean hasLostItsPlace(NodeId node) {
+    /** Returns whether a removal or replacement of the node has begun, or another node has one of its tokens. */
+    private boolean hasLostTokens(NodeId node) {
         var tokens = ring.node(node).tokens();
         return ring.operations().stream()
-                        .anyMatch(operation -> operation.isBegun()
-                                && operation.dead().filter(node::equals).isPresent())
+                        .anyMatch(operation -> operation.hasBegun()
+                                && operation.deadNode().filter(node::equals).isPresent())
                 || ring.nodes().stream()
                         .anyMatch(other -> !other.id().equals(node) && !Collections.disjoint(other.tokens(), tokens));
     }
 
-    /** Judges all marks that can be wrong, once per instant. */
+    /**
+     * Checks every DOWN mark, and the marks of all peers that may be unreachable. Does nothing if it has already run at
+     * the current virtual time.
+     */
     private void reviewMarks() {
         if (reviewedAt.equals(ring.now())) {
             return;
         }
         reviewedAt = ring.now();
-        var suspects = links.isAnyLinkBlocked() ? links.nodes() : links.stopped();
+        var suspects = connectivity.isAnyLinkBlocked() ? connectivity.nodes() : connectivity.stoppedNodes();
         views.forEach((observer, view) -> {
-            view.down().keySet().forEach(peer -> checkMark(observer, view, peer));
+            view.downSinceByNode().keySet().forEach(peer -> checkMark(observer, view, peer));
             suspects.forEach(peer -> checkMark(observer, view, peer));
         });
     }
 
+    /** Reports a violation if the observer's current UP or DOWN mark of the peer has been wrong for too long. */
     private void checkMark(NodeId observer, MembershipView view, NodeId peer) {
-        if (observer.equals(peer) || !view.knows(peer) || links.activity(observer) != Activity.ACTIVE) {
+        if (observer.equals(peer) || !view.knows(peer) || connectivity.activity(observer) != Activity.ACTIVE) {
             return;
         }
         var now = ring.now();
-        var downSince = view.down().get(peer);
+        var downSince = view.downSinceByNode().get(peer);
         if (downSince == null) {
-            rules.mustBeDown(observer, peer, view.knownSince(peer), now)
-                    .ifPresent(deadline -> reportLateDetection(observer, peer, deadline));
+            rules.exceededDetectionTime(observer, peer, view.knownSince(peer), now)
+                    .ifPresent(detectionTime -> reportLateDetection(observer, peer, detectionTime));
         } else if (!view.status(peer).isDead() && rules.mustBeUp(observer, peer, view.knownSince(peer), now)) {
             reportWrongDownMark(observer, peer, downSince);
         }
     }
 
-    private void reportLateDetection(NodeId observer, NodeId peer, Duration deadline) {
-        var condition = links.activity(peer) == Activity.STOPPED ? "stopped" : "unreachable";
-        var since = links.unreachableSince(observer, peer).orElseThrow();
+    private void reportLateDetection(NodeId observer, NodeId peer, Duration detectionTime) {
+        var condition = connectivity.activity(peer) == Activity.STOPPED ? "stopped" : "unreachable";
+        var since = connectivity.unreachableSince(observer, peer).orElseThrow();
         var message = observer + " still marked " + peer + " UP at " + Amounts.timestamp(ring.now()) + ", but " + peer
                 + " had been " + condition + " since " + Amounts.timestamp(since) + ", and detection takes at most "
-                + Amounts.duration(deadline);
-        report(
+                + Amounts.duration(detectionTime);
+        reportOnce(
                 Check.UNREACHABLE_PEERS_ARE_DOWN,
                 Violation.of(ViolationKind.DEAD_NODE_MARKED_UP, message, observer, peer));
     }
@@ -284,24 +293,24 @@ public final class MembershipChecks implements RingObserver {
         var message = observer + " marked " + peer + " DOWN from " + Amounts.timestamp(downSince) + " until at least "
                 + Amounts.timestamp(ring.now()) + ", but " + peer + " had by then been running and reachable for "
                 + Amounts.duration(rules.spreadingTime()) + " or more";
-        report(
+        reportOnce(
                 Check.REACHABLE_PEERS_ARE_UP,
                 Violation.of(ViolationKind.LIVE_NODE_MARKED_DOWN, message, observer, peer));
     }
 
-    private void report(Check check, Violation violation) {
+    private void reportOnce(Check check, Violation violation) {
         if (reportedViolations.add(check + " " + violation.nodes())) {
-            invariants.reportAlways(check, CheckResult.of(0, List.of(violation)));
+            invariants.reportAlways(check, CheckResult.of(/* examined= */ 0, List.of(violation)));
         }
     }
 
     /** Judges the marks that stand at the end of the run, and reports how much was examined. */
     public void finish() {
         reviewMarks();
-        invariants.report(Check.STATE_NEVER_GOES_BACK, CheckResult.of(stateUpdates, List.of()));
+        invariants.report(Check.STATE_NEVER_GOES_BACK, CheckResult.of(stateUpdateCount, List.of()));
         if (isNetworkReliable) {
-            invariants.report(Check.REACHABLE_PEERS_ARE_UP, CheckResult.of(downMarks, List.of()));
-            invariants.report(Check.UNREACHABLE_PEERS_ARE_DOWN, CheckResult.of(detections, List.of()));
+            invariants.report(Check.REACHABLE_PEERS_ARE_UP, CheckResult.of(downMarkCount, List.of()));
+            invariants.report(Check.UNREACHABLE_PEERS_ARE_DOWN, CheckResult.of(detectionCount, List.of()));
         }
     }
 }

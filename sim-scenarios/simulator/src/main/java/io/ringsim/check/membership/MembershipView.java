@@ -11,7 +11,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * What the membership layer has reported to one process of a node. Stores only the differences from the converged ring
+ * The states and UP or DOWN marks of the peers, as reported to one process. Stores only the differences from the converged ring
  * that the process started with, so that a large ring needs no entry for each pair of nodes.
  */
 final class MembershipView {
@@ -19,7 +19,7 @@ final class MembershipView {
     private final SortedMap<NodeId, Endpoint> endpoints = new TreeMap<>();
     private final SortedMap<NodeId, Duration> knownSince = new TreeMap<>();
     private final SortedSet<NodeId> evictedNodes = new TreeSet<>();
-    private final SortedMap<NodeId, Duration> down = new TreeMap<>();
+    private final SortedMap<NodeId, Duration> downSinceByNode = new TreeMap<>();
 
     /**
      * Creates the view of a process.
@@ -47,39 +47,44 @@ final class MembershipView {
         return endpoint(node).map(Endpoint::status).orElse(Status.NORMAL);
     }
 
-    /** Returns when the process learned of the node's generation, or that the node began or ceased to take part. */
+    /**
+     * Returns when the process last learned that the node has a new generation, or that its status has changed between
+     * one in which it can be marked up and one in which it cannot.
+     */
     Duration knownSince(NodeId node) {
         return knownSince.getOrDefault(node, Connectivity.LONG_AGO);
     }
 
     /**
-     * Marks a node up. The mark can be the first report of a newer state, such as a restart, which follows shortly.
+     * Marks a node up. After a restart of the node, the UP event can precede the event with the node's new state. The
+     * mark then counts as the time at which the process learned of that state.
      *
      * @param latest the newest state of the node that any process has seen
      */
     void markUp(NodeId node, Optional<Endpoint> latest, Duration now) {
-        down.remove(node);
-        if (latest.filter(state -> endpoint(node).map(state::isNewerThan).orElse(true))
-                .isPresent()) {
+        downSinceByNode.remove(node);
+        boolean hasNewerState = latest.isPresent()
+                && endpoint(node).map(latest.get()::isNewerThan).orElse(true);
+        if (hasNewerState) {
             knownSince.put(node, now);
         }
     }
 
-    /** Returns the known nodes that are not marked up, and since when. */
-    SortedMap<NodeId, Duration> down() {
-        return down;
+    void markDown(NodeId node, Duration now) {
+        downSinceByNode.putIfAbsent(node, now);
+    }
+
+    /** Returns the known nodes that are not marked up, each with the time since which it has been down. */
+    SortedMap<NodeId, Duration> downSinceByNode() {
+        return downSinceByNode;
     }
 
     void update(Endpoint endpoint, Duration now) {
         var node = endpoint.node();
-        boolean isSame = knows(node)
-                && endpoint(node)
-                        .filter(last -> last.generation() == endpoint.generation())
-                        .filter(last -> last.status().isTakingPart()
-                                == endpoint.status().isTakingPart())
-                        .isPresent();
+        var last = endpoints.get(node);
+        boolean isSame = knows(node) && last != null && hasSameGenerationAndRole(last, endpoint);
         if (!knows(node)) {
-            down.put(node, now);
+            downSinceByNode.put(node, now);
         }
         if (!isSame) {
             knownSince.put(node, now);
@@ -88,8 +93,13 @@ final class MembershipView {
         evictedNodes.remove(node);
     }
 
+    private static boolean hasSameGenerationAndRole(Endpoint last, Endpoint next) {
+        return last.generation() == next.generation()
+                && last.status().canBeMarkedUp() == next.status().canBeMarkedUp();
+    }
+
     void evict(NodeId node) {
         evictedNodes.add(node);
-        down.remove(node);
+        downSinceByNode.remove(node);
     }
 }

@@ -13,7 +13,7 @@ final class StateRegressions {
      *
      * @param wasEvicted whether the node was evicted after the last state, so that only a newer state may bring it back
      */
-    static Optional<String> regression(Endpoint last, Endpoint next, boolean wasEvicted) {
+    static Optional<String> findRegression(Endpoint last, Endpoint next, boolean wasEvicted) {
         if (last.isNewerThan(next)) {
             return Optional.of("the state is older");
         }

@@ -11,35 +11,40 @@ import java.util.LinkedHashMap;
 import java.util.List;
 
 /**
- * Checks that no operation has left a replica empty. A node that starts with a few bytes covers all its ranges, so the
- * check of the ranges passes, and only a comparison of sizes shows that the data is missing.
+ * Checks that no operation has left a replica empty. The check of token ranges cannot detect this case: a node that has
+ * received only a few bytes still covers all its ranges. Only a comparison of sizes shows that the data is missing.
  */
 public final class EmptyReplicas {
     private EmptyReplicas() {}
 
     /**
-     * Returns the result of the check of the ranges, with a violation for each empty replica if that check has found nothing.
+     * Adds a violation for each empty replica to the result of the check of token ranges. Returns that result unchanged if
+     * it already has findings.
      *
-     * @param operations the operations in the order of their ends; a later rebuild or repair fills a replica
+     * @param operations the operations in the order in which they ended, because a later rebuild or repair refills a replica
      */
-    public static CheckResult addTo(CheckResult ranges, List<OperationFacts> operations) {
-        if (!ranges.violations().isEmpty() || !ranges.tolerated().isEmpty()) {
-            return ranges;
+    public static CheckResult addTo(CheckResult rangeCheck, List<OperationFacts> operations) {
+        if (!rangeCheck.violations().isEmpty() || !rangeCheck.tolerated().isEmpty()) {
+            return rangeCheck;
         }
-        var lacking = new LinkedHashMap<NodeId, Violation>();
+        var violationsByNode = new LinkedHashMap<NodeId, Violation>();
         for (var facts : operations) {
             var operation = facts.operation();
             if (facts.leavesEmptyReplicas()) {
                 var sources = facts.emptySources().orElseThrow();
-                for (var node : operation.is(Alter.class) ? sources.nodes() : List.of(operation.node())) {
+                for (var node : operation.hasRequestType(Alter.class) ? sources.nodes() : List.of(operation.node())) {
                     var message = node + " lacks data after " + operation.label() + ": " + sources.describe();
-                    lacking.put(node, Violation.of(ViolationKind.RANGE_MISSING, message, node));
+                    violationsByNode.put(node, Violation.of(ViolationKind.RANGE_MISSING, message, node));
                 }
-            } else if (operation.isCompleted() && operation.has(Effect.REFILLS_REPLICAS)) {
-                lacking.remove(operation.node());
+            } else if (operation.isCompleted() && operation.hasEffect(Effect.REFILLS_REPLICAS)) {
+                violationsByNode.remove(operation.node());
             }
         }
         return new CheckResult(
-                ranges.examined(), List.copyOf(lacking.values()), List.of(), ranges.skipped(), ranges.inapplicable());
+                rangeCheck.examined(),
+                List.copyOf(violationsByNode.values()),
+                List.of(),
+                rangeCheck.skipped(),
+                rangeCheck.inapplicable());
     }
 }

@@ -34,30 +34,36 @@ public final class HangDetector {
     /** Exceeds the fixed waits of an operation: the 90 s load delay of 0.6, and TCP keep-alive. */
     private static final Duration FIXED_WAITS = Duration.ofMinutes(3);
 
-    /** An operation waits for the ring delay at most twice in one step. */
+    /** The number of ring delays to allow. One step of an operation waits for at most two, and the rest is a margin. */
     private static final int RING_DELAYS = 4;
 
     /** The longest keep-alive period of a stream session, and the TCP user timeout of its connection. */
     private static final Duration SESSION_CHECKS = Duration.ofMinutes(5);
 
     /** The observable progress of an operation, and the time at which it was first seen. */
-    private record Progress(String step, long bytes, long total, Duration since) {}
+    private record Progress(String step, long bytes, long totalBytes, Duration since) {
+        boolean isAt(String currentStep, long currentBytes, long currentTotal) {
+            return step.equals(currentStep) && bytes == currentBytes && totalBytes == currentTotal;
+        }
+    }
 
     private final Scenario scenario;
     private final RingInspector ring;
     private final RunLog log;
+    /** Supplies the time of the last step or change of a fault, or empty while another is still scheduled. */
     private final Supplier<Optional<Duration>> undisturbedSince;
+
     private final BooleanSupplier hasOpenSessions;
     private final InvariantChecks invariants;
     private final Duration maxSilence;
-    private final IdentityHashMap<TrackedOperation, Progress> progress = new IdentityHashMap<>();
+    private final IdentityHashMap<TrackedOperation, Progress> progressByOperation = new IdentityHashMap<>();
     private final List<TrackedOperation> hangingOperations = new ArrayList<>();
-    private List<RunListener.Stream> streams = List.of();
-    private List<Long> diskTimes = List.of();
-    private Duration lastWork = Duration.ZERO;
-    private Duration nextSample = Duration.ZERO;
-    private long removedHints;
-    private Duration lastHint = Duration.ZERO;
+    private List<RunListener.Stream> sampledStreams = List.of();
+    private List<Long> diskBusyNanos = List.of();
+    private Duration lastWorkAt = Duration.ZERO;
+    private Duration nextSampleAt = Duration.ZERO;
+    private long removedHintCount;
+    private Duration lastHintAt = Duration.ZERO;
 
     public HangDetector(
             Scenario scenario,
@@ -94,85 +100,89 @@ public final class HangDetector {
         }
         sampleWork();
         for (var requested : running) {
-            var since = latest(sampleProgress(requested.operation()), lastWork);
+            var since = latest(sampleProgress(requested.operation()), lastWorkAt);
             var silence = undisturbedSince.get().map(undisturbed -> ring.now().minus(latest(since, undisturbed)));
             if (silence.isPresent() && exceedsAllTimeouts(silence.get())) {
-                report(requested, since);
+                reportHang(requested, since);
             }
         }
     }
 
     /**
-     * Returns when the ring last streamed, kept a disk busy or delivered a hint, up to {@link #INTERVAL} late. Hints are no
-     * progress of an operation, because clients create them for as long as an operation hangs.
+     * Updates the samples, and returns when the ring last streamed, kept a disk busy or delivered a hint. The result can be
+     * up to {@link #INTERVAL} late. Unlike this method, {@link #poll} does not count hints as progress, because clients
+     * keep creating hints while an operation hangs.
      */
     public Duration lastProgress() {
-        if (ring.now().compareTo(nextSample) >= 0) {
+        if (ring.now().compareTo(nextSampleAt) >= 0) {
             sampleWork();
         }
-        if (ring.requests().removedHints() > removedHints) {
-            removedHints = ring.requests().removedHints();
-            lastHint = ring.now();
+        if (ring.coordinatorReports().removedHints() > removedHintCount) {
+            removedHintCount = ring.coordinatorReports().removedHints();
+            lastHintAt = ring.now();
         }
-        return latest(lastWork, lastHint);
+        return latest(lastWorkAt, lastHintAt);
     }
 
     /** Records the progress of an operation, and returns when the operation last made progress. */
     private Duration sampleProgress(TrackedOperation operation) {
-        var before = progress.get(operation);
+        var before = progressByOperation.get(operation);
         long bytes = operation.progress().bytes();
-        long total = operation.progress().total();
+        long totalBytes = operation.progress().totalBytes();
         boolean isPlannedDowntime = operation.isRestart()
                 && !ring.node(operation.node()).isRunning()
-                && !ring.node(operation.node()).startsAgain();
-        if (before != null
-                && !isPlannedDowntime
-                && before.equals(new Progress(operation.step(), bytes, total, before.since()))) {
+                && !ring.node(operation.node()).isRestartPending();
+        // Planned downtime counts as progress, because the operation waits for the scenario.
+        if (before != null && !isPlannedDowntime && before.isAt(operation.step(), bytes, totalBytes)) {
             return before.since();
         }
-        progress.put(operation, new Progress(operation.step(), bytes, total, ring.now()));
+        progressByOperation.put(operation, new Progress(operation.step(), bytes, totalBytes, ring.now()));
         return ring.now();
     }
 
     /** Notes work that an operation may be waiting for: streamed bytes, or a disk that is busy most of the time. */
     private void sampleWork() {
         var newStreams = log.sessions().activeStreams();
-        var newDiskTimes =
+        var newDiskBusyNanos =
                 ring.nodes().stream().map(node -> node.disk().busyNanos()).toList();
-        boolean isDiskBusy = newDiskTimes.size() != diskTimes.size()
-                || IntStream.range(0, diskTimes.size())
-                        .anyMatch(i -> newDiskTimes.get(i) - diskTimes.get(i) > INTERVAL.toNanos() / 2);
+        boolean isDiskBusy = newDiskBusyNanos.size() != diskBusyNanos.size()
+                || IntStream.range(0, diskBusyNanos.size())
+                        .anyMatch(i -> newDiskBusyNanos.get(i) - diskBusyNanos.get(i) > INTERVAL.toNanos() / 2);
         boolean isCleaning = ring.nodes().stream().anyMatch(node -> node.isRunning() && node.isCleaning());
-        if (isDiskBusy || isCleaning || !newStreams.equals(streams)) {
-            lastWork = ring.now();
+        if (isDiskBusy || isCleaning || !newStreams.equals(sampledStreams)) {
+            lastWorkAt = ring.now();
         }
-        streams = newStreams;
-        diskTimes = newDiskTimes;
-        nextSample = ring.now().plus(INTERVAL);
+        sampledStreams = newStreams;
+        diskBusyNanos = newDiskBusyNanos;
+        nextSampleAt = ring.now().plus(INTERVAL);
     }
 
+    /**
+     * Returns whether a period without progress is longer than every timeout that could end it. The timeouts of stream
+     * sessions count only while a session is open.
+     */
     private boolean exceedsAllTimeouts(Duration silence) {
         var excess = silence.minus(maxSilence);
         var sessionTimeout = scenario.model().streaming().socketTimeout().plus(SESSION_CHECKS);
         return !excess.isNegative() && (excess.compareTo(sessionTimeout) >= 0 || !hasOpenSessions.getAsBoolean());
     }
 
-    private void report(RunLog.RequestedOperation requested, Duration since) {
+    private void reportHang(RunLog.RequestedOperation requested, Duration since) {
         var operation = requested.operation();
         hangingOperations.add(operation);
         boolean isExpected = scenario.expect().stream()
                 .anyMatch(expected ->
-                        expected.expectsOutcome(requested.word(), operation.node(), Expectation.Outcome.UNFINISHED));
+                        expected.expectsOutcome(requested.name(), operation.node(), Expectation.Outcome.UNFINISHED));
         var step = operation.step().isEmpty() ? "it has reached no step" : operation.step();
-        var message = name(requested) + " hangs (started at " + Amounts.timestamp(operation.started())
+        var message = name(requested) + " hangs (started at " + Amounts.timestamp(operation.startedAt())
                 + ", no progress since " + Amounts.timestamp(since) + "): " + step;
         var hang = Violation.of(ViolationKind.OPERATION_HUNG, message, operation.node())
-                .withSubject(requested.word());
+                .withSubject(requested.name());
         invariants.reportAlways(Check.OPERATIONS_END, CheckResult.of(1, isExpected ? List.of() : List.of(hang)));
     }
 
     /** Reports the operations that have ended, and those that were still running when the run ended. */
-    public void conclude() {
+    public void finish() {
         for (var requested : log.requested()) {
             var operation = requested.operation();
             if (!hangingOperations.contains(operation)) {
@@ -187,10 +197,10 @@ public final class HangDetector {
     }
 
     private static String name(RunLog.RequestedOperation requested) {
-        return requested.word() + " " + requested.operation().node();
+        return requested.name() + " " + requested.operation().node();
     }
 
-    private static Duration latest(Duration one, Duration other) {
-        return one.compareTo(other) >= 0 ? one : other;
+    private static Duration latest(Duration first, Duration second) {
+        return first.compareTo(second) >= 0 ? first : second;
     }
 }

@@ -21,13 +21,13 @@ public final class OperationOutcomes {
         }
         var node = requested.operation().node();
         var ending = Expectation.Outcome.of(outcome).word();
-        var message = requested.word() + " " + node + " " + ending + ": " + outcome.reason();
+        var message = requested.name() + " " + node + " " + ending + ": " + outcome.reason();
         var causes = new TreeSet<>(List.of(outcome.cause().name()));
         outcome.sessions().stream()
                 .filter(session -> !session.completed())
                 .forEach(session -> causes.add(session.cause().name()));
         var violation = Violation.of(ViolationKind.OPERATION_OUTCOME, message, node)
-                .withSubject(requested.word() + " " + ending)
+                .withSubject(requested.name() + " " + ending)
                 .withCause(causes.toString());
         return CheckResult.of(1, List.of(violation));
     }

@@ -16,13 +16,16 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Records which writes of the timeline each loaded snapshot has. Reads it at once, because a later step may clear it. */
+/**
+ * Records which writes of the timeline are in each snapshot that a node loads. The snapshot is read as soon as its load
+ * begins, because a later step may delete it.
+ */
 final class Restores implements RingObserver {
 
     private final RunHistory history;
 
     /** The numbers of the writes that each load brings back. */
-    private final Map<TrackedOperation, BitSet> loads = new LinkedHashMap<>();
+    private final Map<TrackedOperation, BitSet> writesByLoad = new LinkedHashMap<>();
 
     Restores(RunHistory history) {
         this.history = history;
@@ -33,14 +36,15 @@ final class Restores implements RingObserver {
         if (event instanceof Node.OperationProgressed progress && progress.request() instanceof LoadSnapshot load) {
             var node = history.ring().node(load.node());
             if (node.disk() instanceof RowsNodeDisk disk) {
-                node.operation().ifPresent(operation -> loads.computeIfAbsent(operation, any -> writesOf(load, disk)));
+                node.operation()
+                        .ifPresent(operation -> writesByLoad.computeIfAbsent(operation, any -> writesOf(load, disk)));
             }
         }
     }
 
     private BitSet writesOf(LoadSnapshot load, RowsNodeDisk disk) {
         var writes = new BitSet();
-        var snapshot = disk.snapshot(load.scope().name()).orElse(null);
+        var snapshot = disk.findSnapshot(load.scope().name()).orElse(null);
         if (snapshot == null) {
             return writes;
         }
@@ -53,19 +57,19 @@ final class Restores implements RingObserver {
             }
             var row = write.row().orElseThrow();
             var key = row.partition().key();
-            var owned = Coverage.of(
+            var snapshotRanges = Coverage.of(
                     KeyspaceRanges.of(table.keyspace(), snapshot.spec().ranges()));
-            if (owned.contains(key.token())
-                    && TableHistory.newest(disk.read(snapshot, table, key)) == row.timestamp()) {
+            if (snapshotRanges.contains(key.token())
+                    && TableHistory.newestTimestamp(disk.readFromSnapshot(snapshot, table, key)) == row.timestamp()) {
                 writes.set(write.number());
             }
         }
         return writes;
     }
 
-    /** Returns the loads of snapshots that have a write, oldest first. */
-    List<TrackedOperation> of(StatementAttempt write) {
-        return loads.entrySet().stream()
+    /** Returns the loads of those snapshots that contain the given write, oldest first. */
+    List<TrackedOperation> loadsContaining(StatementAttempt write) {
+        return writesByLoad.entrySet().stream()
                 .filter(load -> load.getValue().get(write.number()))
                 .map(Map.Entry::getKey)
                 .toList();

@@ -38,23 +38,31 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** Checks the attempts of the timeline's CQL steps, and what their writes have left on the replicas. Not thread-safe. */
+/**
+ * Checks the responses to the timeline's CQL statements, and the data that their writes have left on the replicas. An
+ * <em>attempt</em> is one execution of a statement. Not thread-safe.
+ *
+ * <p>{@link #checkDelivery} and {@link #checkSchemas} examine the final state of the ring, and so must follow
+ * {@link #onSettled}. If the ring cannot settle, the run calls {@link #skipSettled} instead.
+ */
 public final class StatementChecks {
     private final RunHistory history;
+    /** The last acknowledged write of each partition by a {@code write} step with a key, which is not a statement. */
     private final Map<PartitionId, AcknowledgedWrite> keyedWrites = new LinkedHashMap<>();
+
     private final RingInspector ring;
     private final InvariantChecks invariants;
     private final ReadRules readRules;
     private final Restores restores;
 
     /** The numbers of the attempts that had to succeed. */
-    private final BitSet required = new BitSet();
+    private final BitSet requiredAttempts = new BitSet();
 
     /** The acknowledged writes that each replica has not been seen to have. */
-    private final SortedMap<NodeId, List<StatementAttempt>> undelivered = new TreeMap<>();
+    private final SortedMap<NodeId, List<StatementAttempt>> undeliveredWrites = new TreeMap<>();
 
     private Optional<Duration> settledAt = Optional.empty();
-    private long owedDeliveries;
+    private long owedDeliveryCount;
 
     public StatementChecks(RunHistory history, InvariantChecks invariants) {
         this.history = history;
@@ -71,15 +79,17 @@ public final class StatementChecks {
 
     /** Records that an attempt had to succeed, because its coordinator and its replicas were healthy. */
     public void require(StatementAttempt attempt) {
-        required.set(attempt.number());
+        requiredAttempts.set(attempt.number());
     }
 
     /**
      * Records that the ring has had time to settle, so that no attempt of unknown outcome takes effect any more.
+     * Also determines which acknowledged writes each replica must eventually have.
      *
-     * @param isSteady whether the nodes have stopped to change their modes and marks
+     * @param isSteady whether the nodes have stopped changing their modes and their UP or DOWN marks; if not, a
+     *     violation is reported
      */
-    public void settled(boolean isSteady) {
+    public void onSettled(boolean isSteady) {
         if (!isSteady) {
             var message = "nodes still change their modes or marks at " + Amounts.timestamp(ring.now())
                     + ", long after the last fault";
@@ -88,23 +98,26 @@ public final class StatementChecks {
                     CheckResult.of(1, List.of(Violation.of(ViolationKind.RING_UNSTEADY, message))));
         }
         settledAt = Optional.of(ring.now());
-        var tables = tables();
+        var tableHistories = tableHistories();
         var keyspaces = ring.keyspaces();
         for (var write : history.statements()) {
-            if (write.kind().changesRows()
-                    && write.isAcknowledged()
-                    && !requireNonNull(tables.get(write.table().id())).mayBeCleared(write)) {
+            boolean isAcknowledgedMutation = write.kind().changesRows() && write.isAcknowledged();
+            if (isAcknowledgedMutation
+                    && !requireNonNull(tableHistories.get(write.table().id())).mayBeCleared(write)) {
                 for (var replica : replicasOwed(write, keyspaces)) {
-                    undelivered
+                    undeliveredWrites
                             .computeIfAbsent(replica, any -> new ArrayList<>())
                             .add(write);
-                    owedDeliveries++;
+                    owedDeliveryCount++;
                 }
             }
         }
     }
 
-    /** An {@code alter} streams nothing, so the replicas that it adds are owed no earlier write. */
+    /**
+     * Returns the current replicas that must eventually have a write. Changing the replication of a keyspace streams no
+     * data, so after such a change only the replicas to which the write was sent must have it.
+     */
     private List<NodeId> replicasOwed(StatementAttempt write, List<Keyspace> keyspaces) {
         var row = write.row().orElseThrow();
         var rings = history.rings();
@@ -112,7 +125,9 @@ public final class StatementChecks {
         for (var keyspace : keyspaces) {
             if (keyspace.name().equals(row.partition().table().keyspace())) {
                 replicas.addAll(rings.replicas(
-                        rings.latest(), keyspace.replication(), row.partition().key()));
+                        rings.latestRing(),
+                        keyspace.replication(),
+                        row.partition().key()));
                 if (!keyspace.replication().equals(row.replication())) {
                     replicas.retainAll(row.sentTo());
                 }
@@ -122,16 +137,16 @@ public final class StatementChecks {
     }
 
     /** Checks that the replicas of a settled ring have every acknowledged write. Call this until hints are delivered. */
-    public CheckResult delivery() {
+    public CheckResult checkDelivery() {
         var rules = new ReplicaRules(history);
-        var tally = new CheckTally().examined(owedDeliveries);
-        undelivered.forEach((replica, writes) -> {
+        var tally = new CheckTally().addExamined(owedDeliveryCount);
+        undeliveredWrites.forEach((replica, writes) -> {
             var node = ring.node(replica);
             if (!node.isRunning() || node.hasLostDisk()) {
-                tally.examined(-writes.size()).skip(replica + " is down");
+                tally.addExamined(-writes.size()).skip(replica + " is down");
                 return;
             }
-            writes.removeIf(write -> isOn(node, TableHistory.asWrite(write)));
+            writes.removeIf(write -> isStoredOn(node, TableHistory.asWrite(write)));
             reportUndelivered(replica, writes, rules, tally);
         });
         return tally.result();
@@ -141,7 +156,7 @@ public final class StatementChecks {
             NodeId replica, List<StatementAttempt> writes, ReplicaRules rules, CheckTally tally) {
         var missing = new ArrayList<StatementAttempt>();
         for (var write : writes) {
-            var exemption = rules.mayHaveMissed(TableHistory.asWrite(write), replica);
+            var exemption = rules.excuseMissedWrite(TableHistory.asWrite(write), replica);
             if (exemption.isPresent()) {
                 tally.tolerate(ViolationKind.WRITE_NOT_DELIVERED, replica + " lacks " + write, exemption.get());
             } else {
@@ -149,24 +164,24 @@ public final class StatementChecks {
             }
         }
         if (!missing.isEmpty()) {
-            var hazard = rules.hazard(TableHistory.asWrite(missing.get(0)), replica);
-            tally.violation(neverReceived(
+            var hazard = rules.findHazard(TableHistory.asWrite(missing.get(0)), replica);
+            tally.addViolation(undeliveredViolation(
                     replica, missing, hazard.map(cause -> "; " + cause).orElse("")));
         }
     }
 
     /** Records the acknowledged request of a {@code write} step with a key. */
-    public void acknowledged(AcknowledgedWrite write) {
-        history.rings().watch();
+    public void recordAcknowledged(AcknowledgedWrite write) {
+        history.rings().startWatching();
         history.onKeyedWrite();
         keyedWrites.put(write.partition(), write);
     }
 
     /** Returns the acknowledged writes that are the last change of their rows. */
     public List<AcknowledgedWrite> liveWrites() {
-        var tables = tables();
+        var tableHistories = tableHistories();
         var keyed = keyedWrites.values().stream()
-                .filter(write -> !tables.containsKey(write.partition().table()));
+                .filter(write -> !tableHistories.containsKey(write.partition().table()));
         return Stream.concat(lastWrites().stream().map(TableHistory::asWrite), keyed)
                 .toList();
     }
@@ -174,17 +189,18 @@ public final class StatementChecks {
     private List<StatementAttempt> lastWrites() {
         var last = new LinkedHashMap<PartitionId, StatementAttempt>();
         history.statements().forEach(attempt -> attempt.row().ifPresent(row -> last.put(row.partition(), attempt)));
-        var tables = tables();
+        var tableHistories = tableHistories();
         return last.values().stream()
                 .filter(attempt -> attempt.kind() == CqlStep.Kind.WRITE && attempt.isAcknowledged())
-                .filter(attempt ->
-                        !requireNonNull(tables.get(attempt.table().id())).mayBeCleared(attempt))
+                .filter(attempt -> !requireNonNull(
+                                tableHistories.get(attempt.table().id()))
+                        .mayBeCleared(attempt))
                 .toList();
     }
 
     /** Returns a violation for each row whose last change is an acknowledged write that no replica has. */
     public List<Violation> lostWrites() {
-        var tables = tables();
+        var tableHistories = tableHistories();
         var lost = new ArrayList<Violation>();
         for (var attempt : lastWrites()) {
             if (!TableHistory.asWrite(attempt).survives(history)) {
@@ -193,11 +209,11 @@ public final class StatementChecks {
             }
         }
         for (var write : keyedWrites.values()) {
-            boolean mayBeCleared = tables.containsKey(write.partition().table());
+            boolean mayBeCleared = tableHistories.containsKey(write.partition().table());
             if (!mayBeCleared && !write.survives(history)) {
                 var coordinator = write.coordinator().orElseThrow();
                 var message = "no replica or hint has the value of key "
-                        + DataLocation.name(write.partition().key()) + ", which " + coordinator + " acknowledged at "
+                        + DataLocation.nameOf(write.partition().key()) + ", which " + coordinator + " acknowledged at "
                         + write.level() + " at " + Amounts.timestamp(write.ended());
                 lost.add(Violation.of(ViolationKind.LOST_WRITE, message, coordinator));
             }
@@ -205,14 +221,14 @@ public final class StatementChecks {
         return lost;
     }
 
-    private static boolean isOn(NodeInspector node, AcknowledgedWrite write) {
+    private static boolean isStoredOn(NodeInspector node, AcknowledgedWrite write) {
         return ((RowsNodeDisk) node.disk())
-                .served(write.partition())
+                .readServedCopy(write.partition())
                 .filter(write.isIn())
                 .isPresent();
     }
 
-    private static Violation neverReceived(NodeId replica, List<StatementAttempt> writes, String cause) {
+    private static Violation undeliveredViolation(NodeId replica, List<StatementAttempt> writes, String cause) {
         var message = replica + " never receives writes that it missed (" + Amounts.count(writes.size(), "write")
                 + "; the first: " + writes.get(0) + ")" + cause;
         return Violation.of(ViolationKind.WRITE_NOT_DELIVERED, message, replica)
@@ -223,9 +239,11 @@ public final class StatementChecks {
                         .toList());
     }
 
-    /** Checks the definitions of the tables, as the reads since {@link #settled} show them. */
+    /** Checks the definitions of the tables, as the reads since {@link #onSettled} show them. */
     public void checkSchemas() {
-        tables().values().forEach(table -> invariants.report(Check.SCHEMA_CHANGES_SURVIVE, table.checkSchema()));
+        tableHistories()
+                .values()
+                .forEach(table -> invariants.report(Check.SCHEMA_CHANGES_SURVIVE, table.checkSchema()));
     }
 
     /** Records that the checks of a settled ring cannot be made. */
@@ -236,48 +254,64 @@ public final class StatementChecks {
         }
     }
 
-    /** Checks the responses, which needs all of them. Returns how many of each kind succeeded, and had to. */
+    /**
+     * Checks the consistency of the reads and the availability of all statements. Call this method after the last response
+     * has arrived.
+     *
+     * @return for each kind of statement, how many attempts were sent, succeeded, and had to succeed
+     */
     public List<RequestCounts> checkResponses() {
         var attempts = history.statements();
         var counts = new TreeMap<CqlStep.Kind, RequestCounts>();
         for (var attempt : attempts) {
-            var sent = new RequestCounts(name(attempt), 1, attempt.isAcknowledged() ? 1 : 0, 0, 0, 0);
-            counts.merge(attempt.kind(), sent, RequestCounts::plus);
+            int succeeded = attempt.isAcknowledged() ? 1 : 0;
+            counts.merge(
+                    attempt.kind(),
+                    countsOf(attempt, /* sent= */ 1, succeeded, /* required= */ 0),
+                    RequestCounts::plus);
         }
-        for (var table : tables().values()) {
+        for (var table : tableHistories().values()) {
             var reads = table.checkReads();
             invariants.report(Check.READS_ARE_CONSISTENT, reads.writes());
             invariants.report(Check.READS_ARE_CONSISTENT, reads.deletes());
-            var availability = table.checkAvailability(attempt -> required.get(attempt.number()), attempts);
+            var availability = table.checkAvailability(attempt -> requiredAttempts.get(attempt.number()), attempts);
             invariants.report(Check.REQUESTS_SUCCEED, availability.result());
             for (var attempt : availability.required()) {
-                counts.merge(attempt.kind(), new RequestCounts(name(attempt), 0, 0, 1, 0, 0), RequestCounts::plus);
+                counts.merge(
+                        attempt.kind(),
+                        countsOf(attempt, /* sent= */ 0, /* succeeded= */ 0, /* required= */ 1),
+                        RequestCounts::plus);
             }
         }
-        if (required.cardinality() < attempts.size()) {
+        if (requiredAttempts.cardinality() < attempts.size()) {
             invariants.skip(Check.REQUESTS_SUCCEED, "statements whose coordinator or replicas were not healthy");
         }
         return List.copyOf(counts.values());
     }
 
-    private static String name(StatementAttempt attempt) {
-        return attempt.kind().word() + " statement";
+    private static RequestCounts countsOf(StatementAttempt attempt, int sent, int succeeded, int required) {
+        var kind = attempt.kind().word() + " statement";
+        return new RequestCounts(kind, sent, succeeded, required, /* overloaded= */ 0, /* contended= */ 0);
     }
 
-    private SortedMap<TableId, TableHistory> tables() {
+    private SortedMap<TableId, TableHistory> tableHistories() {
         var attempts = history.statements();
-        var tables = new TreeMap<TableId, TableHistory>();
+        var tableHistories = new TreeMap<TableId, TableHistory>();
         for (var attempt : attempts) {
-            tables.computeIfAbsent(
+            tableHistories.computeIfAbsent(
                     attempt.table().id(),
                     table -> new TableHistory(
-                            table, attempts, settledAt.orElse(ring.now()), this::mayMiss, restores::of));
+                            table,
+                            attempts,
+                            settledAt.orElse(ring.now()),
+                            this::excuseMiss,
+                            restores::loadsContaining));
         }
-        return tables;
+        return tableHistories;
     }
 
-    private Optional<Exemption> mayMiss(StatementAttempt mutation, StatementAttempt read) {
-        var reader = new ReplicaOverlap.Reach(read.level(), "");
-        return readRules.mayMiss(TableHistory.asWrite(mutation), reader, Duration.ZERO, read.start(), read.end());
+    private Optional<Exemption> excuseMiss(StatementAttempt mutation, StatementAttempt read) {
+        var reader = new ReplicaOverlap.Reach(read.level(), /* datacenter= */ "");
+        return readRules.excuseMiss(TableHistory.asWrite(mutation), reader, Duration.ZERO, read.start(), read.end());
     }
 }

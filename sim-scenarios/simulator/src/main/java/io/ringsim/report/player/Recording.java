@@ -21,7 +21,7 @@ import java.util.TreeSet;
  *
  * @param description the description of the scenario
  * @param replication the replication of the first keyspace
- * @param faults the faults that found their target, in the order of their starts
+ * @param faults the injected faults by start time, without those that had no target
  */
 public record Recording(
         String description,
@@ -32,11 +32,9 @@ public record Recording(
         Map<Link, List<SessionMessage>> messages,
         List<FaultRun> faults,
         List<RunEvent.InvariantViolated> violations,
-        List<RunEvent.LivenessChanged> livenessChanges,
-        List<RunEvent.GossipSpread> gossip,
+        Gossip gossip,
         List<RequestSeries> clients,
-        List<RunEvent.Utilization> utilization,
-        List<RunEvent.Backlog> backlogs) {
+        NodeSamples samples) {
     public Recording {
         states = List.copyOf(states);
         operations = List.copyOf(operations);
@@ -44,11 +42,23 @@ public record Recording(
         messages = Collections.unmodifiableMap(new LinkedHashMap<>(messages));
         faults = List.copyOf(faults);
         violations = List.copyOf(violations);
-        livenessChanges = List.copyOf(livenessChanges);
-        gossip = List.copyOf(gossip);
         clients = List.copyOf(clients);
-        utilization = List.copyOf(utilization);
-        backlogs = List.copyOf(backlogs);
+    }
+
+    /** The times at which nodes marked peers DOWN or UP, and the spread of state changes through the ring. */
+    public record Gossip(List<RunEvent.LivenessChanged> livenessChanges, List<RunEvent.GossipSpread> spreads) {
+        public Gossip {
+            livenessChanges = List.copyOf(livenessChanges);
+            spreads = List.copyOf(spreads);
+        }
+    }
+
+    /** The periodic measurements of all nodes. */
+    public record NodeSamples(List<RunEvent.Utilization> utilization, List<RunEvent.Backlog> backlogs) {
+        public NodeSamples {
+            utilization = List.copyOf(utilization);
+            backlogs = List.copyOf(backlogs);
+        }
     }
 
     /**
@@ -77,7 +87,7 @@ public record Recording(
      * @param text details to display after the kind, such as {@code requests 10 ranges}
      */
     public record SessionMessage(long at, NodeId from, String message, int count, long bytes, String text) {
-        SessionMessage and(SessionMessage next) {
+        SessionMessage mergeWith(SessionMessage next) {
             return new SessionMessage(at, from, message, count + next.count, bytes + next.bytes, text);
         }
     }

@@ -14,54 +14,68 @@ import java.util.stream.IntStream;
 
 /**
  * Adds up client requests in intervals of equal length. The length doubles whenever there are too many intervals, which
- * bounds the size of a report. Percentiles come from the merged histograms, and are never averaged. An
- * interval keeps the highest percentiles of its parts, if those have enough requests.
+ * bounds the size of a report.
+ *
+ * <p>Percentiles are computed from merged histograms, and are never averaged. So that merging does not hide a latency
+ * spike, an interval reports the percentile of one of its events instead, if that percentile is higher and the event has
+ * enough requests.
  */
 final class RequestIntervals {
     private static final int INTERVALS_MAX = 500;
 
-    /** Percentiles of fewer requests are too noisy to keep as the peaks of an interval. */
+    /** The number of requests that an event needs for its percentiles to count as peaks. Fewer are too noisy. */
     private static final int REQUESTS_MIN = 1_000;
 
     private static final int[] PERCENTS = {50, 95, 99, 100};
 
+    /** The workload and the consistency level of a set of requests. */
     private record Source(String workload, String level) {}
 
-    private final Map<Source, SortedMap<Long, Counts>> sources = new LinkedHashMap<>();
+    /** For each source, the counts of its intervals by their start in milliseconds. */
+    private final Map<Source, SortedMap<Long, Counts>> intervalsBySource = new LinkedHashMap<>();
+
     private long intervalMillis = 5_000;
 
+    /** Adds the requests of an event to the interval that contains the middle of the event's period. */
     void add(RunEvent.RequestsCounted event) {
+        // In a long run, an event can cover a period of any length. The intervals grow to about the same length.
         while (event.millis() >= 2 * intervalMillis) {
-            widen(); // the clients count less often while they pause
+            doubleIntervalLength();
         }
-        var intervals = sources.computeIfAbsent(new Source(event.workload(), event.level()), any -> new TreeMap<>());
+        var intervals =
+                intervalsBySource.computeIfAbsent(new Source(event.workload(), event.level()), any -> new TreeMap<>());
         long middle = event.at().toMillis() - (event.millis() + 1) / 2;
-        intervalAt(intervals, middle).add(Counts.of(event));
+        getOrCreateInterval(intervals, middle).add(Counts.of(event));
         if (intervals.size() > INTERVALS_MAX) {
-            widen();
+            doubleIntervalLength();
         }
     }
 
-    private void widen() {
+    private void doubleIntervalLength() {
         intervalMillis *= 2;
-        sources.replaceAll((source, narrow) -> merge(List.of(source)));
+        intervalsBySource.replaceAll((source, any) -> merge(List.of(source)));
     }
 
-    private Counts intervalAt(SortedMap<Long, Counts> intervals, long time) {
+    private Counts getOrCreateInterval(SortedMap<Long, Counts> intervals, long time) {
         return intervals.computeIfAbsent(time / intervalMillis * intervalMillis, any -> new Counts());
     }
 
+    /** Adds up the counts of a group of sources, in intervals of the current length. */
     private SortedMap<Long, Counts> merge(List<Source> group) {
         var merged = new TreeMap<Long, Counts>();
-        sources.forEach((source, intervals) -> {
+        intervalsBySource.forEach((source, intervals) -> {
             if (group.contains(source)) {
-                intervals.forEach((start, counts) -> intervalAt(merged, start).add(counts));
+                intervals.forEach(
+                        (start, counts) -> getOrCreateInterval(merged, start).add(counts));
             }
         });
         return merged;
     }
 
-    /** Returns the series of all requests, then those of each level, workload and pair of both that select other requests. */
+    /**
+     * Returns a series for all requests, followed by one for each consistency level, each workload, and each combination
+     * of the two. A series is omitted if an earlier series covers exactly the same requests.
+     */
     List<Recording.RequestSeries> series() {
         var series = new ArrayList<Recording.RequestSeries>();
         groupNames()
@@ -76,13 +90,13 @@ final class RequestIntervals {
                 .toList();
     }
 
-    /** Returns each distinct group of sources with its name. */
+    /** Returns the name of each series by its sources. A level and a workload with the same sources share a series. */
     private Map<List<Source>, String> groupNames() {
         var names = new LinkedHashMap<List<Source>, String>();
         groupBy(source -> "All requests").forEach((name, group) -> names.put(group, name));
         groupBy(Source::level).forEach((name, group) -> names.putIfAbsent(group, name));
         groupBy(source -> "workload " + source.workload()).forEach((name, group) -> {
-            if (group.size() < sources.size()) {
+            if (group.size() < intervalsBySource.size()) {
                 names.merge(group, name, (level, workload) -> level + ", " + workload);
             }
         });
@@ -92,16 +106,20 @@ final class RequestIntervals {
     }
 
     private SortedMap<String, List<Source>> groupBy(Function<Source, String> name) {
-        return sources.keySet().stream().collect(Collectors.groupingBy(name, TreeMap::new, Collectors.toList()));
+        return intervalsBySource.keySet().stream()
+                .collect(Collectors.groupingBy(name, TreeMap::new, Collectors.toList()));
     }
 
+    /** The requests of one interval, counted by kind of error and by latency bucket (upper bound in microseconds). */
     private static final class Counts {
         final SortedMap<String, Long> errors = new TreeMap<>();
         final SortedMap<Long, Long> latencies = new TreeMap<>();
-        final long[] peaks = new long[PERCENTS.length];
+        /** For each of {@link #PERCENTS}, the highest value in any single event that had enough requests. */
+        final long[] peakPercentiles = new long[PERCENTS.length];
+
         long succeeded;
 
-        /** An upper bound in microseconds, which for a slow request is tighter than the bound of its bucket. */
+        /** The slowest request's latency, rounded up. It caps the percentiles, whose buckets can end far above it. */
         long maxLatencyMicros;
 
         static Counts of(RunEvent.RequestsCounted event) {
@@ -111,7 +129,7 @@ final class RequestIntervals {
             counts.latencies.putAll(event.latencyCounts());
             counts.maxLatencyMicros = (event.longestMs() + 1) * 1000;
             if (event.succeeded() + event.failed() >= REQUESTS_MIN) {
-                Arrays.setAll(counts.peaks, i -> counts.percentile(PERCENTS[i]));
+                Arrays.setAll(counts.peakPercentiles, i -> counts.percentile(PERCENTS[i]));
             }
             return counts;
         }
@@ -121,7 +139,7 @@ final class RequestIntervals {
             succeeded += other.succeeded;
             other.errors.forEach((kind, count) -> errors.merge(kind, count, Long::sum));
             other.latencies.forEach((micros, count) -> latencies.merge(micros, count, Long::sum));
-            Arrays.setAll(peaks, i -> Math.max(peaks[i], other.peaks[i]));
+            Arrays.setAll(peakPercentiles, i -> Math.max(peakPercentiles[i], other.peakPercentiles[i]));
         }
 
         Recording.RequestInterval summary(long start) {
@@ -130,7 +148,7 @@ final class RequestIntervals {
                     succeeded,
                     errors,
                     IntStream.range(0, PERCENTS.length)
-                            .mapToObj(i -> Math.max(peaks[i], percentile(PERCENTS[i])))
+                            .mapToObj(i -> Math.max(peakPercentiles[i], percentile(PERCENTS[i])))
                             .toList());
         }
 

@@ -23,7 +23,7 @@ public final class RunRecorder {
     private final List<StateChange> states = new ArrayList<>();
     private final List<RunEvent.InvariantViolated> violations = new ArrayList<>();
     private final List<RunEvent.LivenessChanged> livenessChanges = new ArrayList<>();
-    private final List<RunEvent.GossipSpread> gossip = new ArrayList<>();
+    private final List<RunEvent.GossipSpread> gossipSpreads = new ArrayList<>();
     private final List<RunEvent.Utilization> utilization = new ArrayList<>();
     private final List<RunEvent.Backlog> backlogs = new ArrayList<>();
 
@@ -46,7 +46,7 @@ public final class RunRecorder {
         } else if (event instanceof RunEvent.LivenessChanged changed) {
             livenessChanges.add(changed);
         } else if (event instanceof RunEvent.GossipSpread spread) {
-            gossip.add(spread);
+            gossipSpreads.add(spread);
         } else if (event instanceof RunEvent.Utilization sample) {
             utilization.add(sample);
         } else if (event instanceof RunEvent.Backlog sample) {
@@ -75,20 +75,21 @@ public final class RunRecorder {
         var node = event.node();
         var parts = new ArrayList<String>();
         if (event.ranges() > 0) {
-            parts.add("requests " + count(event.ranges(), "range"));
+            parts.add("requests " + formatCount(event.ranges(), "range"));
         }
         if (event.files() > 0) {
-            parts.add("offers " + count(event.files(), "file"));
+            parts.add("offers " + formatCount(event.files(), "file"));
         }
         if (!event.text().isEmpty()) {
             parts.add(event.text());
         }
         messageLogs
                 .computeIfAbsent(Link.of(event.plan(), node, event.to()), any -> new SessionMessageLog())
-                .add(new SessionMessage(at, node, event.message(), 1, event.bytes(), String.join(", ", parts)));
+                .add(new SessionMessage(
+                        at, node, event.message(), /* count= */ 1, event.bytes(), String.join(", ", parts)));
     }
 
-    private static String count(long count, String noun) {
+    private static String formatCount(long count, String noun) {
         return count + " " + noun + (count == 1 ? "" : "s");
     }
 
@@ -114,10 +115,8 @@ public final class RunRecorder {
                 messages,
                 faults,
                 violations,
-                livenessChanges,
-                gossip,
+                new Recording.Gossip(livenessChanges, gossipSpreads),
                 clients.series(),
-                utilization,
-                backlogs);
+                new Recording.NodeSamples(utilization, backlogs));
     }
 }

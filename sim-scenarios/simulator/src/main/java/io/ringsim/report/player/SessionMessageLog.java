@@ -37,12 +37,13 @@ final class SessionMessageLog {
         if (startsNewRow) {
             flushPendingRows();
         }
-        pendingFiles = Optional.of(pendingFiles.map(row -> row.and(file)).orElse(file));
+        pendingFiles = Optional.of(pendingFiles.map(row -> row.mergeWith(file)).orElse(file));
     }
 
     private void addAck(SessionMessage ack) {
         int count = pendingAcks.map(SessionMessage::count).orElse(0) + 1;
-        pendingAcks = Optional.of(new SessionMessage(ack.at(), ack.from(), ack.message(), count, 0, ""));
+        pendingAcks = Optional.of(
+                new SessionMessage(ack.at(), ack.from(), ack.message(), count, /* bytes= */ 0, /* text= */ ""));
     }
 
     private void flushPendingRows() {

@@ -21,16 +21,23 @@ public final class Conditions {
      * @return a function from the nodes that the subject matches to the condition
      */
     public static Function<List<NodeId>, Condition> read(String subject, String words, String text) {
-        return Reaches.read(subject, words).orElseGet(() -> ofEveryNode(subject, words, text));
+        return Reaches.read(subject, words).orElseGet(() -> readForEveryNode(subject, words, text));
     }
 
-    private static Function<List<NodeId>, Condition> ofEveryNode(String subject, String words, String text) {
+    /**
+     * Parses a condition on a single node. If the subject names a group of nodes, the result requires the condition of
+     * every node in the group.
+     */
+    private static Function<List<NodeId>, Condition> readForEveryNode(String subject, String words, String text) {
         var factory = UpOrDownMark.read(words, List.of()).orElseGet(() -> parseKind(words, text));
         return nodes -> {
-            var perNode = nodes.stream()
+            // An up or down mark is parsed again, because it depends on the group, which is known only now.
+            var nodeConditions = nodes.stream()
                     .map(UpOrDownMark.read(words, nodes).orElse(factory))
                     .toList();
-            return perNode.get(0).subject().equals(subject) ? perNode.get(0) : new EveryNode(subject, perNode);
+            return nodeConditions.get(0).subject().equals(subject)
+                    ? nodeConditions.get(0)
+                    : new EveryNode(subject, nodeConditions);
         };
     }
 

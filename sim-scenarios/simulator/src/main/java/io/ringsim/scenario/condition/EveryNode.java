@@ -10,10 +10,10 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /** True when a condition is true for every node of a group, except those that do not exist yet or have left. */
-record EveryNode(String subject, List<Condition> each) implements Condition {
+record EveryNode(String subject, List<Condition> nodeConditions) implements Condition {
     @Override
     public String description() {
-        return each.get(0).description();
+        return nodeConditions.get(0).description();
     }
 
     @Override
@@ -26,9 +26,11 @@ record EveryNode(String subject, List<Condition> each) implements Condition {
         return holdsForPresentNodes(run, condition -> condition.isImminent(run));
     }
 
-    private boolean holdsForPresentNodes(Observations run, Predicate<Condition> test) {
-        return each.stream().allMatch(condition -> test.test(condition) || isAbsent(condition.subject(), run))
-                && each.stream().anyMatch(test);
+    /** Returns whether the predicate is true for at least one node, and for every node that is present. */
+    private boolean holdsForPresentNodes(Observations run, Predicate<Condition> predicate) {
+        return nodeConditions.stream()
+                        .allMatch(condition -> predicate.test(condition) || isAbsent(condition.subject(), run))
+                && nodeConditions.stream().anyMatch(predicate);
     }
 
     private static boolean isAbsent(String node, Observations run) {
@@ -36,19 +38,21 @@ record EveryNode(String subject, List<Condition> each) implements Condition {
     }
 
     @Override
-    public boolean isAboutLiveness() {
-        return each.get(0).isAboutLiveness();
+    public boolean dependsOnLiveness() {
+        return nodeConditions.get(0).dependsOnLiveness();
     }
 
     @Override
     public boolean isArmed(Observations run) {
-        return each.stream().anyMatch(condition -> condition.isArmed(run));
+        return nodeConditions.stream().anyMatch(condition -> condition.isArmed(run));
     }
 
+    /** Returns a problem only if the condition is impossible for all nodes of the group. */
     @Override
-    public Optional<String> problem(List<Step> timeline) {
-        return each.stream().allMatch(condition -> condition.problem(timeline).isPresent())
-                ? each.get(0).problem(timeline)
+    public Optional<String> findProblem(List<Step> timeline) {
+        return nodeConditions.stream()
+                        .allMatch(condition -> condition.findProblem(timeline).isPresent())
+                ? nodeConditions.get(0).findProblem(timeline)
                 : Optional.empty();
     }
 }

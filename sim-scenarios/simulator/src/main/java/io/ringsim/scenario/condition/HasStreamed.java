@@ -16,7 +16,8 @@ import java.util.regex.Pattern;
  * True once the node has received or sent the given fraction of the bytes of its stream plan. If the node runs no
  * operation, the plan may be that of another node's operation, such as a decommission.
  *
- * <p>While it is false, evaluating it makes the node's streams end their current steps at the awaited byte.
+ * <p>While the condition is false, {@link #holds} has a side effect: it asks the node's streams to report when they reach
+ * the awaited byte, so that the step starts at that instant.
  *
  * @param fraction from 0 to 1
  */
@@ -49,17 +50,20 @@ public record HasStreamed(NodeId node, Direction direction, double fraction) imp
         boolean isIdle = lastOperation.filter(operation -> !operation.isDone()).isEmpty();
         var ring = run.ring();
         if (direction == Direction.SENT) {
-            // Until the node's own operation sends, its last outgoing plan is an earlier one.
-            return (isIdle || lastOperation.orElseThrow().bytesSent() > 0)
-                    && run.reportAfter(node, ring.streams().untilSent(node, fraction));
+            // Until a running operation has sent its first byte, the node's last outgoing plan belongs to an earlier
+            // operation, and must be ignored.
+            boolean isPlanCurrent = isIdle || lastOperation.orElseThrow().bytesSent() > 0;
+            return isPlanCurrent
+                    && run.hasStreamedOrRequestReport(node, ring.streams().bytesUntilSent(node, fraction));
         }
-        if (isIdle && run.reportAfter(node, ring.streams().untilReceived(node, fraction))) {
+        // An idle node may receive data for another node's operation. Otherwise its own last operation counts.
+        if (isIdle && run.hasStreamedOrRequestReport(node, ring.streams().bytesUntilReceived(node, fraction))) {
             return true;
         }
         var progress = lastOperation.map(TrackedOperation::progress).orElse(null);
-        if (progress == null || progress.total() <= 0) {
+        if (progress == null || progress.totalBytes() <= 0) {
             return false;
         }
-        return run.reportAfter(node, fraction * progress.total() - progress.bytes());
+        return run.hasStreamedOrRequestReport(node, fraction * progress.totalBytes() - progress.bytes());
     }
 }

@@ -66,12 +66,14 @@ public record InState(NodeId node, NodeState state) implements Condition {
     }
 
     @Override
-    public Optional<String> problem(List<Step> timeline) {
-        boolean isPossible = state == NodeState.NORMAL
-                || timeline.stream()
-                        .anyMatch(step -> step.action() instanceof OperatorAction operation
-                                && operation.node().equals(node)
-                                && operation.leadsTo(state));
+    public Optional<String> findProblem(List<Step> timeline) {
+        boolean isPossible = state == NodeState.NORMAL || timeline.stream().anyMatch(this::isCausedBy);
         return isPossible ? Optional.empty() : Optional.of("no step makes " + node + " " + state);
+    }
+
+    private boolean isCausedBy(Step step) {
+        return step.action() instanceof OperatorAction operation
+                && operation.node().equals(node)
+                && operation.leadsTo(state);
     }
 }

@@ -24,9 +24,11 @@ import org.jspecify.annotations.Nullable;
  *
  * @param subject the name of the metric
  * @param operator {@code <}, {@code <=}, {@code >} or {@code >=}
- * @param window the time that each evaluation covers, if it is not the default
+ * @param bound the value to compare with, including its unit
+ * @param window the period that each evaluation covers; empty for the default
  * @param lasting the time for which the comparison must be true
- * @param within the time after which the step stops waiting and is left out; if empty, that fails the run
+ * @param within the time after which the step stops waiting and is left out; if empty, a step that never starts fails
+ *     the run
  */
 public record MetricCondition(
         String subject,
@@ -46,7 +48,10 @@ public record MetricCondition(
 
     private static final Duration WINDOW_MIN = Duration.ofSeconds(1);
 
-    /** The time without a new approach to the bound after which a run with nothing else to do stops waiting. */
+    /**
+     * A run that has nothing else to do stops waiting if the metric has not come closer to the bound for this time, in
+     * addition to {@link #lasting}.
+     */
     private static final Duration STAGNATION_MAX = Duration.ofMinutes(5);
 
     /** Parses a condition, or returns empty if the text has no comparison. The caller validates the metric and the bound. */
@@ -58,9 +63,9 @@ public record MetricCondition(
         if (!words.matches()) {
             throw new MalformedTextException("'" + text + "' is not a valid comparison of a metric", EXAMPLE);
         }
-        var window = time(words.group(4));
-        var lasting = time(words.group(5)).orElse(Duration.ZERO);
-        var within = time(words.group(6));
+        var window = parseTime(words.group(4));
+        var lasting = parseTime(words.group(5)).orElse(Duration.ZERO);
+        var within = parseTime(words.group(6));
         if (window.orElse(INTERVAL).compareTo(WINDOW_MIN) < 0) {
             throw new MalformedTextException("the window of '" + text + "' is too short", "use at least over 1s");
         }
@@ -71,7 +76,7 @@ public record MetricCondition(
                 new MetricCondition(words.group(1), words.group(2), words.group(3), window, lasting, within));
     }
 
-    private static Optional<Duration> time(@Nullable String text) {
+    private static Optional<Duration> parseTime(@Nullable String text) {
         return Optional.ofNullable(text).map(Units::time);
     }
 
@@ -104,24 +109,31 @@ public record MetricCondition(
     public boolean holds(Observations run) {
         var measurements = run.measurements();
         var query = query(measurements.table());
-        return isMet(shortfall(query, read(query, measurements)));
+        return isMet(shortfall(query, readMetric(query, measurements)));
     }
 
     private boolean isMet(double shortfall) {
         return shortfall < 0 || (shortfall == 0 && operator.endsWith("="));
     }
 
-    /** Returns the amount by which the metric falls short of the bound; NaN if it has no value. */
+    /**
+     * Returns the amount by which the metric falls short of the bound. The result is negative if the metric is beyond
+     * the bound, and NaN if the metric has no value.
+     */
     private double shortfall(MetricQuery query, Reading reading) {
         double excess = reading.value() - query.parse(bound);
         return operator.startsWith(">") ? -excess : excess;
     }
 
-    /** By default, a duration covers the whole run. So does a total, such as {@code streamed}, unless it has to last. */
-    private Reading read(MetricQuery query, Measurements run) {
-        boolean isDuration = query.row().source().compareTo(MetricTable.Source.OPERATIONS) <= 0;
+    /**
+     * Reads the metric over the condition's window. If the condition specifies no window, the reading covers the last
+     * {@link #interval}, with two exceptions that cover the whole run: the metrics of the run, its steps and its
+     * operations; and a total, such as {@code streamed}, if {@link #lasting} is zero.
+     */
+    private Reading readMetric(MetricQuery query, Measurements run) {
+        boolean isOfRunStepOrOperation = query.row().source().compareTo(MetricTable.Source.OPERATIONS) <= 0;
         boolean isTotal = query.row().growth() == MetricTable.Growth.TOTAL && lasting.isZero();
-        boolean isOfWholeRun = window.isEmpty() && (isTotal || isDuration);
+        boolean isOfWholeRun = window.isEmpty() && (isTotal || isOfRunStepOrOperation);
         return isOfWholeRun ? query.read(run) : query.readLast(window.orElse(interval()), run);
     }
 
@@ -130,7 +142,7 @@ public record MetricCondition(
         private final Duration waitStart;
         private Duration nextEvaluationTime;
         private Optional<Duration> trueSince = Optional.empty();
-        private boolean hasHeld;
+        private boolean isSatisfied;
         private double smallestShortfall = Double.POSITIVE_INFINITY;
         private Duration lastApproachTime;
         private String observation = "";
@@ -154,22 +166,25 @@ public record MetricCondition(
         @Override
         public boolean holds(Observations run) {
             var now = run.ring().now();
-            if (!hasHeld && now.compareTo(nextEvaluationTime) >= 0) {
+            if (!isSatisfied && now.compareTo(nextEvaluationTime) >= 0) {
                 evaluate(run.measurements());
-                var times = new TreeSet<>(List.of(now.plus(interval())));
-                within.ifPresent(limit -> times.add(waitStart.plus(limit)));
-                trueSince.ifPresent(start -> times.add(start.plus(lasting)));
-                nextEvaluationTime = requireNonNull(times.higher(now));
+                // Evaluate again after one interval, or earlier if the wait expires or the comparison has lasted.
+                var candidateTimes = new TreeSet<>(List.of(now.plus(interval())));
+                within.ifPresent(limit -> candidateTimes.add(waitStart.plus(limit)));
+                trueSince.ifPresent(start -> candidateTimes.add(start.plus(lasting)));
+                nextEvaluationTime = requireNonNull(candidateTimes.higher(now));
             }
-            return hasHeld;
+            return isSatisfied;
         }
 
+        /** Compares the metric with the bound, and tracks for how long the comparison has been true. */
         private void evaluate(Measurements run) {
             var query = query(run.table());
-            var reading = read(query, run);
+            var reading = readMetric(query, run);
             if (!reading.hasValue()) {
                 // A window without a request neither confirms nor interrupts the comparison.
-                if (smallestShortfall == Double.POSITIVE_INFINITY) {
+                boolean hasSeenValue = smallestShortfall != Double.POSITIVE_INFINITY;
+                if (!hasSeenValue) {
                     observation = reading.detail();
                 }
                 return;
@@ -185,7 +200,7 @@ public record MetricCondition(
                 return;
             }
             trueSince = trueSince.or(() -> Optional.of(run.now()));
-            hasHeld = run.now().minus(trueSince.get()).compareTo(lasting) >= 0;
+            isSatisfied = run.now().minus(trueSince.get()).compareTo(lasting) >= 0;
             observation = "it was true for a shorter time";
         }
 
@@ -194,7 +209,10 @@ public record MetricCondition(
             return Optional.of(nextEvaluationTime);
         }
 
-        /** A backlog that is still shrinking, or a disk that is still filling, keeps the run going. */
+        /**
+         * Returns whether waiting is still worthwhile: either the wait has a time limit, or the metric has recently
+         * come closer to the bound, as a shrinking backlog does.
+         */
         @Override
         public boolean isImminent(Observations run) {
             var end = lastApproachTime.plus(lasting).plus(STAGNATION_MAX);
@@ -207,7 +225,7 @@ public record MetricCondition(
         }
 
         @Override
-        public String observed() {
+        public String observation() {
             return observation;
         }
     }

@@ -33,7 +33,7 @@ public record Reaches(String subject, List<NodeId> nodes, Probe probe, Duration 
         if (!words.matches()) {
             return Optional.empty();
         }
-        var probe = probe(words.group(1));
+        var probe = parseProbe(words.group(1));
         var earliest = Optional.ofNullable(words.group(2)).map(Units::time).orElse(Duration.ZERO);
         var deadline = Optional.ofNullable(words.group(3)).map(Units::time);
         if (deadline.filter(end -> end.compareTo(earliest) <= 0).isPresent()) {
@@ -43,7 +43,7 @@ public record Reaches(String subject, List<NodeId> nodes, Probe probe, Duration 
         return Optional.of(nodes -> new Reaches(subject, nodes, probe, earliest, deadline));
     }
 
-    private static Probe probe(String name) {
+    private static Probe parseProbe(String name) {
         return Probe.named(name)
                 .orElseThrow(() -> new MalformedTextException(
                         "probe '" + name + "' is not known",

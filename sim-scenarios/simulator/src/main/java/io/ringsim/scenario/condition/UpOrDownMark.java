@@ -12,7 +12,8 @@ import java.util.function.Function;
 /**
  * True when every other running member marks the node up, or down. A node that is up must also accept clients.
  *
- * @param group the nodes that are named together with this one; they need not mark each other down
+ * @param up true for {@code is up}, false for {@code is down}
+ * @param group all nodes that the condition's subject names; they need not mark each other down
  */
 public record UpOrDownMark(NodeId node, boolean up, List<NodeId> group) implements Condition {
     static Optional<Function<NodeId, Condition>> read(String description, List<NodeId> group) {
@@ -46,16 +47,17 @@ public record UpOrDownMark(NodeId node, boolean up, List<NodeId> group) implemen
     }
 
     @Override
-    public boolean isAboutLiveness() {
+    public boolean dependsOnLiveness() {
         return true;
     }
 
+    /** Arms {@code is down} at once, and {@code is up} only when the node is unavailable. */
     @Override
     public boolean isArmed(Observations run) {
-        return !up
-                || run.find(node)
-                        .filter(inspector ->
-                                !inspector.acceptsClients() || inspector.isPaused() || inspector.isDown(group))
-                        .isPresent();
+        return !up || run.find(node).filter(this::isUnavailable).isPresent();
+    }
+
+    private boolean isUnavailable(NodeInspector inspector) {
+        return !inspector.acceptsClients() || inspector.isPaused() || inspector.isDown(group);
     }
 }

@@ -19,15 +19,18 @@ import java.util.Optional;
 public record BandwidthLimit(Links links, long bytesPerSecond, Optional<Duration> duration) implements Fault {
     static final String NAME = "bandwidth";
     private static final KeyType<Long> RATE = KeyType.of("finite_rate", Units::rate, Units::formatRate)
-            .where(rate -> rate > 0, "a bandwidth limit cannot be unlimited", "use 1MiB/s, and end the limit with for");
+            .withConstraint(
+                    rate -> rate > 0,
+                    "a bandwidth limit cannot be unlimited",
+                    "use 1MiB/s, and end the limit with for");
     static final FaultKind<BandwidthLimit> KIND = new FaultKind<>(
             NAME,
             BandwidthLimit.class,
             Form.of(
                     BandwidthLimit::new,
-                    LinkKeys.OF_NODE_OR_SOME.from(BandwidthLimit::links),
-                    FormKey.required("rate", RATE, "use rate: 1MiB/s").from(BandwidthLimit::bytesPerSecond),
-                    FOR.from(BandwidthLimit::duration)),
+                    LinkKeys.NODE_OR_GROUPS.asField(BandwidthLimit::links),
+                    FormKey.required("rate", RATE, "use rate: 1MiB/s").asField(BandwidthLimit::bytesPerSecond),
+                    FOR.asField(BandwidthLimit::duration)),
             BandwidthLimit::generate,
             Faults.Scope.PROCESS);
 
@@ -35,8 +38,8 @@ public record BandwidthLimit(Links links, long bytesPerSecond, Optional<Duration
     private static final double RANDOM_RATE_MAX = 10_000_000;
 
     private static Optional<BandwidthLimit> generate(FaultDraw faultDraw) {
-        long rate = (long) faultDraw.between(RANDOM_RATE_MIN, RANDOM_RATE_MAX);
-        return Optional.of(new BandwidthLimit(faultDraw.nodeOrLinks(), rate, faultDraw.duration()));
+        long rate = (long) faultDraw.pickLogUniform(RANDOM_RATE_MIN, RANDOM_RATE_MAX);
+        return Optional.of(new BandwidthLimit(faultDraw.pickNodeOrLinks(), rate, faultDraw.duration()));
     }
 
     @Override
@@ -51,11 +54,12 @@ public record BandwidthLimit(Links links, long bytesPerSecond, Optional<Duration
 
     @Override
     public List<Fault> shrinkCandidates() {
-        return FaultShrinker.of(links, duration, (fewer, time) -> new BandwidthLimit(fewer, bytesPerSecond, time));
+        return FaultShrinker.shrinkLinkFault(
+                links, duration, (fewerLinks, time) -> new BandwidthLimit(fewerLinks, bytesPerSecond, time));
     }
 
     @Override
-    public Fault lasting(Duration time) {
+    public Fault withDuration(Duration time) {
         return new BandwidthLimit(links, bytesPerSecond, Optional.of(time));
     }
 

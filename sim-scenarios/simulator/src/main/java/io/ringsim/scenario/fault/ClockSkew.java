@@ -27,27 +27,27 @@ public record ClockSkew(NodeId node, Duration ahead, Optional<Duration> duration
     static final String NAME = "wrong-clock";
     private static final String REMEDY = "use ahead: 5s or behind: 5s";
     private static final KeyType<Duration> OFFSET_TYPE =
-            KeyType.TIME.where(time -> !time.isZero(), "the clock offset must not be zero", REMEDY);
+            KeyType.TIME.withConstraint(time -> !time.isZero(), "the clock offset must not be zero", REMEDY);
     private static final Form<Duration> OFFSET = Form.<Duration, Duration, Duration>of(
                     Duration::minus,
                     FormKey.optional("ahead", OFFSET_TYPE, Duration.ZERO)
-                            .from(offset -> offset.isNegative() ? Duration.ZERO : offset),
+                            .asField(offset -> offset.isNegative() ? Duration.ZERO : offset),
                     FormKey.optional("behind", OFFSET_TYPE, Duration.ZERO)
-                            .from(offset -> offset.isNegative() ? offset.abs() : Duration.ZERO))
-            .where(MappingSchema.exactlyOne("ahead", "behind"))
-            .checking(ClockSkew::requireOneOffset);
+                            .asField(offset -> offset.isNegative() ? offset.abs() : Duration.ZERO))
+            .withSchemaRule(MappingSchema.exactlyOne("ahead", "behind"))
+            .withCheck(ClockSkew::requireOneOffset);
     static final FaultKind<ClockSkew> KIND = new FaultKind<>(
             NAME,
             ClockSkew.class,
             Form.of(
                     ClockSkew::new,
-                    NODE.from(ClockSkew::node),
-                    OFFSET.from(ClockSkew::ahead),
-                    FOR.from(ClockSkew::duration)),
+                    NODE.asField(ClockSkew::node),
+                    OFFSET.asField(ClockSkew::ahead),
+                    FOR.asField(ClockSkew::duration)),
             ClockSkew::generate,
             Faults.Scope.PROCESS);
-    private static final double MILLIS_MIN = 100;
-    private static final double MILLIS_MAX = 600_000;
+    private static final double RANDOM_SKEW_MILLIS_MIN = 100;
+    private static final double RANDOM_SKEW_MILLIS_MAX = 600_000;
 
     private static void requireOneOffset(Keys step) {
         if (step.has("ahead") == step.has("behind")) {
@@ -60,9 +60,9 @@ public record ClockSkew(NodeId node, Duration ahead, Optional<Duration> duration
     }
 
     static Optional<ClockSkew> generate(FaultDraw faultDraw) {
-        var skew = Duration.ofMillis((long) faultDraw.between(MILLIS_MIN, MILLIS_MAX));
-        return Optional.of(
-                new ClockSkew(faultDraw.node(), faultDraw.nextBoolean() ? skew : skew.negated(), faultDraw.duration()));
+        var skew = Duration.ofMillis((long) faultDraw.pickLogUniform(RANDOM_SKEW_MILLIS_MIN, RANDOM_SKEW_MILLIS_MAX));
+        return Optional.of(new ClockSkew(
+                faultDraw.pickNode(), faultDraw.nextBoolean() ? skew : skew.negated(), faultDraw.duration()));
     }
 
     @Override
@@ -72,11 +72,11 @@ public record ClockSkew(NodeId node, Duration ahead, Optional<Duration> duration
 
     @Override
     public List<Fault> shrinkCandidates() {
-        return FaultShrinker.shorter(duration, time -> new ClockSkew(node, ahead, time));
+        return FaultShrinker.shorterVariants(duration, time -> new ClockSkew(node, ahead, time));
     }
 
     @Override
-    public Fault lasting(Duration time) {
+    public Fault withDuration(Duration time) {
         return new ClockSkew(node, ahead, Optional.of(time));
     }
 
@@ -87,10 +87,10 @@ public record ClockSkew(NodeId node, Duration ahead, Optional<Duration> duration
 
     @Override
     public void inject(InjectionContext context) {
-        context.find(this, node).ifPresent(skewed -> {
-            skewed.setClock(ahead);
+        context.findTarget(this, node).ifPresent(target -> {
+            target.setClock(ahead);
             var detail = node + ", " + Units.formatDuration(ahead.abs()) + (ahead.isNegative() ? " behind" : " ahead");
-            context.recordStart(this, detail, duration, () -> skewed.setClock(Duration.ZERO));
+            context.recordStart(this, detail, duration, () -> target.setClock(Duration.ZERO));
         });
     }
 }

@@ -16,15 +16,15 @@ public record ConnectionReset(Links links) implements Fault {
     static final FaultKind<ConnectionReset> KIND = new FaultKind<>(
             NAME,
             ConnectionReset.class,
-            LinkKeys.BOTH_WAYS
+            LinkKeys.NODE_OR_GROUPS_BOTH_WAYS
                     .map(ConnectionReset::new, ConnectionReset::links)
-                    .checking(ConnectionReset::rejectIdleKeys),
+                    .withCheck(ConnectionReset::rejectInapplicableKeys),
             faultDraw -> Optional.of(
-                    new ConnectionReset(new Links(faultDraw.nodeOrLinks().groups(), false))),
+                    new ConnectionReset(new Links(faultDraw.pickNodeOrLinks().groups(), /* oneWay= */ false))),
             Faults.Scope.PROCESS);
 
-    private static void rejectIdleKeys(Keys step) {
-        for (var key : step.present(List.of("for", "one_way"))) {
+    private static void rejectInapplicableKeys(Keys step) {
+        for (var key : step.presentKeys(List.of("for", "one_way"))) {
             step.error(key, "a reset is instantaneous, and ends both directions of a connection", "remove " + key);
         }
     }
@@ -41,7 +41,8 @@ public record ConnectionReset(Links links) implements Fault {
 
     @Override
     public List<Fault> shrinkCandidates() {
-        return FaultShrinker.of(links, Optional.empty(), (fewer, time) -> new ConnectionReset(fewer));
+        return FaultShrinker.shrinkLinkFault(
+                links, Optional.empty(), (fewerLinks, time) -> new ConnectionReset(fewerLinks));
     }
 
     @Override

@@ -12,8 +12,8 @@ import io.ringsim.scenario.syntax.KeyType;
 import java.util.Optional;
 
 /**
- * Corrupts {@code files} files of a node. With size-only tables, the next files that it streams arrive corrupt, once
- * each. With rows, bits flip in SSTables on its disk, and the damage stays.
+ * Corrupts {@code files} files of a node. With size-only tables, the next files that the node streams arrive corrupt,
+ * once each. With real rows, bits flip in SSTables on the node's disk, and the damage is permanent.
  */
 public record CorruptTransfer(NodeId node, int files) implements NodeFault {
     static final String NAME = "corrupt-file";
@@ -22,13 +22,15 @@ public record CorruptTransfer(NodeId node, int files) implements NodeFault {
             CorruptTransfer.class,
             Form.of(
                     CorruptTransfer::new,
-                    NODE.from(CorruptTransfer::node),
-                    FormKey.withDefault("files", KeyType.count(1, COUNT_MAX), 1).from(CorruptTransfer::files)),
+                    NODE.asField(CorruptTransfer::node),
+                    FormKey.withDefault("files", KeyType.count(1, COUNT_MAX), 1).asField(CorruptTransfer::files)),
             CorruptTransfer::generate);
 
     /** Generates no fault for scenarios with real rows, where a corrupt file would have to be restored manually. */
     static Optional<CorruptTransfer> generate(FaultDraw faultDraw) {
-        return faultDraw.hasRows() ? Optional.empty() : Optional.of(new CorruptTransfer(faultDraw.node(), 1));
+        return faultDraw.hasRows()
+                ? Optional.empty()
+                : Optional.of(new CorruptTransfer(faultDraw.pickNode(), /* files= */ 1));
     }
 
     @Override
@@ -43,7 +45,7 @@ public record CorruptTransfer(NodeId node, int files) implements NodeFault {
 
     @Override
     public void inject(InjectionContext context) {
-        context.find(this, node).ifPresent(target -> {
+        context.findTarget(this, node).ifPresent(target -> {
             target.disk().corruptFiles(files);
             context.recordInstant(this, node + ", " + files + " files", Injection.INSTANT);
         });

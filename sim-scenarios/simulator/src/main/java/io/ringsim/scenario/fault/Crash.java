@@ -23,11 +23,11 @@ import java.util.stream.Stream;
  * {@link Start} step.
  */
 public record Crash(Kind kind, List<NodeId> nodes, Optional<Duration> restartAfter) implements Fault {
-    /** Some nodes, and those that share a process with them. */
+    /** The type of the key {@code node}, which selects the named nodes and all nodes that share a process with them. */
     private static final KeyType<List<NodeId>> PROCESSES = new KeyType<>(
             "nodes",
             (keys, key, symbols) ->
-                    KeyType.NODES.reader().read(keys, key, symbols).map(symbols.processes()::sharedWith),
+                    KeyType.NODES.reader().read(keys, key, symbols).map(symbols.processes()::nodesSharingProcess),
             KeyType.NODES::format);
 
     /** The way in which the processes end. */
@@ -38,7 +38,7 @@ public record Crash(Kind kind, List<NodeId> nodes, Optional<Duration> restartAft
         STOP(Shutdown.ORDERLY),
         /** The process is killed if it runs, and its disk is emptied. */
         LOSE_DISK(Shutdown.KILL),
-        /** The host is killed, and must reject an empty, old or foreign directory. It restarts on its own. */
+        /** The host is killed, and must reject an empty, old or foreign directory. It then restarts with the correct one. */
         WRONG_DIRECTORY(Shutdown.KILL);
 
         private final Shutdown shutdown;
@@ -55,8 +55,8 @@ public record Crash(Kind kind, List<NodeId> nodes, Optional<Duration> restartAft
             var form = Form.of(
                     (nodes, restartAfter) -> new Crash(this, nodes, restartAfter),
                     FormKey.required("node", PROCESSES, "use node: n3, or node: [n3, n4]")
-                            .from(Crash::nodes),
-                    FormKey.optional("restart_after", KeyType.TIME).from(Crash::restartAfter));
+                            .asField(Crash::nodes),
+                    FormKey.optional("restart_after", KeyType.TIME).asField(Crash::restartAfter));
             return new FaultKind<>(
                     word(), Crash.class, form, this == CRASH ? Crash::generate : null, Faults.Scope.PROCESSES);
         }
@@ -74,9 +74,13 @@ public record Crash(Kind kind, List<NodeId> nodes, Optional<Duration> restartAft
         this(List.of(node), restartAfter);
     }
 
-    /** A kill keeps the writes that a power loss discards. Only a whole host can be stopped in order. */
+    /**
+     * Generates a crash, or a variant of it, after which the nodes restart. An orderly stop and a wrong directory are
+     * chosen only if the scenario runs whole hosts; otherwise a power loss has double weight. Returns empty if no node
+     * may crash.
+     */
     private static Optional<Crash> generate(FaultDraw faultDraw) {
-        var nodes = faultDraw.nodesToCrash();
+        var nodes = faultDraw.pickNodesToCrash();
         boolean canStop = new Crash(Kind.STOP, nodes, Optional.empty())
                 .unmetNeed(faultDraw.membership())
                 .isEmpty();
@@ -107,15 +111,16 @@ public record Crash(Kind kind, List<NodeId> nodes, Optional<Duration> restartAft
     }
 
     @Override
-    public List<NodeId> crashed() {
+    public List<NodeId> crashedNodes() {
         return nodes;
     }
 
     @Override
     public List<Fault> shrinkCandidates() {
         return Stream.concat(
-                        FaultShrinker.shorter(restartAfter, time -> new Crash(kind, nodes, time)).stream(),
-                        FaultShrinker.without(nodes).stream().map(fewer -> new Crash(kind, fewer, restartAfter)))
+                        FaultShrinker.shorterVariants(restartAfter, time -> new Crash(kind, nodes, time)).stream(),
+                        FaultShrinker.withoutOneNode(nodes).stream()
+                                .map(fewerNodes -> new Crash(kind, fewerNodes, restartAfter)))
                 .toList();
     }
 
@@ -125,22 +130,22 @@ public record Crash(Kind kind, List<NodeId> nodes, Optional<Duration> restartAft
     }
 
     @Override
-    public Fault lasting(Duration time) {
+    public Fault withDuration(Duration time) {
         return new Crash(kind, nodes, Optional.of(time));
     }
 
-    /** Records a separate fault for each node, because each can be restarted on its own. */
+    /** Ends the processes, and records a separate fault for each node so that each can be restarted on its own. */
     @Override
     public void inject(InjectionContext context) {
         var crashedNodes = new ArrayList<RunningNode>();
         for (var id : nodes) {
-            var node = context.find(this, id).orElse(null);
+            var node = context.findTarget(this, id).orElse(null);
             if (node == null || crashedNodes.contains(node)) {
                 continue;
             }
             if (node.isRunning() || kind == Kind.LOSE_DISK) {
                 endProcess(node, context);
-                crashedNodes.addAll(node.sharingProcess());
+                crashedNodes.addAll(node.nodesInProcess());
             } else {
                 context.recordInstant(this, id + " was not running", Injection.NO_TARGET);
             }
@@ -150,7 +155,7 @@ public record Crash(Kind kind, List<NodeId> nodes, Optional<Duration> restartAft
                 new Crash(kind, List.of(node.id()), restartAfter),
                 node.id().toString(),
                 restartAfter,
-                () -> start(node)));
+                () -> restartIfDown(node)));
     }
 
     private void endProcess(RunningNode node, InjectionContext context) {
@@ -165,9 +170,9 @@ public record Crash(Kind kind, List<NodeId> nodes, Optional<Duration> restartAft
         }
     }
 
-    static void start(RunningNode crashed) {
-        if (!crashed.isRunning()) {
-            crashed.restart();
+    static void restartIfDown(RunningNode node) {
+        if (!node.isRunning()) {
+            node.restart();
         }
     }
 }

@@ -16,10 +16,12 @@ import java.util.Optional;
 
 /** A step that runs a {@link FaultPlugin}. The faults that the plug-in injects record their own impact. */
 public record CustomFault(ConfiguredPlugin<FaultPlugin> plugin) implements Fault {
+    /** Parses the step, and reports an error if its option {@code node} names an unknown node. */
     static Optional<CustomFault> read(Keys step, ScenarioSymbols symbols) {
         var plugin = PluginSyntax.read(Faults.PLUGINS, step, "fault", List.of("at", "when"));
-        if (plugin.filter(valid -> valid.options().containsKey("node")).isPresent()) {
-            step.value("node").ifPresent(node -> symbols.node(node, "node"));
+        if (plugin.filter(configuredPlugin -> configuredPlugin.options().containsKey("node"))
+                .isPresent()) {
+            step.value("node").ifPresent(node -> symbols.resolveNode(node, "node"));
         }
         return plugin.map(CustomFault::new);
     }
@@ -35,7 +37,7 @@ public record CustomFault(ConfiguredPlugin<FaultPlugin> plugin) implements Fault
     }
 
     @Override
-    public Fault lasting(Duration time) {
+    public Fault withDuration(Duration time) {
         throw new IllegalArgumentException(
                 "the plug-in " + name() + " decides when its faults end; use its options, or ring.heal()");
     }

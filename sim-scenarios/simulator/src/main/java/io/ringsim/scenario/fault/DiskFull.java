@@ -18,11 +18,11 @@ public record DiskFull(NodeId node, Optional<Duration> duration) implements Node
     static final FaultKind<DiskFull> KIND = new FaultKind<>(
             NAME,
             DiskFull.class,
-            Form.of(DiskFull::new, NODE.from(DiskFull::node), FOR.from(DiskFull::duration)),
+            Form.of(DiskFull::new, NODE.asField(DiskFull::node), FOR.asField(DiskFull::duration)),
             DiskFull::generate);
 
     static Optional<DiskFull> generate(FaultDraw faultDraw) {
-        return Optional.of(new DiskFull(faultDraw.node(), faultDraw.duration()));
+        return Optional.of(new DiskFull(faultDraw.pickNode(), faultDraw.duration()));
     }
 
     @Override
@@ -32,11 +32,11 @@ public record DiskFull(NodeId node, Optional<Duration> duration) implements Node
 
     @Override
     public List<Fault> shrinkCandidates() {
-        return FaultShrinker.shorter(duration, time -> new DiskFull(node, time));
+        return FaultShrinker.shorterVariants(duration, time -> new DiskFull(node, time));
     }
 
     @Override
-    public Fault lasting(Duration time) {
+    public Fault withDuration(Duration time) {
         return new DiskFull(node, Optional.of(time));
     }
 
@@ -47,10 +47,10 @@ public record DiskFull(NodeId node, Optional<Duration> duration) implements Node
 
     @Override
     public void inject(InjectionContext context) {
-        context.find(this, node).ifPresent(target -> {
+        context.findTarget(this, node).ifPresent(target -> {
             var disk = target.disk();
-            disk.full(true);
-            context.recordStart(this, node.toString(), duration, () -> disk.full(false));
+            disk.setFull(true);
+            context.recordStart(this, node.toString(), duration, () -> disk.setFull(false));
         });
     }
 }

@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/** Picks the target and severity of a random fault. */
+/** The random choices from which a generator builds one fault: its nodes or links, its duration and its severity. */
 public final class FaultDraw {
     private static final double RATE_MIN = 0.001;
     private static final double RATE_MAX = 0.5;
@@ -27,35 +27,37 @@ public final class FaultDraw {
     private final Scenario scenario;
     private final Duration duration;
     private final Duration maxDuration;
-    private final Optional<NodeId> target;
+    private final Optional<NodeId> preferredTarget;
     private final Randomness random;
-    private final List<NodeId> nodes;
+    /** The nodes that the fault may target. Each process is represented by its first node. */
+    private final List<NodeId> candidateNodes;
 
     /**
      * Creates the source of random values for one fault.
      *
+     * @param at the start time of the fault
      * @param duration the duration chosen for the fault
-     * @param maxDuration the maximum duration that fits into the fault window
-     * @param target the node to target, if the fault can
+     * @param maxDuration the longest duration that the fault may have instead
+     * @param preferredTarget the preferred target, which is ignored unless it is the first node of a candidate process
      */
     public FaultDraw(
             Scenario scenario,
             Duration at,
             Duration duration,
             Duration maxDuration,
-            Optional<NodeId> target,
+            Optional<NodeId> preferredTarget,
             Randomness random) {
         this.scenario = scenario;
         this.duration = duration;
         this.maxDuration = maxDuration;
-        this.target = target;
+        this.preferredTarget = preferredTarget;
         this.random = random;
         var liveNodes = liveNodesAt(scenario, at);
         // A link needs two ends, even if one of them is dead.
-        this.nodes = scenario.processes().firstNodes(liveNodes.size() < 2 ? scenario.nodes() : liveNodes);
+        this.candidateNodes = scenario.processes().firstNodes(liveNodes.size() < 2 ? scenario.nodes() : liveNodes);
     }
 
-    /** Returns the nodes, without those that have crashed for good by the given time. */
+    /** Returns the nodes, without those that have crashed permanently by the given time. */
     private static List<NodeId> liveNodesAt(Scenario scenario, Duration time) {
         var liveNodes = new ArrayList<>(scenario.nodes());
         var steps = new StepOrder(scenario.timeline()).withKnownTimes();
@@ -64,15 +66,13 @@ public final class FaultDraw {
             if (hasStarted
                     && step.action() instanceof Crash crash
                     && crash.restartAfter().isEmpty()) {
-                crash.nodes().stream()
-                        .filter(node -> !isBroughtBack(node, steps))
-                        .forEach(liveNodes::remove);
+                liveNodes.removeIf(node -> crash.nodes().contains(node) && !isRestartedOrReplaced(node, steps));
             }
         }
         return liveNodes;
     }
 
-    private static boolean isBroughtBack(NodeId node, List<Step> steps) {
+    private static boolean isRestartedOrReplaced(NodeId node, List<Step> steps) {
         return steps.stream()
                 .anyMatch(step -> OperatorAction.matches(step, OperationKind.REPLACE, node)
                         || step.action().equals(new Start(node)));
@@ -86,15 +86,20 @@ public final class FaultDraw {
         return random.pick(choices);
     }
 
-    Duration time() {
+    /** Returns the chosen duration, for a kind of fault that must have one. */
+    Duration requiredDuration() {
         return duration;
     }
 
+    /** Returns the chosen duration in the form that most fault constructors take. The result is never empty. */
     Optional<Duration> duration() {
         return Optional.of(duration);
     }
 
-    /** Returns the maximum duration, for a fault that would have no effect if it were short. */
+    /**
+     * Returns the maximum duration, for a fault that would have no effect if it were short. Like {@link #duration()},
+     * the result is never empty.
+     */
     Optional<Duration> maxDuration() {
         return Optional.of(maxDuration);
     }
@@ -105,35 +110,35 @@ public final class FaultDraw {
     }
 
     Model.Disk disk(NodeId node) {
-        return scenario.model().of(node, scenario.locations().get(node)).disk();
+        return scenario.model().forNode(node, scenario.locations().get(node)).disk();
     }
 
-    NodeId node() {
-        return shuffledNodes().get(0);
+    NodeId pickNode() {
+        return shuffleNodes().get(0);
     }
 
-    /** Returns all nodes in random order. The target comes first. */
-    private List<NodeId> shuffledNodes() {
-        var shuffledNodes = new ArrayList<>(nodes);
+    /** Returns the candidate nodes in random order, except that the preferred target comes first. */
+    private List<NodeId> shuffleNodes() {
+        var shuffledNodes = new ArrayList<>(candidateNodes);
         random.shuffle(shuffledNodes);
-        if (target.isPresent() && shuffledNodes.contains(target.get())) {
-            shuffledNodes.remove(target.get());
-            shuffledNodes.add(0, target.get());
+        if (preferredTarget.isPresent() && shuffledNodes.contains(preferredTarget.get())) {
+            shuffledNodes.remove(preferredTarget.get());
+            shuffledNodes.add(0, preferredTarget.get());
         }
         return shuffledNodes;
     }
 
     /**
-     * Picks one or more nodes to crash and restart. Excludes nodes that the timeline crashes permanently, removes or
-     * replaces.
+     * Picks one or more processes to crash and restart, and returns their nodes. Excludes nodes that the timeline
+     * crashes permanently, removes or replaces, so the result may be empty.
      */
-    List<NodeId> nodesToCrash() {
-        var candidates = shuffledNodes();
+    List<NodeId> pickNodesToCrash() {
+        var candidates = shuffleNodes();
         candidates.removeIf(this::staysDead);
         int count = candidates.isEmpty() || random.withProbability(SINGLE_CRASH_PROBABILITY)
                 ? 1
                 : 1 + random.nextInt(candidates.size());
-        return scenario.processes().sharedWith(candidates.subList(0, Math.min(count, candidates.size())));
+        return scenario.processes().nodesSharingProcess(candidates.subList(0, Math.min(count, candidates.size())));
     }
 
     private boolean staysDead(NodeId node) {
@@ -145,41 +150,44 @@ public final class FaultDraw {
             return crash.restartAfter().isEmpty() && crash.nodes().contains(node);
         }
         return action instanceof OperatorAction.Requested requested
-                && requested.request().dead().equals(Optional.of(node));
+                && requested.request().deadNode().equals(Optional.of(node));
     }
 
     /** Picks the links between two random groups of nodes, sometimes in one direction only. */
-    Links links() {
-        var split = FaultChoices.split(shuffledNodes(), random);
+    Links pickLinks() {
+        var split = FaultChoices.split(shuffleNodes(), random);
         return new Links(
                 List.of(
-                        scenario.processes().sharedWith(split.some()),
-                        scenario.processes().sharedWith(split.others())),
+                        scenario.processes().nodesSharingProcess(split.some()),
+                        scenario.processes().nodesSharingProcess(split.others())),
                 split.isOneWay());
     }
 
     /** Picks the link between two processes. */
-    Links link() {
-        var ends = shuffledNodes();
+    Links pickLink() {
+        var ends = shuffleNodes();
         return new Links(
                 List.of(
-                        scenario.processes().sharedWith(ends.get(0)),
-                        scenario.processes().sharedWith(ends.get(1))),
-                false);
+                        scenario.processes().nodesSharingProcess(ends.get(0)),
+                        scenario.processes().nodesSharingProcess(ends.get(1))),
+                /* oneWay= */ false);
     }
 
     /** Picks a type of message that the scenario sends. Returns empty if none is suitable. */
-    Optional<Verb> verb(Predicate<Verb> isSuitable) {
+    Optional<Verb> pickVerb(Predicate<Verb> isSuitable) {
         var verbs = Verb.randomTargets(scenario).stream().filter(isSuitable).toList();
         return verbs.isEmpty() ? Optional.empty() : Optional.of(random.pick(verbs));
     }
 
-    Links nodeOrLinks() {
-        return nextBoolean() ? new Links(List.of(scenario.processes().sharedWith(node())), false) : links();
+    /** Picks either all links of one process, or the links between two groups of nodes. */
+    Links pickNodeOrLinks() {
+        return nextBoolean()
+                ? new Links(List.of(scenario.processes().nodesSharingProcess(pickNode())), /* oneWay= */ false)
+                : pickLinks();
     }
 
-    Links linksOrAll() {
-        return nextBoolean() ? Links.ALL : links();
+    Links pickLinksOrAll() {
+        return nextBoolean() ? Links.ALL : pickLinks();
     }
 
     /** Returns true or false with equal probability. */
@@ -188,12 +196,12 @@ public final class FaultDraw {
     }
 
     /** Picks the fraction of affected messages from a log-uniform distribution. */
-    double rate() {
-        return between(RATE_MIN, RATE_MAX);
+    double pickRate() {
+        return pickLogUniform(RATE_MIN, RATE_MAX);
     }
 
     /** Picks a value from a log-uniform distribution, rounded to two significant digits. */
-    double between(double min, double max) {
+    double pickLogUniform(double min, double max) {
         double value = FaultChoices.logUniform(min, max, random);
         return new BigDecimal(value).round(new MathContext(2)).doubleValue();
     }

@@ -14,7 +14,7 @@ final class FaultKeys {
     static final FormKey<NodeId> NODE = FormKey.required("node", KeyType.NODE.withSchema("nodes"), "use node: n3");
 
     /** The time for which a fault lasts. */
-    static final KeyType<Duration> DURATION = KeyType.TIME.where(
+    static final KeyType<Duration> DURATION = KeyType.TIME.withConstraint(
             time -> !time.isZero(), "the duration of a fault must be positive", "use for: 25s, or omit the key");
 
     static final FormKey<Optional<Duration>> FOR = FormKey.optional("for", DURATION);

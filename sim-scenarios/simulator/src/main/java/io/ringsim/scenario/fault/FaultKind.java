@@ -11,7 +11,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The definition of one kind of fault: its scenario file syntax and its random generator.
  *
- * @param form its keys, excluding those common to all steps, or null if the name is only that of a generator
+ * @param form the keys of the fault, excluding those common to all steps; null for a kind that only names a generator,
+ *     such as {@code message-loss}, and so cannot be a step of a timeline
  * @param generator the generator of a random fault, or null if this kind is never generated
  * @param scope what the key {@code node} selects
  */
@@ -26,12 +27,12 @@ record FaultKind<F extends Fault>(
         this(name, type, form, generator, Faults.Scope.NODE);
     }
 
-    /** Returns the keys of a kind that is a step. */
-    Form<F> keys() {
+    /** Returns the form, which must not be null. */
+    Form<F> requireForm() {
         return Objects.requireNonNull(form);
     }
 
     void write(Fault fault, InlineYaml step) {
-        keys().write(type.cast(fault), step);
+        requireForm().write(type.cast(fault), step);
     }
 }

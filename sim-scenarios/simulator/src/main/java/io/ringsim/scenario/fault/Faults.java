@@ -21,7 +21,10 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** The registry of all fault kinds, keyed by their names in scenario files. */
+/**
+ * The registry of all fault kinds, keyed by their names in scenario files. It parses, writes and generates a fault by
+ * delegating to the {@link FaultKind} of that name.
+ */
 public final class Faults {
     private static final Map<String, FaultKind<?>> KINDS = new LinkedHashMap<>();
     private static final Map<String, Function<FaultDraw, Optional<? extends Fault>>> GENERATORS = new LinkedHashMap<>();
@@ -42,9 +45,9 @@ public final class Faults {
                         MessageFault.Kind.REORDER.definition(),
                         MessageFault.Kind.DUPLICATE.definition(),
                         MessageFault.Kind.CORRUPT.definition(),
-                        MessageFault.Kind.LOSS.withSelector(),
-                        MessageFault.Kind.DELAY.withSelector(),
-                        MessageFault.Kind.DUPLICATE.withSelector(),
+                        MessageFault.Kind.LOSS.selectorDefinition(),
+                        MessageFault.Kind.DELAY.selectorDefinition(),
+                        MessageFault.Kind.DUPLICATE.selectorDefinition(),
                         BandwidthLimit.KIND,
                         ConnectionReset.KIND,
                         Heal.KIND,
@@ -54,20 +57,22 @@ public final class Faults {
                         StuckDiskCrash.KIND,
                         DiskFull.KIND,
                         ClockSkew.KIND)
-                .forEach(kind -> {
-                    if (kind.form() != null) {
-                        KINDS.put(kind.name(), kind);
-                    }
-                    if (kind.generator() != null) {
-                        GENERATORS.put(kind.name(), kind.generator()::apply);
-                    }
-                });
+                .forEach(Faults::register);
     }
 
     public static final PluginKind<FaultPlugin> PLUGINS =
             new PluginKind<>("fault", FaultPlugin.class, List.of(), List.copyOf(KINDS.keySet()));
 
     private Faults() {}
+
+    private static void register(FaultKind<?> kind) {
+        if (kind.form() != null) {
+            KINDS.put(kind.name(), kind);
+        }
+        if (kind.generator() != null) {
+            GENERATORS.put(kind.name(), kind.generator()::apply);
+        }
+    }
 
     /** Returns the names of the kinds that can be generated randomly. */
     public static List<String> randomKinds() {
@@ -86,24 +91,25 @@ public final class Faults {
     }
 
     /**
-     * Generates a loss or delay of one step of a protocol.
+     * Generates a loss or delay of all or most messages of one of the verbs. A loss is twice as likely as a delay.
      *
-     * @param kinds the allowed kinds of random fault
-     * @return empty if they have no such fault, or if the scenario sends none of the verbs
+     * @param kinds the names of the random fault kinds that the scenario allows
+     * @return empty if neither {@code message-loss} nor {@code message-delay} is allowed, if the scenario sends none of
+     *     the verbs, or if its membership protocol does not support the fault
      */
     public static Optional<Fault> generateLasting(List<Verb> verbs, List<String> kinds, FaultDraw faultDraw) {
         var allowedKinds = Stream.of(MessageFault.Kind.LOSS, MessageFault.Kind.LOSS, MessageFault.Kind.DELAY)
-                .filter(kind -> kinds.contains(kind.withSelector().name()))
+                .filter(kind -> kinds.contains(kind.selectorDefinition().name()))
                 .toList();
         return faultDraw
-                .verb(verb -> verbs.contains(verb) && !allowedKinds.isEmpty())
+                .pickVerb(verb -> verbs.contains(verb) && !allowedKinds.isEmpty())
                 .<Fault>map(verb -> faultDraw.pick(allowedKinds).generateLasting(verb, faultDraw))
                 .filter(fault -> fault.unmetNeed(faultDraw.membership()).isEmpty());
     }
 
-    /** Generates a partition of the link between two processes, which both still reach all others. */
+    /** Generates a partition between two processes. Both can still reach all other processes. */
     public static Fault generateBrokenLink(FaultDraw faultDraw) {
-        return new LinkOutage(LinkOutage.Kind.PARTITION, faultDraw.link(), faultDraw.duration());
+        return new LinkOutage(LinkOutage.Kind.PARTITION, faultDraw.pickLink(), faultDraw.duration());
     }
 
     /** What the key {@code node} of a fault selects. A host runs all its nodes in one process. */
@@ -131,21 +137,26 @@ public final class Faults {
         return name.equals(Start.NAME) || name.equals(Crash.Kind.STOP.word()) ? "do" : "fault";
     }
 
+    /** Returns the names of the built-in faults and the fault plug-ins. */
     public static List<String> names() {
         return PLUGINS.names();
     }
 
     /** Returns the key schema of each kind by name, excluding the keys common to all steps. */
-    public static Map<String, MappingSchema> shapes() {
-        var shapes = new LinkedHashMap<String, MappingSchema>();
-        KINDS.values().forEach(kind -> shapes.put(kind.name(), kind.keys().schema()));
-        return shapes;
+    public static Map<String, MappingSchema> schemas() {
+        var schemasByName = new LinkedHashMap<String, MappingSchema>();
+        KINDS.values()
+                .forEach(kind ->
+                        schemasByName.put(kind.name(), kind.requireForm().schema()));
+        return schemasByName;
     }
 
     /** Parses a fault of the named kind. Reports errors and returns empty if its keys are invalid. */
     public static Optional<? extends Fault> read(String name, Keys step, ScenarioSymbols symbols) {
         var kind = KINDS.get(name);
-        return kind == null ? CustomFault.read(step, symbols) : kind.keys().read(step, symbols);
+        return kind == null
+                ? CustomFault.read(step, symbols)
+                : kind.requireForm().read(step, symbols);
     }
 
     /** Writes the keys of a fault, beginning with its name. */
@@ -159,7 +170,7 @@ public final class Faults {
     }
 
     /**
-     * Parses a step without a start time, as a plug-in writes it.
+     * Parses a step that has no start time, such as the text that a plug-in passes to {@code FaultContext.inject}.
      *
      * @throws IllegalArgumentException if the step is invalid
      */
@@ -176,9 +187,9 @@ public final class Faults {
             throw new IllegalArgumentException("invalid step " + text + ": " + need.reason() + "; " + need.remedy());
         }
         if (problems.hasErrors()) {
-            var first = problems.errors().get(0);
-            throw new IllegalArgumentException("invalid step " + text + ": " + first.what()
-                    + (first.remedy().isEmpty() ? "" : "; " + first.remedy()));
+            var firstError = problems.errors().get(0);
+            throw new IllegalArgumentException("invalid step " + text + ": " + firstError.what()
+                    + (firstError.remedy().isEmpty() ? "" : "; " + firstError.remedy()));
         }
         return fault.orElseThrow();
     }
@@ -188,13 +199,13 @@ public final class Faults {
         symbols.setModel(model);
         for (var node : ring.nodes()) {
             symbols.addNode(node.id(), step.place());
-            symbols.locate(node.id(), node.location());
+            symbols.setJoinerLocation(node.id(), node.location());
         }
         return symbols;
     }
 
     private static Optional<Fault> readImmediateStep(Keys step, ScenarioSymbols symbols) {
-        for (var key : step.present(List.of("at", "when"))) {
+        for (var key : step.presentKeys(List.of("at", "when"))) {
             step.error(key, key + " is not allowed", "use the delay");
         }
         Optional<Fault> fault = step.text(step.has("do") ? "do" : "fault").flatMap(name -> read(name, step, symbols));

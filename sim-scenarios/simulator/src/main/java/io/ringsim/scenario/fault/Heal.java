@@ -14,7 +14,10 @@ import java.util.Optional;
 public record Heal() implements Fault {
     static final String NAME = "heal";
     static final FaultKind<Heal> KIND = new FaultKind<>(
-            NAME, Heal.class, new Form.Builder<Heal>().build((keys, symbols) -> Optional.of(new Heal())), null);
+            NAME,
+            Heal.class,
+            new Form.Builder<Heal>().build((keys, symbols) -> Optional.of(new Heal())),
+            /* generator= */ null);
 
     @Override
     public String name() {
@@ -34,12 +37,12 @@ public record Heal() implements Fault {
     @Override
     public boolean ends(Fault other) {
         boolean stopsOrStartsNodes =
-                !other.crashed().isEmpty() || !other.restarted().isEmpty();
+                !other.crashedNodes().isEmpty() || !other.restartedNodes().isEmpty();
         return !stopsOrStartsNodes && !other.hasFixedDuration() && !equals(other);
     }
 
     @Override
     public void inject(InjectionContext context) {
-        context.end(this::ends);
+        context.endFaults(this::ends);
     }
 }

@@ -16,7 +16,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** The keys that select the {@link Links} of a fault. */
+/**
+ * The parser and writer of the keys that select the {@link Links} of a fault. Each {@code read} method returns empty
+ * after it has reported an error.
+ */
 record LinkKeys(Keys keys, ScenarioSymbols symbols) {
     private static final String BETWEEN_REMEDY = "use between: [n2, n7] or between: [[n1, n2], [n3, n4]]";
     private static final MappingSchema SIDES = MappingSchema.EMPTY.optionalKey("between", "groups");
@@ -29,18 +32,19 @@ record LinkKeys(Keys keys, ScenarioSymbols symbols) {
     private static final FormKey<List<NodeId>> TO = FormKey.optional("to", KeyType.NODES, List.of());
 
     /** The links between groups of nodes. */
-    static final Form<Links> SOME = form(SIDES.requiredKey("between", "groups").and(ONE_WAY), LinkKeys::links);
+    static final Form<Links> BETWEEN_GROUPS =
+            form(SIDES.requiredKey("between", "groups").and(ONE_WAY), LinkKeys::readBetween);
 
     /** The links between groups of nodes, or those of one node. */
-    static final Form<Links> OF_NODE_OR_SOME = form(NODE_OR_SIDES.and(ONE_WAY), LinkKeys::readNodeOrLinks);
+    static final Form<Links> NODE_OR_GROUPS = form(NODE_OR_SIDES.and(ONE_WAY), LinkKeys::readNodeOrLinks);
 
-    /** Like {@link #OF_NODE_OR_SOME}, for a fault that rejects {@code one_way}. */
-    static final Form<Links> BOTH_WAYS = form(NODE_OR_SIDES, LinkKeys::readNodeOrLinks);
+    /** Like {@link #NODE_OR_GROUPS}, for a fault that rejects {@code one_way}. */
+    static final Form<Links> NODE_OR_GROUPS_BOTH_WAYS = form(NODE_OR_SIDES, LinkKeys::readNodeOrLinks);
 
     /** The links between groups of nodes, or from senders to receivers. The default is all links. */
-    static final Form<Links> ANY = form(
+    static final Form<Links> ALL_BY_DEFAULT = form(
                     SIDES.and(ONE_WAY).and(FROM.schema()).and(TO.schema()), LinkKeys::readLinksOrAll)
-            .where("{ \"not\": { \"allOf\": [ %s, %s ] } }"
+            .withSchemaRule("{ \"not\": { \"allOf\": [ %s, %s ] } }"
                     .formatted(MappingSchema.anyOf("from", "to"), MappingSchema.anyOf("between", "one_way")));
 
     private static Form<Links> form(MappingSchema schema, Function<LinkKeys, Optional<Links>> reader) {
@@ -49,7 +53,7 @@ record LinkKeys(Keys keys, ScenarioSymbols symbols) {
 
     private static void write(Links links, InlineYaml step) {
         var groups = links.groups();
-        if (links.oneWay() && (links.hasAnyNode() || !Collections.disjoint(groups.get(0), groups.get(1)))) {
+        if (links.oneWay() && needsFromAndTo(links)) {
             FROM.write(groups.get(0), step);
             TO.write(groups.get(1), step);
             return;
@@ -59,20 +63,28 @@ record LinkKeys(Keys keys, ScenarioSymbols symbols) {
         } else if (!groups.isEmpty()) {
             step.put(
                     "between",
-                    YamlText.list(2, groups.stream().map(KeyType::list).toList()));
+                    YamlText.list(
+                            /* depth= */ 2,
+                            groups.stream().map(KeyType::formatNodes).toList()));
         }
         if (links.oneWay()) {
             step.put("one_way", "true");
         }
     }
 
+    /** Returns whether {@code between:} cannot express one-way links, because a side is any node or the sides overlap. */
+    private static boolean needsFromAndTo(Links links) {
+        return links.hasWildcardGroup()
+                || !Collections.disjoint(links.groups().get(0), links.groups().get(1));
+    }
+
     /** Parses {@code between:}, or {@code from:} and {@code to:}. Returns all links if none is given. */
     private Optional<Links> readLinksOrAll() {
-        var sideKeys = keys.present(List.of("between", "one_way"));
-        var endpointKeys = keys.present(List.of("from", "to"));
+        var sideKeys = keys.presentKeys(List.of("between", "one_way"));
+        var endpointKeys = keys.presentKeys(List.of("from", "to"));
         if (endpointKeys.isEmpty()) {
             boolean isAll = !keys.has("between") && !keys.bool("one_way").orElse(false);
-            return isAll ? Optional.of(Links.ALL) : links();
+            return isAll ? Optional.of(Links.ALL) : readBetween();
         }
         if (!sideKeys.isEmpty()) {
             keys.error(
@@ -80,36 +92,44 @@ record LinkKeys(Keys keys, ScenarioSymbols symbols) {
                     "use from: n2, to: n7 or between: [n2, n7]");
             return Optional.empty();
         }
-        var to = TO.get(keys, symbols);
-        var from = FROM.get(keys, symbols);
+        var to = TO.readOrDefault(keys, symbols);
+        var from = FROM.readOrDefault(keys, symbols);
         if (from.equals(to) && from.size() == 1) {
             keys.error("to", "a node sends no messages to itself", "use different nodes in from and to");
             return Optional.empty();
         }
         var links = Links.fromTo(from, to);
-        return requireWholeHosts(endpointKeys.get(0), links.groups()) ? Optional.of(links) : Optional.empty();
+        return checkWholeHosts(endpointKeys.get(0), links.groups()) ? Optional.of(links) : Optional.empty();
     }
 
-    /** Reports a group that splits a host. Only a fault with a {@link MessageSelector} can tell its nodes apart. */
-    private boolean requireWholeHosts(String key, List<List<NodeId>> groups) {
+    /**
+     * Returns whether all groups consist of whole hosts, and reports an error if not. A fault with a {@link
+     * MessageSelector} may split a host, because it acts on individual messages instead of the host's links.
+     */
+    private boolean checkWholeHosts(String key, List<List<NodeId>> groups) {
         var partialGroup = groups.stream()
-                .filter(group -> keys.peek("message").isEmpty()
-                        && !group.containsAll(symbols.processes().sharedWith(group)))
+                .filter(group ->
+                        !hasSelector() && !group.containsAll(symbols.processes().nodesSharingProcess(group)))
                 .findFirst();
         partialGroup.ifPresent(group -> keys.error(
                 key,
                 "the nodes of a host share its links, but " + group + " has only some of them",
-                "name whole hosts, such as " + symbols.processes().sharedWith(group) + ", or a rack"));
+                "name whole hosts, such as " + symbols.processes().nodesSharingProcess(group) + ", or a rack"));
         return partialGroup.isEmpty();
+    }
+
+    private boolean hasSelector() {
+        return keys.peek("message").isPresent();
     }
 
     /** Parses {@code node:} or {@code between:}, one of which is required. */
     private Optional<Links> readNodeOrLinks() {
-        var sideKeys = keys.present(List.of("between", "one_way"));
-        if (!keys.has("node") && keys.misspelled(List.of("between")).isPresent()) {
+        var sideKeys = keys.presentKeys(List.of("between", "one_way"));
+        if (!keys.has("node") && keys.findMisspelled(List.of("between")).isPresent()) {
             return Optional.empty(); // reported as an unknown key
         }
-        if (keys.has("node") == !sideKeys.isEmpty()) {
+        boolean hasSides = !sideKeys.isEmpty();
+        if (keys.has("node") == hasSides) { // both or neither
             keys.error(
                     sideKeys.isEmpty()
                             ? "the step does not specify the affected links"
@@ -117,27 +137,28 @@ record LinkKeys(Keys keys, ScenarioSymbols symbols) {
                     "use node: n3 or between: [n2, n7]");
             return Optional.empty();
         }
-        return sideKeys.isEmpty()
-                ? FaultKeys.NODE
-                        .read(keys, symbols)
-                        .map(node -> new Links(List.of(symbols.processes().sharedWith(node)), false))
-                : links();
+        if (hasSides) {
+            return readBetween();
+        }
+        return FaultKeys.NODE
+                .read(keys, symbols)
+                .map(node -> new Links(List.of(symbols.processes().nodesSharingProcess(node)), /* oneWay= */ false));
     }
 
     /** Parses {@code between:}, which is required. */
-    private Optional<Links> links() {
+    private Optional<Links> readBetween() {
         boolean oneWay = keys.bool("one_way").orElse(false);
         return keys.require("between", BETWEEN_REMEDY)
-                ? groups("between").flatMap(groups -> links("between", groups, oneWay))
+                ? readGroups("between").flatMap(groups -> validateSides("between", groups, oneWay))
                 : Optional.empty();
     }
 
-    private Optional<Links> links(String key, List<List<NodeId>> groups, boolean oneWay) {
+    private Optional<Links> validateSides(String key, List<List<NodeId>> groups, boolean oneWay) {
         if (groups.size() < 2 || groups.stream().anyMatch(List::isEmpty)) {
             keys.error(key, "between needs two or more sides", BETWEEN_REMEDY);
             return Optional.empty();
         }
-        if (!requireWholeHosts(key, groups)) {
+        if (!checkWholeHosts(key, groups)) {
             return Optional.empty();
         }
         if (oneWay && groups.size() != 2) {
@@ -147,41 +168,45 @@ record LinkKeys(Keys keys, ScenarioSymbols symbols) {
         return Optional.of(new Links(groups, oneWay));
     }
 
-    /** Parses the node groups, where {@code all} means all other nodes. Reports errors and returns empty if a node is unknown. */
-    private Optional<List<List<NodeId>>> groups(String key) {
+    /**
+     * Parses the groups of {@code between:}. The group {@code all} stands for the nodes that no other group lists.
+     * Returns empty if a node is unknown.
+     */
+    private Optional<List<List<NodeId>>> readGroups(String key) {
         var groups = new ArrayList<List<NodeId>>();
         var listedNodes = new ArrayList<NodeId>();
-        boolean allKnown = true;
-        int allIndex = -1;
+        boolean areAllNodesKnown = true;
+        int indexOfAllGroup = -1;
         for (Yaml item : keys.list(key)) {
             var group = new ArrayList<NodeId>();
-            if (allIndex < 0 && isAll(item)) {
-                allIndex = groups.size();
+            if (indexOfAllGroup < 0 && isAll(item)) {
+                indexOfAllGroup = groups.size();
                 groups.add(group);
                 continue;
             }
             for (Yaml member : Keys.items(item, key, symbols.problems())) {
-                var nodes = symbols.target(member, key);
-                allKnown &= !nodes.isEmpty();
-                nodes.stream()
-                        .filter(listedNodes::contains)
-                        .findFirst()
-                        .ifPresent(id -> symbols.problems()
-                                .error(member.place(), id + " is listed twice", "put each node on one side"));
+                var nodes = symbols.resolveTarget(member, key);
+                areAllNodesKnown &= !nodes.isEmpty();
+                Optional<NodeId> duplicate =
+                        nodes.stream().filter(listedNodes::contains).findFirst();
+                if (duplicate.isPresent()) {
+                    symbols.problems()
+                            .error(member.place(), duplicate.get() + " is listed twice", "put each node on one side");
+                }
                 listedNodes.addAll(nodes);
                 group.addAll(nodes);
             }
             groups.add(group);
         }
 
-        if (allIndex >= 0) {
+        if (indexOfAllGroup >= 0) {
             groups.set(
-                    allIndex,
+                    indexOfAllGroup,
                     symbols.locations().keySet().stream()
                             .filter(node -> !listedNodes.contains(node))
                             .toList());
         }
-        return allKnown ? Optional.of(groups) : Optional.empty();
+        return areAllNodesKnown ? Optional.of(groups) : Optional.empty();
     }
 
     private boolean isAll(Yaml item) {

@@ -28,13 +28,13 @@ public record LinkOutage(Kind kind, Links links, Optional<Duration> duration) im
         FaultKind<LinkOutage> definition() {
             var form = Form.of(
                     (links, duration) -> new LinkOutage(this, links, duration),
-                    LinkKeys.SOME.from(LinkOutage::links),
-                    FOR.from(LinkOutage::duration));
+                    LinkKeys.BETWEEN_GROUPS.asField(LinkOutage::links),
+                    FOR.asField(LinkOutage::duration));
             return new FaultKind<>(word(), LinkOutage.class, form, this::generate);
         }
 
         private Optional<LinkOutage> generate(FaultDraw faultDraw) {
-            return Optional.of(new LinkOutage(this, faultDraw.links(), faultDraw.duration()));
+            return Optional.of(new LinkOutage(this, faultDraw.pickLinks(), faultDraw.duration()));
         }
     }
 
@@ -50,11 +50,12 @@ public record LinkOutage(Kind kind, Links links, Optional<Duration> duration) im
 
     @Override
     public List<Fault> shrinkCandidates() {
-        return FaultShrinker.of(links, duration, (fewer, time) -> new LinkOutage(kind, fewer, time));
+        return FaultShrinker.shrinkLinkFault(
+                links, duration, (fewerLinks, time) -> new LinkOutage(kind, fewerLinks, time));
     }
 
     @Override
-    public Fault lasting(Duration time) {
+    public Fault withDuration(Duration time) {
         return new LinkOutage(kind, links, Optional.of(time));
     }
 

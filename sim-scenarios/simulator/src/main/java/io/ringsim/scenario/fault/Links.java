@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
  * @param oneWay whether only the direction from the first group to the second is affected
  */
 public record Links(List<List<NodeId>> groups, boolean oneWay) {
-    public static final Links ALL = new Links(List.of(), false);
+    public static final Links ALL = new Links(List.of(), /* oneWay= */ false);
 
     public Links {
         groups = groups.stream().map(List::copyOf).toList();
@@ -26,16 +26,18 @@ public record Links(List<List<NodeId>> groups, boolean oneWay) {
 
     /** Returns the links from some senders to some receivers. An empty list means any node. */
     public static Links fromTo(List<NodeId> from, List<NodeId> to) {
-        return from.isEmpty() && to.isEmpty() ? ALL : new Links(List.of(from, to), true);
+        return from.isEmpty() && to.isEmpty() ? ALL : new Links(List.of(from, to), /* oneWay= */ true);
     }
 
-    boolean hasAnyNode() {
+    /** Returns whether one of the groups is empty, and so stands for any node. */
+    boolean hasWildcardGroup() {
         return groups.contains(List.<NodeId>of());
     }
 
+    /** Returns the target of a fault on these links. With a wildcard group, the target is just the named nodes. */
     FaultTarget target() {
         var target = new FaultTarget(groups, oneWay);
-        return hasAnyNode() ? FaultTarget.of(target.nodes()) : target;
+        return hasWildcardGroup() ? FaultTarget.of(target.nodes()) : target;
     }
 
     /** Returns the links of each direction: out of and into a single group, or from each group to each other group. */
@@ -56,7 +58,7 @@ public record Links(List<List<NodeId>> groups, boolean oneWay) {
         if (groups.size() == 1) {
             return LinkSet.around(groups.get(0));
         }
-        return hasAnyNode()
+        return hasWildcardGroup()
                 ? (from, to) -> groups.get(0).contains(from) || groups.get(1).contains(to)
                 : target().links();
     }
@@ -64,16 +66,16 @@ public record Links(List<List<NodeId>> groups, boolean oneWay) {
     /** Formats the groups for reports: {@code n1, n2 | n3}. */
     @Override
     public String toString() {
-        if (hasAnyNode()) {
-            return (groups.get(0).isEmpty() ? "the links to " : "the links from ") + names(target().nodes());
+        if (hasWildcardGroup()) {
+            return (groups.get(0).isEmpty() ? "the links to " : "the links from ") + formatNames(target().nodes());
         }
         if (groups.isEmpty()) {
             return "every link";
         }
-        return groups.stream().map(Links::names).collect(Collectors.joining(oneWay ? " -> " : " | "));
+        return groups.stream().map(Links::formatNames).collect(Collectors.joining(oneWay ? " -> " : " | "));
     }
 
-    private static String names(List<NodeId> nodes) {
+    private static String formatNames(List<NodeId> nodes) {
         return nodes.stream().map(NodeId::value).collect(Collectors.joining(", "));
     }
 }

@@ -13,6 +13,7 @@ import io.ringsim.scenario.InjectionContext;
 import io.ringsim.scenario.syntax.Form;
 import io.ringsim.scenario.syntax.FormKey;
 import io.ringsim.scenario.syntax.KeyType;
+import io.ringsim.yaml.Keys;
 import io.ringsim.yaml.MappingSchema;
 import java.time.Duration;
 import java.util.List;
@@ -21,7 +22,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * A fault that affects messages on some links. Without a selector it acts on their packets, below TCP.
+ * A fault that affects messages on some links. With a {@link MessageSelector}, the fault acts on whole messages of one
+ * type. Without a selector, it acts on the packets of the links, below TCP.
  *
  * @param rate the fraction of the messages that is affected, from 0 to 1; 1 for {@link Kind#DELAY}
  * @param delay the one-way latency of the links, or the additional delay of selected messages; zero unless the kind is
@@ -36,20 +38,21 @@ public record MessageFault(
         Optional<Duration> duration)
         implements Fault {
     private static final Form.Field<MessageFault, Optional<MessageSelector>> SELECTOR =
-            MessageSelector.FORM.from(MessageFault::selector);
-    private static final Form.Field<MessageFault, Links> LINKS = LinkKeys.ANY.from(MessageFault::links);
-    private static final Form.Field<MessageFault, Optional<Duration>> TIME = FOR.from(MessageFault::duration);
+            MessageSelector.FORM.asField(MessageFault::selector);
+    private static final Form.Field<MessageFault, Links> LINKS = LinkKeys.ALL_BY_DEFAULT.asField(MessageFault::links);
+    private static final Form.Field<MessageFault, Optional<Duration>> DURATION_FIELD =
+            FOR.asField(MessageFault::duration);
     private static final double CORRUPTION_RATE_MIN = 0.05;
     private static final double CORRUPTION_RATE_MAX = 0.9;
     private static final double DELAY_MILLIS_MIN = 5;
     private static final double DELAY_MILLIS_MAX = 5_000;
     private static final double SELECTED_DELAY_MILLIS_MAX = 15_000;
-    private static final double NEXT_MAX = 20;
+    private static final double MESSAGE_COUNT_MAX = 20;
     private static final double LASTING_RATE_MIN = 0.5;
     private static final double LASTING_DELAY_MILLIS_MIN = 100;
     private static final double LASTING_DELAY_DIVISOR = 6;
 
-    /** The effect on a message. */
+    /** The effect on a message. Each kind also defines its keys in scenario files, and generates its random faults. */
     public enum Kind {
         /** The message is lost. */
         LOSS("loss", Impact.LOSS),
@@ -82,68 +85,80 @@ public record MessageFault(
         private Form<MessageFault> rateForm() {
             return Form.of(
                     (rate, links, time) -> new MessageFault(this, links, Optional.empty(), rate, Duration.ZERO, time),
-                    FormKey.required("rate", KeyType.SHARE, "use rate: 1%").from(MessageFault::rate),
+                    FormKey.required("rate", KeyType.SHARE, "use rate: 1%").asField(MessageFault::rate),
                     LINKS,
-                    TIME);
+                    DURATION_FIELD);
         }
 
-        /** With a selector, the rate is optional. */
+        /** Returns the form of a fault that needs a selector, a rate, or both. The rate defaults to 100%. */
         private Form<MessageFault> selectorOrRateForm() {
             Form<MessageFault> form = Form.of(
                     (selector, rate, links, time) ->
                             new MessageFault(this, links, selector, rate.orElse(1.0), Duration.ZERO, time),
                     SELECTOR,
-                    FormKey.optional("rate", KeyType.SHARE).from(MessageFault::writtenRate),
+                    FormKey.optional("rate", KeyType.SHARE).asField(MessageFault::rateToWrite),
                     LINKS,
-                    TIME);
-            return form.where(MappingSchema.anyOf("rate", "message")).checking(step -> {
-                if (!MessageSelector.isIn(step)) {
-                    step.require("rate", "use rate: 1%");
-                }
-            });
+                    DURATION_FIELD);
+            return form.withSchemaRule(MappingSchema.anyOf("rate", "message")).withCheck(Kind::requireRateOrSelector);
+        }
+
+        private static void requireRateOrSelector(Keys step) {
+            if (!MessageSelector.isPresentIn(step)) {
+                step.require("rate", "use rate: 1%");
+            }
         }
 
         private Form<MessageFault> latencyForm() {
             Form<MessageFault> form = Form.of(
-                    (selector, delay, links, time) -> new MessageFault(this, links, selector, 1, delay, time),
+                    (selector, delay, links, time) ->
+                            new MessageFault(this, links, selector, /* rate= */ 1, delay, time),
                     SELECTOR,
                     FormKey.required("latency", KeyType.TIME, "use latency: 200ms")
-                            .from(MessageFault::delay),
+                            .asField(MessageFault::delay),
                     LINKS,
-                    TIME);
-            return form.checking(step -> {
-                if (MessageSelector.isIn(step)
-                        && step.read("latency", Units::time)
-                                .filter(Duration::isZero)
-                                .isPresent()) {
-                    step.error("latency", "the delay of a message must be positive", "use latency: 2s");
-                }
-            });
+                    DURATION_FIELD);
+            return form.withCheck(Kind::requirePositiveDelay);
+        }
+
+        /** A latency of zero is valid for links, but as the additional delay of selected messages it has no effect. */
+        private static void requirePositiveDelay(Keys step) {
+            if (MessageSelector.isPresentIn(step)
+                    && step.read("latency", Units::time)
+                            .filter(Duration::isZero)
+                            .isPresent()) {
+                step.error("latency", "the delay of a message must be positive", "use latency: 2s");
+            }
         }
 
         /** Returns the definition of the random faults of this kind that have a selector. */
-        FaultKind<MessageFault> withSelector() {
-            return new FaultKind<>("message-" + word, MessageFault.class, null, this::generateSelected);
+        FaultKind<MessageFault> selectorDefinition() {
+            return new FaultKind<>("message-" + word, MessageFault.class, /* form= */ null, this::generateSelected);
         }
 
-        /** Few messages carry file content, so corruption needs a high rate and a long time to hit any. */
+        /**
+         * Generates a fault without a selector. Few messages carry file content, so a corruption gets a high rate and
+         * the maximum duration.
+         */
         private Optional<MessageFault> generate(FaultDraw faultDraw) {
-            var delay = delay(faultDraw, DELAY_MILLIS_MAX);
-            var links = faultDraw.linksOrAll();
+            var delay = pickDelay(faultDraw, DELAY_MILLIS_MIN, DELAY_MILLIS_MAX);
+            var links = faultDraw.pickLinksOrAll();
             double rate = switch (this) {
                 case DELAY -> 1;
-                case CORRUPT -> faultDraw.between(CORRUPTION_RATE_MIN, CORRUPTION_RATE_MAX);
-                case LOSS, REORDER, DUPLICATE -> faultDraw.rate();
+                case CORRUPT -> faultDraw.pickLogUniform(CORRUPTION_RATE_MIN, CORRUPTION_RATE_MAX);
+                case LOSS, REORDER, DUPLICATE -> faultDraw.pickRate();
             };
             var duration = this == CORRUPT ? faultDraw.maxDuration() : faultDraw.duration();
             return Optional.of(new MessageFault(this, links, Optional.empty(), rate, delay, duration));
         }
 
         private Optional<MessageFault> generateSelected(FaultDraw faultDraw) {
-            return faultDraw.verb(this::canTarget).map(verb -> generateFor(verb, faultDraw));
+            return faultDraw.pickVerb(this::canTarget).map(verb -> generateFor(verb, faultDraw));
         }
 
-        /** A stream session has its own TCP connection, which neither loses nor repeats a message without ending the session. */
+        /**
+         * Returns whether a random fault of this kind may select the verb. Stream messages may only be delayed, because
+         * the TCP connection of a session neither loses nor repeats a message. Only idempotent verbs may be duplicated.
+         */
         private boolean canTarget(Verb verb) {
             if (verb.isStreaming()) {
                 return this == DELAY;
@@ -151,32 +166,36 @@ public record MessageFault(
             return this == DELAY || this == LOSS || verb.isIdempotent();
         }
 
-        /** A fault on the next few messages gets the longest possible time to match them. */
+        /**
+         * Generates a fault on the messages of one verb: those that one node sends, those that it receives, or all of
+         * them. Half of the faults affect only the next few messages, and get the maximum duration in which to match
+         * them.
+         */
         private MessageFault generateFor(Verb verb, FaultDraw faultDraw) {
-            List<NodeId> singleNode = List.of(faultDraw.node());
+            List<NodeId> singleNode = List.of(faultDraw.pickNode());
             List<NodeId> endpoints = faultDraw.nextBoolean() ? singleNode : List.of();
             var links =
                     faultDraw.nextBoolean() ? Links.fromTo(endpoints, List.of()) : Links.fromTo(List.of(), endpoints);
 
             boolean isCounted = faultDraw.nextBoolean();
-            var delay = delay(faultDraw, SELECTED_DELAY_MILLIS_MAX);
-            Optional<Integer> next = isCounted ? Optional.of((int) faultDraw.between(1, NEXT_MAX)) : Optional.empty();
+            var delay = pickDelay(faultDraw, DELAY_MILLIS_MIN, SELECTED_DELAY_MILLIS_MAX);
+            Optional<Integer> messageCount =
+                    isCounted ? Optional.of((int) faultDraw.pickLogUniform(1, MESSAGE_COUNT_MAX)) : Optional.empty();
             var duration = isCounted ? faultDraw.maxDuration() : faultDraw.duration();
-            return new MessageFault(this, links, Optional.of(new MessageSelector(verb, next)), 1, delay, duration);
+            return new MessageFault(
+                    this, links, Optional.of(new MessageSelector(verb, messageCount)), /* rate= */ 1, delay, duration);
         }
 
         /** Returns a fault on all messages of a type, or on a large share of them. */
         MessageFault generateLasting(Verb verb, FaultDraw faultDraw) {
-            var links = Links.fromTo(
-                    List.of(),
-                    verb == Verb.MUTATION || faultDraw.nextBoolean() ? List.of(faultDraw.node()) : List.of());
-            double rate = this == LOSS && verb.servesRequests() ? faultDraw.between(LASTING_RATE_MIN, 1) : 1;
-            // Most of the delayed messages arrive while the fault, and so the workload, still lasts.
-            double longest = Math.min(
+            boolean hasSingleReceiver = verb == Verb.MUTATION || faultDraw.nextBoolean();
+            var links = Links.fromTo(List.of(), hasSingleReceiver ? List.of(faultDraw.pickNode()) : List.of());
+            double rate = this == LOSS && verb.servesRequests() ? faultDraw.pickLogUniform(LASTING_RATE_MIN, 1) : 1;
+            // The delay is a small part of the duration, so that most delayed messages arrive before the fault ends.
+            double maxDelayMillis = Math.min(
                     DELAY_MILLIS_MAX,
-                    LASTING_DELAY_MILLIS_MIN + faultDraw.time().toMillis() / LASTING_DELAY_DIVISOR);
-            var delay =
-                    Duration.ofMillis(this == DELAY ? (long) faultDraw.between(LASTING_DELAY_MILLIS_MIN, longest) : 0);
+                    LASTING_DELAY_MILLIS_MIN + faultDraw.requiredDuration().toMillis() / LASTING_DELAY_DIVISOR);
+            var delay = pickDelay(faultDraw, LASTING_DELAY_MILLIS_MIN, maxDelayMillis);
             return new MessageFault(
                     this,
                     links,
@@ -186,8 +205,9 @@ public record MessageFault(
                     faultDraw.duration());
         }
 
-        private Duration delay(FaultDraw faultDraw, double millisMax) {
-            return Duration.ofMillis(this == DELAY ? (long) faultDraw.between(DELAY_MILLIS_MIN, millisMax) : 0);
+        /** Picks a delay for {@link #DELAY}. For any other kind, returns zero without consuming a random number. */
+        private Duration pickDelay(FaultDraw faultDraw, double minMillis, double maxMillis) {
+            return Duration.ofMillis(this == DELAY ? (long) faultDraw.pickLogUniform(minMillis, maxMillis) : 0);
         }
     }
 
@@ -196,7 +216,8 @@ public record MessageFault(
         return kind.word;
     }
 
-    private Optional<Double> writtenRate() {
+    /** Returns the value of the key {@code rate}, or empty if the fault has a selector and the default rate. */
+    private Optional<Double> rateToWrite() {
         return rate < 1 || selector.isEmpty() ? Optional.of(rate) : Optional.empty();
     }
 
@@ -213,19 +234,22 @@ public record MessageFault(
     @Override
     public List<Fault> shrinkCandidates() {
         Stream<Fault> onFewerMessages = selector.stream()
-                .flatMap(MessageSelector::narrower)
-                .map(fewer -> new MessageFault(kind, links, Optional.of(fewer), rate, delay, duration));
-        var shorterOrOnFewerLinks = FaultShrinker.of(
-                links, duration, (fewer, time) -> new MessageFault(kind, fewer, selector, rate, delay, time));
+                .flatMap(MessageSelector::narrowerSelectors)
+                .map(narrowedSelector ->
+                        new MessageFault(kind, links, Optional.of(narrowedSelector), rate, delay, duration));
+        var shorterOrOnFewerLinks = FaultShrinker.shrinkLinkFault(
+                links, duration, (fewerLinks, time) -> new MessageFault(kind, fewerLinks, selector, rate, delay, time));
         return Stream.concat(onFewerMessages, shorterOrOnFewerLinks.stream()).toList();
     }
 
     @Override
-    public Fault lasting(Duration time) {
+    public Fault withDuration(Duration time) {
         return new MessageFault(kind, links, selector, rate, delay, Optional.of(time));
     }
 
-    /** A fault with a selector affects client requests only once it matches a message. The selector records that. */
+    /**
+     * Returns the impact of the kind or, for a fault with a selector, the impact that follows from the selected verb.
+     */
     @Override
     public Impact impact() {
         if (selector.isEmpty()) {
@@ -277,12 +301,12 @@ public record MessageFault(
         var affectedLinks = linkSet();
         var delayVerdict = Verdict.deliverAfter(delay);
         var rule = switch (kind) {
-            case LOSS -> network.impair(affectedLinks, rate, 0, 0);
+            case LOSS -> network.impair(affectedLinks, rate, /* duplication= */ 0, /* reordering= */ 0);
             case DELAY ->
                 network.install(
                         (from, to, channel, message) -> affectedLinks.contains(from, to) ? delayVerdict : Verdict.PASS);
-            case DUPLICATE -> network.impair(affectedLinks, 0, rate, 0);
-            case REORDER -> network.impair(affectedLinks, 0, 0, rate);
+            case DUPLICATE -> network.impair(affectedLinks, /* loss= */ 0, rate, /* reordering= */ 0);
+            case REORDER -> network.impair(affectedLinks, /* loss= */ 0, /* duplication= */ 0, rate);
             case CORRUPT -> network.corrupt(affectedLinks, rate);
         };
         context.recordStart(this, detail(), duration, rule::uninstall);

@@ -23,12 +23,12 @@ public record Pause(NodeId node, Optional<Duration> duration) implements NodeFau
     static final FaultKind<Pause> KIND = new FaultKind<>(
             NAME,
             Pause.class,
-            Form.of(Pause::new, NODE.from(Pause::node), FOR.from(Pause::duration)),
+            Form.of(Pause::new, NODE.asField(Pause::node), FOR.asField(Pause::duration)),
             Pause::generate,
             Faults.Scope.PROCESS);
 
     static Optional<Pause> generate(FaultDraw faultDraw) {
-        return Optional.of(new Pause(faultDraw.node(), faultDraw.duration()));
+        return Optional.of(new Pause(faultDraw.pickNode(), faultDraw.duration()));
     }
 
     @Override
@@ -38,11 +38,11 @@ public record Pause(NodeId node, Optional<Duration> duration) implements NodeFau
 
     @Override
     public List<Fault> shrinkCandidates() {
-        return FaultShrinker.shorter(duration, time -> new Pause(node, time));
+        return FaultShrinker.shorterVariants(duration, time -> new Pause(node, time));
     }
 
     @Override
-    public Fault lasting(Duration time) {
+    public Fault withDuration(Duration time) {
         return new Pause(node, Optional.of(time));
     }
 
@@ -53,7 +53,7 @@ public record Pause(NodeId node, Optional<Duration> duration) implements NodeFau
 
     @Override
     public void inject(InjectionContext context) {
-        context.find(this, node).ifPresent(target -> pause(target, context));
+        context.findTarget(this, node).ifPresent(target -> pause(target, context));
     }
 
     private void pause(RunningNode target, InjectionContext context) {
@@ -63,15 +63,15 @@ public record Pause(NodeId node, Optional<Duration> duration) implements NodeFau
             return;
         }
 
-        int starts = target.starts();
+        int startCountAtPause = target.startCount();
         target.pause();
         Runnable resume = () -> {
             // If the node has restarted since, any current pause belongs to another fault.
-            if (target.starts() == starts) {
+            if (target.startCount() == startCountAtPause) {
                 target.resume();
             }
         };
-        for (var member : target.sharingProcess()) {
+        for (var member : target.nodesInProcess()) {
             context.recordStart(new Pause(member.id(), duration), member.toString(), duration, resume);
         }
     }

@@ -13,8 +13,8 @@ import java.util.Optional;
 /** Starts the process of a node that has crashed or stopped, or of a host for the first time. */
 public record Start(NodeId node) implements NodeFault {
     static final String NAME = "start";
-    static final FaultKind<Start> KIND =
-            new FaultKind<>(NAME, Start.class, NODE.map(Start::new, Start::node), null, Faults.Scope.PROCESS);
+    static final FaultKind<Start> KIND = new FaultKind<>(
+            NAME, Start.class, NODE.map(Start::new, Start::node), /* generator= */ null, Faults.Scope.PROCESS);
 
     @Override
     public String name() {
@@ -22,7 +22,7 @@ public record Start(NodeId node) implements NodeFault {
     }
 
     @Override
-    public List<NodeId> restarted() {
+    public List<NodeId> restartedNodes() {
         return List.of(node);
     }
 
@@ -33,19 +33,19 @@ public record Start(NodeId node) implements NodeFault {
 
     @Override
     public boolean ends(Fault other) {
-        return other.crashed().contains(node);
+        return other.crashedNodes().contains(node);
     }
 
     @Override
     public void inject(InjectionContext context) {
-        context.find(this, node).ifPresent(started -> {
-            started.sharingProcess().forEach(member -> context.end(new Start(member.id())::ends));
-            Crash.start(started);
+        context.findTarget(this, node).ifPresent(target -> {
+            target.nodesInProcess().forEach(member -> context.endFaults(new Start(member.id())::ends));
+            Crash.restartIfDown(target);
         });
     }
 
     @Override
-    public Optional<String> problem(List<Step> timeline) {
-        return Fault.crashes(timeline, node) ? Optional.empty() : Optional.of("no step crashes " + node);
+    public Optional<String> findProblem(List<Step> timeline) {
+        return Fault.anyStepCrashes(timeline, node) ? Optional.empty() : Optional.of("no step crashes " + node);
     }
 }

@@ -21,11 +21,11 @@ public record StuckDisk(NodeId node, Duration duration) implements NodeFault {
     static final FaultKind<StuckDisk> KIND = new FaultKind<>(
             NAME,
             StuckDisk.class,
-            Form.of(StuckDisk::new, NODE.from(StuckDisk::node), TIME.from(StuckDisk::duration)),
+            Form.of(StuckDisk::new, NODE.asField(StuckDisk::node), TIME.asField(StuckDisk::duration)),
             StuckDisk::generate);
 
     static Optional<StuckDisk> generate(FaultDraw faultDraw) {
-        return Optional.of(new StuckDisk(faultDraw.node(), faultDraw.time()));
+        return Optional.of(new StuckDisk(faultDraw.pickNode(), faultDraw.requiredDuration()));
     }
 
     @Override
@@ -35,7 +35,7 @@ public record StuckDisk(NodeId node, Duration duration) implements NodeFault {
 
     @Override
     public List<Fault> shrinkCandidates() {
-        return FaultShrinker.shorter(Optional.of(duration), time -> new StuckDisk(node, time.orElse(duration)));
+        return FaultShrinker.shorterVariants(Optional.of(duration), time -> new StuckDisk(node, time.orElse(duration)));
     }
 
     @Override
@@ -50,7 +50,7 @@ public record StuckDisk(NodeId node, Duration duration) implements NodeFault {
 
     @Override
     public void inject(InjectionContext context) {
-        context.find(this, node).ifPresent(target -> {
+        context.findTarget(this, node).ifPresent(target -> {
             target.disk().stall(duration);
             context.recordStart(this, node.toString(), Optional.of(duration), () -> {});
         });

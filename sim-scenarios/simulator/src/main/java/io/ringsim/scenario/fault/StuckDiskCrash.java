@@ -31,11 +31,11 @@ public record StuckDiskCrash(NodeId node, int changes, Duration duration) implem
             StuckDiskCrash.class,
             Form.of(
                     StuckDiskCrash::new,
-                    NODE.from(StuckDiskCrash::node),
+                    NODE.asField(StuckDiskCrash::node),
                     FormKey.withDefault("after_changes", KeyType.count(0, COUNT_MAX), 0)
-                            .from(StuckDiskCrash::changes),
+                            .asField(StuckDiskCrash::changes),
                     FormKey.required("for", DURATION, "use for: 20s, after which the machine is reset")
-                            .from(StuckDiskCrash::duration)),
+                            .asField(StuckDiskCrash::duration)),
             StuckDiskCrash::generate);
 
     /** Roughly the number of directory changes in a flush and the following compaction. */
@@ -44,10 +44,10 @@ public record StuckDiskCrash(NodeId node, int changes, Duration duration) implem
     private static final Duration RESET_TIME = Duration.ofSeconds(1);
 
     static Optional<StuckDiskCrash> generate(FaultDraw faultDraw) {
-        int changes = (int) faultDraw.between(1, MAX_RANDOM_CHANGES) - 1;
-        return faultDraw.nodesToCrash().stream()
+        int changes = (int) faultDraw.pickLogUniform(1, MAX_RANDOM_CHANGES) - 1;
+        return faultDraw.pickNodesToCrash().stream()
                 .findFirst()
-                .map(node -> new StuckDiskCrash(node, changes, faultDraw.time()));
+                .map(node -> new StuckDiskCrash(node, changes, faultDraw.requiredDuration()));
     }
 
     @Override
@@ -57,7 +57,7 @@ public record StuckDiskCrash(NodeId node, int changes, Duration duration) implem
 
     @Override
     public List<Fault> shrinkCandidates() {
-        return FaultShrinker.shorter(
+        return FaultShrinker.shorterVariants(
                 Optional.of(duration), time -> new StuckDiskCrash(node, changes, time.orElse(duration)));
     }
 
@@ -73,7 +73,7 @@ public record StuckDiskCrash(NodeId node, int changes, Duration duration) implem
 
     @Override
     public void inject(InjectionContext context) {
-        context.find(this, node).ifPresent(target -> {
+        context.findTarget(this, node).ifPresent(target -> {
             var cancel = target.disk().hang(changes, duration);
             context.recordStart(this, node.toString(), Optional.of(duration), () -> {
                 cancel.run();

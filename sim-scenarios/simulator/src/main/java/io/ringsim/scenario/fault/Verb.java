@@ -104,18 +104,21 @@ public enum Verb {
     STREAM_INITIATE_DONE(Use.STREAMING_0_6),
     STREAM_FINISHED(Use.STREAMING_0_6);
 
-    /** The part of a scenario that sends a verb. */
+    /** The feature that sends a verb. {@link #randomTargets} has the condition under which a scenario uses each. */
     private enum Use {
         REQUESTS,
         SCANS,
         BATCHES,
+        /** Counter updates and compare-and-set requests. */
         ADDS,
         REMOVALS,
         GOSSIP,
         CLUSTER,
         METADATA,
         REPAIRS,
+        /** The transfer of hints during a decommission. */
         DEPARTURES,
+        /** The request for a bootstrap token in Cassandra 0.6. */
         TOKENS,
         TRACING,
         STREAMING,
@@ -124,7 +127,10 @@ public enum Verb {
 
     private final Use use;
 
-    /** The {@link WireMessage#kind} of the messages. Empty for a response that shares its kind with the others. */
+    /**
+     * The {@link WireMessage#kind} by which a message is recognized. Empty for the responses of replicas, which all
+     * have the same kind, and are recognized by their {@link #type} instead.
+     */
     private final String kind;
 
     private final Class<? extends WireMessage> type;
@@ -167,11 +173,14 @@ public enum Verb {
     /** Returns the verb that {@link #parse} would return, or empty if no verb has the name. */
     public static Optional<Verb> named(String text) {
         var name = text.toUpperCase(Locale.ROOT);
-        return Stream.of(values())
-                .filter(verb -> name.equals(verb.name())
-                        || name.equals(verb.name() + "_REQ")
-                        || (!text.isEmpty() && text.equalsIgnoreCase(verb.kind)))
-                .findFirst();
+        for (Verb verb : values()) {
+            boolean matchesName = name.equals(verb.name()) || name.equals(verb.name() + "_REQ");
+            boolean matchesKind = !text.isEmpty() && text.equalsIgnoreCase(verb.kind);
+            if (matchesName || matchesKind) {
+                return Optional.of(verb);
+            }
+        }
+        return Optional.empty();
     }
 
     /** Returns the most specific type of a message, or empty if no verb names it. */
@@ -180,8 +189,8 @@ public enum Verb {
     }
 
     /** Returns whether the message has this type. */
-    public boolean matches(WireMessage sent) {
-        var message = StorageMessage.unstamped(sent);
+    public boolean matches(WireMessage wireMessage) {
+        var message = StorageMessage.unstamped(wireMessage);
         if (!kind.isEmpty()) {
             return kind.equals(message.kind());
         }
@@ -202,7 +211,10 @@ public enum Verb {
         };
     }
 
-    /** Returns whether a client request can wait for a message of this type, also while a node catches up with the log. */
+    /**
+     * Returns whether a client request can wait for a message of this type. This includes the messages with which a
+     * node catches up with the metadata log.
+     */
     boolean servesRequests() {
         return switch (use) {
             case REQUESTS, SCANS, BATCHES, ADDS -> true;
@@ -210,8 +222,8 @@ public enum Verb {
         };
     }
 
-    /** Returns whether a late message can compete with other requests than its own. */
-    boolean competes() {
+    /** Returns whether a delayed message can also disturb client requests that begin after its own request. */
+    boolean competesWithOtherRequests() {
         return this == PAXOS_PREPARE || this == PAXOS_PROPOSE || this == PAXOS_COMMIT || this == COUNTER_MUTATION;
     }
 
@@ -228,16 +240,16 @@ public enum Verb {
     /** Returns the verbs that random faults may target, which are those of the protocols that the scenario uses. */
     static List<Verb> randomTargets(Scenario scenario) {
         var operations = OperatorAction.kindsOf(scenario.timeline());
-        boolean streams = operations.stream()
+        boolean hasStreaming = operations.stream()
                 .anyMatch(kind -> kind.has(OperationKind.Effect.STREAMS_GAINED_RANGES)
                         || kind == OperationKind.REBUILD
                         || kind == OperationKind.REPAIR);
         boolean changesSchema = operations.contains(OperationKind.ALTER)
-                || CqlStep.of(scenario.timeline()).stream()
+                || CqlStep.statementsOf(scenario.timeline()).stream()
                         .anyMatch(statement ->
                                 statement.kind() == CqlStep.Kind.CREATE || statement.kind() == CqlStep.Kind.ALTER);
-        // A change that does not sleep before it streams waits for the replies of the log and of its barriers.
-        boolean awaitsReplies = scenario.model().tuning().operations().topologyProtocol() == TopologyProtocol.LOG;
+        // With this protocol, a topology change waits for replies from the metadata log instead of sleeping.
+        boolean usesLogForTopology = scenario.model().tuning().operations().topologyProtocol() == TopologyProtocol.LOG;
         boolean isVersion06 = scenario.profile() == Profile.V0_6;
         return Stream.of(values())
                 .filter(verb -> switch (verb.use) {
@@ -248,18 +260,18 @@ public enum Verb {
                     case REMOVALS -> operations.contains(OperationKind.REMOVE);
                     case GOSSIP -> scenario.membership() == MembershipKind.GOSSIP;
                     case CLUSTER -> scenario.membership() == MembershipKind.CLUSTER;
-                    case METADATA -> changesSchema || (streams && awaitsReplies);
+                    case METADATA -> changesSchema || (hasStreaming && usesLogForTopology);
                     case REPAIRS -> operations.contains(OperationKind.REPAIR);
                     case DEPARTURES -> operations.contains(OperationKind.DECOMMISSION);
                     case TOKENS -> isVersion06 && operations.contains(OperationKind.BOOTSTRAP);
                     case TRACING -> false;
-                    case STREAMING -> streams && !isVersion06;
-                    case STREAMING_0_6 -> streams && isVersion06;
+                    case STREAMING -> hasStreaming && !isVersion06;
+                    case STREAMING_0_6 -> hasStreaming && isVersion06;
                 })
                 .toList();
     }
 
-    private static boolean hasRequests(Scenario scenario, Predicate<Workload.Mix> requests) {
-        return scenario.workloads().stream().map(Workload::mix).anyMatch(requests);
+    private static boolean hasRequests(Scenario scenario, Predicate<Workload.Mix> hasRequestKind) {
+        return scenario.workloads().stream().map(Workload::mix).anyMatch(hasRequestKind);
     }
 }

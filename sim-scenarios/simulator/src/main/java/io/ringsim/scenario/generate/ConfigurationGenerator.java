@@ -33,8 +33,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Chooses the values of the keys that a scenario lists under {@code drawn:}. Each key has its own fork of the random
- * source, so a seed keeps its other choices when one key is given a value.
+ * Chooses random values for the keys that a scenario lists under {@code drawn:}. Each key has its own fork of the
+ * random generator, so fixing the value of one key does not change the random numbers of the others.
  */
 public final class ConfigurationGenerator {
     public static final String DATACENTERS = "datacenters";
@@ -48,7 +48,7 @@ public final class ConfigurationGenerator {
     public static final String SCHEDULING = "scheduling";
     private static final String GC_GRACE = "storage.gc_grace";
 
-    /** The keys that can be drawn, in the order in which they are. */
+    /** The keys whose values can be generated from the seed, in the order in which they are generated. */
     public static final List<String> KEYS = Stream.of(
                     Stream.of(
                             DATACENTERS,
@@ -76,7 +76,10 @@ public final class ConfigurationGenerator {
     /** The faults that neither lose nor delay a write. */
     private static final List<String> HARMLESS_TO_WRITES = List.of("corrupt-message", "duplicate");
 
-    /** The settings whose first samples make nodes compact within seconds, and make a stream last longer than that. */
+    /**
+     * The settings that are set to their first sample value in a run with a short {@code gc_grace}. With those values,
+     * nodes compact within seconds, and streams are slow.
+     */
     private static final List<Setting<?>> PURGE_SETTINGS = List.of(
             SettingTable.MEMTABLE,
             SettingTable.MIN_THRESHOLD,
@@ -94,13 +97,16 @@ public final class ConfigurationGenerator {
     /** Half a commit log segment must hold the batchlog entry of the largest batch. */
     private static final int MIN_VALUES_PER_SEGMENT = 64;
 
-    /** The probabilities with which a setting leaves its default. A seed uses one of them for all settings. */
+    /** The probabilities that a setting is changed from its default. A seed picks one of them for all settings. */
     private static final List<Double> TUNED_SHARES = List.of(0.0, 0.3, 0.5, 0.5, 0.7, 0.7, 0.9);
 
-    /** With a skew, a later write often has an earlier timestamp. */
+    /** The clock skews of the clients, in seconds. With a skew, a later write often has an earlier timestamp. */
     private static final List<Integer> SKEW_SECONDS = List.of(0, 2, 2, 2);
 
-    /** The levels of writes and reads. Each pair has a common replica, so that every read is checked. */
+    /**
+     * The consistency levels of writes and reads. In each pair, a read and a write have at least one replica in common,
+     * so every read can be checked.
+     */
     private static final List<Levels> LEVELS = List.of(
             new Levels(QUORUM, QUORUM),
             new Levels(QUORUM, QUORUM),
@@ -108,6 +114,7 @@ public final class ConfigurationGenerator {
             new Levels(ALL, ONE),
             new Levels(ONE, ALL));
 
+    /** The consistency levels for a ring with several datacenters, each of which has replicas of every keyspace. */
     private static final List<Levels> LOCAL_LEVELS = List.of(
             new Levels(QUORUM, QUORUM), new Levels(LOCAL_QUORUM, LOCAL_QUORUM), new Levels(EACH_QUORUM, LOCAL_QUORUM));
 
@@ -115,18 +122,21 @@ public final class ConfigurationGenerator {
 
     private ConfigurationGenerator() {}
 
-    /** Returns the scenario with the profile of the seed, and with values for its drawn keys. */
-    public static Scenario of(Scenario written, long seed) {
+    /**
+     * Returns the scenario with the profile that the seed selects, and with a value for each key under {@code drawn:}.
+     * Some seeds get the {@linkplain DenseSeeds dense form} of the scenario.
+     */
+    public static Scenario generate(Scenario template, long seed) {
         var random = Randomness.of(seed).fork("drawn configuration");
         double tunedShare = random.fork("tuned share").pick(TUNED_SHARES);
-        var scenario = written.withProfileFor(seed).withDrawn(List.of()).withDense(0);
+        var scenario = template.withProfileFor(seed).withDrawn(List.of()).withDense(0); // both are resolved below
 
         // In a Cassandra profile, an operation sleeps for the ring delay, which outlasts a dense run.
         boolean isDense =
-                scenario.profile() == Profile.RINGSIM && random.fork("dense").withProbability(written.dense());
+                scenario.profile() == Profile.RINGSIM && random.fork("dense").withProbability(template.dense());
         scenario = isDense ? DenseSeeds.compress(scenario, random.fork("compression")) : scenario;
 
-        for (var key : written.drawn()) {
+        for (var key : template.drawn()) {
             var keyRandom = random.fork(key);
             scenario = switch (key) {
                 case DATACENTERS -> withSize(scenario, isDense, keyRandom);
@@ -136,12 +146,12 @@ public final class ConfigurationGenerator {
                 case REPLICATION -> withReplication(scenario, keyRandom);
                 case CONSISTENCY -> withLevels(scenario, keyRandom);
                 case REQUESTS ->
-                    withWorkloads(scenario, workload -> workload.withMix(subset(workload.mix(), keyRandom)));
+                    withWorkloads(scenario, workload -> workload.withMix(pickRequestMix(workload.mix(), keyRandom)));
                 case CLOCK_SKEW -> withClockSkew(scenario, keyRandom);
                 case SCHEDULING -> withScheduling(scenario, keyRandom);
                 case GC_GRACE ->
                     keyRandom.withProbability(SHORT_GC_GRACE_PROBABILITY)
-                            ? withShortGcGrace(scenario, written.drawn(), keyRandom)
+                            ? withShortGcGrace(scenario, template.drawn(), keyRandom)
                             : scenario;
                 default ->
                     keyRandom.withProbability(tunedShare) ? withSetting(scenario, key, keyRandom::pick) : scenario;
@@ -161,18 +171,23 @@ public final class ConfigurationGenerator {
                 : scenario;
     }
 
+    /** Chooses the size of the ring: a dense seed may lose a host, and any seed may get a second datacenter. */
     private static Scenario withSize(Scenario scenario, boolean isDense, Randomness random) {
-        var sized = isDense ? DenseSeeds.shrinkRing(scenario, random) : scenario;
+        var resizedScenario = isDense ? DenseSeeds.shrinkRing(scenario, random) : scenario;
         double probability = isDense ? DENSE_SECOND_DATACENTER_PROBABILITY : SECOND_DATACENTER_PROBABILITY;
-        return random.withProbability(probability) ? withSecondDatacenter(sized, random) : sized;
+        return random.withProbability(probability) ? withSecondDatacenter(resizedScenario, random) : resizedScenario;
     }
 
     /**
-     * Makes the nodes purge tombstones during the run. Deleted data may return if a replica gets a write later than
-     * {@code gc_grace} after a deletion, so the seed leaves out the faults, outages and clock skew that would allow that.
+     * Shortens {@code gc_grace} so that nodes purge tombstones during the run. Deleted data may legitimately return if
+     * a replica gets a write later than {@code gc_grace} after a deletion, so this method also removes the random
+     * faults, outages and clock skew that could cause such a write.
+     *
+     * <p>Returns the scenario unchanged if it has explicit steps or a fixed clock skew, or if its storage engine does
+     * not keep tombstones for running streams.
      */
-    private static Scenario withShortGcGrace(Scenario scenario, List<String> drawn, Randomness random) {
-        boolean hasFixedSkew = !drawn.contains(CLOCK_SKEW)
+    private static Scenario withShortGcGrace(Scenario scenario, List<String> drawnKeys, Randomness random) {
+        boolean hasFixedSkew = !drawnKeys.contains(CLOCK_SKEW)
                 && scenario.workloads().stream()
                         .anyMatch(workload -> !workload.clockSkew().isZero());
         boolean survivesSlowStreams = scenario.model().tuning().engine().keepsTombstonesForStreams();
@@ -183,10 +198,10 @@ public final class ConfigurationGenerator {
         var purgingScenario = withWorkloads(scenario, workload -> workload.withClockSkew(Duration.ZERO))
                 .withModel(scenario.model().withGcGrace(Duration.ofSeconds(1 + random.nextInt(2))))
                 .withRandomSteps(
-                        scenario.operations().flatMap(operations -> operations.only(name -> !isOutage(name))),
-                        scenario.faults().flatMap(faults -> faults.only(HARMLESS_TO_WRITES::contains)));
+                        scenario.operations().flatMap(operations -> operations.filterKinds(name -> !isOutage(name))),
+                        scenario.faults().flatMap(faults -> faults.filterKinds(HARMLESS_TO_WRITES::contains)));
         for (var setting : PURGE_SETTINGS) {
-            if (drawn.contains(setting.name())) {
+            if (drawnKeys.contains(setting.name())) {
                 purgingScenario = withSetting(purgingScenario, setting.name(), samples -> samples.get(0));
             }
         }
@@ -194,37 +209,45 @@ public final class ConfigurationGenerator {
     }
 
     private static boolean isOutage(String operation) {
-        return OperationKind.named(operation).filter(OUTAGES::contains).isPresent();
+        return OperationKind.findByName(operation).filter(OUTAGES::contains).isPresent();
     }
 
+    /** Adds a datacenter of two or three hosts, with the racks and the number of tokens of the first datacenter. */
     private static Scenario withSecondDatacenter(Scenario scenario, Randomness random) {
         var first = scenario.ring().datacenters().get(0);
         var name = first.name().equals("dc2") ? "dc1" : "dc2";
         int hostCount = 2 + random.nextInt(2);
+        // The racks and token counts of these nodes are placeholders, which layOut replaces.
         var nodes = IntStream.rangeClosed(
                         1, hostCount * scenario.ring().hosting().nodesPerHost())
                 .mapToObj(i -> new RingSpec.Node(
                         new NodeId("n" + (first.nodes().size() + i)),
                         new Location(name, first.racks().get(0)),
-                        1,
-                        List.of()))
+                        /* numTokens= */ 1,
+                        /* tokens= */ List.of()))
                 .toList();
         var second = layOut(
-                scenario, new RingSpec.Datacenter(name, first.racks(), 1, nodes), first.racks(), first.numTokens());
+                scenario,
+                new RingSpec.Datacenter(name, first.racks(), /* numTokens= */ 1, nodes),
+                first.racks(),
+                first.numTokens());
         return scenario.withRing(scenario.ring().withDatacenters(List.of(first, second)));
     }
 
     private static Scenario withRacks(Scenario scenario, Randomness random) {
-        return withDatacenters(scenario, old -> layOut(scenario, old, racks(random), old.numTokens()));
+        return withDatacenters(
+                scenario, original -> layOut(scenario, original, pickRacks(random), original.numTokens()));
     }
 
-    private static List<String> racks(Randomness random) {
+    private static List<String> pickRacks(Randomness random) {
         return RACK_NAMES.subList(0, 1 + random.nextInt(RACK_NAMES.size()));
     }
 
     private static Scenario withNumTokens(Scenario scenario, int count) {
         return withDatacenters(
-                scenario, old -> layOut(scenario, old, old.racks(), scenario.profile() == Profile.V0_6 ? 1 : count));
+                scenario,
+                original ->
+                        layOut(scenario, original, original.racks(), scenario.profile() == Profile.V0_6 ? 1 : count));
     }
 
     private static Scenario withDatacenters(Scenario scenario, UnaryOperator<RingSpec.Datacenter> change) {
@@ -233,52 +256,58 @@ public final class ConfigurationGenerator {
                 ring.withDatacenters(ring.datacenters().stream().map(change).toList()));
     }
 
-    /** Assigns the hosts of a datacenter to the racks in turn. */
+    /** Returns the datacenter with its hosts assigned to the racks in turn, and without explicit tokens. */
     private static RingSpec.Datacenter layOut(
-            Scenario scenario, RingSpec.Datacenter old, List<String> racks, int numTokens) {
+            Scenario scenario, RingSpec.Datacenter original, List<String> racks, int numTokens) {
         int nodesPerHost = scenario.ring().hosting().nodesPerHost();
         var nodes = new ArrayList<RingSpec.Node>();
-        for (var node : old.nodes()) {
-            var location = new Location(old.name(), RingSpec.defaultRack(racks, nodes.size(), nodesPerHost));
+        for (var node : original.nodes()) {
+            var location = new Location(original.name(), RingSpec.defaultRack(racks, nodes.size(), nodesPerHost));
             nodes.add(new RingSpec.Node(node.node(), location, numTokens, List.of()));
         }
-        return new RingSpec.Datacenter(old.name(), racks, numTokens, nodes);
+        return new RingSpec.Datacenter(original.name(), racks, numTokens, nodes);
     }
 
-    /** Chooses between the profile's default and random tokens. Cassandra's allocator rejects two racks for three replicas. */
+    /**
+     * Keeps the scenario's token allocator, or switches to random tokens. Always switches if Cassandra's allocator
+     * might reject the rack layout, as it does two racks for three replicas.
+     */
     private static Scenario withAllocator(Scenario scenario, Randomness random) {
         var plugins = scenario.model().plugins();
-        boolean mayReject = !scenario.profile().has(Improvement.ANY_NUMBER_OF_RACKS)
+        boolean mayRejectRacks = !scenario.profile().has(Improvement.ANY_NUMBER_OF_RACKS)
                 && plugins.usesCassandraAllocator(scenario.profile())
                 && scenario.ring().datacenters().stream()
                         .anyMatch(datacenter -> datacenter.racks().size() > 1);
-        return mayReject || random.nextBoolean()
+        return mayRejectRacks || random.nextBoolean()
                 ? scenario.withModel(
-                        scenario.model().withPlugins(plugins.allocatingFor(OptionalInt.empty(), Optional.empty())))
+                        scenario.model().withPlugins(plugins.withAllocationFor(OptionalInt.empty(), Optional.empty())))
                 : scenario;
     }
 
     private static Scenario withReplication(Scenario scenario, Randomness random) {
         return scenario.withKeyspaces(scenario.keyspaces().stream()
-                .map(old -> new KeyspaceSpec(
-                        old.name(), replication(scenario.ring(), random), old.tables(), old.rowTables()))
+                .map(original -> new KeyspaceSpec(
+                        original.name(),
+                        pickReplication(scenario.ring(), random),
+                        original.tables(),
+                        original.rowTables()))
                 .toList());
     }
 
-    private static KeyspaceSpec.Replication replication(RingSpec ring, Randomness random) {
+    private static KeyspaceSpec.Replication pickReplication(RingSpec ring, Randomness random) {
         var options = new TreeMap<String, String>();
         if (random.withProbability(SIMPLE_STRATEGY_PROBABILITY)) {
-            options.put("replication_factor", factor(ring.nodes().size(), random));
+            options.put("replication_factor", pickFactor(ring.nodes().size(), random));
             return new KeyspaceSpec.Replication("SimpleStrategy", options);
         }
         ring.datacenters()
-                .forEach(datacenter ->
-                        options.put(datacenter.name(), factor(datacenter.nodes().size(), random)));
+                .forEach(datacenter -> options.put(
+                        datacenter.name(), pickFactor(datacenter.nodes().size(), random)));
         return new KeyspaceSpec.Replication("NetworkTopologyStrategy", options);
     }
 
-    private static String factor(int nodes, Randomness random) {
-        return Integer.toString(Math.min(nodes, random.pick(FACTORS)));
+    private static String pickFactor(int nodeCount, Randomness random) {
+        return Integer.toString(Math.min(nodeCount, random.pick(FACTORS)));
     }
 
     private static Scenario withLevels(Scenario scenario, Randomness random) {
@@ -297,7 +326,7 @@ public final class ConfigurationGenerator {
     }
 
     /** Keeps the plain writes and reads, and most of the other kinds of request. */
-    private static Workload.Mix subset(Workload.Mix mix, Randomness random) {
+    private static Workload.Mix pickRequestMix(Workload.Mix mix, Randomness random) {
         DoubleUnaryOperator keepOrDrop = share -> random.withProbability(KEPT_REQUEST_KIND_PROBABILITY) ? share : 0;
         return new Workload.Mix(
                 mix.writes(),
@@ -309,6 +338,11 @@ public final class ConfigurationGenerator {
                 keepOrDrop.applyAsDouble(mix.statements()));
     }
 
+    /**
+     * Sets a setting to one of its sample values, unless the scenario cannot run with that value.
+     *
+     * @param choice selects the value from the setting's samples
+     */
     private static Scenario withSetting(Scenario scenario, String key, Function<List<String>, String> choice) {
         var setting = SettingTable.all().stream()
                 .filter(candidate -> candidate.name().equals(key))

@@ -17,8 +17,9 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 
 /**
- * The small, short form of a scenario, which the share {@code dense:} of its seeds runs. Most bugs need a few events to
- * coincide on one key. Those are as likely in six busy seconds as in a quiet minute, and cost far less.
+ * Creates the dense form of a scenario, which is shorter, busier and has fewer keys. The scenario's key {@code dense:}
+ * is the fraction of its seeds that run this form. Most bugs need a few events to coincide on one key, which is as
+ * likely in six busy seconds as in a quiet minute, and far cheaper to simulate.
  */
 final class DenseSeeds {
     private static final int TIME_DIVISOR = 9;
@@ -50,28 +51,32 @@ final class DenseSeeds {
                         scenario.faults().map(steps -> compress(steps, faultDivisor)));
     }
 
-    /** Removes the last node from some rings of one datacenter. */
+    /** Removes the last host from a ring of one datacenter, for some of the seeds. */
     static Scenario shrinkRing(Scenario scenario, Randomness random) {
         var datacenter = scenario.ring().datacenters().get(0);
-        int fewer = datacenter.nodes().size() - scenario.ring().hosting().nodesPerHost();
-        if (fewer < NODES_MIN * scenario.ring().hosting().nodesPerHost()
-                || !random.withProbability(SMALLER_RING_PROBABILITY)) {
+        int nodesPerHost = scenario.ring().hosting().nodesPerHost();
+        int remainingNodeCount = datacenter.nodes().size() - nodesPerHost;
+        if (remainingNodeCount < NODES_MIN * nodesPerHost || !random.withProbability(SMALLER_RING_PROBABILITY)) {
             return scenario;
         }
-        var smaller = new RingSpec.Datacenter(
+        var smallerDatacenter = new RingSpec.Datacenter(
                 datacenter.name(),
                 datacenter.racks(),
                 datacenter.numTokens(),
-                datacenter.nodes().subList(0, fewer));
-        return scenario.withRing(scenario.ring().withDatacenters(List.of(smaller)));
+                datacenter.nodes().subList(0, remainingNodeCount));
+        return scenario.withRing(scenario.ring().withDatacenters(List.of(smallerDatacenter)));
     }
 
-    /** Clients run until all operations have ended. After their duration they slow down, because little is left to race with. */
+    /**
+     * Returns a workload with a higher rate for a shorter duration. Clients continue until all operations have ended,
+     * so after that duration they drop to a low rate.
+     */
     private static Workload compress(Workload workload) {
         var duration = compress(workload.duration(), TIME_DIVISOR);
-        double busy = workload.rate().peak() * RATE_FACTOR;
-        double quiet = workload.rate().peak() / RATE_FACTOR;
-        var rate = new RequestRate(List.of(new Stage(busy, busy, duration), new Stage(quiet, quiet, duration)));
+        double busyRate = workload.rate().peak() * RATE_FACTOR;
+        double quietRate = workload.rate().peak() / RATE_FACTOR;
+        var rate = new RequestRate(
+                List.of(new Stage(busyRate, busyRate, duration), new Stage(quietRate, quietRate, duration)));
         var keys = new KeyChoice(
                 Math.min(workload.keys().count(), KEYS_MAX), workload.keys().spread());
         return workload.withRate(rate).withKeys(keys).lasting(duration);
@@ -99,7 +104,7 @@ final class DenseSeeds {
         return new Pace(shorten.apply(pace.every()), shorten.apply(pace.shortest()), shorten.apply(pace.longest()));
     }
 
-    /** Rounds up to whole milliseconds, so that no period becomes empty. */
+    /** Divides a time, and rounds up to whole milliseconds so that no period becomes empty. */
     private static Duration compress(Duration time, int divisor) {
         return Duration.ofMillis((time.toMillis() + divisor - 1) / divisor);
     }

@@ -1,78 +1,80 @@
 package io.ringsim.scenario.generate;
 
-import io.ringsim.operation.TopologyProtocol;
 import io.ringsim.ring.NodeId;
 import io.ringsim.runtime.FaultChoices;
 import io.ringsim.runtime.Randomness;
-import io.ringsim.scenario.OperatorAction;
+import io.ringsim.scenario.Fault;
 import io.ringsim.scenario.RandomSteps;
 import io.ringsim.scenario.RandomSteps.Pace;
 import io.ringsim.scenario.Scenario;
 import io.ringsim.scenario.Step;
 import io.ringsim.scenario.fault.FaultDraw;
 import io.ringsim.scenario.fault.Faults;
+import io.ringsim.scenario.generate.FaultPlacer.Placement;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
 /**
- * Generates the random faults of a run: a subset of the kinds, their frequency and their maximum duration. A ring is
- * most vulnerable during and just after an operation, so many faults are placed there, and half of those target the
- * operation's node. A run without a fixed pace also gets the faults of {@link LastingFaultGenerator} and
+ * Generates the random faults of one run.
+ *
+ * <p>The run uses a random subset of the allowed kinds of fault. Faults of those kinds arrive as a Poisson process, and
+ * {@link FaultPlacer} moves some of them to the times of operations. Unless the scenario fixes the {@link Pace}, the
+ * frequency and the maximum duration are random too, and the run also gets the faults of {@link LastingFaultGenerator} and
  * {@link ProbeFaultGenerator}.
  *
- * <p>The order of the random draws determines the timeline of each seed.
+ * <p>Changing the order of the calls on the random generator changes the timeline of every seed, including the seeds that
+ * reproduce known bugs.
  */
 final class FaultGenerator {
-    /** An operation that does not sleep for the ring delay is likely to be running for this fraction of the period. */
-    private static final int WINDOWS_PER_SPAN = 10;
-
-    /**
-     * The window after an operation's start in which faults are placed, in ring delays. A node waits for the ring delay
-     * before it streams.
-     */
-    private static final int RING_DELAYS_PER_WINDOW = 4;
-
-    private static final int MAX_MEAN_FAULTS = 10;
-
     /** The probability of a run without faults. Stricter checks apply to such a run. */
     private static final double NO_FAULT_PROBABILITY = 0.1;
 
-    private static final double DURING_OPERATION_PROBABILITY = 0.5;
+    /** The upper bound of the expected number of arrivals in a run without a fixed pace. */
+    private static final int MAX_EXPECTED_ARRIVALS = 10;
+
+    /** The probability that a fault during an operation targets the node of that operation. */
     private static final double OPERATED_NODE_PROBABILITY = 0.5;
 
     /**
-     * The kinds that replace a share of the generated faults, from random numbers of their own. Adding a kind here leaves
-     * the other faults of a seed as they are, so that seeds which once found a bug keep their timelines.
+     * The kinds that replace some of the faults of the regular kinds. They use a separate random generator, so a kind that is
+     * added here leaves the other faults of each seed unchanged.
      */
-    private static final List<String> SUBSTITUTES = List.of("bandwidth", "reset");
+    private static final List<String> SUBSTITUTE_KINDS = List.of("bandwidth", "reset");
 
-    /** The kinds of fault in one run, and the source of the random numbers for the substitutes. */
-    private record Kinds(List<String> regular, List<String> substitutes, Randomness substituteRandom) {}
-
-    /** The start of a fault and, if the fault is aimed at an operation, the operation's node. */
-    private record Placement(Duration start, Optional<NodeId> operatedNode) {}
+    /** The kinds of fault that one run uses, and the random generator of the substitutes. */
+    private record KindMix(List<String> regularKinds, List<String> substituteKinds, Randomness substituteRandom) {}
 
     private final Scenario scenario;
+    private final RandomSteps settings;
     private final Randomness random;
+    private final FaultPlacer placer;
 
-    FaultGenerator(Scenario scenario, Randomness random) {
+    /**
+     * Creates the generator for one run.
+     *
+     * @param scenario the scenario, whose timeline already has the generated operations
+     * @param settings the section {@code faults:} of the scenario
+     */
+    FaultGenerator(Scenario scenario, RandomSteps settings, Randomness random) {
         this.scenario = scenario;
+        this.settings = settings;
         this.random = random;
+        this.placer = new FaultPlacer(scenario, settings, random);
     }
 
-    /** Generates the fault steps. */
-    List<Step> generate(RandomSteps settings) {
+    /** Returns the fault steps, which are not sorted by time. */
+    List<Step> generate() {
         if (settings.pace().isPresent()) {
-            return generateTimedFaults(settings);
+            return generateArrivals();
         }
         if (random.withProbability(NO_FAULT_PROBABILITY)) {
             return List.of();
         }
 
         var lastingFaults = new LastingFaultGenerator(scenario, settings, random);
-        var steps = new ArrayList<>(generateTimedFaults(settings));
+        var steps = new ArrayList<Step>(generateArrivals());
         steps.addAll(lastingFaults.generateOutages());
         steps.addAll(lastingFaults.generateDelays());
         steps.addAll(new ProbeFaultGenerator(scenario, settings, random).generate());
@@ -80,105 +82,89 @@ final class FaultGenerator {
         return steps;
     }
 
-    /** Generates faults that arrive as a Poisson process, and moves some of them to the times of operations. */
-    private List<Step> generateTimedFaults(RandomSteps settings) {
-        var kinds = pickKinds(settings);
-        double meanGapMillis = settings.pace()
-                .map(pace -> (double) pace.every().toMillis())
-                .orElseGet(() -> (double) settings.span().toMillis() / (1 + random.nextInt(MAX_MEAN_FAULTS)));
-        var shortest = settings.pace().map(Pace::shortest).orElse(Pace.MIN_DURATION);
-        var longest = settings.pace()
-                .map(Pace::longest)
-                .orElseGet(() -> FaultChoices.duration(Pace.MIN_DURATION, settings.span(), random));
+    /** Generates the faults of the Poisson process, until the period has no time left for another one. */
+    private List<Step> generateArrivals() {
+        KindMix mix = pickKindMix();
+        double meanGapMillis = pickMeanGapMillis();
+        Duration shortest = settings.pace().map(Pace::shortest).orElse(Pace.MIN_DURATION);
+        Duration longest = pickLongestDuration();
 
         var steps = new ArrayList<Step>();
-        var arrival = nextArrival(settings.from(), meanGapMillis);
-        while (leavesTimeForFault(arrival, settings)) {
-            var placement = pickPlacement(arrival, settings);
-            var timeLeft = settings.until().minus(placement.start());
-            var maxDuration = min(longest, timeLeft);
-            var duration = FaultChoices.duration(min(shortest, maxDuration), maxDuration, random);
-            generateFault(kinds, placement, duration, timeLeft).ifPresent(steps::add);
-            arrival = nextArrival(arrival, meanGapMillis);
+        Duration arrival = pickNextArrival(settings.from(), meanGapMillis);
+        while (placer.leavesTimeForFault(arrival)) {
+            Placement placement = placer.place(arrival);
+            Duration maxDuration = min(longest, timeLeftAfter(placement));
+            Duration duration = FaultChoices.duration(min(shortest, maxDuration), maxDuration, random);
+            generateFault(mix, placement, duration).ifPresent(steps::add);
+            arrival = pickNextArrival(arrival, meanGapMillis);
         }
         return steps;
     }
 
-    private Kinds pickKinds(RandomSteps settings) {
-        var regularKinds = settings.kinds().stream()
-                .filter(kind -> !SUBSTITUTES.contains(kind))
+    private KindMix pickKindMix() {
+        List<String> allowedRegularKinds = settings.kinds().stream()
+                .filter(kind -> !SUBSTITUTE_KINDS.contains(kind))
                 .toList();
-        var chosenKinds = FaultChoices.subset(regularKinds.isEmpty() ? settings.kinds() : regularKinds, random);
+        // If the scenario allows only substitutes, they have nothing to replace, and serve as the regular kinds.
+        boolean hasRegularKinds = !allowedRegularKinds.isEmpty();
+        List<String> regularKinds =
+                FaultChoices.subset(hasRegularKinds ? allowedRegularKinds : settings.kinds(), random);
 
-        var substituteRandom = random.fork("substitutes");
-        var substitutes = new ArrayList<String>();
-        for (var kind : settings.kinds()) {
-            boolean canSubstitute = SUBSTITUTES.contains(kind) && !regularKinds.isEmpty();
+        Randomness substituteRandom = random.fork("substitutes");
+        var substituteKinds = new ArrayList<String>();
+        for (String kind : settings.kinds()) {
+            boolean canSubstitute = hasRegularKinds && SUBSTITUTE_KINDS.contains(kind);
             if (canSubstitute && substituteRandom.nextBoolean()) {
-                substitutes.add(kind);
+                substituteKinds.add(kind);
             }
         }
-        return new Kinds(chosenKinds, substitutes, substituteRandom);
+        return new KindMix(regularKinds, substituteKinds, substituteRandom);
     }
 
-    private Optional<Step> generateFault(Kinds kinds, Placement placement, Duration duration, Duration timeLeft) {
-        // The regular fault is generated even if a substitute replaces it, so that the later draws stay the same.
-        var fault = Faults.generate(random.pick(kinds.regular()), draw(placement, duration, timeLeft, random));
+    private double pickMeanGapMillis() {
+        if (settings.pace().isPresent()) {
+            return (double) settings.pace().get().every().toMillis();
+        }
+        int expectedArrivals = 1 + random.nextInt(MAX_EXPECTED_ARRIVALS);
+        return (double) settings.span().toMillis() / expectedArrivals;
+    }
 
-        var substitutes = kinds.substitutes();
-        var substituteRandom = kinds.substituteRandom();
-        int choice =
-                substituteRandom.nextInt(substitutes.size() + kinds.regular().size());
-        if (choice < substitutes.size()) {
-            fault = Faults.generate(substitutes.get(choice), draw(placement, duration, timeLeft, substituteRandom));
+    private Duration pickLongestDuration() {
+        return settings.pace()
+                .map(Pace::longest)
+                .orElseGet(() -> FaultChoices.duration(Pace.MIN_DURATION, settings.span(), random));
+    }
+
+    private Duration pickNextArrival(Duration previousArrival, double meanGapMillis) {
+        return previousArrival.plusMillis((long) (meanGapMillis * random.nextExponential()));
+    }
+
+    /** Generates a fault of any kind in the mix, each with the same probability. Returns empty if that kind does not apply. */
+    private Optional<Step> generateFault(KindMix mix, Placement placement, Duration duration) {
+        // The regular fault is generated even if a substitute replaces it, so that the later random numbers stay the
+        // same.
+        Optional<? extends Fault> fault = generateOfKind(random.pick(mix.regularKinds()), placement, duration, random);
+
+        List<String> substituteKinds = mix.substituteKinds();
+        int kindIndex = mix.substituteRandom()
+                .nextInt(substituteKinds.size() + mix.regularKinds().size());
+        if (kindIndex < substituteKinds.size()) {
+            fault = generateOfKind(substituteKinds.get(kindIndex), placement, duration, mix.substituteRandom());
         }
         return fault.map(action -> new Step(new Step.At(placement.start()), action));
     }
 
-    private FaultDraw draw(Placement placement, Duration duration, Duration timeLeft, Randomness source) {
-        boolean isAimed = placement.operatedNode().isPresent() && source.withProbability(OPERATED_NODE_PROBABILITY);
-        Optional<NodeId> target = isAimed ? placement.operatedNode() : Optional.empty();
-        return new FaultDraw(scenario, placement.start(), duration, timeLeft, target, source);
+    private Optional<? extends Fault> generateOfKind(
+            String kind, Placement placement, Duration duration, Randomness kindRandom) {
+        boolean targetsOperatedNode =
+                placement.operatedNode().isPresent() && kindRandom.withProbability(OPERATED_NODE_PROBABILITY);
+        Optional<NodeId> target = targetsOperatedNode ? placement.operatedNode() : Optional.empty();
+        var draw = new FaultDraw(scenario, placement.start(), duration, timeLeftAfter(placement), target, kindRandom);
+        return Faults.generate(kind, draw);
     }
 
-    private Duration nextArrival(Duration previous, double meanGapMillis) {
-        return previous.plusMillis((long) (meanGapMillis * random.nextExponential()));
-    }
-
-    private Placement pickPlacement(Duration arrival, RandomSteps settings) {
-        var atArrival = new Placement(arrival, Optional.empty());
-        var timedOperations = scenario.timeline().stream()
-                .filter(step -> step.action() instanceof OperatorAction && step.start() instanceof Step.At)
-                .toList();
-        if (!random.withProbability(DURING_OPERATION_PROBABILITY) || timedOperations.isEmpty()) {
-            return atArrival;
-        }
-
-        var placement = placeDuring(random.pick(timedOperations), settings);
-        boolean isInPeriod =
-                placement.start().compareTo(settings.from()) >= 0 && leavesTimeForFault(placement.start(), settings);
-        return isInPeriod ? placement : atArrival;
-    }
-
-    /** Picks a time at which the operation is likely to be streaming, or its node to be in one of its states. */
-    private Placement placeDuring(Step operation, RandomSteps settings) {
-        var operationSettings = scenario.model().tuning().operations();
-        var window = operationSettings.topologyProtocol() == TopologyProtocol.LOG
-                ? settings.span().dividedBy(WINDOWS_PER_SPAN)
-                : operationSettings
-                        .ringDelay()
-                        .plus(operationSettings.gossipSettleWait())
-                        .multipliedBy(RING_DELAYS_PER_WINDOW);
-        var operationStart = operation.start().earliest();
-        var timeInWindow = RandomChoices.between(operationStart, operationStart.plus(window), random);
-
-        var visit = NodeStage.pick(List.of(operation), operationSettings, random);
-        boolean isAimedAtStage = visit.isPresent() && random.nextBoolean();
-        return new Placement(isAimedAtStage ? visit.orElseThrow().at() : timeInWindow, operation.node());
-    }
-
-    private static boolean leavesTimeForFault(Duration start, RandomSteps settings) {
-        return settings.until().minus(start).compareTo(Pace.MIN_DURATION) > 0;
+    private Duration timeLeftAfter(Placement placement) {
+        return settings.until().minus(placement.start());
     }
 
     private static Duration min(Duration first, Duration second) {

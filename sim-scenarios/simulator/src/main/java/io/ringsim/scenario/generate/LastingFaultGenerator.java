@@ -20,7 +20,10 @@ final class LastingFaultGenerator {
     private static final double FULL_DISK_PROBABILITY = 0.2;
     private static final double BROKEN_LINK_PROBABILITY = 0.25;
 
-    /** The steps of each protocol that a lasting fault can block. Dropped mutations make the replicas differ, so they count twice. */
+    /**
+     * The groups of verbs in which a lasting fault can block one step of a protocol. The group of mutations is listed
+     * twice to double its weight, because dropped mutations make the replicas differ.
+     */
     private static final List<List<Verb>> PROTOCOL_STEPS = List.of(
             List.of(Verb.MUTATION),
             List.of(Verb.MUTATION),
@@ -52,31 +55,33 @@ final class LastingFaultGenerator {
     /** Generates blocked protocol steps, a broken link and a full disk. Each starts in the first third of the period. */
     List<Step> generateOutages() {
         var steps = new ArrayList<Step>();
-        var third = settings.span().dividedBy(3);
-        if (third.compareTo(Pace.MIN_DURATION) <= 0) {
+        var thirdOfPeriod = settings.span().dividedBy(3);
+        if (thirdOfPeriod.compareTo(Pace.MIN_DURATION) <= 0) {
             return steps;
         }
-        var latestStart = settings.from().plus(third);
+        var latestStart = settings.from().plus(thirdOfPeriod);
 
         for (var verbs : PROTOCOL_STEPS) {
             if (random.nextBoolean()) {
-                var start = RandomChoices.between(settings.from(), latestStart, random);
-                var duration = RandomChoices.between(third.dividedBy(3), third.multipliedBy(2), random);
-                Faults.generateLasting(verbs, settings.kinds(), draw(start, duration, random))
+                var start = RandomChoices.pickTime(settings.from(), latestStart, random);
+                var duration =
+                        RandomChoices.pickTime(thirdOfPeriod.dividedBy(3), thirdOfPeriod.multipliedBy(2), random);
+                Faults.generateLasting(verbs, settings.kinds(), newFaultDraw(start, duration, random))
                         .ifPresent(fault -> steps.add(new Step(new Step.At(start), fault)));
             }
         }
 
         var linkRandom = random.fork("link");
         if (settings.kinds().contains("partition") && linkRandom.withProbability(BROKEN_LINK_PROBABILITY)) {
-            var start = RandomChoices.between(settings.from(), latestStart, linkRandom);
-            steps.add(new Step(new Step.At(start), Faults.generateBrokenLink(draw(start, third, linkRandom))));
+            var start = RandomChoices.pickTime(settings.from(), latestStart, linkRandom);
+            steps.add(new Step(
+                    new Step.At(start), Faults.generateBrokenLink(newFaultDraw(start, thirdOfPeriod, linkRandom))));
         }
 
         // A replica with a full disk serves reads, and rejects writes and read repairs.
         if (settings.kinds().contains("disk-full") && random.withProbability(FULL_DISK_PROBABILITY)) {
-            var start = RandomChoices.between(settings.from(), latestStart, random);
-            Faults.generate("disk-full", draw(start, third, random))
+            var start = RandomChoices.pickTime(settings.from(), latestStart, random);
+            Faults.generate("disk-full", newFaultDraw(start, thirdOfPeriod, random))
                     .ifPresent(fault -> steps.add(new Step(new Step.At(start), fault)));
         }
         return steps;
@@ -87,31 +92,34 @@ final class LastingFaultGenerator {
         var steps = new ArrayList<Step>();
         for (var verbs : DELAYED_VERBS) {
             if (random.nextBoolean()) {
-                wholePeriodFault("message-delay", verbs).ifPresent(steps::add);
+                generateForWholePeriod("message-delay", verbs).ifPresent(steps::add);
             }
         }
         return steps;
     }
 
-    /** Generates faults that give a leaving node hints, and keep it from transferring them. */
+    /**
+     * May generate two message losses if the timeline has a decommission. The loss of mutations creates hints, and the
+     * loss of hints keeps the leaving node from transferring them.
+     */
     List<Step> generateHandoffLosses() {
         var steps = new ArrayList<Step>();
         boolean hasDecommission = OperatorAction.kindsOf(scenario.timeline()).contains(OperationKind.DECOMMISSION);
         if (hasDecommission && random.nextBoolean()) {
-            wholePeriodFault("message-loss", List.of(Verb.MUTATION)).ifPresent(steps::add);
-            wholePeriodFault("message-loss", List.of(Verb.HINT)).ifPresent(steps::add);
+            generateForWholePeriod("message-loss", List.of(Verb.MUTATION)).ifPresent(steps::add);
+            generateForWholePeriod("message-loss", List.of(Verb.HINT)).ifPresent(steps::add);
         }
         return steps;
     }
 
     /** Generates a fault of the given kind, if the settings list that kind. */
-    private Optional<Step> wholePeriodFault(String kind, List<Verb> verbs) {
+    private Optional<Step> generateForWholePeriod(String kind, List<Verb> verbs) {
         var kinds = settings.kinds().stream().filter(kind::equals).toList();
-        return Faults.generateLasting(verbs, kinds, draw(settings.from(), settings.span(), random))
+        return Faults.generateLasting(verbs, kinds, newFaultDraw(settings.from(), settings.span(), random))
                 .map(fault -> new Step(new Step.At(settings.from()), fault));
     }
 
-    private FaultDraw draw(Duration start, Duration duration, Randomness source) {
+    private FaultDraw newFaultDraw(Duration start, Duration duration, Randomness source) {
         return new FaultDraw(scenario, start, duration, duration, Optional.empty(), source);
     }
 }

@@ -20,8 +20,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The states of a node, as an operator sees them. A random timeline aims its moves at each state, and a sweep lists the
- * pairs of move and state that it has not reached.
+ * The stages in the life cycle of a node, as an operator sees them. Random operations, faults and statements are timed
+ * to hit nodes in each stage, and a sweep lists the combinations of action and stage that none of its runs reached.
  *
  * <pre>
  * STARTING -> JOINING -> JOINED        NORMAL, JOINED -> MOVING, and back
@@ -40,11 +40,17 @@ public enum NodeStage {
     DOWN,
     REMOVED;
 
-    /** A time at which a node is likely to be in a state. */
+    /** An estimate that a node will be in a stage at a certain time. */
     record Visit(NodeId node, NodeStage stage, Duration at) {}
 
-    /** The time in which a small ring usually streams its ranges. */
+    /** The time that a small ring usually needs to stream its ranges. */
     private static final Duration STREAMING_TIME = Duration.ofMillis(600);
+
+    /** The shortest time from the start of an operation until its node is in an intermediate state. */
+    private static final Duration MIN_TRANSITION_TIME = Duration.ofMillis(20);
+
+    /** A final state is visited within this time after the end of the operation. */
+    private static final Duration FINAL_STATE_WINDOW = STREAMING_TIME.multipliedBy(4);
 
     /** Returns the present state of a node. */
     public static NodeStage of(RunningNode node, boolean isInitialMember) {
@@ -61,7 +67,7 @@ public enum NodeStage {
         };
     }
 
-    /** Returns the states through which an action takes its node. */
+    /** Returns the states through which an action takes its node. JOINED is listed twice to double its weight. */
     private static List<NodeStage> pathOf(OperatorAction action) {
         return switch (action.kind()) {
             case BOOTSTRAP, REPLACE -> List.of(STARTING, JOINING, JOINED, JOINED);
@@ -72,8 +78,11 @@ public enum NodeStage {
         };
     }
 
-    /** Picks one of the states through which the steps take their nodes. Returns empty if there is none. */
-    static Optional<Visit> pick(List<Step> steps, OperationSettings settings, Randomness random) {
+    /**
+     * Picks one of the stages through which the timed operations among the steps take their nodes, together with a time
+     * at which the node is likely to be in that stage. Returns empty if there is no such stage.
+     */
+    static Optional<Visit> pickVisit(List<Step> steps, OperationSettings settings, Randomness random) {
         var visits = new ArrayList<Visit>();
         for (var step : steps) {
             if (step.action() instanceof OperatorAction action && step.start() instanceof Step.At start) {
@@ -82,7 +91,7 @@ public enum NodeStage {
                         .orElse(Duration.ZERO)
                         .plus(STREAMING_TIME);
                 for (var stage : pathOf(action)) {
-                    visits.add(new Visit(action.node(), stage, start.time().plus(stage.delay(duration, random))));
+                    visits.add(new Visit(action.node(), stage, start.time().plus(stage.pickDelay(duration, random))));
                 }
             }
         }
@@ -90,34 +99,35 @@ public enum NodeStage {
     }
 
     /** Picks the time from the start of an operation until its node is in this state. */
-    private Duration delay(Duration operation, Randomness random) {
+    private Duration pickDelay(Duration operationTime, Randomness random) {
         return switch (this) {
             case STARTING -> Duration.ofMillis(1);
             case JOINED, LEFT, REMOVED ->
-                RandomChoices.between(operation, operation.plus(STREAMING_TIME.multipliedBy(4)), random);
-            default -> FaultChoices.duration(Duration.ofMillis(20), operation, random);
+                RandomChoices.pickTime(operationTime, operationTime.plus(FINAL_STATE_WINDOW), random);
+            default -> FaultChoices.duration(MIN_TRANSITION_TIME, operationTime, random);
         };
     }
 
+    /** Returns whether the stage is LEAVING, LEFT, DOWN or REMOVED. */
     boolean isDeparting() {
         return compareTo(LEAVING) >= 0;
     }
 
     /** Returns the names of the operations, faults and statements that apply to one node. */
-    public static List<String> moves() {
-        var moves = new LinkedHashSet<>(OperatorAction.NAMES);
-        Faults.shapes().keySet().stream().filter(Faults::targetsNodes).forEach(moves::add);
-        Stream.of(CqlStep.Kind.values()).forEach(kind -> moves.add(moveOf(kind)));
-        return List.copyOf(moves);
+    public static List<String> actionNames() {
+        var actionNames = new LinkedHashSet<>(OperatorAction.NAMES);
+        Faults.schemas().keySet().stream().filter(Faults::targetsNodes).forEach(actionNames::add);
+        Stream.of(CqlStep.Kind.values()).forEach(kind -> actionNames.add(actionNameOf(kind)));
+        return List.copyOf(actionNames);
     }
 
-    /** Returns a name that differs from that of the operation {@code alter}. */
-    public static String moveOf(CqlStep.Kind kind) {
+    /** Returns the action name of a statement. The prefix tells it apart from the operation {@code alter}. */
+    public static String actionNameOf(CqlStep.Kind kind) {
         return "cql-" + kind.word();
     }
 
-    /** Returns the name under which a run counts a move in this state, among its probes. */
-    public String probeOf(String move) {
-        return move + "-when-" + name().toLowerCase(Locale.ROOT);
+    /** Returns the name of the probe that counts how often an action was applied to a node in this stage. */
+    public String probeNameOf(String actionName) {
+        return actionName + "-when-" + name().toLowerCase(Locale.ROOT);
     }
 }

@@ -6,24 +6,17 @@ import static io.ringsim.operation.OperationKind.BOOTSTRAP;
 import static io.ringsim.operation.OperationKind.CLEANUP;
 import static io.ringsim.operation.OperationKind.DECOMMISSION;
 import static io.ringsim.operation.OperationKind.FLUSH;
-import static io.ringsim.operation.OperationKind.LOAD_SNAPSHOT;
 import static io.ringsim.operation.OperationKind.MOVE;
 import static io.ringsim.operation.OperationKind.REBUILD;
 import static io.ringsim.operation.OperationKind.REMOVE;
 import static io.ringsim.operation.OperationKind.REPAIR;
 import static io.ringsim.operation.OperationKind.REPLACE;
 import static io.ringsim.operation.OperationKind.RESTART;
-import static io.ringsim.operation.OperationKind.SNAPSHOT;
-import static java.util.Objects.requireNonNull;
 
-import io.ringsim.data.TableId;
 import io.ringsim.operation.OperationKind;
-import io.ringsim.operation.RequestForm;
-import io.ringsim.operation.RequestForms;
 import io.ringsim.ring.Improvement;
 import io.ringsim.ring.Location;
 import io.ringsim.ring.NodeId;
-import io.ringsim.ring.ReplicationStrategy;
 import io.ringsim.ring.Token;
 import io.ringsim.runtime.FaultChoices;
 import io.ringsim.runtime.Randomness;
@@ -36,24 +29,27 @@ import io.ringsim.scenario.Step;
 import io.ringsim.scenario.fault.Crash;
 import io.ringsim.scenario.fault.Start;
 import io.ringsim.setup.MembershipKind;
-import io.ringsim.setup.RingDesign;
-import io.ringsim.workload.Workload;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 
 /**
- * Generates the random operations of a run. Some are aimed at the {@linkplain NodeStage states} through which earlier ones
- * take their nodes, whether or not they make sense there. A rejected or failed operation is retried until it has
- * succeeded, or its node is gone. More nodes may die than the data survives, but never a majority of the voters.
+ * Generates the random operations of a run, in three phases:
+ *
+ * <ol>
+ * <li>Topology changes at random times, which often overlap.
+ * <li>Targeted operations, which are timed to hit a node in one {@link NodeStage} of an earlier change, whether or not
+ * they make sense there.
+ * <li>Maintenance, such as repairs and restarts.
+ * </ol>
+ *
+ * <p>A rejected or failed operation is retried until it has succeeded, or its node is gone. The operations may kill
+ * more nodes than the replication tolerates, but never a majority of the voters of the metadata log.
  */
 public final class OperationGenerator {
     /** The operations that can be generated. */
@@ -76,7 +72,8 @@ public final class OperationGenerator {
 
     private static final int MAX_TOPOLOGY_CHANGES = 4;
 
-    private static final int MAX_AIMED_MOVES = 2;
+    /** The maximum number of operations that target a {@link NodeStage}. */
+    private static final int MAX_TARGETED_OPERATIONS = 2;
 
     /** The probability of an operator's shortcut: a join without a bootstrap, or a forced removal. */
     private static final double SHORTCUT_PROBABILITY = 0.1;
@@ -84,57 +81,34 @@ public final class OperationGenerator {
     /** The operations on a dead node. */
     private static final List<OperationKind> EVICTIONS = List.of(REPLACE, REMOVE, ASSASSINATE);
 
-    /** The share of the runs that have one kind of maintenance, and the share of the nodes that it then covers. */
-    private static final double MAINTENANCE_SHARE = 0.4;
+    /** The probability, for each kind of maintenance, that a run includes it. */
+    private static final double MAINTENANCE_PROBABILITY = 0.4;
 
-    private static final double MAINTAINED_SHARE = 0.4;
+    /** The probability, for each node, that an included kind of maintenance runs on it. */
+    private static final double MAINTAINED_NODE_PROBABILITY = 0.4;
+
     private static final List<String> REPAIR_FLAGS = List.of("primary_range", "sequential", "dc_parallel", "preview");
-    private static final String FACTOR = "replication_factor";
+    private static final String REPLICATION_FACTOR_OPTION = "replication_factor";
 
     /** The probability that a change starts while the previous one is running, or shortly after its end. */
     private static final double OVERLAP_PROBABILITY = 0.7;
 
-    /** The time that seeds which start together need to found their ring. */
+    /** The time that seed nodes need to form a new ring if they start together. */
     private static final Duration FOUNDING_TIME = Duration.ofSeconds(15);
 
     private final Scenario scenario;
     private final RandomSteps settings;
     private final Randomness random;
 
-    /** The time until a failed operation is retried, and the longest downtime of a restart. */
-    private final Duration retryDelay;
-
-    /** The members after all operations generated so far have completed. The first node of a host stands for all. */
-    private final List<RingSpec.Node> members;
-
-    /** The nodes of each process, by its first node; including the processes that the generated steps add. */
-    private final Map<NodeId, List<NodeId>> processes = new HashMap<>();
-
-    private final List<Step> steps = new ArrayList<>();
-    /** The replication of each keyspace, before and after each change. */
-    private final List<ReplicationStrategy> replications;
-
-    private int nodeCount;
-    private final List<NodeId> deadNodes = new ArrayList<>();
+    private final PlannedRing ring;
+    private final GeneratedSteps steps;
 
     OperationGenerator(Scenario scenario, RandomSteps settings, Randomness random) {
         this.scenario = scenario;
         this.settings = settings;
         this.random = random;
-        this.retryDelay = Duration.ofSeconds(1 + settings.span().toSeconds() / 4);
-        this.members = new ArrayList<>();
-        var written = scenario.processes();
-        for (var node : scenario.ring().nodes()) {
-            var process = written.sharedWith(node.node());
-            if (process.get(0).equals(node.node())) {
-                members.add(node);
-                processes.put(node.node(), process);
-            }
-        }
-        this.nodeCount = scenario.nodes().size();
-        this.replications = scenario.keyspaces().stream()
-                .map(keyspace -> strategy(keyspace.replication()))
-                .collect(Collectors.toCollection(ArrayList::new));
+        this.steps = new GeneratedSteps(scenario, settings);
+        this.ring = new PlannedRing(scenario);
     }
 
     /** Generates the operation steps. */
@@ -143,71 +117,89 @@ public final class OperationGenerator {
         var changeKinds = new ArrayList<>(kinds);
         changeKinds.removeAll(MAINTENANCE);
 
-        for (var at : changeTimes()) {
+        for (var at : pickChangeTimes()) {
             random.shuffle(changeKinds);
             addFirstPossibleChange(changeKinds, at);
         }
-        addAimedOperations(kinds, changeKinds);
+        addTargetedOperations(kinds, changeKinds);
         for (var kind : kinds) {
-            if (MAINTENANCE.contains(kind) && random.withProbability(MAINTENANCE_SHARE)) {
+            if (MAINTENANCE.contains(kind) && random.withProbability(MAINTENANCE_PROBABILITY)) {
                 addMaintenance(kind);
             }
         }
-        return steps;
+        return steps.toList();
     }
 
+    /** Tries the kinds in order, until one of them adds a step. */
     private void addFirstPossibleChange(List<OperationKind> changeKinds, Duration at) {
-        int stepCount = steps.size();
+        int stepCount = steps.toList().size();
         for (var kind : changeKinds) {
-            addChange(kind, at, Optional.empty());
-            if (steps.size() > stepCount) {
+            maybeAddChange(kind, at, Optional.empty());
+            if (steps.toList().size() > stepCount) {
                 return;
             }
         }
     }
 
-    private void addAimedOperations(List<OperationKind> kinds, List<OperationKind> changeKinds) {
-        int count = random.nextInt(MAX_AIMED_MOVES + 1);
-        if (hasHosts() || kinds.isEmpty()) {
+    private void addTargetedOperations(List<OperationKind> kinds, List<OperationKind> changeKinds) {
+        int count = random.nextInt(MAX_TARGETED_OPERATIONS + 1);
+        if (usesWholeHosts() || kinds.isEmpty()) {
             return;
         }
         for (int i = 0; i < count; i++) {
             var kind = random.pick(changeKinds.isEmpty() || random.nextBoolean() ? kinds : changeKinds);
-            NodeStage.pick(steps, scenario.model().tuning().operations(), random)
-                    .ifPresent(visit -> addAimedOperation(kind, visit));
+            NodeStage.pickVisit(steps.toList(), scenario.model().tuning().operations(), random)
+                    .ifPresent(visit -> maybeAddTargetedOperation(kind, visit));
         }
     }
 
-    /** A host repeats its join by itself, and checks its directory, so an operator can make fewer mistakes with it. */
-    private boolean hasHosts() {
+    /**
+     * Returns whether the scenario runs whole hosts with real Akka Cluster. Such a scenario gets no targeted operations
+     * and no operator's shortcuts, and at most one of its hosts dies.
+     */
+    private boolean usesWholeHosts() {
         return scenario.membership() == MembershipKind.AKKA_CLUSTER;
     }
 
-    /** Adds a move for a node that is likely to be in a certain state. */
-    private void addAimedOperation(OperationKind kind, NodeStage.Visit visit) {
+    /**
+     * Adds an operation at a time when its node is likely to be in a certain stage. Adds nothing if the kind of
+     * operation cannot be generated for that node.
+     */
+    private void maybeAddTargetedOperation(OperationKind kind, NodeStage.Visit visit) {
         var node = visit.node();
-        var member = members.stream()
+        var member = ring.members().stream()
                 .filter(candidate -> candidate.node().equals(node))
                 .findFirst();
         if (member.isEmpty() && !visit.stage().isDeparting()) {
-            return; // The node's departure is planned, and must still be possible.
+            return; // The node is planned to depart later, and another operation could prevent that.
         }
         if (MAINTENANCE.contains(kind)) {
-            addMaintenanceOn(kind, visit.at(), node);
+            maybeAddMaintenanceOn(kind, visit.at(), node);
         } else if (member.isPresent()) {
-            addChange(kind, visit.at(), member);
-        } else if (kind == ALTER) {
-            alter(visit.at(), node);
-        } else if (kind == MOVE) {
-            add(visit.at(), node, id -> request(kind, id, "token", randomToken()));
-        } else if (kind == DECOMMISSION || (deadNodes.contains(node) && kind == REMOVE)) {
-            add(visit.at(), node, id -> request(kind, id));
-        } else if (EVICTIONS.contains(kind) && mayDie(node, visit.at())) {
-            evict(kind == REPLACE ? REMOVE : kind, kill(node, visit.at()), node);
+            maybeAddChange(kind, visit.at(), member);
+        } else {
+            maybeAddChangeOfDepartingNode(kind, visit);
         }
     }
 
-    /** Cassandra deletes what a node has just received if its view is stale, and before 3.11 also if it is not. */
+    /** Adds a topology change of a node that an earlier change takes out of the planned ring. */
+    private void maybeAddChangeOfDepartingNode(OperationKind kind, NodeStage.Visit visit) {
+        var node = visit.node();
+        if (kind == ALTER) {
+            maybeAddAlter(visit.at(), node);
+        } else if (kind == MOVE) {
+            addMove(visit.at(), node);
+        } else if (kind == DECOMMISSION || (ring.isDead(node) && kind == REMOVE)) {
+            addForProcess(visit.at(), node, id -> steps.request(kind, id));
+        } else if (EVICTIONS.contains(kind) && mayDie(node, visit.at())) {
+            addEviction(kind == REPLACE ? REMOVE : kind, addPermanentCrash(node, visit.at()), node);
+        }
+    }
+
+    /**
+     * Returns whether a cleanup may delete data that its node has just received. Cassandra does so if the node's view
+     * of the ring is stale, which takes a fault. Before 3.11, it does so even with a current view.
+     */
     private boolean mayCleanUpGainedRanges() {
         var rules = scenario.model().tuning().operations().rules();
         boolean mayBeStale = scenario.faults().isPresent() && !rules.has(Improvement.CLEANUP_CONFIRMS_VIEW);
@@ -215,14 +207,14 @@ public final class OperationGenerator {
     }
 
     /** Returns the start times of the topology changes, in order. */
-    private List<Duration> changeTimes() {
+    private List<Duration> pickChangeTimes() {
         var times = new ArrayList<Duration>();
-        for (int left = 1 + random.nextInt(MAX_TOPOLOGY_CHANGES); left > 0; left--) {
-            var at = RandomChoices.between(settings.from(), settings.until(), random);
+        for (int remaining = 1 + random.nextInt(MAX_TOPOLOGY_CHANGES); remaining > 0; remaining--) {
+            var at = RandomChoices.pickTime(settings.from(), settings.until(), random);
             if (!times.isEmpty() && random.withProbability(OVERLAP_PROBABILITY)) {
-                var soon = times.get(times.size() - 1)
-                        .plus(FaultChoices.duration(Duration.ofMillis(1), retryDelay, random));
-                at = Collections.min(List.of(soon, settings.until()));
+                var overlappingTime = times.get(times.size() - 1)
+                        .plus(FaultChoices.duration(Duration.ofMillis(1), steps.retryDelay(), random));
+                at = Collections.min(List.of(overlappingTime, settings.until()));
             }
             times.add(at);
         }
@@ -233,40 +225,29 @@ public final class OperationGenerator {
     /** Schedules an operation on a random subset of the nodes that are members throughout the run. */
     private void addMaintenance(OperationKind kind) {
         for (var node : scenario.ring().nodes()) {
-            if (members.contains(node) && random.withProbability(MAINTAINED_SHARE)) {
-                addMaintenanceOn(kind, RandomChoices.between(settings.from(), settings.until(), random), node.node());
+            if (ring.members().contains(node) && random.withProbability(MAINTAINED_NODE_PROBABILITY)) {
+                maybeAddMaintenanceOn(
+                        kind, RandomChoices.pickTime(settings.from(), settings.until(), random), node.node());
             }
         }
     }
 
-    private void addMaintenanceOn(OperationKind kind, Duration at, NodeId node) {
-        boolean isHazard = kind == CLEANUP
-                && mayCleanUpGainedRanges()
-                && steps.stream()
-                        .anyMatch(step -> step.action() instanceof OperatorAction action && action.changesTopology());
-        if (isHazard || (kind == REBUILD && !hasCopies())) {
+    /** Adds the operation, unless it is a cleanup that could lose data or a rebuild that could have no source. */
+    private void maybeAddMaintenanceOn(OperationKind kind, Duration at, NodeId node) {
+        boolean isUnsafeCleanup = kind == CLEANUP && mayCleanUpGainedRanges() && steps.hasTopologyChange();
+        boolean lacksRebuildSource = kind == REBUILD && !ring.hasRedundantReplicas();
+        if (isUnsafeCleanup || lacksRebuildSource) {
             return;
         }
-        var downtime = RandomChoices.between(Duration.ZERO, retryDelay, random);
-        add(at, node, id -> switch (kind) {
+        var downtime = RandomChoices.pickTime(Duration.ZERO, steps.retryDelay(), random);
+        addForProcess(at, node, id -> switch (kind) {
             case RESTART -> new OperatorAction.DrainAndRestart(id, downtime);
             case REPAIR ->
-                random.nextBoolean() ? request(kind, id) : request(kind, id, random.pick(REPAIR_FLAGS), "true");
-            default -> request(kind, id);
+                random.nextBoolean()
+                        ? steps.request(kind, id)
+                        : steps.request(kind, id, random.pick(REPAIR_FLAGS), "true");
+            default -> steps.request(kind, id);
         });
-    }
-
-    /** Generates a snapshot of some of the nodes that stay, which may later be loaded. */
-    List<Step> generateSnapshots() {
-        var table = scenario.workloads().stream().map(Workload::table).findFirst();
-        for (var node : scenario.ring().nodes()) {
-            if (table.isPresent()
-                    && !leavesOrCrashes(scenario, node.node())
-                    && random.withProbability(MAINTAINED_SHARE)) {
-                addSnapshot(node.node(), table.get());
-            }
-        }
-        return steps;
     }
 
     /** Returns whether a step of the timeline decommissions or crashes the node. */
@@ -277,115 +258,97 @@ public final class OperationGenerator {
                                 && crash.nodes().contains(node)));
     }
 
-    private void addSnapshot(NodeId node, TableId table) {
-        var at = RandomChoices.between(settings.from(), settings.until(), random);
-        var tag = "random-" + node;
-        addRetriedStep(at, request(SNAPSHOT, node, "tag", tag));
-        if (random.nextBoolean()) {
-            // Only a workload's table is loaded: loading a table that steps truncate would bring its rows back.
-            var load = request(LOAD_SNAPSHOT, node, "tag", tag, "keyspace", table.keyspace(), "table", table.table());
-            addRetriedStep(RandomChoices.between(at, settings.until(), random), load);
-        }
-    }
-
-    /** Returns whether every row has a second replica, from which a node can restore it. */
-    private boolean hasCopies() {
-        return replications.stream().allMatch(replication -> replication.replicationFactor() > 1);
-    }
-
-    /** Returns whether a step runs an operation on the node. */
-    private boolean isOperated(NodeId node) {
-        return steps.stream()
-                .anyMatch(step -> step.action() instanceof OperatorAction operation
-                        && operation.node().equals(node));
-    }
-
-    /** Changes the replication factor of a keyspace. */
-    private void alter(Duration at, NodeId node) {
+    /**
+     * Adds a change of the replication factor of a random keyspace, unless the new factor would be 1 or the keyspace is
+     * not replicated to the chosen datacenter.
+     */
+    private void maybeAddAlter(Duration at, NodeId node) {
         if (scenario.keyspaces().isEmpty()) {
             return;
         }
         var keyspace = random.pick(scenario.keyspaces());
-        var datacenter = random.pick(members).location().datacenter();
+        var datacenter = random.pick(ring.members()).location().datacenter();
         var options = new TreeMap<>(keyspace.replication().options());
-        boolean isLocal = options.containsKey(datacenter);
+        boolean hasFactorPerDatacenter = options.containsKey(datacenter);
         // A higher factor is the riskier change, because former replicas regain their ranges.
-        int higher = strategy(keyspace.replication()).replicationFactor(datacenter) + 1;
-        var factor = Long.toString(Math.min(random.pick(List.of(2, 3, higher, higher)), membersIn(datacenter)));
-        if (!factor.equals("1") && options.replace(isLocal ? datacenter : FACTOR, factor) != null) {
-            replications.add(
-                    strategy(new KeyspaceSpec.Replication(keyspace.replication().className(), options)));
-            var action = isLocal
-                    ? request(ALTER, node, "keyspace", keyspace.name(), FACTOR, factor, "dc", datacenter)
-                    : request(ALTER, node, "keyspace", keyspace.name(), FACTOR, factor);
-            addRetriedStep(at, action);
+        int higherFactor = PlannedRing.strategyOf(keyspace.replication()).replicationFactor(datacenter) + 1;
+        var factor = Long.toString(
+                Math.min(random.pick(List.of(2, 3, higherFactor, higherFactor)), ring.countMembersIn(datacenter)));
+        String option = hasFactorPerDatacenter ? datacenter : REPLICATION_FACTOR_OPTION;
+        if (factor.equals("1") || !options.containsKey(option)) {
+            return;
         }
-    }
 
-    private static ReplicationStrategy strategy(KeyspaceSpec.Replication replication) {
-        return ReplicationStrategy.of(replication.className(), replication.options());
+        options.put(option, factor);
+        ring.addReplication(new KeyspaceSpec.Replication(keyspace.replication().className(), options));
+        var action = hasFactorPerDatacenter
+                ? steps.request(
+                        ALTER, node, "keyspace", keyspace.name(), REPLICATION_FACTOR_OPTION, factor, "dc", datacenter)
+                : steps.request(ALTER, node, "keyspace", keyspace.name(), REPLICATION_FACTOR_OPTION, factor);
+        steps.addRetried(at, action);
     }
 
     private String randomToken() {
         return scenario.ring().partitioner().randomToken(random).toString();
     }
 
-    /** Returns an operation with the fields of its form, which are given as a name and a value in turn. */
-    private OperatorAction request(OperationKind kind, NodeId node, String... fields) {
-        var values = new TreeMap<String, String>();
-        for (int i = 0; i < fields.length; i += 2) {
-            values.put(fields[i], fields[i + 1]);
-        }
-        var arguments = new RequestForm.Arguments(node, scenario.ring().partitioner(), values);
-        return new OperatorAction.Requested(
-                RequestForms.named(kind.toString()).orElseThrow().request(arguments), values, Optional.empty());
-    }
-
     /** Adds a topology change of the given member, or of a random one. Adds nothing if the ring does not allow the change. */
-    private void addChange(OperationKind kind, Duration at, Optional<RingSpec.Node> subject) {
-        var candidates = subject.map(List::of).orElse(members);
+    private void maybeAddChange(OperationKind kind, Duration at, Optional<RingSpec.Node> subject) {
+        var candidates = subject.map(List::of).orElseGet(ring::members);
         switch (kind) {
-            case BOOTSTRAP -> bootstrap(at);
-            case DECOMMISSION ->
-                pickSpare(candidates).ifPresent(node -> {
-                    members.remove(node);
-                    add(at, node.node(), id -> request(kind, id));
-                });
+            case BOOTSTRAP -> addBootstrap(at);
+            case DECOMMISSION -> pickSpare(candidates).ifPresent(node -> addDecommission(at, node));
             case MOVE ->
-                pickAny(candidates)
-                        .filter(node -> node.numTokens() == 1)
-                        .ifPresent(node -> add(at, node.node(), id -> request(kind, id, "token", randomToken())));
-            case ALTER -> pickAny(candidates).ifPresent(node -> alter(at, node.node()));
+                pickAny(candidates).filter(node -> node.numTokens() == 1).ifPresent(node -> addMove(at, node.node()));
+            case ALTER -> pickAny(candidates).ifPresent(node -> maybeAddAlter(at, node.node()));
             case REPLACE ->
-                pickAny(candidates).filter(node -> mayDie(node.node(), at)).ifPresent(dead -> replace(at, dead));
+                pickAny(candidates)
+                        .filter(node -> mayDie(node.node(), at))
+                        .ifPresent(dead -> maybeAddReplacement(at, dead));
             case REMOVE, ASSASSINATE ->
-                pickSpare(candidates).filter(node -> mayDie(node.node(), at)).ifPresent(dead -> {
-                    members.remove(dead);
-                    evict(kind, kill(dead.node(), at), dead.node());
-                });
+                pickSpare(candidates)
+                        .filter(node -> mayDie(node.node(), at))
+                        .ifPresent(dead -> addCrashAndEviction(kind, at, dead));
             default -> throw new IllegalArgumentException("unsupported random operation: " + kind);
         }
     }
 
-    private void bootstrap(Duration at) {
+    private void addDecommission(Duration at, RingSpec.Node member) {
+        ring.removeMember(member);
+        addForProcess(at, member.node(), id -> steps.request(DECOMMISSION, id));
+    }
+
+    private void addMove(Duration at, NodeId node) {
+        addForProcess(at, node, id -> steps.request(MOVE, id, "token", randomToken()));
+    }
+
+    private void addCrashAndEviction(OperationKind kind, Duration at, RingSpec.Node member) {
+        ring.removeMember(member);
+        addEviction(kind, addPermanentCrash(member.node(), at), member.node());
+    }
+
+    private void addBootstrap(Duration at) {
         var datacenter = random.pick(scenario.ring().datacenters());
-        var location = new Location(datacenter.name(), random.pick(racksForNewProcess(datacenter)));
-        var node = new RingSpec.Node(newProcess(), location, datacenter.numTokens(), List.of());
-        members.add(node);
-        boolean mayCollide = !scenario.profile().has(Improvement.DISTINCT_TOKENS)
+        var location = new Location(datacenter.name(), random.pick(ring.racksForNewProcess(datacenter)));
+        var node = new RingSpec.Node(ring.addProcess(), location, datacenter.numTokens(), List.of());
+        ring.addMember(node);
+        boolean mayTokensCollide = !scenario.profile().has(Improvement.DISTINCT_TOKENS)
                 && scenario.model().plugins().usesCassandraAllocator(scenario.profile())
-                && steps.stream().anyMatch(step -> step.action() instanceof OperatorAction.Bootstrap);
+                && steps.toList().stream().anyMatch(step -> step.action() instanceof OperatorAction.Bootstrap);
         int count = node.numTokens();
-        boolean streams =
-                hasHosts() || !settings.operations().contains(REPAIR) || !random.withProbability(SHORTCUT_PROBABILITY);
-        add(
+        boolean maySkipStreaming = !usesWholeHosts() && settings.operations().contains(REPAIR);
+        boolean streams = !(maySkipStreaming && random.withProbability(SHORTCUT_PROBABILITY));
+        addForProcess(
                 at,
                 node.node(),
                 id -> new OperatorAction.Bootstrap(
-                        id, location, count, mayCollide ? randomTokens(count) : List.of(), streams));
+                        id, location, count, mayTokensCollide ? randomTokens(count) : List.of(), streams));
     }
 
-    /** Returns the {@code initial_token} with which an operator avoids CASSANDRA-16364. */
+    /**
+     * Returns random tokens for {@code initial_token}. They avoid CASSANDRA-16364, in which nodes that join at the same
+     * time are allocated the same tokens.
+     */
     private List<Token> randomTokens(int count) {
         var tokens = new TreeSet<Token>();
         while (tokens.size() < count) {
@@ -395,165 +358,102 @@ public final class OperationGenerator {
     }
 
     /**
-     * Returns the racks in which a process may start. Only racks keep two replicas off one host, so a host with several
-     * nodes gets an empty rack if there is one.
+     * Returns whether the node may be crashed permanently: it is not dead yet, no step would start it again, and the
+     * other voters would keep their majority. A whole host must also be the first to die, have no operation, and belong
+     * to a ring that has already formed.
      */
-    private List<String> racksForNewProcess(RingSpec.Datacenter datacenter) {
-        var empty = new ArrayList<>(datacenter.racks());
-        for (var member : members) {
-            if (member.location().datacenter().equals(datacenter.name())) {
-                empty.remove(member.location().rack());
-            }
-        }
-        return scenario.ring().hosting().nodesPerHost() == 1 || empty.isEmpty() ? datacenter.racks() : empty;
-    }
-
-    /** Returns whether the node would stay dead, and the other voters would keep their majority. */
     private boolean mayDie(NodeId node, Duration at) {
-        boolean mayReturn = steps.stream()
+        boolean mayReturn = steps.toList().stream()
                 .anyMatch(step ->
                         OperatorAction.matches(step, RESTART, node) || OperatorAction.matches(step, REPLACE, node));
-        boolean suitsHosts = deadNodes.isEmpty() && !isOperated(node) && !mayBeFounding(at);
-        return !mayReturn
-                && !deadNodes.contains(node)
-                && survivorsWithout(node) > deadNodes.size() + 1
-                && (suitsHosts || !hasHosts());
+        if (mayReturn || ring.isDead(node)) {
+            return false;
+        }
+        boolean isSafeForHosts = !ring.hasDeadNodes() && !steps.isOperated(node) && !mayBeFounding(at);
+        return ring.keepsMajorityAfterDeathOf(node) && (isSafeForHosts || !usesWholeHosts());
     }
 
-    /** Ends a node for good, and returns the time at which the operator reacts. A lost disk ends the retries of its operations. */
-    private Duration kill(NodeId node, Duration at) {
-        deadNodes.add(node);
-        steps.add(new Step(
-                new Step.At(at),
-                new Crash(
-                        isOperated(node) ? Crash.Kind.LOSE_DISK : Crash.Kind.CRASH,
-                        processOf(node),
-                        Optional.empty())));
-        return RandomChoices.between(at, at.plus(settings.span()), random);
+    /**
+     * Adds a permanent crash of a node, and returns a random later time at which the operator reacts. A node that has
+     * an operation also loses its disk, which ends the retries of that operation.
+     */
+    private Duration addPermanentCrash(NodeId node, Duration at) {
+        ring.markDead(node);
+        var kind = steps.isOperated(node) ? Crash.Kind.LOSE_DISK : Crash.Kind.CRASH;
+        steps.addCrash(at, new Crash(kind, ring.processOf(node), /* restartAfter= */ Optional.empty()));
+        return RandomChoices.pickTime(at, at.plus(settings.span()), random);
     }
 
-    private void evict(OperationKind kind, Duration at, NodeId dead) {
-        add(at, dead, id -> request(kind, id));
-        if (kind == REMOVE && !hasHosts() && random.withProbability(SHORTCUT_PROBABILITY)) {
-            add(at.plus(scenario.model().ringDelay()), dead, OperatorAction.ForceRemoval::new);
+    /** Adds a removal or an assassination of a dead node. Some removals are forced after the ring delay. */
+    private void addEviction(OperationKind kind, Duration at, NodeId dead) {
+        addForProcess(at, dead, id -> steps.request(kind, id));
+        if (kind == REMOVE && !usesWholeHosts() && random.withProbability(SHORTCUT_PROBABILITY)) {
+            addForProcess(at.plus(scenario.model().ringDelay()), dead, OperatorAction.ForceRemoval::new);
         }
     }
 
     /**
-     * Kills a member and replaces it. The replacement may be impossible, because the node has not joined, its rack is
-     * wrong, or its sources are dead too. The operator then removes the member instead.
+     * Adds the crash of a member and its replacement. The replacement may fail because the member has not joined yet,
+     * the new node is in another rack, or the sources are dead too. In those cases a removal of the member is added as
+     * a fallback, and if a removal is not possible either, nothing is added.
      */
-    private void replace(Duration at, RingSpec.Node dead) {
+    private void maybeAddReplacement(Duration at, RingSpec.Node dead) {
         var location = dead.location();
-        boolean mayRemove =
-                isSpare(dead) && !hasHosts() && settings.operations().contains(REMOVE);
-        if (mayRemove && scenario.profile().has(Improvement.REPLACEMENT_KEEPS_REPLICAS)) {
+        boolean canFallBackToRemoval =
+                ring.isSpare(dead) && !usesWholeHosts() && settings.operations().contains(REMOVE);
+        if (canFallBackToRemoval && scenario.profile().has(Improvement.REPLACEMENT_KEEPS_REPLICAS)) {
+            // This profile refuses a replacement that would change the replicas, so any location may be tried.
             location = random.pick(scenario.ring().nodes()).location();
         }
-        boolean isCertain = location.equals(dead.location()) && !isOperated(dead.node()) && deadNodes.isEmpty();
-        if ((!isCertain && !mayRemove) || replications.stream().anyMatch(this::mayShareOneHost)) {
+        boolean isCertainToSucceed =
+                location.equals(dead.location()) && !steps.isOperated(dead.node()) && !ring.hasDeadNodes();
+        if ((!isCertainToSucceed && !canFallBackToRemoval) || ring.mayHaveAllReplicasOnOneHost()) {
             return;
         }
-        members.remove(dead);
-        var later = kill(dead.node(), at);
-        var first = isCertain && random.nextBoolean() ? dead.node() : newProcess();
-        var successor = new RingSpec.Node(first, location, dead.numTokens(), dead.tokens());
-        add(
-                later,
-                first,
-                id -> new OperatorAction.Replace(
-                        id, processOf(dead.node()).get(processOf(first).indexOf(id)), successor.location()));
-        if (isCertain) {
-            members.add(successor);
+        ring.removeMember(dead);
+        var replaceTime = addPermanentCrash(dead.node(), at);
+        var firstNode = isCertainToSucceed && random.nextBoolean() ? dead.node() : ring.addProcess();
+        var successor = new RingSpec.Node(firstNode, location, dead.numTokens(), dead.tokens());
+
+        // Each node of the new process replaces the node at the same position in the dead process.
+        List<NodeId> deadProcess = ring.processOf(dead.node());
+        List<NodeId> newProcess = ring.processOf(firstNode);
+        addForProcess(
+                replaceTime,
+                firstNode,
+                id -> new OperatorAction.Replace(id, deadProcess.get(newProcess.indexOf(id)), successor.location()));
+        if (isCertainToSucceed) {
+            ring.addMember(successor);
         } else {
-            evict(REMOVE, later.plus(scenario.model().tuning().operations().replaceDelay()), dead.node());
+            addEviction(
+                    REMOVE,
+                    replaceTime.plus(scenario.model().tuning().operations().replaceDelay()),
+                    dead.node());
         }
     }
 
-    /** Returns whether one host may have all replicas of a range, so that its replacement would have no source. */
-    private boolean mayShareOneHost(ReplicationStrategy replication) {
-        int factor = replication.replicationFactor();
-        return factor > 1 && factor <= scenario.ring().hosting().nodesPerHost();
-    }
-
-    /** A ring is never founded if a seed dies first. Faults can delay seeds that start one by one for any time. */
+    /**
+     * Returns whether the seed nodes may still be forming the ring at the given time. The ring never forms if a seed
+     * dies before then. If the seeds start one by one, faults can delay them indefinitely.
+     */
     private boolean mayBeFounding(Duration at) {
-        return scenario.ring().hosting().isFounding()
-                && (at.compareTo(FOUNDING_TIME) < 0
-                        || scenario.timeline().stream()
-                                .anyMatch(step -> step.action() instanceof Start
-                                        && !step.start().equals(new Step.At(Duration.ZERO))));
+        boolean hasLateStart = scenario.timeline().stream()
+                .anyMatch(
+                        step -> step.action() instanceof Start && !step.start().equals(new Step.At(Duration.ZERO)));
+        return scenario.ring().hosting().isFounding() && (at.compareTo(FOUNDING_TIME) < 0 || hasLateStart);
     }
 
     /** Adds an operation for each node in the process of the given one. */
-    private void add(Duration at, NodeId first, Function<NodeId, OperatorAction> operation) {
-        processOf(first).forEach(node -> addRetriedStep(at, operation.apply(node)));
-    }
-
-    private void addRetriedStep(Duration at, OperatorAction action) {
-        steps.add(new Step(new Step.At(at), action, Optional.of(retryDelay)));
-    }
-
-    private List<NodeId> processOf(NodeId first) {
-        return requireNonNull(processes.get(first));
-    }
-
-    /** Names the nodes of a new process with the next numbers that belong to one host, and returns the first. */
-    private NodeId newProcess() {
-        int size = scenario.ring().hosting().nodesPerHost();
-        nodeCount += Math.floorMod(-nodeCount, size);
-        var names = new ArrayList<NodeId>();
-        while (names.size() < size) {
-            names.add(new NodeId("n" + ++nodeCount));
-        }
-        if (!Collections.disjoint(names, scenario.nodes())) {
-            return newProcess();
-        }
-        processes.put(names.get(0), names);
-        return names.get(0);
+    private void addForProcess(Duration at, NodeId firstNode, Function<NodeId, OperatorAction> operation) {
+        ring.processOf(firstNode).forEach(node -> steps.addRetried(at, operation.apply(node)));
     }
 
     /** Picks a node without which enough nodes remain for the replicas. */
     private Optional<RingSpec.Node> pickSpare(List<RingSpec.Node> candidates) {
-        return pickAny(candidates.stream().filter(this::isSpare).toList());
+        return pickAny(candidates.stream().filter(ring::isSpare).toList());
     }
 
     private Optional<RingSpec.Node> pickAny(List<RingSpec.Node> candidates) {
         return candidates.isEmpty() ? Optional.empty() : Optional.of(random.pick(candidates));
-    }
-
-    private boolean isSpare(RingSpec.Node node) {
-        var datacenter = node.location().datacenter();
-        long localMemberCount = membersIn(datacenter);
-        var rules = scenario.profile().operations().rules();
-        boolean keepsSystemReplicas = !rules.checksReplicationFactor()
-                || rules.systemKeyspaces().stream()
-                        .allMatch(
-                                system -> members.size() > system.replication().replicationFactor());
-        // A scenario cannot change the seed lists, and a node needs a seed to start.
-        boolean keepsSeed = scenario.ring().nodes().stream()
-                .limit(RingDesign.SEEDS)
-                .anyMatch(seed -> !seed.equals(node) && members.contains(seed));
-        boolean keepsMajority = deadNodes.isEmpty() || survivorsWithout(node.node()) > deadNodes.size();
-        return keepsSystemReplicas
-                && keepsSeed
-                && keepsMajority
-                && replications.stream()
-                        .allMatch(replication -> localMemberCount > replication.replicationFactor(datacenter));
-    }
-
-    /** Counts the other initial members that have neither left nor died. A node that is to join may not have joined in time. */
-    private long survivorsWithout(NodeId other) {
-        return scenario.ring().nodes().stream()
-                .filter(node -> members.contains(node)
-                        && !deadNodes.contains(node.node())
-                        && !node.node().equals(other))
-                .count();
-    }
-
-    private long membersIn(String datacenter) {
-        return members.stream()
-                .filter(node -> node.location().datacenter().equals(datacenter))
-                .count();
     }
 }

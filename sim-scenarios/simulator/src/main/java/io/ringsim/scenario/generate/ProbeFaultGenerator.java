@@ -24,7 +24,7 @@ final class ProbeFaultGenerator {
     private static final double OPERATED_NODE_PROBABILITY = 0.7;
     private static final double ABRUPT_KIND_PROBABILITY = 0.75;
 
-    /** The short states of any running node in which a fault does the most harm. */
+    /** The probes that mark the brief states in which a fault does the most harm. They need no operation. */
     private static final List<Probe> CRITICAL_PROBES = List.of(
             Probe.ENTRY_PROPOSED,
             Probe.VOTE_CAST,
@@ -65,8 +65,8 @@ final class ProbeFaultGenerator {
         for (int remaining = random.nextInt(MAX_PROBES); remaining > 0; remaining--) {
             var probe = random.pick(
                     random.withProbability(CRITICAL_PROBE_PROBABILITY) ? CRITICAL_PROBES : List.of(Probe.values()));
-            var earliest = RandomChoices.between(settings.from(), midpoint, random);
-            faultAt(probe, random.pick(scenario.nodes()), earliest).ifPresent(steps::add);
+            var earliest = RandomChoices.pickTime(settings.from(), midpoint, random);
+            generateFaultAt(probe, random.pick(scenario.nodes()), earliest).ifPresent(steps::add);
         }
 
         for (var step : scenario.timeline()) {
@@ -75,7 +75,7 @@ final class ProbeFaultGenerator {
                         ? operation.node()
                         : random.pick(scenario.nodes());
                 var probe = random.pick(probesOf(operation));
-                faultAt(probe, node, step.start().earliest()).ifPresent(steps::add);
+                generateFaultAt(probe, node, step.start().earliest()).ifPresent(steps::add);
             }
         }
         return steps;
@@ -102,7 +102,7 @@ final class ProbeFaultGenerator {
      * Generates a fault that starts when the node first reaches the probe from the given time on. The fault lasts for at
      * most half of the rest of the period. Returns empty if the time is before the period, or too close to its end.
      */
-    private Optional<Step> faultAt(Probe probe, NodeId node, Duration earliest) {
+    private Optional<Step> generateFaultAt(Probe probe, NodeId node, Duration earliest) {
         var kind = pickKind();
         var maxDuration = settings.until().minus(earliest).dividedBy(2);
         if (earliest.compareTo(settings.from()) < 0 || maxDuration.compareTo(Pace.MIN_DURATION) < 0) {

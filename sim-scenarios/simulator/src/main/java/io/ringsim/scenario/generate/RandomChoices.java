@@ -7,7 +7,11 @@ import java.time.Duration;
 final class RandomChoices {
     private RandomChoices() {}
 
-    static Duration between(Duration from, Duration until, Randomness random) {
+    /**
+     * Picks a time uniformly from {@code from}, inclusive, to {@code until}, exclusive. Returns {@code from} if the
+     * interval is empty.
+     */
+    static Duration pickTime(Duration from, Duration until, Randomness random) {
         return Duration.ofMillis(random.nextLong(from.toMillis(), Math.max(until.toMillis(), from.toMillis() + 1)));
     }
 }

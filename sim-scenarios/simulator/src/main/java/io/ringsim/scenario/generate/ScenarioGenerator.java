@@ -23,28 +23,32 @@ import java.util.stream.IntStream;
 
 /** Expands the random parts of a scenario into one configuration and explicit timeline steps. */
 public final class ScenarioGenerator {
-    /** The latest start of a seed, if the seeds start at random times. */
+    /** The latest start time of a seed node, if the seed nodes start one by one. */
     private static final Duration STAGGER_MAX = Duration.ofSeconds(30);
 
     private ScenarioGenerator() {}
 
     /** Returns the concrete scenario for the seed. A scenario without random parts is returned unchanged. */
-    public static Scenario of(Scenario written, long seed) {
-        var scenario = ConfigurationGenerator.of(written, seed);
+    public static Scenario generate(Scenario template, long seed) {
+        var scenario = ConfigurationGenerator.generate(template, seed);
         boolean hasRandomSteps =
-                written.operations().isPresent() || written.faults().isPresent();
-        boolean seeksBugs = hasRandomSteps || !written.drawn().isEmpty();
-        var generated = withRandomSteps(seeksBugs ? tunedForBugSearch(scenario) : scenario, Randomness.of(seed));
+                template.operations().isPresent() || template.faults().isPresent();
+        boolean seeksBugs = hasRandomSteps || !template.drawn().isEmpty();
+        var generated = withRandomSteps(seeksBugs ? tuneForBugSearch(scenario) : scenario, Randomness.of(seed));
         return hasRandomSteps
-                ? withDocumentedLoss(generated, written.operations().isPresent())
+                ? withDocumentedLoss(generated, template.operations().isPresent())
                 : generated;
     }
 
-    /** Random steps can destroy every copy of a write, as two power losses before an fsync do. That is no bug. */
+    /**
+     * Adds the expectation {@link DocumentedLoss} if the scenario writes data or may lose nodes. Random steps can
+     * destroy every copy of a write without any bug, for example with two power losses before an fsync.
+     */
     private static Scenario withDocumentedLoss(Scenario scenario, boolean mayLoseNodes) {
         boolean hasWrites = !scenario.workloads().isEmpty()
-                || !CqlStep.of(scenario.timeline()).isEmpty();
-        if (!(hasWrites || mayLoseNodes) || scenario.expect().contains(new DocumentedLoss())) {
+                || !CqlStep.statementsOf(scenario.timeline()).isEmpty();
+        boolean mayLoseData = hasWrites || mayLoseNodes;
+        if (!mayLoseData || scenario.expect().contains(new DocumentedLoss())) {
             return scenario;
         }
         var expectations = new ArrayList<>(scenario.expect());
@@ -66,66 +70,77 @@ public final class ScenarioGenerator {
             }
             if (settings.operations().contains(OperationKind.SNAPSHOT)) {
                 generated.addAll(
-                        new OperationGenerator(withSteps(scenario, generated), settings, random.fork("snapshots"))
-                                .generateSnapshots());
+                        new SnapshotGenerator(withSteps(scenario, generated), settings, random.fork("snapshots"))
+                                .generate());
             }
         }
 
-        var operated = withSteps(scenario, generated);
-        var faults = scenario.faults()
-                .map(new FaultGenerator(operated, random.fork("drawn faults"))::generate)
+        var withOperations = withSteps(scenario, generated);
+        var faultRandom = random.fork("drawn faults");
+        List<Step> faults = scenario.faults()
+                .map(settings -> new FaultGenerator(withOperations, settings, faultRandom).generate())
                 .orElse(List.of());
-        return withSteps(operated, faults).withRandomSteps(Optional.empty(), Optional.empty());
+        return withSteps(withOperations, faults).withRandomSteps(Optional.empty(), Optional.empty());
     }
 
-    /** Starts the hosts that found the ring, unless a step does: at once, or in half of the runs with random faults, one by one. */
+    /**
+     * Returns the steps that start the seed hosts of a ring that forms during the run, except for hosts that the
+     * timeline already starts. The hosts start together or, in half of the runs with random faults, one by one.
+     */
     private static List<Step> foundingSteps(Scenario scenario, Randomness random) {
         var ring = scenario.ring();
         if (!ring.hosting().isFounding()) {
             return List.of();
         }
-        var seeds = scenario.processes()
+        var seedNodes = scenario.processes()
                 .firstNodes(ring.nodes().stream().map(RingSpec.Node::node).toList());
         boolean isStaggered = scenario.faults().isPresent() && random.nextBoolean();
         var steps = new ArrayList<Step>();
-        for (var seed : seeds) {
-            if (!isStartedFirst(seed, scenario)) {
-                var time = isStaggered ? RandomChoices.between(Duration.ZERO, STAGGER_MAX, random) : Duration.ZERO;
-                steps.add(new Step(new Step.At(time), new Start(seed)));
+        for (var seedNode : seedNodes) {
+            if (!isStartedFirst(seedNode, scenario)) {
+                var time = isStaggered ? RandomChoices.pickTime(Duration.ZERO, STAGGER_MAX, random) : Duration.ZERO;
+                steps.add(new Step(new Step.At(time), new Start(seedNode)));
             }
         }
         return steps;
     }
 
-    /** Returns whether a step starts a seed before any step stops it. */
-    private static boolean isStartedFirst(NodeId seed, Scenario scenario) {
+    /** Returns whether the timeline starts the seed node before any step stops it. */
+    private static boolean isStartedFirst(NodeId seedNode, Scenario scenario) {
         var order = new StepOrder(scenario.timeline());
-        var process = scenario.processes().sharedWith(seed);
-        return IntStream.range(0, scenario.timeline().size())
+        var process = scenario.processes().nodesSharingProcess(seedNode);
+        List<Integer> indexesByTime = IntStream.range(0, scenario.timeline().size())
                 .boxed()
                 .sorted(Comparator.comparing(index -> order.earliestStart(index).orElseThrow()))
-                .map(index -> scenario.timeline().get(index).action())
-                .filter(action -> action instanceof Fault fault
-                        && (fault.crashed().contains(seed) || !Collections.disjoint(fault.restarted(), process)))
-                .findFirst()
-                .filter(Start.class::isInstance)
-                .isPresent();
+                .toList();
+        for (int index : indexesByTime) {
+            if (scenario.timeline().get(index).action() instanceof Fault fault) {
+                boolean startsProcess = !Collections.disjoint(fault.restartedNodes(), process);
+                if (startsProcess || fault.crashedNodes().contains(seedNode)) {
+                    return fault instanceof Start;
+                }
+            }
+        }
+        return false;
     }
 
     private static Scenario withSteps(Scenario scenario, List<Step> generated) {
         var steps = new ArrayList<>(scenario.timeline());
-        generated.stream()
+        steps.addAll(generated.stream()
                 .sorted(Comparator.comparing(step -> step.start().earliest()))
-                .forEach(steps::add);
+                .toList());
         return scenario.withTimeline(steps);
     }
 
-    /** Clients send every request, and the run is not extended for metrics that nothing judges. */
-    private static Scenario tunedForBugSearch(Scenario scenario) {
+    /**
+     * Turns off request sampling, so that clients send every request. Also drops the time that is added after the
+     * timeline to measure background traffic, unless the scenario sets that time or has an expectation on a metric.
+     */
+    private static Scenario tuneForBugSearch(Scenario scenario) {
         var limits = scenario.limits();
         boolean keepsLimit = !scenario.hasBackgroundTraffic()
                 || !limits.after().equals(Limits.DEFAULTS.after())
-                || scenario.expect().stream().anyMatch(Expectation::isOfMetric);
+                || scenario.expect().stream().anyMatch(Expectation::isMetricBound);
         return scenario.withModel(scenario.model().withoutSampling())
                 .withLimits(keepsLimit ? limits : new Limits(limits.virtual(), limits.events(), Duration.ZERO));
     }

@@ -4,11 +4,10 @@ import static java.util.Objects.requireNonNull;
 
 import io.ringsim.data.Amounts;
 import io.ringsim.data.TableId;
-import io.ringsim.gossip.simulated.ClusterSettings;
 import io.ringsim.host.setting.Profile;
 import io.ringsim.input.BadInputException;
 import io.ringsim.network.simulated.LinkQuality;
-import io.ringsim.network.simulated.NetworkSettings;
+import io.ringsim.process.RunningNode;
 import io.ringsim.process.RunningRing;
 import io.ringsim.ring.CassandraTokenAllocator;
 import io.ringsim.ring.CustomStrategy;
@@ -18,239 +17,144 @@ import io.ringsim.ring.ReplicationStrategy;
 import io.ringsim.ring.Token;
 import io.ringsim.scenario.Hosting;
 import io.ringsim.scenario.Model;
-import io.ringsim.scenario.NodeState;
 import io.ringsim.scenario.OperatorAction;
-import io.ringsim.scenario.RingSpec;
 import io.ringsim.scenario.Scenario;
 import io.ringsim.setup.HostLayout;
 import io.ringsim.setup.RingDesign;
 import io.ringsim.setup.RingSettings;
-import io.ringsim.setup.TokenAllocation;
 import io.ringsim.storage.sized.InitialFiles;
-import io.ringsim.storage.sized.StorageSettings;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.IntConsumer;
-import java.util.function.Predicate;
 
 /**
- * The ring definition for a scenario and a seed. Missing tokens are generated, and the model is translated into
- * subsystem settings.
+ * The concrete ring for a scenario and a seed: its members with their tokens, its tables, and the settings of its
+ * subsystems. A runner also obtains from it the layout of the hosts and the hardware of individual nodes. The methods
+ * that take a scenario need the one from which the ring was created.
  *
  * @param joiners the tokens of every node that will bootstrap. Cassandra's allocator runs when the node joins, so its
  *     tokens are a prediction, which assumes that the steps succeed in the order of the file
- * @param isBalanced whether the initial members have evenly spaced tokens, because they are too many for Cassandra's allocator
+ * @param isBalanced whether the initial members have evenly spaced tokens, because they are too many for Cassandra's
+ *     allocator
  */
 public record ScenarioRing(
         RingDesign design, RingSettings settings, SortedMap<NodeId, List<Token>> joiners, boolean isBalanced) {
-    private record Tokens(
-            Scenario scenario,
-            long seed,
-            List<RingDesign.Member> members,
-            SortedMap<NodeId, List<Token>> joiners,
-            boolean isBalanced) {
-        boolean isFor(Scenario otherScenario, long otherSeed) {
-            return seed == otherSeed && scenario.equals(otherScenario);
-        }
-    }
 
-    /** The latest result of Cassandra's allocator, which can take seconds. A run and its lock file need the same one. */
-    private static final AtomicReference<Tokens> LATEST_TOKENS = new AtomicReference<>();
-
-    public static ScenarioRing of(Scenario written, long seed) {
-        return of(written, seed, nodes -> {});
+    public static ScenarioRing of(Scenario template, long seed) {
+        return of(template, seed, nodes -> {});
     }
 
     /** Returns the ring, and reports the number of initial members that have their tokens so far. */
-    public static ScenarioRing of(Scenario written, long seed, IntConsumer progress) {
-        var scenario = ConfigurationGenerator.of(written, seed);
+    public static ScenarioRing of(Scenario template, long seed, IntConsumer progress) {
+        var scenario = ConfigurationGenerator.generate(template, seed);
         var partitioner = scenario.ring().partitioner();
         var keyspaces = keyspaces(scenario);
-        var tokens = cachedOrAllocatedTokens(scenario, seed, progress);
+        var tokens = AllocatedTokens.of(scenario, seed, progress);
         var members = tokens.members();
-        var empty = new RingDesign(partitioner, members, keyspaces, List.of());
-        var design = new RingDesign(partitioner, members, keyspaces, tables(scenario, empty), rowTables(scenario));
+        var emptyRing = new RingDesign(partitioner, members, keyspaces, List.of());
+        var design = new RingDesign(partitioner, members, keyspaces, tables(scenario, emptyRing), rowTables(scenario));
         // A plug-in that cannot place the initial ring must fail before a simulation is started.
-        keyspaces.stream()
-                .map(Keyspace::replication)
-                .filter(CustomStrategy.class::isInstance)
-                .forEach(custom -> custom.replicas(design.ring()));
-        return new ScenarioRing(design, settings(scenario), new TreeMap<>(tokens.joiners()), tokens.isBalanced());
-    }
-
-    private static Tokens cachedOrAllocatedTokens(Scenario scenario, long seed, IntConsumer progress) {
-        var latest = LATEST_TOKENS.get();
-        if (latest != null && latest.isFor(scenario, seed) && allocatesAtJoin(scenario)) {
-            return latest;
-        }
-        var tokens = allocate(scenario, seed, progress);
-        LATEST_TOKENS.set(tokens);
-        return tokens;
-    }
-
-    private static Tokens allocate(Scenario scenario, long seed, IntConsumer progress) {
-        var allocation = allocation(scenario, seed);
-        scenario.ring().nodes().stream()
-                .filter(node -> !node.tokens().isEmpty())
-                .forEach(node -> allocation.add(node.node(), node.location(), node.tokens()));
-        scenario.bootstraps().forEach(joining -> allocation.reserve(joining.tokens()));
-        boolean isBalanced = allocation.balanceIfLarge(
-                demands(scenario, node -> node.tokens().isEmpty()));
-        var members = new ArrayList<RingDesign.Member>();
-        for (var node : scenario.ring().nodes()) {
-            var tokens = node.tokens().isEmpty()
-                    ? allocation.allocate(node.node(), node.location(), node.numTokens())
-                    : node.tokens();
-            members.add(new RingDesign.Member(node.node(), node.location(), tokens));
-            if (node.tokens().isEmpty()) {
-                progress.accept(members.size());
+        for (var keyspace : keyspaces) {
+            if (keyspace.replication() instanceof CustomStrategy) {
+                keyspace.replication().replicas(design.ring());
             }
         }
-        return new Tokens(scenario, seed, members, joiners(scenario, allocation), isBalanced);
+        return new ScenarioRing(
+                design, ModelSettings.of(scenario), new TreeMap<>(tokens.joiners()), tokens.isBalanced());
     }
 
-    private static List<TokenAllocation.Demand> demands(Scenario scenario, Predicate<RingSpec.Node> isIncluded) {
-        return scenario.ring().nodes().stream()
-                .filter(isIncluded)
-                .map(node -> new TokenAllocation.Demand(node.node(), node.location(), node.numTokens()))
-                .toList();
+    /** Returns the initial members whose explicit tokens are those of Cassandra's allocator for the seed, as in a lock file. */
+    public static List<NodeId> findLockedNodes(Scenario scenario, long seed, IntConsumer progress) {
+        return AllocatedTokens.findLockedNodes(scenario, seed, progress);
     }
 
-    /** Returns the hosts that run the nodes, if the membership has whole hosts. */
-    public HostLayout layout(Scenario scenario) {
+    /** Returns the assignment of nodes to hosts, for a scenario that runs whole hosts. */
+    public HostLayout hostLayout(Scenario scenario) {
         var hosting = scenario.ring().hosting();
         if (hosting.equals(Hosting.DEFAULTS)) {
             return HostLayout.DEFAULTS;
         }
 
-        var numTokens = new HashMap<NodeId, Integer>();
-        var replaced = new HashMap<NodeId, NodeId>();
-        scenario.ring().nodes().forEach(node -> numTokens.put(node.node(), node.numTokens()));
+        var tokenCountByNode = new HashMap<NodeId, Integer>();
+        var deadNodeBySuccessor = new HashMap<NodeId, NodeId>();
+        scenario.ring().nodes().forEach(node -> tokenCountByNode.put(node.node(), node.numTokens()));
         for (var step : scenario.timeline()) {
             if (step.action() instanceof OperatorAction.Bootstrap joining) {
-                numTokens.put(joining.node(), joining.numTokens());
+                tokenCountByNode.put(joining.node(), joining.numTokens());
             } else if (step.action() instanceof OperatorAction.Replace replace && !replace.isSameNode()) {
-                replaced.put(replace.node(), replace.dead());
+                deadNodeBySuccessor.put(replace.node(), replace.dead());
             }
         }
 
         var plugins = scenario.model().plugins();
-        int allocateFor = plugins.hasRandomTokens(scenario.profile())
-                ? 0
+        int allocationReplicas = plugins.hasRandomTokens(scenario.profile())
+                ? HostLayout.Host.RANDOM_TOKENS
                 : plugins.allocateForReplicas().orElse(CassandraTokenAllocator.DEFAULT_REPLICATION_FACTOR);
         var tokens = configuredTokens(scenario);
         var processes = scenario.processes();
         var locations = scenario.locations();
         var hosts = new ArrayList<HostLayout.Host>();
-        for (var first : processes.firstNodes(scenario.nodes())) {
-            var nodes = processes.sharedWith(first).stream()
+        for (var firstNode : processes.firstNodes(scenario.nodes())) {
+            var nodes = processes.nodesSharingProcess(firstNode).stream()
                     .map(node -> new HostLayout.Node(
-                            node, tokens.getOrDefault(node, List.of()), Optional.ofNullable(replaced.get(node))))
+                            node,
+                            tokens.getOrDefault(node, List.of()),
+                            Optional.ofNullable(deadNodeBySuccessor.get(node))))
                     .toList();
-            int count = requireNonNull(numTokens.get(replaced.getOrDefault(first, first)));
-            hosts.add(new HostLayout.Host(nodes, requireNonNull(locations.get(first)), count, allocateFor));
+            int tokenCount =
+                    requireNonNull(tokenCountByNode.get(deadNodeBySuccessor.getOrDefault(firstNode, firstNode)));
+            hosts.add(new HostLayout.Host(
+                    nodes, requireNonNull(locations.get(firstNode)), tokenCount, allocationReplicas));
         }
         return new HostLayout(hosts, hosting.isFounding(), hosting.changesAddresses(), hosting.config());
     }
 
-    private static TokenAllocation allocation(Scenario scenario, long seed) {
-        var keyspaces = keyspaces(scenario);
-        var allocator = scenario.model().plugins().newTokenAllocator(scenario.profile(), keyspaces);
-        return TokenAllocation.ofInitialRing(allocator, scenario.ring().partitioner(), keyspaces, seed);
-    }
-
-    private static SortedMap<NodeId, List<Token>> joiners(Scenario scenario, TokenAllocation allocation) {
-        var joiners = new TreeMap<NodeId, List<Token>>();
-        for (var step : scenario.timeline()) {
-            if (step.action() instanceof OperatorAction.Bootstrap joining) {
-                joiners.put(
-                        joining.node(),
-                        joining.tokens().isEmpty()
-                                ? allocation.allocate(joining.node(), joining.location(), joining.numTokens())
-                                : allocation.add(joining.node(), joining.location(), joining.tokens()));
-            } else if (allocatesAtJoin(scenario)
-                    && step.action() instanceof OperatorAction leaving
-                    && leaving.leadsTo(NodeState.LEFT)) {
-                allocation.remove(leaving.node());
-            }
-        }
-        return joiners;
-    }
-
-    private static boolean allocatesAtJoin(Scenario scenario) {
-        return scenario.model().plugins().usesCassandraAllocator(scenario.profile())
-                && !scenario.ring().partitioner().preservesOrder();
-    }
-
-    /** Returns the initial members whose explicit tokens are those of Cassandra's allocator for the seed, as in a lock file. */
-    public static List<NodeId> lockedAllocations(Scenario scenario, long seed, IntConsumer progress) {
-        var lockedNodes = new ArrayList<NodeId>();
-        if (!allocatesAtJoin(scenario)) {
-            return lockedNodes;
-        }
-
-        var allocation = allocation(scenario, seed);
-        allocation.balanceIfLarge(demands(scenario, node -> !node.tokens().isEmpty()));
-        for (var datacenter : scenario.ring().datacenters()) {
-            for (var node : datacenter.nodes()) {
-                if (node.tokens().isEmpty()) {
-                    break;
-                }
-                var allocatedTokens = allocation.allocate(
-                        node.node(), node.location(), node.tokens().size());
-                if (!allocatedTokens.equals(node.tokens())) {
-                    break;
-                }
-                lockedNodes.add(node.node());
-                progress.accept(lockedNodes.size());
-            }
-        }
-        return lockedNodes;
-    }
-
     /**
-     * Returns the tokens that joining nodes are configured with. A node whose tokens are allocated when it joins is absent.
-     * A node of profile 0.6 that asks the most loaded member for a token has an empty list. So has a node whose host
-     * allocates its tokens, as in a ring with {@code founding} or several nodes per host.
+     * Returns the tokens with which each joining node is configured. A node has no entry if Cassandra's allocator chooses
+     * its tokens when it joins. A node has an empty list if its host allocates the tokens, or if it asks the most loaded
+     * member for a token, as in profile 0.6.
      */
     public SortedMap<NodeId, List<Token>> configuredTokens(Scenario scenario) {
         var hosting = scenario.ring().hosting();
+        var plugins = scenario.model().plugins();
         boolean hostsAllocate = hosting.isFounding() || hosting.nodesPerHost() > 1;
-        if (hostsAllocate) {
-            // A host cannot allocate for a keyspace, so it is configured with the predicted tokens.
-            var joinerTokens = new TreeMap<>(joiners);
-            if (allocatesAtJoin(scenario)
-                    && scenario.model().plugins().allocateForKeyspace().isEmpty()) {
-                scenario.bootstraps().forEach(joining -> joinerTokens.put(joining.node(), joining.tokens()));
-            }
-            return joinerTokens;
+        if (!hostsAllocate && plugins.choosesTokenByLoad(scenario.profile())) {
+            return tokensWhenChosenByLoad(scenario);
         }
-        if (!scenario.model().plugins().choosesTokenByLoad(scenario.profile())) {
-            var joinerTokens = new TreeMap<>(joiners);
-            if (allocatesAtJoin(scenario)) {
-                scenario.bootstraps().stream()
-                        .filter(joining -> joining.tokens().isEmpty())
-                        .forEach(joining -> joinerTokens.remove(joining.node()));
-            }
-            return joinerTokens;
+
+        var tokensByNode = new TreeMap<>(joiners);
+        if (!AllocatedTokens.allocatesAtJoin(scenario)) {
+            return tokensByNode;
         }
-        var configuredTokens = new TreeMap<NodeId, List<Token>>();
-        for (var joining : scenario.bootstraps()) {
-            boolean isAlone = !joining.streams();
-            configuredTokens.put(
-                    joining.node(), isAlone ? joiners.getOrDefault(joining.node(), List.of()) : joining.tokens());
+        if (!hostsAllocate) {
+            scenario.bootstraps().stream()
+                    .filter(joining -> joining.tokens().isEmpty())
+                    .forEach(joining -> tokensByNode.remove(joining.node()));
+        } else if (plugins.allocateForKeyspace().isEmpty()) {
+            // A host cannot allocate for a keyspace, so with that setting the nodes keep the predicted tokens.
+            scenario.bootstraps().forEach(joining -> tokensByNode.put(joining.node(), joining.tokens()));
         }
-        return configuredTokens;
+        return tokensByNode;
     }
 
-    private static List<Keyspace> keyspaces(Scenario scenario) {
+    private SortedMap<NodeId, List<Token>> tokensWhenChosenByLoad(Scenario scenario) {
+        var tokensByNode = new TreeMap<NodeId, List<Token>>();
+        for (var joining : scenario.bootstraps()) {
+            // A node that joins without streaming asks no member for a token, so it needs the allocated tokens.
+            tokensByNode.put(
+                    joining.node(),
+                    joining.streams() ? joining.tokens() : joiners.getOrDefault(joining.node(), List.of()));
+        }
+        return tokensByNode;
+    }
+
+    static List<Keyspace> keyspaces(Scenario scenario) {
         return scenario.keyspaces().stream()
                 .map(spec -> new Keyspace(
                         spec.name(),
@@ -260,13 +164,13 @@ public record ScenarioRing(
                 .toList();
     }
 
-    private static List<RingDesign.Table> tables(Scenario scenario, RingDesign empty) {
+    private static List<RingDesign.Table> tables(Scenario scenario, RingDesign emptyRing) {
         var tables = new ArrayList<RingDesign.Table>();
         for (var keyspace : scenario.keyspaces()) {
             if (keyspace.tables().isEmpty()) {
                 continue;
             }
-            var ownership = empty.ring().ownership(empty.replicationOf(keyspace.name()));
+            var ownership = emptyRing.ring().ownership(emptyRing.replicationOf(keyspace.name()));
             for (var table : keyspace.tables()) {
                 var files = new TreeMap<NodeId, InitialFiles>();
                 ownership.keySet().forEach(node -> files.put(node, table.filesOf(node)));
@@ -283,15 +187,18 @@ public record ScenarioRing(
     }
 
     /**
-     * Checks the loads, which are known only once the tokens are.
+     * Checks that the initial data of each member fits on its disk, and returns this ring. The parser cannot check
+     * this, because the load of a node depends on its tokens.
      *
      * @throws BadInputException if the initial data of a member exceeds its disk
      */
     public ScenarioRing requireDataFits(Scenario scenario) {
         for (var member : design.members()) {
             long bytes = design.initialBytes(member.node());
-            long capacity =
-                    scenario.model().of(member.node(), member.location()).disk().capacityOf(member.node());
+            long capacity = scenario.model()
+                    .forNode(member.node(), member.location())
+                    .disk()
+                    .capacityOf(member.node());
             if (bytes > capacity) {
                 throw BadInputException.in(
                         scenario.name(),
@@ -317,32 +224,6 @@ public record ScenarioRing(
         return tables;
     }
 
-    private static RingSettings settings(Scenario scenario) {
-        var model = scenario.model();
-        var defaults = RingSettings.of(scenario.profile());
-        var operations = model.tuning().operations().withSources(model.plugins().newSourcePolicy());
-        var settings = defaults.tuned(model.tuning().with(operations))
-                .with(scenario.membership())
-                .with(model.scheduling())
-                .with(cluster(defaults.cluster(), model))
-                .with(defaults.gossip()
-                        .withPartitioner(scenario.ring().partitioner().name())
-                        .withInterval(model.gossipInterval())
-                        .withThreshold(model.phiConvictThreshold()));
-        var customDetector = model.plugins().failureDetector();
-        if (customDetector.isPresent()) {
-            settings = settings.with(settings.cluster().withDetector(customDetector.get()))
-                    .with(settings.gossip().withDetector(customDetector.get()));
-        }
-        return withHardware(settings, model);
-    }
-
-    private static RingSettings withHardware(RingSettings settings, Model model) {
-        return settings.with(model.costs())
-                .with(storage(settings.storage(), model))
-                .with(network(settings.network(), model.network()));
-    }
-
     /** Applies {@code model.overrides} to a ring that has no nodes yet. */
     public void applyOverrides(Scenario scenario, RunningRing ring) {
         var model = scenario.model();
@@ -352,15 +233,9 @@ public record ScenarioRing(
         var datacenters = new TreeSet<String>();
         scenario.ring().datacenters().forEach(datacenter -> datacenters.add(datacenter.name()));
         scenario.locations().values().forEach(location -> datacenters.add(location.datacenter()));
-        ring.override((node, location) -> withHardware(settings, model.of(node, location)), node -> {
-            var nodeModel = model.of(node.id(), node.location());
-            for (var to : datacenters) {
-                var links = nodeModel.links(node.location().datacenter(), to);
-                ring.network()
-                        .setQuality(
-                                node.id(), to, LinkQuality.of(links.latency()).withLoss(links.loss()));
-            }
-        });
+        ring.overrideHardware(
+                (node, location) -> ModelSettings.withHardware(settings, model.forNode(node, location)),
+                node -> setLinkQuality(node, datacenters, model, ring));
         for (var from : datacenters) {
             for (var to : datacenters) {
                 var bandwidth = model.links(from, to).bandwidth();
@@ -371,47 +246,24 @@ public record ScenarioRing(
         }
     }
 
-    /**
-     * The gossip interval is the heartbeat interval. As on a host, digests are compared twice per heartbeat.
-     *
-     * <p>Akka's threshold alone moves the detection of a crash by less than one heartbeat. The acceptable pause
-     * therefore grows in proportion to it, as the silence that Cassandra's detector accepts does.
-     */
-    private static ClusterSettings cluster(ClusterSettings defaults, Model model) {
-        var defaultDetection = defaults.failureDetection();
-        double factor = model.phiConvictThreshold() / defaultDetection.threshold();
-        return defaults.withGossipInterval(model.gossipInterval().dividedBy(2))
-                .with(new ClusterSettings.FailureDetection(
-                        model.gossipInterval(),
-                        defaultDetection.monitored(),
-                        model.phiConvictThreshold(),
-                        Duration.ofMillis(
-                                Math.round(defaultDetection.acceptablePause().toMillis() * factor)),
-                        defaultDetection.minDeviation(),
-                        defaultDetection.samples(),
-                        defaultDetection.custom()));
-    }
-
-    /** Returns the storage settings with the disk of a model. */
-    private static StorageSettings storage(StorageSettings defaults, Model model) {
-        var disk = model.disk();
-        return defaults.withSpeed(disk.read().bytesPerSecond(), disk.write().bytesPerSecond())
-                .withCapacity(disk.capacity())
-                .withCapacities(disk.capacities());
+    /** Sets the latency and loss of the links from a node to each datacenter. */
+    private static void setLinkQuality(RunningNode node, Set<String> datacenters, Model model, RunningRing ring) {
+        var nodeModel = model.forNode(node.id(), node.location());
+        for (var datacenter : datacenters) {
+            var links = nodeModel.links(node.location().datacenter(), datacenter);
+            ring.network()
+                    .setQuality(
+                            node.id(),
+                            datacenter,
+                            LinkQuality.of(links.latency()).withLoss(links.loss()));
+        }
     }
 
     /** Returns whether a joining node must stream each range from the replica that loses it. */
-    public static boolean isStrict(Profile profile, Model model) {
-        return RingSettings.of(profile).tuned(model.tuning()).operations().consistentRangeMovement();
-    }
-
-    private static NetworkSettings network(NetworkSettings defaults, Model.Network network) {
-        var near = LinkQuality.of(network.latency()).withLoss(network.loss());
-        var far = LinkQuality.of(network.interDcLatency()).withLoss(network.loss());
-        var settings = defaults.withinDatacenters(near).betweenDatacenters(far);
-        return settings.withBandwidth(
-                network.bandwidth().isUnlimited()
-                        ? NetworkSettings.UNLIMITED
-                        : network.bandwidth().bytesPerSecond());
+    public static boolean requiresStrictSources(Profile profile, Model model) {
+        return RingSettings.of(profile)
+                .withUserTuning(model.tuning())
+                .operations()
+                .consistentRangeMovement();
     }
 }

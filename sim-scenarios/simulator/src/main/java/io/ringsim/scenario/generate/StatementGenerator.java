@@ -28,27 +28,37 @@ public final class StatementGenerator {
             .toList();
     private static final List<CqlStep.Kind> REQUESTS =
             List.of(CqlStep.Kind.WRITE, CqlStep.Kind.WRITE, CqlStep.Kind.DELETE, CqlStep.Kind.READ);
-    private static final Duration RETRY = Duration.ofSeconds(2);
-    private static final double UNCHANGED_PROBABILITY = 0.6;
+    private static final Duration RETRY_DELAY = Duration.ofSeconds(2);
+    private static final double NO_STATEMENTS_PROBABILITY = 0.6;
     private static final double CONCURRENT_CHANGE_PROBABILITY = 0.25;
 
-    /** The period of the steps, divided by these, bounds the intervals between two schema changes or two requests. */
-    private static final int CHANGES_MAX = 16;
+    /** The period divided by this number is the smallest value of the maximum gap between two schema changes. */
+    private static final int CHANGE_GAP_DIVISOR = 16;
 
-    private static final int REQUESTS_MIN = 6;
-    /** The number of statements that go through a node whose state changes. */
-    private static final int AIMED_STATEMENTS = 2;
+    /** The period divided by this number is the maximum gap between two requests. */
+    private static final int REQUEST_GAP_DIVISOR = 6;
+    /** The number of statements whose coordinator is in some {@link NodeStage} of an operation. */
+    private static final int TARGETED_STATEMENT_COUNT = 2;
 
-    private static final int KEYS = 20;
+    private static final int KEY_COUNT = 20;
     private static final int ROWS_MAX = 10;
 
     private final List<RingSpec.Node> members;
 
-    /** The members that neither die nor leave, so that a repeated statement succeeds in the end. */
+    /** The members that neither die nor leave. They coordinate the CREATE statements, which are retried. */
     private final List<RingSpec.Node> stableMembers;
 
-    /** The first table is never dropped or truncated, and the last one is created and dropped with its keyspace. */
+    /** All tables that the statements use. */
     private final List<TableId> tables;
+
+    /** The table that is never dropped or truncated. */
+    private final TableId permanentTable;
+
+    /** A table that may be dropped or truncated, in an existing keyspace. */
+    private final TableId droppableTable;
+
+    /** The table that is created and dropped together with its keyspace. */
+    private final TableId tableWithOwnKeyspace = new TableId("random", "random3");
 
     private final Randomness random;
     private final Scenario scenario;
@@ -60,24 +70,28 @@ public final class StatementGenerator {
         this.stableMembers = members.stream()
                 .filter(member -> !OperationGenerator.leavesOrCrashes(scenario, member.node()))
                 .toList();
-        this.tables = List.of(
-                new TableId(keyspace, "random1"), new TableId(keyspace, "random2"), new TableId("random", "random3"));
+        this.permanentTable = new TableId(keyspace, "random1");
+        this.droppableTable = new TableId(keyspace, "random2");
+        this.tables = List.of(permanentTable, droppableTable, tableWithOwnKeyspace);
         this.random = random;
         this.scenario = scenario;
     }
 
-    /** Generates the steps. Some of the runs that have other kinds of operation get none. */
+    /**
+     * Generates the steps. If the scenario also allows bootstraps, decommissions and repairs, some runs get no
+     * statements.
+     */
     List<Step> generate(RandomSteps settings) {
         boolean hasOtherKinds = settings.operations()
                 .containsAll(List.of(OperationKind.BOOTSTRAP, OperationKind.DECOMMISSION, OperationKind.REPAIR));
-        if (hasOtherKinds && random.withProbability(UNCHANGED_PROBABILITY)) {
+        if (hasOtherKinds && random.withProbability(NO_STATEMENTS_PROBABILITY)) {
             return steps;
         }
 
         var span = Collections.max(List.of(settings.span(), Duration.ofSeconds(1)));
-        var changeGapMax = FaultChoices.duration(span.dividedBy(CHANGES_MAX), span, random);
-        var requestGapMax = span.dividedBy(REQUESTS_MIN);
-        tables.forEach(table -> add(settings.from(), CqlStep.Kind.CREATE, table));
+        var changeGapMax = FaultChoices.duration(span.dividedBy(CHANGE_GAP_DIVISOR), span, random);
+        var requestGapMax = span.dividedBy(REQUEST_GAP_DIVISOR);
+        tables.forEach(table -> addStatement(settings.from(), CqlStep.Kind.CREATE, table));
         for (var at = pickTimeAfter(settings.from(), changeGapMax);
                 at.compareTo(settings.until()) < 0;
                 at = pickTimeAfter(at, changeGapMax)) {
@@ -85,45 +99,46 @@ public final class StatementGenerator {
         }
 
         for (var at = settings.from(); at.compareTo(settings.until()) < 0; at = pickTimeAfter(at, requestGapMax)) {
-            add(at, random.pick(REQUESTS), random.pick(tables));
+            addStatement(at, random.pick(REQUESTS), random.pick(tables));
         }
-        for (int i = 0; i < AIMED_STATEMENTS; i++) {
-            NodeStage.pick(scenario.timeline(), scenario.model().tuning().operations(), random)
-                    .ifPresent(this::addAimedStatement);
+        for (int i = 0; i < TARGETED_STATEMENT_COUNT; i++) {
+            NodeStage.pickVisit(scenario.timeline(), scenario.model().tuning().operations(), random)
+                    .ifPresent(this::addTargetedStatement);
         }
         return steps;
     }
 
-    private void addAimedStatement(NodeStage.Visit visit) {
+    private void addTargetedStatement(NodeStage.Visit visit) {
         var kind = random.pick(List.of(CqlStep.Kind.values()));
-        int rows = kind.changesRows() ? 1 : 0;
-        steps.add(new Step(new Step.At(visit.at()), new CqlStep(kind, tables.get(1), false, visit.node(), 0, rows)));
+        int rowCount = kind.changesRows() ? 1 : 0;
+        var statement =
+                new CqlStep(kind, droppableTable, /* ownsKeyspace= */ false, visit.node(), /* first= */ 0, rowCount);
+        steps.add(new Step(new Step.At(visit.at()), statement));
     }
 
     /** Adds one schema change, or two concurrent ones. A dropped table is created again. */
     private void addSchemaChanges(Duration at, TableId table, Duration requestGapMax) {
-        for (int concurrent = random.withProbability(CONCURRENT_CHANGE_PROBABILITY) ? 2 : 1;
-                concurrent > 0;
-                concurrent--) {
-            var kind = random.pick(table.equals(tables.get(0)) ? ALTERATIONS : CHANGES);
-            add(at, kind, table);
+        int changeCount = random.withProbability(CONCURRENT_CHANGE_PROBABILITY) ? 2 : 1;
+        for (int i = 0; i < changeCount; i++) {
+            var kind = random.pick(table.equals(permanentTable) ? ALTERATIONS : CHANGES);
+            addStatement(at, kind, table);
             if (kind == CqlStep.Kind.DROP) {
-                add(pickTimeAfter(at, requestGapMax), CqlStep.Kind.CREATE, table);
+                addStatement(pickTimeAfter(at, requestGapMax), CqlStep.Kind.CREATE, table);
             }
         }
     }
 
     private Duration pickTimeAfter(Duration time, Duration gapMax) {
-        return RandomChoices.between(time, time.plus(gapMax), random);
+        return RandomChoices.pickTime(time, time.plus(gapMax), random);
     }
 
-    private void add(Duration at, CqlStep.Kind kind, TableId table) {
+    private void addStatement(Duration at, CqlStep.Kind kind, TableId table) {
         boolean isCreate = kind == CqlStep.Kind.CREATE;
-        boolean ownsKeyspace = table.equals(tables.get(tables.size() - 1));
+        boolean ownsKeyspace = table.equals(tableWithOwnKeyspace);
         var coordinator = random.pick(isCreate && !stableMembers.isEmpty() ? stableMembers : members);
-        int firstKey = kind.changesRows() ? random.nextInt(KEYS) : 0;
-        int rows = kind.changesRows() ? 1 + random.nextInt(ROWS_MAX) : 0;
-        var statement = new CqlStep(kind, table, ownsKeyspace, coordinator.node(), firstKey, rows);
-        steps.add(new Step(new Step.At(at), statement, isCreate ? Optional.of(RETRY) : Optional.empty()));
+        int firstKey = kind.changesRows() ? random.nextInt(KEY_COUNT) : 0;
+        int rowCount = kind.changesRows() ? 1 + random.nextInt(ROWS_MAX) : 0;
+        var statement = new CqlStep(kind, table, ownsKeyspace, coordinator.node(), firstKey, rowCount);
+        steps.add(new Step(new Step.At(at), statement, isCreate ? Optional.of(RETRY_DELAY) : Optional.empty()));
     }
 }

@@ -22,7 +22,10 @@ import java.util.function.Predicate;
 public interface Form<T> {
     MappingSchema schema();
 
-    /** Reports the errors of the keys. Returns empty if they leave no value, so a result does not imply valid keys. */
+    /**
+     * Reads the value, and reports the errors of its keys. Returns empty if the errors leave no value. A present result
+     * does not imply valid keys, because an invalid key may fall back to its default.
+     */
     Optional<T> read(Keys keys, ScenarioSymbols symbols);
 
     /** Adds the keys from which {@link #read} returns an equal value. */
@@ -36,7 +39,7 @@ public interface Form<T> {
     }
 
     /** Reads a form that has a default for each of its keys. */
-    default T get(Keys keys, ScenarioSymbols symbols) {
+    default T readOrDefault(Keys keys, ScenarioSymbols symbols) {
         return read(keys, symbols).orElseThrow();
     }
 
@@ -48,23 +51,23 @@ public interface Form<T> {
     }
 
     /** Returns this form as a part of a record, whose component the getter returns. */
-    default <R> Field<R, T> from(Function<R, T> getter) {
+    default <R> Field<R, T> asField(Function<R, T> getter) {
         return new Field<>(this, getter);
     }
 
     /** Returns a form with the same keys, whose values are converted after reading and before writing. */
     default <R> Form<R> map(Function<T, R> to, Function<R, T> from) {
-        return Builder.of(List.of(from(from)))
+        return Builder.of(List.of(asField(from)))
                 .build((keys, symbols) -> read(keys, symbols).map(to));
     }
 
     /** Returns a form whose schema has another constraint, such as {@link MappingSchema#exactlyOne}. */
-    default Form<T> where(String rule) {
+    default Form<T> withSchemaRule(String rule) {
         return new Custom<>(schema().where(rule), this::read, this::write);
     }
 
     /** Returns a form that also runs a check of several keys, which reports its own errors. */
-    default Form<T> checking(Consumer<Keys> check) {
+    default Form<T> withCheck(Consumer<Keys> check) {
         Reader<T> reader = (keys, symbols) -> {
             check.accept(keys);
             return read(keys, symbols);
@@ -111,13 +114,13 @@ public interface Form<T> {
     /** The keys of one component of a record. */
     record Field<R, T>(Form<T> form, Function<R, T> getter) {
         private <U> Field<R, Map.Entry<T, U>> and(Field<R, U> next) {
-            Form<Map.Entry<T, U>> both =
-                    of(Map::entry, form.from(Map.Entry::getKey), next.form.from(Map.Entry::getValue));
-            return both.from(record -> Map.entry(getter.apply(record), next.getter.apply(record)));
+            Form<Map.Entry<T, U>> pairForm =
+                    of(Map::entry, form.asField(Map.Entry::getKey), next.form.asField(Map.Entry::getValue));
+            return pairForm.asField(record -> Map.entry(getter.apply(record), next.getter.apply(record)));
         }
     }
 
-    /** A form whose three aspects are given separately, for keys that are not written as they are read. */
+    /** A form that is assembled from a schema, a reader and a writer. */
     record Custom<T>(MappingSchema schema, Reader<T> reader, BiConsumer<T, InlineYaml> writer) implements Form<T> {
         @Override
         public Optional<T> read(Keys keys, ScenarioSymbols symbols) {
@@ -156,7 +159,7 @@ public interface Form<T> {
             return addShorthand(field.form());
         }
 
-        /** Like {@link #add}, for keys that are never written, because the others express the same. */
+        /** Like {@link #add}, for keys that are read but never written, because other keys express the same value. */
         public <T> Form<T> addShorthand(Form<T> form) {
             schema = schema.and(form.schema());
             return form;

@@ -11,23 +11,23 @@ import java.util.function.Function;
  * One key of a mapping in a scenario file.
  *
  * @param fallback the value if the key is absent or invalid; empty for a required key
- * @param writesFallback whether the key is written even if it has that value
+ * @param writesFallback whether the key is written even if its value equals the fallback
  * @param remedy what the error for a missing key advises
  */
 public record FormKey<T>(String name, KeyType<T> type, Optional<T> fallback, boolean writesFallback, String remedy)
         implements Form<T> {
     public static <T> FormKey<T> required(String name, KeyType<T> type, String remedy) {
-        return new FormKey<>(name, type, Optional.empty(), true, remedy);
+        return new FormKey<>(name, type, Optional.empty(), /* writesFallback= */ true, remedy);
     }
 
     /** Returns a key whose default is written out, so that a lock file does not depend on the defaults. */
     public static <T> FormKey<T> withDefault(String name, KeyType<T> type, T fallback) {
-        return new FormKey<>(name, type, Optional.of(fallback), true, "");
+        return new FormKey<>(name, type, Optional.of(fallback), /* writesFallback= */ true, /* remedy= */ "");
     }
 
     /** Returns a key whose absence means the given value, for which it is not written. */
-    public static <T> FormKey<T> optional(String name, KeyType<T> type, T absent) {
-        return new FormKey<>(name, type, Optional.of(absent), false, "");
+    public static <T> FormKey<T> optional(String name, KeyType<T> type, T valueIfAbsent) {
+        return new FormKey<>(name, type, Optional.of(valueIfAbsent), /* writesFallback= */ false, /* remedy= */ "");
     }
 
     /** Returns a key without a default. */
@@ -37,7 +37,7 @@ public record FormKey<T>(String name, KeyType<T> type, Optional<T> fallback, boo
 
     /** Returns the key of a component of a record, whose default is the value in {@code base}. */
     public static <R, T> Field<R, T> inherited(String name, KeyType<T> type, R base, Function<R, T> getter) {
-        return withDefault(name, type, getter.apply(base)).from(getter);
+        return withDefault(name, type, getter.apply(base)).asField(getter);
     }
 
     @Override

@@ -32,19 +32,19 @@ public record KeyType<T>(String schema, Reader<T> reader, Function<T, String> fo
     public static final KeyType<Rate> RATE =
             of("rate", Units::rate, Units::formatRate).map(Rate::new, Rate::bytesPerSecond);
     public static final KeyType<Rate> DISK_RATE = RATE.withSchema("finite_rate")
-            .where(rate -> !rate.isUnlimited(), "a disk rate cannot be unlimited", "use 400MiB/s");
+            .withConstraint(rate -> !rate.isUnlimited(), "a disk rate cannot be unlimited", "use 400MiB/s");
 
     /** One declared node. */
     public static final KeyType<NodeId> NODE = new KeyType<>(
             "word",
-            (keys, key, symbols) -> keys.value(key).flatMap(value -> symbols.node(value, key)),
-            node -> YamlText.quoted(node.value()));
+            (keys, key, symbols) -> keys.value(key).flatMap(value -> symbols.resolveNode(value, key)),
+            node -> YamlText.quoteIfNeeded(node.value()));
 
-    /** The nodes of one or more nodes, racks or datacenters. */
+    /** A list of nodes, in which the name of a rack or datacenter stands for all its nodes. */
     public static final KeyType<List<NodeId>> NODES = new KeyType<>(
             "nodes",
-            (keys, key, symbols) -> keys.value(key).flatMap(value -> symbols.targets(value, key)),
-            nodes -> nodes.size() == 1 ? NODE.format(nodes.get(0)) : list(nodes));
+            (keys, key, symbols) -> keys.value(key).flatMap(value -> symbols.resolveTargets(value, key)),
+            nodes -> nodes.size() == 1 ? NODE.format(nodes.get(0)) : formatNodes(nodes));
 
     /** Parses the value of a key. */
     @FunctionalInterface
@@ -71,13 +71,15 @@ public record KeyType<T>(String schema, Reader<T> reader, Function<T, String> fo
      */
     public static <T> KeyType<T> oneOf(String noun, List<T> constants, Function<T, String> naming) {
         return of(
-                MappingSchema.enumOf(constants.stream().map(naming).toList()), choice(noun, constants, naming), naming);
+                MappingSchema.enumOf(constants.stream().map(naming).toList()),
+                choiceParser(noun, constants, naming),
+                naming);
     }
 
     /** Returns the parser of {@link #oneOf}. */
-    public static <T> Function<String, T> choice(String noun, List<T> constants, Function<T, String> naming) {
+    public static <T> Function<String, T> choiceParser(String noun, List<T> constants, Function<T, String> naming) {
         var names = constants.stream().map(naming).toList();
-        return text -> Suggestion.sameWord(text, names)
+        return text -> Suggestion.findSameWord(text, names)
                 .map(name -> constants.get(names.indexOf(name)))
                 .orElseThrow(() -> new MalformedTextException(
                         "'" + text + "' is not a valid " + noun, Suggestion.remedy(text, names)));
@@ -92,16 +94,16 @@ public record KeyType<T>(String schema, Reader<T> reader, Function<T, String> fo
     }
 
     /** Formats nodes as a YAML list. */
-    public static String list(List<NodeId> nodes) {
-        return YamlText.list(2, nodes.stream().map(NODE::format).toList());
+    public static String formatNodes(List<NodeId> nodes) {
+        return YamlText.list(/* depth= */ 2, nodes.stream().map(NODE::format).toList());
     }
 
     public String format(T value) {
         return formatter.apply(value);
     }
 
-    public KeyType<T> withSchema(String other) {
-        return new KeyType<>(other, reader, formatter);
+    public KeyType<T> withSchema(String newSchema) {
+        return new KeyType<>(newSchema, reader, formatter);
     }
 
     /** Returns a type with the same syntax, whose values are converted after reading and before writing. */
@@ -110,36 +112,42 @@ public record KeyType<T>(String schema, Reader<T> reader, Function<T, String> fo
                 schema, (keys, key, symbols) -> reader.read(keys, key, symbols).map(to), from.andThen(formatter));
     }
 
-    /** Returns a type that is read as this short form unless the value is a mapping, and always written as a mapping. */
-    public KeyType<T> or(KeyType<T> mapping) {
-        Reader<T> either =
-                (keys, key, symbols) -> (keys.value(key).orElse(null) instanceof Yaml.Mapping ? mapping.reader : reader)
-                        .read(keys, key, symbols);
-        return new KeyType<>(MappingSchema.either(schema, mapping.schema), either, mapping.formatter);
+    /**
+     * Returns a type that reads a mapping with the given type, and any other value with this type. Values are always
+     * written as a mapping.
+     */
+    public KeyType<T> orMapping(KeyType<T> mapping) {
+        Reader<T> eitherReader = (keys, key, symbols) -> {
+            boolean isMapping = keys.value(key).orElse(null) instanceof Yaml.Mapping;
+            return (isMapping ? mapping.reader : reader).read(keys, key, symbols);
+        };
+        return new KeyType<>(MappingSchema.either(schema, mapping.schema), eitherReader, mapping.formatter);
     }
 
-    /** Returns a type that rejects the values outside a range. The error starts with the key, as that of a parser does. */
-    public KeyType<T> where(Predicate<T> isValid, String problem, String remedy) {
-        return checked((value, symbols) -> require(isValid.test(value), problem, remedy), key -> key + ": ");
+    /**
+     * Returns a type that rejects the values for which the predicate is false. The error message starts with the key.
+     */
+    public KeyType<T> withConstraint(Predicate<T> isValid, String problem, String remedy) {
+        return withCheck((value, symbols) -> require(isValid.test(value), problem, remedy), key -> key + ": ");
     }
 
     /** Returns a type that compares its values with the rest of the scenario. The check throws {@link MalformedTextException}. */
-    public KeyType<T> checked(BiConsumer<T, ScenarioSymbols> check) {
-        return checked(check, key -> "");
+    public KeyType<T> withCheck(BiConsumer<T, ScenarioSymbols> check) {
+        return withCheck(check, key -> "");
     }
 
-    private KeyType<T> checked(BiConsumer<T, ScenarioSymbols> check, UnaryOperator<String> prefix) {
-        Reader<T> checking = (keys, key, symbols) -> {
-            var read = reader.read(keys, key, symbols);
+    private KeyType<T> withCheck(BiConsumer<T, ScenarioSymbols> check, UnaryOperator<String> prefix) {
+        Reader<T> checkingReader = (keys, key, symbols) -> {
+            Optional<T> result = reader.read(keys, key, symbols);
             try {
-                read.ifPresent(value -> check.accept(value, symbols));
-                return read;
+                result.ifPresent(value -> check.accept(value, symbols));
+                return result;
             } catch (MalformedTextException invalid) {
                 keys.error(key, prefix.apply(key) + invalid.description(), invalid.remedy());
                 return Optional.empty();
             }
         };
-        return new KeyType<>(schema, checking, formatter);
+        return new KeyType<>(schema, checkingReader, formatter);
     }
 
     /** Throws {@link MalformedTextException} unless the value is valid. */

@@ -36,7 +36,7 @@ public final class SweepHost implements AutoCloseable {
     }
 
     /** Returns the number of results that came from workers. */
-    public long resultsOfWorkers() {
+    public long workerResultCount() {
         return workerResultCount.get();
     }
 

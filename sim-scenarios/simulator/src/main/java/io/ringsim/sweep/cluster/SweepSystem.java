@@ -22,7 +22,7 @@ import org.slf4j.LoggerFactory;
 
 /** Starts the actor systems of a sweep's host and workers, with the settings that they must share. */
 final class SweepSystem {
-    /** The maximum message size, which is below the frame size of {@link HostNetwork#recommended}. */
+    /** The maximum message size, which is below the frame size of {@link HostNetwork#recommendedConfig}. */
     static final int MESSAGE_BYTES_MAX = 4_000_000;
 
     @SuppressWarnings("unchecked") // a class literal cannot have a type argument
@@ -46,7 +46,7 @@ final class SweepSystem {
     }
 
     /** Formats an address as {@code host:port}. */
-    static String text(Address address) {
+    static String formatAddress(Address address) {
         return address.getHost().orElseThrow() + ":" + address.getPort().orElseThrow();
     }
 
@@ -56,24 +56,25 @@ final class SweepSystem {
      * @throws IOException if the address cannot be bound
      */
     static <T> ActorSystem<T> start(
-            Behavior<T> guardian, InetSocketAddress self, InetSocketAddress sweep, SharedSecret secret)
+            Behavior<T> guardian, InetSocketAddress ownAddress, InetSocketAddress hostAddress, SharedSecret secret)
             throws IOException {
         LoggerFactory.getILoggerFactory(); // SLF4J warns when a thread logs while another one initializes it
         var overrides = new TreeMap<String, Object>();
-        overrides.put("akka.remote.artery.canonical.hostname", numericHost(self));
-        overrides.put("akka.remote.artery.canonical.port", self.getPort());
+        overrides.put("akka.remote.artery.canonical.hostname", numericHost(ownAddress));
+        overrides.put("akka.remote.artery.canonical.port", ownAddress.getPort());
         overrides.put("akka.remote.artery.transport", "tls-tcp");
-        overrides.put("akka.cluster.seed-nodes", List.of(address(sweep).toString()));
+        overrides.put("akka.cluster.seed-nodes", List.of(address(hostAddress).toString()));
         var config = ConfigFactory.parseMap(overrides)
                 .withFallback(ConfigFactory.parseResources(SweepSystem.class, "sweep.conf"))
-                .withFallback(HostNetwork.recommended())
+                .withFallback(HostNetwork.recommendedConfig())
                 .withFallback(ConfigFactory.load());
         try {
             var setup = GuardedClusterProvider.setup(config, Optional.of(secret.context()));
             return ActorSystem.create(guardian, NAME, setup);
         } catch (RemoteTransportException refused) {
             throw new IOException(
-                    "cannot listen on " + text(address(self)) + "; specify an address of this machine and a free port",
+                    "cannot listen on " + formatAddress(address(ownAddress))
+                            + "; specify an address of this machine and a free port",
                     refused);
         }
     }

@@ -41,7 +41,7 @@ public final class SweepWorker {
     private static final int PROBE_TIMEOUT_MILLIS = 10_000;
 
     private final ScenarioRunner runner;
-    private final String build;
+    private final String buildId;
     private final Consumer<String> log;
     private final ExecutorService threads = Executors.newCachedThreadPool();
     private final AtomicLong trialCount = new AtomicLong();
@@ -52,28 +52,29 @@ public final class SweepWorker {
     /**
      * Creates a worker without starting it.
      *
-     * @param build the identifier of this RingSim build
+     * @param buildId the identifier of this RingSim build
      * @param log receives status messages for the operator; may be called on any thread
      */
-    public SweepWorker(ScenarioRunner runner, String build, Consumer<String> log) {
+    public SweepWorker(ScenarioRunner runner, String buildId, Consumer<String> log) {
         this.runner = runner;
-        this.build = build;
+        this.buildId = buildId;
         this.log = log;
     }
 
     /**
      * Runs trials until the host is gone or {@link #stop} is called. Blocks.
      *
-     * @param jobs the number of parallel trials
+     * @param jobCount the number of parallel trials
      * @return the number of trials run
      * @throws IOException if the address cannot be bound, or the host has a different secret or RingSim build
      */
     @SuppressWarnings("FutureReturnValueIgnored") // the callback's result is not needed
-    public long work(InetSocketAddress self, InetSocketAddress sweep, SharedSecret secret, int jobs)
+    public long work(InetSocketAddress ownAddress, InetSocketAddress hostAddress, SharedSecret secret, int jobCount)
             throws IOException {
-        var system = SweepSystem.start(guardian(SweepSystem.address(sweep), jobs), self, sweep, secret);
+        var system = SweepSystem.start(
+                guardian(SweepSystem.address(hostAddress), jobCount), ownAddress, hostAddress, secret);
         system.getWhenTerminated().thenRun(this::stop);
-        awaitSweep(sweep, secret);
+        awaitHost(hostAddress, secret);
         var problem = termination.join();
         SweepSystem.stop(system);
         threads.shutdown();
@@ -84,9 +85,10 @@ public final class SweepWorker {
     }
 
     /** Blocks until the sweep host listens or the worker stops. Stops the worker if the host has another secret. */
-    private void awaitSweep(InetSocketAddress sweep, SharedSecret secret) {
+    private void awaitHost(InetSocketAddress hostAddress, SharedSecret secret) {
         try {
-            while (!termination.isDone() && !isListening(sweep, secret)) {
+            while (!termination.isDone() && !isListening(hostAddress, secret)) {
+                // Sleeps for the probe interval, ignoring interrupts.
                 new CompletableFuture<Boolean>()
                         .completeOnTimeout(true, PROBE_INTERVAL_MILLIS, TimeUnit.MILLISECONDS)
                         .join();
@@ -97,21 +99,21 @@ public final class SweepWorker {
     }
 
     /**
-     * Returns true if a sweep with this secret listens at the address, and false if nothing responds. Akka would retry
-     * a failed handshake forever without reporting it.
+     * Returns true if a sweep host with this secret listens at the address, and false if nothing responds. The worker
+     * probes the host itself, because Akka would retry a failed TLS handshake forever without reporting it.
      *
      * @throws IOException if the process at the address does not know this secret
      */
-    private static boolean isListening(InetSocketAddress sweep, SharedSecret secret) throws IOException {
+    private static boolean isListening(InetSocketAddress hostAddress, SharedSecret secret) throws IOException {
         try (var socket = (SSLSocket) secret.context().getSocketFactory().createSocket()) {
-            socket.connect(sweep, PROBE_TIMEOUT_MILLIS);
+            socket.connect(hostAddress, PROBE_TIMEOUT_MILLIS);
             socket.setSoTimeout(PROBE_TIMEOUT_MILLIS);
             socket.startHandshake();
             return true;
         } catch (IOException failed) {
             if (failed instanceof SSLHandshakeException && failed.getCause() instanceof GeneralSecurityException) {
                 throw new IOException(
-                        "the sweep at " + SweepSystem.text(SweepSystem.address(sweep))
+                        "the sweep at " + SweepSystem.formatAddress(SweepSystem.address(hostAddress))
                                 + " has a different secret; give the sweep and its workers the same secret",
                         failed);
             }
@@ -124,38 +126,42 @@ public final class SweepWorker {
         termination.complete(Optional.empty());
     }
 
-    private Behavior<ClusterEvent.ClusterDomainEvent> guardian(Address sweep, int jobs) {
+    private Behavior<ClusterEvent.ClusterDomainEvent> guardian(Address hostAddress, int jobCount) {
         return Behaviors.setup(context -> {
             Cluster.get(context.getSystem())
                     .subscriptions()
                     .tell(Subscribe.create(context.getSelf(), ClusterEvent.ClusterDomainEvent.class));
-            for (int job = 1; job <= jobs; job++) {
-                context.spawn(TrialConsumer.create(sweep, this::startTrial), "job-" + job);
+            for (int job = 1; job <= jobCount; job++) {
+                context.spawn(TrialConsumer.create(hostAddress, this::startTrial), "job-" + job);
             }
-            return watching(sweep);
+            return watching(hostAddress);
         });
     }
 
     /** Logs when the sweep host is up, and stops the actor system when the host becomes unreachable. */
-    private Behavior<ClusterEvent.ClusterDomainEvent> watching(Address sweep) {
+    private Behavior<ClusterEvent.ClusterDomainEvent> watching(Address hostAddress) {
         return Behaviors.receive(ClusterEvent.ClusterDomainEvent.class)
                 .onMessage(
-                        ClusterEvent.MemberUp.class, up -> up.member().address().equals(sweep), up -> {
-                            log.accept("joined the sweep at " + SweepSystem.text(sweep));
+                        ClusterEvent.MemberUp.class, up -> up.member().address().equals(hostAddress), up -> {
+                            log.accept("joined the sweep at " + SweepSystem.formatAddress(hostAddress));
                             return Behaviors.same();
                         })
                 .onMessage(
                         ClusterEvent.UnreachableMember.class,
-                        unreachable -> unreachable.member().address().equals(sweep),
+                        unreachable -> unreachable.member().address().equals(hostAddress),
                         unreachable -> Behaviors.stopped())
                 .onAnyMessage(otherEvent -> Behaviors.same())
                 .build();
     }
 
+    /**
+     * Starts a trial on another thread. If the host runs another build, stops the worker instead, and returns a stage
+     * that never completes.
+     */
     private CompletionStage<RunResult> startTrial(Assignment trial) {
-        if (!trial.build().equals(build)) {
+        if (!trial.build().equals(buildId)) {
             termination.complete(Optional.of(
-                    "the sweep runs build " + trial.build() + " of RingSim, but this worker runs build " + build
+                    "the sweep runs build " + trial.build() + " of RingSim, but this worker runs build " + buildId
                             + "; copy the sweep host's ringsim.jar to this machine, and use the same --plugin jars"));
             return new CompletableFuture<>();
         }
@@ -165,7 +171,7 @@ public final class SweepWorker {
                         onTrialFailed(trial, failure);
                     }
                 })
-                .thenCompose(this::unlessStopped);
+                .thenCompose(this::completeUnlessStopped);
     }
 
     private void onTrialFailed(Assignment trial, Throwable failure) {
@@ -181,14 +187,14 @@ public final class SweepWorker {
     private RunResult run(Assignment trial) {
         var scenario = ScenarioReader.read(
                 Source.of("the sweep's scenario", trial.scenario()), Path.of("."), List.of(), new Problems());
-        return runner.run(scenario, trial.seed(), RunListener.until(termination::isDone));
+        return runner.run(scenario, trial.seed(), RunListener.stoppingWhen(termination::isDone));
     }
 
     /**
-     * Never completes if the worker has stopped. The cancelled trial then stays unconfirmed and is redelivered to
-     * another worker.
+     * Counts the trial and returns its result. If the worker has stopped, returns a stage that never completes, so that
+     * the cancelled trial stays unconfirmed and is redelivered to another worker.
      */
-    private CompletionStage<RunResult> unlessStopped(RunResult result) {
+    private CompletionStage<RunResult> completeUnlessStopped(RunResult result) {
         if (termination.isDone()) {
             return new CompletableFuture<>();
         }

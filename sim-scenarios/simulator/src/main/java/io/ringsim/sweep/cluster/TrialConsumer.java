@@ -26,15 +26,15 @@ final class TrialConsumer {
             implements Command {}
 
     private final ActorContext<Command> context;
-    private final Address sweep;
+    private final Address hostAddress;
     private final Function<Assignment, CompletionStage<RunResult>> trialRunner;
 
-    static Behavior<Command> create(Address sweep, Function<Assignment, CompletionStage<RunResult>> trialRunner) {
+    static Behavior<Command> create(Address hostAddress, Function<Assignment, CompletionStage<RunResult>> trialRunner) {
         return Behaviors.setup(context -> {
             var deliveries = context.messageAdapter(ConsumerController.<Assignment>deliveryClass(), Delivered::new);
             context.spawn(ConsumerController.create(SweepSystem.WORKERS), "delivery")
                     .tell(new ConsumerController.Start<>(deliveries));
-            var consumer = new TrialConsumer(context, sweep, trialRunner);
+            var consumer = new TrialConsumer(context, hostAddress, trialRunner);
             return Behaviors.receive(Command.class)
                     .onMessage(Delivered.class, consumer::onDelivered)
                     .onMessage(Ran.class, consumer::onRan)
@@ -44,10 +44,10 @@ final class TrialConsumer {
 
     private TrialConsumer(
             ActorContext<Command> context,
-            Address sweep,
+            Address hostAddress,
             Function<Assignment, CompletionStage<RunResult>> trialRunner) {
         this.context = context;
-        this.sweep = sweep;
+        this.hostAddress = hostAddress;
         this.trialRunner = trialRunner;
     }
 
@@ -60,7 +60,7 @@ final class TrialConsumer {
 
     private Behavior<Command> onRan(Ran ran) {
         var trial = ran.delivery().message();
-        var producer = Adapter.toClassic(context.getSystem()).actorSelection(sweep + "/user");
+        var producer = Adapter.toClassic(context.getSystem()).actorSelection(hostAddress + "/user");
         ran.result()
                 .ifPresent(result -> producer.tell(
                         new Finished(trial.queue(), trial.number(), result), akka.actor.ActorRef.noSender()));

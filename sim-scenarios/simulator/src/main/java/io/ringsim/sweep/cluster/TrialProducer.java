@@ -36,7 +36,7 @@ final class TrialProducer extends AbstractBehavior<TrialProducer.Command> {
 
     private record Unreachable(Address member) implements Command {}
 
-    private final String build;
+    private final String buildId;
     private final Consumer<String> log;
     private final Runnable onResultAccepted;
     private final Cluster cluster;
@@ -46,7 +46,7 @@ final class TrialProducer extends AbstractBehavior<TrialProducer.Command> {
     private int queueNumber;
 
     /** The recipient of the next trial, or null if no worker is waiting. */
-    private @Nullable ActorRef<Assignment> demand;
+    private @Nullable ActorRef<Assignment> sendNextTo;
 
     /**
      * Creates the behavior, initially without trials.
@@ -54,29 +54,24 @@ final class TrialProducer extends AbstractBehavior<TrialProducer.Command> {
      * @param log receives a message when a worker joins or is lost
      * @param onResultAccepted is run for each worker result that the sweep accepts
      */
-    static Behavior<Command> create(String build, Consumer<String> log, Runnable onResultAccepted) {
-        return Behaviors.setup(context -> new TrialProducer(context, build, log, onResultAccepted));
+    static Behavior<Command> create(String buildId, Consumer<String> log, Runnable onResultAccepted) {
+        return Behaviors.setup(context -> new TrialProducer(context, buildId, log, onResultAccepted));
     }
 
     private TrialProducer(
-            ActorContext<Command> context, String build, Consumer<String> log, Runnable onResultAccepted) {
+            ActorContext<Command> context, String buildId, Consumer<String> log, Runnable onResultAccepted) {
         super(context);
-        this.build = build;
+        this.buildId = buildId;
         this.log = log;
         this.onResultAccepted = onResultAccepted;
         this.cluster = Cluster.get(context.getSystem());
-        cluster.subscriptions()
-                .tell(Subscribe.create(
-                        context.messageAdapter(
-                                ClusterEvent.MemberUp.class,
-                                up -> new Joined(up.member().address())),
-                        ClusterEvent.MemberUp.class));
-        cluster.subscriptions()
-                .tell(Subscribe.create(
-                        context.messageAdapter(
-                                ClusterEvent.UnreachableMember.class,
-                                lost -> new Unreachable(lost.member().address())),
-                        ClusterEvent.UnreachableMember.class));
+        var joins = context.messageAdapter(
+                ClusterEvent.MemberUp.class, up -> new Joined(up.member().address()));
+        cluster.subscriptions().tell(Subscribe.create(joins, ClusterEvent.MemberUp.class));
+        var losses = context.messageAdapter(
+                ClusterEvent.UnreachableMember.class,
+                lost -> new Unreachable(lost.member().address()));
+        cluster.subscriptions().tell(Subscribe.create(losses, ClusterEvent.UnreachableMember.class));
         var demands = context.messageAdapter(
                 WorkPullingProducerController.<Assignment>requestNextClass(), next -> new Demand(next.sendNextTo()));
         context.spawn(
@@ -100,16 +95,17 @@ final class TrialProducer extends AbstractBehavior<TrialProducer.Command> {
     private Behavior<Command> onShare(Share share) {
         queue = share.queue();
         queueNumber++;
-        return assign();
+        return maybeAssignTrial();
     }
 
     private Behavior<Command> onDemand(Demand request) {
-        demand = request.next();
-        return assign();
+        sendNextTo = request.next();
+        return maybeAssignTrial();
     }
 
-    private Behavior<Command> assign() {
-        if (queue == null || demand == null) {
+    /** Sends the next trial if a worker is waiting. Stops sharing the queue if its scenario is too large to send. */
+    private Behavior<Command> maybeAssignTrial() {
+        if (queue == null || sendNextTo == null) {
             return this;
         }
         var number = queue.borrow();
@@ -122,8 +118,8 @@ final class TrialProducer extends AbstractBehavior<TrialProducer.Command> {
             log.accept(trial.scenario().name() + " is too large to send to workers; running it on this machine only");
             queue = null;
         } else {
-            demand.tell(new Assignment(queueNumber, number.getAsLong(), text, trial.seed(), build));
-            demand = null;
+            sendNextTo.tell(new Assignment(queueNumber, number.getAsLong(), text, trial.seed(), buildId));
+            sendNextTo = null;
         }
         return this;
     }
@@ -132,7 +128,7 @@ final class TrialProducer extends AbstractBehavior<TrialProducer.Command> {
         if (queue == null || finished.queue() != queueNumber) {
             return this;
         }
-        boolean isAccepted = queue.add(finished.number(), finished.result());
+        boolean isAccepted = queue.addResult(finished.number(), finished.result());
         if (isAccepted) {
             onResultAccepted.run();
         }
@@ -141,14 +137,15 @@ final class TrialProducer extends AbstractBehavior<TrialProducer.Command> {
 
     private Behavior<Command> onJoined(Joined joined) {
         if (isWorker(joined.member())) {
-            log.accept("worker " + SweepSystem.text(joined.member()) + " joined");
+            log.accept("worker " + SweepSystem.formatAddress(joined.member()) + " joined");
         }
         return this;
     }
 
     private Behavior<Command> onUnreachable(Unreachable lost) {
         if (isWorker(lost.member())) {
-            log.accept("worker " + SweepSystem.text(lost.member()) + " is unreachable; its seeds are reassigned");
+            log.accept(
+                    "worker " + SweepSystem.formatAddress(lost.member()) + " is unreachable; its seeds are reassigned");
             cluster.manager().tell(new Down(lost.member()));
         }
         return this;

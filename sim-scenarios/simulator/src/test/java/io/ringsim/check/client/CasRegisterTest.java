@@ -16,21 +16,22 @@ class CasRegisterTest {
     private final CasRegister register = new CasRegister();
 
     private CasRegister.Request write(long expected, long value) {
-        return register.write("write " + value, REQUEST, expected, value, 0);
+        return register.beginWrite("write " + value, REQUEST, expected, value, 0);
     }
 
     private Optional<String> read(long value) {
-        return register.found(register.read("read", REQUEST, 0), value, 0).map(Violation::message);
+        return register.checkFound(register.beginRead("read", REQUEST, 0), value, 0)
+                .map(Violation::message);
     }
 
     @Test
     void aReadThatOverlapsAWriteMaySeeEitherValue() {
-        var slow = register.read("slow", REQUEST, 0);
+        var slow = register.beginRead("slow", REQUEST, 0);
         var write = write(EMPTY, 1);
 
         assertThat(read(1)).isEmpty();
-        assertThat(register.found(slow, EMPTY, 0)).isEmpty();
-        assertThat(register.applied(write, 0)).isEmpty();
+        assertThat(register.checkFound(slow, EMPTY, 0)).isEmpty();
+        assertThat(register.checkApplied(write, 0)).isEmpty();
     }
 
     @Test
@@ -46,17 +47,17 @@ class CasRegisterTest {
     void twoWritesCannotReplaceTheSameValue() {
         var first = write(EMPTY, 1);
         var second = write(EMPTY, 2);
-        register.applied(first, 0);
+        register.checkApplied(first, 0);
 
-        assertThat(register.applied(second, 0).orElseThrow().message())
+        assertThat(register.checkApplied(second, 0).orElseThrow().message())
                 .startsWith("was applied, but 2 and 1 cannot both have replaced no value");
     }
 
     @Test
     void aConditionMustNotFailOnAStaleValue() {
-        register.applied(write(EMPTY, 1), 0);
+        register.checkApplied(write(EMPTY, 1), 0);
 
-        assertThat(register.notApplied(write(1, 2), EMPTY, 0)).isPresent();
+        assertThat(register.checkNotApplied(write(1, 2), EMPTY, 0)).isPresent();
     }
 
     @Test
@@ -71,32 +72,33 @@ class CasRegisterTest {
 
     @Test
     void aWriteThatTimedOutMayTakeEffectUntilALaterRequestHasMissedIt() {
-        var overlapping = register.read("overlapping", REQUEST, 0);
-        register.timedOut(write(EMPTY, 1));
-        register.found(overlapping, EMPTY, 0);
+        var overlapping = register.beginRead("overlapping", REQUEST, 0);
+        register.recordTimeout(write(EMPTY, 1));
+        register.checkFound(overlapping, EMPTY, 0);
         assertThat(read(1)).isEmpty();
 
-        register.timedOut(write(1, 2));
+        register.recordTimeout(write(1, 2));
         assertThat(read(1)).isEmpty();
         assertThat(read(2).orElseThrow()).endsWith("had timed out, and a later request (read) still found 1");
     }
 
     @Test
     void aTopologyChangeMayReviveAWriteThatTimedOut() {
-        register.timedOut(write(EMPTY, 1));
+        register.recordTimeout(write(EMPTY, 1));
         read(EMPTY);
 
-        assertThat(register.found(register.read("read", REQUEST, 1), 1, 1)).isEmpty();
+        assertThat(register.checkFound(register.beginRead("read", REQUEST, 1), 1, 1))
+                .isEmpty();
     }
 
     @Test
     void aWriteThatFailedForCertainIsNeverSeen() {
-        register.rejected(write(EMPTY, 1));
+        register.checkRejected(write(EMPTY, 1));
         assertThat(read(1)).contains("found 1, but the write of that value (write 1) was rejected");
 
         var retried = write(EMPTY, 2);
         read(2);
-        assertThat(register.notApplied(retried, 2, 0).orElseThrow().message())
+        assertThat(register.checkNotApplied(retried, 2, 0).orElseThrow().message())
                 .isEqualTo("was not applied, but another request (read) found its value");
     }
 

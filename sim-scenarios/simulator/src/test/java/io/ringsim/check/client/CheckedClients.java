@@ -14,11 +14,11 @@ import java.util.List;
 public record CheckedClients(WorkloadChecks checks) {
     public static CheckedClients start(RunningRing ring, Workload workload) {
         var history = new RunHistory(ring, new FaultHistory(ring::now), false);
-        var workloads = new Workloads(ring, history.rings(), ProtocolRules.of(ring)::withExcuses);
+        var workloads = new Workloads(ring, history.rings(), ProtocolRules.of(ring)::withRelevantViewAge);
         ring.listen(history);
         var running = workloads.prepare(workload, List.of());
         var started = new WorkloadChecks(history, running, List.of(), () -> {});
-        history.rings().watch();
+        history.rings().startWatching();
         running.start(started, started.sideWorkloads());
         history.add(running);
         return new CheckedClients(started);
@@ -37,7 +37,7 @@ public record CheckedClients(WorkloadChecks checks) {
     }
 
     public List<Violation> unanswered() {
-        return checks.unanswered();
+        return checks.findUnansweredRequests();
     }
 
     /** Returns all anomalies, including those that a rule allows. */

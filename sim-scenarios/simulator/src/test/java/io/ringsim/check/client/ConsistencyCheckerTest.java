@@ -70,7 +70,7 @@ class ConsistencyCheckerTest {
     private Attempt begin(int client, WorkloadRequest request, KnownReplicas known) {
         var now = Duration.ofSeconds(second++);
         var attempt = new Attempt(client, request, new NodeId("n3"), "dc1", known, now, now, Open.INSTANCE);
-        checker.began(attempt);
+        checker.onStart(attempt);
         return attempt;
     }
 
@@ -85,7 +85,7 @@ class ConsistencyCheckerTest {
                 Duration.ofSeconds(second),
                 result);
         attempts.add(ended);
-        return checker.ended(ended, false).map(ConsistencyChecker.Finding::anomaly);
+        return checker.onEnd(ended, false).map(ConsistencyChecker.Finding::anomaly);
     }
 
     private static WorkloadRequest.Write value(long number, long timestamp, ConsistencyLevel level) {
@@ -253,7 +253,7 @@ class ConsistencyCheckerTest {
         write(2, UNSURE);
         quorumFinds(1);
 
-        assertThat(Edn.lines(List.of(history())).collect(Collectors.joining("\n", "", "\n")))
+        assertThat(Edn.formatLines(List.of(history())).collect(Collectors.joining("\n", "", "\n")))
                 .isEqualTo("""
             {:index 0, :time 0, :type :invoke, :process 0, :f :write, :value [0 1]}
             {:index 1, :time 2000000000, :type :ok, :process 0, :f :write, :value [0 1], :level :quorum, :node "n3", :replicas ["n1" "n2"]}
@@ -270,11 +270,12 @@ class ConsistencyCheckerTest {
         write(2, UNSURE);
         var second = TWO.get(1);
         var read = begin(2, new WorkloadRequest.Read(9, 0, ConsistencyLevel.QUORUM))
-                .ended(Duration.ofSeconds(9), new Found(2, TWO));
+                .withResult(Duration.ofSeconds(9), new Found(2, TWO));
 
-        assertThat(checker.unrepaired(read, replica -> OptionalLong.of(2))).isEmpty();
-        assertThat(checker.unrepaired(read, replica -> OptionalLong.empty())).isEmpty();
-        assertThat(checker.unrepaired(read, replica -> OptionalLong.of(replica.equals(second) ? 1 : 2)))
+        assertThat(checker.checkReadRepair(read, replica -> OptionalLong.of(2))).isEmpty();
+        assertThat(checker.checkReadRepair(read, replica -> OptionalLong.empty()))
+                .isEmpty();
+        assertThat(checker.checkReadRepair(read, replica -> OptionalLong.of(replica.equals(second) ? 1 : 2)))
                 .hasValueSatisfying(
                         anomaly -> assertThat(anomaly.message()).contains(second + " does not have that value"));
     }
@@ -290,7 +291,7 @@ class ConsistencyCheckerTest {
         }
 
         @Override
-        public Optional<Exemption> mayMiss(Register.Guaranteed known, Attempt read) {
+        public Optional<Exemption> excuseMiss(Register.Guaranteed known, Attempt read) {
             return mayHaveLostCopy(known) ? Optional.of(Rule.LOST_DISK.because("n1 lost its disk")) : Optional.empty();
         }
 

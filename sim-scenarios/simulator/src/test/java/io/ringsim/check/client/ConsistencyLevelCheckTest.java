@@ -62,7 +62,7 @@ class ConsistencyLevelCheckTest {
                 new Acknowledged(nodes));
         return new ConsistencyLevelCheck(
                         ReplicationStrategy.of("NetworkTopologyStrategy", options),
-                        view -> NaiveReplicas.after(view).stream().toList())
+                        view -> NaiveReplicas.ringAfterChanges(view).stream().toList())
                 .check(
                         attempt,
                         Key.of(Partitioner.MURMUR3, Bytes.utf8("k7")),

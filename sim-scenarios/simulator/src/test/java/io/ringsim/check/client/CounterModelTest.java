@@ -11,16 +11,16 @@ class CounterModelTest {
 
     @Test
     void aCounterLiesBetweenAcknowledgedAndRequestedIncrements() {
-        number.count();
-        number.count();
-        number.hasCounted(Duration.ZERO, Duration.ZERO);
+        number.recordRequest();
+        number.recordRequest();
+        number.recordAcknowledgement(Duration.ZERO, Duration.ZERO);
 
-        assertThat(number.foundCount(1, number.counted())).isEmpty();
-        assertThat(number.foundCount(2, number.counted())).isEmpty();
-        assertThat(number.foundCount(0, number.counted()))
+        assertThat(number.checkCount(1, number.acknowledgedCount())).isEmpty();
+        assertThat(number.checkCount(2, number.acknowledgedCount())).isEmpty();
+        assertThat(number.checkCount(0, number.acknowledgedCount()))
                 .map(Violation::message)
                 .contains("found 0, but 1 increments had been acknowledged");
-        assertThat(number.foundCount(3, number.counted()))
+        assertThat(number.checkCount(3, number.acknowledgedCount()))
                 .map(Violation::message)
                 .contains("found 3, but clients had requested only 2 increments");
     }

@@ -18,12 +18,12 @@ class QueueRowsTest {
     private static Optional<ViolationKind> read(Long... rows) {
         var queue = new QueueRows();
         for (int i = 0; i < 3; i++) {
-            queue.wasPut(queue.put(), WRITE);
+            queue.completeInsert(queue.beginInsert(), WRITE);
         }
-        queue.put();
-        queue.wasTaken(queue.take(), WRITE);
-        queue.take();
-        return queue.read(List.of(rows)).map(found -> found.violation().kind());
+        queue.beginInsert();
+        queue.completeDelete(queue.beginDelete(), WRITE);
+        queue.beginDelete();
+        return queue.checkRead(List.of(rows)).map(found -> found.violation().kind());
     }
 
     @Test

@@ -52,16 +52,14 @@ class GapsTest {
                 Rule.UNSYNCED_WRITE.because(node),
                 new NodeId(node),
                 at,
-                at.minusSeconds(3),
-                at,
+                new Gaps.AffectedPeriod(at.minusSeconds(3), at),
                 new NodeId(node)::equals,
                 Optional.of(copy),
-                sparesQuorums,
-                true);
+                new Gaps.Spared(sparesQuorums, true));
     }
 
     private static List<Gaps.Gap> affecting(Gaps.Gap... gaps) {
-        return new Gaps(List.of(gaps)).affecting(WRITE, true);
+        return new Gaps(List.of(gaps)).findAffecting(WRITE, true);
     }
 
     @Test
@@ -103,10 +101,10 @@ class GapsTest {
         var fourRecent = incrementsAt(10, 10, 11, 11);
         var twoRecent = incrementsAt(1, 10, 11, 13);
 
-        assertThat(gaps.losing(3, fourRecent, GapsTest::valueOf)).isPresent();
-        assertThat(gaps.losing(4, fourRecent, GapsTest::valueOf)).isEmpty();
-        assertThat(gaps.losing(2, twoRecent, GapsTest::valueOf)).isPresent();
-        assertThat(gaps.losing(3, twoRecent, GapsTest::valueOf)).isEmpty();
+        assertThat(gaps.findLosingIncrements(3, fourRecent, GapsTest::valueOf)).isPresent();
+        assertThat(gaps.findLosingIncrements(4, fourRecent, GapsTest::valueOf)).isEmpty();
+        assertThat(gaps.findLosingIncrements(2, twoRecent, GapsTest::valueOf)).isPresent();
+        assertThat(gaps.findLosingIncrements(3, twoRecent, GapsTest::valueOf)).isEmpty();
     }
 
     private static List<ReadRules.Increment> incrementsAt(int... seconds) {
@@ -121,7 +119,13 @@ class GapsTest {
         var at = Duration.ofSeconds(20);
         var n2 = new NodeId("n2");
         var removal = new Gaps.Gap(
-                Rule.DEAD_REPLICA.because("n2"), n2, at, Duration.ZERO, at, n2::equals, Optional.empty(), true, true);
+                Rule.DEAD_REPLICA.because("n2"),
+                n2,
+                at,
+                Gaps.AffectedPeriod.endingAt(at),
+                n2::equals,
+                Optional.empty(),
+                new Gaps.Spared(true, true));
 
         assertThat(affecting(removal)).isEmpty();
         assertThat(affecting(powerLoss("n1", 12_000, WITH, WITHOUT, false), removal))
@@ -133,9 +137,16 @@ class GapsTest {
         var at = Duration.ofSeconds(20);
         var n2 = new NodeId("n2");
         var lostDisk = new Gaps.Gap(
-                Rule.LOST_DISK.because("n2"), n2, at, Duration.ZERO, at, n2::equals, Optional.empty(), true, true);
+                Rule.LOST_DISK.because("n2"),
+                n2,
+                at,
+                Gaps.AffectedPeriod.endingAt(at),
+                n2::equals,
+                Optional.empty(),
+                new Gaps.Spared(true, true));
 
-        assertThat(new Gaps(List.of(powerLoss("n1", 12_000, WITH, WITHOUT, false), lostDisk, lostDisk)).lostCopies())
+        assertThat(new Gaps(List.of(powerLoss("n1", 12_000, WITH, WITHOUT, false), lostDisk, lostDisk))
+                        .countLostCopies())
                 .isEqualTo(1);
     }
 }

@@ -39,7 +39,8 @@ class ReplicaOverlapTest {
 
         var overlap = new ReplicaOverlap(strategies, TokenRing.of(Partitioner.MURMUR3, List.of()));
 
-        assertThat(overlap.of(new Reach(write, "dc1"), new Reach(read, "dc1"))).isEqualTo(common);
+        assertThat(overlap.commonReplicas(new Reach(write, "dc1"), new Reach(read, "dc1")))
+                .isEqualTo(common);
     }
 
     private static ReplicationStrategy strategy(String factors) {

@@ -44,14 +44,14 @@ class StreamRulesTest {
     private FaultHistory.Period unmatchedFault(Impact impact, String text, int from, int until) {
         var target = FaultTarget.parse(text);
         var start = new RunEvent.FaultStarted(ofSeconds(from), "any", text, target, impact, Fault.Injection.LASTING);
-        var period = faults.began(start, target.links(), Duration.ZERO);
+        var period = faults.recordStart(start, target.links(), Duration.ZERO);
         now = ofSeconds(until);
-        faults.cleared(period);
+        faults.recordCleared(period);
         return period;
     }
 
     private void fault(Impact impact, String target, int from, int until) {
-        faults.matched(unmatchedFault(impact, target, from, until));
+        faults.recordMatch(unmatchedFault(impact, target, from, until));
     }
 
     private Optional<Rule> ruleFor(FailureCause... causes) {
@@ -70,7 +70,7 @@ class StreamRulesTest {
         var protocol = isCassandra ? new GossipRules() : new LogRules(RingSettings.defaults());
         return new StreamRules(
                         faults, earlier, operations, usesDataChannels, protocol.causesOfOutdatedRing(), !isCassandra)
-                .of(failure)
+                .excuseFailure(failure)
                 .map(Exemption::rule);
     }
 

@@ -31,7 +31,7 @@ class StateRegressionsTest {
         """)
     void aStateMayFollowVersion5OfGeneration5OnlyIfItGoesForward(
             Status last, int generation, int version, Status next, boolean wasEvicted, boolean isAllowed) {
-        assertThat(StateRegressions.regression(state(5, 5, last), state(generation, version, next), wasEvicted)
+        assertThat(StateRegressions.findRegression(state(5, 5, last), state(generation, version, next), wasEvicted)
                         .isEmpty())
                 .isEqualTo(isAllowed);
     }

@@ -150,7 +150,9 @@ class TableHistoryTest {
         read(create);
         assertThat(lost()).hasSize(1);
 
-        calls.set(1, calls.get(1).ended(calls.get(1).end(), CqlReply.failed(Status.UNKNOWN, "timeout", "timed out")));
+        calls.set(
+                1,
+                calls.get(1).withResponse(calls.get(1).end(), CqlReply.failed(Status.UNKNOWN, "timeout", "timed out")));
         assertThat(lost()).isEmpty();
     }
 

@@ -150,7 +150,7 @@ final class SimulatedLog implements RunListener {
     private void sample() {
         long hints = 0;
         for (var node : ring().nodes()) {
-            peaks.merge(node.id().value(), node.sizedDisk().used() / Observations.MIB, Math::max);
+            peaks.merge(node.id().value(), node.sizedDisk().usedBytes() / Observations.MIB, Math::max);
             long pending = node.backlog(NodeBacklog.PENDING_HINTS);
             hints += pending;
             if (pending > 0) {
@@ -164,7 +164,7 @@ final class SimulatedLog implements RunListener {
     }
 
     private void sampleStatus(RunningNode observer) {
-        var known = ring().peek(observer).map(Node.State::knowledge);
+        var known = ring().peekState(observer).map(Node.State::knowledge);
         if (known.isEmpty()) {
             return;
         }
@@ -173,7 +173,7 @@ final class SimulatedLog implements RunListener {
         for (var node : ring().nodes()) {
             var id = node.id();
             boolean isMember = view.ring().isMember(id);
-            if (isMember || view.joiners().containsKey(id)) {
+            if (isMember || view.joinerLocations().containsKey(id)) {
                 var ofMember = view.leaving().contains(id) ? "L" : view.moving().containsKey(id) ? "M" : "N";
                 var liveness = known.get().alive(observer.id()).test(id) ? "U" : "D";
                 status.add(liveness + (isMember ? ofMember : "J") + ":" + id);

@@ -18,11 +18,11 @@ class FormTest {
 
     private static final Form<Burst> FORM = Form.of(
             Burst::new,
-            FormKey.required("at", KeyType.TIME, "use at: 1s").from(Burst::at),
-            FormKey.withDefault("files", KeyType.count(1, 9), 2).from(Burst::files),
+            FormKey.required("at", KeyType.TIME, "use at: 1s").asField(Burst::at),
+            FormKey.withDefault("files", KeyType.count(1, 9), 2).asField(Burst::files),
             FormKey.optional("size", KeyType.of("size", Units::size, Units::formatSize))
-                    .from(Burst::size),
-            FormKey.optional("share", KeyType.SHARE, 1.0).from(Burst::share));
+                    .asField(Burst::size),
+            FormKey.optional("share", KeyType.SHARE, 1.0).asField(Burst::share));
 
     private final Problems problems = new Problems();
 

@@ -110,14 +110,14 @@ class SweepHostTest {
         var done = new AtomicLong();
 
         try (var host = new SweepHost(address, SECRET, "a", messages::add)) {
-            var results = sweep(after(allButOne).sharedWith(host::share), any -> {
+            var results = sweep(after(allButOne).withRemoteWorkers(host::share), any -> {
                 if (done.incrementAndGet() == SEEDS - 1) {
                     allButOne.complete(true);
                 }
             });
 
             assertThat(results).isEqualTo(sweep(new TrialExecutor(RingRunner::new, 1, () -> false), any -> {}));
-            assertThat(host.resultsOfWorkers()).isEqualTo(SEEDS - 1);
+            assertThat(host.workerResultCount()).isEqualTo(SEEDS - 1);
         } finally {
             lost.stop();
             other.stop();
@@ -135,8 +135,9 @@ class SweepHostTest {
                 () -> assertThatThrownBy(work::get).hasMessageContaining("copy the sweep host's ringsim.jar"));
 
         try (var host = new SweepHost(address, SECRET, "a", messages::add)) {
-            assertThat(sweep(after(refused).sharedWith(host::share), any -> {})).hasSize(SEEDS);
-            assertThat(host.resultsOfWorkers()).isZero();
+            assertThat(sweep(after(refused).withRemoteWorkers(host::share), any -> {}))
+                    .hasSize(SEEDS);
+            assertThat(host.workerResultCount()).isZero();
         }
     }
 
@@ -156,7 +157,7 @@ class SweepHostTest {
                 assertThatThrownBy(() -> socket.getInputStream().read()).isInstanceOf(SSLHandshakeException.class);
             }
             assertThat(messages).isEmpty();
-            assertThat(host.resultsOfWorkers()).isZero();
+            assertThat(host.workerResultCount()).isZero();
         }
     }
 

@@ -1,0 +1,77 @@
+package io.ringsim.node;
+
+import io.ringsim.metadata.SavedMetadata.Unfilled;
+import io.ringsim.probe.Assertion;
+import io.ringsim.ring.KeyspaceRanges;
+import io.ringsim.ring.ReplicationStrategy;
+import io.ringsim.ring.TokenRange;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.function.Predicate;
+
+/** Computes the ranges that a node gains between two entries of the metadata log, for {@link RegainedRanges}. */
+final class RangeGains {
+    private RangeGains() {}
+
+    /** Returns the ranges that the node gains in the keyspaces that already existed, each with its sources. */
+    static List<Unfilled> find(RangeSources change) {
+        var gains = new ArrayList<Unfilled>();
+        for (var keyspace : change.entry().keyspaces()) {
+            var old = change.before().schema().keyspace(keyspace.name());
+            if (old.isEmpty()) {
+                continue;
+            }
+            var oldStrategy = old.get().keyspace().replication();
+            var ranges = gainedRanges(change, oldStrategy, keyspace.replication());
+            var gained = new KeyspaceRanges(keyspace.name(), ranges);
+            if (checkGains(gained, change, oldStrategy, keyspace.replication())) {
+                change.sourcesOfGainedRanges(gained).forEach(part -> gains.addAll(change.follow(part)));
+            }
+        }
+        return gains;
+    }
+
+    /**
+     * Reports a failed assertion if the gained ranges omit a new pending range of the node, or include a range that the
+     * node already replicated.
+     *
+     * @return whether there are gained ranges, and all of them may be set aside
+     */
+    private static boolean checkGains(
+            KeyspaceRanges gained, RangeSources change, ReplicationStrategy oldStrategy, ReplicationStrategy strategy) {
+        Predicate<TokenRange> wasReplicated = range -> change.isReplica(change.oldView(), oldStrategy, range.right());
+        for (var pending : change.view().futureRangesOf(change.self(), strategy)) {
+            boolean isSafe = wasReplicated.test(pending)
+                    || gained.ranges().stream().anyMatch(range -> range.contains(pending.right()));
+            Assertion.GAINED_RANGES_ARE_SET_ASIDE.check(
+                    isSafe, "it keeps its copy of %s of %s", pending, gained.keyspace());
+        }
+        return !gained.ranges().isEmpty()
+                && Assertion.HELD_RANGES_ARE_KEPT.check(
+                        gained.ranges().stream().noneMatch(wasReplicated), "it would set aside %s", gained);
+    }
+
+    /** Returns the node's current and pending ranges after the change, minus those that it had before the change. */
+    private static List<TokenRange> gainedRanges(
+            RangeSources change, ReplicationStrategy oldStrategy, ReplicationStrategy strategy) {
+        var self = change.self();
+        var oldView = change.oldView();
+        var view = change.view();
+        var ranges = new ArrayList<>(view.futureRangesOf(self, strategy));
+        if (ranges.isEmpty() && view.ring().equals(oldView.ring()) && strategy.equals(oldStrategy)) {
+            return ranges;
+        }
+        var oldRanges = new ArrayList<>(oldStrategy.rangesOf(oldView.ring(), self));
+        oldRanges.addAll(oldView.futureRangesOf(self, oldStrategy));
+        var unchanged = new HashSet<>(oldRanges);
+        for (var range : strategy.rangesOf(view.ring(), self)) {
+            if (!unchanged.contains(range)) {
+                ranges.add(range);
+            }
+        }
+        return ranges.stream()
+                .flatMap(range -> range.subtract(oldRanges).stream())
+                .toList();
+    }
+}

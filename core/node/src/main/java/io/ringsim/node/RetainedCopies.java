@@ -1,0 +1,85 @@
+package io.ringsim.node;
+
+import io.ringsim.metadata.ClusterMetadata;
+import io.ringsim.metadata.SavedMetadata;
+import io.ringsim.ring.KeyspaceRanges;
+import io.ringsim.ring.TokenRange;
+import io.ringsim.runtime.Clock;
+import io.ringsim.schema.KeyspaceDefinition;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Tracks the ranges whose local copy {@link RegainedRanges} must not set aside if the node gains them. The list is part
+ * of the node's {@link SavedMetadata}. Runs on the node's actor.
+ */
+final class RetainedCopies {
+    private final MetadataLog.Setup setup;
+    private final LocalNodeState local;
+
+    RetainedCopies(MetadataLog.Setup setup) {
+        this.setup = setup;
+        this.local = setup.local();
+    }
+
+    /**
+     * Records two kinds of ranges whose copy must not be set aside if the node gains them soon.
+     *
+     * <ul>
+     *   <li>Ranges that the node loses without streaming, through a change of replication or a join without a bootstrap.
+     *       An operator who undoes that change must get the data back.
+     *   <li>Orphaned ranges, whose replicas have all been lost, so that their new replicas start without data.
+     * </ul>
+     */
+    void retainLosses(RangeSources change) {
+        var entry = change.entry();
+        boolean hasRingChanged =
+                change.before().topology().version() != entry.topology().version();
+        boolean wasStreamed = !change.view()
+                .futureRings()
+                .keySet()
+                .containsAll(change.oldView().futureRings().keySet());
+        var retained = unexpiredCopies(entry);
+        for (var keyspace : entry.keyspaces()) {
+            var oldKeyspace = change.before()
+                    .schema()
+                    .keyspace(keyspace.name())
+                    .map(KeyspaceDefinition::keyspace)
+                    .orElse(keyspace);
+            var orphaned = new KeyspaceRanges(keyspace.name(), change.orphanedRanges(oldKeyspace.replication()));
+            retained.add(new SavedMetadata.Retained(orphaned, nowSeconds(), /* isOrphaned= */ true));
+            boolean wasHandedOver = oldKeyspace.equals(keyspace) && wasStreamed;
+            if (hasRingChanged && !wasHandedOver) {
+                var lost = TokenRange.difference(
+                        oldKeyspace.replication().rangesOf(change.oldView().ring(), change.self()),
+                        keyspace.replication().rangesOf(change.view().ring(), change.self()));
+                retained.add(new SavedMetadata.Retained(
+                        new KeyspaceRanges(keyspace.name(), lost), nowSeconds(), /* isOrphaned= */ false));
+            }
+        }
+        retained.removeIf(copy -> copy.ranges().ranges().isEmpty());
+        local.setMetadata(local.metadata().withRetained(retained));
+    }
+
+    /** Returns the retained copies that are recent enough for a repair to deliver the tombstones that they lack. */
+    List<SavedMetadata.Retained> unexpiredCopies(ClusterMetadata entry) {
+        var copies = new ArrayList<>(local.metadata().retained());
+        copies.removeIf(copy -> isExpired(copy, entry));
+        return copies;
+    }
+
+    /** A copy expires after half of the shortest gc_grace in its keyspace, or if the clock has been set back. */
+    private boolean isExpired(SavedMetadata.Retained copy, ClusterMetadata entry) {
+        var tables = entry.schema().tables(copy.ranges().keyspace());
+        long ageSeconds = nowSeconds() - copy.sinceSeconds();
+        return tables.isEmpty()
+                || ageSeconds < 0
+                || tables.stream()
+                        .anyMatch(table ->
+                                2 * ageSeconds >= table.metadata().gcGrace().toSeconds());
+    }
+
+    private long nowSeconds() {
+        return Clock.of(setup.context().getSystem()).instant().getEpochSecond();
+    }
+}

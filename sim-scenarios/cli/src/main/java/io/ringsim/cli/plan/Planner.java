@@ -1,0 +1,120 @@
+package io.ringsim.cli.plan;
+
+import io.ringsim.cli.run.PlanRunner;
+import io.ringsim.cli.terminal.ExitCode;
+import io.ringsim.cli.terminal.Format;
+import io.ringsim.cli.terminal.Shell;
+import io.ringsim.experiment.Boundary;
+import io.ringsim.plan.Change;
+import io.ringsim.plan.Forecast;
+import io.ringsim.plan.LoadedRing;
+import io.ringsim.scenario.Scenario;
+import io.ringsim.scenario.Step;
+import io.ringsim.verdict.Warning;
+import io.ringsim.verdict.WarningKind;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+
+/** Runs a {@code plan} command: loads the ring, applies the options, simulates the change and prints the plan. */
+final class Planner {
+    private final PlanOptions options;
+    private final Shell shell;
+
+    Planner(PlanOptions options, Shell shell) {
+        this.options = options;
+        this.shell = shell;
+    }
+
+    /** Plans the one change that the factory creates for the ring in a file, and returns the exit code. */
+    int plan(String file, PlanOptions.ChangeFactory factory) {
+        options.checkOutputs();
+        LoadedRing loaded = options.readRing(file, shell);
+        return simulateAndPrint(factory.of(loaded, options.baseScenario(loaded)), loaded);
+    }
+
+    /**
+     * Plans the operation of a subcommand, and returns the exit code. The ring must have keyspaces. With {@code --count
+     * max}, plans the largest of the factory's candidates that works.
+     */
+    int planOperation(String file, PlanOptions.ChangeFactory factory) {
+        options.checkOutputs();
+        LoadedRing loaded = options.readRing(file, shell);
+        Scenario base = options.baseScenario(loaded);
+        RingOptions.requireKeyspaces(loaded);
+        List<Change> candidates = factory.candidates(loaded, base);
+        if (candidates.isEmpty()) {
+            return simulateAndPrint(factory.of(loaded, base), loaded);
+        }
+
+        Optional<Change> largest = searchLargestThatWorks(candidates, loaded);
+        int exitCode = simulateAndPrint(largest.orElse(candidates.get(0)), loaded);
+        // If no candidate works, the command fails even if the printed plan has a passing verdict, because the search
+        // also counts failed client requests as a failure.
+        return largest.isPresent() ? exitCode : ExitCode.FAILED;
+    }
+
+    /** Simulates a change, writes the requested files, prints the plan, and returns the exit code of its verdict. */
+    private int simulateAndPrint(Change change, LoadedRing loaded) {
+        var runner = new PlanRunner(shell, options.progress().style(shell.terminal()), options.reportDirectory());
+        Forecast forecast;
+        try (runner) {
+            forecast = Forecast.of(options.withFreeSpace(change, loaded), loaded, options.scope(), runner);
+        }
+
+        options.maybeWriteScenario(shell, forecast.change().scenario());
+        var unknowns = new ArrayList<>(options.unknowns(loaded));
+        forecast.unknowns().forEach(outcome -> unknowns.add(outcome + " (--variations)"));
+        var assumptions = PlanAssumptions.of(loaded, change.scenario(), options.loads());
+        new PlanPrinter(forecast, loaded, assumptions, unknowns, runner.report(), shell.terminal())
+                .print(shell, options.format());
+        return forecast.verdict().works() ? ExitCode.OK : ExitCode.FAILED;
+    }
+
+    /**
+     * Tries the changes, which are ordered by their number of nodes, and prints which numbers work.
+     *
+     * @return the largest change that works; empty if none does
+     */
+    private Optional<Change> searchLargestThatWorks(List<Change> changes, LoadedRing loaded) {
+        Optional<Change> largest = Optional.empty();
+        var trials = new ArrayList<Boundary.Trial>();
+        List<Step> simulatedSteps = List.of();
+        Optional<String> failure = Optional.empty();
+        try (var runner = new PlanRunner(shell, options.progress().style(shell.terminal()), Optional.empty())) {
+            for (var change : changes) {
+                // If the last simulated change failed, a change that begins with the same steps fails too.
+                boolean isKnownToFail = failure.isPresent()
+                        && Collections.indexOfSubList(change.scenario().timeline(), simulatedSteps) == 0;
+                if (!isKnownToFail) {
+                    simulatedSteps = change.scenario().timeline();
+                    failure = firstFailure(Forecast.of(
+                            options.withFreeSpace(change, loaded), loaded, Forecast.Scope.CLEANUPS, runner));
+                }
+                trials.add(new Boundary.Trial(Integer.toString(trials.size() + 1), failure));
+                if (failure.isEmpty()) {
+                    largest = Optional.of(change);
+                }
+            }
+        }
+        var stream = options.format() == Format.TEXT ? shell.out() : shell.err();
+        stream.print(Boundary.of("count", trials) + "\n\n");
+        return largest;
+    }
+
+    /**
+     * Returns why a candidate of a search does not work, or empty if it works. Failed client requests, which are only a
+     * warning in a plan, count as a failure here.
+     */
+    private static Optional<String> firstFailure(Forecast forecast) {
+        var failures = forecast.failures();
+        if (!failures.isEmpty()) {
+            return Optional.of(failures.get(0).toString());
+        }
+        return forecast.warnings().stream()
+                .filter(warning -> warning.kind() == WarningKind.FAILED_REQUESTS)
+                .findFirst()
+                .map(Warning::message);
+    }
+}

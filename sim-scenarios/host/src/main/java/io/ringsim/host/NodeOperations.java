@@ -1,0 +1,161 @@
+package io.ringsim.host;
+
+import akka.actor.typed.ActorRef;
+import akka.actor.typed.Behavior;
+import akka.actor.typed.javadsl.ActorContext;
+import akka.actor.typed.javadsl.Behaviors;
+import io.ringsim.host.HostActor.CancelRepair;
+import io.ringsim.host.HostActor.LeaveEnded;
+import io.ringsim.host.RingHost.Command;
+import io.ringsim.host.RingHost.ForceRemoval;
+import io.ringsim.host.RingHost.Leave;
+import io.ringsim.host.RingHost.Maintain;
+import io.ringsim.host.RingHost.Operate;
+import io.ringsim.host.topology.HostLeave;
+import io.ringsim.node.Node;
+import io.ringsim.operation.Decommission;
+import io.ringsim.operation.Move;
+import io.ringsim.operation.Operation;
+import io.ringsim.operation.Repair;
+import io.ringsim.operation.Request;
+import io.ringsim.ring.NodeId;
+import io.ringsim.spi.LocalStore;
+import io.ringsim.spi.Maintenance;
+import io.ringsim.spi.Snapshots;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+
+/**
+ * Passes admin operations to the nodes of a host and to their stores. The caller named in each command receives the
+ * outcome or a refusal. Runs on the {@link HostActor}.
+ */
+final class NodeOperations {
+    /** The origin of an operation. A scheduled repair yields to the operations of callers. */
+    enum Trigger {
+        CALLER,
+        SCHEDULE
+    }
+
+    private final ActorContext<Command> context;
+    private final HostWiring wiring;
+    private final HostedNodes nodes;
+    private final LongAbsences absences;
+    private boolean isLeaving;
+
+    NodeOperations(HostComponents host) {
+        this.context = host.context();
+        this.wiring = host.wiring();
+        this.nodes = host.nodes();
+        this.absences = host.absences();
+    }
+
+    /** Passes an operation to the node that executes it, or refuses the operation. */
+    void run(Operate command, Trigger trigger) {
+        var request = command.request();
+        if (nodes.isCancelling(request.node())) {
+            command.replyTo().tell(new Operation.Refused("the join of " + request.node() + " is being cancelled"));
+            return;
+        }
+        var executor = nodes.executorOf(request);
+        if (executor.isEmpty()) {
+            command.replyTo()
+                    .tell(new Operation.Refused(
+                            request.isRunByAnotherNode()
+                                    ? "no other node of this host is a member of the ring"
+                                    : nodes.unavailableReason(request.node())));
+            return;
+        }
+        boolean handsOver = request instanceof Decommission || request instanceof Move;
+        var refusal = absences.withheldDataReason(handsOver ? List.of(request.node()) : List.of());
+        if (refusal.isPresent()) {
+            command.replyTo().tell(new Operation.Refused(refusal.get()));
+            return;
+        }
+        context.spawnAnonymous(
+                operationRelay(executor.get(), command.replyTo(), replyTo -> toNodeCommand(request, trigger, replyTo)));
+    }
+
+    private static Node.Command toNodeCommand(Request request, Trigger trigger, ActorRef<Operation.Outcome> replyTo) {
+        var operate = new Node.Operate(request, replyTo);
+        return request instanceof Repair ? new Node.RunRepair(operate, trigger == Trigger.SCHEDULE) : operate;
+    }
+
+    void cancelRepair(CancelRepair command) {
+        var actor = nodes.actor(command.node());
+        if (actor.isEmpty()) {
+            command.replyTo().tell(new Operation.Refused(nodes.unavailableReason(command.node())));
+            return;
+        }
+        context.spawnAnonymous(operationRelay(
+                actor.get(),
+                command.replyTo(),
+                replyTo -> new Node.CancelRepair(/* isScheduledOnly= */ false, replyTo)));
+    }
+
+    /** Runs an operation on a node. The caller receives an outcome even if the node stops first. */
+    private static Behavior<Operation.Outcome> operationRelay(
+            ActorRef<Node.Command> node,
+            ActorRef<? super Operation.Outcome> replyTo,
+            Function<ActorRef<Operation.Outcome>, Node.Command> command) {
+        return Behaviors.setup(context -> {
+            context.watchWith(node, new Operation.Failed(node.path().name() + " stopped", List.of()));
+            node.tell(command.apply(context.getSelf()));
+            return Behaviors.receiveMessage(outcome -> {
+                replyTo.tell(outcome);
+                return Behaviors.stopped();
+            });
+        });
+    }
+
+    void forceRemoval(ForceRemoval command) {
+        command.replyTo().tell(nodes.forceRemoval());
+    }
+
+    /** Starts to take all nodes of the host out of the ring, or refuses the command. */
+    void leave(Leave command) {
+        var refusal = leaveRejectionReason();
+        if (refusal.isPresent()) {
+            command.replyTo().tell(new Operation.Refused(refusal.get()));
+            return;
+        }
+        isLeaving = true;
+        var ended =
+                context.messageAdapter(Operation.Outcome.class, outcome -> new LeaveEnded(outcome, command.replyTo()));
+        var leave = HostLeave.create(nodes.actors(), command.force(), ended);
+        context.watch(context.spawnAnonymous(leave));
+    }
+
+    private Optional<String> leaveRejectionReason() {
+        if (isLeaving) {
+            return Optional.of("this host is already leaving");
+        }
+        return nodes.firstUnavailableReason().or(() -> absences.withheldDataReason(nodes.runningNodes()));
+    }
+
+    void onLeaveEnded(LeaveEnded ended) {
+        isLeaving = false;
+        ended.replyTo().tell(ended.outcome());
+    }
+
+    void maintain(Maintain command) {
+        LocalStore.Command task = switch (command.task()) {
+            case FLUSH -> new Maintenance.Flush(command.replyTo());
+            case COMPACT -> new Maintenance.Compact(command.replyTo());
+        };
+        tellStore(command.node(), task, command.replyTo());
+    }
+
+    void listSnapshots(RingHost.ListSnapshots command) {
+        tellStore(command.node(), new Snapshots.Find(Optional.empty(), command.replyTo()), command.replyTo());
+    }
+
+    /** Sends a command to the store of a node, or replies with a failure if the node is not running. */
+    private void tellStore(NodeId node, LocalStore.Command command, ActorRef<? super Maintenance.Failed> replyTo) {
+        wiring.storeOf(node)
+                .filter(any -> nodes.actor(node).isPresent())
+                .ifPresentOrElse(
+                        store -> store.tell(command),
+                        () -> replyTo.tell(new Maintenance.Failed(nodes.unavailableReason(node))));
+    }
+}

@@ -1,0 +1,65 @@
+package io.ringsim.file;
+
+import io.ringsim.input.Units;
+import io.ringsim.scenario.KeyspaceSpec;
+import io.ringsim.scenario.Model;
+import io.ringsim.scenario.RingSpec;
+import io.ringsim.yaml.Keys;
+import java.util.List;
+
+/** Checks that the initial data of each member fits its disk, as far as its size is known without the tokens. */
+final class CapacityCheck {
+    /** An upper bound for the disk space that a table needs in addition to its rows. */
+    private static final long TABLE_OVERHEAD_BYTES = 16 << 20;
+
+    /** An upper bound for the disk space that a row needs in addition to its value. */
+    private static final long ROW_OVERHEAD_BYTES = 100;
+
+    private CapacityCheck() {}
+
+    /** Reports an error for the first member whose data exceeds its disk. */
+    static void check(Keys root, List<KeyspaceSpec> keyspaces, Model model, RingSpec ring) {
+        // data_per_node is a mean, so it proves an overflow only if all nodes are alike. ScenarioRing checks the exact
+        // load of each node later.
+        boolean hasEqualDisks = model.overrides().isEmpty()
+                && model.disk().capacities().isEmpty()
+                && ring.datacenters().size() == 1;
+        long rowBytes = maxBytesOfRowTables(keyspaces);
+        boolean hasRows = rowBytes > 0;
+
+        for (RingSpec.Node node : ring.nodes()) {
+            long totalBytes = saturatedAdd(bytesOfSizedTables(keyspaces, node, hasEqualDisks), rowBytes);
+            long capacity = model.forNode(node.node(), node.location()).disk().capacityOf(node.node());
+            if (totalBytes > capacity) {
+                root.error(
+                        root.has("model") ? "model" : "keyspaces",
+                        node.node() + (hasRows ? " may hold " : " holds ") + Units.formatSize(totalBytes)
+                                + " on a disk of " + Units.formatSize(capacity),
+                        "lower " + (hasRows ? "rows" : "data_per_node") + " or raise model.disk.capacity");
+                return;
+            }
+        }
+    }
+
+    /** Returns the space that a node needs if it is a replica of every row. */
+    private static long maxBytesOfRowTables(List<KeyspaceSpec> keyspaces) {
+        return keyspaces.stream()
+                .flatMap(keyspace -> keyspace.rowTables().stream())
+                .mapToLong(table -> TABLE_OVERHEAD_BYTES + table.rows() * (table.rowBytes() + ROW_OVERHEAD_BYTES))
+                .sum();
+    }
+
+    private static long bytesOfSizedTables(List<KeyspaceSpec> keyspaces, RingSpec.Node node, boolean hasEqualDisks) {
+        return keyspaces.stream()
+                .flatMap(keyspace -> keyspace.tables().stream())
+                .mapToLong(
+                        table -> table.exceptions().getOrDefault(node.node(), hasEqualDisks ? table.dataPerNode() : 0))
+                .reduce(0, CapacityCheck::saturatedAdd);
+    }
+
+    /** Adds two sizes, saturating at {@code Long.MAX_VALUE}. */
+    private static long saturatedAdd(long first, long second) {
+        long sum = first + second;
+        return sum < 0 ? Long.MAX_VALUE : sum;
+    }
+}

@@ -1,0 +1,243 @@
+package io.ringsim.metric;
+
+import static io.ringsim.metric.Metric.Unit.BYTES;
+import static io.ringsim.metric.Metric.Unit.COUNT;
+import static io.ringsim.metric.Metric.Unit.MILLISECONDS;
+import static io.ringsim.metric.Metric.Unit.PERCENT;
+import static io.ringsim.metric.Metric.Unit.PER_SECOND;
+import static io.ringsim.metric.Metric.Unit.RATIO;
+import static io.ringsim.metric.Metric.Unit.SECONDS;
+import static io.ringsim.metric.MetricTable.ALL_OPERATIONS;
+import static io.ringsim.metric.MetricTable.Growth.NONE;
+import static io.ringsim.metric.MetricTable.Growth.PEAK;
+import static io.ringsim.metric.MetricTable.Growth.TOTAL;
+import static io.ringsim.metric.MetricTable.PEAK_DISK;
+import static io.ringsim.metric.MetricTable.Source.GAUGES;
+import static io.ringsim.metric.MetricTable.Source.REQUESTS;
+import static io.ringsim.metric.MetricTable.WORST_DISK;
+import static io.ringsim.metric.RequestStatistic.AVAILABILITY;
+import static io.ringsim.metric.RequestStatistic.ERROR_RATE;
+import static io.ringsim.metric.RequestStatistic.FAILED;
+import static io.ringsim.metric.RequestStatistic.MAX;
+import static io.ringsim.metric.RequestStatistic.MEAN;
+import static io.ringsim.metric.RequestStatistic.OUTAGE;
+import static io.ringsim.metric.RequestStatistic.P50;
+import static io.ringsim.metric.RequestStatistic.P95;
+import static io.ringsim.metric.RequestStatistic.P99;
+import static io.ringsim.metric.RequestStatistic.P999;
+import static io.ringsim.metric.RequestStatistic.STALE_AGE;
+import static io.ringsim.metric.RequestStatistic.STALE_RATE;
+import static io.ringsim.metric.RequestStatistic.STALE_READS;
+import static io.ringsim.metric.RequestStatistic.THROUGHPUT;
+
+import io.ringsim.hardware.NodeResource;
+import io.ringsim.metric.Measurements.Session;
+import io.ringsim.metric.Metric.Direction;
+import io.ringsim.metric.Metric.Unit;
+import io.ringsim.metric.MetricTable.Growth;
+import io.ringsim.metric.MetricTable.Row;
+import io.ringsim.metric.MetricTable.Source;
+import io.ringsim.workload.RequestStats;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.function.ToDoubleFunction;
+
+/** Defines the rows of the {@link MetricTable}: the name, the unit, the description and the formula of each metric. */
+final class MetricDefinitions {
+    private final List<Row> rows = new ArrayList<>();
+
+    private MetricDefinitions() {}
+
+    /** Returns the rows of the built-in metrics in the order of reports, followed by those of plug-ins. */
+    static List<Row> createRows(List<Metric> plugins) {
+        var definitions = new MetricDefinitions();
+        definitions.addDurations();
+        definitions.addStreams();
+        definitions.addSafety();
+        definitions.addClients();
+        definitions.addLoad();
+        plugins.forEach(definitions::addPlugin);
+        return definitions.rows;
+    }
+
+    private void addPlugin(Metric metric) {
+        add(metric, GAUGES, NONE, scope -> scope.endValue(scope.gauges().ofPlugin(metric.name())));
+    }
+
+    private void addDurations() {
+        var total = lowerIsBetter(ALL_OPERATIONS, SECONDS, "Time from the first operation to the end of the last");
+        add(total, Source.RUN, TOTAL, Scope::operationsDuration);
+        var operation = lowerIsBetter("OPERATION.duration", SECONDS, "Mean duration of a completed OPERATION");
+        addPerSubject(operation, Source.OPERATIONS, NONE, Scope::operationDuration);
+        var step = lowerIsBetter("step.STEP.duration", SECONDS, "Duration of the step STEP");
+        addPerSubject(step, Source.STEPS, NONE, Scope::stepDuration);
+        add(lowerIsBetter("run_time", SECONDS, "Virtual time of the run"), Source.RUN, TOTAL, Scope::length);
+    }
+
+    private void addStreams() {
+        addSessionBytes("streamed", "Data received by streaming", Session::bytesReceived);
+        addSessionBytes("streamed_out", "Data sent by streaming", Session::bytesSent);
+        addSessionBytes(
+                "streamed_between_dcs", "Data received from another datacenter", Session::bytesFromOtherDatacenter);
+        var retries = lowerIsBetter("file_retries", COUNT, "Streamed files that were sent again");
+        addPerSubject(retries, Source.SESSIONS, TOTAL, Scope::retries);
+        var wait = lowerIsBetter("credit_wait", SECONDS, "Time that senders waited for credit, over all sessions");
+        addPerSubject(wait, Source.SESSIONS, TOTAL, Scope::creditWait);
+    }
+
+    private void addSafety() {
+        addDisk(BYTES, "disk space used", disks -> disks.bytes, disks -> disks.worstBytes);
+        addDisk(PERCENT, "share of a disk in use", disks -> disks.percent, disks -> disks.worstPercent);
+        var balance = lowerIsBetter("balance", RATIO, "Highest load by ownership, against the mean of its datacenter");
+        add(balance, GAUGES, NONE, scope -> scope.endValue(scope.gauges().balance));
+        var skew = lowerIsBetter(
+                "skew.KEYSPACE", RATIO, "Highest ownership of KEYSPACE, against the mean of its datacenter");
+        addPerSubject(
+                skew,
+                Source.KEYSPACES,
+                NONE,
+                (scope, name) -> scope.endValue(scope.gauges().skewOf(name)));
+        var atRisk = lowerIsBetter("under_replicated", SECONDS, "Time during which a range lacked a live replica");
+        add(atRisk, GAUGES, TOTAL, Scope::timeUnderReplicated);
+        addPeakAndEnd(
+                "missing_replicas", COUNT, "number of replicas that a range lacked", gauges -> gauges.missingReplicas);
+    }
+
+    /**
+     * Adds the metrics of disk space in one unit. Their subject is a node, or empty for the fullest disk.
+     *
+     * @param expected selects the gauge for the expected SSTable sizes
+     * @param worst selects the gauge for the worst SSTable sizes
+     */
+    private void addDisk(
+            Unit unit, String quantity, Function<DiskGauges, Gauge> expected, Function<DiskGauges, Gauge> worst) {
+        BiFunction<Scope, String, Reading> peak = (scope, node) -> scope.peak(expected.apply(scope.disks(node)));
+        BiFunction<Scope, String, Reading> end = (scope, node) -> scope.endValue(expected.apply(scope.disks(node)));
+        BiFunction<Scope, String, Reading> worstPeak = (scope, node) -> scope.peak(worst.apply(scope.disks(node)));
+        var highest = "Highest " + quantity;
+        addPerSubject(lowerIsBetter(PEAK_DISK, unit, highest), GAUGES, PEAK, peak);
+        addPerSubject(lowerIsBetter("disk_used.end", unit, highest + ", at the end"), GAUGES, NONE, end);
+        addPerSubject(
+                lowerIsBetter(WORST_DISK, unit, highest + ", with the worst SSTable sizes"), GAUGES, PEAK, worstPeak);
+        addPerSubject(lowerIsBetter("node.NODE.disk_used.peak", unit, highest + " on NODE"), Source.NODES, PEAK, peak);
+        addPerSubject(
+                lowerIsBetter("node.NODE.disk_used.end", unit, "Final " + quantity + " on NODE"),
+                Source.NODES,
+                NONE,
+                end);
+    }
+
+    private void addClients() {
+        addRequestStatistic(RequestStatistic.REQUESTS, COUNT, "Number of requests", TOTAL, Scope::requestCount);
+        addRequestStatistic(THROUGHPUT, PER_SECOND, "Successful requests per second", NONE, Scope::throughput);
+        addRequestStatistic(FAILED, COUNT, "Failed requests", TOTAL, Scope::failedCount);
+        addRequestStatistic(
+                ERROR_RATE, PERCENT, "Share of failed requests", NONE, scope -> scope.ofErrorRate(rate -> 100 * rate));
+        addRequestStatistic(
+                AVAILABILITY,
+                PERCENT,
+                "Share of successful requests",
+                NONE,
+                scope -> scope.ofErrorRate(rate -> 100 - 100 * rate));
+        addRequestStatistic(OUTAGE, SECONDS, "Time during which every request failed", TOTAL, Scope::outage);
+        addLatency(MEAN, "Mean", NONE, RequestStats::mean);
+        addLatency(P50, "Median", NONE, RequestStats::p50);
+        addLatency(P95, "p95", NONE, RequestStats::p95);
+        addLatency(P99, "p99", NONE, RequestStats::p99);
+        addLatency(P999, "p99.9", NONE, RequestStats::p999);
+        addLatency(MAX, "Highest", PEAK, RequestStats::max);
+        addRequestStatistic(
+                STALE_READS,
+                COUNT,
+                "Reads that missed an acknowledged write",
+                TOTAL,
+                scope -> scope.ofStaleness(Scope.Staleness::staleReads));
+        addRequestStatistic(
+                STALE_RATE,
+                PERCENT,
+                "Share of stale reads",
+                NONE,
+                scope -> scope.ofStaleness(staleness -> 100.0 * staleness.staleReads() / staleness.reads()));
+        addRequestStatistic(
+                STALE_AGE,
+                SECONDS,
+                "Highest age of a write that a read missed",
+                PEAK,
+                scope -> scope.ofStaleness(staleness -> staleness.maxAge().toNanos() / 1e9));
+    }
+
+    private void addRequestStatistic(
+            RequestStatistic statistic,
+            Unit unit,
+            String description,
+            Growth growth,
+            Function<Scope, Reading> formula) {
+        var direction = switch (statistic) {
+            case REQUESTS, THROUGHPUT, AVAILABILITY -> Direction.HIGHER_IS_BETTER;
+            default -> Direction.LOWER_IS_BETTER;
+        };
+        var metric = new Metric(statistic.metricName(), unit, direction, description);
+        rows.add(new Row(metric, REQUESTS, growth, (scope, subject) -> formula.apply(scope), Optional.of(statistic)));
+    }
+
+    private void addLoad() {
+        for (var resource : NodeResource.values()) {
+            var name = resource == NodeResource.DISK
+                    ? "disk_busy"
+                    : resource.name().toLowerCase(Locale.ROOT);
+            var quantity = resource.label() + " utilization";
+            var peak = lowerIsBetter(name + ".peak", PERCENT, "Highest " + quantity + " of a node");
+            add(peak, GAUGES, PEAK, scope -> scope.peak(scope.gauges().of(resource)));
+            var mean = lowerIsBetter(name + ".mean", PERCENT, "Mean " + quantity + " of all nodes");
+            add(mean, GAUGES, NONE, scope -> scope.mean(scope.gauges().of(resource)));
+            var saturated = lowerIsBetter(
+                    name + ".saturated", SECONDS, "Time with a " + quantity + " of at least 98% on any node");
+            add(
+                    saturated,
+                    GAUGES,
+                    TOTAL,
+                    scope -> scope.timeAtLeast(Gauges.SATURATED, scope.gauges().of(resource)));
+        }
+        addPeakAndEnd("compaction_backlog", BYTES, "compaction backlog of a node", gauges -> gauges.compactionBacklog);
+        addPeakAndEnd("pending_hints", COUNT, "number of hints on a node", gauges -> gauges.pendingHints);
+        var drainTime =
+                lowerIsBetter("pending_hints.drain_time", SECONDS, "Time to deliver the hints after the faults");
+        add(drainTime, GAUGES, TOTAL, Scope::drainTime);
+    }
+
+    private static Metric lowerIsBetter(String name, Unit unit, String description) {
+        return new Metric(name, unit, Direction.LOWER_IS_BETTER, description);
+    }
+
+    private void add(Metric metric, Source source, Growth growth, Function<Scope, Reading> formula) {
+        addPerSubject(metric, source, growth, (scope, subject) -> formula.apply(scope));
+    }
+
+    /** Adds a metric whose formula also takes a subject: the name of an operation, step, keyspace or node. */
+    private void addPerSubject(
+            Metric metric, Source source, Growth growth, BiFunction<Scope, String, Reading> formula) {
+        rows.add(new Row(metric, source, growth, formula));
+    }
+
+    private void addSessionBytes(String name, String description, ToDoubleFunction<Session> bytes) {
+        var metric = lowerIsBetter(name, BYTES, description);
+        addPerSubject(metric, Source.SESSIONS, TOTAL, (scope, node) -> scope.sumOverSessions(node, bytes));
+    }
+
+    private void addPeakAndEnd(String name, Unit unit, String quantity, Function<Gauges, Gauge> gauge) {
+        var peak = lowerIsBetter(name + ".peak", unit, "Highest " + quantity);
+        add(peak, GAUGES, PEAK, scope -> scope.peak(gauge.apply(scope.gauges())));
+        var end = lowerIsBetter(name + ".end", unit, "Highest " + quantity + ", at the end");
+        add(end, GAUGES, NONE, scope -> scope.endValue(gauge.apply(scope.gauges())));
+    }
+
+    private void addLatency(
+            RequestStatistic statistic, String title, Growth growth, Function<RequestStats, Duration> latency) {
+        addRequestStatistic(statistic, MILLISECONDS, title + " latency", growth, scope -> scope.latency(latency));
+    }
+}

@@ -1,0 +1,80 @@
+package io.ringsim.run;
+
+import io.ringsim.check.expectation.MetricThreshold;
+import io.ringsim.data.Amounts;
+import io.ringsim.history.Overload;
+import io.ringsim.history.RunResult;
+import io.ringsim.history.RunText;
+import io.ringsim.metric.Bound;
+import io.ringsim.metric.Period;
+import io.ringsim.scenario.Impact;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.Optional;
+
+/** Explains a failed expectation by the overloads, faults or full disks that have probably caused it. */
+final class FailureCauses {
+    private final RunParts parts;
+
+    FailureCauses(RunParts parts) {
+        this.parts = parts;
+    }
+
+    /** Returns the clause to append to the expectation's message, or an empty string if no cause is known. */
+    String explain(RunResult.ExpectationRun expectation) {
+        Period period = periodOfFailure(expectation);
+        if (expectation.missed().isEmpty()) {
+            return isUpperBoundOnDiskSpace(expectation) ? "; use larger disks, or more nodes" : "";
+        }
+
+        String faults = describeFaults(period);
+        return highestOverload(period)
+                .map(overload -> describe(overload) + (faults.isEmpty() ? "; use more nodes, or less traffic" : faults))
+                .orElse(faults);
+    }
+
+    /** Returns the time from the failure of an expectation to the end of that phase, or the whole run if the time is unknown. */
+    private Period periodOfFailure(RunResult.ExpectationRun expectation) {
+        var from = expectation.decided().orElse(Duration.ZERO);
+        var until = parts.takeMeasurements().phases().values().stream()
+                .map(Period::until)
+                .filter(end -> expectation.decided().isPresent() && end.compareTo(from) > 0)
+                .findFirst()
+                .orElse(parts.ring.now());
+        return new Period(from, until);
+    }
+
+    private boolean isUpperBoundOnDiskSpace(RunResult.ExpectationRun failedExpectation) {
+        var table = parts.takeMeasurements().table();
+        for (var expectation : parts.scenario().expect()) {
+            if (expectation instanceof MetricThreshold threshold
+                    && threshold.min().isEmpty()) {
+                Bound bound = threshold.bound(table);
+                if (bound.ofDiskSpace() && bound.expectation().equals(failedExpectation.name())) {
+                    return true;
+                }
+            }
+        }
+        return false;
+    }
+
+    private String describeFaults(Period period) {
+        return RunText.describeFaults(parts.log.faults().results().stream()
+                .filter(fault -> fault.impact() != Impact.NONE)
+                .filter(fault -> fault.ended().compareTo(period.from()) >= 0
+                        && fault.started().compareTo(period.until()) < 0)
+                .toList());
+    }
+
+    private Optional<Overload> highestOverload(Period period) {
+        return parts.log.load().overloads().stream()
+                .filter(overload -> overload.until().compareTo(period.from()) > 0
+                        && overload.from().compareTo(period.until()) < 0)
+                .max(Comparator.comparingDouble(Overload::peak));
+    }
+
+    private static String describe(Overload overload) {
+        return ", because the " + overload.resource().label() + " of " + overload.node() + " is overloaded ("
+                + Amounts.percentage(overload.peak()) + ")";
+    }
+}

@@ -1,0 +1,222 @@
+package io.ringsim.run;
+
+import io.ringsim.check.expectation.MetricThreshold;
+import io.ringsim.file.PluginChecks;
+import io.ringsim.history.PhaseRun;
+import io.ringsim.history.RequestCounts;
+import io.ringsim.history.RunResult;
+import io.ringsim.metric.Bound;
+import io.ringsim.metric.Measurements;
+import io.ringsim.metric.Period;
+import io.ringsim.metric.Phase;
+import io.ringsim.process.RunningRing;
+import io.ringsim.ring.NodeId;
+import io.ringsim.ring.TokenRing;
+import io.ringsim.scenario.Expectation;
+import io.ringsim.verdict.Warning;
+import io.ringsim.verdict.WarningKind;
+import io.ringsim.workload.History;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/** Collects the statistics of a run for its {@link RunResult}. {@link RunVerdict} adds the results of the checks. */
+final class ResultCollector {
+    /** A run that ends within this time of its last change is considered to have only waited for the ring to settle. */
+    private static final Duration SETTLING_TIME = Duration.ofMinutes(2);
+
+    private final RunParts parts;
+    private final RunningRing ring;
+
+    ResultCollector(RunParts parts) {
+        this.parts = parts;
+        this.ring = parts.ring;
+    }
+
+    /** Returns a result with the statistics that are available even if the nodes cannot be queried any more. */
+    RunResult collect(RunResult.Verdict verdict) {
+        return RunResult.of(parts.scenario().name(), ring.seed(), verdict)
+                .withProfile(Optional.of(parts.scenario().profile().toString()))
+                .withMembership(Optional.of(parts.scenario().membership().toString()))
+                .withVirtualTime(ring.now())
+                .withEvents(ring.simulation().trace().events())
+                .withTraceHash(String.format("%016x", ring.simulation().trace().hash()))
+                .withOperations(parts.log.concludeOperations(ring.now(), parts.operations::isExpected))
+                .withNetwork(networkCounters())
+                .withFaults(parts.log.faults().results())
+                .withSteps(parts.timeline.stepRuns())
+                .withResources(parts.log.load().resources())
+                .withBacklogs(parts.log.load().backlogs())
+                .withTokenAllocation(parts.initialRing.isBalanced() ? Optional.of("balanced") : Optional.empty())
+                .withProbes(parts.probes.counts())
+                .withAssertions(parts.assertions.counts())
+                .withDeviations(parts.log.deviations())
+                .withWarnings(warnings());
+    }
+
+    private List<Warning> warnings() {
+        var warnings = new ArrayList<>(parts.log.operationLog().conclude());
+        for (var node : ring.nodes()) {
+            if (ring.isMemberWithEmptyDisk(node.id())) {
+                var message = node.id() + " has restarted with an empty disk, and stays down because it cannot rejoin";
+                var remedy = "add the step { do: replace, dead: " + node.id() + " }";
+                warnings.add(Warning.of(WarningKind.EMPTY_DISK, message, remedy, node.id()));
+            }
+        }
+        for (var idle : PluginChecks.findIdlePlugins(parts.scenario())) {
+            warnings.add(Warning.of(WarningKind.IDLE_PLUGIN, idle.what(), idle.remedy())
+                    .withSubject(idle.key()));
+        }
+        return warnings;
+    }
+
+    /** Returns the statistics of the requests, or empty if the run had no traffic, workload or statement. */
+    Optional<RunResult.ClientsRun> clientsRun(List<History> histories, List<RequestCounts> counts) {
+        if (parts.traffic.requests().isEmpty()
+                && histories.isEmpty()
+                && parts.statements.measuredRequests().isEmpty()) {
+            return Optional.empty();
+        }
+        var workloadRequests = histories.stream().flatMap(history -> history.requests().stream());
+        var requests = Stream.concat(workloadRequests, parts.statements.measuredRequests().stream())
+                .toList();
+        return Optional.of(
+                RunResult.ClientsRun.of(requests, parts.traffic.requests(), parts.timeline.stepRuns(), counts));
+    }
+
+    /**
+     * Returns the value of each metric, by column name. If the run was cut short, omits the metrics that include
+     * running steps.
+     */
+    private static Map<String, Double> metricValues(RunResult result, Measurements measurements) {
+        // The duration of a step that was cut short would make a failed run look fast.
+        boolean isCutShort = result.earlyEnd().isPresent()
+                || result.operations().stream()
+                        .anyMatch(operation -> operation.outcome() == Expectation.Outcome.UNFINISHED);
+        var table = measurements.table();
+        var metrics = new LinkedHashMap<String, Double>();
+        table.values(measurements).forEach((metric, value) -> {
+            if (!isCutShort || !table.includesRunningSteps(metric)) {
+                metrics.put(metric.column(), value);
+            }
+        });
+        return metrics;
+    }
+
+    /** Takes the final measurements, passes them to the listener, and returns a copy of the result with their metrics. */
+    RunResult withMetrics(RunResult result) {
+        var measurements = parts.takeMeasurements();
+        parts.listener.onMeasurements(measurements);
+        var table = measurements.table();
+        var metrics = metricValues(result, measurements);
+
+        var warnings = new ArrayList<>(result.warnings());
+        warnings.addAll(parts.sampler.repairWarnings());
+        var bounds = new ArrayList<Bound>();
+        for (var expectation : parts.scenario().expect()) {
+            if (expectation instanceof MetricThreshold threshold) {
+                bounds.add(threshold.bound(table));
+                threshold.uncertaintyWarning(parts.checker).ifPresent(warnings::add);
+            }
+        }
+
+        return result.withMetrics(metrics)
+                .withWarnings(warnings)
+                .withPluginMetrics(table.plugins())
+                .withFullestDisk(parts.sampler.disks().fullestDiskUse())
+                .withPhases(phases(measurements))
+                .withBounds(bounds)
+                .withWorstMinute(worstMinute(measurements))
+                .withRisk(parts.sampler.underReplication())
+                .withOverloads(parts.log.load().overloads());
+    }
+
+    private static Optional<PhaseRun.WorstMinute> worstMinute(Measurements measurements) {
+        return measurements
+                .worstMinute()
+                .map(minute -> new PhaseRun.WorstMinute(
+                        minute.from(),
+                        measurements.declared().inPeriods(List.of(minute)).stats()));
+    }
+
+    /**
+     * Returns the statistics of each phase. If the run has only settled after its change, the disk peaks of that time belong
+     * to the change, and the last phase reports the final use.
+     */
+    private List<PhaseRun> phases(Measurements measurements) {
+        boolean endsWithChange = endsSoonAfterChange(measurements);
+        var phases = new ArrayList<PhaseRun>();
+        measurements.phases().forEach((phase, period) -> {
+            boolean includesSettling = endsWithChange && phase == Phase.DURING;
+            boolean reportsFinalUse = endsWithChange && phase == Phase.AFTER;
+            var periods = List.of(includesSettling ? new Period(period.from(), measurements.now()) : period);
+            var disk = parts.sampler
+                    .disks()
+                    .selectDisk(gauge -> reportsFinalUse ? gauge.lastSample(periods) : gauge.peak(periods));
+            phases.add(PhaseRun.of(phase, period, measurements, parts.log.load(), disk));
+        });
+        return phases;
+    }
+
+    private static boolean endsSoonAfterChange(Measurements measurements) {
+        var change = measurements.phases().get(Phase.DURING);
+        if (change == null) {
+            return false;
+        }
+        var timeAfterChange =
+                measurements.now().minus(change.until()).minus(Period.totalLength(measurements.extension()));
+        return timeAfterChange.compareTo(SETTLING_TIME) < 0;
+    }
+
+    private SortedMap<String, Long> networkCounters() {
+        var counters = new TreeMap<String, Long>();
+        ring.network().traffic().total().forEach((kind, amount) -> {
+            counters.put("messages." + kind, amount.messages());
+            counters.put("bytes." + kind, amount.bytes());
+        });
+        return counters;
+    }
+
+    /** Returns the current state of all nodes. */
+    List<RunResult.NodeRun> nodes() {
+        var bytesReceived = new HashMap<NodeId, Long>();
+        var bytesSent = new HashMap<NodeId, Long>();
+        for (var session : parts.log.limits().sessions()) {
+            bytesReceived.merge(session.node(), session.bytesReceived(), Long::sum);
+            bytesSent.merge(session.node(), session.bytesSent(), Long::sum);
+        }
+        var members = parts.checker.members();
+        var ownedShares = members.map(this::ownership).orElseGet(TreeMap::new);
+        return ring.nodes().stream()
+                .map(node -> new RunResult.NodeRun(
+                        node.id(),
+                        node.location(),
+                        members.filter(tokenRing -> tokenRing.isMember(node.id()))
+                                .map(tokenRing -> tokenRing.tokensOf(node.id()))
+                                .orElse(List.of()),
+                        node.mode().toString(),
+                        node.isRunning(),
+                        node.disk().bytes(),
+                        bytesReceived.getOrDefault(node.id(), 0L),
+                        bytesSent.getOrDefault(node.id(), 0L),
+                        ownedShares.getOrDefault(node.id(), 0.0)))
+                .toList();
+    }
+
+    /**
+     * Returns the effective ownership in the first keyspace, or the primary range ownership if there is no keyspace.
+     */
+    private SortedMap<NodeId, Double> ownership(TokenRing members) {
+        return ring.keyspaces().stream()
+                .findFirst()
+                .map(keyspace -> members.ownership(keyspace.replication()))
+                .orElseGet(members::ownership);
+    }
+}

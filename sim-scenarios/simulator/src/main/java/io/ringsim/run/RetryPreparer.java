@@ -1,0 +1,168 @@
+package io.ringsim.run;
+
+import io.ringsim.history.RunLog;
+import io.ringsim.node.Mode;
+import io.ringsim.operation.Bootstrap;
+import io.ringsim.operation.Operation;
+import io.ringsim.operation.Rebuild;
+import io.ringsim.process.RunningNode;
+import io.ringsim.process.RunningRing;
+import io.ringsim.process.TrackedOperation;
+import io.ringsim.ring.NodeId;
+import io.ringsim.ring.Status;
+import io.ringsim.scenario.Fault;
+import io.ringsim.scenario.OperatorAction;
+import io.ringsim.scenario.fault.Crash;
+import io.ringsim.scenario.fault.Start;
+import io.ringsim.spi.NodeRecord;
+import java.time.Duration;
+import java.util.List;
+import java.util.NavigableSet;
+import java.util.Optional;
+import java.util.TreeSet;
+import java.util.function.BooleanSupplier;
+
+/**
+ * Stops and restarts the nodes of failed operations as an operator would, so that the {@link OperationDriver} can retry
+ * the operations.
+ *
+ * <p>A node that failed to join or leave blocks the replacement of a dead member, and may itself need that member's
+ * data. Its process is therefore stopped, and its operation is retried once the dead member has been replaced or removed.
+ */
+final class RetryPreparer {
+    private static final Duration RESTART_DELAY = Duration.ofSeconds(1);
+
+    private final RunningRing ring;
+    private final RunLog log;
+    private final FaultInjector faults;
+
+    /** Tests whether a dead member still has to be replaced or removed. */
+    private final BooleanSupplier hasPendingDeadMember;
+
+    /** The nodes that are stopped until a dead member has been replaced or removed. */
+    private final NavigableSet<NodeId> stoppedNodes = new TreeSet<>();
+
+    RetryPreparer(RunningRing ring, RunLog log, FaultInjector faults, BooleanSupplier hasPendingDeadMember) {
+        this.ring = ring;
+        this.log = log;
+        this.faults = faults;
+        this.hasPendingDeadMember = hasPendingDeadMember;
+    }
+
+    /** Starts a node again if {@link #maybeAbortAttempt} has stopped it for a dead member, unless it has lost its disk. */
+    void maybeStartStoppedNode(NodeId node) {
+        if (stoppedNodes.remove(node) && !ring.node(node).hasLostDisk()) {
+            logAndInject(new Start(node), node);
+        }
+    }
+
+    /**
+     * Restarts the node with {@code cassandra.reset_bootstrap_progress=true} if the node has refused to resume a join or a
+     * rebuild, as Cassandra 5.0 does.
+     */
+    void maybeResetProgress(OperatorAction action) {
+        if (isResumeDisabled(action)) {
+            log.logAddedStep("restart", action.node(), "the failed operation cannot be retried otherwise");
+            restart(ring.node(action.node()), /* resetProgress= */ true);
+        }
+    }
+
+    /** Stops or restarts the node of a failed operation if its state prevents a retry or blocks a replacement. */
+    void maybeAbortAttempt(OperatorAction failedAction) {
+        NodeId node = failedAction.node();
+        if (ring.find(node).filter(this::isStuckMoving).isPresent()) {
+            logAndInject(new Crash(node, Optional.of(RESTART_DELAY)), node);
+        } else if (isManualSelfReplacement(failedAction)) {
+            // As in Cassandra, a node whose replacement of itself is rejected exits. If it kept running, its new
+            // generation would overwrite the gossip state that its peers have of the old generation.
+            if (isIdleIn(node, Mode.STARTING)) {
+                logAndInject(new Crash(node, /* restartAfter= */ Optional.empty()), node);
+            }
+        } else if (mustWaitForDeadMember(failedAction)) {
+            if (isIdleIn(node, Mode.JOINING) || (isIdleIn(node, Mode.STARTING) && hasBegunToJoin(failedAction))) {
+                stoppedNodes.add(node);
+                logAndInject(new Crash(node, /* restartAfter= */ Optional.empty()), node);
+            } else if (isIdleIn(node, Mode.LEAVING)) {
+                logAndInject(new Crash(node, Optional.of(RESTART_DELAY)), node);
+            }
+        }
+    }
+
+    /** Returns whether an action cannot be retried yet, because another step must first replace or remove a dead member. */
+    boolean mustWaitForDeadMember(OperatorAction action) {
+        return !targetsDeadMember(action) && hasPendingDeadMember.getAsBoolean();
+    }
+
+    private boolean isManualSelfReplacement(OperatorAction action) {
+        return action instanceof OperatorAction.Replace replace
+                && replace.isSameNode()
+                && !ring.deployment().joinsAutomatically();
+    }
+
+    /** Returns whether a node is running in the given mode, without an unfinished operation. */
+    private boolean isIdleIn(NodeId id, Mode mode) {
+        return ring.nodes().stream()
+                .anyMatch(node -> node.id().equals(id) && node.isRunning() && isIdle(node) && node.mode() == mode);
+    }
+
+    /** Returns whether the node has begun a bootstrap and not completed it. Its peers see it as joining while it runs. */
+    private boolean hasBegunToJoin(OperatorAction failedAction) {
+        return ring.node(failedAction.node()).disk().stage() != NodeRecord.Stage.COMPLETED
+                && ring.operations().stream()
+                        .anyMatch(tracked -> tracked.hasRequestType(Bootstrap.class)
+                                && tracked.node().equals(failedAction.node())
+                                && tracked.hasBegun());
+    }
+
+    /**
+     * Returns whether a move of the node has failed and is not recorded in the metadata log. Only a restart undoes such
+     * a move.
+     */
+    private boolean isStuckMoving(RunningNode node) {
+        return node.mode() == Mode.MOVING
+                && isIdle(node)
+                && ring.peekState(node)
+                        .filter(state ->
+                                state.knowledge().placementOf(node.id()).isEmpty())
+                        .isPresent();
+    }
+
+    private static boolean isIdle(RunningNode node) {
+        return node.operation().filter(operation -> !operation.isDone()).isEmpty();
+    }
+
+    /** Returns whether the last attempt of this rebuild or join failed because the profile does not resume it. */
+    private boolean isResumeDisabled(OperatorAction action) {
+        boolean isRebuild =
+                action instanceof OperatorAction.Requested requested && requested.request() instanceof Rebuild;
+        boolean isJoin = !(action instanceof OperatorAction.Requested);
+        return ring.operations().stream()
+                .filter(attempt -> attempt.node().equals(action.node()))
+                .filter(attempt ->
+                        attempt.hasRequestType(Rebuild.class) ? isRebuild : isJoin && attempt.leadsTo(Status.NORMAL))
+                .reduce((earlier, later) -> later)
+                .flatMap(TrackedOperation::outcome)
+                .filter(outcome -> outcome.cause() == Operation.Cause.RESUME_DISABLED)
+                .isPresent();
+    }
+
+    /** Restarts a node with a value for {@code cassandra.reset_bootstrap_progress}. */
+    void restart(RunningNode node, boolean resetProgress) {
+        if (node.isRunning()) {
+            new Crash(Crash.Kind.KILL, List.of(node.id()), Optional.empty()).inject(faults);
+        }
+        node.setResetBootstrapProgress(resetProgress);
+        new Start(node.id()).inject(faults);
+    }
+
+    /** Stops or starts a process, as an operator would before a retry. */
+    private void logAndInject(Fault fault, NodeId node) {
+        log.logAddedStep(fault.name(), node, "the failed operation cannot be retried otherwise");
+        fault.inject(faults);
+    }
+
+    /** Returns whether an action replaces or removes a dead member. */
+    static boolean targetsDeadMember(OperatorAction action) {
+        return action instanceof OperatorAction.Replace || action.evicts();
+    }
+}

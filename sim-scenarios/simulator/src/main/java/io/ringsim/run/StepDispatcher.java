@@ -1,0 +1,88 @@
+package io.ringsim.run;
+
+import io.ringsim.metric.Period;
+import io.ringsim.process.RunningNode;
+import io.ringsim.process.RunningRing;
+import io.ringsim.scenario.ClientStep;
+import io.ringsim.scenario.CqlStep;
+import io.ringsim.scenario.Fault;
+import io.ringsim.scenario.OperatorAction;
+import io.ringsim.scenario.SettingChange;
+import io.ringsim.scenario.Step;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Passes each step to the object that executes its kind of action, and records when the steps have changed the ring. */
+final class StepDispatcher {
+    private record StartedStep(Duration at, StepProgress progress) {}
+
+    private final RunParts parts;
+    private final RunningRing ring;
+    private final List<StartedStep> startedSteps = new ArrayList<>();
+
+    StepDispatcher(RunParts parts) {
+        this.parts = parts;
+        this.ring = parts.ring;
+    }
+
+    /** Starts a step now, and returns its progress. */
+    StepProgress start(Step step) {
+        ring.steadyState().end();
+        parts.sampler.sampleAtBoundary();
+        parts.probes.onStep(step);
+        var started = new StartedStep(ring.now(), execute(step));
+        if (!(step.action() instanceof ClientStep.Wait)) {
+            startedSteps.add(started);
+        }
+        return started.progress;
+    }
+
+    private StepProgress execute(Step step) {
+        if (step.action() instanceof CqlStep statement) {
+            return parts.statements.start(statement, step.retry())::get;
+        }
+        if (step.action() instanceof SettingChange change) {
+            return changeSettings(change);
+        }
+        if (step.action() instanceof ClientStep.Move move) {
+            parts.history.workloads().stream()
+                    .filter(running -> move.appliesTo(running.workload()))
+                    .forEach(running -> running.moveTo(move.datacenter()));
+        }
+        if (step.action() instanceof ClientStep client) {
+            return parts.stepClient.start(client);
+        }
+        return step.action() instanceof Fault fault
+                ? parts.faults.start(fault)
+                : parts.operations.start(step, (OperatorAction) step.action());
+    }
+
+    /** Changes the nodes that nodetool could reach, and logs the result for each node. */
+    private StepProgress changeSettings(SettingChange change) {
+        var now = ring.now();
+        var presentNodes = ring.nodes().stream().filter(RunningNode::isPresent).map(RunningNode::id);
+        for (var id : change.nodes().isEmpty() ? presentNodes.toList() : change.nodes()) {
+            var reachableNode = ring.find(id).filter(node -> node.isRunning() && !node.isPaused());
+            reachableNode.ifPresent(node -> node.reconfigure(change.applyTo(node.tuningAt(now))));
+            parts.log.logSettingChange(id, change, reachableNode.isPresent());
+        }
+        return () -> Optional.of(now);
+    }
+
+    /**
+     * Returns the period of each step and operation. A step that has not ended, such as a permanent fault, counts only
+     * with the instant of its start.
+     */
+    List<Period> changePeriods() {
+        var periods = new ArrayList<Period>();
+        startedSteps.forEach(
+                step -> periods.add(new Period(step.at, step.progress.endTime().orElse(step.at))));
+        for (var requested : parts.log.requested()) {
+            var operation = requested.operation();
+            periods.add(new Period(operation.startedAt(), operation.endedAt().orElse(ring.now())));
+        }
+        return periods;
+    }
+}

@@ -1,0 +1,102 @@
+package io.ringsim.storage;
+
+import io.ringsim.probe.Assertion;
+import io.ringsim.probe.AssertionFailedException;
+import io.ringsim.ring.KeyspaceRanges;
+import io.ringsim.ring.TokenRange;
+import io.ringsim.spi.LocalStore;
+import io.ringsim.storage.commitlog.CommitLogPosition;
+import io.ringsim.storage.engine.StorageEngine;
+import io.ringsim.storage.table.FlushReason;
+import io.ringsim.storage.table.Io;
+import io.ringsim.storage.table.Selection;
+import io.ringsim.storage.table.TableStore;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/** Serves one {@link StreamStore.Select} from the live tables: flushes them, and opens the requested parts of their SSTables. */
+record LiveSelection(StreamStore.Select select, StorageEngine engine, Io io, WithheldTables withheld) {
+    private record TableRanges(TableStore table, List<TokenRange> ranges) {}
+
+    /**
+     * Flushes the requested keyspaces, then flushes the Paxos state if it is streamed, and then opens the files.
+     *
+     * @param then receives the selected files, and must release the references to their SSTables
+     */
+    void start(Io.Outcome<List<OutgoingFiles.Outgoing>> then) {
+        var tablesAtStart = List.copyOf(engine.tables().all());
+        var logEndAtStart = engine.log().appendedPosition();
+        Consumer<Long> openFiles =
+                flushedBytes -> io.run(Io.TaskQueue.READ, () -> openFiles(tablesAtStart, logEndAtStart), then);
+        Consumer<Long> flushPaxos = flushedBytes -> paxosTable()
+                .ifPresentOrElse(
+                        table -> table.flush(FlushReason.STREAMING, Io.Outcome.of(openFiles, then::failed)),
+                        () -> openFiles.accept(flushedBytes));
+
+        var keyspaces = select.requests().stream().map(KeyspaceRanges::keyspace).toList();
+        engine.tables().flush(keyspaces, FlushReason.STREAMING, Io.Outcome.of(flushPaxos, then::failed));
+    }
+
+    /** Returns the table of Paxos state, if it exists and is streamed with the ranges. */
+    private Optional<TableStore> paxosTable() {
+        boolean isStreamed = engine.protectsPaxosState() && select.hasPaxosState();
+        return isStreamed ? engine.tables().find(LocalStore.PAXOS.id()) : Optional.empty();
+    }
+
+    /** Opens the files of the flushed tables, and asserts that they have all writes from before the request. */
+    private List<OutgoingFiles.Outgoing> openFiles(List<TableStore> tablesAtStart, CommitLogPosition logEndAtStart)
+            throws IOException {
+        var requests = requestedTables();
+        var files = new ArrayList<OutgoingFiles.Outgoing>();
+        var openParts = new ArrayList<Selection.Part>();
+        try {
+            for (var request : requests) {
+                var table = request.table();
+                boolean isFlushed = !tablesAtStart.contains(table) || !logEndAtStart.isAfter(table.unflushedFrom());
+                Assertion.SELECTION_HAS_EARLIER_WRITES.require(
+                        isFlushed, "writes before %s are unflushed", logEndAtStart);
+
+                List<Selection.Part> parts = table.availability()
+                        .runUnlessDropped(() -> table.select(request.ranges()).parts(), List.of());
+                openParts.addAll(parts);
+                for (var part : parts) {
+                    files.add(table.availability().runGuarded(() -> OutgoingFiles.Outgoing.of(table, part, engine)));
+                }
+            }
+            return files;
+        } catch (IOException | AssertionFailedException failure) {
+            openParts.forEach(part -> part.sstable().release());
+            throw failure;
+        }
+    }
+
+    /**
+     * Returns the tables to stream, each with its ranges.
+     *
+     * @throws IOException if a table is withheld, unless the selection is for a repair
+     */
+    private List<TableRanges> requestedTables() throws IOException {
+        var tables = new ArrayList<TableRanges>();
+        var allRanges = new ArrayList<TokenRange>();
+        for (var request : select.requests()) {
+            allRanges.addAll(request.ranges());
+            for (var table : engine.tables().inKeyspace(request.keyspace())) {
+                tables.add(new TableRanges(table, request.ranges()));
+            }
+        }
+        paxosTable()
+                .ifPresent(table ->
+                        tables.add(new TableRanges(table, Coverage.of(allRanges).ranges())));
+
+        // A repair reports the tables that it omits. The receiver of any other stream relies on getting all rows.
+        boolean isPartial = tables.removeIf(
+                request -> withheld.mayHaveRowsIn(request.table().table().id()));
+        if (isPartial && select.repairPeer().isEmpty()) {
+            throw new IOException(withheld.reason());
+        }
+        return tables;
+    }
+}
